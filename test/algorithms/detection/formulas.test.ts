@@ -1,4 +1,5 @@
 /** The formulas by themselves. What others publish of them is in bench/truth/checks. */
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ArrivalWindow } from '../../../src/algorithms/detection/phi-accrual/arrival-window.ts';
 import { deviationsAt, phiExponential, phiNormal } from '../../../src/algorithms/detection/phi-accrual/phi.ts';
@@ -51,7 +52,7 @@ describe('news', () => {
   const members = (news: readonly News[]): number[] => news.map(({ member }) => member);
 
   it('goes out the least often sent first, and as often as the size of the group asks for', () => {
-    const broadcasts = new Broadcasts(2);
+    const broadcasts = new Broadcasts(2, 0);
     for (const member of [1, 2]) broadcasts.add(of(member));
     const room = PACKET_BYTES - 50;
     // Twice in a group of up to nine.
@@ -60,9 +61,35 @@ describe('news', () => {
   });
 
   it('replaces what was said of the same member before', () => {
-    const broadcasts = new Broadcasts(1);
+    const broadcasts = new Broadcasts(1, 0);
     broadcasts.add(of(1));
     broadcasts.add(of(1, 7));
     expect(broadcasts.take(0, 5)).toEqual([of(1, 7)]);
+  });
+
+  it('is longer by its tags where a member says that it is alive, and leaves its room to shorter news', () => {
+    const broadcasts = new Broadcasts(1, 450);
+    broadcasts.add(of(1));
+    for (const member of [2, 3, 4]) broadcasts.add({ ...of(member), state: 'alive' });
+    expect([1, 2].map(() => members(broadcasts.take(0, 5)))).toEqual([[4, 3, 1], [2]]);
+  });
+
+  it('keeps that order whatever is added and taken', () => {
+    const step = fc.record({ member: fc.nat(9), fit: fc.nat(4) });
+    fc.assert(
+      fc.property(fc.array(step, { size: 'medium' }), (steps) => {
+        const broadcasts = new Broadcasts(3, 0);
+        /** The newest first. */
+        let waiting: { member: number; sent: number }[] = [];
+        for (const { member, fit } of steps) {
+          broadcasts.add(of(member));
+          waiting = [{ member, sent: 0 }, ...waiting.filter((each) => each.member !== member && each.sent < 3)];
+          const due = waiting.toSorted((a, b) => a.sent - b.sent).slice(0, fit);
+          expect(members(broadcasts.take(PACKET_BYTES - 50 * fit, 5))).toEqual(due.map((each) => each.member));
+          for (const each of due) each.sent++;
+        }
+      }),
+      { seed: 1 },
+    );
   });
 });

@@ -8,8 +8,8 @@ import {
   type Exchange,
   HEAD_BYTES,
   MEMBER_BYTES,
-  NEWS_BYTES,
   type News,
+  newsBytes,
   type PingRequest,
   type Signal,
   type SwimMessage,
@@ -41,7 +41,7 @@ function exchangeFactor(members: number): number {
 
 export function createMember(environment: DetectorEnvironment, options: SwimOptions): Detector {
   const { probeInterval, gossipInterval, gossipNodes, gossipToTheDead, exchangeInterval, reconnectInterval } = options;
-  const broadcasts = new Broadcasts(options.retransmitMultiplier);
+  const broadcasts = new Broadcasts(options.retransmitMultiplier, options.tags);
   const awareness = new Awareness(options.lhaProbe ? options.maxAwareness : 1);
   const numbers = new Map(environment.peers.map((peer, number) => [peer, number]));
   /** When gossip was due first. The timer runs only while there is something to tell. */
@@ -79,18 +79,20 @@ export function createMember(environment: DetectorEnvironment, options: SwimOpti
     setHelpTimer: (peer, delay) => environment.setTimer(helpTimer(peer), delay),
   });
 
+  const withNews = (bytes: number, news: News): number => bytes + newsBytes(news, options.tags);
+
   function send(to: ProcessId, kind: Signal['kind'], sequence: number, only?: News): void {
     const head = HEAD_BYTES[kind];
     const news = only === undefined ? broadcasts.take(head, opinions.size) : [only];
     const message: Signal = { kind, sequence, news };
-    environment.send(to, message, head + NEWS_BYTES * news.length);
+    environment.send(to, message, news.reduce(withNews, head));
   }
 
   function ask(to: ProcessId, sequence: number, target: ProcessId): void {
     const head = HEAD_BYTES['swim/ping-request'];
     const news = broadcasts.take(head, opinions.size);
     const message: PingRequest = { kind: 'swim/ping-request', sequence, target, nack: options.lhaProbe, news };
-    environment.send(to, message, head + NEWS_BYTES * news.length);
+    environment.send(to, message, news.reduce(withNews, head));
   }
 
   function gossip(): void {
@@ -106,7 +108,7 @@ export function createMember(environment: DetectorEnvironment, options: SwimOpti
   function exchange(to: ProcessId, answers: boolean): void {
     const members = opinions.all();
     const message: Exchange = { kind: 'swim/exchange', members, answers };
-    environment.send(to, message, MEMBER_BYTES * members.length);
+    environment.send(to, message, (MEMBER_BYTES + options.tags) * members.length);
   }
 
   function merge({ members, answers }: Exchange, from: ProcessId): void {

@@ -50,8 +50,11 @@ export const HEAD_BYTES = {
   'swim/nack': 50,
   'swim/gossip': 30,
 } as const;
-/** A piece of news, and a member in a full exchange. */
-export const NEWS_BYTES = 50;
+/** A piece of news, and a member in a full exchange, without its tags. */
+const NEWS_BYTES = 50;
 export const MEMBER_BYTES = 100;
 /** memberlist: UDPBufferSize. */
 export const PACKET_BYTES = 1400;
+
+/** Who says that he is alive says all about himself again: `tags` bytes more. */
+export const newsBytes = ({ state }: News, tags: number): number => NEWS_BYTES + (state === 'alive' ? tags : 0);

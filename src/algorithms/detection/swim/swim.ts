@@ -95,6 +95,14 @@ export const swimOptions = {
     source: 'Serf: ReconnectInterval',
     min: 1000,
   },
+  tags: {
+    type: 'size',
+    doc: 'what a member says about itself whenever it says that it is alive: less news fits into a packet',
+    default: 0,
+    source: 'memberlist: NodeMeta, 512 B at most; 115 B of an agent of Consul 1.7',
+    min: 0,
+    max: 512,
+  },
   lhaProbe: {
     type: 'boolean',
     doc: "Lifeguard's LHA-Probe: who misses answers that were due gives others more time",
