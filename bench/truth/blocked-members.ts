@@ -36,9 +36,10 @@ export interface Anomalies {
 const QUIET = 15 * SECOND;
 /** The first anomaly that ends after this is the last. */
 const AT_LEAST = 120 * SECOND;
-/** Microseconds on a loopback interface, and for taking up a message that has waited. Assumed: no source gives them. */
+/** Microseconds on a loopback interface. Assumed. */
 const WIRE = 50;
-const HANDLING = 20;
+/** Microseconds in which memberlist takes up a datagram that has waited. Measured: `memberlist/backlog.go`. */
+const HANDLING = 77;
 /** memberlist: TCPTimeout, after which an exchange is given up. */
 const STREAM_TIMEOUT = 10 * SECOND;
 
@@ -59,12 +60,17 @@ interface Waiting {
 
 interface Host {
   readonly detector: Detector;
+  /** Datagrams, which one thread takes up in turn. */
   readonly inbox: Waiting[];
+  /** Exchanges: each has a connection and a thread of its own, and waits behind nothing. */
+  readonly streams: Waiting[];
   readonly outbox: Waiting[];
   /** Loops that are stuck in a send, and their timers that went off since. */
   readonly stuck: Set<string>;
   readonly overdue: TimerId[];
 }
+
+const isStream = ({ kind }: Message): boolean => kind === 'swim/exchange';
 
 /** How often anybody came to hold a member for failed that was never blocked. `options`: of `swim`. */
 export function blockedMembers(anomalies: Anomalies, options: ParameterValues, seed: number): number {
@@ -75,20 +81,20 @@ export function blockedMembers(anomalies: Anomalies, options: ParameterValues, s
   let falsePositives = 0;
 
   const isBlocked = (member: ProcessId): boolean => isAnomaly && member < concurrent;
-  const isGivenUp = ({ message, since }: Waiting): boolean =>
-    message.kind === 'swim/exchange' && kernel.now - since > STREAM_TIMEOUT;
+  const isGivenUp = ({ message, since }: Waiting): boolean => isStream(message) && kernel.now - since > STREAM_TIMEOUT;
 
   const arrive = kernel.register((peer, member, payload) => {
-    const { detector, inbox } = hosts[member];
+    const { detector, inbox, streams } = hosts[member];
     const message = payload as Message;
-    if (isBlocked(member) || inbox.length > 0) inbox.push({ peer, message, since: kernel.now });
+    const queue = isStream(message) ? streams : inbox;
+    if (isBlocked(member) || queue.length > 0) queue.push({ peer, message, since: kernel.now });
     else detector.receive(peer, message);
   });
   const catchUp = kernel.register((member) => {
     const { detector, inbox } = hosts[member];
     const next = isBlocked(member) ? undefined : inbox.shift();
     if (next === undefined) return;
-    if (!isGivenUp(next)) detector.receive(next.peer, next.message);
+    detector.receive(next.peer, next.message);
     kernel.post(HANDLING, catchUp, member, 0);
   });
   const goOff = kernel.register((member, timer) => {
@@ -105,11 +111,12 @@ export function blockedMembers(anomalies: Anomalies, options: ParameterValues, s
   });
 
   function release(member: ProcessId): void {
-    const { detector, outbox, stuck, overdue } = hosts[member];
+    const { detector, streams, outbox, stuck, overdue } = hosts[member];
     for (const held of outbox.splice(0))
       if (!isGivenUp(held)) kernel.post(WIRE, arrive, member, held.peer, held.message);
     stuck.clear();
     for (const timer of overdue.splice(0)) detector.timeout(timer);
+    for (const held of streams.splice(0)) if (!isGivenUp(held)) detector.receive(held.peer, held.message);
     kernel.post(HANDLING, catchUp, member, 0);
   }
 
@@ -144,6 +151,7 @@ export function blockedMembers(anomalies: Anomalies, options: ParameterValues, s
     (self): Host => ({
       detector: swim.create(environmentOf(self), values),
       inbox: [],
+      streams: [],
       outbox: [],
       stuck: new Set(),
       overdue: [],

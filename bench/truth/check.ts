@@ -21,6 +21,8 @@ export interface Figure {
   readonly quantity: string;
   readonly expected: number;
   readonly tolerance: Tolerance;
+  /** Fewer trials than `full` would decide it by chance. */
+  readonly needsAllTrials?: boolean;
 }
 
 export interface Measured {

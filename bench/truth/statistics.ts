@@ -13,3 +13,10 @@ export function estimate(runs: readonly number[]): Measured {
   const squares = runs.reduce((sum, run) => sum + (run - value) * (run - value), 0);
   return { value, standardError: Math.sqrt(squares / (runs.length - 1) / runs.length) };
 }
+
+/** Of runs in pairs, with its standard error (Cochran, "Sampling Techniques", §6.3). */
+export function ratioOfSums(above: readonly number[], below: readonly number[]): Measured {
+  const value = mean(above) / mean(below);
+  const { standardError = 0 } = estimate(above.map((run, i) => run - value * below[i]));
+  return { value, standardError: standardError / mean(below) };
+}

@@ -18,7 +18,7 @@ export function verdict(figure: Figure, simulated: Measured, fewer = 1): Verdict
   const off = Math.abs(simulated.value - figure.expected);
   const allowed = allowance(figure, simulated, Math.sqrt(fewer));
   // A value that is not a number is never within.
-  return { figure, simulated, off, allowed, pass: off <= allowed };
+  return { figure, simulated, off, allowed, pass: figure.tolerance.kind === 'below' ? off < allowed : off <= allowed };
 }
 
 function allowance({ expected, tolerance }: Figure, { value, standardError }: Measured, wider: number): number {

@@ -12,6 +12,7 @@ describe('held against the truth', () => {
     const simulated = check.simulate(short);
     expect(simulated).toHaveLength(check.figures.length);
     check.figures.forEach((figure, index) => {
+      if (figure.needsAllTrials) return;
       const { pass, off, allowed } = verdict(figure, simulated[index], full / short);
       const { value } = simulated[index];
       expect

@@ -34,7 +34,7 @@ describe('verdict', () => {
     const distance = (value: number) =>
       verdict({ quantity: 'distance', expected: 0, tolerance: { kind: 'below', by: 0.21 } }, { value }, 100).pass;
     expect(distance(0.2)).toBe(true);
-    expect(distance(0.22)).toBe(false);
+    expect([0.21, 0.22].map(distance)).toEqual([false, false]);
   });
 
   it('is wider by the root of how many fewer trials there were, but not in standard errors', () => {
