@@ -151,9 +151,28 @@ function installMachine(
 
   /** Publishes that it is made, and answers what publishes its end. */
   function record(user: number, key: string): PoolCallEnd {
-    const of = { ...self, id: ++serial * SERIAL_UNIT + processes[0], user, key, value: null, invokedAt: kernel.now };
+    const id = ++serial * SERIAL_UNIT + processes[0];
+    const invokedAt = kernel.now;
+    // Field by field: to spread `self` takes longer than to simulate the request.
     const publish = (change: Change, attempts: number, reason: string | undefined): void =>
-      trace.publish({ kind: 'operation', time: kernel.now, type: TYPES[change], ...of, attempts, reason });
+      trace.publish({
+        kind: 'operation',
+        time: kernel.now,
+        type: TYPES[change],
+        service: self.service,
+        client,
+        probe: self.probe,
+        node,
+        zone,
+        f: self.f,
+        id,
+        user,
+        key,
+        value: null,
+        invokedAt,
+        attempts,
+        reason,
+      });
     publish(MADE, 1, undefined);
     return (outcome, attempts, lost) => {
       publish(changeOf(outcome, lost), attempts, reasonOf(outcome));

@@ -60,7 +60,20 @@ export function composeScheduler(capacities: readonly Resources[], parts: Schedu
   const gangOf = (task: RunningTask): readonly RunningTask[] => gangs.get(task.gang) ?? [task];
 
   function start(task: WaitingTask, machine: MachineBook): RunningTask {
-    const started: RunningTask = { ...task, machine: machine.id, startedAt: now };
+    const { id, job, user, jobClass, priority, demand, submittedAt, gang, avoid } = task;
+    const started = {
+      id,
+      job,
+      user,
+      jobClass,
+      priority,
+      demand,
+      submittedAt,
+      gang,
+      avoid,
+      machine: machine.id,
+      startedAt: now,
+    };
     running.set(task.id, started);
     startOn(machine, started);
     if (task.gang >= 0) {

@@ -65,8 +65,9 @@ export function planCost(plan: Plan): readonly number[] {
 }
 
 /** Negative if `a` is simpler than `b`, 0 if neither is. */
-export function comparePlans(a: Plan, b: Plan): number {
-  const [left, right] = [planCost(a), planCost(b)];
+export const comparePlans = (a: Plan, b: Plan): number => compareCosts(planCost(a), planCost(b));
+
+export function compareCosts(left: readonly number[], right: readonly number[]): number {
   const place = left.findIndex((number, i) => number !== right[i]);
   return place < 0 ? 0 : left[place] - right[place];
 }

@@ -12,7 +12,7 @@ import { ddmin } from './ddmin.ts';
 import { type Decision, decisionsOf, withDecisions } from './decisions.ts';
 import { fromScratch } from './from-scratch.ts';
 import { hasRandomDeliveries, type PinnedDelivery, pinDeliveries } from './pin-deliveries.ts';
-import { comparePlans } from './plan-cost.ts';
+import { compareCosts, planCost } from './plan-cost.ts';
 import {
   constantDelays,
   endedByThemselves,
@@ -165,6 +165,7 @@ function createSearch(
 ): Search {
   const { budget, liveness = false, admits = () => true, onProgress, shouldStop } = options;
   const refused = new Set<string>();
+  let cost = planCost(original);
   const search: Search = {
     plan: original,
     tried: 0,
@@ -182,8 +183,10 @@ function createSearch(
     },
     take(proposed) {
       const candidate = liveness ? withItsBound(proposed, original) : proposed;
-      if (comparePlans(candidate, search.plan) >= 0 || !search.fails(candidate)) return false;
+      const its = planCost(candidate);
+      if (compareCosts(its, cost) >= 0 || !search.fails(candidate)) return false;
       search.plan = candidate;
+      cost = its;
       onProgress?.(candidate, search.tried);
       return true;
     },

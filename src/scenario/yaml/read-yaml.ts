@@ -41,15 +41,30 @@ interface Reading {
 }
 
 /** Where the value of a key or item stands in the tree. */
-interface Place {
+interface Named {
   readonly path: string;
   readonly key?: ScalarNode;
+}
+
+interface Place extends Named {
   readonly depth: number;
   /** Where nothing was written, the offset to blame. */
   readonly fallback: number;
 }
 
 const spanOf = (source: SourceText, node: ParsedNode) => ({ source, start: node.range[0], end: node.range[1] });
+
+/** Spelt out: in Node 20 an object that begins with a spread and goes on has a shape of its own, which slows down all who read it. */
+const scalar = ({ source, start, end }: Span, text: string, plain: boolean, { path, key }: Named): ScalarNode => ({
+  source,
+  start,
+  end,
+  type: 'scalar',
+  text,
+  plain,
+  path,
+  key,
+});
 
 const readEntries = (node: ParsedNode & { items: readonly unknown[] }, place: Place, reading: Reading): MapEntry[] => {
   const entries: MapEntry[] = [];
@@ -60,7 +75,7 @@ const readEntries = (node: ParsedNode & { items: readonly unknown[] }, place: Pl
     if (!isScalar(key)) continue;
     const text = String(key.value);
     const path = childPath(place.path, text);
-    const keyNode: ScalarNode = { ...span, type: 'scalar', text, plain: key.type === 'PLAIN', path };
+    const keyNode = scalar(span, text, key.type === 'PLAIN', { path });
     const first = seen.get(text);
     if (first !== undefined) {
       reading.reporter.report(keyNode, sentences.duplicateKey(text, positionAt(reading.source, first.start).line));
@@ -87,42 +102,36 @@ const readAlias = (node: ParsedNode & { source: string }, place: Place, reading:
   else if (reading.aliases <= YAML_LIMITS.aliases && place.depth < YAML_LIMITS.depth) {
     return readNode(target, { ...place, depth: place.depth + 1 }, reading);
   } else overrun(span, reading);
-  return { ...span, type: 'scalar', text: '', plain: true, path: place.path, key: place.key };
+  return scalar(span, '', true, place);
 };
 
 const readNode = (node: ParsedNode | null, place: Place, reading: Reading): TreeNode => {
   const { source, reporter } = reading;
   const { path, key } = place;
-  const nothing = {
-    source,
-    start: place.fallback,
-    end: place.fallback,
-    type: 'scalar',
-    text: '',
-    plain: true,
-  } as const;
-  if (node === null) return { ...nothing, path, key };
+  const nowhere = { source, start: place.fallback, end: place.fallback };
+  if (node === null) return scalar(nowhere, '', true, place);
   reading.values++;
   if (reading.values > YAML_LIMITS.values || reading.overrun) {
     overrun(spanOf(source, node), reading);
-    return { ...nothing, path, key };
+    return scalar(nowhere, '', true, place);
   }
   if (isAlias(node)) return readAlias(node, place, reading);
   const span = spanOf(source, node);
+  const { start, end } = span;
   if (node.tag !== undefined) reporter.report(span, sentences.tag(node.tag));
   if (node.anchor !== undefined) reading.anchors.set(node.anchor, node);
-  if (isMap(node)) return { ...span, type: 'map', entries: readEntries(node, place, reading), path, key };
+  if (isMap(node)) return { source, start, end, type: 'map', entries: readEntries(node, place, reading), path, key };
   if (isSeq(node)) {
     const items = node.items.map((item, index) =>
       readNode(
         item as ParsedNode | null,
-        { path: childPath(path, index), depth: place.depth + 1, fallback: span.start },
+        { path: childPath(path, index), depth: place.depth + 1, fallback: start },
         reading,
       ),
     );
-    return { ...span, type: 'list', items, path, key };
+    return { source, start, end, type: 'list', items, path, key };
   }
-  return { ...span, type: 'scalar', text: String(node.value), plain: node.type === 'PLAIN', path, key };
+  return scalar(span, String(node.value), node.type === 'PLAIN', place);
 };
 
 /** An unclosed quote runs to the end of the file, and the error stands there: what helps is where it begins. */

@@ -156,7 +156,18 @@ export class PoolLedger implements RequestObserver {
       return;
     }
     const { trace, service } = this.plan;
-    const times = { time, arrivedAt, wait, inService };
-    trace.publish({ kind: 'attempt', service, node, ...times, outcome: OUTCOMES[outcome], late, key, session });
+    trace.publish({
+      kind: 'attempt',
+      service,
+      node,
+      time,
+      arrivedAt,
+      wait,
+      inService,
+      outcome: OUTCOMES[outcome],
+      late,
+      key,
+      session,
+    });
   }
 }
