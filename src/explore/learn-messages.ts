@@ -4,7 +4,7 @@ import { getOrCreate } from '../core/get-or-create.ts';
 import { drawPlan } from './draw-plan.ts';
 import type { HuntSpace } from './hunt-space.ts';
 import { isElection } from './hunted-algorithm.ts';
-import { runPlan } from './run-plan.ts';
+import { runPlan, UNFINISHED } from './run-plan.ts';
 
 const RUNS = 24;
 /** What clients and the store say to each other is no business of the protocol, and all the business of an election recipe. */
@@ -21,7 +21,7 @@ export const NOTHING_LEARNT: LearntMessages = { messageKinds: [], carriers: [] }
 export function learnMessages(space: Omit<HuntSpace, keyof LearntMessages>): LearntMessages {
   const sizes = new Map<string, { min: number; max: number }>();
   for (let seed = 0; seed < RUNS; seed++) {
-    runPlan(drawPlan({ ...space, ...NOTHING_LEARNT }, seed), {
+    const { violations } = runPlan(drawPlan({ ...space, ...NOTHING_LEARNT }, seed), {
       watch: (trace) =>
         trace.subscribe('message', ({ message, bytes }) => {
           const size = getOrCreate(sizes, message.kind, () => ({ min: bytes, max: bytes }));
@@ -29,6 +29,8 @@ export function learnMessages(space: Omit<HuntSpace, keyof LearntMessages>): Lea
           size.max = Math.max(size.max, bytes);
         }),
     });
+    // Such a run takes as long as a thousand others, and the hunt will tell of it.
+    if (violations.some(({ property }) => property === UNFINISHED)) break;
   }
   const messageKinds = [...sizes.keys()]
     .filter((kind) => kind.startsWith(OF_CLIENTS) === isElection(space.protocol))
