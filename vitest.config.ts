@@ -59,9 +59,17 @@ const compiled: Plugin = {
   },
 };
 
+/** A seventh of the time went to collecting garbage. All cores are busy, so that helping threads are only waited for. */
+const COLLECTOR_FLAGS = [
+  '--single-threaded-gc',
+  '--min-semi-space-size=48',
+  '--max-semi-space-size=48',
+  '--initial-old-space-size=512',
+];
+
 const shared = {
   pool: 'forks',
-  execArgv: [...ENGINE_FLAGS],
+  execArgv: [...ENGINE_FLAGS, ...COLLECTOR_FLAGS],
   testTimeout: 180_000,
   hookTimeout: 180_000,
   server: { deps: { external: [/\/dist\/.*\.js$/] } },
@@ -71,7 +79,7 @@ export default defineConfig({
   test: {
     // One more than there are cores: many tests wait for processes, browsers and disks.
     maxWorkers: availableParallelism() + 1,
-    globalSetup: 'test/compile.ts',
+    globalSetup: 'test/prepare.ts',
     forceRerunTriggers: [`${SRC}/**`],
     sequence: { sequencer: LongestFirst },
     projects: [

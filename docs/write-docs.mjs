@@ -3,7 +3,7 @@
  * says of itself; the pictures of its pages; and, where a page has a `text` block after a single command, what that prints.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { argv, execPath } from 'node:process';
@@ -104,9 +104,11 @@ function outputOf(command, cwd) {
 /** The page with each command's output as it is today. */
 export function withOutputs(text) {
   const cwd = readersFolder(text);
-  return text.replace(COMMAND_AND_OUTPUT, (block, command, old) =>
+  const written = text.replace(COMMAND_AND_OUTPUT, (block, command, old) =>
     block.replace(`\`\`\`text\n${old}\`\`\``, () => `\`\`\`text\n${outputOf(command, cwd)}\n\`\`\``),
   );
+  rmSync(cwd, { recursive: true });
+  return written;
 }
 
 /** The first screen of the page that each command of the README writes, once these keys were pressed. */
@@ -138,6 +140,7 @@ async function takePictures(readme) {
       for (const key of keys) await page.keyboard.press(key);
       if (keys.length > 0) await page.waitForTimeout(500);
       await page.screenshot({ path: join(folder, `${name}.png`) });
+      rmSync(cwd, { recursive: true });
     }
   } finally {
     await browser.close();

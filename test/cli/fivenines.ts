@@ -35,15 +35,11 @@ export interface CallOptions {
   readonly page?: boolean;
 }
 
-/** Node reads further certificates at every start, which takes twice as long as the start itself. No test needs them. */
-export const quickEnvironment = (): NodeJS.ProcessEnv => ({ ...process.env, NODE_EXTRA_CA_CERTS: undefined });
-
 /** Throws, with all that is known, if the program was killed or never ran. */
 export function fivenines(args: readonly string[], options: CallOptions = {}): Finished {
   const words = withOneJob(options.page ? args : withoutPage(args));
   const { status, signal, error, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...words], {
     cwd: options.cwd ?? temporaryFolder(),
-    env: quickEnvironment(),
     input: options.input ?? '',
     encoding: 'utf8',
     maxBuffer: 1 << 28,

@@ -41,7 +41,8 @@ async function until(so: () => boolean): Promise<void> {
 }
 
 beforeAll(async () => {
-  await Promise.all(['E6', 'R2'].map(plugIn));
+  // Shrinking takes the time: R9 needs no fault at all, and E4 a single one.
+  await Promise.all(['E6', 'E4', 'R9'].map(plugIn));
 });
 
 describe('fivenines hunt', () => {
@@ -78,18 +79,18 @@ describe('fivenines hunt', () => {
   });
 
   it('finds the same, however many threads look', () => {
-    // A handful of runs for each thread: what they find is shrunk, and that takes the time.
-    const [one, two] = ['1', '2'].map((jobs) => hunt(['--runs', '8', '--seed', '5', '--jobs', jobs, ...broken('R2')]));
+    // A handful of runs for each thread.
+    const [one, two] = ['1', '2'].map((jobs) => hunt(['--runs', '8', '--seed', '5', '--jobs', jobs, ...broken('E4')]));
     const essence = ({ failures, findings, states }: HuntResult) => ({
       ...{ failures, states },
       findings: findings.map(({ property, shape, decisions }) => [property, shape, decisions].join()).sort(),
     });
-    expect(one.result.failures['monotonic-commit']).toBeGreaterThan(1);
+    expect(one.result.failures['monotonic-term']).toBeGreaterThan(1);
     expect(essence(two.result)).toEqual(essence(one.result));
   });
 
   it('stops after the first finding if that is enough', () => {
-    const { result } = hunt(['--runs', '100000', '--stop-after', '1', ...broken('R2')]);
+    const { result } = hunt(['--runs', '100000', '--stop-after', '1', ...broken('R9')]);
     expect(result.runs).toBeLessThan(2000);
     expect(result.findings.length).toBeGreaterThanOrEqual(1);
   });
@@ -97,7 +98,7 @@ describe('fivenines hunt', () => {
   it('loses no finding when it is killed, and goes on from there', async () => {
     const cwd = folderWith({ 'raft.yaml': HUNT });
     const journal = join(cwd, 'reports/hunts/raft/hunt.jsonl');
-    const args = ['hunt', 'raft.yaml', '--jobs', '1', '--runs', '100000', ...broken('R2')];
+    const args = ['hunt', 'raft.yaml', '--jobs', '1', '--runs', '100000', ...broken('R9')];
     const child = spawn(process.execPath, [MAIN, ...args], { cwd, stdio: 'ignore' });
     const lines = (): string[] => (existsSync(journal) ? readFileSync(journal, 'utf8').split('\n').slice(1, -1) : []);
     const of = (type: string) => lines().filter((line) => line.startsWith(`{"type":"${type}"`));
@@ -107,16 +108,16 @@ describe('fivenines hunt', () => {
     child.kill('SIGKILL');
     await end;
     const more = runs() + 4;
-    const { status, result } = hunt(['--resume', '--runs', String(more), '--jobs', '1', ...broken('R2')], cwd);
+    const { status, result } = hunt(['--resume', '--runs', String(more), '--jobs', '1', ...broken('R9')], cwd);
     expect(status).toBe(1);
     expect(result.runs).toBe(more);
-    expect(result.findings.map(({ property }) => property)).toContain('monotonic-commit');
+    expect(result.findings.map(({ property }) => property)).toContain('commit-quorum');
   });
 
   it('keeps what it found when it is interrupted, and exits with 130', async () => {
     const cwd = folderWith({ 'raft.yaml': HUNT });
     const journal = join(cwd, 'reports/hunts/raft/hunt.jsonl');
-    const args = ['hunt', 'raft.yaml', '--jobs', '1', '--time', '10min', ...broken('R2')];
+    const args = ['hunt', 'raft.yaml', '--jobs', '1', '--time', '10min', ...broken('R9')];
     const child = spawn(process.execPath, [MAIN, ...args], { cwd, stdio: 'ignore' });
     await until(() => existsSync(journal) && readFileSync(journal, 'utf8').includes('"type":"finding"'));
     const end = ended(child);
@@ -148,10 +149,11 @@ describe('fivenines hunt', () => {
   });
 
   it('says what is wrong with a call', () => {
-    expect(hunt(['--protocol', 'raf']).stderr).toContain('did you mean raft?');
+    const misspelt = hunt(['--protocol', 'raf']);
+    expect(misspelt.stderr).toContain('did you mean raft?');
+    expect(misspelt.status).toBe(2);
     expect(hunt(['--time', 'soon']).stderr).toContain('--time');
     expect(hunt(['--runs', '0']).stderr).toContain('--runs');
     expect(fivenines(['hunt', 'none.yaml']).status).toBe(2);
-    expect(hunt(['--protocol', 'raf']).status).toBe(2);
   });
 });

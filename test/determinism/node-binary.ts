@@ -1,9 +1,9 @@
-/** Other versions of Node, as the npm registry carries them; kept in the system's temporary folder. */
+/** Other versions of Node, as the npm registry carries them; kept in node_modules. */
 import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { PROJECT } from '../cli/fivenines.ts';
 
 const execute = promisify(execFile);
 
@@ -11,7 +11,7 @@ export type NodeBinary = { readonly ok: true; readonly file: string } | { readon
 
 /** `version`: exact, such as `22.23.3`. */
 export async function nodeBinary(version: string): Promise<NodeBinary> {
-  const cache = join(tmpdir(), 'fivenines-node');
+  const cache = join(PROJECT, 'node_modules/.cache/fivenines-node');
   const file = join(cache, `node-${version}`);
   const starts = async (): Promise<boolean> => (await execute(file, ['--version'])).stdout.trim() === `v${version}`;
   try {
@@ -36,6 +36,7 @@ async function install(version: string, cache: string, file: string): Promise<vo
   try {
     await execute('npm', ['pack', '--silent', '--fetch-retries=0', `${name}@${version}`], {
       cwd: folder,
+      env: { ...process.env, NODE_EXTRA_CA_CERTS: process.env.CERTIFICATES_FOR_NPM },
       timeout: 60_000,
     });
     // Of its thousands of files one is needed.

@@ -22,6 +22,8 @@ interface ElectionOutcome {
 }
 
 const SERVERS = 5;
+/** Of the share of elections with split votes. */
+const WITHIN = 0.008;
 
 /** One election among five servers, all timers fresh at 0. Streams go on from trial to trial: seeding costs more than an election. */
 function elect(plan: ElectionPlan, streams: (name: string) => RandomStream): ElectionOutcome {
@@ -71,7 +73,6 @@ describe('elections over a WAN (dissertation, chapter 9: one-way 30..40 ms, time
     expect.soft(off(figures.p50, p50), `p50 ${figures.p50}`).toBeLessThan(0.02);
     expect.soft(off(figures.p90, p90), `p90 ${figures.p90}`).toBeLessThan(0.06);
     expect.soft(off(figures.p999, p999), `p99.9 ${figures.p999}`).toBeLessThan(0.08);
-    if (process.env.SHOW_FIGURES) console.log(dead, figures);
   });
 });
 
@@ -84,9 +85,9 @@ describe('split votes (dissertation, chapter 9: closed form, timeouts 1..2, fixe
     expect(splitVoteProbability(SERVERS, 4, latency)).toBeCloseTo(expected, 4);
     const span = { min: latency * SECOND, max: latency * SECOND };
     const plan = { dead: 1, latency: span, electionTimeout: { min: SECOND, max: 2 * SECOND } };
-    const count = 20_000;
+    // As many as make the tolerance three standard errors.
+    const count = Math.max(2000, Math.round(expected * (1 - expected) * (3 / WITHIN) ** 2));
     const split = trials(plan, count).filter(({ term }) => term > 1).length / count;
-    if (process.env.SHOW_FIGURES) console.log(latency, split);
-    expect(Math.abs(split - expected)).toBeLessThan(0.008);
+    expect(Math.abs(split - expected)).toBeLessThan(WITHIN);
   });
 });

@@ -12,7 +12,7 @@ describe('poissonCount', () => {
     let squares = 0;
     for (let i = 0; i < DRAWS; i++) {
       const count = poissonCount(mean, random);
-      expect(Number.isInteger(count) && count >= 0).toBe(true);
+      if (!Number.isInteger(count) || count < 0) expect.unreachable(`${count} is no count`);
       sum += count - mean;
       squares += (count - mean) ** 2;
     }

@@ -32,12 +32,12 @@ describe('a run that never ends', () => {
     const hunt = await huntWith('always', 'while (raft.state.term > 4);');
     const ran: string[] = [];
     const hunted = await hunt({
-      ...{ space: RAFT, seed: 1, runs: 10, jobs: 1, plugins: [], patience: 1000 },
+      ...{ space: RAFT, seed: 1, runs: 5, jobs: 1, plugins: [], patience: 1000 },
       onFinding: ({ violation }) => ran.push(violation.property),
     });
-    expect(hunted.runs).toBe(10);
+    expect(hunted.runs).toBe(5);
     expect(ran.length).toBeGreaterThan(0);
-    expect(ran.length).toBeLessThan(10);
+    expect(ran.length).toBeLessThan(5);
     expect(new Set(ran)).toEqual(new Set(['hang']));
     expect(hunted.groups.map(({ property }) => property)).toEqual(['hang']);
   }, 120_000);

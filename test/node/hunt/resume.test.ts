@@ -3,6 +3,8 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { getOrCreate } from '../../../src/core/get-or-create.ts';
+import type { Trial } from '../../../src/explore/campaign.ts';
 import { type Hunted, huntAll } from '../../../src/node/hunt/hunt-all.ts';
 import type { HuntThreads } from '../../../src/node/hunt/hunt-threads.ts';
 import { type HuntAnswer, type HuntTask, type RanTrial, work } from '../../../src/node/hunt/hunt-worker.ts';
@@ -26,6 +28,15 @@ function blamed(ran: RanTrial): RanTrial {
   return { ...ran, outcome: { ...ran.outcome, violations: [violation] } };
 }
 
+const known = new Map<string, RanTrial>();
+
+/** What becomes of a trial depends on nothing else, so that those of the second hunt need not be run again. */
+const ranOnce = (trial: Trial): RanTrial =>
+  getOrCreate(known, JSON.stringify(trial), () => {
+    const task = { type: 'run', space: RAFT, trials: [trial] } as const;
+    return blamed((work(task, { report: () => {}, stopped: () => false }) as RanTrial[])[0]);
+  });
+
 /** Notes which seeds are run, and stops before the handful that has `stopAt` of them done. */
 async function hunt({ file, runs }: Call, stopAt = Number.POSITIVE_INFINITY) {
   const interrupt = new AbortController();
@@ -33,8 +44,8 @@ async function hunt({ file, runs }: Call, stopAt = Number.POSITIVE_INFINITY) {
   const answer = (task: HuntTask): HuntAnswer => {
     if (task.type === 'run') seeds.push(...task.trials.map(({ seed }) => seed));
     if (seeds.length >= stopAt) interrupt.abort();
-    if (task.type !== 'shrink')
-      return (work(task, { report: () => {}, stopped: () => false }) as RanTrial[]).map(blamed);
+    if (task.type === 'run') return task.trials.map(ranOnce);
+    if (task.type !== 'shrink') throw new Error(`nothing is to ${task.type}`);
     // Shrinking takes long, and how depends on nothing but this.
     const { violation, plan } = task.finding;
     const shape = `${violation.property}, ${task.fromScratch ? 'from scratch' : 'as it is'}`;
