@@ -12,7 +12,7 @@ const at = (path) => fileURLToPath(new URL(path, import.meta.url));
 
 export function run({ protocol, jobs, runs }) {
   const out = mkdtempSync(join(tmpdir(), 'fivenines-bench-'));
-  const scenario = at(`../../scenarios/hunt/${protocol}.yaml`);
+  const scenario = at(`../../../scenarios/hunt/${protocol}.yaml`);
   const command = ['hunt', scenario, '--runs', String(runs), '--jobs', String(jobs), '--out', out];
   const start = process.hrtime.bigint();
   const { status, stdout, stderr } = spawnSync(process.execPath, [at('../../../dist/program/main.js'), ...command], {

@@ -42,3 +42,9 @@ describe('the costs of recording', () => {
     expect(measure('recording', { subject: 'event', count: 2000 }).events).toBeGreaterThan(4 * 1900);
   });
 });
+
+describe('a hunt', () => {
+  it('finds its scenario', () => {
+    expect(measure('hunt', { protocol: 'raft', jobs: 1, runs: 1 })).toMatchObject({ runs: 1 });
+  });
+});
