@@ -1,9 +1,14 @@
 /** Options as people set them in a scenario: sensible ones, and any others that a file is accepted with. */
 
-import type { Parameter, ParameterValue, ParameterValues, Range } from '../../src/core/parameters.ts';
+import {
+  defaultValues,
+  type Parameter,
+  type ParameterValue,
+  type ParameterValues,
+  type Range,
+} from '../../src/core/parameters.ts';
 import { MILLISECOND, SECOND } from '../../src/core/time.ts';
 import type { Draw } from '../../src/explore/draw/draw.ts';
-import { withDefaultOptions } from '../../src/explore/draw/draw-options.ts';
 import { type LeaseTerms, leaseTerms } from '../../src/explore/elections/lease-terms.ts';
 import { type HuntedAlgorithm, isElection } from '../../src/explore/hunted-algorithm.ts';
 
@@ -22,7 +27,7 @@ export function drawFixedOptions(protocol: HuntedAlgorithm, draw: Draw): Paramet
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     const names = Array.from({ length: 1 + draw.integer(COUNT_MAX) }, () => draw.pick(Object.keys(options)));
     const fixed = Object.fromEntries([...new Set(names)].map((name) => [name, drawValue(options[name], draw)]));
-    const filled = withDefaultOptions(protocol, fixed);
+    const filled = defaultValues(protocol.options, fixed);
     if (isElection(protocol.name) && isRestless(leaseTerms({ protocol: protocol.name, options: fixed }))) continue;
     const sizes = Array.from({ length: VOTERS_MAX }, (_, i) => i + 1);
     if (sizes.some((voters) => protocol.check?.(filled, voters) === undefined)) return fixed;

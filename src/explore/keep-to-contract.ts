@@ -12,12 +12,11 @@
  * - operations are few enough for their history to be checked in no time.
  */
 
-import type { Range } from '../core/parameters.ts';
+import { defaultValues, type Range } from '../core/parameters.ts';
 import { sameData } from '../core/same-data.ts';
 import { MILLISECOND, MINUTE } from '../core/time.ts';
 import { faultKinds } from '../faults/registry.ts';
 import { driftBoundOf } from './draw/draw-configuration.ts';
-import { withDefaultOptions } from './draw/draw-options.ts';
 import {
   bearsTheDeaf,
   boundOfLiveness,
@@ -67,7 +66,7 @@ export const endOfTroubles = ({ healing, faults, duration }: Plan): number =>
 export function keepToContract(plan: Plan, end: number, space: HuntSpace, protocol: HuntedAlgorithm): Plan {
   if (isDetector(protocol.name)) return keepToDetector(plan, end, space, protocol);
   if (isElection(protocol.name)) return keepToElection(plan, end, protocol);
-  const options = withDefaultOptions(protocol, plan.options);
+  const options = defaultValues(protocol.options, plan.options);
   const rhythm = rhythmOf(options, plan);
   const before = <T extends { readonly at: number }>(list: readonly T[], most: number): T[] =>
     list
@@ -121,7 +120,7 @@ const SOUGHT = 4 * MINUTE;
 
 /** Nobody calls and nobody leads: who should be the leader is the first member. */
 function keepToDetector(plan: Plan, end: number, space: HuntSpace, protocol: HuntedAlgorithm): Plan {
-  const options = withDefaultOptions(protocol, plan.options);
+  const options = defaultValues(protocol.options, plan.options);
   const rhythm = rhythmOf(options, plan);
   const faults = steadyClocks(plan.faults, driftBoundOf(protocol, options, space))
     .filter(({ kind, at }) => kind !== 'heal' && at < end && !faultKinds.get(kind)?.losesData)
@@ -152,7 +151,7 @@ const RECONNECTED = 2 * MINUTE;
 function keepToElection(plan: Plan, end: number, protocol: HuntedAlgorithm): Plan {
   const prompt = (delay: Range): Range => (delay.max <= PROMPT ? delay : { min: PROMPT, max: PROMPT });
   const timely: Plan = { ...plan, latency: prompt(plan.latency), fsync: prompt(plan.fsync), transport: 'stream' };
-  const rhythm = rhythmOf(withDefaultOptions(protocol, plan.options), timely);
+  const rhythm = rhythmOf(defaultValues(protocol.options, plan.options), timely);
   const borne = plan.faults.filter(({ kind, at }) => {
     const { losesData, mayHalt } = faultKinds.get(kind) ?? {};
     return kind !== 'heal' && at < end && !losesData && !mayHalt;

@@ -1,6 +1,6 @@
 /** Typed access to parameter values that were validated against their descriptors. */
 import type { DistributionSpec } from '../core/distributions/distribution.ts';
-import type { Parameters, ParameterValue, ParameterValues } from '../core/parameters.ts';
+import { defaultValues, type Parameters, type ParameterValues } from '../core/parameters.ts';
 
 const wrong = (name: string, expected: string): RangeError => new RangeError(`parameter ${name} must be ${expected}`);
 
@@ -32,11 +32,8 @@ export const read = {
 export function withDefaults(kind: string, parameters: Parameters, given: ParameterValues): ParameterValues {
   const unknown = Object.keys(given).find((name) => !(name in parameters));
   if (unknown !== undefined) throw new RangeError(`${kind} has no parameter ${unknown}`);
-  const values: Record<string, ParameterValue> = {};
-  for (const [name, { default: standard, optional }] of Object.entries(parameters)) {
-    const value = given[name] ?? standard;
-    if (value !== undefined) values[name] = value;
-    else if (!optional) throw new RangeError(`${kind} needs the parameter ${name}`);
-  }
+  const values = defaultValues(parameters, given);
+  const missing = Object.keys(parameters).find((name) => !(name in values || parameters[name].optional));
+  if (missing !== undefined) throw new RangeError(`${kind} needs the parameter ${missing}`);
   return values;
 }

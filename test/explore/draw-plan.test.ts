@@ -2,11 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { multiPaxos } from '../../src/algorithms/consensus/multi-paxos/multi-paxos.ts';
 import { raft } from '../../src/algorithms/consensus/raft/raft.ts';
-import type { ParameterValues } from '../../src/core/parameters.ts';
+import { defaultValues, type ParameterValues } from '../../src/core/parameters.ts';
 import { randomStream } from '../../src/core/random/random-stream.ts';
 import { createDraw } from '../../src/explore/draw/draw.ts';
 import { drawConfiguration } from '../../src/explore/draw/draw-configuration.ts';
-import { withDefaultOptions } from '../../src/explore/draw/draw-options.ts';
 import { MOTIFS } from '../../src/explore/draw/motifs.ts';
 import { drawPlan } from '../../src/explore/draw-plan.ts';
 import { endOfTroubles, keepsToContract, keepToContract, OPERATIONS_MAX } from '../../src/explore/keep-to-contract.ts';
@@ -25,7 +24,7 @@ const inOrder = (list: readonly { readonly at: number }[]): boolean =>
 
 function expectWellFormed(plan: Plan): void {
   expect(keepsToContract(plan, RAFT, raft)).toBe(true);
-  expect(raft.check?.(withDefaultOptions(raft, plan.options))).toBeUndefined();
+  expect(raft.check?.(defaultValues(raft.options, plan.options))).toBeUndefined();
   const end = plan.healing?.at ?? plan.duration;
   for (const list of [plan.faults, plan.orders, plan.operations]) {
     expect(inOrder(list)).toBe(true);
@@ -82,7 +81,7 @@ describe('drawPlan', () => {
     const space = { ...RAFT, protocol: 'multi-paxos', messageKinds: [], carriers: ['multi-paxos/accept'] };
     const plans = Array.from({ length: 300 }, (_, seed) => drawPlan(space, seed));
     for (const { options, voters, orders, healing } of plans) {
-      const filled = withDefaultOptions(multiPaxos, options);
+      const filled = defaultValues(multiPaxos.options, options);
       expect(multiPaxos.check?.(filled, voters)).toBeUndefined();
       expect(areSpared(healing?.without ?? [], { voters, orders }, filled)).toBe(true);
     }

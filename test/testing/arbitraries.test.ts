@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { multiPaxos } from '../../src/algorithms/consensus/multi-paxos/multi-paxos.ts';
 import { raft } from '../../src/algorithms/consensus/raft/raft.ts';
-import { withDefaultOptions } from '../../src/explore/draw/draw-options.ts';
+import { defaultValues } from '../../src/core/parameters.ts';
 import {
   configurations,
   faultSchedules,
@@ -151,7 +151,7 @@ describe('what is drawn', () => {
 
   it('has options that work together', () => {
     fc.assert(
-      fc.property(configurations(raft), (options) => raft.check?.(withDefaultOptions(raft, options)) === undefined),
+      fc.property(configurations(raft), (options) => raft.check?.(defaultValues(raft.options, options)) === undefined),
       { seed: 1, numRuns: 200 },
     );
   });

@@ -1,11 +1,11 @@
 /** What a run is made of before anything happens in it: sizes, options, network and disks, from fast to barely bearable. */
-import type { ParameterValues, Range } from '../../core/parameters.ts';
+import { defaultValues, type ParameterValues, type Range } from '../../core/parameters.ts';
 import { MILLISECOND } from '../../core/time.ts';
 import type { HuntSpace } from '../hunt-space.ts';
 import { type HuntedAlgorithm, isDetector, takesMembershipOrders } from '../hunted-algorithm.ts';
 import type { Plan } from '../plan.ts';
 import type { Draw } from './draw.ts';
-import { drawOptions, withDefaultOptions } from './draw-options.ts';
+import { drawOptions } from './draw-options.ts';
 import type { Wishes } from './motif.ts';
 import { keepsItsLeader, patienceOf, type Rhythm, rhythmOf } from './rhythm-of.ts';
 
@@ -82,7 +82,7 @@ export function drawConfiguration(
   const rules = { fixed: space.options, wished: wishes.options ?? {}, voters };
   let options = drawOptions(protocol, rules, draw);
   if (wishes.quick === true && isRestless(protocol, options)) options = drawOptions(protocol, rules, draw);
-  const patience = patienceOf(withDefaultOptions(protocol, options));
+  const patience = patienceOf(defaultValues(protocol.options, options));
   // A detector owes no truth about members whose answers are late.
   const quick = wishes.quick === true || isDetector(protocol.name);
   const latency = wishes.steadyLinks ? drawSteady(draw) : drawLatency(patience, draw, { ...wishes, quick });
@@ -94,11 +94,11 @@ export function drawConfiguration(
 
 /** Leaders would not last, though messages and disks are quick. */
 const isRestless = (protocol: HuntedAlgorithm, options: ParameterValues): boolean =>
-  !keepsItsLeader(rhythmOf(withDefaultOptions(protocol, options), QUICK));
+  !keepsItsLeader(rhythmOf(defaultValues(protocol.options, options), QUICK));
 
 /** Clusters that a file with these options would be accepted for. */
 function sizesFor(protocol: HuntedAlgorithm, fixed: ParameterValues): readonly Size[] {
-  const options = withDefaultOptions(protocol, fixed);
+  const options = defaultValues(protocol.options, fixed);
   const works = ({ voters }: Size): boolean => protocol.check?.(options, voters) === undefined;
   const usual = SIZES.filter(works);
   if (usual.length > 0) return usual;
@@ -115,7 +115,7 @@ export function configurationOf(
   space: Pick<HuntSpace, 'driftBound'> = {},
 ): DrawnConfiguration {
   const { options, voters, spares, transport, latency, fsync } = plan;
-  const filled = withDefaultOptions(protocol, options);
+  const filled = defaultValues(protocol.options, options);
   const rhythm = rhythmOf(filled, plan);
   const driftBound = driftBoundOf(protocol, filled, space);
   return { protocol: plan.protocol, options, voters, spares, transport, latency, fsync, rhythm, driftBound };

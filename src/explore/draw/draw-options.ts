@@ -86,20 +86,11 @@ function withoutConflicts(
   fixed: ParameterValues,
   voters: number,
 ): ParameterValues {
-  const conflict = protocol.check?.(withDefaultOptions(protocol, options), voters);
+  const conflict = protocol.check?.(defaultValues(protocol.options, options), voters);
   if (conflict === undefined) return options;
   const given = Object.keys(options).filter((name) => !(name in fixed));
   const blamed = given.find((name) => name === conflict.option) ?? given[given.length - 1];
   if (blamed === undefined) return fixed;
   const { [blamed]: _, ...rest } = options;
   return withoutConflicts(protocol, rest, fixed, voters);
-}
-
-export function withDefaultOptions(protocol: HuntedAlgorithm, options: ParameterValues): ParameterValues {
-  const values: Record<string, ParameterValue> = {};
-  for (const [name, { default: standard }] of Object.entries(protocol.options)) {
-    const value = options[name] ?? standard;
-    if (value !== undefined) values[name] = value;
-  }
-  return values;
 }

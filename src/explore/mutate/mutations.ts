@@ -1,10 +1,10 @@
 /** All steps by which plans are changed. */
 
-import type { ParameterValue, ParameterValues } from '../../core/parameters.ts';
+import { defaultValues, type ParameterValue, type ParameterValues } from '../../core/parameters.ts';
 import { faultKinds } from '../../faults/registry.ts';
 import type { Draw } from '../draw/draw.ts';
 import { drawFsync, drawLatency } from '../draw/draw-configuration.ts';
-import { changeOption, withDefaultOptions } from '../draw/draw-options.ts';
+import { changeOption } from '../draw/draw-options.ts';
 import { motifsFor } from '../draw/motifs.ts';
 import { patienceOf } from '../draw/rhythm-of.ts';
 import { LEADER } from '../draw/stage.ts';
@@ -40,7 +40,7 @@ export const changeConfiguration: Mutation = {
   weight: 4,
   apply(plan, { draw, space, protocol }) {
     const way = draw.integer(8);
-    const patience = patienceOf(withDefaultOptions(protocol, plan.options));
+    const patience = patienceOf(defaultValues(protocol.options, plan.options));
     if (way === 0) return { ...plan, latency: drawLatency(patience, draw) };
     if (way === 1) return { ...plan, fsync: drawFsync(patience, draw) };
     if (way === 2) return { ...plan, transport: plan.transport === 'stream' ? 'datagram' : 'stream' };

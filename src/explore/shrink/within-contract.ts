@@ -2,9 +2,9 @@
  * What a protocol is owed in return for its promises. A candidate that breaks a rule which the plan it came from kept is
  * no counterexample: a correct protocol might fail there as well.
  */
+import { defaultValues } from '../../core/parameters.ts';
 import { faultKinds } from '../../faults/registry.ts';
 import { driftBoundOf } from '../draw/draw-configuration.ts';
-import { withDefaultOptions } from '../draw/draw-options.ts';
 import {
   bearsTheDeaf,
   boundOfLiveness,
@@ -26,7 +26,7 @@ const inTime: Rule = ({ faults, orders, operations, duration }) =>
   [...faults, ...orders, ...operations].every(({ at }) => at >= 0 && at < duration);
 
 const optionsWorkTogether: Rule = ({ options, voters }, protocol) =>
-  protocol.check?.(withDefaultOptions(protocol, options), voters) === undefined;
+  protocol.check?.(defaultValues(protocol.options, options), voters) === undefined;
 
 /** Clocks drift within the bound, each under one fault. */
 const clocksBorne: Rule = ({ faults, options }, protocol) => {
@@ -34,7 +34,7 @@ const clocksBorne: Rule = ({ faults, options }, protocol) => {
     const strains = faultKinds.get(kind)?.strains;
     return strains?.what === 'clock' ? [{ groups, rate: parameters[strains.parameter] }] : [];
   });
-  const bound = driftBoundOf(protocol, withDefaultOptions(protocol, options));
+  const bound = driftBoundOf(protocol, defaultValues(protocol.options, options));
   const machines = drifts.flatMap(({ groups }) => groups.flatMap(partsOf));
   const rates = drifts.map(({ rate }) => (typeof rate === 'number' ? Math.abs(rate) : bound));
   return rates.every((rate) => rate <= bound) && new Set(machines).size === machines.length;
@@ -60,7 +60,7 @@ const livenessOwed: Rule = (plan, protocol) => {
   const { healing, faults, orders, options, duration } = plan;
   if (healing === undefined || healing.within <= 0 || healing.at + healing.within > duration) return false;
   if ([...faults, ...orders].some(({ at }) => at > healing.at)) return false;
-  const filled = withDefaultOptions(protocol, options);
+  const filled = defaultValues(protocol.options, options);
   if (healing.deaf === true && (!bearsTheDeaf(filled) || orders.some(changesVoters))) return false;
   if (!areSpared(healing.without, plan, filled)) return false;
   return keepsItsLeader(rhythmOf(filled, plan));
@@ -89,5 +89,5 @@ export function withItsBound(candidate: Plan, original: Plan): Plan {
 
 function boundOf(plan: Plan): number {
   const protocol = findHunted(plan.protocol);
-  return protocol === undefined ? 0 : boundOfLiveness(rhythmOf(withDefaultOptions(protocol, plan.options), plan));
+  return protocol === undefined ? 0 : boundOfLiveness(rhythmOf(defaultValues(protocol.options, plan.options), plan));
 }

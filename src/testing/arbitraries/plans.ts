@@ -1,11 +1,10 @@
 /** Whole runs with every choice uniform within given bounds. For finding bugs, `huntedPlans` is the better source. */
 
 import * as fc from 'fast-check';
-import type { ParameterValues } from '../../core/parameters.ts';
+import { defaultValues, type ParameterValues } from '../../core/parameters.ts';
 import { optionsArbitrary } from '../../explore/arbitraries/options-arbitrary.ts';
 import { planArbitrary } from '../../explore/arbitraries/plan-arbitrary.ts';
 import { DEFAULT_LIMITS, type PlanLimits } from '../../explore/arbitraries/plan-limits.ts';
-import { withDefaultOptions } from '../../explore/draw/draw-options.ts';
 import { type StoreAlgorithm, withAlgorithm } from '../../explore/hunted-algorithm.ts';
 import type { Plan } from '../../explore/plan.ts';
 
@@ -32,7 +31,7 @@ export const plans = (protocol: StoreAlgorithm, bounds: PlanBounds = {}): fc.Arb
  */
 export const configurations = (protocol: StoreAlgorithm): fc.Arbitrary<ParameterValues> =>
   optionsArbitrary(protocol.options).filter(
-    (options) => protocol.check?.(withDefaultOptions(protocol, options)) === undefined,
+    (options) => protocol.check?.(defaultValues(protocol.options, options)) === undefined,
   );
 
 /** Every bound of `plans` can be set; what is not set has a default that suits any protocol. */

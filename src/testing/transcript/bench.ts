@@ -12,10 +12,9 @@ import type {
   StorageError,
   TimerId,
 } from '../../algorithms/environment.ts';
-import type { ParameterValues } from '../../core/parameters.ts';
+import { defaultValues, type ParameterValues } from '../../core/parameters.ts';
 import { type RandomStream, randomStream } from '../../core/random/random-stream.ts';
 import { MILLISECOND, type Micros } from '../../core/time.ts';
-import { withDefaultOptions } from '../../explore/draw/draw-options.ts';
 import { type BenchDisk, createBenchDisk } from './bench-disk.ts';
 import { type BenchNetwork, createBenchNetwork, type MessageInFlight } from './bench-network.ts';
 import { describeCommand, describeEvent, describeMessage, describePosition, replicaName } from './describe.ts';
@@ -98,7 +97,7 @@ export function createBench(
   const members = setup.voters + setup.learners;
   const voters = Array.from({ length: setup.voters }, (_, id) => id);
   const learners = Array.from({ length: setup.learners }, (_, i) => setup.voters + i);
-  const options = withDefaultOptions(protocol, setup.options);
+  const options = defaultValues(protocol.options, setup.options);
   const network = createBenchNetwork();
   const messageText = describe.describeMessage ?? describeMessage;
   const eventText = describe.describeEvent ?? describeEvent;

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { drawFixedOptions } from '../../../bench/zoo/draw-fixed-options.ts';
 import { huntCorrect } from '../../../bench/zoo/hunt-correct.ts';
 import { consensusProtocols } from '../../../src/algorithms/consensus/registry.ts';
+import { defaultValues } from '../../../src/core/parameters.ts';
 import { randomStream } from '../../../src/core/random/random-stream.ts';
 import { createDraw } from '../../../src/explore/draw/draw.ts';
-import { withDefaultOptions } from '../../../src/explore/draw/draw-options.ts';
 import { drawPlan } from '../../../src/explore/draw-plan.ts';
 import { huntedAlgorithms, isElection } from '../../../src/explore/hunted-algorithm.ts';
 import { NOTHING_LEARNT } from '../../../src/explore/learn-messages.ts';
@@ -23,7 +23,7 @@ describe.each(hunted)('$name under options that a user has fixed', (protocol) =>
       const options = drawFixedOptions(protocol, createDraw(randomStream(seed, 'fixed')));
       const plan = drawPlan({ protocol: protocol.name, options, beyond: false, ...NOTHING_LEARNT }, seed);
       expect(plan.options).toMatchObject(options);
-      expect(protocol.check?.(withDefaultOptions(protocol, plan.options), plan.voters)).toBeUndefined();
+      expect(protocol.check?.(defaultValues(protocol.options, plan.options), plan.voters)).toBeUndefined();
     }
   });
 
