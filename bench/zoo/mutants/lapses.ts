@@ -1,17 +1,8 @@
 /** A case that was not thought of, or one quantity taken for another. Written by a model that had not read the hunter. */
+
 import type { Mutant } from '../mutant.ts';
 import { slipsIn } from '../slip.ts';
-
-const LOST = [
-  'commit-quorum',
-  'durable-acknowledgement',
-  'leader-completeness',
-  'state-machine-agreement',
-  'linearizability',
-];
-const SPLIT = [...LOST, 'quorum-intersection', 'configuration-agreement', 'election-safety'];
-const STALE_READ = ['linearizability'];
-const STUCK = ['liveness', 'bounded-response'];
+import { LOST, SPLIT, STALE_READ, STUCK } from '../symptoms.ts';
 
 const raft = slipsIn('raft');
 const paxos = slipsIn('multi-paxos');

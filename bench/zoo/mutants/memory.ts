@@ -1,8 +1,9 @@
 /** What a replica takes for news though it is old, forgets though somebody counts on it, or believes to be on its disk. */
+
 import type { Mutant } from '../mutant.ts';
 import { slipsIn } from '../slip.ts';
+import { STALE_READ } from '../symptoms.ts';
 
-const STALE_READ = ['linearizability'];
 const LOST = ['leader-completeness', 'state-machine-agreement', 'durable-acknowledgement', 'commit-quorum', 'halted'];
 
 const { patch, slip } = slipsIn('raft');

@@ -1,19 +1,11 @@
 /** Rules that hold in the usual case, taken to hold in all. Written by a model that had not read the hunter. */
+
 import type { Mutant } from '../mutant.ts';
 import { slipsIn } from '../slip.ts';
+import { LOST, SPLIT, STALE_READ, STUCK } from '../symptoms.ts';
 
-const LOST = [
-  'commit-quorum',
-  'durable-acknowledgement',
-  'leader-completeness',
-  'state-machine-agreement',
-  'linearizability',
-];
-const SPLIT = [...LOST, 'quorum-intersection', 'configuration-agreement', 'election-safety'];
 const TWO_VOTES = ['one-vote-per-term', 'election-safety', 'halted', 'log-matching', ...LOST];
 const TWICE = ['session-exactly-once', 'linearizability'];
-const STALE_READ = ['linearizability'];
-const STUCK = ['liveness', 'bounded-response'];
 
 const raft = slipsIn('raft');
 const paxos = slipsIn('multi-paxos');

@@ -1,6 +1,8 @@
 /** One thing taken for another that looks like it: accepted for chosen, known for in force, one clock for the other. */
+
 import type { Mutant } from '../mutant.ts';
 import { slipsIn } from '../slip.ts';
+import { STALE_READ } from '../symptoms.ts';
 
 const AGREEMENT = [
   'state-machine-agreement',
@@ -12,7 +14,6 @@ const AGREEMENT = [
   'halted',
   'exception',
 ];
-const STALE_READ = ['linearizability'];
 
 const raft = slipsIn('raft');
 const paxos = slipsIn('multi-paxos');

@@ -1,16 +1,8 @@
 /** What holds until a leader changes, or until a second thing goes wrong at the right moment. Written without a look at the hunter. */
+
 import type { Mutant } from '../mutant.ts';
 import { slipsIn } from '../slip.ts';
-
-const LOST = [
-  'commit-quorum',
-  'durable-acknowledgement',
-  'leader-completeness',
-  'state-machine-agreement',
-  'linearizability',
-];
-const STALE_READ = ['linearizability'];
-const STUCK = ['liveness', 'bounded-response'];
+import { LOST, STALE_READ, STUCK } from '../symptoms.ts';
 
 const raft = slipsIn('raft');
 const paxos = slipsIn('multi-paxos');

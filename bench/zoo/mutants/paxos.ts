@@ -1,5 +1,7 @@
 /** Multi-Paxos: what acceptors must remember, what proposers must ask, who decides. */
+
 import type { Mutant, Patch } from '../mutant.ts';
+import { STALE_READ } from '../symptoms.ts';
 
 const FOLDER = 'algorithms/consensus/multi-paxos';
 /** An agreement that broke shows first wherever it is looked at first. */
@@ -14,7 +16,6 @@ const AGREEMENT = [
   'exception',
 ];
 const PROMISE = ['promise-kept', 'ballot-monotonicity', 'election-safety', 'monotonic-term', ...AGREEMENT];
-const STALE_READ = ['linearizability'];
 
 const patch = (file: string, find: string, replace: string): Patch => ({ file: `${FOLDER}/${file}`, find, replace });
 

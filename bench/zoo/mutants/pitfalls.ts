@@ -1,18 +1,10 @@
 /** Code that reads well and passes a quiet day. Written by a model that had not read the hunter. */
+
 import type { Mutant } from '../mutant.ts';
 import { slipsIn } from '../slip.ts';
+import { LOST, SPLIT, STALE_READ, STUCK } from '../symptoms.ts';
 
-const LOST = [
-  'commit-quorum',
-  'durable-acknowledgement',
-  'leader-completeness',
-  'state-machine-agreement',
-  'linearizability',
-];
-const SPLIT = [...LOST, 'quorum-intersection', 'configuration-agreement', 'election-safety'];
 const TWO_VOTES = ['one-vote-per-term', 'election-safety', 'halted', 'log-matching', 'promise-kept', ...LOST];
-const STALE_READ = ['linearizability'];
-const STUCK = ['liveness', 'bounded-response'];
 const SESSIONS = 'algorithms/state-machine/session-table.ts';
 
 const raft = slipsIn('raft');

@@ -1,5 +1,7 @@
 /** Reads and clients. */
+
 import type { Mutant } from '../mutant.ts';
+import { STALE_READ } from '../symptoms.ts';
 
 const ELECTION = 'algorithms/consensus/raft/election.ts';
 const HEARTBEAT = 'algorithms/consensus/raft/heartbeat.ts';
@@ -7,8 +9,6 @@ const KEY_VALUE = 'algorithms/state-machine/key-value.ts';
 const OPTIONS = 'algorithms/consensus/raft/options.ts';
 const READS = 'algorithms/consensus/raft/reads.ts';
 const TRANSFER = 'algorithms/consensus/raft/transfer.ts';
-
-const STALE_READ = ['linearizability'];
 
 export const reads: readonly Mutant[] = [
   {

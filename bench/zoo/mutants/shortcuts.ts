@@ -1,17 +1,10 @@
 /** A step that seemed needless, or state that outlives its leadership. Written without a look at the hunter. */
+
 import type { Mutant } from '../mutant.ts';
 import { type SlipWriter, slipsIn } from '../slip.ts';
+import { LOST, STALE_READ, STUCK } from '../symptoms.ts';
 
-const LOST = [
-  'commit-quorum',
-  'durable-acknowledgement',
-  'leader-completeness',
-  'state-machine-agreement',
-  'linearizability',
-];
 const PROMISE = ['promise-kept', 'ballot-monotonicity', 'monotonic-term', ...LOST];
-const STALE_READ = ['linearizability'];
-const STUCK = ['liveness', 'bounded-response'];
 
 const raft = slipsIn('raft');
 const paxos = slipsIn('multi-paxos');

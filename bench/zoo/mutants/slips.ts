@@ -2,8 +2,10 @@
  * Slips in Raft that nobody may have shipped yet, and that are easily made when these very files are written: a field that is not reset, a
  * guard that is missing, a comparison that is off by one, a timer that is not armed again.
  */
+
 import type { Mutant } from '../mutant.ts';
 import { slipsIn } from '../slip.ts';
+import { STALE_READ } from '../symptoms.ts';
 
 const LOST_ENTRY = [
   'leader-completeness',
@@ -14,7 +16,6 @@ const LOST_ENTRY = [
 ];
 const TWO_LEADERS = ['election-safety', 'one-vote-per-term'];
 const TWO_QUORUMS = ['configuration-agreement', 'quorum-intersection', 'election-safety', ...LOST_ENTRY];
-const STALE_READ = ['linearizability'];
 const STUCK = ['liveness'];
 
 const { patch, slip } = slipsIn('raft');
