@@ -60,8 +60,9 @@ export function composeScheduler(capacities: readonly Resources[], parts: Schedu
   const gangOf = (task: RunningTask): readonly RunningTask[] => gangs.get(task.gang) ?? [task];
 
   function start(task: WaitingTask, machine: MachineBook): RunningTask {
+    // Not spread: in Node 20 every copy would have a shape of its own.
     const { id, job, user, jobClass, priority, demand, submittedAt, gang, avoid } = task;
-    const started = {
+    const started: RunningTask = {
       id,
       job,
       user,
