@@ -4,11 +4,12 @@
  * answers. All files lie in one folder, so that a thread's file is found beside whoever starts it. Program and library share
  * their modules: what a plug-in registers by the library is known to the program.
  */
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { exit } from 'node:process';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'rolldown';
-import { precompile } from './precompile.mjs';
+import { hasBytecode, precompile } from './precompile.mjs';
 
 const OUTPUT = 'dist/program';
 const THREADS = [
@@ -49,6 +50,21 @@ const ALIAS = {
   'string-width': fileURLToPath(new URL('cli/string-width.mjs', import.meta.url)),
   yaml: inPackages('yaml/browser/index.js'),
 };
+
+/** Written last. */
+const LICENCES = join(OUTPUT, 'LICENCES.txt');
+
+/** `npm ci` builds, and so does whatever is called next. Folders count too: they change when a file goes. */
+function isUpToDate() {
+  const changed = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs;
+  const sources = readdirSync('src', { recursive: true }).map((name) => join('src', name));
+  const built = changed(LICENCES);
+  return (
+    hasBytecode(pathToFileURL(join(OUTPUT, 'start.js'))) &&
+    ['src', ...sources, 'package.json', 'node_modules/.package-lock.json'].every((path) => changed(path) < built)
+  );
+}
+if (isUpToDate()) exit();
 
 const { output } = await build({
   input: ENTRIES,
@@ -110,4 +126,4 @@ const licences = [...packages].sort().map((folder) => {
     file !== undefined && existsSync(join(folder, file)) ? readFileSync(join(folder, file), 'utf8') : license;
   return `${name}\n\n${text.trim()}\n`;
 });
-writeFileSync(join(OUTPUT, 'LICENCES.txt'), licences.join(`\n${'-'.repeat(80)}\n\n`));
+writeFileSync(LICENCES, licences.join(`\n${'-'.repeat(80)}\n\n`));

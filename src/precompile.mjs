@@ -3,8 +3,14 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { setFlagsFromString } from 'node:v8';
 import { Script } from 'node:vm';
 import { init, parse } from 'es-module-lexer';
-import { bytecodeOf, scriptOf } from '../dist/node/precompiled.js';
+import { bytecodeOf, isPrecompiled, scriptOf } from '../dist/node/precompiled.js';
 import { tuneEngine } from '../dist/node/tune-engine.js';
+
+/** Later versions keep what they have compiled by themselves. */
+const IS_NEEDED = process.versions.node.startsWith('20.');
+
+/** For this very engine, if it needs any. */
+export const hasBytecode = (module) => !IS_NEEDED || isPrecompiled(module);
 
 const META = -2;
 const STATIC = -1;
@@ -35,8 +41,7 @@ function asFunction(text) {
 export async function precompile(modules) {
   const folder = new URL('.', scriptOf(modules[0]));
   rmSync(folder, { recursive: true, force: true });
-  // Later versions keep what they have compiled by themselves.
-  if (!process.versions.node.startsWith('20.')) return;
+  if (!IS_NEEDED) return;
   mkdirSync(folder);
   await init;
   // Every function at once, and not when it is first called.
