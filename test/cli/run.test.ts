@@ -123,7 +123,7 @@ describe('fivenines run', () => {
     [['run', 'small.yaml', '--duration', '3s'], /unknown option --duration: .* --set duration=/],
     [['run', 'small.yaml', './small.yaml'], /small\.yaml is named twice/],
     [['run', '.'], /is a folder, not a file/],
-    [['run', process.execPath], /is not a text file in UTF-8/],
+    [['run', join(PROJECT, 'docs/pictures/run.png')], /is not a text file in UTF-8/],
     [
       ['run', 'small.yaml', '--trace', 'small.yaml/t.json'],
       /cannot write to .*a part of the path is not a folder|EEXIST|in the way/,
