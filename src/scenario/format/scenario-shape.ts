@@ -88,18 +88,19 @@ type ScenarioShape = ReturnType<typeof scenarioShape>;
 
 interface Cached {
   readonly shape: ScenarioShape;
-  /** Registries grow when a plug-in registers. */
-  readonly size: number;
+  /** All that was registered then: plug-ins add to it, and tests put one in the place of another. */
+  readonly entries: readonly unknown[];
 }
 
 const cache = new WeakMap<Vocabulary, Cached>();
 
 /** The shape of the whole file for a vocabulary, built once for each. */
 export const shapeFor = (vocabulary: Vocabulary): ScenarioShape => {
-  const size = Object.values(vocabulary).reduce((sum, names: ReadonlyMap<string, unknown>) => sum + names.size, 0);
+  const entries = Object.values(vocabulary).flatMap((names: ReadonlyMap<string, unknown>) => [...names.values()]);
   const known = cache.get(vocabulary);
-  if (known !== undefined && known.size === size) return known.shape;
+  if (known?.entries.length === entries.length && known.entries.every((entry, i) => entry === entries[i]))
+    return known.shape;
   const shape = scenarioShape(vocabulary);
-  cache.set(vocabulary, { shape, size });
+  cache.set(vocabulary, { shape, entries });
   return shape;
 };
