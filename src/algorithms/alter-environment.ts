@@ -6,6 +6,7 @@ export const alterEnvironment = <M extends Message, R>(
   parts: Partial<Environment<M, R>>,
 ): Environment<M, R> => ({
   self: environment.self,
+  incarnation: environment.incarnation,
   now: () => environment.now(),
   wallClock: () => environment.wallClock(),
   random: () => environment.random(),

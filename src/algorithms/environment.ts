@@ -23,6 +23,11 @@ export interface Message {
 
 export interface Environment<M extends Message = Message, R = unknown> {
   readonly self: ProcessId;
+  /**
+   * How often this process has been started before: 0 at first boot, higher after every restart, also when the disk was wiped. It
+   * stands for the boot id of a real system. Derive request ids from it with `firstId`, which also works where it is absent.
+   */
+  readonly incarnation?: number;
   /** Monotonic local clock: it drifts, but never jumps. */
   now(): Micros;
   /** What the operating system calls the time of day: it drifts, is offset, and jumps. */

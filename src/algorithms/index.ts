@@ -22,6 +22,7 @@ export { detectionAlgorithms, registerDetection } from './detection/registry.ts'
 export type * from './election/election.ts';
 export { electionRecipes, registerElection } from './election/registry.ts';
 export type * from './environment.ts';
+export { firstId } from './incarnation.ts';
 export type * from './protocol-event.ts';
 export type * from './replication/client-request.ts';
 export { registerReplication, replicationSchemes } from './replication/registry.ts';

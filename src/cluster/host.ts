@@ -18,6 +18,8 @@ export class Host implements Endpoint {
   off = false;
   /** To start as soon as its machine goes on: it was switched on during a pause. */
   due = false;
+  /** How often the process has been started. */
+  starts = 0;
   /** The stream goes on over restarts. */
   random: RandomStream | undefined;
   /** Of all processes. */

@@ -49,6 +49,7 @@ export class Life implements Environment<Message, unknown>, Correspondent {
   private readonly clock: number;
   readonly host: Host;
   readonly storage: Storage<unknown>;
+  readonly incarnation: number;
 
   constructor(parts: LifeParts, host: Host) {
     this.self = host.id;
@@ -57,6 +58,7 @@ export class Life implements Environment<Message, unknown>, Correspondent {
     this.clock = host.plan.id;
     this.host = host;
     this.storage = new LifeStorage(this);
+    this.incarnation = host.starts++;
     this.setOpen(host.node.open);
   }
 

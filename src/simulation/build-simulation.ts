@@ -54,9 +54,6 @@ export interface Simulation {
   readonly end: number;
 }
 
-/** Above the numbers of processes, below the most that a session can carry (`SessionStamp`). */
-const FIRST_LOCK_CLIENT = 1_048_576;
-
 /** The machines that a client named `name` sends from, one per zone. */
 const clientNodes = (scenario: Scenario, name: string): NodeId[] =>
   scenario.topology.nodes
@@ -156,14 +153,11 @@ export function assembleSimulation(
         )
       : undefined;
   for (const spec of scenario.jobs ?? []) submitJobs(kernel, spec, seed, named(batches, spec.target).submit);
-  let lockClients = FIRST_LOCK_CLIENT;
-  const nextClient = (): number => lockClients++;
   const workerGroups = servicesOfKind(scenario.services, 'worker-group').map((spec) => {
     const storageNode = overseerNode(scenario.topology.nodes, spec) as NodeId;
     return installWorkerGroup(cluster, kernel, trace, spec, {
       store: named(stores, spec.store),
       storageNode,
-      nextClient,
       seed,
     });
   });

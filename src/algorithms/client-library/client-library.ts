@@ -18,7 +18,10 @@ export interface ClientLibrary {
   readonly summary: string;
   readonly source: string;
   readonly options: Parameters;
-  /** Called for every life of a client machine. `options`: with defaults filled in. */
+  /**
+   * Called for every incarnation of a client process. `environment.self` is the client id for session stamps and operation ids; it
+   * differs in every incarnation. `options`: with defaults filled in.
+   */
   create(
     environment: Environment<Message, unknown>,
     plan: ClientPlan,

@@ -2,6 +2,7 @@
 import { addToRegistry } from '../../core/add-to-registry.ts';
 import { type AlgorithmChoice, defaultValues } from '../../core/parameters.ts';
 import type { Environment, Message } from '../environment.ts';
+import { createClientIdentities } from './client-identity.ts';
 import type { ClientLibrary, ClientObserver, ClientPlan, StoreClient } from './client-library.ts';
 import { sessionClient } from './session-client.ts';
 
@@ -23,10 +24,11 @@ export type ClientFactory = (
   observer: ClientObserver,
 ) => StoreClient;
 
-/** Of the usual one, if none is chosen. RangeError if there is no such library. */
+/** Creates the clients of one store, by default with the session client. RangeError if there is no such library. */
 export function clientFactory(choice: AlgorithmChoice | undefined): ClientFactory {
   const { name, options } = choice ?? { name: sessionClient.name, options: defaultValues(sessionClient.options) };
   const library = libraries.get(name);
   if (library === undefined) throw new RangeError(`unknown client library: ${name}`);
-  return (environment, plan, observer) => library.create(environment, plan, observer, options);
+  const identify = createClientIdentities();
+  return (environment, plan, observer) => library.create(identify(environment), plan, observer, options);
 }

@@ -18,7 +18,7 @@ import type { Environment, Message, ProcessId, TimerId } from '../environment.ts
 export type Standing = 'suspected' | 'failed' | 'cleared';
 
 export interface DetectorEnvironment
-  extends Pick<Environment, 'self' | 'now' | 'random' | 'setTimer' | 'cancelTimer' | 'send'> {
+  extends Pick<Environment, 'self' | 'incarnation' | 'now' | 'random' | 'setTimer' | 'cancelTimer' | 'send'> {
   /** The other members, always in the same order. At the start of each life all are taken to be well. */
   readonly peers: readonly ProcessId[];
   /** From now on this member takes that peer for … Called when it changes its mind, and only then. */

@@ -145,6 +145,7 @@ function createWatch(environment: Environment<Message, unknown>, met: (branch: n
 
   const watched: Environment<Message, unknown> = {
     self,
+    incarnation: environment.incarnation,
     now: () => environment.now(),
     wallClock: () => environment.wallClock(),
     random: () => environment.random(),

@@ -7,6 +7,7 @@
  * what has come to its end, until the manager has heard it.
  */
 import type { Environment, Message, Process, ProcessId } from '../../algorithms/environment.ts';
+import { firstId } from '../../algorithms/incarnation.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
@@ -33,7 +34,8 @@ export function createExecutor(environment: Environment<Message, unknown>, place
   const running = new Map<number, { readonly attempt: TaskAttempt; cores: number }>();
   /** Ends of which the manager may not have heard, by attempt. */
   const unheard = new Map<number, BatchMessage>();
-  let life = 0;
+  /** Identifies the current registration with the manager. */
+  let life = firstId(environment);
 
   const tell = (message: BatchMessage): void => environment.send(manager, message, BATCH_MESSAGE_BYTES);
 
@@ -49,7 +51,7 @@ export function createExecutor(environment: Environment<Message, unknown>, place
   function startAnew(): void {
     for (const id of [...running.keys()]) stop(id, 'failed');
     unheard.clear();
-    life = Math.floor(environment.random() * 4_294_967_296);
+    life++;
     tell({ kind: 'batch/hello', life });
   }
 

@@ -57,6 +57,8 @@ export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: Member
   const living = new Map<NodeId, Detector>();
   /** By member: whom it holds for failed. */
   const failed = new Map<NodeId, Set<NodeId>>();
+  /** Counted here and not by the host, because a control plane restarts its detector within one process. */
+  const starts = new Map<NodeId, number>();
   return {
     name: spec.name,
     spec,
@@ -70,9 +72,12 @@ export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: Member
     begin(node, host, { peers, judge }) {
       const convicted = new Set<NodeId>();
       failed.set(node, convicted);
+      const incarnation = starts.get(node) ?? 0;
+      starts.set(node, incarnation + 1);
       const detector = algorithm.create(
         {
           self: host.self,
+          incarnation,
           peers,
           now: () => host.now(),
           random: () => host.random(),

@@ -8,7 +8,7 @@
 import type { OperationOutcome, StoreClient } from '../../algorithms/client-library/client-library.ts';
 import type { LockAnswer, LockRequest } from '../../algorithms/election/election.ts';
 import { electionRecipes } from '../../algorithms/election/registry.ts';
-import type { Environment, ProcessId } from '../../algorithms/environment.ts';
+import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
@@ -49,8 +49,6 @@ export interface WorkerGroupParts {
   readonly store: ReplicatedStore;
   /** Takes no faults. */
   readonly storageNode: NodeId;
-  /** Numbers the clients of stores; none of them is a process. */
-  readonly nextClient: () => number;
   readonly seed: number;
 }
 
@@ -63,7 +61,7 @@ export function installWorkerGroup(
   parts: WorkerGroupParts,
 ): WorkerGroup {
   const { name: service, nodes, fence } = spec;
-  const { store, storageNode, nextClient, seed } = parts;
+  const { store, storageNode, seed } = parts;
   const recipe = electionRecipes.get(spec.election);
   if (recipe === undefined) throw new RangeError(`unknown election recipe: ${spec.election}`);
   const writeEvery = createDistribution(spec.writeEvery);
@@ -84,7 +82,7 @@ export function installWorkerGroup(
 
   nodes.forEach((node, number) => {
     const name = `${service}@${cluster.topology.nodes[node].name}`;
-    const ask = installLockClient(cluster, { service, node, name, number, store, nextClient, seed }, (call, answer) =>
+    const ask = installLockClient(cluster, { service, node, name, number, store, seed }, (call, answer) =>
       workers[number]?.answered(call, answer),
     );
     const writes = randomStream(seed, `writes/${name}`);
@@ -132,7 +130,7 @@ export function installWorkerGroup(
   };
 }
 
-interface LockClientPlan extends Pick<WorkerGroupParts, 'store' | 'nextClient' | 'seed'> {
+interface LockClientPlan extends Pick<WorkerGroupParts, 'store' | 'seed'> {
   readonly service: string;
   readonly node: NodeId;
   /** Of the worker's process. */
@@ -146,7 +144,7 @@ type Ask = (call: number, request: LockRequest, timeout: Micros) => void;
 /** The client library of the store in a process of its own. What a life has asked is answered in that life only. */
 function installLockClient(
   cluster: Cluster,
-  { service, node, name, number, store, nextClient, seed }: LockClientPlan,
+  { service, node, name, number, store, seed }: LockClientPlan,
   answered: (call: number, answer: LockAnswer) => void,
 ): Ask {
   const random = randomStream(seed, `retry/${name}`);
@@ -163,7 +161,7 @@ function installLockClient(
     create(environment) {
       calls.clear();
       const plan = { ...PATIENCE, replicas, first: number % replicas.length, valueBytes: VALUE_BYTES, random };
-      client = store.createClient(called(environment, nextClient()), plan, {
+      client = store.createClient(environment, plan, {
         invoked({ id }) {
           invoked = id;
         },
@@ -181,23 +179,6 @@ function installLockClient(
     calls.set(invoked, call);
   };
 }
-
-/**
- * The same environment under another number. A client that starts anew has forgotten the numbers of its writes: under its old one
- * the store would take them for repeated.
- */
-const called = (environment: Environment, self: number): Environment => ({
-  self,
-  storage: environment.storage,
-  now: () => environment.now(),
-  wallClock: () => environment.wallClock(),
-  random: () => environment.random(),
-  setTimer: (timer, delay) => environment.setTimer(timer, delay),
-  cancelTimer: (timer) => environment.cancelTimer(timer),
-  send: (to, message, bytes) => environment.send(to, message, bytes),
-  observe: (event) => environment.observe(event),
-  halt: (reason) => environment.halt(reason),
-});
 
 const answerOf = ({ type, value, reason }: OperationOutcome): LockAnswer => {
   if (type === 'ok') return { status: 'ok', value };

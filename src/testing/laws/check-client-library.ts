@@ -168,6 +168,7 @@ function play(library: ClientLibrary, options: ParameterValues, script: readonly
 
   const environment: Environment<Message, unknown> = {
     self: CLIENT,
+    incarnation: 0,
     now: () => now,
     wallClock: () => now,
     random: randomStream(1, 'client'),

@@ -13,7 +13,7 @@ import type {
   TimerId,
 } from '../../algorithms/environment.ts';
 import { defaultValues, type ParameterValues } from '../../core/parameters.ts';
-import { type RandomStream, randomStream } from '../../core/random/random-stream.ts';
+import { randomStream } from '../../core/random/random-stream.ts';
 import { MILLISECOND, type Micros } from '../../core/time.ts';
 import { type BenchDisk, createBenchDisk } from './bench-disk.ts';
 import { type BenchNetwork, createBenchNetwork, type MessageInFlight } from './bench-network.ts';
@@ -110,13 +110,14 @@ export function createBench(
     `${replicaName(from)} ${mark} ${replicaName(to)}`;
   const tell = (replica: BenchReplica, text: string): void => bench.say(`${replicaName(replica.id)}  ${text}`);
 
-  function environmentOf(replica: BenchReplica, random: RandomStream, alive: () => boolean): Environment {
+  function environmentOf(replica: BenchReplica, incarnation: number, alive: () => boolean): Environment {
     const { id, disk } = replica;
     return {
       self: id,
+      incarnation,
       now: () => now,
       wallClock: () => now,
-      random,
+      random: randomStream(setup.seed, `transcript/${replicaName(id)}/${incarnation}`),
       setTimer: (timer, delay) => void replica.timers.set(timer, { due: now + Math.max(0, delay), order: order++ }),
       cancelTimer: (timer) => void replica.timers.delete(timer),
       send(to, message) {
@@ -188,9 +189,8 @@ export function createBench(
     replica.log.clear();
     replica.cells = new Map();
     replica.committed = 0;
-    const random = randomStream(setup.seed, `transcript/${replicaName(replica.id)}/${life}`);
     const consensus = protocol.create(
-      environmentOf(replica, random, () => replica.consensus === consensus && replica.up),
+      environmentOf(replica, life, () => replica.consensus === consensus && replica.up),
       machineOf(replica),
       {
         ...{ voters, learners, options },

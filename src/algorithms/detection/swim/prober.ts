@@ -7,6 +7,7 @@
  */
 import type { Micros } from '../../../core/time.ts';
 import type { ProcessId } from '../../environment.ts';
+import { firstId } from '../../incarnation.ts';
 import type { DetectorEnvironment } from '../detector.ts';
 import type { Awareness } from './awareness.ts';
 import type { News, PingRequest, Signal } from './messages.ts';
@@ -66,7 +67,7 @@ export function createProber(environment: DetectorEnvironment, parts: ProberPart
   const { self } = environment;
   const order = [...opinions.peers];
   let next = order.length;
-  let sequence = 0;
+  let sequence = firstId(environment);
   let probe: Probe | undefined;
   /** A period should have begun while the one before was still going on. */
   let isLate = false;

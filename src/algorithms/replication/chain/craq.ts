@@ -10,6 +10,7 @@
  */
 import type { Parameters } from '../../../core/parameters.ts';
 import type { Message, ProcessId } from '../../environment.ts';
+import { firstId } from '../../incarnation.ts';
 import type { ClientRequest } from '../client-request.ts';
 import { checkGroupOptions, groupOptions, logOptions } from '../common-options.ts';
 import type { ReplicationConfig, ReplicationScheme } from '../replication.ts';
@@ -75,7 +76,7 @@ function createApportionedReads(link: ChainLink, config: ReplicationConfig): Rea
   const dirtyVersions = createDirtyVersions(log, committed);
   /** Reads that wait for the tail's word, by number. */
   const asking = new Map<number, ClientRequest>();
-  let reads = 0;
+  let reads = firstId(environment);
 
   function ask(request: ClientRequest): void {
     asking.set(++reads, request);

@@ -17,6 +17,7 @@
 import type { Micros } from '../../../core/time.ts';
 import type { LogPosition, Quiescence } from '../../consensus/consensus.ts';
 import type { Environment, Message, ProcessId } from '../../environment.ts';
+import { firstId } from '../../incarnation.ts';
 import type { Role } from '../../protocol-event.ts';
 import {
   CONFIGURATION_BYTES,
@@ -184,7 +185,7 @@ export function createGroup(
 ): ReplicaGroup {
   const { self } = environment;
   const state: GroupState = {
-    life: environment.random(),
+    life: firstId(environment),
     configuration: NO_CONFIGURATION,
     informed: false,
     heardAt: new Map(),

@@ -15,6 +15,7 @@
  */
 import type { BalancedRequest } from '../../../algorithms/balancing/balancer.ts';
 import type { Environment, Message, Process, ProcessId, TimerId } from '../../../algorithms/environment.ts';
+import { firstId } from '../../../algorithms/incarnation.ts';
 import {
   createHedgeBudget,
   createRetryBudget,
@@ -72,13 +73,15 @@ export class PoolCaller implements Process {
   private readonly hedgeTime: Micros;
   private readonly requestBytes: number;
   readonly flights = new Flights();
-  private calls = 0;
+  /** The id of the last call; it wraps around at 32 bits. */
+  private calls: number;
   private inFlight = 0;
 
   constructor(environment: Environment<Message, unknown>, plan: CallerPlan, observer: CallerObserver) {
     const { retry, hedge } = plan.policy;
     const { circuitBreaker } = plan.routing;
     this.environment = environment;
+    this.calls = firstId(environment) | 0;
     this.observer = observer;
     this.pool = plan.pool;
     this.policy = plan.policy;

@@ -119,6 +119,7 @@ export function createCallerWorld(script: Script, options: WorldOptions = {}) {
   const environment: Environment<Message, unknown> = {
     self: CALLER,
     now: () => now,
+    incarnation: 0,
     wallClock: () => now,
     random: () => 0.5,
     setTimer(id, delay) {
