@@ -6,8 +6,8 @@ import type { Calendar } from '../compile/calendar.ts';
 import type { RecordingDraft } from '../format/recording-shape.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';
-import { sentences } from '../sentences.ts';
 import { entryOf } from '../yaml/tree.ts';
+import { messages } from './messages.ts';
 import { lineAt, type Recording, readRecording } from './recording/read-recording.ts';
 import { type FileText, isSafePath, type ReadFile, type ScenarioSource, UnreadableRest } from './scenario-source.ts';
 import { lineSource } from './table/read-rows.ts';
@@ -54,7 +54,7 @@ const reportNoLoad = (recording: Recording, draft: RecordingDraft, { calendar, r
         : understood.notInShare > 0
           ? ['nothing is left of it', 'a larger share']
           : ['it ends before the start', 'an earlier start'];
-  reporter.report(draft.file, sentences.noLoad(name, why, expected));
+  reporter.report(draft.file, messages.noLoad(name, why, expected));
 };
 
 /** Rows ascend: the first one that is too late is followed by others. */
@@ -72,7 +72,7 @@ const warnIfBeyondEnd = (
   const start = field.length - field.trimStart().length;
   reporter.warn(
     { source, start, end: Math.max(start + 1, field.trimEnd().length) },
-    sentences.csvBeyondEnd(times.length - late, formatDuration(end)),
+    messages.csvBeyondEnd(times.length - late, formatDuration(end)),
   );
 };
 
@@ -87,7 +87,7 @@ export const readLoad = (draft: RecordingDraft, text: FileText, context: LoadCon
     reportNoLoad(recording, draft, context);
   } catch (error) {
     if (!(error instanceof UnreadableRest)) throw error;
-    reporter.report(file, sentences.unreadableFile(file.text, error.message));
+    reporter.report(file, messages.unreadableFile(file.text, error.message));
   }
   return undefined;
 };
@@ -118,12 +118,12 @@ export const readArrivals = (draft: RecordingDraft, context: ArrivalsContext): A
   const { readFile, reporter } = context;
   const path = file.text;
   if (!isSafePath(path)) {
-    reporter.report(file, sentences.unsafePath(path));
+    reporter.report(file, messages.unsafePath(path));
     return undefined;
   }
   const text = readFile?.(path) ?? { ok: false, message: 'there are no files here' };
   if (!text.ok) {
-    reporter.report(file, sentences.unreadableFile(path, text.message));
+    reporter.report(file, messages.unreadableFile(path, text.message));
     return undefined;
   }
   const recording = readOnce(draft, text, context);

@@ -6,10 +6,10 @@ import { parameterFields } from '../decode/algorithm-shape.ts';
 import { optional, record, required } from '../decode/record.ts';
 import { text } from '../decode/scalars.ts';
 import { expectMap, expectScalar, reportWrongType, type Shape } from '../decode/shape.ts';
+import { messages } from '../files/messages.ts';
 import type { RecordingKind } from '../files/recording/columns.ts';
 import { isCondition } from '../files/recording/row-filter.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import { entryOf, isNothing, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 
 /** As decoded: the file is not read yet. */
@@ -29,7 +29,7 @@ const conditionsOf = (node: TreeNode, reporter: Reporter): readonly string[] | u
   const values = nodes.flatMap((each) => {
     const scalar = expectScalar(each, 'a value, or a condition such as ">= 400"', reporter);
     if (scalar === undefined) return [];
-    if (!isCondition(scalar.text)) reporter.report(scalar, sentences.badCondition(scalar.text));
+    if (!isCondition(scalar.text)) reporter.report(scalar, messages.badCondition(scalar.text));
     return [scalar.text];
   });
   return values.length === nodes.length && values.length > 0 ? values : undefined;
@@ -64,12 +64,12 @@ const checkKeys = (reading: Reading, node: TreeNode, reporter: Reporter) => {
   const keyOf = (key: string) => (node.type === 'map' ? entryOf(node, key)?.key : undefined) ?? node;
   if (reading.counts !== undefined) {
     for (const key of ['time', 'unit', 'dates', 'rate', 'sum'] as const) {
-      if (reading[key] !== undefined) reporter.report(keyOf(key), sentences.notForCounts(key));
+      if (reading[key] !== undefined) reporter.report(keyOf(key), messages.notForCounts(key));
     }
-    if (reading.per === undefined) reporter.report(keyOf('counts'), sentences.countsWithoutPer());
+    if (reading.per === undefined) reporter.report(keyOf('counts'), messages.countsWithoutPer());
   }
   if (reading.end !== undefined && reading.runtime !== undefined)
-    reporter.report(keyOf('end'), sentences.endAndRuntime());
+    reporter.report(keyOf('end'), messages.endAndRuntime());
 };
 
 /** What of a reading was written, without what is absent. */

@@ -5,7 +5,7 @@ import type { Reading } from '../../../workload/arrivals/reading.ts';
 import type { Sentence } from '../../problems/problem.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import type { Span } from '../../problems/source-text.ts';
-import { sentences } from '../../sentences.ts';
+import { messages } from '../messages.ts';
 import type { TableLayout } from '../table/layout.ts';
 import { readRows, type TableRow } from '../table/read-rows.ts';
 import type { Columns, RecordingKind } from './columns.ts';
@@ -90,7 +90,7 @@ export const collectRows = (context: CollectContext): CollectedRows | undefined 
     if (PLAIN.test(text) && (marks.known() === '.' || !text.includes('.'))) return text;
     const read = marks.read(text);
     if (read.contradicts || (read.open !== undefined && openMark !== undefined && read.open !== openMark)) {
-      report(row, field, sentences.mixedMarks(text));
+      report(row, field, messages.mixedMarks(text));
       return undefined;
     }
     if (read.open !== undefined) {
@@ -128,7 +128,7 @@ export const collectRows = (context: CollectContext): CollectedRows | undefined 
     const bare = WITHOUT_UNIT.test(text);
     const parsed = parseRate(bare ? `${text}/s` : text);
     if (parsed.ok) return bare ? parsed.value * perSecond : parsed.value;
-    report(row, field, sentences.csvValue(parsed.message));
+    report(row, field, messages.csvValue(parsed.message));
     return Number.NaN;
   };
 
@@ -140,20 +140,20 @@ export const collectRows = (context: CollectContext): CollectedRows | undefined 
       ? written
       : written.replace(/(?<=\d)[.,'\u2019 \u00a0\u202f](?=\d{3}(?!\d))/g, '');
     const value = /^\d+(?:\.0*)?$/.test(text) ? Number(text) : Number.NaN;
-    if (Number.isNaN(value)) report(row, field, sentences.notACount(written));
+    if (Number.isNaN(value)) report(row, field, messages.notACount(written));
     return value;
   };
 
   const readTasks = (row: TableRow): number => {
     const count = readCount(row, columns.tasks);
-    if (count === 0) report(row, columns.tasks, sentences.noTasks());
+    if (count === 0) report(row, columns.tasks, messages.noTasks());
     return count;
   };
 
   const readRuntime = (row: TableRow, started: Micros): Micros => {
     if (columns.end !== -1) {
       const ended = readTime(row, columns.end, runtimes);
-      if (ended < started) report(row, columns.end, sentences.endsBeforeStart());
+      if (ended < started) report(row, columns.end, messages.endsBeforeStart());
       return ended - started;
     }
     const text = plainText(row, columns.runtime, runtimes);
@@ -173,7 +173,7 @@ export const collectRows = (context: CollectContext): CollectedRows | undefined 
     const time = readTime(row, columns.time, times);
     if (time < earliest) earliest = time;
     if (ascending && clock?.clock !== 'unix' && clock?.clock !== 'date' && time < times[times.length - 1]) {
-      report(row, columns.time, sentences.csvOrder(lines[lines.length - 1], clock?.clock === 'day'));
+      report(row, columns.time, messages.csvOrder(lines[lines.length - 1], clock?.clock === 'day'));
     }
     if (columns.rate !== -1) rates.push(readRate(row, columns.rate));
     if (columns.runtime !== -1 || columns.end !== -1) runtimes.push(readRuntime(row, time));
@@ -189,7 +189,7 @@ export const collectRows = (context: CollectContext): CollectedRows | undefined 
       fields.length < columns.needed ||
       (fields.length > columns.width && fields.slice(columns.width).some((field) => field.trim() !== ''))
     ) {
-      report(row, undefined, sentences.csvColumns(fields.length, expected));
+      report(row, undefined, messages.csvColumns(fields.length, expected));
       return problems < RECORDING_LIMITS.problems;
     }
     const against = filters.find(({ at, passes }) => !passes(fields[at]));
@@ -203,17 +203,14 @@ export const collectRows = (context: CollectContext): CollectedRows | undefined 
       }
     }
     if (times.length <= RECORDING_LIMITS.rows) return problems < RECORDING_LIMITS.problems;
-    report(row, undefined, sentences.csvTooManyRows(RECORDING_LIMITS.rows));
+    report(row, undefined, messages.csvTooManyRows(RECORDING_LIMITS.rows));
     return false;
   };
 
-  readRows(file, pieces, layout, visit, (row, problem) => report(row, undefined, sentences.badRow(problem)));
+  readRows(file, pieces, layout, visit, (row, problem) => report(row, undefined, messages.badRow(problem)));
   if (problems > 0) return undefined;
   if (question !== undefined && marks.known() === undefined) {
-    reporter.report(
-      question.span,
-      sentences.thousandsOrDecimals(question.text, ascending ? { kind, file } : undefined),
-    );
+    reporter.report(question.span, messages.thousandsOrDecimals(question.text, ascending ? { kind, file } : undefined));
     return undefined;
   }
   // A mark that is not the decimal one parted thousands.

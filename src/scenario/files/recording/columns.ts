@@ -3,7 +3,7 @@ import { nearestName } from '../../../core/nearest-name.ts';
 import type { Reading } from '../../../workload/arrivals/reading.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import type { Span } from '../../problems/source-text.ts';
-import { sentences } from '../../sentences.ts';
+import { messages } from '../messages.ts';
 import { columnOf, type TableLayout, type WantedNames } from '../table/layout.ts';
 import { lineSource } from '../table/read-rows.ts';
 import { type ColumnFilter, columnFilter } from './row-filter.ts';
@@ -107,14 +107,14 @@ export const findColumns = (
     const nearest = names && nearestName(name, names);
     reporter.report(
       at(key),
-      names === undefined ? sentences.noHeader(file, name) : sentences.noColumn(file, name, nearest, names),
+      names === undefined ? messages.noHeader(file, name) : messages.noColumn(file, name, nearest, names),
     );
     return -1;
   };
   const usual = usualOf(kind, reading);
   const missing = names === undefined ? [] : usual.filter(({ name }) => columnOf(name, names) === undefined);
   if (missing.length > 0 && names !== undefined) {
-    const sentence = sentences.csvHeader(
+    const sentence = messages.csvHeader(
       missing.map(({ name }) => name),
       names,
       usual,
@@ -137,7 +137,7 @@ export const findColumns = (
   const ends = reading.counts === undefined ? [] : endsOfCounts(reading.counts).map((name) => find(name, 'counts'));
   if (!complete) return undefined;
   if (ends.length > 0 && ends[1] < ends[0]) {
-    reporter.report(at('counts'), sentences.countsBackwards(reading.counts ?? ''));
+    reporter.report(at('counts'), messages.countsBackwards(reading.counts ?? ''));
     return undefined;
   }
   const counts = ends.length === 0 ? undefined : { first: ends[0], length: ends[1] - ends[0] + 1 };

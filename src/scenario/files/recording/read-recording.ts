@@ -9,7 +9,7 @@ import type { Reading } from '../../../workload/arrivals/reading.ts';
 import type { RecordedJobs } from '../../../workload/client.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import type { Span } from '../../problems/source-text.ts';
-import { sentences } from '../../sentences.ts';
+import { messages } from '../messages.ts';
 import type { FileText } from '../scenario-source.ts';
 import { layoutOf, type TableLayout } from '../table/layout.ts';
 import { lineSource } from '../table/read-rows.ts';
@@ -184,7 +184,7 @@ const ratesOf = (
 const reportFilter = (filter: ColumnFilter, wanted: readonly string[], { file, at, reporter }: RecordingContext) => {
   const seen = [...filter.seen].filter((value) => value !== '');
   const nearest = wanted.length === 1 ? nearestName(wanted[0], seen) : undefined;
-  reporter.report(at(`where.${filter.column}`), sentences.noRowPasses(file, filter.column, wanted, seen, nearest));
+  reporter.report(at(`where.${filter.column}`), messages.noRowPasses(file, filter.column, wanted, seen, nearest));
 };
 
 /** Undefined after reporting what is wrong, with line and column in the file where it has one. */
@@ -224,7 +224,7 @@ export const readRecording = (
   if (rows.rows === 0) {
     reporter.report(
       { source: lineSource(file, head.split('\n', 1)[0], 1), start: 0, end: 0 },
-      sentences.csvEmpty(expected),
+      messages.csvEmpty(expected),
     );
     return undefined;
   }
@@ -243,7 +243,7 @@ export const readRecording = (
       ? ratesOf(rows, reading, (line, before) => {
           reporter.report(
             { source: lineSource(file, lineAt(text, line), line), start: 0, end: 1 },
-            sentences.sameTime(before),
+            messages.sameTime(before),
           );
         })
       : // What is counted ends with the last column.

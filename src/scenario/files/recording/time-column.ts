@@ -6,7 +6,7 @@ import { HOUR, MINUTE, type Micros, SECOND } from '../../../core/time.ts';
 import { parseDuration } from '../../../core/units/parse-duration.ts';
 import type { DateOrder, Reading, TimeUnit } from '../../../workload/arrivals/reading.ts';
 import type { Sentence } from '../../problems/problem.ts';
-import { sentences } from '../../sentences.ts';
+import { messages } from '../messages.ts';
 import { parseDate } from './parse-date.ts';
 
 /** `start`: times count from there. The others count from the earliest row. */
@@ -56,7 +56,7 @@ const unixColumn = (unit: TimeUnit): TimeColumn => ({
   clock: 'unix',
   unit,
   read: (text) => (PLAIN.test(text) ? scaled(text, unit) : Number.NaN),
-  why: (text) => sentences.notSuchTime(text, 'a Unix time such as 1772443800, as in the rows above'),
+  why: (text) => messages.notSuchTime(text, 'a Unix time such as 1772443800, as in the rows above'),
 });
 
 const dateColumn = (order: DateOrder | undefined): TimeColumn => ({
@@ -68,8 +68,8 @@ const dateColumn = (order: DateOrder | undefined): TimeColumn => ({
   },
   why: (text) =>
     parseDate(text, order) === 'unclear'
-      ? sentences.unclearDate(text)
-      : sentences.notSuchTime(text, 'a date that there is, such as 2026-03-02 09:30:00'),
+      ? messages.unclearDate(text)
+      : messages.notSuchTime(text, 'a date that there is, such as 2026-03-02 09:30:00'),
 });
 
 /** Days since 30 December 1899, as spreadsheets count them, of this century; what they show as a date, they may save so. */
@@ -85,14 +85,14 @@ const serialColumn: TimeColumn = {
   clock: 'date',
   unit: 'd',
   read: (text) => (PLAIN.test(text) ? Math.round((Number(text) - SERIAL_OF_1970) * 86_400_000) * 1_000 : Number.NaN),
-  why: (text) => sentences.notSuchTime(text, 'a date as spreadsheets count them, such as 46083.5'),
+  why: (text) => messages.notSuchTime(text, 'a date as spreadsheets count them, such as 46083.5'),
 };
 
 const unclearColumn: TimeColumn = {
   clock: 'start',
   unit: undefined,
   read: () => Number.NaN,
-  why: sentences.unclearSerial,
+  why: messages.unclearSerial,
 };
 
 const dayColumn: TimeColumn = {
@@ -102,7 +102,7 @@ const dayColumn: TimeColumn = {
     const [, hours, minutes, seconds = '0'] = TIME_OF_DAY.exec(text) ?? [];
     return Number(hours) * HOUR + Number(minutes) * MINUTE + Math.round(Number(seconds) * SECOND);
   },
-  why: (text) => sentences.notSuchTime(text, 'a time such as 09:30:00, as in the rows above'),
+  why: (text) => messages.notSuchTime(text, 'a time such as 09:30:00, as in the rows above'),
 };
 
 const startColumn = (unit: TimeUnit): TimeColumn => ({
@@ -115,7 +115,7 @@ const startColumn = (unit: TimeUnit): TimeColumn => ({
   },
   why(text) {
     const parsed = parseDuration(BARE.test(text) ? `${text}s` : text);
-    return sentences.csvValue(parsed.ok ? '' : parsed.message);
+    return messages.csvValue(parsed.ok ? '' : parsed.message);
   },
 });
 
