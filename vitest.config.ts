@@ -51,7 +51,7 @@ const compiled: Plugin = {
   name: 'compiled',
   enforce: 'pre',
   resolveId(source, importer) {
-    if (importer === undefined || !source.startsWith('.')) return undefined;
+    if (importer === undefined || !source.startsWith('.') || source.endsWith('.mjs')) return undefined;
     const name = relative(SRC, resolve(dirname(importer), source));
     // The page is compiled for browsers only.
     if (name.startsWith('..') || name.startsWith(join('playground', 'page'))) return undefined;

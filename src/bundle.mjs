@@ -9,6 +9,7 @@ import { basename, join } from 'node:path';
 import { exit } from 'node:process';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'rolldown';
+import { engineId } from './engine-id.mjs';
 import { hasBytecode, precompile } from './precompile.mjs';
 
 const OUTPUT = 'dist/program';
@@ -91,6 +92,8 @@ const { output } = await build({
     chunkFileNames: 'chunk-[hash].js',
   },
 });
+
+writeFileSync(join(OUTPUT, 'engine.json'), `${JSON.stringify({ engine: engineId('.') })}\n`);
 
 const chunks = new Map(output.map((chunk) => [chunk.fileName, chunk]));
 const ofProgram = new Set(['start.js', ...THREADS.map((file) => `${basename(file, '.ts')}.js`)]);

@@ -1,5 +1,6 @@
 /** This call, and this version of the program. */
 import { readFileSync } from 'node:fs';
+import type { Build } from '../node/build.ts';
 import { commandText, wordsWithout } from '../node/command-text.ts';
 
 /** The call as one would type it to have the same again. Who makes it changes nothing, and passwords are nobody's business. */
@@ -12,4 +13,18 @@ export const packagePlace = (path: string): URL => new URL(`../../${path}`, impo
 export function packageVersion(): string {
   const text = readFileSync(packagePlace('package.json'), 'utf8');
   return (JSON.parse(text) as { version: string }).version;
+}
+
+/** The build that is on disk now. An upgrade or a rebuild may have replaced the one that this process loaded. */
+export function installedBuild(): Build {
+  const text = readFileSync(packagePlace('dist/program/engine.json'), 'utf8');
+  return { version: packageVersion(), engine: (JSON.parse(text) as { engine: string }).engine };
+}
+
+let loaded: Build | undefined;
+
+/** The build of this process. */
+export function currentBuild(): Build {
+  loaded ??= installedBuild();
+  return loaded;
 }

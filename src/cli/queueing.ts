@@ -8,7 +8,7 @@ import { connectToQueue, type QueueConnection } from '../node/queue/connection.t
 import type { BrokenRun, QueuedCampaign } from '../node/queue/coordinate.ts';
 import type { GatheredChunks } from '../node/queue/gather.ts';
 import { addressFault } from '../node/queue/redis-address.ts';
-import { commandLine, packageVersion } from './command-line.ts';
+import { commandLine, currentBuild } from './command-line.ts';
 import { EXIT, type ExitCode, explainFailure, UsageError } from './exit.ts';
 import { last } from './options.ts';
 import type { LiveLine } from './terminal.ts';
@@ -70,10 +70,10 @@ export interface ToldCampaign extends QueuedCampaign {
 /** A campaign that is told of on its page and, where somebody has to do something, on standard error. */
 export function tellCampaign(work: CampaignWork, call: CampaignCall): ToldCampaign {
   const { connection, label, folder, plugins, resume, twice, wanted, commandOf, line } = call;
-  const version = packageVersion();
-  const id = campaignId(work, { version, plugins });
+  const build = currentBuild();
+  const id = campaignId(work, { ...build, plugins });
   const about = {
-    version,
+    version: build.version,
     id,
     of: work.of,
     label,
@@ -94,7 +94,7 @@ export function tellCampaign(work: CampaignWork, call: CampaignCall): ToldCampai
   const repeats = { same: 0, differing: [] as string[] };
   return {
     ...{ connection, id, work, resume, repeats, page, ...(twice ? { twice } : {}) },
-    note: { schema: 1, version, of: work.of, label, plugins: describePlugins(plugins) },
+    note: { schema: 2, ...build, of: work.of, label, plugins: describePlugins(plugins) },
     owner: `${hostname()}, ${resolve(folder)}`,
     onProgress: page.update,
     onBroken(broken) {

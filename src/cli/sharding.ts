@@ -4,7 +4,7 @@ import { formatCount } from '../core/units/format-quantity.ts';
 import { commandText } from '../node/command-text.ts';
 import { printShard, type Shard, shardOf } from '../node/shards/shard.ts';
 import { commonWords, type ShardFolder, type ShardNote, writeShardNote } from '../node/shards/shard-note.ts';
-import { packageVersion } from './command-line.ts';
+import { currentBuild } from './command-line.ts';
 import { EXIT, type ExitCode, UsageError } from './exit.ts';
 import { last } from './options.ts';
 
@@ -57,7 +57,7 @@ export function noteShard(
 ): void {
   const words = commonWords(process.argv.slice(2));
   writeShardNote(folder, {
-    ...{ schema: 1, version: packageVersion(), ...about, shard, words },
+    ...{ schema: 2, ...currentBuild(), ...about, shard, words },
     args: { ...args, shard: undefined },
   });
 }

@@ -1,31 +1,32 @@
 /** What lies in a journal and is not taken up, on standard error; nothing where that is of no account. */
 import { formatBytes, formatCount, formatDuration } from '../core/units/format-quantity.ts';
+import { type Build, describeBuild } from '../node/build.ts';
 import type { Amount, FinishedRuns } from '../node/journal/finished-runs.ts';
 import type { HuntJournal } from '../node/journal/hunt-journal.ts';
+import type { ForeignWork } from '../node/journal/journal.ts';
 
 /** Runs that took less altogether are soon made again. */
 const WORTH_SECONDS = 10;
 /** Whoever edits a scenario and runs it again and again does not want to hear of every attempt. */
 const OTHERS_WORTH_SECONDS = 60;
 
-export interface Finished extends Pick<FinishedRuns<never>, 'own' | 'others' | 'lastVersion' | 'movedTo' | 'bytes'> {
+export interface Finished extends Pick<FinishedRuns<never>, 'own' | 'others' | 'foreign' | 'movedTo' | 'bytes'> {
   readonly file: string;
   /** Runs of this call that the journal has, and all of them. */
   readonly there: number;
   readonly wanted: number;
 }
 
-export function tellFinishedRuns(finished: Finished, version: string, resume: boolean): void {
-  const { file, own, others, lastVersion, movedTo, bytes, there, wanted } = finished;
+export function tellFinishedRuns(finished: Finished, build: Build, resume: boolean): void {
+  const { file, own, others, foreign, movedTo, bytes, there, wanted } = finished;
   const say = (text: string) => process.stderr.write(`${text}\n`);
-  if (others.runs > 0) tellSize(file, bytes, say);
+  if (others.runs > 0 || foreign.length > 0) tellSize(file, bytes, say);
   if (movedTo !== undefined) say(`${file} was no journal of finished runs: it is called ${movedTo} now`);
-  if (lastVersion !== undefined && lastVersion !== version && others.runs > 0) {
-    say(`${file} has finished runs of fivenines ${lastVersion}: they stay there, and serve that version only`);
-  } else if (resume && own.runs === 0 && others.runs > 0) {
+  tellForeign(file, foreign, build, resume, (runs) => `${formatCount(runs)} finished run${runs === 1 ? '' : 's'}`);
+  if (resume && own.runs === 0 && others.runs > 0) {
     say(
       `--resume: none of the ${formatCount(others.runs)} finished runs in ${file} serves here. They are of another scenario, ` +
-        'of other --set or --plugin, or of another version of fivenines; they stay there, and all runs are made anew',
+        'or of other --set or --plugin; they stay there, and all runs are made anew',
     );
   }
   if (resume) return;
@@ -41,19 +42,14 @@ export function tellFinishedRuns(finished: Finished, version: string, resume: bo
 const told = ({ seconds }: Amount): string => formatDuration(Math.round(seconds * 10) * 1e5);
 
 /** What lies in the journal of a hunt and is not taken up, on standard error. */
-export function tellHunted(
-  file: string,
-  { there, lastVersion, movedTo, bytes }: Pick<HuntJournal, 'there' | 'lastVersion' | 'movedTo' | 'bytes'>,
-  version: string,
-  resume: boolean,
-): void {
+export function tellHunted(file: string, journal: HuntJournal, build: Build, resume: boolean): void {
   const say = (text: string) => process.stderr.write(`${text}\n`);
+  const { there, foreign, hasOtherHunts, movedTo, bytes } = journal;
   const { runs, seconds, findings } = there;
   tellSize(file, bytes, say);
   if (movedTo !== undefined) say(`${file} was no journal of a hunt: it is called ${movedTo} now`);
-  if (lastVersion !== undefined && lastVersion !== version) {
-    say(`${file} has hunts of fivenines ${lastVersion}: they stay there, and only that version goes on from them`);
-  } else if (resume && lastVersion !== undefined && runs === 0 && findings.length === 0) {
+  tellForeign(file, foreign, build, resume, () => 'hunts');
+  if (resume && hasOtherHunts && runs === 0 && findings.length === 0 && journal.chunks().length === 0) {
     say(
       `--resume: ${file} has nothing of this hunt, only of others: it begins with its first run, and they stay there`,
     );
@@ -64,6 +60,27 @@ export function tellHunted(
       `${file} has the first ${formatCount(runs)} runs of this hunt, which took ${took}: --resume goes on from there`,
     );
   }
+}
+
+/** A checkout that is edited and rebuilt leaves the runs of many engines in one journal. */
+const BUILDS_NAMED_MAX = 3;
+
+/** Names the other builds: at every `--resume`, and otherwise only when this build follows one of them. */
+function tellForeign(
+  file: string,
+  foreign: readonly ForeignWork[],
+  build: Build,
+  resume: boolean,
+  describeWork: (records: number) => string,
+): void {
+  const relevant = foreign.filter(({ isLast }) => resume || isLast);
+  if (relevant.length === 0) return;
+  const named = relevant.slice(-BUILDS_NAMED_MAX).map((each) => `${describeWork(each.records)} of ${each.build}`);
+  if (relevant.length > named.length) named.push(`more of ${relevant.length - named.length} other builds`);
+  process.stderr.write(
+    `${file} has ${named.join(' and ')}. They stay there and are not used: this is ${describeBuild(build)}, ` +
+      'whose results may differ\n',
+  );
 }
 
 /** Until then nobody minds that a journal keeps the work of every scenario that was ever run there. */

@@ -21,6 +21,7 @@ export interface ComparedRun {
 
 export interface ComparisonContext {
   readonly version: string;
+  readonly engine?: string;
   readonly scenario: Comparison['scenario'];
   readonly text: string;
   readonly axes: readonly CompareAxis[];
@@ -48,6 +49,7 @@ export function assembleComparison(runs: readonly ComparedRun[], context: Compar
   return {
     schema: 1,
     version,
+    ...(context.engine === undefined ? {} : { engine: context.engine }),
     scenario,
     text,
     interrupted,

@@ -8,6 +8,8 @@ import type { ScenarioText } from '../measure/result.ts';
 export interface Comparison {
   readonly schema: 1;
   readonly version: string;
+  /** Hash of the code that made the runs. Absent in files of version 0.1.0. */
+  readonly engine?: string;
   readonly scenario: ScenarioText & { readonly name: string; readonly description: string };
   /** What to look at, what one should see, and the literature: as the file's `compare:` says. */
   readonly text: string;

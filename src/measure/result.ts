@@ -730,6 +730,8 @@ export interface UsedPlugin {
 export interface Result {
   readonly schema: 1;
   readonly version: string;
+  /** Hash of the code that made the runs. Absent in files of version 0.1.0. */
+  readonly engine?: string;
   readonly scenario: ScenarioText & {
     readonly name: string;
     readonly durationSeconds: number;

@@ -14,13 +14,14 @@ export interface FinishedRun {
 export function assembleResult(
   scenario: Scenario,
   finished: readonly FinishedRun[],
-  context: Pick<Result, 'version' | 'interrupted'> & Pick<ScenarioText, 'text' | 'overrides' | 'plugins'>,
+  context: Pick<Result, 'version' | 'engine' | 'interrupted'> & Pick<ScenarioText, 'text' | 'overrides' | 'plugins'>,
 ): Result {
   const runs = finished.map(({ result }) => result);
   const summary = summarize(runs);
   return {
     schema: 1,
     version: context.version,
+    ...(context.engine === undefined ? {} : { engine: context.engine }),
     scenario: {
       name: scenario.name,
       sha256: scenario.sha256,

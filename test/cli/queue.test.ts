@@ -153,10 +153,11 @@ describe.skipIf(!redisInstalled)('campaigns over Redis (redis-server, if it is o
     expect(status).toBe(70);
   });
 
-  it('are refused by workers of another version, who leave the work to others', async () => {
+  it('are refused by workers of another engine, who leave the work to others', async () => {
     const other = temporaryFolder();
     cpSync(join(PROJECT, 'dist/program'), join(other, 'dist/program'), { recursive: true });
-    writeFileSync(join(other, 'package.json'), '{"version": "99.0.0", "type": "module"}');
+    cpSync(join(PROJECT, 'package.json'), join(other, 'package.json'));
+    writeFileSync(join(other, 'dist/program/engine.json'), '{"engine": "other"}');
     symlinkSync(join(PROJECT, 'node_modules'), join(other, 'node_modules'));
     const fitting = [...workers];
     const worker = startWorker(join(other, 'dist/program/main.js'));
@@ -170,7 +171,9 @@ describe.skipIf(!redisInstalled)('campaigns over Redis (redis-server, if it is o
     worker.process.kill('SIGINT');
     expect((await worker.ended).status).toBe(130);
     expect(status).toBe(0);
-    expect(stderr).toMatch(/^mine: .* does not help: it needs fivenines \S+, and this is 99\.0\.0$/m);
+    expect(stderr).toMatch(
+      /^mine: .* does not help: it needs fivenines .*, and this is fivenines \S+ \(engine other\)$/m,
+    );
     expect(worker.said()).toContain('Cannot help with the comparison mine: it needs fivenines');
   });
 

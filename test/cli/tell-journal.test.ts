@@ -6,8 +6,8 @@ const NOTHING = { runs: 0, seconds: 0 };
 /** What is said of a journal of 5 runs wanted, with these finished ones in it. */
 function told(finished: Partial<Finished>, resume = false): string {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  const rest = { own: NOTHING, others: NOTHING, lastVersion: '2.0.0', bytes: 1000, there: 0, wanted: 5 };
-  tellFinishedRuns({ file: 'runs.jsonl', ...rest, ...finished }, '2.0.0', resume);
+  const rest = { own: NOTHING, others: NOTHING, foreign: [], bytes: 1000, there: 0, wanted: 5 };
+  tellFinishedRuns({ file: 'runs.jsonl', ...rest, ...finished }, { version: '2.0.0', engine: 'e' }, resume);
   const text = write.mock.calls.map(([line]) => line).join('');
   write.mockRestore();
   return text;
@@ -28,7 +28,15 @@ it('names what is there and not taken up', () => {
   expect(told({ others: minutes }, true)).toMatch(/^--resume: none of the 4 finished runs in runs\.jsonl serves here/);
 });
 
-it.each([false, true])('names the version that its runs are of (resume: %s)', (resume) => {
-  const text = told({ others: { runs: 4, seconds: 1 }, lastVersion: '1.9.0' }, resume);
-  expect(text).toBe('runs.jsonl has finished runs of fivenines 1.9.0: they stay there, and serve that version only\n');
+it.each([false, true])('names the build that wrote last (resume: %s)', (resume) => {
+  expect(told({ foreign: [{ build: 'fivenines 1.9.0', records: 4, isLast: true }] }, resume)).toBe(
+    'runs.jsonl has 4 finished runs of fivenines 1.9.0. They stay there and are not used: ' +
+      'this is fivenines 2.0.0 (engine e), whose results may differ\n',
+  );
+});
+
+it('names earlier builds at --resume only, and at most three', () => {
+  const foreign = ['A', 'B', 'C', 'D', 'E'].map((build) => ({ build, records: 1, isLast: false }));
+  expect(told({ foreign })).toBe('');
+  expect(told({ foreign }, true)).toContain('of D and 1 finished run of E and more of 2 other builds.');
 });

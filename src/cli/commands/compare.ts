@@ -30,7 +30,7 @@ import { COST_LIMIT, estimateCost } from '../../scenario/cost-estimate.ts';
 import { RUNS_MAX } from '../../scenario/format/scenario-shape.ts';
 import { type ParseOptions, parseScenario } from '../../scenario/parse-scenario.ts';
 import { formatProblem } from '../../scenario/problems/problem.ts';
-import { commandLine, packageVersion } from '../command-line.ts';
+import { commandLine, currentBuild } from '../command-line.ts';
 import { EXIT, type ExitCode, explainFailure, interruptSignal, UsageError } from '../exit.ts';
 import {
   last,
@@ -203,14 +203,14 @@ async function compare(args: CompareArguments): Promise<void> {
   try {
     if (queue !== undefined) connection = await openQueue(queue);
     const file = join(folder, 'runs.jsonl');
-    const version = packageVersion();
+    const build = currentBuild();
     const { skip, resume, merging } = args;
-    const keys = scenarioKeys(variants.scenarios, { version, plugins, skip });
+    const keys = scenarioKeys(variants.scenarios, { ...build, plugins, skip });
     if (shard !== undefined) noteShard(folder, shard, { command: 'compare', keys, args });
     if (merging !== undefined) checkMerging(merging, args.file, keys, folder);
     const journal = openFinishedRuns<JournaledRun>({
       ...{ file, keys, resume, shards: merging?.shards.map((each) => join(each.folder, 'runs.jsonl')) },
-      about: { fivenines: 'compare', version },
+      about: { fivenines: 'compare', ...build },
       nameOf: ({ seed }) => seed,
     });
     const seeds = Array.from({ length: scenario.runs }, (_, i) => scenario.seed + i);
@@ -224,7 +224,7 @@ async function compare(args: CompareArguments): Promise<void> {
     if (merging !== undefined) checkFinished(merging, missing, 'runs');
     else {
       const there = wanted.length - missing.length;
-      tellFinishedRuns({ ...journal, file, there, wanted: wanted.length }, version, resume);
+      tellFinishedRuns({ ...journal, file, there, wanted: wanted.length }, build, resume);
     }
     let progress: ProgressLine | undefined;
     if (shard !== undefined) {
@@ -257,7 +257,7 @@ async function compare(args: CompareArguments): Promise<void> {
       ...(campaign && { all: (options) => followed(campaign, gatherVariants(options, campaign)) }),
       scenarios: variants.scenarios,
       context: {
-        version,
+        ...build,
         scenario: {
           name: scenario.name,
           description: scenario.description,

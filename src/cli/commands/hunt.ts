@@ -32,7 +32,7 @@ import { gatherChunks } from '../../node/queue/gather.ts';
 import { writeFileWhole } from '../../node/write-file.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { servicesOfKind } from '../../services/service.ts';
-import { packageVersion } from '../command-line.ts';
+import { currentBuild } from '../command-line.ts';
 import { EXIT, explainFailure, interruptSignal, UsageError } from '../exit.ts';
 import { last, loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, wholeNumber } from '../options.ts';
 import { holdFolders, labelFiles } from '../output-folders.ts';
@@ -157,7 +157,8 @@ async function hunt(args: HuntArguments): Promise<void> {
 
   const [label] = labelFiles([args.file]);
   const folder = out ?? shardFolder(join('reports', 'hunts', label), shard);
-  const version = packageVersion();
+  const build = currentBuild();
+  const { version } = build;
   const ticker = createHuntTicker(label);
   const release = holdFolders([folder]);
   const threads = openHuntThreads({ threads: jobs, plugins });
@@ -173,13 +174,14 @@ async function hunt(args: HuntArguments): Promise<void> {
     const inChunks = shard !== undefined || merging !== undefined || queue !== undefined;
     // Chunks are other runs, and their journal is of use to shards alone.
     const settings = JSON.stringify(inChunks ? [space, { chunk: CHUNK_RUNS }] : [space, plugins]);
-    const key = { version, protocol: space.protocol, settings, seed, code: codeDigests(plugins).join(' ') };
+    const key = { ...build, protocol: space.protocol, settings, seed, code: codeDigests(plugins).join(' ') };
     const file = join(folder, 'hunt.jsonl');
     const keys = [huntName(key)];
     if (shard !== undefined) noteShard(folder, shard, { command: 'hunt', keys, args });
     if (merging !== undefined) checkMerging(merging, args.file, keys, folder);
     const shards = merging?.shards.map((each) => join(each.folder, 'hunt.jsonl'));
     const journal = openHuntJournal(file, key, args.resume, shards);
+    if (merging === undefined) tellHunted(file, journal, build, args.resume);
     const how = { space, seed, runs, seconds, jobs, threads, plugins, journal, onProgress: ticker.update, signal };
     if (shard !== undefined) {
       const made = await huntShard({ ...how, shard });
@@ -187,7 +189,6 @@ async function hunt(args: HuntArguments): Promise<void> {
       process.exitCode = tellShard(folder, shard, { ...made, interrupted: signal.aborted });
       return;
     }
-    if (!inChunks) tellHunted(file, journal, version, args.resume);
     const files = openFindingFiles(folder, {
       ...{ version, plugins: args.plugin, isOfOthers: journal.isOfOthers },
       onMoved(from, to) {
@@ -212,7 +213,7 @@ async function hunt(args: HuntArguments): Promise<void> {
     await files.complete(hunted.groups);
     ticker.end();
     const about = {
-      version,
+      ...build,
       scenario: loaded.scenario.name,
       protocol: space.protocol,
       ...(space.upgrade === undefined ? {} : { upgrade: space.upgrade }),

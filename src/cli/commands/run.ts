@@ -26,7 +26,7 @@ import type { Override } from '../../scenario/parse-scenario.ts';
 import { printScenario } from '../../scenario/print/print-scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { assembleResult } from '../../simulation/assemble-result.ts';
-import { commandLine, packageVersion } from '../command-line.ts';
+import { commandLine, currentBuild } from '../command-line.ts';
 import { EXIT, type ExitCode, explainFailure, interruptSignal, UsageError } from '../exit.ts';
 import {
   choices,
@@ -263,7 +263,7 @@ interface Job {
 async function runOne(job: Job, connection?: QueueConnection): Promise<{ result?: Result; exit: ExitCode }> {
   const { scenario, args, folder, timelineSeed, shard } = job;
   const { merging } = args;
-  const version = packageVersion();
+  const build = currentBuild();
   const seeds = seedsOf(scenario).filter((_, i) => isOwn(shard, i));
   const say = (text: string) => (args.json ? process.stderr : process.stdout).write(text);
   const passes = args.verifyDeterminism && connection === undefined ? 2 : 1;
@@ -274,17 +274,17 @@ async function runOne(job: Job, connection?: QueueConnection): Promise<{ result?
   };
   let traced: TraceOutcome | undefined;
   try {
-    const keys = scenarioKeys([scenario], { version, plugins: job.plugins, skip: args.skip });
+    const keys = scenarioKeys([scenario], { ...build, plugins: job.plugins, skip: args.skip });
     if (shard !== undefined) noteShard(folder, shard, { command: 'run', keys, args });
     if (merging !== undefined) checkMerging(merging, args.files[0], keys, folder);
     const shards = merging?.shards.map((each) => join(each.folder, 'runs.jsonl'));
     const journal = args.report
-      ? openRunJournal({ ...job, version, skip: args.skip, resume: args.resume, seeds, shards })
+      ? openRunJournal({ ...job, ...build, skip: args.skip, resume: args.resume, seeds, shards })
       : undefined;
     if (merging !== undefined) {
       const missing = seeds.flatMap((seed, i) => (journal?.known.has(seed) ? [] : [i]));
       checkFinished(merging, missing, 'runs');
-    } else if (journal !== undefined) tellFinishedRuns({ ...journal, wanted: seeds.length }, version, args.resume);
+    } else if (journal !== undefined) tellFinishedRuns({ ...journal, wanted: seeds.length }, build, args.resume);
     const options: SimulateOptions = {
       seeds,
       jobs: job.jobs,
@@ -337,7 +337,7 @@ async function runOne(job: Job, connection?: QueueConnection): Promise<{ result?
       return { exit: EXIT.interrupted };
     }
     const result = assembleResult(scenario, runs, {
-      ...{ version, interrupted },
+      ...{ ...build, interrupted },
       text: job.source.text,
       overrides: job.values,
       plugins: job.used,

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import type { CommandModule } from 'yargs';
 import { parseDuration } from '../../core/units/parse-duration.ts';
 import { type ServeEvent, serveCampaigns } from '../../node/queue/serve-campaigns.ts';
-import { packageVersion } from '../command-line.ts';
+import { currentBuild, installedBuild } from '../command-line.ts';
 import { EXIT, interruptSignal, UsageError } from '../exit.ts';
 import { last, loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, wholeNumber } from '../options.ts';
 import { openQueue, type QueueArguments, readQueue } from '../queueing.ts';
@@ -29,6 +29,7 @@ export const workerCommand: CommandModule<object, WorkerArguments> = {
       .example('$0 worker --queue redis://queue.example:6379', 'on as many machines as you have') as never,
   async handler(args) {
     const signal = interruptSignal();
+    const build = currentBuild();
     const address = readQueue(args);
     if (address === undefined) {
       throw new UsageError('worker needs the Redis of those who call: fivenines worker --queue redis://localhost:6379');
@@ -40,7 +41,7 @@ export const workerCommand: CommandModule<object, WorkerArguments> = {
     process.stdout.write(
       `Waiting for work on ${connection.address}, with ${threads} thread${threads === 1 ? '' : 's'}\n`,
     );
-    const options = { connection, version: packageVersion(), plugins, threads, idle, onEvent: tell, signal };
+    const options = { connection, build, installedBuild, plugins, threads, idle, onEvent: tell, signal };
     await serveCampaigns(options).finally(connection.close);
     // Where Redis is gone, BullMQ would look for it for ever.
     process.stdout.write('', () => process.exit(signal.aborted ? EXIT.interrupted : EXIT.ok));

@@ -113,6 +113,8 @@ export function writeFound(folder: string, { plan, violation, run }: Finding, ve
 export interface HuntResult {
   readonly schema: 1;
   readonly version: string;
+  /** Hash of the code that made the runs. Absent in files of version 0.1.0. */
+  readonly engine?: string;
   readonly scenario: string;
   readonly protocol: string;
   /** From which version to which; absent without an upgrade. */
@@ -149,7 +151,7 @@ export interface HuntFinding {
 /** What a hunt came to, as plain data: hunt.json, and `hunt --json`. */
 export function huntResult(
   hunted: Hunted,
-  about: Pick<HuntResult, 'version' | 'scenario' | 'protocol' | 'upgrade' | 'seed' | 'plugins'>,
+  about: Pick<HuntResult, 'version' | 'engine' | 'scenario' | 'protocol' | 'upgrade' | 'seed' | 'plugins'>,
   folder: string,
 ): HuntResult {
   const { runs, seconds, runsPerSecond, states, interrupted, failures, groups } = hunted;

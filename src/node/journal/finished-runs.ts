@@ -4,9 +4,10 @@
  */
 import { createHash } from 'node:crypto';
 import type { Scenario } from '../../scenario/scenario.ts';
+import type { Build } from '../build.ts';
 import { ensureRoom } from '../memory.ts';
 import { codeDigests } from '../plugins/plugin-files.ts';
-import { isKnown, type JournalHeader, type JournalRecord, openJournal, readRecords } from './journal.ts';
+import { type ForeignWork, isWrittenBy, type JournalHeader, openJournal, readRecords } from './journal.ts';
 
 export interface TimedWork {
   readonly wallSeconds: number;
@@ -20,13 +21,11 @@ export interface Amount {
 
 export interface FinishedRunsOptions<Run> {
   readonly file: string;
-  readonly about: JournalHeader;
+  readonly about: JournalHeader & Build;
   /** Of the scenarios that this call simulates. */
   readonly keys: readonly string[];
   /** Tells the runs of a scenario apart. */
   readonly nameOf: (run: Run) => string | number;
-  /** The key of runs that were written before they had one; undefined if it cannot be told. */
-  readonly formerKey?: (header: JournalHeader) => string | undefined;
   /** Whether to take up what is there. */
   readonly resume: boolean;
   /** Journals of shards: what they have of these scenarios is written here as well. */
@@ -40,11 +39,11 @@ export interface FinishedRuns<Run> {
   has(key: string, name: string | number): boolean;
   /** Writes it, unless the journal has it already. */
   append(key: string, run: Run): void;
-  /** What was there of the scenarios of this call, and of others. */
+  /** What this build had finished of the scenarios of this call, and of other scenarios. */
   readonly own: Amount;
   readonly others: Amount;
-  /** Of fivenines, that wrote there last; undefined where nobody did, or did not say. */
-  readonly lastVersion: string | undefined;
+  /** Runs of other builds. */
+  readonly foreign: readonly ForeignWork[];
   /** Length of the journal. */
   readonly bytes: number;
   /** Where a file went that was in the way and is no journal. */
@@ -52,22 +51,17 @@ export interface FinishedRuns<Run> {
 }
 
 export function openFinishedRuns<Run extends TimedWork>(options: FinishedRunsOptions<Run>): FinishedRuns<Run> {
-  const { file, about, keys, nameOf, formerKey, resume } = options;
+  const { file, about, keys, nameOf, resume } = options;
   const wanted = new Set(keys);
   const known = new Map<string, Run | undefined>();
   const own = { runs: 0, seconds: 0 };
   const others = { runs: 0, seconds: 0 };
-  const formerKeys = new Map<JournalHeader, string | undefined>();
-  const keyOf = ({ scenario }: JournalRecord, header: JournalHeader): string | undefined => {
-    if (typeof scenario === 'string') return scenario;
-    if (!formerKeys.has(header)) formerKeys.set(header, formerKey?.(header));
-    return formerKeys.get(header);
-  };
-  const journal = openJournal(file, about, (record, header) => {
-    const { scenario: _, ...rest } = record;
+  const isWanted = (key: unknown, header: JournalHeader): boolean =>
+    header.fivenines === about.fivenines && wanted.has(String(key));
+  const journal = openJournal(file, about, ({ scenario: key, ...rest }, header) => {
+    if (!isWrittenBy(header, about)) return;
     const run = rest as unknown as Run;
-    const key = keyOf(record, header);
-    const serves = key !== undefined && wanted.has(key) && header.fivenines === about.fivenines && isKnown(header);
+    const serves = isWanted(key, header);
     const id = serves ? `${key} ${nameOf(run)}` : '';
     if (serves && known.has(id)) return;
     const amount = serves ? own : others;
@@ -83,7 +77,7 @@ export function openFinishedRuns<Run extends TimedWork>(options: FinishedRunsOpt
   };
   for (const { record, header } of inTurns((options.shards ?? []).map(readRecords))) {
     const { scenario, ...run } = record;
-    if (header.fivenines !== about.fivenines || !isKnown(header) || !wanted.has(String(scenario))) continue;
+    if (!isWrittenBy(header, about) || !isWanted(scenario, header)) continue;
     append(String(scenario), run as unknown as Run);
     ensureRoom(`what ${known.size} finished runs say`);
   }
@@ -91,7 +85,7 @@ export function openFinishedRuns<Run extends TimedWork>(options: FinishedRunsOpt
     has: (key, name) => known.has(`${key} ${name}`),
     find: (key, name) => known.get(`${key} ${name}`),
     append,
-    ...{ own, others, lastVersion: journal.lastVersion, bytes: journal.bytes },
+    ...{ own, others, foreign: journal.foreign, bytes: journal.bytes },
     ...(journal.movedTo === undefined ? {} : { movedTo: journal.movedTo }),
   };
 }
@@ -105,8 +99,7 @@ function* inTurns<T>(sources: Iterator<T>[]): Generator<T> {
   }
 }
 
-export interface Simulator {
-  readonly version: string;
+export interface Simulator extends Build {
   /** Absolute paths of modules that were loaded; what they and their own modules say counts, not where they lie. */
   readonly plugins: readonly string[];
   /** Whether calendar at rest is skipped, which figures may depend on. */
@@ -117,8 +110,9 @@ export interface Simulator {
  * What a run depends on besides its seed, as a short name: two scenarios with the same name have the same runs, however the
  * files and options were written that made them. 16 hex digits each.
  */
-export function scenarioKeys(scenarios: readonly Scenario[], { version, plugins, skip }: Simulator): string[] {
-  const around = [version, ...codeDigests(plugins), ...(skip ? [] : ['no-skip'])];
+export function scenarioKeys(scenarios: readonly Scenario[], simulator: Simulator): string[] {
+  const { version, engine, plugins, skip } = simulator;
+  const around = [version, engine, ...codeDigests(plugins), ...(skip ? [] : ['no-skip'])];
   return scenarios.map((scenario) => {
     // What is said about the runs, and how many there are, changes none of them.
     const { name, description, sha256, runs, seed, expect, compare, ...simulated } = scenario;

@@ -6,18 +6,25 @@ import { createHash } from 'node:crypto';
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { Campaign, CampaignOptions, MetStates } from '../../explore/campaign.ts';
 import type { Finding } from '../../explore/finding.ts';
+import type { Build } from '../build.ts';
 import type { HuntedChunk } from '../hunt/hunt-chunk.ts';
 import type { ShrinkAnswer } from '../hunt/hunt-worker.ts';
-import { type JournalHeader, type JournalRecord, openJournal, readRecords } from './journal.ts';
+import {
+  type ForeignWork,
+  isWrittenBy,
+  type JournalHeader,
+  type JournalRecord,
+  openJournal,
+  readRecords,
+} from './journal.ts';
 
 /** Hunts belong together when all of this is the same. */
-export interface HuntKey {
-  readonly version: string;
+export interface HuntKey extends Build {
   readonly protocol: string;
   /** Fixed options, paths of plug-ins and whatever else changes what is drawn. */
   readonly settings: string;
   readonly seed: number;
-  /** What the plug-ins say, hashed. Before format 3 hunts did not tell. */
+  /** What the plug-ins say, hashed. */
   readonly code: string;
 }
 
@@ -42,8 +49,10 @@ export interface HuntJournal {
   /** Of earlier calls; taken up only if there is a `resume`. */
   readonly there: HuntPast;
   readonly past: HuntPast;
-  /** Of fivenines, that wrote there last. */
-  readonly lastVersion: string | undefined;
+  /** Work of other builds. */
+  readonly foreign: readonly ForeignWork[];
+  /** Whether this build has written anything of another hunt. */
+  readonly hasOtherHunts: boolean;
   readonly bytes: number;
   readonly movedTo?: string;
   /** Whether the files of a property's findings were there before this hunt, and are of another one. */
@@ -77,8 +86,10 @@ export function openHuntJournal(
   const reader = createReader();
   /** Whose findings were written last, by property. */
   const own = new Map<string, boolean>();
+  let hasOtherHunts = false;
   const journal = openJournal(file, { fivenines: 'hunt', ...key }, (record, header) => {
     const isOwn = isOf(header, key);
+    hasOtherHunts ||= !isOwn && isWrittenBy(header, key);
     if (record.type === 'shrunk') own.set((record.finding as Finding).violation.property, isOwn);
     if (isOwn) reader.take(record);
     if (!isOwn || record.type !== 'chunk') return;
@@ -117,7 +128,7 @@ export function openHuntJournal(
     }
   };
   return {
-    ...{ there, past: resume ? there : NOTHING, lastVersion: journal.lastVersion, bytes: journal.bytes },
+    ...{ there, past: resume ? there : NOTHING, foreign: journal.foreign, hasOtherHunts, bytes: journal.bytes },
     ...(journal.movedTo === undefined ? {} : { movedTo: journal.movedTo }),
     isOfOthers: (property) => before.get(property) !== true,
     progress(totals, { firstRun, met }) {
@@ -152,10 +163,10 @@ export function openHuntJournal(
   };
 }
 
-const isOf = (header: JournalHeader, { code, ...key }: HuntKey): boolean =>
+const isOf = (header: JournalHeader, key: HuntKey): boolean =>
   header.fivenines === 'hunt' &&
-  Object.entries(key).every(([name, value]) => header[name] === value) &&
-  (header.code === undefined || header.code === code);
+  isWrittenBy(header, key) &&
+  Object.entries(key).every(([name, value]) => header[name] === value);
 
 /** The same for the same hunt, and short. */
 export const huntName = (key: HuntKey): string =>
@@ -171,7 +182,7 @@ function readChunk({ type: _, states, ...chunk }: JournalRecord): HuntedChunk {
 const isBefore = ({ firstRun }: JournalRecord, stage: number): boolean =>
   typeof firstRun !== 'number' || firstRun < stage;
 
-type Progress = HuntTotals & { readonly firstRun?: number; readonly met?: string };
+type Progress = HuntTotals & { readonly firstRun: number; readonly met: string };
 
 /** Puts the records of a hunt together. */
 function createReader() {
@@ -179,19 +190,13 @@ function createReader() {
   let campaign: { firstRun: number; past: MetStates[] } = { firstRun: 0, past: [] };
   const findings = new Map<number, Finding>();
   const answers = new Map<number, ShrinkAnswer>();
-  /** Before format 3 the runs behind the last progress were not made again, but others in their place. */
-  let repeats = true;
   const progress = ({ runs, seconds, failures, firstRun, met }: Progress): void => {
     if (runs < totals.runs) return;
     totals = { runs, seconds, failures };
-    repeats = met !== undefined;
-    if (firstRun === undefined || met === undefined) campaign = { firstRun: runs, past: [] };
-    else {
-      if (firstRun !== campaign.firstRun) campaign = { firstRun, past: [] };
-      campaign.past.push(...unpack(met));
-      // A line in between is missing: the campaign begins a stage where it should not, and nothing else is lost.
-      if (campaign.past.length !== runs - firstRun) campaign = { firstRun: runs, past: [] };
-    }
+    if (firstRun !== campaign.firstRun) campaign = { firstRun, past: [] };
+    campaign.past.push(...unpack(met));
+    // A line in between is missing: the campaign begins a stage where it should not, and nothing else is lost.
+    if (campaign.past.length !== runs - firstRun) campaign = { firstRun: runs, past: [] };
   };
   return {
     take(record: JournalRecord): void {
@@ -205,7 +210,7 @@ function createReader() {
       ...totals,
       campaign,
       // Those of runs that are to be made again are found again.
-      findings: [...findings.values()].filter(({ run }) => !repeats || run < totals.runs),
+      findings: [...findings.values()].filter(({ run }) => run < totals.runs),
       answers,
     }),
   };

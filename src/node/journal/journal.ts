@@ -2,22 +2,23 @@
  * Finished work on disk, a line of JSON each, appended as soon as it is finished: what was finished survives a kill and a full
  * disk, and `--resume` takes it up. Nothing finished is taken out, so one file may hold the work of many calls:
  *
- *     {"fivenines":"runs","journal":3,"version":"0.1.0",…}         a header: who wrote the lines below it, and for what
+ *     {"fivenines":"runs","journal":4,"version":"0.2.0","engine":"5c0e…",…}     a header: who wrote the lines below it
  *     {"scenario":"861ad328299e2d68","result":{…},"wallSeconds":1.2}
- *     {"fivenines":"compare","journal":3}
+ *     {"fivenines":"compare","journal":4,"version":"0.2.0","engine":"5c0e…"}
  *     {"scenario":"2b3dcc0796ed5f06","seed":3,"wallSeconds":0.4,"metrics":{…}}
  *
- * Before format 3 there was one header a file, and its number was 2 or missing; the lines were the same, but for `scenario`,
- * which those of `run` did not have. Whoever opens a journal holds its folder (`folder-lock.ts`).
+ * Formats before 4 (numbered 3, 2 or not at all) name no engine, so their lines are kept and counted but never resumed.
+ * The process that opens a journal must hold the lock of its folder (`folder-lock.ts`).
  */
 import { closeSync, existsSync, openSync, readSync, renameSync, truncateSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { type Build, describeBuild, isSameBuild, type StoredBuild } from '../build.ts';
 import { jsonParts, parseJson } from '../json.ts';
 import { appendParts, freeName, makeFolder, writeParts } from '../write-file.ts';
 
-const FORMAT = 3;
+const FORMAT = 4;
 
-export interface JournalHeader {
+export interface JournalHeader extends StoredBuild {
   readonly fivenines: 'runs' | 'compare' | 'hunt';
   /** Number of the format; absent in the oldest one. */
   readonly journal?: number;
@@ -25,8 +26,18 @@ export interface JournalHeader {
   readonly [about: string]: unknown;
 }
 
-/** Whether it is of a format that can be read; what a newer program wrote stays as it is. */
-export const isKnown = ({ journal = 1 }: JournalHeader): boolean => journal <= FORMAT;
+/** Whether `build` may use the lines below this header. Other lines stay in the file as they are. */
+export const isWrittenBy = (header: JournalHeader, build: StoredBuild): boolean =>
+  header.journal === FORMAT && isSameBuild(header, build);
+
+/** The lines that another build has written to a journal. */
+export interface ForeignWork {
+  /** As `describeBuild` names it. */
+  readonly build: string;
+  readonly records: number;
+  /** Whether the journal ends with work of this build. */
+  readonly isLast: boolean;
+}
 
 export type JournalRecord = Readonly<Record<string, unknown>>;
 
@@ -37,8 +48,8 @@ export interface Journal {
   prune(isOutdated: (record: JournalRecord, header: JournalHeader) => boolean): void;
   /** Length of the file when it was opened. */
   readonly bytes: number;
-  /** Of fivenines, that wrote there last; undefined where nobody did, or did not say. */
-  readonly lastVersion: string | undefined;
+  /** In the order in which those builds first wrote. */
+  readonly foreign: readonly ForeignWork[];
   /** Where a file went that was in the way and is no journal. */
   readonly movedTo?: string;
 }
@@ -49,15 +60,21 @@ export interface Journal {
  */
 export function openJournal(
   file: string,
-  about: JournalHeader,
+  about: JournalHeader & Build,
   take: (record: JournalRecord, header: JournalHeader) => void,
 ): Journal {
   const header = JSON.stringify(withFormat(about));
-  const found = readJournal(file, take);
+  const counts = new Map<string, number>();
+  let lastWriter: string | undefined;
+  const found = readJournal(file, (record, writer) => {
+    lastWriter = isWrittenBy(writer, about) ? undefined : describeBuild(writer);
+    if (lastWriter !== undefined) counts.set(lastWriter, 1 + (counts.get(lastWriter) ?? 0));
+    take(record, writer);
+  });
+  const foreign = [...counts].map(([build, records]) => ({ build, records, isLast: build === lastWriter }));
   const movedTo = found === 'none' ? freeName(file) : undefined;
   if (movedTo !== undefined) renameSync(file, movedTo);
   let last = found === 'none' ? '' : found.lastHeader;
-  const lastVersion = last === '' ? undefined : (JSON.parse(last) as { version?: string }).version;
   /** Bytes of whole lines, where half a line follows them. */
   let torn = found === 'none' ? undefined : found.torn;
   const write = (record?: JournalRecord): void => {
@@ -75,7 +92,7 @@ export function openJournal(
   if (last === '') write();
   const prune: Journal['prune'] = (isOutdated) => writeParts(file, linesWithout(file, isOutdated));
   const bytes = found === 'none' ? 0 : found.bytes;
-  return { append: write, prune, bytes, lastVersion, ...(movedTo === undefined ? {} : { movedTo }) };
+  return { append: write, prune, bytes, foreign, ...(movedTo === undefined ? {} : { movedTo }) };
 }
 
 /** The number stands second, where people look for it. */

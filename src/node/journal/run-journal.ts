@@ -1,20 +1,14 @@
-/** The finished runs of `fivenines run` in the journal of its folder, those of before format 3 included. */
-import { readFileSync } from 'node:fs';
+/** The finished runs of `fivenines run` in the journal of its folder. */
 import { join } from 'node:path';
-import type { Result } from '../../measure/result.ts';
-import type { ScenarioSource } from '../../scenario/files/scenario-source.ts';
-import { type Override, parseScenario } from '../../scenario/parse-scenario.ts';
+import type { Override } from '../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { FinishedRun } from '../../simulation/assemble-result.ts';
-import { parseJson } from '../json.ts';
 import { seedsOf } from '../simulate-all.ts';
 import { type FinishedRuns, openFinishedRuns, type Simulator, scenarioKeys } from './finished-runs.ts';
-import type { JournalHeader } from './journal.ts';
 
 export interface RunJournalOptions extends Simulator {
   readonly folder: string;
   readonly scenario: Scenario;
-  readonly source: ScenarioSource;
   /** Of the command line, without those that say which seeds. */
   readonly overrides: readonly Override[];
   readonly timelineSeed: number;
@@ -36,21 +30,17 @@ export interface RunJournal extends Omit<FinishedRuns<FinishedRun>, 'find' | 'ha
 }
 
 export function openRunJournal(options: RunJournalOptions): RunJournal {
-  const { folder, scenario, version, overrides, plugins, skip, timelineSeed, resume, shards } = options;
+  const { folder, scenario, version, engine, overrides, plugins, skip, timelineSeed, resume, shards } = options;
   const file = join(folder, 'runs.jsonl');
   const [key] = scenarioKeys([scenario], options);
   const settings = JSON.stringify([overrides, plugins, skip]);
   const { sha256 } = scenario;
   const { find, has, append, ...rest } = openFinishedRuns<FinishedRun>({
     file,
-    about: { fivenines: 'runs', version, sha256, settings, timelineSeed },
+    about: { fivenines: 'runs', version, engine, sha256, settings, timelineSeed },
     keys: [key],
     // Whoever draws a run in detail needs its timeline, and would draw another one that has it.
     nameOf: ({ result }) => nameOf(result.seed, result.timeline !== undefined),
-    formerKey: (header) =>
-      header.version === version && header.sha256 === sha256 && header.settings === settings
-        ? key
-        : keyByResult(header, options),
     ...{ resume, shards },
   });
   const known = new Map<number, FinishedRun>();
@@ -65,21 +55,3 @@ export function openRunJournal(options: RunJournalOptions): RunJournal {
 }
 
 const nameOf = (seed: number, timeline: boolean): string => (timeline ? `${seed} with its timeline` : `${seed}`);
-
-/**
- * Before format 3 runs were known by the bytes of the scenario file. The result that lies beside them has its text, which tells
- * what was simulated; where there is none, or it is of other runs, nothing does.
- */
-function keyByResult(header: JournalHeader, { folder, source }: RunJournalOptions): string | undefined {
-  try {
-    const { scenario } = parseJson(readFileSync(join(folder, 'result.json'))) as Result;
-    if (scenario.sha256 !== header.sha256) return undefined;
-    const [overrides, plugins, skip] = JSON.parse(String(header.settings)) as [Override[], string[], boolean];
-    const { text, sha256 } = scenario;
-    const parsed = parseScenario({ ...source, text, sha256 }, { overrides, force: true });
-    if (!parsed.ok) return undefined;
-    return scenarioKeys([parsed.scenario], { version: String(header.version), plugins, skip })[0];
-  } catch {
-    return undefined;
-  }
-}

@@ -6,6 +6,7 @@ import { basename } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import type { HuntSpace } from '../../explore/hunt-space.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import type { Build } from '../build.ts';
 import { digestOf, scenarioKeys } from '../journal/finished-runs.ts';
 import { codeDigests } from '../plugins/plugin-files.ts';
 
@@ -42,9 +43,11 @@ export function nameOfPiece(piece: CampaignPiece): string {
 
 /** What workers are told first, to decide whether they can help. */
 export interface CampaignNote {
-  readonly schema: 1;
+  /** Format 1 names no engine. */
+  readonly schema: 1 | 2;
   /** Of fivenines. */
   readonly version: string;
+  readonly engine?: string;
   readonly of: CampaignWork['of'];
   /** What people call it. */
   readonly label: string;
@@ -66,16 +69,15 @@ export const describePlugins = (files: readonly string[]): CampaignPlugin[] =>
  * The same for the same pieces, and for no others: who comes to another one would make other runs. `plugins`: absolute
  * paths. 16 hex digits.
  */
-export function campaignId(work: CampaignWork, { version, plugins }: Maker): string {
+export function campaignId(work: CampaignWork, { version, engine, plugins }: Maker): string {
   const what =
     work.of === 'hunt'
-      ? [version, codeDigests(plugins), work.space, work.seed]
-      : scenarioKeys(work.scenarios, { version, plugins, skip: work.skip });
+      ? [version, engine, codeDigests(plugins), work.space, work.seed]
+      : scenarioKeys(work.scenarios, { version, engine, plugins, skip: work.skip });
   return digestOf([work.of, what]);
 }
 
-export interface Maker {
-  readonly version: string;
+export interface Maker extends Build {
   /** Absolute paths. */
   readonly plugins: readonly string[];
 }

@@ -3,6 +3,7 @@
  * gives the chunks of those who die to others.
  */
 import { hostname } from 'node:os';
+import { type Build, describeBuild, isSameBuild } from '../build.ts';
 import { OutOfMemory } from '../memory.ts';
 import { codeDigests } from '../plugins/plugin-files.ts';
 import { type CampaignNote, type CampaignPiece, campaignId } from './campaign.ts';
@@ -12,7 +13,10 @@ import { openPieceMaker, type PieceMaker } from './make-pieces.ts';
 
 export interface ServeOptions {
   readonly connection: QueueConnection;
-  readonly version: string;
+  /** The build that this process started with. */
+  readonly build: Build;
+  /** The build on disk, which new threads load. */
+  readonly installedBuild: () => Build;
   /** Absolute paths of modules that may be asked for. */
   readonly plugins: readonly string[];
   readonly threads: number;
@@ -50,7 +54,7 @@ interface Joined {
 
 /** Answers how many pieces it made. */
 export async function serveCampaigns(options: ServeOptions): Promise<number> {
-  const { connection, version, plugins, threads, idle = Number.POSITIVE_INFINITY, onEvent, signal } = options;
+  const { connection, build, plugins, threads, idle = Number.POSITIVE_INFINITY, onEvent, signal } = options;
   const { redis, bullmq } = connection;
   const self = { name: `${hostname()}, process ${process.pid}`, threads };
   const joined = new Map<string, Joined & { readonly worker: Worker<ChunkJob, void> }>();
@@ -72,12 +76,13 @@ export async function serveCampaigns(options: ServeOptions): Promise<number> {
       onEvent({ type: 'refused', id, note, reason });
       await store.refuse(self.name, reason);
     };
-    if (note.version !== version) return refuse(`it needs fivenines ${note.version}, and this is ${version}`);
+    const mismatch = buildMismatch(note, options);
+    if (mismatch !== undefined) return refuse(mismatch);
     const found = findPlugins(note, plugins);
     if (!found.ok) return refuse(found.reason);
     const work = await store.work();
     if (work === undefined) return;
-    if (campaignId(work, { version, plugins: found.files }) !== id) {
+    if (campaignId(work, { ...build, plugins: found.files }) !== id) {
       return refuse('what it is to simulate is something else here: is this the same build of fivenines?');
     }
     const maker = openPieceMaker(work, { threads, plugins: found.files });
@@ -208,6 +213,15 @@ export async function serveCampaigns(options: ServeOptions): Promise<number> {
 
 /** Redis may be gone, and a run may never end. What was under way returns to the queue by itself then. */
 const LEAVING_MS = 5000;
+
+/** Why this worker's results could differ from the coordinator's; undefined if they cannot. */
+function buildMismatch(note: CampaignNote, { build, installedBuild }: ServeOptions): string | undefined {
+  const installed = installedBuild();
+  if (!isSameBuild(installed, build)) {
+    return `this worker started as ${describeBuild(build)}, and ${describeBuild(installed)} is installed now: restart it`;
+  }
+  return isSameBuild(note, build) ? undefined : `it needs ${describeBuild(note)}, and this is ${describeBuild(build)}`;
+}
 
 type FoundPlugins =
   | { readonly ok: true; readonly files: readonly string[] }

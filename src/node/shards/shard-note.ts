@@ -1,15 +1,18 @@
 /** What a shard leaves beside its journal, so that `merge` knows which call it was a share of: shard.json. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { type Build, describeBuild, isSameBuild } from '../build.ts';
 import { commandText, wordsWithout } from '../command-text.ts';
 import { explain } from '../input.ts';
 import { writeFileWhole } from '../write-file.ts';
 import { printShard, type Shard } from './shard.ts';
 
 export interface ShardNote {
-  readonly schema: 1;
+  /** Format 1 names no engine. */
+  readonly schema: 1 | 2;
   /** Of fivenines. */
   readonly version: string;
+  readonly engine?: string;
   readonly command: 'run' | 'compare' | 'hunt';
   readonly shard: Shard;
   /** The call as typed, without what differs from shard to shard. */
@@ -37,7 +40,7 @@ export function readShardNote(folder: string): ReadShardNote {
   const file = join(folder, FILE);
   try {
     const note = JSON.parse(readFileSync(file, 'utf8')) as ShardNote;
-    if (note.schema === 1 && Array.isArray(note.keys) && note.shard?.index >= 1) return { ok: true, note };
+    if ([1, 2].includes(note.schema) && Array.isArray(note.keys) && note.shard?.index >= 1) return { ok: true, note };
     return { ok: false, message: `${file} was not written by \`fivenines … --shard\`, or by a newer version` };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
@@ -52,13 +55,17 @@ export interface ShardFolder {
   readonly note: ShardNote;
 }
 
-/** Why these are not all shards of one call, each reason a sentence. `version`: of whoever merges them. */
-export function whyNotWhole(shards: readonly ShardFolder[], version: string): string[] {
+/** Why these are not all shards of one call, each reason a sentence. `build`: the one that merges them. */
+export function whyNotWhole(shards: readonly ShardFolder[], build: Build): string[] {
   const [first, ...others] = shards;
   const reasons: string[] = [];
   for (const { folder, note } of shards) {
-    if (note.version === version) continue;
-    reasons.push(`${folder} is of fivenines ${note.version}, and this is ${version}: only the same version merges it`);
+    if (isSameBuild(note, build)) continue;
+    const call = commandText([...note.words, '--shard', printShard(note.shard), '--out', folder, '--resume']);
+    reasons.push(
+      `${folder} is of ${describeBuild(note)}, and this is ${describeBuild(build)}, whose results may differ: ` +
+        `merge with the fivenines that made it, or make it again with ${call}`,
+    );
   }
   const callOf = ({ note }: ShardFolder) => commandText(note.words);
   for (const other of others) {
@@ -67,7 +74,7 @@ export function whyNotWhole(shards: readonly ShardFolder[], version: string): st
     } else if (other.note.shard.of !== first.note.shard.of) {
       const [a, b] = [other, first].map(({ folder, note }) => `${folder} is shard ${printShard(note.shard)}`);
       reasons.push(`${a}, but ${b}: they overlap`);
-    } else if (other.note.version === first.note.version && `${other.note.keys}` !== `${first.note.keys}`) {
+    } else if (isSameBuild(other.note, first.note) && `${other.note.keys}` !== `${first.note.keys}`) {
       const what = 'the file, a recording that it names or a plug-in was not the same there';
       reasons.push(`${other.folder} simulated another scenario than ${first.folder}: ${what}`);
     }

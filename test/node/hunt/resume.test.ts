@@ -11,7 +11,7 @@ import { type HuntAnswer, type HuntTask, type RanTrial, work } from '../../../sr
 import { openHuntJournal } from '../../../src/node/journal/hunt-journal.ts';
 import { RAFT } from '../../explore/raft-space.ts';
 
-const KEY = { version: '1', protocol: 'raft', settings: '', seed: 2, code: '' };
+const KEY = { version: '1', engine: 'e', protocol: 'raft', settings: '', seed: 2, code: '' };
 const RUNS = 264;
 
 interface Call {

@@ -6,10 +6,10 @@ import { scenarioKeys } from '../../../src/node/journal/finished-runs.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { SMALL } from '../../cli/fivenines.ts';
 
-const keyOf = (text: string, version = '1', plugins: readonly string[] = []): string => {
+const keyOf = (text: string, version = '1', plugins: readonly string[] = [], engine = 'e'): string => {
   const parsed = parseScenario({ name: 'a.yaml', text, sha256: String(text.length) });
   if (!parsed.ok) throw new Error(parsed.problems.map(({ message }) => message).join('\n'));
-  return scenarioKeys([parsed.scenario], { version, plugins, skip: true })[0];
+  return scenarioKeys([parsed.scenario], { version, engine, plugins, skip: true })[0];
 };
 
 describe('what a run is known by', () => {
@@ -29,11 +29,12 @@ describe('what a run is known by', () => {
     expect(keyOf(text)).not.toBe(keyOf(SMALL));
   });
 
-  it('changes with the version, and with what a plug-in says', () => {
+  it('changes with the version, with the engine, and with what a plug-in says', () => {
     const file = join(mkdtempSync(join(tmpdir(), 'fivenines-')), 'mine.js');
     writeFileSync(file, 'export default () => {};\n');
     const before = keyOf(SMALL, '1', [file]);
     writeFileSync(file, 'export default () => { changed(); };\n');
-    expect(new Set([keyOf(SMALL), keyOf(SMALL, '2'), before, keyOf(SMALL, '1', [file])]).size).toBe(4);
+    const keys = [keyOf(SMALL), keyOf(SMALL, '2'), keyOf(SMALL, '1', [], 'f'), before, keyOf(SMALL, '1', [file])];
+    expect(new Set(keys).size).toBe(5);
   });
 });

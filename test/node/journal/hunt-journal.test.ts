@@ -1,6 +1,6 @@
-import { appendFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../../src/explore/finding.ts';
 import type { Plan } from '../../../src/explore/plan.ts';
@@ -11,7 +11,7 @@ import { HANG } from '../../../src/node/hunt/hunt-threads.ts';
 import type { ShrinkAnswer } from '../../../src/node/hunt/hunt-worker.ts';
 import { openHuntJournal } from '../../../src/node/journal/hunt-journal.ts';
 
-const KEY = { version: '1', protocol: 'raft', settings: '{}', seed: 1, code: 'a' };
+const KEY = { version: '1', engine: 'e', protocol: 'raft', settings: '{}', seed: 1, code: 'a' };
 const PLAN = {
   ...{ seed: 1, protocol: 'raft', options: {}, voters: 3, spares: 0, transport: 'stream', duration: 1_000_000 },
   ...{
@@ -81,24 +81,13 @@ describe('the journal of a hunt', () => {
     expect(openHuntJournal(file, KEY, true).past.runs).toBe(3);
   });
 
-  it('goes on as before from what was written before it said what runs met', () => {
-    const { code: _, ...key } = KEY;
-    const lines = [
-      { fivenines: 'hunt', ...key },
-      { type: 'finding', finding: finding(3) },
-      { type: 'progress', runs: 8, seconds: 1, failures: { liveness: 2 } },
-      { type: 'finding', finding: finding(9) },
-      { type: 'shrunk', finding: finding(3), answer: answer('a') },
-    ];
+  it('does not go on from a hunt of another engine', () => {
     const file = fresh();
-    mkdirSync(dirname(file));
-    writeFileSync(file, lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
-    expect(openHuntJournal(file, KEY, true).past).toEqual({
-      ...{ runs: 8, seconds: 1, failures: { liveness: 2 } },
-      campaign: { firstRun: 8, past: [] },
-      findings: [finding(3), finding(9)],
-      answers: new Map([[3, answer('a')]]),
-    });
+    openHuntJournal(file, { ...KEY, engine: 'f' }, true).shrunk(finding(3), answer('a'));
+    const { there, foreign, hasOtherHunts } = openHuntJournal(file, KEY, true);
+    expect(there.answers.size).toBe(0);
+    expect(foreign).toEqual([{ build: 'fivenines 1 (engine f)', records: 1, isLast: true }]);
+    expect(hasOtherHunts).toBe(false);
   });
 });
 

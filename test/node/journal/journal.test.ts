@@ -2,6 +2,7 @@ import { appendFileSync, mkdtempSync, readdirSync, readFileSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import type { Build } from '../../../src/node/build.ts';
 import { openFinishedRuns } from '../../../src/node/journal/finished-runs.ts';
 import { type JournalHeader, type JournalRecord, openJournal, readLines } from '../../../src/node/journal/journal.ts';
 
@@ -10,9 +11,9 @@ const fresh = (text?: string): string => {
   if (text !== undefined) writeFileSync(file, text);
   return file;
 };
-const ABOUT = { fivenines: 'runs', version: '1' } as const;
+const ABOUT = { fivenines: 'runs', version: '1', engine: 'e' } as const;
 
-function open(file: string, about: JournalHeader = ABOUT) {
+function open(file: string, about: JournalHeader & Build = ABOUT) {
   const found: [string, JournalRecord][] = [];
   const journal = openJournal(file, about, (record, header) => found.push([header.fivenines, record]));
   return { ...journal, found };
@@ -41,14 +42,14 @@ describe('a journal', () => {
     expect(second.found).toEqual([1, 2].map((a) => ['runs', { a }]));
     second.append({ a: 4 });
     expect(readFileSync(file, 'utf8')).toBe(
-      '{"fivenines":"runs","journal":3,"version":"1"}\n{"a":1}\n{"a":2}\n{"a":4}\n',
+      '{"fivenines":"runs","journal":4,"version":"1","engine":"e"}\n{"a":1}\n{"a":2}\n{"a":4}\n',
     );
   });
 
   it('holds the work of several commands, and says whose each line is', () => {
     const file = fresh();
     open(file).append({ a: 1 });
-    open(file, { fivenines: 'compare' }).append({ b: 1 });
+    open(file, { ...ABOUT, fivenines: 'compare' }).append({ b: 1 });
     expect(open(file).found).toEqual([
       ['runs', { a: 1 }],
       ['compare', { b: 1 }],
@@ -58,7 +59,7 @@ describe('a journal', () => {
   it('leaves out what is outdated, and nothing else', () => {
     const file = fresh();
     open(file).append({ a: 1 });
-    const journal = open(file, { fivenines: 'hunt' });
+    const journal = open(file, { ...ABOUT, fivenines: 'hunt' });
     for (const a of [1, 2]) journal.append({ a });
     journal.prune(({ a }, { fivenines }) => fivenines === 'hunt' && a === 1);
     journal.append({ a: 3 });
@@ -72,7 +73,7 @@ describe('a journal', () => {
   it('begins anew where not even its first line was written whole', () => {
     const file = fresh('{"fivenines":"ru');
     expect(open(file)).toMatchObject({ found: [] });
-    expect(readFileSync(file, 'utf8')).toBe('{"fivenines":"runs","journal":3,"version":"1"}\n');
+    expect(readFileSync(file, 'utf8')).toBe('{"fivenines":"runs","journal":4,"version":"1","engine":"e"}\n');
   });
 
   it.each(['kept', 'seed,value\n1,2\n', '{"a":1}\n'])('moves a file out of its way that is none: %j', (text) => {
@@ -91,11 +92,8 @@ describe('finished runs', () => {
     readonly seed: number;
     readonly wallSeconds: number;
   }
-  const openRuns = (file: string, keys: string[], resume = true, formerKey?: (header: JournalHeader) => string) =>
-    openFinishedRuns<Run>({
-      ...{ file, about: ABOUT, keys, resume, nameOf: ({ seed }) => seed },
-      ...(formerKey && { formerKey }),
-    });
+  const openRuns = (file: string, keys: string[], resume = true) =>
+    openFinishedRuns<Run>({ file, about: ABOUT, keys, resume, nameOf: ({ seed }) => seed });
   const run = (seed: number): Run => ({ seed, wallSeconds: 0.5 });
 
   it('serve whoever simulates the same, and stay for others', () => {
@@ -122,19 +120,20 @@ describe('finished runs', () => {
     expect(readFileSync(file, 'utf8')).toBe(before);
   });
 
-  it('are read as comparisons and runs wrote them before, with a key or without', () => {
-    const [of, without] = ['{"scenario":"a","seed":1,"wallSeconds":0.5}', '{"seed":2,"wallSeconds":0.5}'];
-    const former = ({ sha256 }: JournalHeader) => `key of ${sha256}`;
-    const file = fresh(`{"fivenines":"runs","journal":2}\n${of}\n{"fivenines":"runs","sha256":"x"}\n${without}\n`);
-    const runs = openRuns(file, ['a', 'key of x'], true, former);
-    expect([runs.find('a', 1), runs.find('key of x', 2)]).toEqual([run(1), run(2)]);
+  it('of another engine are counted and not used, even under the same key and from a shard', () => {
+    const file = fresh('{"fivenines":"runs","journal":4,"version":"1","engine":"f"}\n{"scenario":"a","seed":1}\n');
+    const runs = openRuns(file, ['a']);
+    expect(runs.has('a', 1)).toBe(false);
+    expect(runs.foreign).toEqual([{ build: 'fivenines 1 (engine f)', records: 1, isLast: true }]);
+    const merged = { file: fresh(), about: ABOUT, keys: ['a'], resume: true, shards: [file] };
+    expect(openFinishedRuns<Run>({ ...merged, nameOf: ({ seed }) => seed }).has('a', 1)).toBe(false);
   });
 
   it('of a newer format are left alone', () => {
-    const text = '{"fivenines":"runs","journal":4,"version":"9"}\n{"scenario":"a","seed":1}\n';
+    const text = '{"fivenines":"runs","journal":5,"version":"9"}\n{"scenario":"a","seed":1}\n';
     const file = fresh(text);
     const runs = openRuns(file, ['a']);
-    expect(runs).toMatchObject({ own: { runs: 0 }, others: { runs: 1 }, lastVersion: '9' });
+    expect(runs).toMatchObject({ own: { runs: 0 }, foreign: [{ build: 'fivenines 9', records: 1 }] });
     runs.append('a', run(1));
     expect(readFileSync(file, 'utf8').startsWith(text)).toBe(true);
     expect(openRuns(file, ['a']).find('a', 1)).toEqual(run(1));

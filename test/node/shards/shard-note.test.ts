@@ -11,8 +11,9 @@ import {
   writeShardNote,
 } from '../../../src/node/shards/shard-note.ts';
 
+const BUILD = { version: '1', engine: 'e' };
 const NOTE: ShardNote = {
-  ...{ schema: 1, version: '1', command: 'run', shard: { index: 1, of: 2 } },
+  ...{ schema: 2, ...BUILD, command: 'run', shard: { index: 1, of: 2 } },
   ...{ words: ['run', 'a.yaml'], args: { runs: '7' }, keys: ['k'] },
 };
 const shard = (folder: string, index: number, of: number, other: Partial<ShardNote> = {}) => ({
@@ -22,7 +23,7 @@ const shard = (folder: string, index: number, of: number, other: Partial<ShardNo
 
 describe('the shards of a call', () => {
   it('are whole in any order', () => {
-    expect(whyNotWhole([shard('b', 2, 2), shard('a', 1, 2)], '1')).toEqual([]);
+    expect(whyNotWhole([shard('b', 2, 2), shard('a', 1, 2)], BUILD)).toEqual([]);
   });
 
   it.each([
@@ -46,10 +47,15 @@ describe('the shards of a call', () => {
     [
       'of another version',
       [shard('a', 1, 2), shard('b', 2, 2, { version: '2' })],
-      /^b is of fivenines 2, and this is 1/,
+      /^b is of fivenines 2 \(engine e\), and this is fivenines 1 \(engine e\)/,
+    ],
+    [
+      'of another engine with the same version',
+      [shard('a', 1, 2), shard('b', 2, 2, { engine: 'f', keys: ['l'] })],
+      /^b is of fivenines 1 \(engine f\), .* again with npx fivenines run a\.yaml --shard 2\/2 --out b --resume$/,
     ],
   ])('are told where they are %s', (_, shards, message) => {
-    expect(whyNotWhole(shards, '1').join('\n')).toMatch(message);
+    expect(whyNotWhole(shards, BUILD).join('\n')).toMatch(message);
   });
 });
 

@@ -23,7 +23,7 @@ describe('finished runs of shards', () => {
   const runsIn = (file: string, keys: readonly string[], shards?: readonly string[]) =>
     openFinishedRuns<{ seed: number; wallSeconds: number; found: string }>({
       ...{ file, keys, shards, resume: true },
-      about: { fivenines: 'compare', version: '1' },
+      about: { fivenines: 'compare', version: '1', engine: 'e' },
       nameOf: ({ seed }) => seed,
     });
 
@@ -111,7 +111,7 @@ function threadsOf(delays: () => number): HuntThreads {
 }
 
 describe('a hunt in shards', () => {
-  const KEY = { version: '1', protocol: 'raft', settings: '', seed: 1, code: '' };
+  const KEY = { version: '1', engine: 'e', protocol: 'raft', settings: '', seed: 1, code: '' };
   const RUNS = 2 * CHUNK_RUNS + 100;
 
   async function hunted(of: number, jobs: number, delays: () => number) {
