@@ -1,10 +1,10 @@
 /** The folders that a command writes to: what they are called, and that nobody else writes there. */
-import { hostname } from 'node:os';
 import { basename, dirname, extname, resolve, sep } from 'node:path';
 import { lockFolder } from '../node/folder-lock.ts';
 import { STANDARD_INPUT } from '../node/input.ts';
+import { isLocal, type LockHolder } from '../node/lock-holder.ts';
 import { commandLine } from './command-line.ts';
-import { explainFailure, UsageError } from './exit.ts';
+import { EXIT, explainFailure, UsageError } from './exit.ts';
 
 /** `x` for a lone x.yaml; `a-x` and `b-x` for a/x.yaml and b/x.yaml. Throws a UsageError if a file is named twice. */
 export function labelFiles(files: readonly string[]): string[] {
@@ -30,29 +30,47 @@ const partsOf = (path: string): string[] => [
 ];
 
 /**
- * Folders that a command writes to, held while it runs. Answers what lets go of them all. Throws a UsageError that says who
- * has one of them, or the system's error.
+ * Locks the folders that a command writes to, and returns the function that releases them all. Rejects with a UsageError that
+ * names the holder of one of them. Ends the process if `signal` aborts a wait for a lock, or if a lock is lost later.
  */
-export function holdFolders(folders: readonly string[]): () => void {
+export async function holdFolders(folders: readonly string[], signal?: AbortSignal): Promise<() => void> {
   const releases: (() => void)[] = [];
   const releaseAll = (): void => {
     for (const release of releases) release();
   };
   try {
-    for (const folder of folders) {
-      const lock = lockFolder(folder, commandLine());
-      if (!lock.ok) {
-        const { process, host, command } = lock.holder;
-        const elsewhere = host !== hostname();
-        const who = `process ${process}${elsewhere ? ` on ${host}` : ''} (${command})`;
-        const left = elsewhere ? `, or delete ${lock.file} if it has ended` : '';
-        throw new UsageError(`${who} writes to ${folder}: wait for it, or name another folder with --out${left}`);
-      }
-      releases.push(lock.release);
-    }
+    for (const folder of folders) releases.push(await holdFolder(folder, signal));
     return releaseAll;
   } catch (error) {
     releaseAll();
+    if (signal?.aborted) process.exit(EXIT.interrupted);
     throw explainFailure(error, folders[0]);
   }
 }
+
+async function holdFolder(folder: string, signal: AbortSignal | undefined): Promise<() => void> {
+  const lock = await lockFolder(folder, {
+    command: commandLine(),
+    signal,
+    onWait(holder, remainingMs) {
+      const wait = `taking over in ${Math.round(remainingMs / 1000)} s unless its heartbeat returns`;
+      process.stderr.write(`${describeHolder(holder)} has locked ${folder} and is silent: ${wait}\n`);
+    },
+    // Unwinding would run clean-up code that writes into the folder.
+    onLost(successor) {
+      const cause = successor === undefined ? 'was removed' : `now belongs to ${describeHolder(successor)}`;
+      process.stderr.write(`fivenines: the lock of ${folder} ${cause}, so this process writes nothing more there\n`);
+      process.exit(EXIT.usage);
+    },
+  });
+  if (lock.ok) return lock.release;
+  const { holder, file } = lock;
+  const mayBeDead = !isLocal(holder) && holder.lease === undefined;
+  throw new UsageError(
+    `${describeHolder(holder)} writes to ${folder}: wait for it, or name another folder with --out` +
+      (mayBeDead ? `, or delete ${file} if it has ended` : ''),
+  );
+}
+
+const describeHolder = (holder: LockHolder): string =>
+  `process ${holder.process}${isLocal(holder) ? '' : ` on ${holder.host}`} (${holder.command})`;

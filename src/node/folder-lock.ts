@@ -1,19 +1,31 @@
 /**
- * One process at a time writes into a folder: what two wrote would be mixed. The lock is a file that names its holder and goes
- * with it. One that a killed process left behind is taken over, under a lock of its own, lest two do so at once.
+ * One process at a time writes into a folder. The lock is a file that names its holder.
+ *
+ * - A holder on this machine is looked up in the process table.
+ * - A holder elsewhere counts heartbeats in the file. Its lock expires once a contender has watched the count stand still for
+ *   the lock's timeout. Clocks of different machines are never compared, so their skew does not matter.
+ * - A holder that was only suspended may have lost its lock. It checks the lock before each write into the folder.
  */
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { hostname } from 'node:os';
-import { join } from 'node:path';
-import { makeFolder, writeFileWhole } from './write-file.ts';
+import { randomUUID } from 'node:crypto';
+import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { Worker } from 'node:worker_threads';
+import type { HeartbeatOrder } from './lock-heartbeat.ts';
+import { describeSelf, isLocal, isRunning, type LockHolder, parseHolder } from './lock-holder.ts';
+import { guardWrites, makeFolder } from './write-file.ts';
 
-export interface LockHolder {
-  readonly process: number;
-  readonly host: string;
-  /** When it began, as the system counts; absent where the system does not say. Numbers of processes are used again. */
-  readonly began?: string;
-  /** As it was typed. */
+export interface LockOptions {
+  /** What other processes are told is running here. */
   readonly command: string;
+  /** Called in place of a write into the folder once the lock is gone. It must throw or end the process. */
+  readonly onLost: (successor: LockHolder | undefined) => never;
+  /** Called when a holder on another machine has missed heartbeats, with the time left until its lock expires. */
+  readonly onWait?: (holder: LockHolder, remainingMs: number) => void;
+  /** Aborting it ends the wait for another holder with an `AbortError`. */
+  readonly signal?: AbortSignal;
+  /** How long others must see no heartbeat before they take this lock. Default: 30 s. */
+  readonly timeoutMs?: number;
 }
 
 export type FolderLock =
@@ -21,43 +33,94 @@ export type FolderLock =
   | { readonly ok: false; readonly holder: LockHolder; readonly file: string };
 
 const LOCK_FILE = '.fivenines.lock';
+const TIMEOUT_MS = 30_000;
+const BEATS_PER_TIMEOUT = 15;
+/** A lock without a heartbeat expires when nothing in its folder has changed for this long: far more than clocks differ. */
+const IDLE_FOLDER_MS = 3_600_000;
+/** A lock file is empty between its creation and its first write. */
+const WRITTEN_WITHIN_MS = 500;
 
-/** Creates missing folders. Throws the system's error. `command`: what others are told that runs here. */
-export function lockFolder(folder: string, command: string): FolderLock {
+let heartbeat: Worker | undefined;
+
+/** Creates missing folders. Rejects with the system's error. */
+export async function lockFolder(folder: string, options: LockOptions): Promise<FolderLock> {
+  const { command, onLost, timeoutMs = TIMEOUT_MS } = options;
   makeFolder(folder);
   const file = join(folder, LOCK_FILE);
-  const began = stateOf(process.pid)?.began;
-  const self = { process: process.pid, host: hostname(), command, ...(began === undefined ? {} : { began }) };
-  const holder = take(file, self);
+  const token = randomUUID();
+  const holder = await take(file, describeSelf(command, { token, timeoutMs, beats: 0 }), options);
   if (holder !== undefined) return { ok: false, holder, file };
+
+  // If the thread fails, the lock can expire, which the guard below notices.
+  heartbeat ??= new Worker(new URL('./lock-heartbeat.js', import.meta.url)).on('error', () => {});
+  heartbeat.unref();
+  heartbeat.postMessage({ file, token, intervalMs: timeoutMs / BEATS_PER_TIMEOUT } satisfies HeartbeatOrder);
+  const isHeld = (): boolean => read(file)?.includes(token) === true;
+  const removeGuard = guardWrites(folder, () => {
+    if (!isHeld()) onLost(parseHolder(read(file) ?? ''));
+  });
   const release = (): void => {
     process.off('exit', release);
-    rmSync(file, { force: true });
+    removeGuard();
+    if (isHeld()) rmSync(file, { force: true });
   };
   process.on('exit', release);
   return { ok: true, release };
 }
 
-/** undefined once it is taken, else who has it. */
-function take(file: string, self: LockHolder): LockHolder | undefined {
-  for (;;) {
-    if (create(file, self)) return undefined;
-    const holder = read(file);
-    if (holder === undefined) continue;
-    if (holder !== 'unreadable' && isRunning(holder)) return holder;
-    const successor = `${file}~`;
-    const faster = take(successor, self);
+/** undefined once the lock is taken; otherwise its live holder. */
+async function take(file: string, self: LockHolder, options: LockOptions): Promise<LockHolder | undefined> {
+  while (!create(file, self)) {
+    const text = read(file);
+    if (text === undefined) continue;
+    const state = await examine(file, text, options);
+    if (state === 'changed') continue;
+    if (state !== 'stale') return state;
+    // A second lock keeps a slower contender from removing the lock that a faster one has just created.
+    const removal = `${file}~`;
+    const faster = await take(removal, self, options);
     if (faster !== undefined) return faster;
     try {
-      // Somebody may have taken it over since.
-      if (JSON.stringify(read(file)) !== JSON.stringify(holder)) continue;
-      writeFileWhole(file, JSON.stringify(self));
-      return undefined;
+      if (read(file) === text) rmSync(file, { force: true });
     } finally {
-      rmSync(successor, { force: true });
+      rmSync(removal, { force: true });
     }
   }
+  return undefined;
 }
+
+/** Returns the holder that `text` names if it is alive; `changed` if the lock was released or replaced meanwhile. */
+async function examine(file: string, text: string, options: LockOptions): Promise<LockHolder | 'stale' | 'changed'> {
+  const { signal, onWait } = options;
+  const holder = parseHolder(text);
+  if (holder === undefined) return (await staysFor(WRITTEN_WITHIN_MS, file, text, signal)) ? 'stale' : 'changed';
+  if (isLocal(holder)) return isRunning(holder) ? holder : 'stale';
+  const { lease } = holder;
+  if (lease === undefined) return Date.now() - lastChangeIn(dirname(file)) > IDLE_FOLDER_MS ? 'stale' : holder;
+
+  const twoBeatsMs = (2 * lease.timeoutMs) / BEATS_PER_TIMEOUT;
+  if (await staysFor(twoBeatsMs, file, text, signal)) {
+    onWait?.(holder, lease.timeoutMs - twoBeatsMs);
+    if (await staysFor(lease.timeoutMs - twoBeatsMs, file, text, signal)) return 'stale';
+  }
+  return read(file)?.includes(lease.token) ? holder : 'changed';
+}
+
+const POLL_MS = 100;
+
+/** Counts polls, not elapsed time: a stall of this process or of the file system does not count against the holder. */
+async function staysFor(ms: number, file: string, text: string, signal?: AbortSignal): Promise<boolean> {
+  for (let waited = 0; waited < ms; waited += POLL_MS) {
+    await setTimeout(POLL_MS, undefined, { signal });
+    if (read(file) !== text) return false;
+  }
+  return true;
+}
+
+const lastChangeIn = (folder: string): number =>
+  readdirSync(folder)
+    .map((name) => statSync(join(folder, name), { throwIfNoEntry: false })?.mtimeMs ?? 0)
+    .reduce((a, b) => Math.max(a, b), 0);
 
 function create(file: string, self: LockHolder): boolean {
   try {
@@ -71,47 +134,12 @@ function create(file: string, self: LockHolder): boolean {
   }
 }
 
-/** Between creating a file and writing it others may look. */
-const WRITTEN_WITHIN_MS = 500;
-const LOOK_EVERY_MS = 10;
-
-/** undefined if there is none any more; `unreadable` if it was never written to its end. */
-function read(file: string): LockHolder | 'unreadable' | undefined {
-  for (let waited = 0; waited <= WRITTEN_WITHIN_MS; waited += LOOK_EVERY_MS) {
-    try {
-      return JSON.parse(readFileSync(file, 'utf8')) as LockHolder;
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-      if (!(error instanceof SyntaxError)) throw error;
-    }
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LOOK_EVERY_MS);
-  }
-  return 'unreadable';
-}
-
-/** Of another machine it cannot be told: it may be. */
-function isRunning(holder: LockHolder): boolean {
-  if (holder.host !== hostname()) return true;
-  const state = stateOf(holder.process);
-  return (
-    state !== undefined && (holder.began === undefined || state.began === undefined || state.began === holder.began)
-  );
-}
-
-/** undefined if there is no such process, or only what is left of it. */
-function stateOf(pid: number): { readonly began?: string } | undefined {
+/** undefined if there is no such file. NFS reports ESTALE for one that another machine has just removed. */
+function read(file: string): string | undefined {
   try {
-    // See proc(5): behind the name, which may have any character, the state comes first and the start 20th.
-    const text = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
-    return 'ZX'.includes(fields[0]) ? undefined : { began: fields[19] };
-  } catch {
-    // Not every system has it, and Linux may hide the processes of others.
-  }
-  try {
-    process.kill(pid, 0);
-    return {};
+    return readFileSync(file, 'utf8');
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM' ? {} : undefined;
+    if (['ENOENT', 'ESTALE'].includes((error as NodeJS.ErrnoException).code ?? '')) return undefined;
+    throw error;
   }
 }

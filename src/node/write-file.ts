@@ -14,7 +14,21 @@ import {
   writeFileSync,
   writeSync,
 } from 'node:fs';
-import { dirname, extname } from 'node:path';
+import { dirname, extname, join, resolve, sep } from 'node:path';
+
+const guards = new Set<{ readonly prefix: string; readonly check: () => void }>();
+
+/** Runs `check` before each write below `folder`; it refuses the write by throwing. Returns the function that removes it. */
+export function guardWrites(folder: string, check: () => void): () => void {
+  const guard = { prefix: join(resolve(folder), sep), check };
+  guards.add(guard);
+  return () => void guards.delete(guard);
+}
+
+/** The functions of this module call it themselves. Other changes to a guarded folder must call it first. */
+export function checkGuards(file: string): void {
+  for (const { prefix, check } of guards) if (resolve(file).startsWith(prefix)) check();
+}
 
 /** Creates missing folders. Throws the system's error; nothing is left behind then. */
 export function writeFileWhole(file: string, content: string | Uint8Array): void {
@@ -22,6 +36,7 @@ export function writeFileWhole(file: string, content: string | Uint8Array): void
   const temporary = temporaryName(file);
   try {
     writeFileSync(temporary, content);
+    checkGuards(file);
     renameSync(temporary, file);
   } catch (error) {
     rmSync(temporary, { force: true });
@@ -48,6 +63,7 @@ export function writeParts(file: string, parts: Iterable<string>): void {
     } finally {
       closeSync(handle);
     }
+    checkGuards(file);
     renameSync(temporary, file);
   } catch (error) {
     rmSync(temporary, { force: true });
@@ -60,6 +76,7 @@ export function writeParts(file: string, parts: Iterable<string>): void {
  * system's error. `parts` is told how long the file is.
  */
 export function appendParts(file: string, parts: (size: number) => Iterable<string>): void {
+  checkGuards(file);
   const handle = openSync(file, 'a');
   try {
     const { size } = fstatSync(handle);

@@ -198,7 +198,7 @@ async function compare(args: CompareArguments): Promise<void> {
   reportWarnings(variants.warnings);
 
   const folder = out ?? shardFolder(join('reports', 'compare', label), shard);
-  const release = holdFolders([folder]);
+  const release = await holdFolders([folder], signal);
   let connection: QueueConnection | undefined;
   try {
     if (queue !== undefined) connection = await openQueue(queue);

@@ -160,7 +160,7 @@ async function hunt(args: HuntArguments): Promise<void> {
   const build = currentBuild();
   const { version } = build;
   const ticker = createHuntTicker(label);
-  const release = holdFolders([folder]);
+  const release = await holdFolders([folder], signal);
   const threads = openHuntThreads({ threads: jobs, plugins });
   let connection: QueueConnection | undefined;
   try {

@@ -53,7 +53,7 @@ async function play(args: PlayArguments): Promise<void> {
   }
   const folder = last(args.out) ?? join('reports', 'play', file === undefined ? 'scenes' : labelFiles([file])[0]);
   if (folder === '') throw new UsageError('--out takes the name of a folder');
-  const release = holdFolders([folder]);
+  const release = await holdFolders([folder]);
   try {
     const page = join(folder, 'index.html');
     await writePlayground(page, { version: packageVersion(), scenes, start: { seed, time }, plugins });

@@ -222,7 +222,7 @@ async function run(args: RunArguments): Promise<void> {
   });
   const results: Result[] = [];
   let exit: ExitCode = EXIT.ok;
-  const release = holdFolders(args.report ? jobsToDo.map(({ folder }) => folder) : []);
+  const release = await holdFolders(args.report ? jobsToDo.map(({ folder }) => folder) : [], signal);
   let connection: QueueConnection | undefined;
   try {
     if (queue !== undefined) connection = await openQueue(queue);

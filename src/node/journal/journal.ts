@@ -14,7 +14,7 @@ import { closeSync, existsSync, openSync, readSync, renameSync, truncateSync } f
 import { dirname } from 'node:path';
 import { type Build, describeBuild, isSameBuild, type StoredBuild } from '../build.ts';
 import { jsonParts, parseJson } from '../json.ts';
-import { appendParts, freeName, makeFolder, writeParts } from '../write-file.ts';
+import { appendParts, checkGuards, freeName, makeFolder, writeParts } from '../write-file.ts';
 
 const FORMAT = 4;
 
@@ -78,7 +78,10 @@ export function openJournal(
   /** Bytes of whole lines, where half a line follows them. */
   let torn = found === 'none' ? undefined : found.torn;
   const write = (record?: JournalRecord): void => {
-    if (torn !== undefined) truncateSync(file, torn);
+    if (torn !== undefined) {
+      checkGuards(file);
+      truncateSync(file, torn);
+    }
     torn = undefined;
     appendParts(file, function* (size) {
       if (last !== header || size === 0) yield `${header}\n`;
