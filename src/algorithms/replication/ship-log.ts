@@ -5,6 +5,7 @@
 import type { Micros } from '../../core/time.ts';
 import type { LogPosition } from '../consensus/consensus.ts';
 import type { Environment, ProcessId } from '../environment.ts';
+import { commonPrefix } from './common-prefix.ts';
 import { type Copy, type Update, type UpdateLog, updateBytes } from './update-log.ts';
 
 /** `stamp`: the term or the epoch that a message belongs to, and counts in; each scheme says which. */
@@ -18,6 +19,8 @@ export type LogMessage =
       readonly committed: number;
       /** Of the last update that the sender has. */
       readonly end: number;
+      /** See `Shipment.pass`. */
+      readonly pass: number;
     }
   /**
    * `durable`: up to here the sender, and whoever it answers for, has the log on disk. `wants`: the next update to send, if the
@@ -28,6 +31,8 @@ export type LogMessage =
       readonly stamp: number;
       readonly durable: number;
       readonly wants?: number;
+      /** Present if this rejects a `log/append`. */
+      readonly rejected?: Rejection;
     }
   /** `copy`: with the last chunk. */
   | {
@@ -44,6 +49,13 @@ export type LogMessage =
       readonly offset: number;
     };
 
+export interface Rejection {
+  /** The `pass` of the rejected message. */
+  readonly pass: number;
+  /** The receiver's log, see `termEnds`. */
+  readonly ends: readonly LogPosition[];
+}
+
 export interface Shipment {
   /** It has said what it has; until then it is asked. */
   known: boolean;
@@ -51,6 +63,13 @@ export interface Shipment {
   durable: number;
   /** The next update to send. */
   next: number;
+  /**
+   * Counts how often the sender has gone back in its log. After one rejection the receiver rejects every message in flight as well.
+   * The sender ignores rejections of earlier passes, so that it sends the missing updates once.
+   */
+  pass: number;
+  /** The first update of this pass. The receiver is assumed to have everything before it. */
+  first: number;
   /** The full copy on its way, and how much of it has arrived. */
   copy: Copy | undefined;
   offset: number;
@@ -88,6 +107,8 @@ export const newShipment = (next: number, now: Micros): Shipment => ({
   known: false,
   durable: 0,
   next,
+  pass: 0,
+  first: next,
   copy: undefined,
   offset: 0,
   activeAt: now,
@@ -98,14 +119,12 @@ export const newShipment = (next: number, now: Micros): Shipment => ({
 
 /** Sends whatever `to` lacks and was not sent yet. `empty`: a message even if that is nothing. */
 export function ship(shipping: Shipping, to: ProcessId, shipment: Shipment, empty = false): void {
-  const { log, stamp, committed, ready, send, now, copying } = shipping;
+  const { log, ready, now, copying } = shipping;
   if (shipment.copy !== undefined) return;
   const last = ready();
-  const end = log.last.index;
   while (shipment.next <= last || empty) {
     empty = false;
-    const before = { index: shipment.next - 1, term: log.termAt(shipment.next - 1) ?? 0 };
-    if (log.termAt(before.index) === undefined) {
+    if (log.termAt(shipment.next - 1) === undefined) {
       shipment.copy = log.state.copy;
       shipment.offset = 0;
       copying(to, shipment.copy);
@@ -113,13 +132,36 @@ export function ship(shipping: Shipping, to: ProcessId, shipment: Shipment, empt
       return;
     }
     const updates = log.from(shipment.next, last, BATCH_BYTES);
-    const message = { kind: 'log/append', stamp: stamp(), before, updates, committed: committed(), end } as const;
-    const bytes = updateBytes(updates);
-    send(to, message, HEADER_BYTES + bytes);
-    shipment.bytes += bytes;
+    sendUpdates(shipping, to, shipment, shipment.next - 1, updates);
     shipment.next += updates.length;
     shipment.activeAt = now();
   }
+}
+
+/** Sends `updates`, which follow the update at `index`. */
+function sendUpdates(
+  { log, stamp, committed, send }: Shipping,
+  to: ProcessId,
+  shipment: Shipment,
+  index: number,
+  updates: readonly Update[],
+): void {
+  const before = { index, term: log.termAt(index)! };
+  const { pass } = shipment;
+  const end = log.last.index;
+  const bytes = updateBytes(updates);
+  send(
+    to,
+    { kind: 'log/append', stamp: stamp(), before, updates, committed: committed(), end, pass },
+    HEADER_BYTES + bytes,
+  );
+  shipment.bytes += bytes;
+}
+
+function startPass(shipment: Shipment, next: number): void {
+  shipment.pass++;
+  shipment.first = next;
+  shipment.next = next;
 }
 
 function sendChunk({ options, stamp, send, now }: Shipping, to: ProcessId, shipment: Shipment): void {
@@ -138,20 +180,33 @@ export function handleAppended(
   shipping: Shipping,
   from: ProcessId,
   shipment: Shipment,
-  { durable, wants }: Extract<LogMessage, { kind: 'log/appended' }>,
+  { durable, wants, rejected }: Extract<LogMessage, { kind: 'log/appended' }>,
 ): void {
+  if (rejected !== undefined && rejected.pass !== shipment.pass) return;
   shipment.known = true;
   shipment.durable = Math.max(shipment.durable, durable);
   shipment.activeAt = shipping.now();
-  if (wants !== undefined) {
-    // It may have given up what it once had.
-    shipment.durable = Math.min(shipment.durable, wants - 1);
-    shipment.next = Math.min(wants, shipping.ready() + 1);
+  if (wants === undefined) {
+    ship(shipping, from, shipment);
+    return;
   }
-  // It has a copy of its own that goes further: updates will show whether it fits.
-  const needless = wants !== undefined && shipment.copy !== undefined && wants > shipment.copy.position.index + 1;
+  const { log, ready } = shipping;
+  const common = rejected === undefined ? wants - 1 : commonPrefix(log, rejected.ends);
+  const index = common ?? rejected!.ends.at(-1)!.index;
+  // The receiver may have truncated updates that it acknowledged, so lower its durable index.
+  shipment.durable = Math.min(shipment.durable, index);
+  if (common === undefined && shipment.copy === undefined && index <= ready() && log.termAt(index) !== undefined) {
+    // The receiver's snapshot has diverged. An empty message at its position makes the receiver discard it and ask again.
+    startPass(shipment, ready() + 1);
+    sendUpdates(shipping, from, shipment, index, []);
+    return;
+  }
+  startPass(shipment, Math.min(index, ready()) + 1);
+  // The receiver's log goes beyond the snapshot in flight: updates will show whether it fits.
+  const needless = shipment.copy !== undefined && index > shipment.copy.position.index;
   if (needless) shipment.copy = undefined;
-  ship(shipping, from, shipment, needless);
+  // A receiver that lacks nothing still needs a message that fits, to confirm its log.
+  ship(shipping, from, shipment, needless || (rejected !== undefined && index <= ready()));
 }
 
 export function handleCopied(
@@ -172,7 +227,7 @@ export function handleCopied(
   }
   shipment.copy = undefined;
   shipment.durable = Math.max(shipment.durable, position.index);
-  shipment.next = position.index + 1;
+  startPass(shipment, position.index + 1);
   ship(shipping, from, shipment);
 }
 
@@ -197,8 +252,9 @@ export function resend(shipping: Shipping, to: ProcessId, shipment: Shipment, pa
     shipment.next = shipping.ready() + 1;
     ship(shipping, to, shipment, true);
   } else if (shipment.durable < shipping.ready()) {
-    shipment.next = shipment.durable + 1;
-    ship(shipping, to, shipment);
+    // The pass stays the same, or a rejection that takes longer than the resend interval would never count.
+    shipment.next = Math.min(Math.max(shipment.durable + 1, shipment.first), shipping.ready() + 1);
+    ship(shipping, to, shipment, true);
   }
 }
 

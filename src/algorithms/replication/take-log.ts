@@ -1,8 +1,11 @@
 /** Copying a log, the receiver's side: see `ship-log.ts`. What does not fit the sender's log is taken back. */
 import type { Environment, Message, ProcessId } from '../environment.ts';
 import type { AppliedState } from './applied-state.ts';
+import { termEnds } from './common-prefix.ts';
 import { HEADER_BYTES, type LogMessage } from './ship-log.ts';
 import type { Copy, UpdateLog } from './update-log.ts';
+
+const POSITION_BYTES = 16;
 
 export interface TakenLog {
   /** Plain data. `matched`: up to here the log is known to be the sender's. */
@@ -77,7 +80,9 @@ export function createTakenLog(
     append(from, message) {
       const wants = wantedInstead(message);
       if (wants !== undefined) {
-        tell(from, wants);
+        const rejected = { pass: message.pass, ends: termEnds(log) };
+        const answer = { kind: 'log/appended', stamp: stamp(), durable: acknowledged(), wants, rejected } as const;
+        environment.send(from, answer, HEADER_BYTES + POSITION_BYTES * rejected.ends.length);
         return false;
       }
       const { before, updates } = message;

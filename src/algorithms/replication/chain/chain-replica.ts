@@ -183,7 +183,8 @@ export function createChainReplica(
   function update(request: ClientRequest): void {
     if (!group.leads() || !group.holdsPlace()) {
       const leader = group.isFirst() ? undefined : members()[0];
-      clients.answer(request, { status: 'not-leader', leader });
+      if (group.isInTransfer()) held.push(request);
+      else clients.answer(request, { status: 'not-leader', leader });
     } else if (group.state.heir !== undefined) {
       held.push(request);
     } else {
@@ -226,6 +227,7 @@ export function createChainReplica(
     }
     const previous = predecessor();
     if (previous !== undefined) taken.tell(previous);
+    group.handOver();
     if (index - log.state.copy.position.index < options.snapshotEvery) return;
     const copy = applied.copy();
     log.compact(copy, options.logKept);
@@ -367,6 +369,7 @@ export function createChainReplica(
       group.timeout();
       if (state.newcomer !== undefined) lookAfter(state.newcomer);
       else if (state.resigns) group.renew();
+      for (const each of held.splice(0)) request(each);
       askAnew();
       for (const [peer, shipment] of shipments) resend(shipping, peer, shipment, options.heartbeatInterval);
     },

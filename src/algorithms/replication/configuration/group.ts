@@ -89,6 +89,8 @@ export interface Member {
   hasEverything(process: ProcessId): boolean;
   /** Asked of the first member: whether these, itself the first of them, may go on without the others yet. Absent: always. */
   suffice?(members: readonly ProcessId[]): boolean;
+  /** Whether the second member may lack an acknowledged update that a later member has. Default: false. */
+  backupsMayDiffer?(): boolean;
 }
 
 export interface GroupState {
@@ -124,6 +126,8 @@ export interface GroupState {
   answers: Map<ProcessId, LogPosition> | undefined;
   /** To whom the first member hands over. */
   heir: ProcessId | undefined;
+  /** Until then a replica that gives or receives the first place in a leadership transfer holds client requests back. */
+  transferUntil: Micros;
   /** An operator wants this replica to come first. */
   called: boolean;
   /** An operator wants this replica to leave, and not to join again in this life. */
@@ -163,6 +167,13 @@ export interface ReplicaGroup {
   /** Proposes the members as they are: in the next epoch, nothing can take effect that an earlier life has proposed. */
   renew(): void;
   takeOver(): void;
+  /** Completes a leadership transfer if the heir has caught up. The scheme calls it whenever replication has advanced. */
+  handOver(): void;
+  /**
+   * Whether this replica takes part in a leadership transfer that is about to complete. The scheme then holds back the requests
+   * that it cannot serve, instead of refusing them. Lasts one heartbeat interval at most.
+   */
+  isInTransfer(): boolean;
   /** The others go on without it as soon as they may. Whoever comes first has to hand over before. */
   leave(): void;
   /** Nothing goes on but beacons and their answers. undefined otherwise. */
@@ -202,6 +213,7 @@ export function createGroup(
     remainders: new Map(),
     answers: undefined,
     heir: undefined,
+    transferUntil: 0,
     called: false,
     leaves: false,
     leavers: new Set(),
@@ -254,14 +266,29 @@ export function createGroup(
       if (member.suffice?.(staying) === false) return;
       state.remainders.set(staying.join(), staying);
       propose(staying);
-    } else if (
-      state.heir !== undefined &&
-      configuration.members.includes(state.heir) &&
-      member.hasEverything(state.heir)
-    ) {
-      state.idleUpTo = configuration.epoch;
-      propose([state.heir, ...membersBut(state.heir)]);
+    } else {
+      handOver();
     }
+  }
+
+  function beginHandOver(heir: ProcessId): void {
+    if (state.heir !== heir) environment.observe({ type: 'transfer', to: heir, phase: 'started' });
+    state.heir = heir;
+    handOver();
+  }
+
+  function handOver(): void {
+    const { heir, configuration } = state;
+    if (heir === undefined || !leads() || !configuration.members.includes(heir) || !member.hasEverything(heir)) return;
+    state.idleUpTo = configuration.epoch;
+    state.transferUntil = environment.now() + heartbeatInterval;
+    propose([heir, ...membersBut(heir)]);
+  }
+
+  /** A follower's timer may be set for a whole failure timeout. Its other duties recur every heartbeat interval. */
+  function beatSoon(): void {
+    // A member that holds a place beats at that interval anyway, and must not postpone the renewal of its lease.
+    if (!places) environment.setTimer(timer, heartbeatInterval);
   }
 
   function follow(): void {
@@ -318,7 +345,9 @@ export function createGroup(
   function act(): void {
     if (!state.informed) return;
     if (state.lostDisk) {
-      if (membersBut(self).length > 0) propose(membersBut(self));
+      // If the members' logs have to be compared, the others choose the successor once they miss the beacons.
+      const mayChoose = !isFirst() || member.backupsMayDiffer?.() !== true;
+      if (mayChoose && membersBut(self).length > 0) propose(membersBut(self));
     } else if (isFirst()) lead();
     else if (isMember()) follow();
     else join();
@@ -333,6 +362,8 @@ export function createGroup(
     state.answers = undefined;
     state.inquirers.clear();
     state.leavers.clear();
+    if (state.heir !== undefined && isFirst())
+      environment.observe({ type: 'transfer', to: state.heir, phase: 'aborted' });
     state.heir = undefined;
     state.beaconAt = environment.now();
     for (const each of configuration.members) {
@@ -344,7 +375,9 @@ export function createGroup(
     if (configuration.members[0] === self && before.members[0] !== self) {
       state.firstSince = environment.now();
       state.heardAt.clear();
+      if (configuration.by === before.members[0]) state.transferUntil = environment.now() + heartbeatInterval;
     }
+    if (before.members.indexOf(self) > 0 && (isFirst() || !isMember())) beatSoon();
     if (configuration.members[0] === self) state.called = false;
     if (configuration.by === before.members[0]) state.boundUntil = 0;
     state.lostDisk = isMember() && (blank || state.lostDisk);
@@ -432,7 +465,7 @@ export function createGroup(
         }
         return true;
       case 'group/hand-over':
-        if (isFirst() && message.epoch === epoch) state.heir = from;
+        if (isFirst() && message.epoch === epoch) beginHandOver(from);
         return true;
       case 'group/leave':
         if (isFirst() && message.epoch === epoch) state.leavers.add(from);
@@ -514,10 +547,15 @@ export function createGroup(
     },
     takeOver() {
       if (isFirst()) return;
+      if (!state.called) beatSoon();
       state.called = true;
+      state.transferUntil = environment.now() + heartbeatInterval;
       act();
     },
+    handOver,
+    isInTransfer: () => environment.now() < state.transferUntil && (isFirst() || state.called),
     leave() {
+      if (!state.leaves && !isFirst()) beatSoon();
       state.leaves = true;
       if (!isFirst()) act();
     },

@@ -24,7 +24,7 @@ export const primaryBackupOptions = {
   },
   timeout: {
     type: 'duration',
-    doc: 'semi-synchronous: waiting time after which writes are acknowledged as if asynchronous, until the backups have caught up; 0 to wait without end, as PostgreSQL does',
+    doc: 'semi-synchronous: how long each commit waits for its backups. After one timeout, writes are acknowledged asynchronously until the backups have caught up; 0 to wait without end, as PostgreSQL does',
     default: 10 * SECOND,
     source: 'MySQL 8: rpl_semi_sync_source_timeout',
     min: 0,

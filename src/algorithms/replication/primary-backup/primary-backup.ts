@@ -6,6 +6,7 @@
  * applied, and acknowledged. Who follows the primary goes on with the log that it has: synchronous replication loses
  * nothing by that, the others what was not there yet.
  */
+import type { Micros } from '../../../core/time.ts';
 import type { ConsensusStatus } from '../../consensus/consensus.ts';
 import type { Environment, Message, ProcessId } from '../../environment.ts';
 import { createAppliedState } from '../applied-state.ts';
@@ -62,8 +63,13 @@ function createPrimaryBackup(
   const state = {
     /** Semi-synchronous replication that has waited in vain acts as if asynchronous. */
     degraded: false,
-    /** When the first of the writes that wait began to, or one was acknowledged. */
-    waitingSince: 0,
+    /**
+     * A restarted semi-synchronous backup may have reported its log position for a failover, and has forgotten that promise. It
+     * takes no updates until the next epoch, in which no proposal based on that position can succeed.
+     */
+    fenced: false,
+    /** A fenced backup has proposed the next epoch since its last heartbeat interval began. */
+    renewing: false,
     /** See `Member.settled`. */
     begun: false,
     failed: false,
@@ -71,14 +77,23 @@ function createPrimaryBackup(
   const shipments = new Map<ProcessId, Shipment>();
   /** By index: who waits for an acknowledgement. */
   const writes = new Map<number, ClientRequest>();
+  /** Semi-synchronous commits that wait for backups, oldest first: the last index of each local sync, and its deadline. */
+  const waits: { readonly index: number; readonly until: Micros }[] = [];
+  /** The latest log message that this backup could not accept yet. It is handled in the next configuration. */
+  let early: { readonly from: ProcessId; readonly message: LogMessage } | undefined;
   /** Reads of a new primary that has not committed yet what it took over, up to `inherited`. */
   const reads: ClientRequest[] = [];
   let inherited = 0;
-  /** Writes that arrive during a hand-over: whoever comes first after it is to have them. */
+  /** Requests that arrive during a leadership transfer. They are served or redirected when it is over. */
   const held: ClientRequest[] = [];
   let leadingTerm: number | undefined;
 
   const committed = (): number => applied.position.index;
+  /**
+   * The last update that may have been acknowledged. The commit index is not stored on disk and reaches backups late, so a new or
+   * restarted primary must assume that its whole inherited log was acknowledged.
+   */
+  const maybeAcknowledged = (): number => Math.max(committed(), inherited);
   const durableAt = (peer: ProcessId): number => shipments.get(peer)?.durable ?? 0;
   const term = (): number => group.state.configuration.term;
   const leader = (): ProcessId | undefined => {
@@ -116,8 +131,10 @@ function createPrimaryBackup(
       },
       successors: (answers, preferred) =>
         latestOf(answers, preferred, group.state.configuration.members.length - 1, options),
-      hasEverything: (process) => shipments.get(process)?.durable === log.last.index,
-      suffice: ([, ...backups]) => keptBy(backups.map(durableAt), options) >= committed(),
+      // A write that is still uncommitted at the hand-over would end with an unknown outcome.
+      hasEverything: (process) => shipments.get(process)?.durable === log.last.index && writes.size === 0,
+      backupsMayDiffer,
+      suffice: ([, ...backups]) => keptBy(backups.map(durableAt), options) >= maybeAcknowledged(),
     },
   );
 
@@ -144,22 +161,43 @@ function createPrimaryBackup(
 
   function reconfigured(before: StoreConfiguration): void {
     tellCaughtUp(environment, shipments, before.members, group.state.configuration.members);
-    if (group.leads()) {
-      const now = environment.now();
-      const others = group.others();
-      for (const peer of [...shipments.keys()]) if (!others.includes(peer)) shipments.delete(peer);
-      for (const peer of others) if (!shipments.has(peer)) shipments.set(peer, newShipment(log.last.index + 1, now));
-      if (leadingTerm !== term()) {
-        leadingTerm = term();
-        inherited = log.last.index;
-        environment.observe({ type: 'takeover', term: term(), index: inherited });
-      }
-      for (const [peer, shipment] of shipments) ship(shipping, peer, shipment, true);
-      commit();
-      for (const one of held.splice(0)) request(one);
-      return;
+    const restarted = before.epoch === 0 && group.state.configuration.epoch <= group.state.idleUpTo;
+    state.fenced = restarted && group.isMember() && backupsMayDiffer();
+    if (group.leads()) lead();
+    else stopLeading(before);
+    const postponed = early;
+    early = undefined;
+    if (postponed !== undefined) receiveLog(postponed.from, postponed.message);
+  }
+
+  /** Whether an acknowledged write may be on some backups only, so that a failover has to compare their logs. */
+  function backupsMayDiffer(): boolean {
+    return options.acknowledge === 'semi-synchronous' && group.state.configuration.members.length > 2;
+  }
+
+  function lead(): void {
+    const now = environment.now();
+    const others = group.others();
+    for (const peer of [...shipments.keys()]) if (!others.includes(peer)) shipments.delete(peer);
+    for (const peer of others) if (!shipments.has(peer)) shipments.set(peer, newShipment(log.last.index + 1, now));
+    if (leadingTerm !== term()) {
+      leadingTerm = term();
+      inherited = log.last.index;
+      environment.observe({ type: 'takeover', term: term(), index: inherited });
     }
+    for (const [peer, shipment] of shipments) ship(shipping, peer, shipment, true);
+    commit();
+    retryHeld();
+  }
+
+  function retryHeld(): void {
+    for (const one of held.splice(0)) request(one);
+  }
+
+  function stopLeading(before: StoreConfiguration): void {
     leadingTerm = undefined;
+    state.degraded = false;
+    waits.length = 0;
     if (before.term !== term()) taken.state.matched = 0;
     shipments.clear();
     for (const request of writes.values()) clients.answer(request, { status: 'unknown', leader: leader() });
@@ -175,7 +213,8 @@ function createPrimaryBackup(
     if (isRead && options.reads === 'any' && group.isMember() && !group.state.lostDisk) {
       answerRead(request);
     } else if (!group.holdsLease()) {
-      clients.answer(request, { status: 'not-leader', leader: leader() });
+      if (group.isInTransfer()) held.push(request);
+      else clients.answer(request, { status: 'not-leader', leader: leader() });
     } else if (isRead) {
       if (committed() < inherited) reads.push(request);
       else answerRead(request);
@@ -187,7 +226,6 @@ function createPrimaryBackup(
       log.write([{ index, term: term(), request }]);
       log.flush();
       shipAll();
-      if (writes.size === 1) awaitAcknowledgement();
     }
   }
 
@@ -195,11 +233,26 @@ function createPrimaryBackup(
     for (const [peer, shipment] of shipments) ship(shipping, peer, shipment);
   }
 
-  /** The timer is armed while writes wait, and may find that others wait by now. */
-  function awaitAcknowledgement(): void {
-    if (options.acknowledge !== 'semi-synchronous' || options.timeout === 0) return;
-    state.waitingSince = environment.now();
-    environment.setTimer(TIMER.acknowledgement, options.timeout);
+  /**
+   * Starts the timeout of the writes that have just reached the primary's disk. Each commit has its own deadline, which
+   * acknowledgements of earlier commits do not extend. Source: MySQL 8, `ReplSemiSyncMaster::commitTrx` in
+   * plugin/semisync/semisync_source.cc.
+   */
+  function awaitBackups(): void {
+    if (options.acknowledge !== 'semi-synchronous' || options.timeout === 0 || state.degraded) return;
+    const index = log.state.durable;
+    if (!writes.has(index)) return;
+    waits.push({ index, until: environment.now() + options.timeout });
+    if (waits.length === 1) environment.setTimer(TIMER.acknowledgement, options.timeout);
+  }
+
+  /** The commit that the timer was set for may have been acknowledged since. */
+  function checkDeadline(): void {
+    if (waits.length === 0) return;
+    const left = waits[0].until - environment.now();
+    if (left > 0) environment.setTimer(TIMER.acknowledgement, left);
+    else state.degraded = true;
+    commit();
   }
 
   function answerRead(request: ClientRequest): void {
@@ -221,13 +274,13 @@ function createPrimaryBackup(
       state.degraded = false;
     }
     apply(index);
-    if (committed() < inherited) return;
-    for (const read of reads.splice(0)) answerRead(read);
+    if (committed() >= inherited) for (const read of reads.splice(0)) answerRead(read);
+    group.handOver();
   }
 
   function apply(index: number): void {
     if (index <= committed()) return;
-    state.waitingSince = environment.now();
+    while (waits.length > 0 && waits[0].index <= index) waits.shift();
     config.log?.committed(index);
     while (applied.position.index < index) {
       const update = log.at(applied.position.index + 1);
@@ -251,9 +304,17 @@ function createPrimaryBackup(
   }
 
   function receiveLog(from: ProcessId, message: LogMessage): void {
+    const isFromPrimary = message.kind === 'log/append' || message.kind === 'log/copy';
+    if (isFromPrimary && message.stamp > term()) early = { from, message };
     if (message.stamp !== term()) return;
-    if (message.kind === 'log/append' || message.kind === 'log/copy') {
+    if (isFromPrimary) {
       if (!group.obeys(from, message.stamp)) return;
+      if (state.fenced) {
+        early = { from, message };
+        if (!state.renewing) group.renew();
+        state.renewing = true;
+        return;
+      }
       // A log that ends in this term is all the primary's, and an earlier life may have acknowledged it: no late message cuts it.
       if (log.last.term === term()) taken.state.matched = log.last.index;
       if (message.kind === 'log/copy') {
@@ -277,12 +338,22 @@ function createPrimaryBackup(
     const invited = group.state.invited.has(process);
     if (!invited && (shipment.copy !== undefined || !keepsUp(shipping, shipment, options.failureTimeout / 2))) return;
     group.invite(process);
-    if (options.acknowledge === 'asynchronous' || shipment.durable >= committed()) group.admit(process);
+    if (mayAdmit(shipment)) group.admit(process);
+  }
+
+  /** Whether every acknowledged write would be on as many members as promised, with this newcomer among them. */
+  function mayAdmit({ durable }: Shipment): boolean {
+    if (options.acknowledge === 'asynchronous' || state.degraded) return true;
+    if (options.acknowledge === 'synchronous') return durable >= maybeAcknowledged();
+    // Under load a distant newcomer always trails the nearer backups, so it cannot be required to have every commit itself.
+    const [, ...backups] = group.state.configuration.members;
+    return keptBy([...backups.map(durableAt), durable], options) >= maybeAcknowledged();
   }
 
   function synced(): void {
     if (group.leads()) {
       if (options.acknowledge !== 'synchronous') shipAll();
+      awaitBackups();
       commit();
       return;
     }
@@ -304,19 +375,20 @@ function createPrimaryBackup(
       group.start(blank);
     },
     receive(from, message) {
-      if (state.failed || group.receive(from, message)) return;
-      receiveLog(from, message as LogMessage);
+      if (state.failed) return;
+      if (!group.receive(from, message)) receiveLog(from, message as LogMessage);
+      // The last answer to a new primary's first beacon gives it its lease.
+      else if (held.length > 0 && group.holdsLease()) retryHeld();
     },
     request,
     timeout(timer) {
       if (timer === TIMER.group) {
+        state.renewing = false;
         group.timeout();
+        retryHeld();
         for (const [peer, shipment] of shipments) resend(shipping, peer, shipment, options.heartbeatInterval);
-      } else if (writes.size > 0) {
-        const left = state.waitingSince + options.timeout - environment.now();
-        if (left > 0) environment.setTimer(TIMER.acknowledgement, left);
-        else state.degraded = true;
-        commit();
+      } else {
+        checkDeadline();
       }
     },
     synced(token) {

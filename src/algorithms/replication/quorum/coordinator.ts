@@ -85,9 +85,10 @@ export function createCoordinator(
     const { command } = request;
     const homes = ring.homes(command.key);
     const isWrite = command.op !== 'read';
-    if (isWrite && siblings && !homes.includes(self)) {
-      // Only who has the key knows what a write replaces.
-      const home = homes.find((peer) => !handoff.isAway(peer));
+    const writesForHomes = isWrite && siblings && !homes.includes(self);
+    if (writesForHomes) {
+      // Only a replica that holds the key knows which versions a write replaces. Without hints no other replica may hold it.
+      const home = homes.find((peer) => !handoff.isAway(peer)) ?? (options.handoff === 'off' ? homes[0] : undefined);
       if (home !== undefined) {
         send(home, { kind: 'quorum/request', request });
         return;
@@ -108,6 +109,8 @@ export function createCoordinator(
     };
     const token = newToken();
     operations.set(token, operation);
+    // A version replaces all earlier versions of its writer, so the writer must hold them: see `CopiesState.writer`.
+    if (writesForHomes) keepHere(homes[0], operation);
     for (const home of homes) {
       const other = handoff.isAway(home) ? standIn(command.key, operation) : undefined;
       operation.waiting.set(other ?? home, other === undefined ? undefined : home);

@@ -163,7 +163,9 @@ export function createCopies(
       return after;
     },
     keepFor(home, key) {
-      const hint = { home, key, since: environment.wallClock() };
+      // A newer hint must differ from one that is being delivered, or the acknowledgement of that one would drop it.
+      const earlier = hints.get(home)?.get(key)?.since ?? Number.NEGATIVE_INFINITY;
+      const hint = { home, key, since: Math.max(environment.wallClock(), earlier + 1) };
       addHint(hint);
       write({ kind: 'hints', hints: [hint] }, hintBytes([hint]));
       flush();
