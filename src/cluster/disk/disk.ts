@@ -19,6 +19,7 @@ import type { HandlerId, Kernel } from '../../kernel/kernel.ts';
 import type { DiskObservation, NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { DiskFault } from '../control.ts';
+import { DiskBacklog, type DiskWork, noWork } from './disk-backlog.ts';
 import { type DiskFaults, foldDiskFaults, NO_DISK_FAULTS } from './disk-faults.ts';
 import { appendTo, createLog, type DiskLog, emptyFile, type LogFile, occupied, settle, truncate } from './log-file.ts';
 
@@ -53,8 +54,8 @@ interface DiskOperation {
   readonly failed: boolean;
   /** Appends that its log had refused by then. */
   readonly refused: number;
-  /** Microseconds of writing that come before the fsync. */
-  readonly before: number;
+  /** Writes that come before the fsync. */
+  readonly before: DiskWork;
 }
 
 export class Disk {
@@ -66,10 +67,10 @@ export class Disk {
   private serving: DiskOperation[] = [];
   private waiting: DiskOperation[] = [];
   private event: EventHandle = 0;
-  /** While idle: machine time at which the writes so far are through. */
-  private busyUntil = 0;
-  /** While not idle: time taken by appends behind the last waiting operation. */
-  private unsyncedWork = 0;
+  /** The fsync in progress and the writes before it; without an fsync, the writes so far. */
+  private readonly backlog = new DiskBacklog();
+  /** During an fsync: the writes behind the last waiting operation. */
+  private unsynced = noWork();
   private readonly drawWrite: Sampler;
   private readonly drawFsync: Sampler;
   private rots: RandomStream | undefined;
@@ -91,13 +92,13 @@ export class Disk {
   }
 
   append(log: DiskLog, record: unknown, bytes: number): void {
-    this.work(this.writeTime(bytes));
+    this.write(bytes);
     if (log.refused === log.toldRefused && this.admits(bytes)) appendTo(log.file, record, bytes);
     else log.refused++;
   }
 
   rewrite(log: DiskLog, records: readonly unknown[], bytes: number): void {
-    this.work(this.writeTime(bytes));
+    this.write(bytes);
     const file = emptyFile();
     log.rewriteRefused = log.refused > log.toldRefused || !this.admits(bytes);
     if (!log.rewriteRefused) {
@@ -115,6 +116,7 @@ export class Disk {
   /** The event of the fsync under way has fired. */
   complete(): void {
     this.event = 0;
+    this.backlog.clear();
     const served = this.serving;
     for (const { log, life, file, length, failed } of served) {
       if (life !== log.life || failed || this.faults.lying) continue;
@@ -229,22 +231,35 @@ export class Disk {
   fault(fault: DiskFault): () => void {
     const added = { ...fault };
     this.active.push(added);
-    this.faults = foldDiskFaults(this.active);
+    this.applyFaults();
     return () => {
       const at = this.active.indexOf(added);
       if (at >= 0) this.active.splice(at, 1);
-      this.faults = foldDiskFaults(this.active);
+      this.applyFaults();
     };
   }
 
-  private writeTime(bytes: number): number {
-    const time = this.drawWrite() + (bytes / this.parts.model.bandwidth) * 1e6;
-    return time * this.faults.factor + this.faults.stall;
+  private applyFaults(): void {
+    const { kernel } = this.parts;
+    const { factor, stall } = this.faults;
+    this.faults = foldDiskFaults(this.active);
+    if (this.faults.factor === factor && this.faults.stall === stall) return;
+    this.backlog.reprice(kernel.machineNow, this.faults);
+    if (this.event !== 0) kernel.rearm(this.event, this.backlog.remaining(kernel.machineNow));
+  }
+
+  private write(bytes: number): void {
+    const { model, kernel } = this.parts;
+    const time = this.drawWrite() + (bytes / model.bandwidth) * 1e6;
+    if (this.serving.length === 0) this.backlog.add(kernel.machineNow, time, 1, this.faults);
+    else {
+      this.unsynced.time += time;
+      this.unsynced.operations++;
+    }
   }
 
   private fsyncTime(): number {
-    const time = this.longerThan === undefined ? this.drawFsync() : this.drawSlowFsync(this.longerThan);
-    return time * this.faults.factor + this.faults.stall;
+    return this.longerThan === undefined ? this.drawFsync() : this.drawSlowFsync(this.longerThan);
   }
 
   private drawSlowFsync(limit: number): number {
@@ -252,11 +267,6 @@ export class Disk {
     this.longerThan = undefined;
     if (this.slows === undefined) this.slows = randomStream(seed, `disk/${name}/slow-fsync`);
     return sampleTail(model.fsync, limit, this.slows);
-  }
-
-  private work(time: number): void {
-    if (this.serving.length > 0) this.unsyncedWork += time;
-    else this.busyUntil = Math.max(this.busyUntil, this.parts.kernel.machineNow) + time;
   }
 
   private admits(bytes: number): boolean {
@@ -285,19 +295,20 @@ export class Disk {
       length: file.records.length,
       failed,
       refused,
-      before: this.unsyncedWork,
+      before: this.unsynced,
     });
-    this.unsyncedWork = 0;
+    this.unsynced = noWork();
     if (this.serving.length === 0) this.serveNext();
   }
 
   private serveNext(): void {
     const { kernel, model, completion, node } = this.parts;
+    const { backlog, faults } = this;
     const now = kernel.machineNow;
     if (this.waiting.length === 0) {
       this.serving = [];
-      this.busyUntil = Math.max(this.busyUntil, now) + this.unsyncedWork;
-      this.unsyncedWork = 0;
+      backlog.add(now, this.unsynced.time, this.unsynced.operations, faults);
+      this.unsynced = noWork();
       return;
     }
     let count = 1;
@@ -305,9 +316,9 @@ export class Disk {
       while (count < this.waiting.length && sharesFsync(this.waiting[count - 1], this.waiting[count])) count++;
     }
     this.serving = this.waiting.splice(0, count);
-    let time = this.fsyncTime();
-    for (const operation of this.serving) time += operation.before;
-    this.event = kernel.after(Math.max(this.busyUntil - now, 0) + time, completion, node);
+    backlog.add(now, this.fsyncTime(), 1, faults);
+    for (const { before } of this.serving) backlog.add(now, before.time, before.operations, faults);
+    this.event = kernel.after(backlog.remaining(now), completion, node);
   }
 
   private stop(): void {
@@ -316,8 +327,8 @@ export class Disk {
     this.event = 0;
     this.serving = [];
     this.waiting = [];
-    this.busyUntil = kernel.machineNow;
-    this.unsyncedWork = 0;
+    this.backlog.clear();
+    this.unsynced = noWork();
   }
 
   private publish(change: DiskObservation['change'], records: number, lost?: readonly unknown[]): void {

@@ -20,6 +20,8 @@ export class Disturbance {
   private bandwidth: number;
   private extras: Distribution[] = [];
   private busyUntil = 0;
+  /** The bandwidth that `busyUntil` was computed with. */
+  private queuedAt = 0;
 
   private losses: RandomStream | undefined;
   private duplicates: RandomStream | undefined;
@@ -74,8 +76,17 @@ export class Disturbance {
   /** Time until a packet of `bytes`, handed over now, is on the line: waiting for it and sending. */
   sending(now: Micros, bytes: number): number {
     if (this.bandwidth === Number.POSITIVE_INFINITY) return 0;
-    const start = this.busyUntil > now ? this.busyUntil : now;
-    this.busyUntil = start + (bytes / this.bandwidth) * 1e6;
+    this.backlog(now);
+    this.busyUntil += (bytes / this.bandwidth) * 1e6;
+    return this.busyUntil - now;
+  }
+
+  /** Time that the queued bytes need at the present bandwidth. Call it when the bandwidth has changed. */
+  backlog(now: Micros): number {
+    const left = this.busyUntil - now;
+    if (left <= 0 || this.bandwidth === Number.POSITIVE_INFINITY) this.busyUntil = now;
+    else if (this.queuedAt !== this.bandwidth) this.busyUntil = now + (left * this.queuedAt) / this.bandwidth;
+    this.queuedAt = this.bandwidth;
     return this.busyUntil - now;
   }
 

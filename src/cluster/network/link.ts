@@ -75,6 +75,12 @@ export class Link {
     return (this.disturbance?.sending(now, bytes) ?? 0) + this.travel();
   }
 
+  /** Time that the queued bytes need at the present bandwidth. */
+  backlog(now: Micros): number {
+    this.refresh();
+    return this.disturbance?.backlog(now) ?? 0;
+  }
+
   /** One draw of the latency, with what impairments add. */
   travel(): number {
     let time = this.fixedLatency;

@@ -3,6 +3,7 @@ import type { Message, ProcessId } from '../../algorithms/environment.ts';
 import type { Distribution, DistributionSpec } from '../../core/distributions/distribution.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { StreamBank } from '../../core/random/stream-bank.ts';
+import type { Micros } from '../../core/time.ts';
 import { type Fingerprint, hashText } from '../../kernel/fingerprint.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
@@ -80,7 +81,20 @@ export class Network {
   }
 
   impair(impairment: LinkImpairment): () => void {
-    return this.impairments.add(impairment);
+    const undo = this.impairments.add(impairment);
+    if (impairment.bandwidth === undefined && impairment.extraLatency === undefined) return undo;
+    const { kernel, stream = STREAM_OPTIONS } = this.parts;
+    const isCap = impairment.bandwidth !== undefined;
+    const reprice = (): void => {
+      if (isCap) for (const link of this.links.values()) link.backlog(kernel.machineNow);
+    };
+    reprice();
+    return () => {
+      undo();
+      reprice();
+      // A packet keeps the delay that it was sent with, unless a real connection would have timed out and been reopened.
+      this.hasten(impairment, isCap ? 0 : stream.userTimeout);
+    };
   }
 
   /** See `ClusterControl.resetConnections`. */
@@ -116,6 +130,15 @@ export class Network {
   /** Messages under way that somebody held up, and copies that somebody made. */
   late(): number {
     return this.datagrams.late();
+  }
+
+  /** Datagrams in flight keep their arrival times, since they hold up no other message. */
+  private hasten({ from, to }: LinkImpairment, slack: Micros): void {
+    const [senders, receivers] = [new Set(from), new Set(to)];
+    this.table.flows.forEach((ends, flow) => {
+      const isImpaired = senders.has(ends.from.plan.id) && receivers.has(ends.to.plan.id);
+      if (isImpaired && !this.table.takesDatagrams(flow)) this.streams.hasten(flow, slack);
+    });
   }
 
   private flowBetween(from: ProcessId, to: ProcessId): FlowNumber {

@@ -216,6 +216,24 @@ export class StreamTransport {
     this.tell(flow);
   }
 
+  /**
+   * A bandwidth cap or a delay on the flow's link has ended. Its messages in flight are sent again at the link's present speed, if
+   * that saves more than `slack`; otherwise they would hold up all later messages. Their sizes are taken to be equal.
+   */
+  hasten(flow: FlowNumber, slack: Micros): void {
+    const { ends } = this;
+    const now = this.kernel.machineNow;
+    const count = ends.inFlight(flow);
+    const spare = ends.lastArrival(flow) - now - slack;
+    if (count === 0 || spare <= 0) return;
+    const { link } = this.flows[flow];
+    const backlog = link.backlog(now);
+    const travel = link.travel();
+    if (backlog + travel >= spare) return;
+    ends.takeBack(flow, now);
+    for (let sent = 1; sent <= count; sent++) this.launch(flow, travel + (backlog * sent) / count);
+  }
+
   /** Breaks a connection from outside, if there is one. */
   cut(flow: FlowNumber): void {
     if (this.ends.connection(flow) <= CLOSED) return;
