@@ -6,8 +6,17 @@ export interface ObservedClient {
   readonly zones: readonly string[];
   /** Distinct users. */
   readonly users: number;
-  /** For probes: one write per zone at every tick, which has `timeout` to succeed. */
-  readonly probe?: { readonly every: Micros; readonly timeout: Micros };
+  readonly probe?: ObservedProbe;
+}
+
+/** One write per zone and shard at every tick, which has `timeout` to succeed. */
+export interface ObservedProbe {
+  readonly every: Micros;
+  readonly timeout: Micros;
+  /** Shards of the probed store. Default 1. */
+  readonly shards?: number;
+  /** Ticks in which the probe covers the key space. Failures this close together belong to one incident. Default 1. */
+  readonly sweep?: number;
 }
 
 /**

@@ -7,8 +7,8 @@ import type { Role } from '../algorithms/protocol-event.ts';
 import { type Micros, toSeconds } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
-import { placeName } from './availability/by-time.ts';
 import type { ProbePlace } from './availability/probe-log.ts';
+import { runsByZone } from './availability/runs-by-zone.ts';
 import { coarsen } from './coarsen.ts';
 import type { FaultRecord } from './incidents/fault-log.ts';
 import type { Timeline } from './result.ts';
@@ -137,9 +137,9 @@ export function watchTimeline(
 }
 
 const probeSpans = (places: readonly ProbePlace[]): Timeline['probes'][number][] =>
-  places.flatMap((place) =>
-    place.runs.map(({ outcome, start, end }) => ({
-      zone: placeName(place, places),
+  [...runsByZone(places)].flatMap(([zone, runs]) =>
+    runs.map(({ outcome, start, end }) => ({
+      zone,
       outcome,
       startSeconds: toSeconds(start),
       endSeconds: toSeconds(end),

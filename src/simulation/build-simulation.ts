@@ -27,6 +27,7 @@ import { shardsOf, viewOfShards } from '../services/shards.ts';
 import { installWorkerGroup, type WorkerGroup } from '../services/worker-group/install-worker-group.ts';
 import { type Client, installClient } from '../workload/install-client.ts';
 import { installPoolClient } from '../workload/install-pool-client.ts';
+import { keySpaceOf } from '../workload/probe-keys.ts';
 import { submitJobs } from '../workload/submit-jobs.ts';
 import { monitoredServices } from './monitored-services.ts';
 
@@ -170,8 +171,10 @@ export function assembleSimulation(
     const pool = pools.find(({ name }) => name === spec.target);
     const firstSession = sessions;
     sessions += spec.users;
-    if (pool !== undefined) return installPoolClient(cluster, kernel, trace, spec, nodes, pool, seed, firstSession);
-    return installClient(cluster, kernel, trace, spec, nodes, shardsNamed(spec.target), seed);
+    const keys = keySpaceOf(scenario.services, spec.target);
+    if (pool !== undefined)
+      return installPoolClient(cluster, kernel, trace, spec, nodes, pool, seed, firstSession, keys);
+    return installClient(cluster, kernel, trace, spec, nodes, shardsNamed(spec.target), seed, keys);
   });
   const start = 0;
   const end = scenario.duration;

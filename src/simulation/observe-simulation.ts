@@ -5,6 +5,7 @@ import { faultKinds } from '../faults/registry.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { ObservedAlerts } from '../measure/alerts/watch-alerts.ts';
 import { type ObservedStore, type ObserveRunOptions, observeRun, type RunObserver } from '../measure/observe-run.ts';
+import type { ObservedProbe } from '../measure/observed-client.ts';
 import { CONTROL_PLANE } from '../services/control-plane/install-control-plane.ts';
 import { latenessOf, type MonitoringSpec } from '../services/monitoring/monitoring.ts';
 import { plannedChanges } from '../services/planned-changes.ts';
@@ -12,6 +13,8 @@ import type { Pool } from '../services/pool/install-pool.ts';
 import { repairActions } from '../services/repair/actions.ts';
 import type { ReplicatedStore } from '../services/replicated-store.ts';
 import { servicesOfKind } from '../services/service.ts';
+import type { ClientSpec } from '../workload/client.ts';
+import { keySpaceOf } from '../workload/probe-keys.ts';
 import type { Simulation } from './build-simulation.ts';
 
 function observedStore({ name, spec, votes, left }: ReplicatedStore): ObservedStore {
@@ -20,6 +23,13 @@ function observedStore({ name, spec, votes, left }: ReplicatedStore): ObservedSt
   if (scheme === undefined) return { name, store: spec.shard?.store, voters, votes };
   const writesNeed = scheme.writesNeed?.(options, voters.length);
   return { name, voters, scheme: true, writesNeed, copies: scheme.copies?.(options), left };
+}
+
+function observedProbe({ scenario, stores }: Simulation, client: ClientSpec): ObservedProbe | undefined {
+  if (client.kind !== 'probe') return undefined;
+  const { every, timeout, target } = client;
+  const shards = stores.find(({ spec }) => spec.shard?.store === target)?.spec.shard?.of;
+  return { every, timeout, shards, sweep: keySpaceOf(scenario.services, target).sweep };
 }
 
 const observedAlerts = (monitoring: MonitoringSpec): ObservedAlerts => ({
@@ -63,7 +73,7 @@ export function observeSimulation(
       name: client.name,
       zones: client.zones,
       users: client.users,
-      probe: client.kind === 'probe' ? { every: client.every, timeout: client.timeout } : undefined,
+      probe: observedProbe(simulation, client),
     })),
     start,
     end,

@@ -15,6 +15,7 @@ import type { Arrivals } from './arrivals/arrivals.ts';
 import type { ClientSpec, ScriptedOperation } from './client.ts';
 import type { LoadRhythm } from './load.ts';
 import type { MachineShare } from './machine-share.ts';
+import { probeKey } from './probe-keys.ts';
 
 /** Open-loop load: `call` is called at every arrival. */
 export function startOpenLoop(kernel: Kernel, arrivals: Arrivals, call: () => void): LoadRhythm {
@@ -105,28 +106,28 @@ export function startClosedLoop(
   return { completed };
 }
 
-export const probeKey = ({ client, zone }: MachineShare): string => `${client}/${zone}`;
-
 /**
- * A probe: one call at every tick, to a key of the zone's own. Ticks stand on the calendar, at multiples of `every` from 0 on: an
- * operation that takes long does not delay the next. The zones are its users.
+ * A probe: one call at every tick, to the next of `keys`. Ticks are at `first` and every `every` after that; a slow operation does
+ * not delay the next tick. The zones are its users.
  */
 export function startProbe(
   kernel: Kernel,
   every: Micros,
   share: MachineShare,
   call: (key: string, user: number) => void,
+  keys: readonly string[] = [probeKey(share)],
+  first: Micros = 0,
 ): LoadRhythm {
-  const key = probeKey(share);
-  let next: Micros = 0;
+  let next = first;
+  let calls = 0;
   let pending = 0;
   const tick = kernel.register(
     () => {
       next += every;
       awaitNext();
-      call(key, share.index);
+      call(keys[calls++ % keys.length], share.index);
     },
-    { name: `tick of ${key}` },
+    { name: `tick of ${probeKey(share)}` },
   );
   const awaitNext = (): void => {
     pending = kernel.at(next, PRIORITY.workload, tick);

@@ -79,7 +79,7 @@ export interface ScriptedOperation {
 }
 
 export type ClientSpec =
-  /** One write per zone at every tick: what availability by time is measured from. */
+  /** One write per zone and shard at every tick: what availability by time is measured from. */
   | (ClientBase & { readonly kind: 'probe'; readonly every: Micros })
   | (ClientBase & { readonly kind: 'open'; readonly arrivals: ArrivalSpec })
   /** Calls at set times, ascending, all from the machine in the first zone. */

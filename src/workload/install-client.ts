@@ -26,6 +26,7 @@ import type { ClientSpec } from './client.ts';
 import type { Load, LoadRhythm } from './load.ts';
 import type { MachineShare } from './machine-share.ts';
 import { createOperationSource } from './operation-source.ts';
+import { type KeySpace, ONE_PARTITION, probeKeyOfShard, probeKeys } from './probe-keys.ts';
 
 /** The service as a client needs to know it. */
 export interface CalledService {
@@ -54,7 +55,7 @@ export type WaitingOperation = Required<
 
 /**
  * All of it before `cluster.boot`. `nodes`: the client machines, in the order of `spec.zones`. `shards`: of the store that it
- * calls, each with a process of its own on these machines.
+ * calls, each with a process of its own on these machines. `keySpace`: what a probe has to cover.
  */
 export function installClient(
   cluster: Cluster,
@@ -64,6 +65,7 @@ export function installClient(
   nodes: readonly NodeId[],
   shards: readonly CalledService[],
   seed: number,
+  keySpace: KeySpace = ONE_PARTITION,
 ): Client {
   const { name, zones } = spec;
   if (nodes.length !== zones.length) {
@@ -71,12 +73,12 @@ export function installClient(
   }
   const machines = zones.map((zone, index) => {
     const share: MachineShare = { seed, client: name, zone, index, count: zones.length };
-    return installMachine(cluster, kernel, trace, spec, nodes[index], shards, share);
+    return installMachine(cluster, kernel, trace, spec, nodes[index], shards, share, keySpace);
   });
   return {
     name,
     processes: machines.flatMap(({ processes }) => processes),
-    loads: machines.flatMap(({ load }) => load ?? []),
+    loads: machines.flatMap(({ loads }) => loads),
     pending: () => machines.reduce((sum, machine) => sum + machine.pending(), 0),
     waiting: () => machines.flatMap((machine) => machine.waiting()),
   };
@@ -90,7 +92,8 @@ function installMachine(
   node: NodeId,
   shards: readonly CalledService[],
   share: MachineShare,
-): Pick<Client, 'processes' | 'pending' | 'waiting'> & { readonly load: Load | undefined } {
+  keySpace: KeySpace,
+): Omit<Client, 'name'> {
   const { client, zone, index, seed } = share;
   const callers = shards.map((service, shard) => {
     const name = shards.length === 1 ? `${client}@${zone}` : `${client}@${zone}/${shard + 1}`;
@@ -123,11 +126,13 @@ function installMachine(
     const via = demand?.via === undefined ? undefined : shards[shard].processOn(cluster.nodeOf(demand.via));
     callers[shard].caller.living?.invoke(f, key, user, via === undefined ? demand : { ...demand, via });
   };
-  const { onCompleted, rhythm } = startLoad(kernel, spec, share, shards[0], invoke);
-  const load = rhythm && { ...rhythm, client, zone, probe: spec.kind === 'probe', mix: mixOf(spec) };
+  const { onCompleted, rhythms = [] }: StartedLoad =
+    spec.kind === 'probe'
+      ? { rhythms: startProbes(kernel, spec.every, share, shards.length, keySpace, invoke) }
+      : startLoad(kernel, spec, share, shards[0], invoke);
   return {
     processes: callers.map(({ process }) => process),
-    load,
+    loads: rhythms.map((rhythm) => ({ ...rhythm, client, zone, probe: spec.kind === 'probe', mix: mixOf(spec) })),
     pending: () => callers.reduce((sum, { caller }) => sum + (caller.living?.pending() ?? 0), 0),
     waiting: () => callers.flatMap(({ caller, observer }) => caller.living?.waiting().map(observer.waiting) ?? []),
   };
@@ -140,18 +145,32 @@ interface StartedLoad {
   /** Whom to tell of completed operations, if anybody. */
   readonly onCompleted?: (user: number) => void;
   /** Absent for a closed loop and for a script. */
-  readonly rhythm?: LoadRhythm;
+  readonly rhythms?: readonly LoadRhythm[];
+}
+
+/** One probe per shard, since each shard fails over by itself. Their ticks are spread over the interval. */
+function startProbes(
+  kernel: Kernel,
+  every: Micros,
+  share: MachineShare,
+  shards: number,
+  keySpace: KeySpace,
+  invoke: Invoke,
+): LoadRhythm[] {
+  const write = (key: string, user: number): void => invoke('write', key, user);
+  return Array.from({ length: shards }, (_, shard) => {
+    const keys = shards === 1 ? probeKeys(keySpace, share) : [probeKeyOfShard(share, shard, shards)];
+    return startProbe(kernel, every, share, write, keys, Math.floor((shard * every) / shards));
+  });
 }
 
 function startLoad(
   kernel: Kernel,
-  spec: ClientSpec,
+  spec: Exclude<ClientSpec, { kind: 'probe' }>,
   share: MachineShare,
   service: CalledService,
   invoke: Invoke,
 ): StartedLoad {
-  if (spec.kind === 'probe')
-    return { rhythm: startProbe(kernel, spec.every, share, (key, user) => invoke('write', key, user)) };
   if (spec.kind === 'scripted') {
     if (share.index === 0) startScript(kernel, spec.operations, service.processOn, invoke);
     return {};
@@ -164,7 +183,7 @@ function startLoad(
     };
   }
   return {
-    rhythm: startOpenLoop(kernel, createArrivals(spec.arrivals, share, kernel.now), () => call(source.nextUser())),
+    rhythms: [startOpenLoop(kernel, createArrivals(spec.arrivals, share, kernel.now), () => call(source.nextUser()))],
   };
 }
 

@@ -18,15 +18,16 @@ import type { PoolCall, PoolCallEnd, PoolOutcome } from '../services/pool/caller
 import { type InstalledCaller, installCaller } from '../services/pool/install-caller.ts';
 import type { PoolView } from '../services/pool/pool-view.ts';
 import { createArrivals } from './arrivals/create-arrivals.ts';
-import { probeKey, startClosedLoop, startProbe, startUnbrokenLoop } from './call-loops.ts';
+import { startClosedLoop, startProbe, startUnbrokenLoop } from './call-loops.ts';
 import type { ClientSpec } from './client.ts';
 import type { Client } from './install-client.ts';
 import type { MachineShare } from './machine-share.ts';
+import { type KeySpace, ONE_PARTITION, probeKeys } from './probe-keys.ts';
 import { keyName, RequestSource } from './request-source.ts';
 
 /**
  * All of it before `cluster.boot`. `nodes`: the client machines, in the order of `spec.zones`. `firstSession`: that of user
- * 0; those of the others follow. RangeError for a script.
+ * 0; those of the others follow. `keySpace`: what a probe has to cover. RangeError for a script.
  */
 export function installPoolClient(
   cluster: Cluster,
@@ -37,6 +38,7 @@ export function installPoolClient(
   pool: PoolView,
   seed: number,
   firstSession = 0,
+  keySpace: KeySpace = ONE_PARTITION,
 ): Client {
   const { name, zones } = spec;
   if (nodes.length !== zones.length) {
@@ -44,7 +46,7 @@ export function installPoolClient(
   }
   const machines = zones.map((zone, index) => {
     const share: MachineShare = { seed, client: name, zone, index, count: zones.length };
-    return installMachine(cluster, kernel, trace, spec, nodes[index], pool, share, firstSession);
+    return installMachine(cluster, kernel, trace, spec, nodes[index], pool, share, firstSession, keySpace);
   });
   return {
     name,
@@ -91,6 +93,7 @@ function installMachine(
   pool: PoolView,
   share: MachineShare,
   firstSession: number,
+  keySpace: KeySpace,
 ): { readonly processes: readonly ProcessId[]; pending(): number } {
   const { client, zone, seed } = share;
   const { timeout } = spec;
@@ -115,20 +118,18 @@ function installMachine(
   let completed: ((user: number) => void) | undefined;
   const call = new ClientCall(timeout);
 
-  /** A probe has one key. */
-  const probed = spec.kind === 'probe' ? { name: probeKey(share), hash: murmur3(probeKey(share)) } : undefined;
-
-  function request(asking: number): void {
+  /** `probed`: the key of a probe. Other requests draw theirs. */
+  function request(asking: number, probed?: string): void {
     const row = source.next();
     const living = callers[callers.length === 1 ? 0 : randomInteger(deal, callers.length)].living();
     if (living === undefined) throw new Error(`client ${client} calls before it was started`);
     const user = asking === ANY_USER ? source.users[row] : asking;
-    call.key = probed === undefined ? source.hashes[row] : probed.hash;
+    call.key = probed === undefined ? source.hashes[row] : murmur3(probed);
     call.session = firstSession + user;
     call.priority = source.priorities[row];
     call.work = source.works[row];
     call.tag = operations.made;
-    if (operations.recorded) living.call(call, record(user, probed?.name ?? keyName(source.keys[row])));
+    if (operations.recorded) living.call(call, record(user, probed ?? keyName(source.keys[row])));
     else {
       operations.add(caller, MADE, kernel.now, kernel.now, user, undefined);
       living.call(call, count);
@@ -182,13 +183,15 @@ function installMachine(
 
   switch (spec.kind) {
     case 'probe':
-      startProbe(kernel, spec.every, share, (_, user) => request(user));
+      startProbe(kernel, spec.every, share, (key, user) => request(user, key), probeKeys(keySpace, share));
       break;
     case 'open':
       startUnbrokenLoop(kernel, createArrivals(spec.arrivals, share, kernel.now), () => request(ANY_USER));
       break;
     case 'closed':
-      completed = startClosedLoop(kernel, spec, createDistribution(spec.think), share, request).completed;
+      completed = startClosedLoop(kernel, spec, createDistribution(spec.think), share, (user) =>
+        request(user),
+      ).completed;
       break;
     case 'scripted':
       throw new RangeError(`client ${client} follows a script, which pools have no use for`);

@@ -70,6 +70,8 @@ export interface BalancingAlgorithm {
   readonly options: Parameters;
   /** Where fewer than this share of the backends is available, all are, unless told otherwise: a rule of Envoy's. Absent: none. */
   readonly panicThreshold?: number;
+  /** It chooses a backend by the key of the request, so a failed backend takes a part of the key space down. */
+  readonly hashesKey?: boolean;
   /** Whether weights make no difference to it, with these options. Absent: they do. */
   ignoresWeights?(options: ParameterValues): boolean;
   /** `options`: validated, defaults filled in. */

@@ -27,6 +27,7 @@ export const boundedLoadHash: BalancingAlgorithm = {
     },
     virtualNodes: virtualNodesOption,
   },
+  hashesKey: true,
   create(environment, { balance, virtualNodes }) {
     const flight = createInFlight();
     let backends: readonly Backend[] = [];

@@ -18,6 +18,7 @@ export const jumpHash: BalancingAlgorithm = {
   complexity: 'pick O(log n), update O(1)',
   options: {},
   ignoresWeights: () => true,
+  hashesKey: true,
   create(environment) {
     let count = 0;
     return {

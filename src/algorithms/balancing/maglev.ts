@@ -26,6 +26,7 @@ export const maglev: BalancingAlgorithm = {
       swarm: [65_537, 251],
     },
   },
+  hashesKey: true,
   create(environment, { tableSize }) {
     const size = nextPrime(tableSize as number);
     let table: Int32Array = new Int32Array(0);

@@ -20,6 +20,7 @@ export const rendezvous: BalancingAlgorithm = {
   source: 'Thaler & Ravishankar, IEEE/ACM ToN 6 (1998); Schindelhauer & Schomaker, SPAA 2005',
   complexity: 'pick O(n), update O(n)',
   options: {},
+  hashesKey: true,
   create(environment) {
     let hashes = hashNames([]);
     let weights = weightsOf([]);

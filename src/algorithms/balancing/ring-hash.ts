@@ -13,6 +13,7 @@ export const ringHash: BalancingAlgorithm = {
   source: 'Karger et al., STOC 1997; ketama; Envoy RING_HASH',
   complexity: 'pick O(log vn), update O(vn log vn) for v virtual nodes',
   options: { virtualNodes: virtualNodesOption },
+  hashesKey: true,
   create(environment, { virtualNodes }) {
     let ring: HashRing = buildRing([], 1);
     let count = 0;

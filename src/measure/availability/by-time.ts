@@ -1,6 +1,6 @@
 /**
  * Availability by time: the share of the calendar in which a write probed from a zone succeeds within its timeout,
- * averaged over the zones. What a tick covers is said in `probe-log.ts`.
+ * averaged over the zones and the key space. What a tick covers is said in `probe-log.ts`.
  */
 import type { Micros } from '../../core/time.ts';
 import type { ProbePlace } from './probe-log.ts';
@@ -14,16 +14,24 @@ export interface AvailabilityByTime {
 
 export function availabilityByTime(places: readonly ProbePlace[], length: Micros): AvailabilityByTime {
   if (places.length === 0 || length <= 0) return { mean: undefined, byZone: {} };
-  const byZone: Record<string, number> = {};
+  const downIn = new Map<string, Micros>();
   let down = 0;
   for (const place of places) {
     let placeDown = 0;
     for (const { start, end } of outagesOfPlace(place)) placeDown += end - start;
-    byZone[placeName(place, places)] = 1 - placeDown / length;
-    down += placeDown;
+    const name = placeName(place, places);
+    downIn.set(name, (downIn.get(name) ?? 0) + placeDown * weightOf(place));
+    down += placeDown * weightOf(place);
   }
-  return { mean: 1 - down / (length * places.length), byZone };
+  const byZone = Object.fromEntries([...downIn].map(([name, time]) => [name, Math.max(0, 1 - time / length)]));
+  return { mean: Math.max(0, 1 - down / (length * downIn.size)), byZone };
 }
+
+/** The places of one client and zone have a weight of 1 together. */
+export const weightOf = ({ shards = 1 }: ProbePlace): number => 1 / shards;
+
+export const totalWeight = (places: readonly ProbePlace[]): number =>
+  new Set(places.map(({ client, zone }) => `${client}\n${zone}`)).size;
 
 /** The zone, unless several clients probe. */
 export function placeName(place: ProbePlace, places: readonly ProbePlace[]): string {

@@ -11,7 +11,7 @@ import type { Micros } from '../../core/time.ts';
 import type { NodeId, OperationObservation } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { InOrder, isMeasured, type Period } from '../measured-requests.ts';
-import type { ObservedClient } from '../observed-client.ts';
+import type { ObservedClient, ObservedProbe } from '../observed-client.ts';
 
 export type ProbeOutcome = 'ok' | 'fail' | 'info';
 
@@ -21,15 +21,13 @@ export interface ProbeRun {
   readonly end: Micros;
 }
 
-/** One zone seen by one probe client. The runs of a place tile the measured period. */
-export interface ProbePlace {
+/** One zone of one probe client, and one shard of its target. The runs of a place tile the measured period. */
+export interface ProbePlace extends ObservedProbe {
   readonly client: string;
   readonly service: string;
   readonly zone: string;
   /** The machine that the probes come from. */
   readonly node: NodeId;
-  readonly every: Micros;
-  readonly timeout: Micros;
   readonly runs: readonly ProbeRun[];
 }
 
@@ -58,7 +56,7 @@ export function watchProbes(trace: Trace, clients: readonly ObservedClient[], pe
   const watch = ({ type, probe, client, service, zone, node, invokedAt }: OperationObservation): void => {
     const plan = probe && isMeasured(period, invokedAt) ? plans.get(client) : undefined;
     if (plan === undefined) return;
-    const { number } = getOrCreate(recorders, `${client}\n${zone}`, () => {
+    const { number } = getOrCreate(recorders, `${client}\n${zone}\n${service}`, () => {
       const recorder = { number: byNumber.length, place: { client, service, zone, node, ...plan }, runs: [] };
       byNumber.push(recorder);
       return recorder;
@@ -87,11 +85,13 @@ export function watchProbes(trace: Trace, clients: readonly ObservedClient[], pe
 /** Ticks come in their order. */
 function record(recorder: Recorder, tick: Micros, outcome: ProbeOutcome, { start, end }: Period): void {
   const { runs, place } = recorder;
-  fillUpTo(recorder, start, tick);
+  // The first tick of a shard may come after the start of the period.
+  const from = runs.length === 0 && tick - start < place.every ? start : tick;
+  fillUpTo(recorder, start, from);
   const until = Math.min(tick + place.every, end);
   const last = runs.at(-1);
   if (last !== undefined && last.outcome === outcome) last.end = until;
-  else runs.push({ outcome, start: Math.max(tick, last?.end ?? start), end: until });
+  else runs.push({ outcome, start: Math.max(from, last?.end ?? start), end: until });
 }
 
 /** Calendar that no tick covered is `ok`. */

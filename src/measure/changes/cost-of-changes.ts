@@ -7,7 +7,7 @@ import { getOrCreate } from '../../core/get-or-create.ts';
 import { HOUR, type Micros, toSeconds } from '../../core/time.ts';
 import { ANSWERED, type Caller, MADE } from '../../kernel/rows.ts';
 import type { Trace } from '../../kernel/trace.ts';
-import { outagesOfPlace } from '../availability/by-time.ts';
+import { outagesOfPlace, totalWeight, weightOf } from '../availability/by-time.ts';
 import type { ProbePlace } from '../availability/probe-log.ts';
 import { isMeasured, observeUntil, type Period } from '../measured-requests.ts';
 import { countsProbes, type ObservedClient } from '../observed-client.ts';
@@ -163,8 +163,10 @@ export function watchCosts(
 /** The mean over the places that writes are probed from. */
 function downtimeWithin(places: readonly ProbePlace[], start: Micros, end: Micros): Micros {
   let down = 0;
-  for (const outage of places.flatMap(outagesOfPlace)) {
-    down += Math.max(0, Math.min(end, outage.end) - Math.max(start, outage.start));
+  for (const place of places) {
+    for (const outage of outagesOfPlace(place)) {
+      down += weightOf(place) * Math.max(0, Math.min(end, outage.end) - Math.max(start, outage.start));
+    }
   }
-  return down / places.length;
+  return down / totalWeight(places);
 }

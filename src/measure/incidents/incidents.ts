@@ -4,12 +4,16 @@
  * so that the segments of an incident add up to it, and those of all incidents to
  * (1 − availability by time) · measured seconds. Times are calendar times, the warm-up included.
  *
+ * While only a part of the key space is down, only some probes fail. Failures within one sweep of the keys (`ObservedProbe.sweep`)
+ * are therefore one incident, unless a new fault begins between them.
+ *
  * The phases of an incident are those of its first episode without a leader: from its beginning to the first
  * suspicion (detection), from there to a working leader (election), from there to the first answered write (recovery).
  */
+import { firstIndex } from '../../core/first-index.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
-import { outagesOfPlace, placeName, type Stretch } from '../availability/by-time.ts';
+import { outagesOfPlace, placeName, type Stretch, totalWeight, weightOf } from '../availability/by-time.ts';
 import type { ProbePlace } from '../availability/probe-log.ts';
 import { addPhases, NO_PHASES } from '../repair/watch-repairs.ts';
 import type { Incident, RepairPhases, Segment } from '../result.ts';
@@ -28,22 +32,35 @@ export function incidentsOf(
     const context = contextOf(place);
     return stretches.map((stretch): Outage => {
       const pieces = attributeOutage(stretch, context);
-      return { zone, stretch, pieces, waited: waitedIn(pieces, context) };
+      const reach = reachOf(stretch, place, context);
+      return { zone, weight: weightOf(place), stretch, reach, pieces, waited: waitedIn(pieces, context) };
     });
   });
   outages.sort((a, b) => a.stretch.start - b.stretch.start);
   const incidents: Incident[] = [];
+  const weight = totalWeight(places);
   for (let first = 0; first < outages.length; ) {
-    let end = outages[first].stretch.end;
+    let { reach } = outages[first];
+    let { end } = outages[first].stretch;
     let next = first + 1;
-    while (next < outages.length && outages[next].stretch.start <= end) {
+    while (next < outages.length && outages[next].stretch.start <= reach) {
+      reach = Math.max(reach, outages[next].reach);
       end = Math.max(end, outages[next].stretch.end);
       next++;
     }
-    incidents.push(toIncident(outages.slice(first, next), places.length, end, periodEnd));
+    incidents.push(toIncident(outages.slice(first, next), weight, end, reach >= periodEnd));
     first = next;
   }
   return incidents;
+}
+
+/** Until when a failed probe continues the incident that `stretch` belongs to. */
+function reachOf({ end }: Stretch, { sweep = 1, every, timeout }: ProbePlace, context: PlaceContext): Micros {
+  if (sweep === 1) return end;
+  const { faults } = context.faults;
+  const next = faults[firstIndex(faults, ({ start }) => start > end)]?.start ?? Number.POSITIVE_INFINITY;
+  // A fault can fail a probe that began up to a timeout earlier.
+  return Math.max(end, Math.min(end + (sweep - 1) * every, next - timeout - 1));
 }
 
 function waitedIn(pieces: readonly Piece[], { waited }: PlaceContext): RepairPhases {
@@ -55,13 +72,17 @@ interface Outage {
   /** For repairs, microseconds. */
   readonly waited: RepairPhases;
   readonly zone: string;
+  /** Of its place, see `weightOf`. */
+  readonly weight: number;
   readonly stretch: Stretch;
+  /** See `reachOf`. */
+  readonly reach: Micros;
   readonly pieces: readonly Piece[];
 }
 
-function toIncident(outages: readonly Outage[], places: number, end: Micros, periodEnd: Micros): Incident {
+function toIncident(outages: readonly Outage[], places: number, end: Micros, censored: boolean): Incident {
   const pieces = outages.flatMap((outage) => outage.pieces);
-  const segments = segmentsOf(pieces, places);
+  const segments = segmentsOf(outages, places);
   const { start } = outages[0].stretch;
   const first = pieces.filter((piece) => piece.start === start).sort((a, b) => compareCauses(a.cause, b.cause))[0];
   let downSeconds = 0;
@@ -76,30 +97,34 @@ function toIncident(outages: readonly Outage[], places: number, end: Micros, per
     ...(first.fault === undefined ? {} : { trigger: first.fault.description }),
     ...phasesOf(first),
     ...repairOf(outages, places),
-    censored: end >= periodEnd,
+    censored,
   };
 }
 
 function repairOf(outages: readonly Outage[], places: number): Pick<Incident, 'repair'> {
-  const waited = outages.reduce((sum, outage) => addPhases(sum, outage.waited), NO_PHASES);
+  const waited = outages.reduce((sum, outage) => addPhases(sum, outage.waited, outage.weight), NO_PHASES);
   if (waited.noticing + waited.deciding + waited.doing === 0) return {};
   return { repair: addPhases(NO_PHASES, waited, toSeconds(1) / places) };
 }
 
 /** Joins the pieces of all places: per moment and cause the share of places, neighbours of one cause put together. */
-function segmentsOf(pieces: readonly Piece[], places: number): Segment[] {
-  const byCause = new Map<Cause, Piece[]>();
-  for (const piece of pieces) getOrCreate(byCause, piece.cause, (): Piece[] => []).push(piece);
-  const segments: { cause: string; start: Micros; end: Micros; weighted: number }[] = [];
+function segmentsOf(outages: readonly Outage[], places: number): Segment[] {
+  const byCause = new Map<Cause, (Stretch & Pick<Outage, 'reach' | 'weight'>)[]>();
+  for (const { pieces, stretch, reach, weight } of outages) {
+    for (const { cause, start, end } of pieces) {
+      getOrCreate(byCause, cause, () => []).push({ start, end, reach: end === stretch.end ? reach : end, weight });
+    }
+  }
+  const segments: { cause: string; start: Micros; reach: Micros; weighted: number }[] = [];
   for (const cause of [...byCause.keys()].sort(compareCauses)) {
     const ordered = [...(byCause.get(cause) ?? [])].sort((a, b) => a.start - b.start);
     let current: (typeof segments)[number] | undefined;
-    for (const { start, end } of ordered) {
-      if (current !== undefined && start <= current.end) {
-        current.end = Math.max(current.end, end);
-        current.weighted += end - start;
+    for (const { start, end, reach, weight } of ordered) {
+      if (current !== undefined && start <= current.reach) {
+        current.reach = Math.max(current.reach, reach);
+        current.weighted += (end - start) * weight;
       } else {
-        current = { cause, start, end, weighted: end - start };
+        current = { cause, start, reach, weighted: (end - start) * weight };
         segments.push(current);
       }
     }
