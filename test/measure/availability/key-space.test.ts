@@ -40,7 +40,12 @@ describe('a quorum ring that needs all three copies', () => {
   it('loses them behind a pool too', () => {
     const services = `store: ${RING}, nodes: n1 and n2 and n3 and n4 and n5 and n6},
       web: {kind: pool, nodes: n7, serviceTime: 1ms, calls: [{target: store, write: true}]}`;
-    expectOneIncident(runText(scenario(services, 'web', '{crash: n2, at: 30s, for: 2min}', '{nodes: 7}')), 60, 2.5);
+    const users = '  users: {target: web, arrivals: {constant: 5/s}, keys: {uniform: 10000}, timeout: 2s, retry: none}';
+    const text = scenario(services, 'web', '{crash: n2, at: 30s, for: 2min}', '{nodes: 7}');
+    const result = runText(text.replace('faults:', `${users}\nfaults:`));
+    // Half of the keys, and some calls that try the dead replica first.
+    expect(downSeconds(result)).toBeGreaterThan(58);
+    expectOneIncident(result, (1 - (result.availability.requests as number)) * 180, 8);
   });
 
   it('has one incident for each of two faults in quick succession', () => {
