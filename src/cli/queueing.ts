@@ -7,7 +7,7 @@ import { type CampaignPage, openCampaignPage } from '../node/queue/campaign-page
 import { connectToQueue, type QueueConnection } from '../node/queue/connection.ts';
 import type { BrokenRun, QueuedCampaign } from '../node/queue/coordinate.ts';
 import type { GatheredChunks } from '../node/queue/gather.ts';
-import { addressFault } from '../node/queue/redis-address.ts';
+import { parseAddress, type RedisAddress } from '../node/queue/redis-address.ts';
 import { commandLine, currentBuild } from './command-line.ts';
 import { EXIT, type ExitCode, explainFailure, UsageError } from './exit.ts';
 import { last } from './options.ts';
@@ -20,25 +20,28 @@ export interface QueueArguments {
 export const QUEUE_OPTION = {
   queue: {
     string: true,
-    describe: 'Have it made by all `fivenines worker` with the same Redis: redis://[user:password@]host:port',
+    describe: 'Distribute runs to workers through this Redis URL: redis://[user:password@]host:port',
   },
 } as const;
 
 /** Throws a UsageError for what is no address, and for what workers cannot do. `refused`: by option, whether it is given. */
-export function readQueue(args: QueueArguments, refused: Readonly<Record<string, boolean>> = {}): string | undefined {
-  const address = last(args.queue);
-  if (address === undefined) return undefined;
-  const fault = addressFault(address);
-  if (fault !== undefined) throw new UsageError(`--queue ${fault}`);
+export function readQueue(
+  args: QueueArguments,
+  refused: Readonly<Record<string, boolean>> = {},
+): RedisAddress | undefined {
+  const text = last(args.queue);
+  if (text === undefined) return undefined;
+  const parsed = parseAddress(text);
+  if (!parsed.ok) throw new UsageError(`--queue ${parsed.fault}`);
   const [option] = Object.keys(refused).filter((name) => refused[name]);
   if (option !== undefined) throw new UsageError(`--queue does not go with ${option}`);
-  return address;
+  return parsed.address;
 }
 
 /** Throws a UsageError if nobody answers there, or not as a queue needs it. */
-export async function openQueue(address: string): Promise<QueueConnection> {
+export async function openQueue(address: RedisAddress): Promise<QueueConnection> {
   try {
-    return await connectToQueue(address);
+    return await connectToQueue(address, (text) => process.stderr.write(`${text}\n`));
   } catch (error) {
     throw explainFailure(error, undefined);
   }

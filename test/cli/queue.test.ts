@@ -1,11 +1,11 @@
 /** Campaigns over a real Redis, as users start them: workers, Redis and the coordinator die, and nothing is lost or counted twice. */
-import { type ChildProcess, spawn } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePort, type RedisServer, redisInstalled, startRedis } from '../node/queue/redis-server.ts';
+import { type Started, start, until } from './background.ts';
 import { folderWith, MAIN, PROJECT, SMALL, temporaryFolder } from './fivenines.ts';
 
 /** Whatever a URL has to write otherwise. */
@@ -43,33 +43,8 @@ const [WORKER, RUN] = [
 const withoutWallTimes = (text: string): string =>
   text.replace(/"(wallSeconds|seconds|runsPerSecond)": ?[\d.e-]+/g, '');
 
-interface Started {
-  readonly process: ChildProcess;
-  readonly ended: Promise<{ readonly status: number | null; readonly stdout: string; readonly stderr: string }>;
-  /** As much as it has said by now. */
-  said(): string;
-}
-
-function start(args: readonly string[], cwd: string, main = MAIN): Started {
-  const child = spawn(process.execPath, [main, ...args], { cwd });
-  const texts = { stdout: '', stderr: '' };
-  for (const name of ['stdout', 'stderr'] as const) {
-    child[name].on('data', (text) => {
-      texts[name] += text;
-    });
-  }
-  const ended = new Promise<Awaited<Started['ended']>>((resolve) =>
-    child.on('close', (status) => resolve({ status, ...texts })),
-  );
-  return { process: child, ended, said: () => texts.stdout + texts.stderr };
-}
-
 /** What everybody on the machine sees of it, where the system shows it as a file. */
 const titleOf = (pid: number): string => (existsSync('/proc/self') ? readFileSync(`/proc/${pid}/cmdline`, 'utf8') : '');
-
-async function until(isSo: () => boolean | Promise<boolean>): Promise<void> {
-  while (!(await isSo())) await setTimeout(50);
-}
 
 describe.skipIf(!redisInstalled)('campaigns over Redis (redis-server, if it is on the PATH)', () => {
   let server: RedisServer;

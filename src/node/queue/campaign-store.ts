@@ -97,7 +97,11 @@ local owner = redis.call('GET', KEYS[1])
 if owner and owner ~= ARGV[1] then return owner end
 redis.call('SET', KEYS[1], ARGV[1], 'EX', ARGV[2])`;
 
-export const listCampaigns = (redis: Redis): Promise<string[]> => redis.zrange(CAMPAIGNS, 0, -1);
+export async function listCampaigns(redis: Redis): Promise<string[]> {
+  // This write removes nothing, but a replica refuses it: that is how an idle worker notices a failover.
+  await redis.zrem(CAMPAIGNS, '');
+  return redis.zrange(CAMPAIGNS, 0, -1);
+}
 
 export type CampaignStore = ReturnType<typeof openCampaignStore>;
 

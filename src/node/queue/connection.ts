@@ -2,9 +2,10 @@
  * A connection to Redis, and the two packages that campaigns need for it. They are not installed with the program: only who
  * has several machines needs them.
  */
+import { isIP } from 'node:net';
 import type { Queue, Worker } from 'bullmq';
 import type { Redis, RedisOptions } from 'ioredis';
-import { printAddress } from './redis-address.ts';
+import type { RedisAddress } from './redis-address.ts';
 
 export interface QueueConnection {
   /** Without secrets, for messages. */
@@ -23,9 +24,14 @@ export class QueueUnusable extends Error {
 }
 
 /** A first connection that takes longer has failed. Later ones are tried for ever. */
-const PATIENCE_MS = 5000;
+const CONNECT_TIMEOUT_MS = 5000;
 const RETRY_MS = 200;
 const RETRY_MS_MAX = 2000;
+/** Replies of a server that has become a replica. Inside a script, Redis 6 puts other text before the code. */
+const DEMOTED = /(^|-)(READONLY|MASTERDOWN) /;
+/** The value of `reconnectOnError` that makes ioredis send the failed command again on the new connection. */
+const RECONNECT_AND_RESEND = 2;
+const WARN_EVERY_MS = 60_000;
 
 async function loadPackages() {
   try {
@@ -37,37 +43,45 @@ async function loadPackages() {
   }
 }
 
-/** Rejects with `QueueUnusable` if nobody answers there, or if it is a Redis that loses what a queue needs. */
-export async function connectToQueue(address: string): Promise<QueueConnection> {
+/**
+ * Rejects with `QueueUnusable` if no server answers there, or one that cannot hold a queue. `warn` receives what the user should
+ * know while the connection is in use.
+ */
+export async function connectToQueue(address: RedisAddress, warn: (text: string) => void): Promise<QueueConnection> {
   const { bullmq, ioredis } = await loadPackages();
-  const where = printAddress(address);
+  const where = address.printed;
   let connected = false;
   let reason: Error | undefined;
-  const options: RedisOptions = {
+  let warned = Number.NEGATIVE_INFINITY;
+  const redis = new ioredis.Redis({
+    ...endpointOptions(address),
     lazyConnect: true,
-    connectTimeout: PATIENCE_MS,
+    connectTimeout: CONNECT_TIMEOUT_MS,
     maxRetriesPerRequest: null,
     retryStrategy: (times) => (connected ? Math.min(times * RETRY_MS, RETRY_MS_MAX) : null),
-  };
-  const { REDISCLI_AUTH: password } = process.env;
-  // As redis-cli has it, for whoever does not want a password on a command line.
-  const redis = new ioredis.Redis(address, new URL(address).password || !password ? options : { ...options, password });
+    // A failover leaves open connections with the former primary. Only a new one follows the address to its successor.
+    reconnectOnError({ message }) {
+      if (!connected || !DEMOTED.test(message)) return false;
+      if (performance.now() - warned >= WARN_EVERY_MS) {
+        warned = performance.now();
+        warn(`${where} has become a read-only replica: reconnecting until this address leads to a primary again`);
+      }
+      return RECONNECT_AND_RESEND;
+    },
+  });
   redis.on('error', (error: Error) => {
     reason = error;
   });
   const timer = setTimeout(() => {
-    reason ??= new Error(`it did not answer within ${PATIENCE_MS / 1000} s`);
+    reason ??= new Error(`it did not answer within ${CONNECT_TIMEOUT_MS / 1000} s`);
     redis.disconnect();
-  }, PATIENCE_MS + RETRY_MS);
+  }, CONNECT_TIMEOUT_MS + RETRY_MS);
   try {
     await redis.connect();
-    const policy = /^maxmemory_policy:(\S+)/m.exec(await redis.info('memory'))?.[1] ?? 'noeviction';
-    if (policy !== 'noeviction') {
-      throw new QueueUnusable(
-        `${where} throws keys away when its memory is full (maxmemory-policy is ${policy}), and with them work: ` +
-          '`redis-cli config set maxmemory-policy noeviction` changes it, and `maxmemory-policy noeviction` in redis.conf for good',
-      );
-    }
+    const unfit = whyUnfit(await redis.info());
+    if (unfit !== undefined) throw new QueueUnusable(`${where} ${unfit}`);
+    // ioredis stays in database 0 if its own SELECT fails.
+    if (address.db !== 0) await redis.select(address.db);
     connected = true;
   } catch (error) {
     redis.disconnect();
@@ -77,6 +91,36 @@ export async function connectToQueue(address: string): Promise<QueueConnection> 
     clearTimeout(timer);
   }
   return { address: where, redis, bullmq, close: () => redis.disconnect() };
+}
+
+/** The client never sees the URL: its own parser reads some URLs differently, such as `REDISS://` without TLS. */
+function endpointOptions({ host, port, db, family, username, password, tls }: RedisAddress): RedisOptions {
+  return {
+    ...{ host, port, db, family, username },
+    // As in redis-cli, this variable keeps the password off the command line.
+    password: password ?? process.env.REDISCLI_AUTH,
+    // Node sends the name of the server (SNI) only when asked to, and an IP address is not allowed there.
+    ...(tls ? { tls: isIP(host) === 0 ? { servername: host } : {} } : {}),
+  };
+}
+
+/** Why a server with this reply to INFO cannot hold a queue; undefined if it can. */
+function whyUnfit(info: string): string | undefined {
+  const field = (name: string) => new RegExp(`^${name}:(\\S+)`, 'm').exec(info)?.[1];
+  if (field('cluster_enabled') === '1') {
+    return 'is a node of a Redis Cluster, which campaigns do not support: use a Redis with `cluster-enabled no`';
+  }
+  if (field('sentinel_masters') !== undefined) return 'is a Redis Sentinel: give --queue the address of the primary';
+  if (field('role') === 'slave' && field('slave_read_only') !== '0') {
+    const primary = field('master_host') === undefined ? '' : `, ${field('master_host')} port ${field('master_port')}`;
+    return `is a read-only replica: give --queue the address of its primary${primary}`;
+  }
+  const policy = field('maxmemory_policy') ?? 'noeviction';
+  if (policy === 'noeviction') return undefined;
+  return (
+    `throws keys away when its memory is full (maxmemory-policy is ${policy}), and with them work: ` +
+    '`redis-cli config set maxmemory-policy noeviction` changes it, and `maxmemory-policy noeviction` in redis.conf for good'
+  );
 }
 
 function explainRefusal({ message, code }: NodeJS.ErrnoException): string {
@@ -95,7 +139,7 @@ export async function insist<T>(act: () => Promise<T>): Promise<T> {
     try {
       return await act();
     } catch (error) {
-      if (!/^(OOM|LOADING|BUSY|MISCONF|READONLY|TRYAGAIN)\b/.test((error as Error).message)) throw error;
+      if (!/^(OOM|LOADING|BUSY|MISCONF|NOREPLICAS|TRYAGAIN)\b/.test((error as Error).message)) throw error;
       await new Promise((resolve) => setTimeout(resolve, RETRY_MS_MAX));
     }
   }

@@ -137,7 +137,8 @@ export async function serveCampaigns(options: ServeOptions): Promise<number> {
     );
     // Lost connections come back, and so do chunks that were taken away meanwhile: their results are welcome all the same.
     worker.on('error', ({ message }) => {
-      if (!/lock|Missing key|ECONN|EPIPE|Connection is closed/i.test(message)) onEvent({ type: 'trouble', message });
+      if (!/lock|Missing key|ECONN|EPIPE|Connection is closed|UNBLOCKED/i.test(message))
+        onEvent({ type: 'trouble', message });
     });
     return worker;
   };

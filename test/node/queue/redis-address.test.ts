@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { addressFault, hideSecrets, printAddress } from '../../../src/node/queue/redis-address.ts';
+import { hideSecrets, parseAddress, printAddress } from '../../../src/node/queue/redis-address.ts';
+
+function addressFault(text: string): string | undefined {
+  const parsed = parseAddress(text);
+  return parsed.ok ? undefined : parsed.fault;
+}
 
 describe('an address of Redis', () => {
   it.each([
@@ -19,9 +24,28 @@ describe('an address of Redis', () => {
     'redis://:sec#ret@host',
     'redis://:sec?ret@host',
     'redis://',
+    'redis://:100%@host',
+    'redis://user:123?456@host',
   ])('%s could be read in two ways: nothing of it is told', (address) => {
     expect(addressFault(address)).toContain('%2F');
     expect(printAddress(address)).toBe('redis://…');
+  });
+
+  it.each([
+    ['redis://host', { tls: false, host: 'host', port: 6379, db: 0, username: undefined, password: undefined }],
+    ['REDISS://me:p%40ss@host:1/2', { tls: true, port: 1, db: 2, username: 'me', password: 'p@ss' }],
+    ['Rediss://me@[::1]', { tls: true, host: '::1', username: 'me', password: undefined, printed: 'rediss://[::1]' }],
+    ['redis://host?db=3&username=me&password=p&family=6', { db: 3, username: 'me', password: 'p', family: 6 }],
+  ])('%s is parsed into its parts', (text, address) => {
+    expect(parseAddress(text)).toMatchObject({ ok: true, address });
+  });
+
+  it.each([
+    ['redis://host?tls=true', 'for TLS write rediss://'],
+    ['redis://host?db=first', 'number of a database'],
+    ['redis://host?family=5', '4, 6 or 0'],
+  ])('%s is refused', (text, fault) => {
+    expect(addressFault(text)).toContain(fault);
   });
 
   it('is asked for where something else stands', () => {

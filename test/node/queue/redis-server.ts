@@ -16,7 +16,7 @@ export interface RedisServer {
   start(): Promise<void>;
 }
 
-const HOST = '127.0.0.1';
+export const HOST = '127.0.0.1';
 const [, documented] = /^redis-server (.+)$/m.exec(readFileSync(join(PROJECT, 'docs/campaigns.md'), 'utf8')) ?? [];
 const DOCUMENTED = documented.split(' ');
 
@@ -28,7 +28,8 @@ export async function freePort(): Promise<number> {
   return port;
 }
 
-export async function startRedis(password: string): Promise<RedisServer> {
+/** `more`: further words for its command line. */
+export async function startRedis(password: string, more: readonly string[] = []): Promise<RedisServer> {
   const port = await freePort();
   const dir = temporaryFolder();
   let running: ChildProcess | undefined;
@@ -47,7 +48,7 @@ export async function startRedis(password: string): Promise<RedisServer> {
     async start() {
       const settings = { port, bind: HOST, dir, save: '', requirepass: password };
       const words = Object.entries(settings).flatMap(([name, value]) => [`--${name}`, String(value)]);
-      running = spawn('redis-server', [...DOCUMENTED, ...words], { stdio: 'ignore' });
+      running = spawn('redis-server', [...DOCUMENTED, ...words, ...more], { stdio: 'ignore' });
       while (!(await answers())) await setTimeout(20);
     },
   };
