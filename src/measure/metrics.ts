@@ -108,13 +108,12 @@ function addAll(metrics: Map<string, number>, prefix: string, values: Readonly<R
   for (const [name, value] of Object.entries(values)) metrics.set(`${prefix}.${name}`, value);
 }
 
-function addAvailability(metrics: Map<string, number>, name: string, estimate: AvailabilityEstimate): void {
+export function addAvailability(metrics: Map<string, number>, name: string, estimate: AvailabilityEstimate): void {
   const { mean, ci95, nines, downtimeSecondsPerYear } = estimate;
   metrics.set(name, mean);
   addAll(metrics, name, {
     mean,
-    'ci95.lo': ci95[0],
-    'ci95.hi': ci95[1],
+    ...(ci95 === null ? {} : { 'ci95.lo': ci95[0], 'ci95.hi': ci95[1] }),
     nines: nines ?? Number.POSITIVE_INFINITY,
     downtimeSecondsPerYear,
   });

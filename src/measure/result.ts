@@ -476,16 +476,41 @@ export interface Timeline {
   }[];
 }
 
-export interface Estimate {
+export interface AvailabilityValue {
   readonly mean: number;
-  /** 95 % confidence interval over independent runs (Student's t). */
-  readonly ci95: readonly [number, number];
-}
-
-export interface AvailabilityEstimate extends Estimate {
   /** −log10(1 − mean); Infinity is written as null in JSON. */
   readonly nines: number | null;
   readonly downtimeSecondsPerYear: number;
+}
+
+/** The mean over the runs, and how well it is known. */
+export interface AvailabilityEstimate extends AvailabilityValue {
+  /** The 95 % confidence interval (see `intervals/`). Null if the runs cannot support one; `withheld` then says why. */
+  readonly ci95: readonly [number, number] | null;
+  readonly withheld?: WithheldInterval;
+  /** Present if the runs missed failure states that would, or could, at least double the unavailability. */
+  readonly unvisitedStates?: readonly UnvisitedState[];
+  /** Present if some of those states are outages: the availability with each outage state at its expected time. */
+  readonly corrected?: AvailabilityValue;
+}
+
+export interface WithheldInterval {
+  readonly reason: 'one-run' | 'no-incident' | 'few-incidents' | 'unvisited-states';
+  /** The independent incidents in all runs. */
+  readonly incidents: number;
+  /** About how many further runs an interval needs. Null if nothing suggests that more runs would give one. */
+  readonly moreRuns: number | null;
+}
+
+/** A failure state in which the runs spent less than half of the time that the fault schedule makes one expect. */
+export interface UnvisitedState {
+  /** A clause: `store has no quorum`. */
+  readonly state: string;
+  /** True if the service cannot answer in this state. False if only a simulation can tell what the state costs. */
+  readonly outage: boolean;
+  /** Shares of the time. */
+  readonly expectedShare: number;
+  readonly visitedShare: number;
 }
 
 export interface Quantiles {
@@ -708,6 +733,8 @@ export interface ExpectationOutcome {
   readonly expression: string;
   readonly value: number | null;
   readonly pass: boolean;
+  /** The runs can neither confirm nor refute it: the interval is withheld, or unvisited states change the answer. `pass` is false. */
+  readonly undecided?: true;
 }
 
 /** The scenario file that was read, enough to simulate it again. */
@@ -727,6 +754,15 @@ export interface UsedPlugin {
   readonly sha256: string;
 }
 
+/** In nines: the larger distance from the first availability of the summary to an end of its interval. */
+export interface PrecisionOutcome {
+  readonly wanted: number;
+  /** Null if the interval is withheld, or includes 100 %. */
+  readonly achieved: number | null;
+  readonly reached: boolean;
+  readonly maxRuns: number;
+}
+
 export interface Result {
   readonly schema: 1;
   readonly version: string;
@@ -736,6 +772,8 @@ export interface Result {
     readonly name: string;
     readonly durationSeconds: number;
     readonly runs: number;
+    /** No fault recurs, so the downtime of a run cannot be extrapolated to a year. */
+    readonly scripted?: true;
   };
   /** True when the user stopped it before all runs were done. */
   readonly interrupted: boolean;
@@ -753,4 +791,6 @@ export interface Result {
   readonly summary: Summary;
   readonly violations: readonly Violation[];
   readonly expectations: readonly ExpectationOutcome[];
+  /** Present if runs were added until the number of nines was known well enough. */
+  readonly precision?: PrecisionOutcome;
 }

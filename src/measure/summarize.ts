@@ -1,7 +1,7 @@
 /**
  * From the results of independent runs to their summary; pure. How runs are put together:
- * - availabilities: the mean over runs with its 95 % interval (Student's t), clipped to [0, 1]. One run says nothing
- *   about the spread, so its interval is [0, 1]. Runs without the figure (no probes, no requests) are left out.
+ * - availabilities: the mean over runs, with a 95 % interval where the runs support one; see `intervals/`. Runs without the
+ *   measure (no probes, no requests) are left out.
  * - windowed user uptime: the mean over runs of each window's MCR, since the worst over all runs would fall with the
  *   number of runs. At the whole period it equals the mean user uptime.
  * - downtime: seconds by cause over all runs; an incident with several causes counts once, for the one that it began with.
@@ -12,39 +12,31 @@
  * - pools and batch clusters: see `pools/summarize-pool.ts` and `batches/summarize-batch.ts`.
  */
 import { getOrCreate } from '../core/get-or-create.ts';
-import { confidenceInterval } from '../core/statistics/confidence-interval.ts';
 import { createHistogram, type Histogram } from '../core/statistics/histogram.ts';
 import { loadBalance, lorenzCurve } from '../core/statistics/load-balance.ts';
-import { downtimeSecondsPerYear, nines } from '../core/statistics/nines.ts';
 import { summarizeAlerts } from './alerts/alert-metrics.ts';
 import { summarizeBatch } from './batches/summarize-batch.ts';
 import { summarizeChanges } from './changes/change-metrics.ts';
 import { summarizeDetection } from './detection/detection-metrics.ts';
 import { summarizeElection } from './elections/election-metrics.ts';
+import { estimateAvailability } from './intervals/estimate-availability.ts';
+import { type IntervalContext, NO_SCENARIO } from './intervals/fault-survey.ts';
+import { AVAILABILITY_MEASURES, runLosses } from './intervals/run-losses.ts';
 import { groupByName, meanOverRuns, quantilesOf } from './over-runs.ts';
 import { summarizePool } from './pools/summarize-pool.ts';
 import { addMoments } from './rare-events/cycle-moments.ts';
 import { estimateRareEvents } from './rare-events/estimate-rare-events.ts';
 import { summarizeRepairs } from './repair/repair-metrics.ts';
-import type {
-  AvailabilityEstimate,
-  LoadSummary,
-  NodeLoad,
-  Quantiles,
-  RequestCounts,
-  RunResult,
-  Summary,
-  WindowedUptime,
-} from './result.ts';
+import type { LoadSummary, NodeLoad, Quantiles, RequestCounts, RunResult, Summary, WindowedUptime } from './result.ts';
 
-export function summarize(runs: readonly RunResult[]): Summary {
+export function summarize(runs: readonly RunResult[], context: IntervalContext = NO_SCENARIO): Summary {
   const alerts = summarizeAlerts(runs);
   const failovers = createHistogram();
   for (const run of runs) for (const { seconds } of run.failovers) failovers.record(seconds);
   return {
     virtualSeconds: total(runs.map((run) => run.virtualSeconds)),
     skippedSeconds: total(runs.map((run) => run.skippedSeconds)),
-    availability: availabilityOf(runs),
+    availability: availabilityOf(runs, context),
     windowedUserUptime: meanWindows(runs),
     downtime: downtimeByCause(runs),
     incidents: total(runs.map((run) => run.incidents.length)),
@@ -109,10 +101,11 @@ function rareEventsOf(runs: readonly RunResult[]): Pick<Summary, 'rareEvents'> {
   return rareEvents === undefined ? {} : { rareEvents };
 }
 
-function availabilityOf(runs: readonly RunResult[]): Summary['availability'] {
-  const time = estimate(runs.map((run) => run.availability.time));
-  const requests = estimate(runs.map((run) => run.availability.requests));
-  const uptime = estimate(runs.map((run) => run.availability.userUptime));
+function availabilityOf(runs: readonly RunResult[], context: IntervalContext): Summary['availability'] {
+  const losses = runs.map(runLosses);
+  const [time, requests, uptime] = AVAILABILITY_MEASURES.map((measure) =>
+    estimateAvailability(measure, losses, context),
+  );
   const counted = (count: keyof RequestCounts): number => total(runs.map((run) => run.availability.counts[count]));
   const counts: RequestCounts = {
     attempted: counted('attempted'),
@@ -130,19 +123,6 @@ function availabilityOf(runs: readonly RunResult[]): Summary['availability'] {
 function meanByZone(runs: readonly RunResult[]): Record<string, number> {
   const zones = groupByName(runs.map(({ availability }) => availability.timeByZone));
   return Object.fromEntries([...zones].map(([zone, shares]) => [zone, total(shares) / shares.length]));
-}
-
-function estimate(shares: readonly (number | undefined)[]): AvailabilityEstimate | undefined {
-  const known = shares.filter((share) => share !== undefined);
-  if (known.length === 0) return undefined;
-  const { mean, ci95 } = confidenceInterval(known);
-  const inNines = nines(mean);
-  return {
-    mean,
-    ci95: [Math.max(0, ci95[0]), Math.min(1, ci95[1])],
-    nines: inNines === Number.POSITIVE_INFINITY ? null : inNines,
-    downtimeSecondsPerYear: downtimeSecondsPerYear(mean),
-  };
 }
 
 function meanWindows(runs: readonly RunResult[]): WindowedUptime[] {

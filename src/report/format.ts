@@ -2,7 +2,7 @@
 import type { Interval, MetricInfo } from '../compare/comparison.ts';
 import { log10 } from '../core/maths/log10.ts';
 import { formatBytes, formatShare } from '../core/units/format-quantity.ts';
-import type { AvailabilityEstimate, Quantiles } from '../measure/result.ts';
+import type { AvailabilityEstimate, ExpectationOutcome, Quantiles, WithheldInterval } from '../measure/result.ts';
 
 const LADDER = [
   { seconds: 365 * 86_400, unit: 'y', next: 'd', nextSeconds: 86_400 },
@@ -123,10 +123,23 @@ export function formatMetric(expression: string, value: number | null): string {
   return Number.isInteger(value) ? formatCount(value) : String(Number(value.toPrecision(6)));
 }
 
-/** The 95 % interval of an availability over `runs`, or why there is none: that nothing failed says nothing about how rarely it would. */
-export function formatInterval({ mean, ci95: [low, high] }: AvailabilityEstimate, runs: number): string {
-  if (runs === 1) return 'none from one run';
-  if (low === 1) return 'none: nothing failed';
+/** The measured side of an expectation. */
+export function formatOutcome({ expression, value, undecided }: ExpectationOutcome): string {
+  if (undecided !== true) return formatMetric(expression, value);
+  return value === null ? 'no interval' : `${formatMetric(expression, value)}, states missed`;
+}
+
+const NO_INTERVAL: Readonly<Record<WithheldInterval['reason'], string>> = {
+  'one-run': 'none from one run',
+  'no-incident': 'none: nothing failed',
+  'few-incidents': 'none: few incidents',
+  'unvisited-states': 'none: states missed',
+};
+
+/** The 95 % interval of an availability, or why there is none. */
+export function formatInterval({ mean, ci95, withheld }: AvailabilityEstimate): string {
+  if (ci95 === null) return NO_INTERVAL[withheld?.reason ?? 'few-incidents'];
+  const [low, high] = ci95;
   const decimals = availabilityDecimals(mean);
   return `${formatAvailability(low, decimals).replace(' %', '')} … ${formatAvailability(high, decimals)}`;
 }

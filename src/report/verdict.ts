@@ -1,12 +1,16 @@
 /** What a result comes to in one word, what it leaves open, and where the requests went that had no answer. */
 import type { HistoryVerdict, Result, Summary } from '../measure/result.ts';
 
-export type ResultVerdict = 'passed' | 'failed' | 'measured';
+export type ResultVerdict = 'passed' | 'failed' | 'undecided' | 'measured';
 
-/** `failed`: an expectation missed or an invariant broken. `measured`: nothing was expected and nothing broke. */
+/**
+ * `failed`: an expectation was missed or an invariant was violated. `undecided`: nothing failed, but the runs are too few for an
+ * expectation or for the precision that was asked for. `measured`: no expectations were set and nothing was violated.
+ */
 export function verdictOf(result: Result): ResultVerdict {
   if (result.summary.violations > 0 || result.violations.length > 0) return 'failed';
-  if (result.expectations.some((expectation) => !expectation.pass)) return 'failed';
+  if (result.expectations.some(({ pass, undecided }) => !pass && !undecided)) return 'failed';
+  if (result.expectations.some(({ undecided }) => undecided) || result.precision?.reached === false) return 'undecided';
   return result.expectations.length > 0 ? 'passed' : 'measured';
 }
 

@@ -1,9 +1,11 @@
 /** From finished runs to the contents of result.json. */
 import { lookUpMetric } from '../measure/metrics.ts';
+import { summarizeRepairs } from '../measure/repair/repair-metrics.ts';
 import type { Result, RunResult, ScenarioText } from '../measure/result.ts';
 import { summarize } from '../measure/summarize.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { evaluateExpectation } from './expectation.ts';
+import { evaluateAvailability, evaluateExpectation, measureOfMetric } from './expectation.ts';
+import { intervalContext, isScripted } from './fault-schedule/interval-context.ts';
 
 export interface FinishedRun {
   readonly result: RunResult;
@@ -17,7 +19,7 @@ export function assembleResult(
   context: Pick<Result, 'version' | 'engine' | 'interrupted'> & Pick<ScenarioText, 'text' | 'overrides' | 'plugins'>,
 ): Result {
   const runs = finished.map(({ result }) => result);
-  const summary = summarize(runs);
+  const summary = summarize(runs, intervalContext(scenario, summarizeRepairs(runs)?.timeToRepair.mean));
   return {
     schema: 1,
     version: context.version,
@@ -30,6 +32,7 @@ export function assembleResult(
       ...(context.plugins === undefined ? {} : { plugins: context.plugins }),
       durationSeconds: scenario.duration / 1e6,
       runs: scenario.runs,
+      ...(isScripted(scenario) ? { scripted: true } : {}),
     },
     interrupted: context.interrupted,
     runs: finished.map(({ result, wallSeconds }) => ({
@@ -44,8 +47,11 @@ export function assembleResult(
     })),
     summary,
     violations: runs.flatMap(({ violations }) => violations),
-    expectations: scenario.expect.map((expectation) =>
-      evaluateExpectation(expectation, (metric) => lookUpMetric(summary, metric)),
-    ),
+    expectations: scenario.expect.map((expectation) => {
+      const measure = measureOfMetric(expectation.metric);
+      const estimate = measure && summary.availability[measure];
+      if (measure && estimate) return evaluateAvailability(expectation, measure, estimate);
+      return evaluateExpectation(expectation, (metric) => lookUpMetric(summary, metric));
+    }),
   };
 }

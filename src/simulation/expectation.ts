@@ -1,5 +1,7 @@
 /** Expectations against results. Parsing is in `compile/compile-expectations.ts`. */
-import type { ExpectationOutcome } from '../measure/result.ts';
+import { AVAILABILITY_MEASURES, type AvailabilityMeasure } from '../measure/intervals/run-losses.ts';
+import { addAvailability } from '../measure/metrics.ts';
+import type { AvailabilityEstimate, ExpectationOutcome } from '../measure/result.ts';
 import type { Expectation } from '../scenario/scenario.ts';
 
 const HOLDS: Readonly<Record<Expectation['operator'], (value: number, wanted: number) => boolean>> = {
@@ -21,3 +23,29 @@ export const evaluateExpectation = (
   if (value === undefined || Number.isNaN(value)) return { expression, value: null, pass: false };
   return { expression, value, pass: HOLDS[operator](value, wanted) };
 };
+
+/** The measure whose mean, interval, nines or yearly downtime a metric is; undefined for any other metric. */
+export function measureOfMetric(metric: string): AvailabilityMeasure | undefined {
+  const name = /^availability\.(\w+)(\.(mean|nines|downtimeSecondsPerYear|ci95\.(lo|hi)))?$/.exec(metric)?.[1];
+  return AVAILABILITY_MEASURES.find((measure) => measure === name);
+}
+
+/**
+ * An expectation about an availability. It is undecided if it is about an interval that is withheld, or if the answer changes
+ * when the failure states that the runs missed are counted.
+ */
+export function evaluateAvailability(
+  expectation: Expectation,
+  measure: AvailabilityMeasure,
+  estimate: AvailabilityEstimate,
+): ExpectationOutcome {
+  const against = (value: AvailabilityEstimate): ExpectationOutcome => {
+    const metrics = new Map<string, number>();
+    addAvailability(metrics, `availability.${measure}`, value);
+    return evaluateExpectation(expectation, (metric) => metrics.get(metric));
+  };
+  const measured = against(estimate);
+  const { corrected } = estimate;
+  const isOpen = measured.value === null || (corrected && against({ ...corrected, ci95: null }).pass !== measured.pass);
+  return isOpen ? { ...measured, pass: false, undecided: true } : measured;
+}

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createHistogram } from '../../src/core/statistics/histogram.ts';
+import { NO_SCENARIO } from '../../src/measure/intervals/fault-survey.ts';
 import { lookUpMetric, metricNames } from '../../src/measure/metrics.ts';
 import type { Incident, RunResult } from '../../src/measure/result.ts';
 import { summarize } from '../../src/measure/summarize.ts';
@@ -55,19 +56,20 @@ const failover = (seconds: number) => ({
 });
 
 describe('the summary of runs', () => {
-  it('estimates availability as a mean with a 95 % interval, clipped to shares', () => {
-    const { availability } = summarize([0.9, 1, 0.95].map((time) => run({}, { time })));
+  it('estimates availability of a scripted scenario as a mean with a 95 % interval, clipped to shares', () => {
+    const runs = [0.89, 0.99, 0.94].map((time) => run({}, { time }));
+    const { availability } = summarize(runs, { ...NO_SCENARIO, randomFaults: false });
     // s = 0.05, t(0.975, 2) = 4.30265: half the interval is 0.12421.
-    expect(availability.time?.mean).toBeCloseTo(0.95, 12);
-    expect(availability.time?.ci95[0]).toBeCloseTo(0.82579, 5);
-    expect(availability.time?.ci95[1]).toBe(1);
-    expect(availability.time?.nines).toBeCloseTo(1.30103, 5);
-    expect(availability.time?.downtimeSecondsPerYear).toBeCloseTo(0.05 * 365 * 86_400, 3);
+    expect(availability.time?.mean).toBeCloseTo(0.94, 12);
+    expect(availability.time?.ci95?.[0]).toBeCloseTo(0.81579, 5);
+    expect(availability.time?.ci95?.[1]).toBe(1);
+    expect(availability.time?.nines).toBeCloseTo(1.22185, 5);
+    expect(availability.time?.downtimeSecondsPerYear).toBeCloseTo(0.06 * 365 * 86_400, 3);
   });
 
   it('is safe as JSON for one run, perfect availability and absent figures', () => {
     const summary = summarize([run({}, { userUptime: undefined })]);
-    expect(summary.availability.time).toMatchObject({ mean: 1, ci95: [0, 1], nines: null, downtimeSecondsPerYear: 0 });
+    expect(summary.availability.time).toMatchObject({ mean: 1, ci95: null, nines: null, downtimeSecondsPerYear: 0 });
     expect(summary.availability).not.toHaveProperty('userUptime');
     expect(JSON.parse(JSON.stringify(summary))).toEqual(summary);
     expect(summary.failover).toEqual({ count: 0, mean: 0, p50: 0, p90: 0, p99: 0, p999: 0, max: 0 });
@@ -167,8 +169,8 @@ describe('metrics', () => {
   it.each([
     ['availability.time', 0.75],
     ['availability.time.mean', 0.75],
-    ['availability.time.ci95.lo', 0],
-    ['availability.time.ci95.hi', 1],
+    ['availability.time.ci95.lo', undefined],
+    ['availability.time.ci95.hi', undefined],
     ['availability.requests.attempted', 20],
     ['availability.userUptime.nines', Number.POSITIVE_INFINITY],
     ['latency.web.read.max', 0.5],

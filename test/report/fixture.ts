@@ -56,7 +56,12 @@ function estimate(values: readonly number[]): AvailabilityEstimate {
     values.length < 2 ? 1 : Math.sqrt(mean(values.map((value) => (value - centre) ** 2)) / (values.length - 1)) * 2.1;
   return {
     mean: centre,
-    ci95: values.length < 2 ? [0, 1] : [Math.max(0, centre - spread), Math.min(1, centre + spread)],
+    ...(values.length < 2 || centre === 1
+      ? {
+          ci95: null,
+          withheld: { reason: values.length < 2 ? 'one-run' : 'no-incident', incidents: 0, moreRuns: null },
+        }
+      : { ci95: [Math.max(0, centre - spread), Math.min(1, centre + spread)] }),
     nines: centre === 1 ? null : -Math.log10(1 - centre),
     downtimeSecondsPerYear: (1 - centre) * YEAR_SECONDS,
   };

@@ -18,7 +18,7 @@ import { type SimulateOptions, seedsOf, simulateAll } from '../../node/simulate-
 import type { TraceOutcome, TraceRequest } from '../../node/trace-file.ts';
 import { CHART_FORMATS, type ReportOptions, resultToJson, writeReport } from '../../node/write-report.ts';
 import { renderSummary } from '../../report/text/summary.ts';
-import { undecidedHistories } from '../../report/verdict.ts';
+import { undecidedHistories, verdictOf } from '../../report/verdict.ts';
 import type { ScenarioSource } from '../../scenario/files/scenario-source.ts';
 import { CYCLES_MAX } from '../../scenario/format/rare-events-shape.ts';
 import { RUNS_MAX } from '../../scenario/format/scenario-shape.ts';
@@ -372,9 +372,9 @@ async function runOne(job: Job, connection?: QueueConnection): Promise<{ result?
       process.stderr.write(`interrupted: kept ${runs.length} of ${scenario.runs} runs${hint}\n`);
       return { result, exit: EXIT.interrupted };
     }
-    const missed = result.expectations.some(({ pass }) => !pass) || result.violations.length > 0;
-    const open = undecidedHistories(result).length > 0;
-    return { result, exit: missed ? EXIT.found : open ? EXIT.undecided : EXIT.ok };
+    const verdict = verdictOf(result);
+    const open = verdict === 'undecided' || undecidedHistories(result).length > 0;
+    return { result, exit: verdict === 'failed' ? EXIT.found : open ? EXIT.undecided : EXIT.ok };
   } catch (error) {
     progress.end();
     throw explainFailure(error, args.report ? folder : undefined);

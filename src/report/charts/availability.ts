@@ -33,7 +33,7 @@ export const availabilityChart: ChartMaker = (result, runs): Chart | undefined =
     return { name: `zone ${zone}`, mean: values.reduce((sum, value) => sum + value, 0) / values.length };
   });
   const shares = [
-    ...estimates.flatMap(([, estimate]) => [estimate.mean, estimate.ci95[1]]),
+    ...estimates.flatMap(([, estimate]) => [estimate.mean, estimate.ci95?.[1] ?? estimate.mean]),
     ...zoneMeans.map((zone) => zone.mean),
     ...estimates.flatMap(([, , ofRun]) => runs.map((_, i) => ofRun(i) ?? 0)),
   ];
@@ -46,11 +46,11 @@ export const availabilityChart: ChartMaker = (result, runs): Chart | undefined =
     measure,
     kind: estimate.mean === 1 ? 'perfect' : 'estimate',
     nines: capped(estimate.mean),
-    low_nines: known ? capped(estimate.ci95[0]) : null,
-    high_nines: known ? capped(estimate.ci95[1]) : null,
+    low_nines: estimate.ci95 && capped(estimate.ci95[0]),
+    high_nines: estimate.ci95 && capped(estimate.ci95[1]),
     availability: estimate.mean,
-    low: known ? estimate.ci95[0] : null,
-    high: known ? estimate.ci95[1] : null,
+    low: estimate.ci95?.[0] ?? null,
+    high: estimate.ci95?.[1] ?? null,
     label: estimate.mean === 1 ? 'no downtime seen' : formatAvailability(estimate.mean),
   }));
   for (const zone of zoneMeans) {
@@ -120,7 +120,7 @@ export const availabilityChart: ChartMaker = (result, runs): Chart | undefined =
     name: 'availability',
     title: 'Availability',
     caption: known
-      ? `Each step to the right is a tenth of the downtime. The mean over the runs as a dot, its 95 % confidence interval as a line, each run as a tick. An arrow at the right edge means that no downtime was seen, which is not the same as none to come.${runs.length > MAX_RUN_TICKS ? ` Ticks for the first ${MAX_RUN_TICKS} runs only.` : ''}`
+      ? `Each step to the right is a tenth of the downtime. The mean over the runs as a dot, its 95 % confidence interval as a line where the runs support one, each run as a tick. An arrow at the right edge means that no downtime was seen, which is not the same as none to come.${runs.length > MAX_RUN_TICKS ? ` Ticks for the first ${MAX_RUN_TICKS} runs only.` : ''}`
       : 'Each step to the right is a tenth of the downtime. One run, hence no confidence interval: more runs would show how far to trust the dot. An arrow at the right edge means that no downtime was seen, which is not the same as none to come.',
     columns: ['measure', 'kind', 'availability', 'low', 'high', 'nines', 'low_nines', 'high_nines', 'label'],
     rows,

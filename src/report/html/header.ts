@@ -1,20 +1,22 @@
 /** The top of the page: name, verdict, what was missed, what cost the most, the three availabilities, and what they stand on. */
 import { formatShare } from '../../core/units/format-quantity.ts';
-import type { AvailabilityEstimate, Result } from '../../measure/result.ts';
+import type { AvailabilityEstimate, AvailabilityValue, Result } from '../../measure/result.ts';
 import {
   formatAvailability,
   formatInterval,
-  formatMetric,
   formatNines,
+  formatOutcome,
   formatSeconds,
   holdNumbers,
 } from '../format.ts';
+import { intervalNotes } from '../interval-messages.ts';
 import { coverageSentence, repairSentence } from '../sentences.ts';
 import { verdictOf } from '../verdict.ts';
 import { type Html, html } from './html.ts';
 
 function verdictSentence(result: Result): Html {
-  const missed = result.expectations.filter((expectation) => !expectation.pass).length;
+  const missed = result.expectations.filter(({ pass, undecided }) => !pass && !undecided).length;
+  const open = result.expectations.filter(({ undecided }) => undecided).length;
   const all = result.expectations.length;
   const { violations } = result.summary;
   const broken =
@@ -22,12 +24,15 @@ function verdictSentence(result: Result): Html {
   const expected =
     all === 0
       ? ['nothing was expected']
-      : missed === 0
+      : missed + open === 0
         ? [all === 1 ? 'the expectation is met' : `all ${all} expectations are met`]
-        : [`${missed} of ${all} expectations missed`];
+        : [
+            ...(missed === 0 ? [] : [`${missed} of ${all} expectations missed`]),
+            ...(open === 0 ? [] : [`${open} of ${all} expectations undecided`]),
+          ];
   const verdict = verdictOf(result);
-  const marks = { passed: '✓ Passed', failed: '✗ Failed', measured: 'Measured' };
-  return html`<p class="verdict"><span class="${verdict === 'failed' ? 'bad' : 'good'}">${marks[verdict]}</span>
+  const marks = { passed: '✓ Passed', failed: '✗ Failed', undecided: '? Undecided', measured: 'Measured' };
+  return html`<p class="verdict"><span class="${verdict === 'failed' ? 'bad' : verdict === 'undecided' ? 'open' : 'good'}">${marks[verdict]}</span>
 <span>${[...expected, ...broken].join('; ')}</span></p>`;
 }
 
@@ -39,8 +44,8 @@ const missedExpectations = ({ expectations }: Result): Html[] =>
     .filter(({ pass }) => !pass)
     .slice(0, MISSED_MAX)
     .map(
-      ({ expression, value }) =>
-        html`<p class="missed"><code>${expression}</code> ${value === null ? 'not measured' : `measured ${formatMetric(expression, value)}`}</p>`,
+      (outcome) =>
+        html`<p class="missed"><code>${outcome.expression}</code> ${outcome.value === null ? '' : 'measured '}${formatOutcome(outcome)}</p>`,
     );
 
 /** What cost the most, of time or, where none was lost or probed, of requests; empty if all was well. */
@@ -54,33 +59,38 @@ function mainCause({ summary }: Result): string {
   return all === 0 ? '' : `Main reason for errors: ${reasons[0][0]} (${formatShare(reasons[0][1] / all)}).`;
 }
 
-function card(title: string, estimate: AvailabilityEstimate, runs: number): Html {
+/** `yearly`: whether the downtime can be extrapolated to a year. */
+function card(title: string, estimate: AvailabilityEstimate, yearly: boolean): Html {
+  const { corrected } = estimate;
+  const withCorrected = (format: (value: AvailabilityValue) => string): string =>
+    `${format(estimate)}${corrected === undefined ? '' : ` → ${format(corrected)}`}`;
   return html`<div class="card"><h2>${title}</h2>
 <p class="value">${formatAvailability(estimate.mean)}</p>
-<dl><dt>nines</dt><dd>${formatNines(estimate.nines)}</dd>
-<dt>95 % interval</dt><dd>${formatInterval(estimate, runs)}</dd>
-<dt>downtime a year</dt><dd>${formatSeconds(estimate.downtimeSecondsPerYear)}</dd></dl></div>`;
+<dl>${corrected !== undefined && html`<dt>corrected</dt><dd class="open">${formatAvailability(corrected.mean)}</dd>`}<dt>nines</dt><dd>${withCorrected(({ nines }) => formatNines(nines))}</dd>
+<dt>95 % interval</dt><dd>${formatInterval(estimate)}</dd>
+${yearly && html`<dt>downtime a year</dt><dd>${formatSeconds((corrected ?? estimate).downtimeSecondsPerYear)}${corrected !== undefined && ', corrected'}</dd>`}</dl></div>`;
 }
 
 export function renderHeader(result: Result, version: string): Html {
   const { time, requests, userUptime } = result.summary.availability;
-  const runs = result.runs.length;
+  const yearly = result.scenario.scripted !== true;
+  const notes = intervalNotes(result);
   const cause = mainCause(result);
   const repairs = repairSentence(result.summary);
   const cards = [
-    time && card('Availability by time', time, runs),
-    requests && card('Availability by request', requests, runs),
-    userUptime && card('Availability by user', userUptime, runs),
+    time && card('Availability by time', time, yearly),
+    requests && card('Availability by request', requests, yearly),
+    userUptime && card('Availability by user', userUptime, yearly),
   ].filter((entry) => entry !== undefined);
   return html`<header><p class="eyebrow">fivenines ${version}, a simulated cluster</p>
 <h1>${result.scenario.name}</h1>
 ${verdictSentence(result)}${missedExpectations(result)}
-${repairs !== undefined && html`<p><strong>${holdNumbers(repairs)}</strong></p>`}
+${notes.filter(({ isWarning }) => isWarning).map(({ text }) => html`<p class="warning">${holdNumbers(text)}</p>`)}${repairs !== undefined && html`<p><strong>${holdNumbers(repairs)}</strong></p>`}
 ${cause !== '' && html`<p>${holdNumbers(cause)}</p>`}
 ${
   cards.length > 0
     ? html`<div class="cards">${cards}</div>`
     : html`<p>Availability was not measured: the scenario has neither probes nor clients.</p>`
 }
-<p class="quiet coverage">${holdNumbers(coverageSentence(result))}</p></header>`;
+${notes.filter(({ isWarning }) => !isWarning).map(({ text }) => html`<p class="quiet coverage">${holdNumbers(text)}</p>`)}<p class="quiet coverage">${holdNumbers(coverageSentence(result))}</p></header>`;
 }

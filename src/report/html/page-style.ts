@@ -3,12 +3,12 @@ export const PAGE_STYLE = `
 :root {
   color-scheme: light dark;
   --paper: #fdfcfa; --card: #ffffff; --ink: #1c2127; --quiet: #5d6670; --line: #e3e0da; --wash: #f4f2ed;
-  --good: #0d7355; --bad: #b8420a; --accent: #0b68a6; --shade: rgb(0 0 0 / 0.16);
+  --good: #0d7355; --bad: #b8420a; --open: #8a5a00; --accent: #0b68a6; --shade: rgb(0 0 0 / 0.16);
 }
 @media (prefers-color-scheme: dark) {
   :root {
     --paper: #14171b; --card: #1a1e23; --ink: #e8e6e1; --quiet: #9aa3ad; --line: #2d333a; --wash: #20252b;
-    --good: #3dbb92; --bad: #f08a4b; --accent: #5fb0e8; --shade: rgb(0 0 0 / 0.7);
+    --good: #3dbb92; --bad: #f08a4b; --open: #e0b252; --accent: #5fb0e8; --shade: rgb(0 0 0 / 0.7);
   }
 }
 * { box-sizing: border-box; }
@@ -29,6 +29,8 @@ section .quiet { font-size: 0.875rem; line-height: 1.5; }
 .verdict { display: flex; flex-wrap: wrap; gap: 0 0.6em; align-items: baseline; font-size: 1.125rem; font-weight: 560; margin: 1.1rem 0 0.4rem; }
 .good { color: var(--good); }
 .bad { color: var(--bad); }
+.open { color: var(--open); }
+.warning { border-left: 3px solid var(--open); background: var(--wash); padding: 0.5rem 0.8rem; }
 .cards { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 15.5rem), 1fr)); gap: 1px; margin-top: 1.5rem; background: var(--line); border: 1px solid var(--line); border-radius: 10px; overflow: hidden; }
 .card { background: var(--card); min-width: 0; padding: 1.15rem 1.05rem 1.25rem; }
 .card h2 { font-size: 0.875rem; font-weight: 500; color: var(--quiet); margin: 0; letter-spacing: 0; }

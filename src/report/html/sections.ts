@@ -2,7 +2,7 @@
 import { formatShare } from '../../core/units/format-quantity.ts';
 import { AVAILABILITY_DEFINITIONS } from '../../measure/metric-info.ts';
 import type { Quantiles, Result, RunResult, ScenarioText } from '../../measure/result.ts';
-import { formatCount, formatMetric, formatSeconds, holdNumbers, quantileTexts } from '../format.ts';
+import { formatCount, formatOutcome, formatSeconds, holdNumbers, quantileTexts } from '../format.ts';
 import { downtimeSentence } from '../sentences.ts';
 import { lostRequests, undecidedHistories } from '../verdict.ts';
 import { type Html, html, renderTable } from './html.ts';
@@ -19,9 +19,13 @@ export function expectationsTable(result: Result): Html | undefined {
   return renderTable(
     [{ title: '', kind: 'mark' }, { title: 'expected' }, { title: 'measured', kind: 'number' }],
     result.expectations.map((expectation) => [
-      expectation.pass ? html`<span class="good">✓ met</span>` : html`<span class="bad">✗ missed</span>`,
+      expectation.pass
+        ? html`<span class="good">✓ met</span>`
+        : expectation.undecided
+          ? html`<span class="open">? undecided</span>`
+          : html`<span class="bad">✗ missed</span>`,
       html`<code>${expectation.expression}</code>`,
-      formatMetric(expectation.expression, expectation.value),
+      formatOutcome(expectation),
     ]),
   );
 }

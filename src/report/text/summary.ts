@@ -5,17 +5,24 @@
  */
 import { formatShare } from '../../core/units/format-quantity.ts';
 import type { RareDowntime } from '../../measure/rare-events/rare-events-summary.ts';
-import type { AvailabilityEstimate, Quantiles, Result } from '../../measure/result.ts';
+import type {
+  AvailabilityEstimate,
+  AvailabilityValue,
+  ExpectationOutcome,
+  Quantiles,
+  Result,
+} from '../../measure/result.ts';
 import {
   formatAvailability,
   formatCount,
   formatInterval,
-  formatMetric,
   formatNines,
+  formatOutcome,
   formatRare,
   formatSeconds,
   quantileTexts,
 } from '../format.ts';
+import { intervalNotes } from '../interval-messages.ts';
 import {
   coverageSentence,
   downtimeSentence,
@@ -51,31 +58,34 @@ const notes = (sentence: string | undefined, paint: Paint, width: number): strin
 
 const left = (shown: number, all: number): string[][] => (all > shown ? [[`… ${all - shown} more`]] : []);
 
-function availabilitySection(result: Result, paint: Paint): Section {
+function availabilitySection(result: Result, paint: Paint, width: number): Section {
   const { time, requests, userUptime } = result.summary.availability;
+  const columns = result.scenario.scripted ? 4 : 5;
+  const cells = (name: string, value: AvailabilityValue, interval: string): string[] =>
+    [
+      name,
+      formatAvailability(value.mean),
+      interval,
+      formatNines(value.nines),
+      formatSeconds(value.downtimeSecondsPerYear),
+    ].slice(0, columns);
   const row = (name: string, estimate: AvailabilityEstimate | undefined): string[][] => {
     if (estimate === undefined) return [];
+    const { corrected } = estimate;
     return [
-      [
-        name,
-        formatAvailability(estimate.mean),
-        formatInterval(estimate, result.runs.length),
-        formatNines(estimate.nines),
-        formatSeconds(estimate.downtimeSecondsPerYear),
-      ],
+      cells(name, estimate, formatInterval(estimate)),
+      ...(corrected ? [cells(' corrected', corrected, '')] : []),
     ];
   };
   const rows = [...row('by time', time), ...row('by request', requests), ...row('by user', userUptime)];
   const { batches, elections, detection } = result.summary;
   if (rows.length === 0 && (batches ?? elections ?? detection) !== undefined) return [];
   if (rows.length === 0) return [paint('bold', 'Availability'), '  not measured: no client and no probe'];
-  const lines = tableSection(paint, ['Availability', 'mean', '95 % interval', 'nines', 'downtime a year'], rows, [
-    'left',
-    'right',
-    'right',
-    'right',
-    'right',
-  ]);
+  const titles = ['Availability', 'mean', '95 % interval', 'nines', 'downtime a year'].slice(0, columns);
+  const remarks = intervalNotes(result).flatMap(({ text, isWarning }) =>
+    wrap(plain(text, 800), width - 2).map((line) => paint(isWarning ? 'yellow' : 'dim', `  ${line}`)),
+  );
+  const lines = [...tableSection(paint, titles, rows, ['left', 'right', 'right', 'right', 'right']), ...remarks];
   if (requests === undefined) return lines;
   const { attempted, failed, unknown } = requests;
   const counts = `  ${formatCount(attempted, ' ')} requests, ${formatCount(failed, ' ')} failed, ${formatCount(unknown, ' ')} of unknown outcome`;
@@ -212,17 +222,16 @@ function expectationSection(result: Result, paint: Paint): Section {
     ...result.expectations.filter((expectation) => expectation.pass),
   ];
   if (ordered.length === 0) return [];
+  const mark = ({ pass, undecided }: ExpectationOutcome): string =>
+    pass ? paint('green', '✓') : undecided ? paint('yellow', '?') : paint('red', '✗');
   const shown = ordered.slice(0, MAX_EXPECTATIONS);
   const lines = align(
-    shown.map((expectation) => [
-      plain(expectation.expression, 48),
-      formatMetric(expectation.expression, expectation.value),
-    ]),
+    shown.map((expectation) => [plain(expectation.expression, 48), formatOutcome(expectation)]),
     ['left', 'left'],
   );
   return [
     paint('bold', 'Expectations'),
-    ...shown.map((expectation, i) => `  ${expectation.pass ? paint('green', '✓') : paint('red', '✗')} ${lines[i]}`),
+    ...shown.map((expectation, i) => `  ${mark(expectation)} ${lines[i]}`),
     ...left(MAX_EXPECTATIONS, ordered.length).map(([text]) => `  ${text}`),
   ];
 }
@@ -257,14 +266,14 @@ function violationSection(result: Result, paint: Paint, width: number): Section 
 export function renderSummary(result: Result, options: SummaryOptions): string {
   const paint = createPaint(options.color);
   const verdict = verdictOf(result);
-  const colour = verdict === 'failed' ? 'red' : 'green';
+  const colour = verdict === 'failed' ? 'red' : verdict === 'undecided' ? 'yellow' : 'green';
   const sections: Section[] = [
     [
       `${paint('bold', plain(result.scenario.name, options.width - 12))}  ${paint(colour, verdict)}`,
       ...wrap(coverageSentence(result).replaceAll('\u202f', ' '), options.width).map((line) => paint('dim', line)),
     ],
     repairSection(result, paint, options.width),
-    availabilitySection(result, paint),
+    availabilitySection(result, paint, options.width),
     downtimeSection(result, paint, options.width),
     alertsSection(result, paint, options.width),
     changesSection(result, paint, options.width),

@@ -1,6 +1,7 @@
 /** Skipped or simulated second by second: a run must tell the same story. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { confidenceInterval } from '../../../src/core/statistics/confidence-interval.ts';
 import type { RunResult } from '../../../src/measure/result.ts';
 import { summarize } from '../../../src/measure/summarize.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
@@ -149,7 +150,10 @@ faults: [{crash: leader of store, at: 10min, for: 5min}, {crash: leader of store
     expect(a.skippedSeconds / a.virtualSeconds).toBeGreaterThan(0.8);
     const [one, other] = [a, b].map(({ availability }) => availability.requests!);
     expect(one.attempted / other.attempted).toBeCloseTo(1, 2);
-    expect(Math.max(one.ci95[0], other.ci95[0])).toBeLessThanOrEqual(Math.min(one.ci95[1], other.ci95[1]));
+    const [x, y] = [skipped, simulated].map((runs) =>
+      confidenceInterval(runs.map((each) => each.availability.requests!)),
+    );
+    expect(Math.max(x.ci95[0], y.ci95[0])).toBeLessThanOrEqual(Math.min(x.ci95[1], y.ci95[1]));
     const [fast, slow] = [a, b].map(({ latency }) => latency.users.write.p50);
     expect(fast / slow).toBeCloseTo(1, 1);
   });

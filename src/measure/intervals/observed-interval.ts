@@ -1,0 +1,92 @@
+/** The confidence interval of an unavailability from what the runs observed, before the fault schedule is consulted. */
+
+import { pow } from '../../core/maths/pow.ts';
+import { compoundPoissonInterval } from '../../core/statistics/compound-poisson-interval.ts';
+import { confidenceInterval } from '../../core/statistics/confidence-interval.ts';
+import { createRunningMoments } from '../../core/statistics/running-moments.ts';
+import type { FaultSurvey, IntervalContext } from './fault-survey.ts';
+import { type AvailabilityMeasure, addIncidentSizes, type IncidentSizes, type RunLosses } from './run-losses.ts';
+
+/** Ten events are the fewest whose rate is known to within a factor of about two: the exact interval is 4.8 to 18.4. */
+export const INCIDENTS_MIN = 10;
+
+export interface MeasuredLosses {
+  readonly measure: AvailabilityMeasure;
+  /** The runs that have this measure, and the unavailability of each. */
+  readonly runs: readonly RunLosses[];
+  readonly losses: readonly number[];
+}
+
+export interface ObservedInterval {
+  /** The independent events behind the losses. */
+  readonly incidents: number;
+  /** Bounds of the unavailability. Undefined with one run, or with too few incidents. */
+  readonly bounds?: readonly [number, number];
+}
+
+export function observedInterval(
+  measured: MeasuredLosses,
+  context: IntervalContext,
+  survey: FaultSurvey | undefined,
+): ObservedInterval {
+  const { losses } = measured;
+  const runs = losses.length;
+  const events = lossEvents(measured, context, survey);
+  const incidents = events.count;
+  if (runs < 2) return { incidents };
+  const student = confidenceInterval(losses);
+  if (!context.randomFaults && losses.every((loss) => loss > 0)) {
+    // Runs repeat one experiment. If n of them agree, a share of up to 1 − 0.05^(1/n) of all runs may still differ by one step.
+    const step = stepOf(measured, context) * (1 - pow(0.05, 1 / runs));
+    const half = Math.max(student.ci95[1] - student.mean, step);
+    return { incidents, bounds: [student.mean - half, student.mean + half] };
+  }
+  if (incidents < INCIDENTS_MIN) return { incidents };
+  const moments = createRunningMoments();
+  for (const loss of losses) moments.record(loss);
+  // Incidents that come in clusters vary more between runs than their sizes explain.
+  const variance = Math.max(events.squares, runs * moments.variance);
+  const [low, high] = compoundPoissonInterval({ ...events, variance }, INCIDENTS_MIN);
+  return { incidents, bounds: [Math.min(low / runs, student.ci95[0]), Math.max(high / runs, student.ci95[1])] };
+}
+
+/** The smallest change of a run's availability: one probe, or one request. */
+function stepOf({ measure, runs }: MeasuredLosses, { probeShare }: IntervalContext): number {
+  return measure === 'time' ? probeShare : runs.length / Math.max(1, total(runs.map(({ requests }) => requests)));
+}
+
+/**
+ * The events that the losses consist of, with sizes that add up to the sum of the losses. These are the incidents that probes
+ * saw, if they account for most of the losses. Otherwise the loss of each run is split evenly among the events that it can
+ * have had. There are never more independent events than fault occurrences, or than lost requests.
+ */
+function lossEvents(
+  { measure, runs, losses }: MeasuredLosses,
+  { randomFaults }: IntervalContext,
+  survey: FaultSurvey | undefined,
+): IncidentSizes {
+  const sum = total(losses);
+  if (sum === 0) return addIncidentSizes([]);
+  const lossy = losses.filter((loss) => loss > 0).length;
+  const lostRequests = measure === 'time' ? Infinity : total(runs.map((run) => run.lostRequests));
+  const most = randomFaults ? Math.max(lossy, Math.min(survey?.strikes ?? Infinity, lostRequests)) : lossy;
+  const seen = addIncidentSizes(runs.map(({ incidents }) => incidents));
+  const downtime = total(runs.map(({ availability }) => 1 - (availability.time ?? 1)));
+  if (randomFaults && seen.sum > 0 && 2 * downtime >= sum) {
+    const scale = sum / seen.sum;
+    const count = Math.min(most, seen.count);
+    return {
+      count,
+      sum,
+      squares: Math.max(scale * scale * seen.squares, (sum * sum) / count),
+      largest: scale * seen.largest,
+    };
+  }
+  // A run without any loss shows that losses are rare, however many faults there were.
+  const count = lossy < losses.length || most === Infinity ? lossy : most;
+  const share = lossy / count;
+  const largest = losses.reduce((a, b) => Math.max(a, b));
+  return { count, sum, squares: share * total(losses.map((loss) => loss * loss)), largest: share * largest };
+}
+
+const total = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);

@@ -1,0 +1,45 @@
+/** What the confidence intervals of availability need to know about one run. Comparisons keep this instead of the whole run. */
+import type { RunResult } from '../result.ts';
+
+export const AVAILABILITY_MEASURES = ['time', 'requests', 'userUptime'] as const;
+export type AvailabilityMeasure = (typeof AVAILABILITY_MEASURES)[number];
+
+export interface IncidentSizes {
+  readonly count: number;
+  /** The sum of their downtimes in seconds, the sum of the squares, and the longest. */
+  readonly sum: number;
+  readonly squares: number;
+  readonly largest: number;
+}
+
+export interface RunLosses {
+  readonly seed: number;
+  readonly availability: Readonly<Record<AvailabilityMeasure, number | undefined>>;
+  readonly incidents: IncidentSizes;
+  readonly requests: number;
+  readonly lostRequests: number;
+}
+
+export function runLosses({ seed, availability, incidents }: RunResult): RunLosses {
+  const { time, requests, userUptime, counts } = availability;
+  return {
+    seed,
+    availability: { time, requests, userUptime },
+    incidents: addIncidentSizes(
+      incidents.map(({ downSeconds: sum }) => ({ count: 1, sum, squares: sum * sum, largest: sum })),
+    ),
+    requests: counts.attempted,
+    lostRequests: counts.failed + counts.unknown,
+  };
+}
+
+export const addIncidentSizes = (parts: readonly IncidentSizes[]): IncidentSizes =>
+  parts.reduce(
+    (a, b) => ({
+      count: a.count + b.count,
+      sum: a.sum + b.sum,
+      squares: a.squares + b.squares,
+      largest: Math.max(a.largest, b.largest),
+    }),
+    { count: 0, sum: 0, squares: 0, largest: 0 },
+  );

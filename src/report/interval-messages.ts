@@ -1,0 +1,77 @@
+/** The sentences that explain why an availability has no confidence interval. */
+import { INCIDENTS_MIN } from '../measure/intervals/observed-interval.ts';
+import type { AvailabilityEstimate, PrecisionOutcome, Result, Summary, UnvisitedState } from '../measure/result.ts';
+import { formatAvailability, formatCount, formatNines, formatRare } from './format.ts';
+
+type Shortcomings = Pick<AvailabilityEstimate, 'withheld' | 'unvisitedStates' | 'corrected'>;
+
+const MEASURE_NAMES = { time: 'by time', requests: 'by request', userUptime: 'by user' } as const;
+const STATES_MAX = 2;
+
+export const countOf = (count: number, noun: string): string =>
+  `${formatCount(count, ' ')} ${noun}${count === 1 ? '' : 's'}`;
+
+/** Two digits: the number is a rough forecast. */
+const roughly = (count: number): number => (count < 100 ? count : Number(count.toPrecision(2)));
+
+function stateSentence({ state, outage, expectedShare, visitedShare }: UnvisitedState): string {
+  const seen = visitedShare === 0 ? 'never reached the state' : 'spent far too little time in the state';
+  const shares = `${formatRare(expectedShare)} of the time${visitedShare === 0 ? '' : `, and the runs had ${formatRare(visitedShare)}`}`;
+  const effect = outage ? '' : ' Its effect on availability is not known yet.';
+  return `The runs ${seen} in which ${state}. The fault schedule puts it at ${shares}.${effect}`;
+}
+
+/** Why there is no interval, and how many more runs it takes. Empty if there is an interval, or only one run. */
+export function withheldSentences({ withheld, unvisitedStates = [], corrected }: Shortcomings): string[] {
+  if (withheld === undefined || withheld.reason === 'one-run') return [];
+  const { reason, incidents, moreRuns } = withheld;
+  const more = moreRuns === null ? [] : [`An interval needs about ${countOf(roughly(moreRuns), 'more run')}.`];
+  if (reason === 'no-incident') return ['Nothing failed, which does not show how rare failures are.', ...more];
+  if (reason === 'few-incidents') {
+    return [
+      `The runs had ${countOf(incidents, 'independent incident')}, fewer than the ${INCIDENTS_MIN} required.`,
+      ...more,
+    ];
+  }
+  const states = unvisitedStates.slice(0, STATES_MAX).map(stateSentence);
+  if (corrected === undefined) return [...states, ...more];
+  // Without incidents, the cost of failovers is missing from the corrected value as well.
+  const about = incidents === 0 ? 'at most about' : 'about';
+  const value = `${formatAvailability(corrected.mean)} (${formatNines(corrected.nines)} nines)`;
+  return [`The measured availability is too high: it is ${about} ${value}.`, ...states, ...more];
+}
+
+export interface IntervalNote {
+  readonly text: string;
+  /** Whether the measured availability itself may be far off. */
+  readonly isWarning: boolean;
+}
+
+/** What belongs next to the availabilities of a result. */
+export const intervalNotes = ({ summary, precision, runs }: Result): IntervalNote[] => [
+  ...withheldNotes(summary),
+  ...(precision === undefined ? [] : [precisionNote(precision, runs.length)]),
+];
+
+function precisionNote({ wanted, achieved, reached, maxRuns }: PrecisionOutcome, runs: number): IntervalNote {
+  const state = achieved === null ? 'is not bounded' : `is known to ±${Number(achieved.toPrecision(2))}`;
+  const limit = !reached && runs >= maxRuns ? ' That is the limit on runs; --max-runs raises it.' : '';
+  const text = `After ${countOf(runs, 'run')} the number of nines ${state}; ±${wanted} was asked for.${limit}`;
+  return { text, isWarning: !reached };
+}
+
+/** One note for each reason. The measures that share a reason share the note of the first of them. */
+function withheldNotes({ availability }: Summary): IntervalNote[] {
+  const measures = (['time', 'requests', 'userUptime'] as const).filter(
+    (measure) => availability[measure] !== undefined,
+  );
+  const reasonOf = (measure: (typeof measures)[number]) => availability[measure]?.withheld?.reason;
+  return [...new Set(measures.map(reasonOf))].flatMap((reason) => {
+    const alike = measures.filter((measure) => reasonOf(measure) === reason);
+    const sentences = withheldSentences(availability[alike[0]] ?? {});
+    if (sentences.length === 0) return [];
+    const names = alike.map((measure) => MEASURE_NAMES[measure]).join(', ');
+    const prefix = alike.length === measures.length ? '' : `${names[0].toUpperCase()}${names.slice(1)}: `;
+    return [{ text: `${prefix}${sentences.join(' ')}`, isWarning: reason === 'unvisited-states' }];
+  });
+}

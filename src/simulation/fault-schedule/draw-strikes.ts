@@ -1,0 +1,134 @@
+/**
+ * Draws the fault occurrences of one run without simulating the cluster. With the streams of a seed they are the occurrences
+ * of that seed's run: the draws have the order of `faults/occurrence-times.ts` and `faults/install-fault.ts`. Those two work
+ * through calendar events, which is too slow for a million occurrences; a test checks that both ways agree.
+ */
+import type { Topology } from '../../cluster/topology.ts';
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import type { Distribution, DistributionSpec } from '../../core/distributions/distribution.ts';
+import { getOrCreate } from '../../core/get-or-create.ts';
+import type { RandomStream } from '../../core/random/random-stream.ts';
+import type { Micros } from '../../core/time.ts';
+import { neighbours } from '../../faults/neighbours.ts';
+import type { PreparedFault } from '../../faults/prepare-fault.ts';
+import type { Target } from '../../faults/target.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+
+/** One member of a fault, with a schedule of its own. */
+export interface StrikeSource {
+  /** The position of the fault in the scenario. */
+  readonly fault: number;
+  readonly targets: readonly Target[];
+  /** The name of its random stream. */
+  readonly path: string;
+}
+
+export interface DrawnStrike {
+  readonly source: StrikeSource;
+  readonly start: Micros;
+  /** Infinity if it does not end. */
+  end: Micros;
+}
+
+export interface StrikeSettings {
+  readonly topology: Topology;
+  readonly duration: Micros;
+  /** Stands in for the length of faults that repair rules end. Absent: such faults do not end. */
+  readonly repairTime?: DistributionSpec;
+  /** The machines that a burst starts from. */
+  readonly struckBy: (source: StrikeSource) => readonly NodeId[];
+}
+
+export type NamedStreams = (name: string) => RandomStream;
+
+/** Returns a function that draws the occurrences of all faults in one run, ordered by their start. */
+export function createStrikeDrawer(
+  faults: readonly PreparedFault[],
+  settings: StrikeSettings,
+): (streams: NamedStreams) => DrawnStrike[] {
+  const drawers = faults.map((fault, index) => createFaultDrawer(fault, index, settings));
+  const heals = faults.map(({ kind, parameters }) => kind.subject && String(parameters[kind.subject]));
+  const isHealed = heals.some((name) => name !== undefined);
+  return (streams) => {
+    const strikes: DrawnStrike[] = [];
+    for (const draw of drawers) draw(streams, strikes);
+    if (strikes.length > 1) strikes.sort(byStart);
+    if (!isHealed) return strikes;
+    let open: DrawnStrike[] = [];
+    for (const strike of strikes) {
+      const healed = heals[strike.source.fault];
+      if (healed === undefined) open.push(strike);
+      else {
+        for (const each of open) {
+          const isMeant = healed === 'all' || healed === faults[each.source.fault].spec.name;
+          if (isMeant) each.end = Math.min(each.end, strike.start);
+        }
+        open = open.filter(({ end }) => end > strike.start);
+      }
+    }
+    return strikes;
+  };
+}
+
+const byStart = (a: DrawnStrike, b: DrawnStrike): number => a.start - b.start;
+
+const sample = (distribution: Distribution, random: RandomStream, min: Micros): Micros =>
+  Math.max(min, Math.round(distribution.sample(random)));
+
+type FaultDrawer = (streams: NamedStreams, into: DrawnStrike[]) => void;
+
+function createFaultDrawer(fault: PreparedFault, index: number, settings: StrikeSettings): FaultDrawer {
+  const { spec, kind, parameters, members } = fault;
+  const { schedule, limit = Infinity } = spec;
+  const earliest = spec.from ?? 0;
+  const latest = Math.min(spec.to ?? Infinity, settings.duration - 1);
+  const natural = kind.lasting ? (kind.naturalLength?.(parameters, 1) ?? Infinity) : 0;
+  const stated = schedule.type === 'mtbf' ? schedule.repair : spec.length;
+  const lengthSpec = stated ?? (natural === Infinity ? settings.repairTime : undefined);
+  const lengths = lengthSpec && createDistribution(lengthSpec);
+  const drawLength = (random: RandomStream): Micros => (lengths === undefined ? natural : sample(lengths, random, 0));
+  const gaps =
+    schedule.type === 'at' ? undefined : createDistribution(schedule.type === 'mtbf' ? schedule.mtbf : schedule.gap);
+  const times = schedule.type === 'at' ? schedule.times.filter((time) => time >= earliest && time <= latest) : [];
+  const sources = members.map(({ name, targets }): StrikeSource => {
+    return { fault: index, targets, path: name === '' ? `faults/${spec.name}` : `faults/${spec.name}/${name}` };
+  });
+  const strike = (source: StrikeSource, start: Micros, length: Micros): DrawnStrike => {
+    return { source, start, end: kind.lasting ? start + length : start };
+  };
+  const burst = kind.targets === 'nodes' ? spec.burst : undefined;
+  const takenAlong = new Map<StrikeSource, StrikeSource[]>();
+  const neighboursOf = (source: StrikeSource, within: NonNullable<typeof burst>['within']): StrikeSource[] =>
+    getOrCreate(takenAlong, source, () =>
+      neighbours(settings.topology, settings.struckBy(source), within).map(({ name }): StrikeSource => {
+        return { fault: index, targets: [{ type: 'node', name }], path: `${source.path}/burst/${name}` };
+      }),
+    );
+
+  return (streams, into) => {
+    const first = into.length;
+    for (const source of sources) {
+      const random = streams(source.path);
+      for (const time of times) into.push(strike(source, time, drawLength(random)));
+      if (gaps === undefined) continue;
+      for (let time = earliest + sample(gaps, random, 1), count = 0; time <= latest && count < limit; count++) {
+        const length = drawLength(random);
+        into.push(strike(source, time, length));
+        time += (schedule.type === 'mtbf' ? length : 0) + sample(gaps, random, 1);
+      }
+    }
+    if (into.length - first > limit) {
+      for (const kept of into.splice(first).sort(byStart).slice(0, limit)) into.push(kept);
+    }
+    if (burst === undefined) return;
+    for (const { source, start } of into.slice(first)) {
+      for (const neighbour of neighboursOf(source, burst.within)) {
+        const random = streams(neighbour.path);
+        const taken = random() < burst.share;
+        const time = start + Math.round(random() * burst.spread);
+        const length = drawLength(random);
+        if (taken && time <= latest) into.push(strike(neighbour, time, length));
+      }
+    }
+  };
+}

@@ -1,0 +1,94 @@
+/** What a scenario contributes to the confidence intervals of its availability. */
+import type { DistributionSpec } from '../../core/distributions/distribution.ts';
+import { SECOND } from '../../core/time.ts';
+import type { FaultSpec } from '../../faults/fault.ts';
+import type { IntervalContext } from '../../measure/intervals/fault-survey.ts';
+import type { AvailabilityMeasure } from '../../measure/intervals/run-losses.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { ClientSpec } from '../../workload/client.ts';
+import type { WeightedCaller } from './outage-of.ts';
+import type { ScheduleInput } from './schedule-model.ts';
+import { replicaNodes, serviceNeeds } from './service-needs.ts';
+import { createSurveyor, type ScheduleSurveyor } from './survey-schedule.ts';
+
+const isRandom = (spec: DistributionSpec | undefined): boolean => spec !== undefined && spec.kind !== 'constant';
+
+const hasRandomTimes = ({ schedule }: FaultSpec): boolean =>
+  schedule.type === 'every'
+    ? isRandom(schedule.gap)
+    : schedule.type === 'mtbf' && (isRandom(schedule.mtbf) || isRandom(schedule.repair));
+
+/** Whether no fault recurs. A run is then an experiment, and not a sample of a year. */
+export const isScripted = ({ faults }: Pick<Scenario, 'faults'>): boolean =>
+  faults.every(({ schedule }) => schedule.type === 'at');
+
+const isOpenEnded = ({ schedule, length }: FaultSpec): boolean =>
+  (schedule.type === 'mtbf' ? schedule.repair : length) === undefined;
+
+/** `repairSeconds` is the mean time to repair that the runs measured, where the scenario has repair rules. */
+export function intervalContext(scenario: Scenario, repairSeconds?: number): IntervalContext {
+  const { faults, clients, duration } = scenario;
+  const randomFaults = faults.some(hasRandomTimes);
+  const varies = randomFaults || faults.some(({ length }) => isRandom(length));
+  const probeEvery = Math.max(0, ...clients.map((client) => (client.kind === 'probe' ? client.every : 0)));
+  return {
+    randomFaults,
+    probeShare: probeEvery / duration,
+    unnoticedShare: (probeEvery + Math.max(0, ...clients.map(({ timeout }) => timeout))) / duration,
+    survey: (measure, seeds) => (varies ? surveyorOf(inputOf(scenario, measure, repairSeconds))(seeds) : undefined),
+  };
+}
+
+function inputOf(scenario: Scenario, measure: AvailabilityMeasure, repairSeconds = 0): ScheduleInput {
+  const { topology, duration, faults, services } = scenario;
+  const isRepaired = scenario.repair !== undefined && faults.some(isOpenEnded);
+  return {
+    topology,
+    duration,
+    faults,
+    hosts: services.map((each) => ({
+      name: each.name,
+      nodes: each.kind === 'replicated-store' ? replicaNodes(each) : each.nodes,
+    })),
+    needs: serviceNeeds(scenario),
+    callers: callersOf(scenario, measure),
+    repairTime: isRepaired ? { kind: 'constant', value: Math.round(repairSeconds * SECOND) } : undefined,
+  };
+}
+
+/** Probes count alike. Other clients count by their users, or by their rate if every client has a steady one. */
+function callersOf({ clients, topology }: Scenario, measure: AvailabilityMeasure): WeightedCaller[] {
+  const probes = clients.filter(({ kind }) => kind === 'probe');
+  const others = clients.filter(({ kind }) => kind !== 'probe');
+  const counted = measure === 'time' || others.length === 0 ? probes : others;
+  const rateOf = (client: ClientSpec): number =>
+    client.kind === 'open' && 'rate' in client.arrivals ? client.arrivals.rate : 0;
+  const weightOf = (client: ClientSpec): number => {
+    if (client.kind === 'probe') return client.zones.length;
+    if (measure === 'userUptime') return client.users;
+    return others.every((each) => rateOf(each) > 0) ? rateOf(client) : 1;
+  };
+  const all = counted.reduce((sum, client) => sum + weightOf(client), 0);
+  return counted.flatMap((client) => {
+    const machines = topology.nodes.filter(({ role, name }) => role === 'client' && name.startsWith(`${client.name}@`));
+    return machines.map(({ id }) => ({
+      node: id,
+      target: client.target,
+      weight: weightOf(client) / all / machines.length,
+    }));
+  });
+}
+
+/** Measures, variants of a comparison and growing sets of runs often share their schedule, so the last few surveys are kept. */
+const surveyors = new Map<string, ScheduleSurveyor>();
+const SURVEYORS_MAX = 16;
+
+function surveyorOf(input: ScheduleInput): ScheduleSurveyor {
+  const places = input.topology.nodes.map(({ name, role, rack, zone, region }) => [name, role, rack, zone, region]);
+  const key = JSON.stringify({ ...input, topology: places });
+  const surveyor = surveyors.get(key) ?? createSurveyor(input);
+  surveyors.delete(key);
+  surveyors.set(key, surveyor);
+  if (surveyors.size > SURVEYORS_MAX) surveyors.delete(surveyors.keys().next().value as string);
+  return surveyor;
+}

@@ -1,0 +1,96 @@
+/** Decides which callers cannot be served while a set of faults is active, from what the services need. */
+import { getOrCreate } from '../../core/get-or-create.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { FaultEffect } from './fault-effect.ts';
+import { stateNames } from './messages.ts';
+import type { PoolNeeds, ServiceNeeds, StoreNeeds } from './service-needs.ts';
+
+/** A client machine. The weights of all callers add up to 1. */
+export interface WeightedCaller {
+  readonly node: NodeId;
+  readonly target: string;
+  readonly weight: number;
+}
+
+export interface Outage {
+  /** The share of the calls that fail; positive. */
+  readonly share: number;
+  /** The name of the failure state. */
+  readonly state: string;
+}
+
+/** Undefined if every caller can be served. With several failure states, the one that fails the most calls gives the name. */
+export function outageOf(
+  effects: readonly FaultEffect[],
+  callers: readonly WeightedCaller[],
+  services: readonly ServiceNeeds[],
+): Outage | undefined {
+  const outageFor = createJudge(effects, services);
+  let share = 0;
+  let worst: Outage | undefined;
+  for (const { node, target, weight } of callers) {
+    const outage = outageFor(node, target);
+    if (outage === undefined) continue;
+    share += weight * outage.share;
+    if (weight * outage.share > (worst?.share ?? 0)) worst = { ...outage, share: weight * outage.share };
+  }
+  return worst && { state: worst.state, share };
+}
+
+/** Sums of shares differ from 1 by rounding. */
+const ROUNDING = 1e-9;
+
+function createJudge(
+  effects: readonly FaultEffect[],
+  services: readonly ServiceNeeds[],
+): (caller: NodeId, target: string) => Outage | undefined {
+  const down = new Set(effects.flatMap((effect) => effect.down));
+  const cuts = effects.flatMap((effect) => effect.cuts ?? []);
+  const reaches = (from: NodeId, to: NodeId): boolean =>
+    !down.has(to) && (from === to || !cuts.some((cut) => cut(from, to)));
+  const known = new Map<string, { outage?: Outage }>();
+
+  const ofStore = (caller: NodeId, { name, nodes, votes, needed, isSufficient }: StoreNeeds): Outage | undefined => {
+    const hasEnough = (replica: NodeId): boolean =>
+      nodes.reduce((sum, other, i) => (reaches(replica, other) ? sum + votes[i] : sum), 0) >= needed;
+    if (nodes.some((replica) => reaches(caller, replica) && hasEnough(replica))) return undefined;
+    if (nodes.some((replica) => !down.has(replica) && hasEnough(replica)))
+      return { share: 1, state: stateNames.cutOff(name) };
+    if (needed === 1 && nodes.every((replica) => down.has(replica)))
+      return { share: 1, state: stateNames.allDown(name) };
+    return { share: 1, state: (isSufficient ? stateNames.noQuorum : stateNames.tooFewReplicas)(name) };
+  };
+
+  const ofPool = (caller: NodeId, { name, nodes, capacities, calls }: PoolNeeds): Outage | undefined => {
+    const reached = nodes.filter((server) => reaches(caller, server));
+    if (reached.length === 0) {
+      return {
+        share: 1,
+        state: (nodes.every((node) => down.has(node)) ? stateNames.allDown : stateNames.cutOff)(name),
+      };
+    }
+    const capacity = nodes.reduce((sum, server, i) => (down.has(server) ? sum : sum + capacities[i]), 0);
+    let worst: Outage = { share: 1 - capacity, state: stateNames.overloaded(name) };
+    for (const { target, share } of calls) {
+      // The balancer is assumed to find a server whose call succeeds, if there is one.
+      if (reached.some((server) => outageFor(server, target) === undefined)) continue;
+      const outage = outageFor(reached[0], target) as Outage;
+      if (share * outage.share > worst.share) worst = { state: outage.state, share: share * outage.share };
+    }
+    return worst.share > ROUNDING ? worst : undefined;
+  };
+
+  function outageFor(caller: NodeId, target: string): Outage | undefined {
+    let isNew = false;
+    // The entry exists before its value does, which ends the recursion where pools call each other in a circle.
+    const entry = getOrCreate(known, `${cuts.length === 0 ? '' : caller} ${target}`, (): { outage?: Outage } => {
+      isNew = true;
+      return {};
+    });
+    const service = isNew ? services.find(({ name }) => name === target) : undefined;
+    if (service !== undefined)
+      entry.outage = service.kind === 'store' ? ofStore(caller, service) : ofPool(caller, service);
+    return entry.outage;
+  }
+  return outageFor;
+}
