@@ -7,10 +7,9 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { exit } from 'node:process';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
 import { engineId } from './engine-id.mjs';
-import { hasBytecode, precompile } from './precompile.mjs';
 
 const OUTPUT = 'dist/program';
 const THREADS = [
@@ -23,7 +22,6 @@ const THREADS = [
 ];
 const ENTRIES = {
   main: 'src/cli/main.ts',
-  start: 'src/cli/start.ts',
   ...Object.fromEntries(THREADS.map((file) => [basename(file, '.ts'), file])),
   // As package.json exports them.
   fivenines: 'src/index.ts',
@@ -61,10 +59,7 @@ function isUpToDate() {
   const changed = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs;
   const sources = readdirSync('src', { recursive: true }).map((name) => join('src', name));
   const built = changed(LICENCES);
-  return (
-    hasBytecode(pathToFileURL(join(OUTPUT, 'start.js'))) &&
-    ['src', ...sources, 'package.json', 'node_modules/.package-lock.json'].every((path) => changed(path) < built)
-  );
+  return ['src', ...sources, 'package.json', 'node_modules/.package-lock.json'].every((path) => changed(path) < built);
 }
 if (isUpToDate()) exit();
 
@@ -95,14 +90,6 @@ const { output } = await build({
 });
 
 writeFileSync(join(OUTPUT, 'engine.json'), `${JSON.stringify({ engine: engineId('.') })}\n`);
-
-const chunks = new Map(output.map((chunk) => [chunk.fileName, chunk]));
-const ofProgram = new Set(['start.js', ...THREADS.map((file) => `${basename(file, '.ts')}.js`)]);
-for (const name of ofProgram) {
-  const { imports, dynamicImports } = chunks.get(name);
-  for (const each of [...imports, ...dynamicImports]) if (chunks.has(each)) ofProgram.add(each);
-}
-await precompile([...ofProgram].map((name) => pathToFileURL(join(OUTPUT, name))));
 
 /** The playground's two scripts, as browsers load them from the file system: no modules, and nothing from elsewhere. */
 const scripts = await Promise.all(

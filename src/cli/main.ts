@@ -1,9 +1,8 @@
 #!/usr/bin/env node
-/** Starts the program with the code that was compiled before: by the build, or by Node, which keeps it from version 22 on. */
+/** The entry point. It turns on Node's compile cache (Node 22 and later) and starts a thread before it loads the program. */
 import module from 'node:module';
 import { dirname } from 'node:path';
-import { isMainThread, workerData } from 'node:worker_threads';
-import { importPrecompiled, isPrecompiled } from '../node/precompiled.ts';
+import { startAhead } from '../node/threads/start-ahead.ts';
 
 // Everybody on a machine may see how a program was called, but not with which password.
 if (process.argv.some((word) => /rediss?:\/\//i.test(word))) process.title = 'fivenines';
@@ -17,8 +16,14 @@ const folder = getCompileCacheDir?.();
 // Threads look there, for a folder of their version.
 if (folder !== undefined) process.env.NODE_COMPILE_CACHE ??= dirname(folder);
 
-// Threads of the precompiled program begin here as well, and are told what they are.
-const start = new URL(isMainThread ? './start.js' : workerData, import.meta.url);
-// `merge` takes those of its shards.
-const hasPlugins = process.argv.some((word) => word.startsWith('--plugin') || word === 'merge');
-await (!hasPlugins && isPrecompiled(start) ? importPrecompiled(start) : import(start.href));
+/** Beside this file, once it is bundled. */
+const THREADS = new Map([
+  ['run', './simulate-worker.js'],
+  ['compare', './compare-worker.js'],
+  ['hunt', './hunt-worker.js'],
+]);
+const thread = THREADS.get(process.argv[2]);
+const simulatesHere = !process.argv.some((word) => /^(-h|--help|--queue)\b/.test(word));
+if (thread !== undefined && simulatesHere) startAhead(new URL(thread, import.meta.url));
+
+await import('./program.ts');

@@ -1,17 +1,11 @@
 /** A thread takes as long to load its modules as the program does: one that will probably be needed does so meanwhile. */
 import { Worker } from 'node:worker_threads';
-import type { PrecompiledMeta } from '../precompiled.ts';
 
 const started = new Map<string, Worker>();
 
-const startThread = (module: URL): Worker =>
-  (import.meta as PrecompiledMeta).precompiled
-    ? new Worker(new URL('./main.js', module), { workerData: module.href })
-    : new Worker(module);
-
 /** If nobody takes it, it keeps no program from ending. */
 export function startAhead(module: URL): void {
-  const worker = startThread(module);
+  const worker = new Worker(module);
   // What is wrong will be wrong with the one that is started in its place, and is told then.
   const forget = (): void => void started.delete(module.href);
   worker.once('error', forget).once('exit', forget).unref();
@@ -20,7 +14,7 @@ export function startAhead(module: URL): void {
 
 /** The one that was started ahead, or a new one. */
 export function takeThread(module: URL): Worker {
-  const worker = started.get(module.href) ?? startThread(module);
+  const worker = started.get(module.href) ?? new Worker(module);
   started.delete(module.href);
   worker.ref();
   return worker;
