@@ -7,8 +7,10 @@
  * is interpolated, so that where all values of a bucket are equal, as with constant latencies, it is exact. Recording
  * allocates only when the range of buckets grows.
  */
+
 import { highWord } from '../maths/float-bits.ts';
 import { POWERS_OF_TWO } from '../maths/powers-of-two.ts';
+import { shareOf } from '../maths/share-of.ts';
 
 /** Plain data that crosses threads. Buckets ascend; those without values are left out. */
 export interface HistogramData {
@@ -113,7 +115,7 @@ export class Histogram {
     const { count, cells } = this;
     if (count === 0) return Number.NaN;
     if (p >= 1) return this.max;
-    const rank = Math.max(1, Math.ceil(p * count));
+    const rank = Math.max(1, Math.ceil(shareOf(p, count)));
     let seen = this.zeros;
     if (seen >= rank) return 0;
     for (let at = 0; at < cells.length; at += CELL) {

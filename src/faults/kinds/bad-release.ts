@@ -3,7 +3,9 @@
  * roll-out stops after a share of the nodes (a canary stage). Healing is the rollback: every node runs the old release
  * at once, without another restart.
  */
+
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { shareOf } from '../../core/maths/share-of.ts';
 import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { FaultKind } from '../fault-kind.ts';
@@ -59,7 +61,7 @@ export const badRelease: FaultKind = {
     };
 
     const effect = read.text(parameters, 'effect') === 'slow' ? limp : crashAgain;
-    const upgraded = servers.slice(0, Math.ceil(servers.length * read.number(parameters, 'share')));
+    const upgraded = servers.slice(0, Math.ceil(shareOf(read.number(parameters, 'share'), servers.length)));
     upgraded.forEach((node, index) => {
       after(index * turn, () => restartThen(node, 'stop', () => effect(node)));
     });

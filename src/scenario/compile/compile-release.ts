@@ -1,5 +1,6 @@
 /** Releases with every default filled in. Whoever says `batch` or `pause` wants servers restarted where they are. */
 
+import { shareOf } from '../../core/maths/share-of.ts';
 import type { Micros } from '../../core/time.ts';
 import type { ReleaseSpec } from '../../services/pool/releases/release.ts';
 import { quantity } from '../decode/quantity.ts';
@@ -45,7 +46,7 @@ export const compileRelease = (
     }
     const amount = batch?.value ?? { share: USUAL_SHARE };
     // Rounded down, as Kubernetes does, but never to none.
-    const servers = 'share' in amount ? Math.max(1, Math.floor(amount.share * initial)) : amount.value;
+    const servers = 'share' in amount ? Math.max(1, Math.floor(shareOf(amount.share, initial))) : amount.value;
     return { at: at.value, batch: servers, pause: pause?.value ?? 0, ...defect };
   }
   const watched = analysis && compileAlerts(analysis.value, undefined, [name], reporter);

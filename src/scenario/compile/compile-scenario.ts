@@ -253,8 +253,10 @@ export const compileScenario = (
       places,
     ),
   ];
-  // A detector may be wrong without any fault.
-  const isNeeded = repair !== undefined || controlPlane?.detection !== undefined || canSilence(faults, vocabulary);
+  // A detector may be wrong without any fault, and a machine that is switched off undrained looks crashed.
+  const isUndrained = maintenance?.some(({ order }) => order === 'as-listed') === true;
+  const isNeeded =
+    repair !== undefined || isUndrained || controlPlane?.detection !== undefined || canSilence(faults, vocabulary);
   if (controlPlane !== undefined && isNeeded) machines.push(controlPlaneMachine(machines.length, places));
   const scenario: Scenario = {
     name,

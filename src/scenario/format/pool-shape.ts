@@ -96,7 +96,7 @@ export const poolShape = (vocabulary: Vocabulary) =>
     nodes: optional(nodesShape, 'machines that may run a server, one each; all nodes by default'),
     initial: optional(
       located(quantity('integer', { min: 0, max: 1e6 })),
-      'servers that are on at the start: the first of `nodes` (default: all, or scaling.min with an autoscaler)',
+      'servers that are on at the start, ready and warm, spread over regions, zones and racks (default: all, or scaling.min with an autoscaler)',
     ),
     weights: optional(
       located(forNodes(quantity('number', { min: 1e-6, max: 1e6 }), '{n1: 5}')),

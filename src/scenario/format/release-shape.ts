@@ -4,7 +4,7 @@ import { either, oneKey, optionalPart } from '../decode/alternatives.ts';
 import { listOf } from '../decode/collections.ts';
 import { quantity, shareOr } from '../decode/quantity.ts';
 import { decodeDefault, optional, record, required, type WrittenDefault, withDefault } from '../decode/record.ts';
-import { choice } from '../decode/scalars.ts';
+import { choice, truth } from '../decode/scalars.ts';
 import { located, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { sentences } from '../sentences.ts';
@@ -31,7 +31,10 @@ const steps: Shape<readonly CanaryStep[]> = refine(
   listOf(
     'steps such as [{share: 5%, for: 5min}]',
     record('a step such as {share: 5%, for: 5min}', {
-      share: required(quantity('share', { above: 0, max: 1 }), 'of the servers are new, one at least'),
+      share: required(
+        quantity('share', { above: 0, max: 1 }),
+        'of the servers are new: the nearest share that keeps a server of each version, with one extra server if surge allows it, as in Argo Rollouts; with trafficRouting, of the requests',
+      ),
       for: required(duration, 'until the next step, if the analysis finds nothing'),
     }),
   ),
@@ -57,9 +60,14 @@ const long: Shape<ReleaseStrategy> = oneKey<ReleaseStrategy>('strategy', {
   canary: refine(
     record('steps such as {steps: [{share: 5%, for: 5min}]}', {
       steps: withDefault(steps, DEFAULTS.canarySteps, 'how many servers are new, and for how long that is looked at'),
+      trafficRouting: withDefault(
+        truth,
+        DEFAULTS.no,
+        'a router sends exactly the share of each step to the new servers, which run beside all old ones (Argo Rollouts: trafficRouting). Simplified: a new share applies at once, and a version without an available server passes its requests to the other',
+      ),
       ...limits,
     }),
-    (value) => ({ kind: 'canary', ...value }),
+    ({ trafficRouting, ...value }) => ({ kind: 'canary', ...value, ...(trafficRouting ? { trafficRouting } : {}) }),
   ),
 });
 

@@ -32,6 +32,7 @@ const printStrategy = (strategy: ReleaseStrategy): Written => {
     of('steps', (steps: readonly { share: number; for: number }[]) =>
       steps.map((step) => mapping(['share', share(step.share)], ['for', duration(step.for)])),
     ),
+    of('trafficRouting', String),
     of('surge', amount),
     of('unavailable', amount),
     of('keep', duration),

@@ -5,6 +5,7 @@
  * those. The ones that would end last come first, at most `maxShare` of the tasks (Zaharia et al., "Improving MapReduce
  * performance in heterogeneous environments", OSDI 2008, LATE; no progress is reported here, so the ones that have run longest).
  */
+import { shareOf } from '../../core/maths/share-of.ts';
 import type { Micros } from '../../core/time.ts';
 import type { SpeculationSpec } from './batch.ts';
 import { type BatchJob, type Claim, isRunning } from './batch-job.ts';
@@ -20,9 +21,9 @@ const NONE: Stragglers = { copy: [], next: Number.POSITIVE_INFINITY };
 
 export function stragglersOf(job: BatchJob, spec: SpeculationSpec, now: Micros): Stragglers {
   const { tasks, durations, copies, of } = job;
-  const allowed = Math.ceil(spec.maxShare * tasks.length) - copies;
+  const allowed = Math.ceil(shareOf(spec.maxShare, tasks.length)) - copies;
   if (of.gang || allowed <= 0 || durations.length === 0) return NONE;
-  if (durations.length < spec.finishedShare * tasks.length) return NONE;
+  if (durations.length < shareOf(spec.finishedShare, tasks.length)) return NONE;
   const patience = spec.slowerThan * median(durations);
   const alone = tasks
     .filter(({ done, claims }) => !done && claims.length === 1 && isRunning(claims[0]))

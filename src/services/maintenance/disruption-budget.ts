@@ -4,7 +4,9 @@
  * on it may be the cure. Nor is one whose server has not worked for long, whatever else is out: nothing is lost with it
  * (kubernetes#72320).
  */
+
 import type { Cluster } from '../../cluster/cluster.ts';
+import { shareOf } from '../../core/maths/share-of.ts';
 import { MINUTE, type Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Pool } from '../pool/install-pool.ts';
@@ -35,7 +37,7 @@ export interface DisruptionBudget {
 }
 
 export const allowedOut = (unavailable: ServerAmount, machines: number): number =>
-  'share' in unavailable ? Math.ceil(unavailable.share * machines) : unavailable.value;
+  'share' in unavailable ? Math.ceil(shareOf(unavailable.share, machines)) : unavailable.value;
 
 export function createDisruptionBudget(unavailable: ServerAmount, services: readonly Disrupted[]): DisruptionBudget {
   return {
@@ -57,8 +59,11 @@ export function createDisruptionBudget(unavailable: ServerAmount, services: read
 /** Kubernetes 1.37, progressDeadlineSeconds: a server that has not become ready by then is not expected to. */
 const HOPELESS_AFTER: Micros = 10 * MINUTE;
 
-/** A server that is not wanted is missed by nobody. */
-export function poolAsDisrupted(pool: Pool, now: () => Micros): Disrupted {
+/**
+ * The budget holds twice for a pool: for its machines, and for its servers. A share of many free machines could otherwise cover all
+ * servers at once. A machine without a server is healthy.
+ */
+export function poolAsDisrupted(pool: Pool, now: () => Micros): readonly Disrupted[] {
   const nodes = pool.replicas();
   /** Of those that do not work: since when. */
   const failing = new Map<NodeId, Micros>();
@@ -66,7 +71,7 @@ export function poolAsDisrupted(pool: Pool, now: () => Micros): Disrupted {
     const machine = nodes.indexOf(node);
     return !pool.wanted(machine) || pool.state(machine) === 'ready';
   };
-  return {
+  const machines: Disrupted = {
     ...{ name: pool.name, nodes, isWell },
     isHopeless: (node) => now() - (failing.get(node) ?? now()) >= HOPELESS_AFTER,
     look() {
@@ -76,6 +81,13 @@ export function poolAsDisrupted(pool: Pool, now: () => Micros): Disrupted {
       }
     },
   };
+  const servers: Disrupted = {
+    ...{ name: pool.name, isWell, isHopeless: machines.isHopeless },
+    get nodes() {
+      return nodes.filter((_, machine) => pool.wanted(machine));
+    },
+  };
+  return [machines, servers];
 }
 
 /**

@@ -3,6 +3,8 @@
  * who use it do. A disruption budget (`disruption-budget.ts`) says how many machines of a service may be out at a time, so
  * that it waits where faults and releases have been before it; and releases wait for it.
  *
+ * The server of a drained machine moves to a free machine of its pool, if there is one.
+ *
  * A machine that is down when its turn comes is left until it is back. One that is off since nobody needs it is done at
  * once. Where it cannot go on it says for what it waits, for ever if need be.
  *
@@ -88,7 +90,7 @@ export function installMaintenance(
     ...{ name, nodes: replicas(), isWell: cluster.isRunning },
   });
   const services = (): readonly Disrupted[] => [
-    ...pools.map((pool) => poolAsDisrupted(pool, () => kernel.now)),
+    ...pools.flatMap((pool) => poolAsDisrupted(pool, () => kernel.now)),
     ...stores.map((store) => storeAsDisrupted(cluster, store)),
     ...[...batches, ...others].map(onMachines),
   ];
@@ -209,7 +211,9 @@ export function installMaintenance(
     else if (work.phase === 'draining' && kernel.now >= work.since + spec.grace) {
       for (const batch of batchesOn(node)) if (!batch.isEmpty(node)) batch.evict(node);
     }
-    if (work.phase !== 'back' || !cluster.isRunning(node) || budget.ailing(node) !== undefined) return;
+    // A machine whose server has moved away may have nothing left to run.
+    const isBack = work.phase === 'back' && (cluster.isRunning(node) || cluster.isSwitchedOff(node));
+    if (!isBack || budget.ailing(node) !== undefined) return;
     works.delete(node);
     publish(node, 'done');
   }
@@ -242,6 +246,7 @@ export function installMaintenance(
 
   const look = kernel.register(
     () => {
+      for (const pool of pools) pool.moveDrained();
       budget.look();
       for (const [node, work] of works) goOn(node, work);
       workOnIdleMachines();
@@ -276,7 +281,7 @@ export function installMaintenance(
     isLooking = true;
     steppedAt = kernel.now;
     if (isCareful) {
-      for (const pool of pools) limits.push(pool.limitMissing(allowedOut(spec.unavailable, pool.replicas().length)));
+      for (const pool of pools) limits.push(pool.limitMissing(allowedOut(spec.unavailable, serversOf(pool))));
     }
     kernel.at(kernel.now, PRIORITY.workload, look);
   }
@@ -300,6 +305,8 @@ export function installMaintenance(
   );
   kernel.at(rollback, PRIORITY.workload, rollBack);
 }
+
+const serversOf = (pool: Pool): number => Math.max(1, pool.placement.machines.filter(pool.wanted).length);
 
 /** Those that have a vote now; at first, those of the scenario. */
 function votersOf(store: ReplicatedStore): readonly NodeId[] {

@@ -2,6 +2,7 @@
  * Puts a pool of servers onto its machines and keeps them running as it is told: what a container orchestrator does.
  * Service discovery lists a server while it is wanted and has said that it is ready.
  */
+
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
@@ -15,20 +16,24 @@ import type { CallWatcher } from '../../measure/pools/call-log.ts';
 import type { ServerFlow } from '../../verify/server-flow.ts';
 import { createDiscoveryNews, type DiscoveryNews, type NewsChannel } from './discovery-news.ts';
 import { type CalledServices, installEgresses } from './egress/install-egresses.ts';
+import { fillUp, moveServers } from './keep-size.ts';
+import { createPlacement, type Placement } from './placement.ts';
 import type { PoolSpec } from './pool.ts';
 import { PoolLedger } from './pool-ledger.ts';
-import type { PoolView, ServerPlace } from './pool-view.ts';
+import type { PoolView } from './pool-view.ts';
 import { ArrivalPrefetch, MANY_SERVERS } from './prefetch-arrival.ts';
 import { prefetchEnds } from './prefetch-ends.ts';
 import { relativeWeights } from './relative-weights.ts';
 import { createAnalyst, type RunningAnalysis } from './releases/analyse-release.ts';
 import { DefectiveServer } from './releases/defective-server.ts';
-import { isGuided } from './releases/release.ts';
+import { isGuided, routesTraffic } from './releases/release.ts';
+import { releasedPool } from './releases/released-pool.ts';
 import { scheduleReleases } from './releases/schedule-releases.ts';
 import type { ServerNews, ServerWatcher } from './scaling/server-watcher.ts';
 import { PoolServer, type RequestObserver, type ServerObserver, type ServerParts, type ServerState } from './server.ts';
 import { type CallsOver, createServerCalls } from './server-calls.ts';
 import { ServerJobs } from './server-job.ts';
+import { BEFORE_THE_RUN, initialState, isWanted, type ServerSlot } from './server-slot.ts';
 
 /**
  * A pool as clients, faults, autoscalers and observers know it. A `ServiceView` (faults/world.ts), too.
@@ -37,6 +42,7 @@ import { ServerJobs } from './server-job.ts';
  * of the first. To everybody else a server is that of a machine, whichever of the two it is, by its number in `spec.nodes`.
  */
 export interface Pool extends PoolView {
+  readonly placement: Placement;
   /** Its machines: `spec.nodes`. */
   replicas(): readonly NodeId[];
   /** RangeError: servers of a pool are equals. */
@@ -70,10 +76,12 @@ export interface Pool extends PoolView {
   /** Drains it, ends it and starts it again. */
   restart(server: number): void;
   /**
-   * Drains and ends what runs on a machine, and starts nothing there; the answer, called once, starts it again, unless it is
-   * not wanted any more.
+   * Drains a machine for maintenance: its server moves to a free machine, and nothing starts there until the returned function
+   * is called. That function also restarts a server that has found no other machine.
    */
   vacate(machine: number): () => void;
+  /** Moves the servers of drained machines to machines that have become free since. */
+  moveDrained(): void;
   /** Releases are held to so many missing servers until the answer is called, whatever they may miss otherwise. */
   limitMissing(servers: number): () => void;
   /** Nothing runs on the machine. */
@@ -90,29 +98,6 @@ export interface Pool extends PoolView {
   flows(): readonly ServerFlow[];
   /** Tells whoever runs the pool what becomes of its servers; one at most. */
   watchServers(watcher: ServerWatcher): void;
-}
-
-/**
- * What the server is meant to be. `restarting`: draining, to be started again. `abandoned`: off, but it does not know. `vacating`,
- * `vacated`: off for as long as its machine is worked on.
- */
-type Intent = 'on' | 'stopping' | 'restarting' | 'abandoned' | 'off' | 'vacating' | 'vacated';
-
-interface OccupiedPlace extends ServerPlace {
-  readonly processes: readonly ProcessId[];
-  readonly price: number;
-  /** The release that it is of; 0: what ran at first. */
-  version: number;
-  /** No requests are to go there, ready or not. */
-  hidden: boolean;
-  /** Infinity while it is not ready. */
-  readySince: Micros;
-  intent: Intent;
-  living: PoolServer | undefined;
-  listed: boolean;
-  heard: boolean;
-  /** Event at which it is ended; 0 for none. */
-  end: number;
 }
 
 /** Of the end of a server: callers have heard that it is about to go. */
@@ -137,16 +122,18 @@ export function installPool(
   let calls: CallWatcher | undefined;
 
   const size = spec.nodes.length;
+  const placement = createPlacement(spec, cluster.topology.nodes);
+  const initial = new Set(placement.toStart(placement.machines, [], spec.initial));
   /** Where both of a machine may be at once. */
   const doubled = spec.releases.some(isGuided);
   const isAnalysed = spec.releases.some((release) => isGuided(release) && release.analysis !== undefined);
   /** By machine: which of its servers is the one that scaling and repairs are about. */
   const first = Int32Array.from(spec.nodes, (_, machine) => machine);
-  const firstOf = (machine: number): OccupiedPlace => places[first[machine]];
+  const firstOf = (machine: number): ServerSlot => places[first[machine]];
   const numbersOf = (machine: number): readonly number[] => (doubled ? [machine, machine + size] : [machine]);
   const secondOf = (machine: number): number => 2 * machine + size - first[machine];
 
-  const publish = ({ node, price }: OccupiedPlace, server: number, change: InstanceObservation['change']): void => {
+  const publish = ({ node, price }: ServerSlot, server: number, change: InstanceObservation['change']): void => {
     const second = server < size ? {} : ({ second: true } as const);
     trace.publish({ kind: 'instance', time: kernel.now, service, node, change, price, ...second });
   };
@@ -186,7 +173,7 @@ export function installPool(
     cluster.switchOn(places[server].processes);
   }
 
-  function endAtOnce(place: OccupiedPlace, server: number): void {
+  function endAtOnce(place: ServerSlot, server: number): void {
     if (place.end === 0) place.end = kernel.after(0, end, server);
     else kernel.rearm(place.end, 0);
   }
@@ -195,6 +182,7 @@ export function installPool(
   function drain(server: number, intent: 'stopping' | 'restarting' | 'vacating', preStop = 0): void {
     const place = places[server];
     place.intent = intent;
+    place.readySince = Number.POSITIVE_INFINITY;
     list(server);
     // One that was abandoned may be on its way out already.
     if (place.end === 0) place.end = kernel.after(place.living === undefined ? 0 : preStop + spec.drain, end, server);
@@ -204,8 +192,9 @@ export function installPool(
 
   function stateChanged(server: number, state: ServerState): void {
     const place = places[server];
-    place.readySince = state === 'ready' ? kernel.now : Number.POSITIVE_INFINITY;
     publish(place, server, state === 'starting' ? 'started' : state);
+    if (place.readySince === BEFORE_THE_RUN) return;
+    place.readySince = state === 'ready' && place.intent === 'on' ? kernel.now : Number.POSITIVE_INFINITY;
     tellWatcher(server, state);
     list(server);
     // It was to end and has crashed instead: it is not to start again first.
@@ -263,7 +252,7 @@ export function installPool(
     };
   }
 
-  function addServer(node: NodeId, server: number): OccupiedPlace {
+  function addServer(node: NodeId, server: number): ServerSlot {
     const { zone, name: machineName } = cluster.topology.nodes[node];
     const name = server < size ? machineName : `${machineName}/2`;
     const processName = `${service}@${name}`;
@@ -282,7 +271,7 @@ export function installPool(
             ? undefined
             : (finish: CallsOver) =>
                 createServerCalls(environment, { jobs, calls: spec.calls, egresses, seed, service }, finish);
-        const plan = { server, readiness, hiccup, calls };
+        const plan = { server, readiness, hiccup, calls, established: place.readySince === BEFORE_THE_RUN };
         const defect = spec.releases[place.version - 1]?.bad;
         place.living =
           defect === undefined
@@ -300,7 +289,7 @@ export function installPool(
         if (place.intent === 'abandoned') endAtOnce(place, server);
       },
     });
-    const place: OccupiedPlace = {
+    const place: ServerSlot = {
       process,
       node,
       name,
@@ -308,20 +297,13 @@ export function installPool(
       weight: weights[server % size],
       processes: [process, ...egresses.map((egress) => egress.process)],
       price: prices.get(node) ?? spec.pricePerHour,
-      version: 0,
-      hidden: false,
-      readySince: Number.POSITIVE_INFINITY,
-      intent: server < Math.min(spec.initial, size) ? 'on' : 'off',
-      living: undefined,
-      listed: false,
-      heard: true,
-      end: 0,
+      ...initialState(initial.has(server)),
     };
     return place;
   }
 
   const weights = relativeWeights(spec.weights);
-  const places: readonly OccupiedPlace[] = [
+  const places: readonly ServerSlot[] = [
     ...spec.nodes.map(addServer),
     ...(doubled ? spec.nodes.map((node, machine) => addServer(node, machine + size)) : []),
   ];
@@ -338,6 +320,8 @@ export function installPool(
   const pool: Pool = {
     name: service,
     spec,
+    placement,
+    trafficSplit: spec.releases.some(routesTraffic) ? { share: undefined, isCanary: () => false } : undefined,
     servers: places,
     processes,
     prefetch,
@@ -413,17 +397,18 @@ export function installPool(
       // Callers hear of it before it refuses anything.
       const preStop = 2 * spec.routing.discovery;
       workedOn.add(machine);
-      const vacated = numbersOf(machine).filter((server) => isWanted(places[server]));
-      for (const server of vacated) drain(server, 'vacating', preStop);
+      for (const server of numbersOf(machine)) if (isWanted(places[server])) drain(server, 'vacating', preStop);
+      pool.moveDrained();
       return () => {
         workedOn.delete(machine);
-        for (const server of vacated) {
+        for (const server of numbersOf(machine)) {
           const place = places[server];
           if (place.intent === 'vacated') switchOn(server);
           else if (place.intent === 'vacating') place.intent = 'restarting';
         }
       };
     },
+    moveDrained: () => moveServers(pool, workedOn, watcher),
     limitMissing(servers) {
       const limit = { servers };
       limits.add(limit);
@@ -452,9 +437,11 @@ export function installPool(
 
   function startAgain(server: number): void {
     const place = places[server];
-    if (place.intent === 'off') switchOn(server);
-    else if (place.intent === 'stopping') place.intent = 'restarting';
-    else if (place.intent === 'abandoned') drain(server, 'restarting');
+    const again = workedOn.has(server % size) ? 'vacating' : 'restarting';
+    if (place.intent === 'stopping') place.intent = again;
+    else if (place.intent === 'abandoned') drain(server, again);
+    else if (place.intent === 'off' && again === 'vacating') place.intent = 'vacated';
+    else if (place.intent === 'off') switchOn(server);
   }
 
   function stop(server: number, preStop = 0): void {
@@ -462,6 +449,7 @@ export function installPool(
     if (place.intent === 'on' || place.intent === 'abandoned') drain(server, 'stopping', preStop);
     else if (place.intent === 'restarting' || place.intent === 'vacating') place.intent = 'stopping';
     else if (place.intent === 'vacated') place.intent = 'off';
+    releases.changed();
   }
 
   let analysed: (RunningAnalysis & { readonly version: number }) | undefined;
@@ -481,38 +469,10 @@ export function installPool(
     trace,
     service,
     spec.releases,
-    {
-      size,
-      wanted: pool.wanted,
-      ready: (machine) => firstOf(machine).listed,
-      restart: pool.restart,
-      down: (machine) => firstOf(machine).living === undefined,
-      mayMiss: () => Math.min(Number.POSITIVE_INFINITY, ...[...limits].map(({ servers }) => servers)),
-      install(machine, version) {
-        firstOf(machine).version = version;
-      },
-      first: firstOf,
-      second(machine) {
-        const place = places[secondOf(machine)];
-        return isWanted(place) ? place : undefined;
-      },
-      startSecond(machine, version, hidden) {
-        const server = secondOf(machine);
-        Object.assign(places[server], { version, hidden });
-        startAgain(server);
-      },
-      swap(machine, hidden) {
-        const [old, next] = [first[machine], secondOf(machine)];
-        first[machine] = next;
-        places[old].hidden = hidden;
-        places[next].hidden = false;
-        list(next);
-        list(old);
-        watcher?.state(machine, 'starting');
-        if (places[next].living?.state === 'ready') watcher?.state(machine, 'ready');
-      },
-      stopSecond: (machine, preStop) => stop(secondOf(machine), preStop),
-    },
+    releasedPool(pool, {
+      ...{ slots: places, first, secondOf, drained: workedOn, limits },
+      ...{ start: startAgain, stop, list, tell: tellWatcher },
+    }),
     ({ analysis }, version, failed) => {
       if (analysis === undefined || analyst === undefined) return undefined;
       analysed = { ...analyst(analysis, failed), version };
@@ -521,9 +481,6 @@ export function installPool(
   );
   return pool;
 }
-
-const isWanted = ({ intent }: OccupiedPlace): boolean =>
-  intent !== 'off' && intent !== 'stopping' && intent !== 'abandoned';
 
 /** What the two servers of a machine have done together. */
 const addFlows = (a: ServerFlow, b: ServerFlow): ServerFlow => ({
@@ -536,14 +493,6 @@ const addFlows = (a: ServerFlow, b: ServerFlow): ServerFlow => ({
   waitingIntegral: a.waitingIntegral + b.waitingIntegral,
   presentIntegral: a.presentIntegral + b.presentIntegral,
 });
-
-/** As many servers as there were at first, as far as there are machines that are free and heard. */
-function fillUp(pool: Pool): void {
-  const places = pool.spec.nodes.map((_, server) => server);
-  const free = places.filter((server) => !pool.wanted(server) && pool.heard(server));
-  const missing = pool.spec.initial - places.filter(pool.wanted).length;
-  for (const server of free.slice(0, Math.max(0, missing))) pool.start(server);
-}
 
 /** How often each of the names is among them, as a share. */
 function sharesOf(names: readonly string[]): (name: string) => number {

@@ -14,10 +14,19 @@ export interface ServerPlace {
   readonly weight: number;
 }
 
+/** Set by a canary release with traffic routing. */
+export interface TrafficSplit {
+  /** The share of requests that goes to canary servers; undefined while requests are not split. */
+  share: number | undefined;
+  isCanary(server: number): boolean;
+}
+
 export interface PoolView {
   readonly name: string;
   readonly spec: PoolSpec;
   readonly servers: readonly ServerPlace[];
+  /** Absent if no release of the pool routes traffic. */
+  readonly trafficSplit?: TrafficSplit;
   /** Theirs: all that a request needs to know. */
   readonly processes: readonly ProcessId[];
   /** Of a large pool: to be told where a request is about to go. */

@@ -12,7 +12,7 @@ import type { ReleaseSpec } from './releases/release.ts';
 export interface PoolSpec {
   readonly kind: 'pool';
   readonly name: string;
-  /** Machines that may run a server, one each. Those after the first `initial` are off until the autoscaler wants them. */
+  /** Machines that may run a server, one each. `initial` of them have one at the start (`placement.ts`). */
   readonly nodes: readonly NodeId[];
   /** For balancers that count them, in the order of `nodes`; above 0. */
   readonly weights: readonly number[];

@@ -43,6 +43,8 @@ export interface ServerPlan {
   /** What a start-up takes until the server is ready, and what is added to the work of a request: drawn per call. */
   readonly readiness: () => Micros;
   readonly hiccup: () => Micros;
+  /** It exists when the run starts, so it is ready and warm from the beginning. */
+  readonly established?: boolean;
   /** Makes the calls to other services; `finish` is told when those of a request are over. Absent: there are none. */
   readonly calls?: (finish: CallsOver) => ServerCalls;
 }
@@ -83,7 +85,7 @@ export class PoolServer implements Process {
   private readonly calls: ServerCalls | undefined;
   private readonly hiccup: () => Micros;
   private readonly server: number;
-  private warmAt: Micros = 0;
+  private warmAt: Micros = Number.NEGATIVE_INFINITY;
   private readonly readiness: () => Micros;
 
   constructor(environment: Environment<Message, unknown>, parts: ServerParts, plan: ServerPlan) {
@@ -92,6 +94,7 @@ export class PoolServer implements Process {
     this.parts = parts;
     this.server = plan.server;
     this.readiness = plan.readiness;
+    if (plan.established === true) this.state = 'ready';
     this.hiccup = plan.hiccup;
     this.queue = DISCIPLINES[queue.discipline].create(parts.jobs, queue, (job) => this.turnAway(job, 'dropped'));
     this.shedding = createShedding(shedding, concurrency);
@@ -111,13 +114,14 @@ export class PoolServer implements Process {
   }
 
   start(): void {
-    this.parts.observer.state(this.server, this.state);
-    this.environment.setTimer(READY_TIMER, this.readiness());
+    this.parts.observer.state(this.server, 'starting');
+    this.environment.setTimer(READY_TIMER, this.state === 'ready' ? 0 : this.readiness());
   }
 
   timeout(): void {
-    if (this.state !== 'starting') return;
-    this.warmAt = this.environment.now() + this.parts.spec.startUp.length;
+    // An established server announces itself now as well, because observers and callers may be set up after its boot.
+    if (this.state === 'draining') return;
+    if (this.state === 'starting') this.warmAt = this.environment.now() + this.parts.spec.startUp.length;
     this.enter('ready');
   }
 

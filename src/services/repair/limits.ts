@@ -1,4 +1,5 @@
 /** Whether automation may act now: a budget, a cool-down, and a stop when so much looks broken that it may be itself which is wrong. */
+import { shareOf } from '../../core/maths/share-of.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { RepairLimits } from './repair.ts';
@@ -21,7 +22,7 @@ export function createLimitKeeper({ budget, budgetPeriod, coolDown, maxBroken }:
   return {
     affordable: () => (latest.length < budget ? Number.NEGATIVE_INFINITY : latest[0] + budgetPeriod),
     restsUntil: (node) => rests.get(node) ?? Number.NEGATIVE_INFINITY,
-    tooMany: (broken, of) => broken > Math.max(1, Math.floor(maxBroken * of)),
+    tooMany: (broken, of) => broken > Math.max(1, Math.floor(shareOf(maxBroken, of))),
     began(now) {
       latest.push(now);
       if (latest.length > budget) latest.shift();

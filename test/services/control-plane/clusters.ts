@@ -20,7 +20,18 @@ export interface Run extends Simulation {
 
 export function runOf(text: string, seed = 42): Run {
   const seen: Observation[] = [];
-  const kinds = ['operation', 'suspicion', 'instance', 'task', 'scaling', 'routing', 'repair', 'node'] as const;
+  const kinds = [
+    'operation',
+    'suspicion',
+    'instance',
+    'task',
+    'scaling',
+    'routing',
+    'repair',
+    'node',
+    'release',
+    'maintenance',
+  ] as const;
   const simulation = buildSimulation(scenarioOf(text), seed, (trace) => {
     for (const kind of kinds) trace.subscribe(kind, (observation) => void seen.push(observation));
   });

@@ -130,7 +130,7 @@ describe('a client of a pool', () => {
     expect(Object.keys(outcomes(slow))).toEqual(['info timeout']);
     const starting = { readiness: constantSpec(SECOND), length: 0, slowdown: 0 };
     const early = run([base], poolSpec(1, { ...quick, startUp: starting }));
-    expect(Object.keys(outcomes(early)).sort()).toEqual(['fail no-backend', 'ok']);
+    expect(Object.keys(outcomes(early)).sort()).toEqual(['ok']);
   });
 
   it('cannot follow a script', () => {

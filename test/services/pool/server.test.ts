@@ -152,7 +152,8 @@ describe('a server', () => {
 
   it('is not ready at first, then slow, then warm', () => {
     const startUp = { readiness: constantSpec(100 * MILLISECOND), length: 100 * MILLISECOND, slowdown: 2 };
-    const w = serverWorld({ startUp });
+    const w = serverWorld({ startUp, initial: 0 });
+    w.pool.start(0);
     w.request(50, 1);
     w.request(100.001, 2);
     w.request(150, 3);
@@ -183,7 +184,9 @@ describe('a server', () => {
   });
 
   it('answers health checks while it is ready', () => {
-    const w = serverWorld({ startUp: { readiness: constantSpec(10 * MILLISECOND), length: 0, slowdown: 0 } });
+    const startUp = { readiness: constantSpec(10 * MILLISECOND), length: 0, slowdown: 0 };
+    const w = serverWorld({ startUp, initial: 0 });
+    w.pool.start(0);
     for (const at of [5, 15, 25]) {
       w.when(at, () => w.client.env.send(w.pool.servers[0].process, { kind: 'pool/health-check' }, 64));
     }
@@ -266,7 +269,7 @@ describe('whoever runs the pool', () => {
     expect(w.until(100)).toMatchInlineSnapshot(`
       [
         "0 n1 started",
-        "5 n1 ready",
+        "0 n1 ready",
         "10 n2 started",
         "15 n2 ready",
         "18 n2 draining",
@@ -384,7 +387,7 @@ describe('whoever runs the pool', () => {
     w.when(3, () => w.cluster.restart(0));
     w.when(4, () => w.pool.drainAndStop(0));
     w.until(10);
-    expect(heard).toEqual(['0 0 true', '1 1 true', '3 0 false', '3 0 true', '4 0 false']);
+    expect(heard).toEqual(['1 1 true', '3 0 false', '3 0 true', '4 0 false']);
   });
 });
 

@@ -10,6 +10,7 @@
  * Tasks of a gang are stopped together, wherever they run, and count as victims all.
  */
 
+import { shareOf } from '../../../core/maths/share-of.ts';
 import type { Parameter } from '../../../core/parameters.ts';
 import type { Resources, RunningTask, WaitingTask } from '../scheduler.ts';
 import { fits, type MachineBook } from './machine-books.ts';
@@ -35,7 +36,7 @@ const ENOUGH_SHARE = 0.1;
 const ENOUGH_MIN = 100;
 
 /** How many machines are found before the best of them is taken. */
-export const enoughOf = (machines: number): number => Math.max(ENOUGH_MIN, Math.ceil(ENOUGH_SHARE * machines));
+export const enoughOf = (machines: number): number => Math.max(ENOUGH_MIN, Math.ceil(shareOf(ENOUGH_SHARE, machines)));
 
 /** undefined where nothing helps. `enough`: of machines where it works, to choose among. */
 export function selectVictims(

@@ -26,6 +26,7 @@ import { countCheck, createHealthChecks, forgetChecks, type HealthChecks, takeAn
 import { awaken, createLoadView, isAwake, type LoadView, loadOf, poll, takeReports } from './load-view.ts';
 import { numberByProcess } from './number-by-process.ts';
 import { createSlowStart, type SlowStart } from './slow-start.ts';
+import { createSplitBalancer } from './split-balancer.ts';
 
 /** How a request ended. Cancelled, it says nothing about the server but the time that it had taken so far. */
 export type Verdict = 'ok' | 'failed' | 'cancelled';
@@ -165,7 +166,10 @@ export class BalancerInstance {
         return loadOf(view, list.servers[backend]);
       },
     };
-    return algorithm.create(seen, routing.options);
+    const create = (environment: BalancerEnvironment): Balancer => algorithm.create(environment, routing.options);
+    const { trafficSplit } = this.pool;
+    if (trafficSplit === undefined) return create(seen);
+    return createSplitBalancer(create, seen, trafficSplit, (backend) => list.servers[backend]);
   }
 
   private refusePick(position: number): never {

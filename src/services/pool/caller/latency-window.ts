@@ -4,6 +4,7 @@
  * Whoever is given up counts with the time that it had been given. It would have taken longer, and what counts of it is
  * that it is above the quantile; leaving it out would make hedging lower its own threshold.
  */
+import { shareOf } from '../../../core/maths/share-of.ts';
 import type { Micros } from '../../../core/time.ts';
 
 export interface LatencyWindow {
@@ -36,5 +37,5 @@ export function see(window: LatencyWindow, latency: Micros): void {
   const size = Math.min(window.count, WINDOW);
   sorted.set(latencies);
   sorted.subarray(0, size).sort();
-  window.value = sorted[Math.max(0, Math.ceil(window.quantile * size) - 1)];
+  window.value = sorted[Math.max(0, Math.ceil(shareOf(window.quantile, size)) - 1)];
 }

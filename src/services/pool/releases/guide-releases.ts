@@ -1,6 +1,6 @@
 /**
- * Releases in which old and new servers stand side by side: rolling with surge, blue-green, and canary. A machine has room for two
- * servers, the *first*, which is the one that scaling and repairs are about, and a *second* one while a release is under way.
+ * Releases in which old and new servers stand side by side: rolling with surge, blue-green, and canary. This file has their
+ * phases; `replace-servers.ts` starts and stops the servers.
  *
  * All that a release does follows from how things are: whenever something has changed it looks, and does what may be done now. So it
  * goes on whatever crashes or is scaled meanwhile. A machine that is down gets the version that is due when it is back, and is not
@@ -9,37 +9,18 @@
 import type { Micros } from '../../../core/time.ts';
 import { type Kernel, PRIORITY } from '../../../kernel/kernel.ts';
 import type { ReleaseObservation } from '../../../kernel/observation.ts';
-import type { GuidedRelease, ReplacementLimits } from './release.ts';
+import { canarySize, type VersionCounts } from './canary-size.ts';
+import { type CanaryStrategy, type GuidedRelease, type ReplacementLimits, routesTraffic } from './release.ts';
+import {
+  createUpdateOrder,
+  isAvailable,
+  type ReplaceablePool,
+  replaceServers,
+  runsVersion,
+  type VersionedServer,
+} from './replace-servers.ts';
 import type { RunningReleases } from './restart-in-batches.ts';
-import { type Fenceposts, fencepostsOf, newServers, scaleInProportion } from './rolling-update.ts';
-
-export interface VersionedServer {
-  /** 0 is what ran at first, then releases are counted. */
-  readonly version: number;
-  /** Infinity while it is not ready. */
-  readonly readySince: Micros;
-}
-
-/** A pool whose machines have room for two servers each. */
-export interface ReplaceablePool {
-  readonly size: number;
-  wanted(machine: number): boolean;
-  down(machine: number): boolean;
-  first(machine: number): VersionedServer;
-  second(machine: number): VersionedServer | undefined;
-  /** Whatever starts there from now on is of this version. */
-  install(machine: number, version: number): void;
-  /** `hidden`: no requests go there. */
-  startSecond(machine: number, version: number, hidden: boolean): void;
-  /** The second is the first now, and gets requests; the other one is the second, and gets none from now on if it is to be `hidden`. */
-  swap(machine: number, hidden: boolean): void;
-  /** It is taken off the lists, finishes what it has, and ends. */
-  stopSecond(machine: number, preStop: Micros): void;
-  /**
-   * How many servers may be missing for the sake of machines that are worked on meanwhile; Infinity while there are none.
-   */
-  mayMiss(): number;
-}
+import { scaleInProportion } from './rolling-update.ts';
 
 export type ReleaseChange = Omit<ReleaseObservation, 'kind' | 'time' | 'service'>;
 
@@ -65,6 +46,8 @@ interface Progress {
   most: number;
   progressAt: Micros;
   stalled: boolean;
+  /** A traffic router splits the requests between this version and the others. */
+  isRouted: boolean;
   analysis: { stop(): void } | undefined;
 }
 
@@ -87,6 +70,7 @@ export function guideReleases(
 ): GuidedReleases {
   let running: Progress | undefined;
   let nextLook = Number.POSITIVE_INFINITY;
+  const inOrder = createUpdateOrder(pool);
 
   const wanted = (): number[] => {
     const machines: number[] = [];
@@ -122,8 +106,10 @@ export function guideReleases(
         most: 0,
         progressAt: kernel.now,
         stalled: false,
+        isRouted: false,
         analysis: undefined,
       };
+      route(running, routesTraffic(release) ? 0 : undefined);
       publish({ release: version, change: 'begun', detail: release.strategy.kind });
       if (release.strategy.kind !== 'blue-green') beginAnalysis(running);
       lookAt(kernel.now);
@@ -152,13 +138,13 @@ export function guideReleases(
     if (progress.phase === 'standby') {
       for (const machine of wanted()) if (pool.second(machine) !== undefined) pool.swap(machine, false);
     }
+    if (progress.isRouted) route(progress, 0);
     progress.phase = 'back';
     lookAt(kernel.now);
   }
 
-  function isAvailable(server: VersionedServer | undefined, { release }: Progress): boolean {
-    return server !== undefined && kernel.now - server.readySince >= release.minReady;
-  }
+  const isUp = (server: VersionedServer | undefined, { release }: Progress): boolean =>
+    isAvailable(server, release, kernel.now);
 
   /** Takes note of new servers that have become available, and of those that will soon be. */
   function watchProgress(progress: Progress): void {
@@ -167,7 +153,7 @@ export function guideReleases(
     for (const machine of wanted()) {
       for (const server of [pool.first(machine), pool.second(machine)]) {
         if (server === undefined || server.readySince === Number.POSITIVE_INFINITY) continue;
-        if (!isAvailable(server, progress)) lookAt(server.readySince + release.minReady);
+        if (!isUp(server, progress)) lookAt(server.readySince + release.minReady);
         else if (server.version === version) available++;
       }
     }
@@ -190,18 +176,41 @@ export function guideReleases(
   function goOn(progress: Progress): void {
     watchProgress(progress);
     const { strategy } = progress.release;
+    const all = { updated: wanted().length, kept: 0 };
     if (progress.phase === 'back') {
       const limits = strategy.kind === 'blue-green' ? ALL_AT_ONCE : strategy;
-      if (replace(progress, progress.previous, 1, limits)) finish(progress, 'rolled-back');
+      if (replace(progress, progress.previous, all, limits)) finish(progress, 'rolled-back');
     } else if (strategy.kind === 'blue-green') goOnWithBoth(progress, strategy.keep);
-    else if (strategy.kind === 'rolling') {
-      if (replace(progress, progress.version, 1, strategy)) finish(progress, 'done');
-    } else {
-      const step = strategy.steps[progress.step];
-      if (!replace(progress, progress.version, step?.share ?? 1, strategy)) return;
-      if (step === undefined) finish(progress, 'done');
-      else pause(progress, step.for, `${wanted().length} servers, ${progress.most} of them new`);
+    else if (strategy.kind === 'canary' && progress.step < strategy.steps.length) takeStep(progress, strategy);
+    else {
+      // The stable servers keep their share of the traffic until the new version is at full size.
+      if (progress.isRouted && !replace(progress, progress.version, { ...all, kept: all.updated }, strategy)) return;
+      route(progress, undefined);
+      if (replace(progress, progress.version, all, strategy)) finish(progress, 'done');
     }
+  }
+
+  function takeStep(progress: Progress, strategy: CanaryStrategy): void {
+    const step = strategy.steps[progress.step];
+    const machines = wanted();
+    const goal = canarySize(strategy, step.share, machines.length);
+    if (stableAmong(machines, progress) < goal.kept) {
+      // The pool has lost stable servers, for example by scaling in.
+      const stable = { updated: goal.kept, kept: machines.length - goal.kept };
+      replace(progress, progress.previous, stable, strategy);
+      if (stableAmong(machines, progress) < goal.kept) return;
+    }
+    if (!replace(progress, progress.version, goal, strategy)) return;
+    if (progress.isRouted) route(progress, step.share);
+    pause(progress, step.for, `${goal.updated + goal.kept} servers, ${goal.updated} of them new`);
+  }
+
+  const stableAmong = (machines: readonly number[], { version }: Progress): number =>
+    machines.filter((machine) => pool.first(machine).version !== version).length;
+
+  function route(progress: Progress, share: number | undefined): void {
+    progress.isRouted = share !== undefined;
+    pool.route(progress.version, share);
   }
 
   function pause(progress: Progress, time: Micros, detail: string): void {
@@ -219,67 +228,9 @@ export function guideReleases(
     lookAt(kernel.now);
   }
 
-  /** Takes a share of the servers, one at least, to a version, as far as the limits allow it now; whether all of them are there. */
-  function replace(progress: Progress, version: number, share: number, limits: ReplacementLimits): boolean {
-    const { preStop } = progress.release;
-    const machines = wanted();
-    for (const machine of machines) {
-      const second = pool.second(machine);
-      if (second !== undefined && second.version !== version) pool.stopSecond(machine, preStop);
-    }
-    const own = fencepostsOf(limits, machines.length);
-    const posts = { ...own, unavailable: Math.min(own.unavailable, pool.mayMiss()) };
-    const goal = Math.ceil(Number((share * machines.length).toFixed(9)));
-    let available = takeOver(progress, machines, machines.length - posts.unavailable);
-    let current = machines.filter((machine) => isOf(machine, version)).length;
-    for (const machine of machines) {
-      if (current >= goal) break;
-      if (isOf(machine, version)) continue;
-      const isUp = isAvailable(pool.first(machine), progress);
-      if (pool.down(machine)) pool.install(machine, version);
-      else if (mayAdd(machines, current, posts)) pool.startSecond(machine, version, false);
-      else if (!isUp || available > machines.length - posts.unavailable) {
-        // The old one makes room first.
-        pool.startSecond(machine, version, false);
-        pool.swap(machine, false);
-        pool.stopSecond(machine, preStop);
-        if (isUp) available--;
-      } else continue;
-      current++;
-    }
-    return (
-      current >= goal &&
-      machines.every(
-        (machine) =>
-          pool.second(machine) === undefined &&
-          (pool.first(machine).version !== version || pool.down(machine) || isAvailable(pool.first(machine), progress)),
-      )
-    );
-  }
-
-  const isOf = (machine: number, version: number): boolean =>
-    pool.first(machine).version === version || pool.second(machine)?.version === version;
-
-  function mayAdd(machines: readonly number[], current: number, { surge }: Fenceposts): boolean {
-    const there = machines.length + machines.filter((machine) => pool.second(machine) !== undefined).length;
-    return newServers(machines.length, { old: there - current, current }, surge) > current;
-  }
-
-  /** New servers that are available take the place of the old ones beside them. How many servers are available then. */
-  function takeOver(progress: Progress, machines: readonly number[], fewest: number): number {
-    let available = 0;
-    for (const machine of machines) {
-      for (const server of [pool.first(machine), pool.second(machine)]) if (isAvailable(server, progress)) available++;
-    }
-    for (const machine of machines) {
-      if (!isAvailable(pool.second(machine), progress)) continue;
-      const lost = isAvailable(pool.first(machine), progress) ? 1 : 0;
-      if (available - lost < fewest) continue;
-      pool.swap(machine, false);
-      pool.stopSecond(machine, progress.release.preStop);
-      available -= lost;
-    }
-    return available;
+  function replace({ release }: Progress, version: number, goal: VersionCounts, limits: ReplacementLimits): boolean {
+    const machines = inOrder(wanted(), version);
+    return replaceServers(pool, { release, version, limits, machines, goal, now: kernel.now });
   }
 
   function goOnWithBoth(progress: Progress, keep: Micros): void {
@@ -289,11 +240,11 @@ export function guideReleases(
       for (const machine of machines) {
         const second = pool.second(machine);
         if (second !== undefined && second.version !== version) pool.stopSecond(machine, release.preStop);
-        if (!isOf(machine, version)) pool.startSecond(machine, version, true);
+        if (!runsVersion(pool, machine, version)) pool.startSecond(machine, version, true);
       }
       const isReady = (machine: number): boolean =>
         pool.down(machine) ||
-        isAvailable(pool.second(machine), progress) ||
+        isUp(pool.second(machine), progress) ||
         (pool.second(machine) === undefined && pool.first(machine).version === version);
       if (!machines.every(isReady)) return;
       for (const machine of machines) if (pool.second(machine) !== undefined) pool.swap(machine, true);
@@ -318,8 +269,13 @@ export function guideReleases(
       if (running === undefined) return undefined;
       const { version, previous, phase, release } = running;
       if (phase !== 'forward') return phase === 'back' ? previous : version;
-      if (release.strategy.kind === 'blue-green') return previous;
+      const { strategy } = release;
+      if (strategy.kind === 'blue-green') return previous;
       const machines = wanted();
+      if (strategy.kind === 'canary' && running.step < strategy.steps.length) {
+        const { kept } = canarySize(strategy, strategy.steps[running.step].share, machines.length + 1);
+        return stableAmong(machines, running) < kept ? previous : version;
+      }
       const current = machines.filter((machine) => pool.first(machine).version === version).length;
       if (machines.length === 0) return version;
       const sizes = scaleInProportion([current, machines.length - current], machines.length, machines.length + 1);

@@ -41,11 +41,18 @@ export type ReleaseStrategy =
   | ({ readonly kind: 'rolling' } & ReplacementLimits)
   /** All new servers are started, then all requests go to them at once; the old ones stand by for `keep`. */
   | { readonly kind: 'blue-green'; readonly keep: Micros }
-  /** As `rolling`, and stops at each step to look. After the last step, all servers. */
-  | ({ readonly kind: 'canary'; readonly steps: readonly CanaryStep[] } & ReplacementLimits);
+  | CanaryStrategy;
+
+/** A rolling update that pauses at each step. After the last step all servers are updated. */
+export interface CanaryStrategy extends ReplacementLimits {
+  readonly kind: 'canary';
+  readonly steps: readonly CanaryStep[];
+  /** A router sends each step's share of the requests to the canary, and all stable servers stay until the last step is over. */
+  readonly trafficRouting?: true;
+}
 
 export interface CanaryStep {
-  /** Of the servers, in 0..1; one at least. */
+  /** In 0..1: of the servers (see `canary-size.ts`), or of the requests with traffic routing. */
   readonly share: number;
   readonly for: Micros;
 }
@@ -71,3 +78,6 @@ export interface DefectSpec {
 }
 
 export const isGuided = (release: ReleaseSpec): release is GuidedRelease => 'strategy' in release;
+
+export const routesTraffic = (release: ReleaseSpec): boolean =>
+  isGuided(release) && release.strategy.kind === 'canary' && release.strategy.trafficRouting === true;

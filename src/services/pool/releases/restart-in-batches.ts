@@ -14,6 +14,8 @@ export interface RestartedPool {
   /** Drains, ends and starts it again. Not called while it is down: it comes back with the release. */
   restart(server: number): void;
   down(server: number): boolean;
+  /** See `Placement.toUpdate`. */
+  toUpdate(outdated: readonly number[], updated: readonly number[]): number[];
   /**
    * How many servers may be missing for the sake of machines that are worked on meanwhile; Infinity while there are none.
    */
@@ -79,7 +81,8 @@ export function restartInBatches(
   const begin = kernel.register(
     (index) => {
       const { version, release } = releases[index];
-      const left = Array.from({ length: pool.size }, (_, server) => server).filter(pool.wanted);
+      const servers = Array.from({ length: pool.size }, (_, server) => server);
+      const left = pool.toUpdate(servers.filter(pool.wanted), []);
       const { batch, pause } = release;
       const started: RollingRelease = { version, batch, pause, left, current: [], pausing: false };
       running.push(started);

@@ -4,6 +4,7 @@
  *
  * Source: kubernetes/kubernetes, pkg/controller/deployment: `ResolveFenceposts`, `NewRSNewReplicas`, `GetProportion`, `scale`.
  */
+import { shareOf } from '../../../core/maths/share-of.ts';
 import type { ReplacementLimits, ServerAmount } from './release.ts';
 
 export interface Fenceposts {
@@ -12,8 +13,7 @@ export interface Fenceposts {
 }
 
 const amountOf = (amount: ServerAmount, servers: number, round: (value: number) => number): number =>
-  // 10 × 0.7 is a little more than 7.
-  'share' in amount ? round(Number((amount.share * servers).toFixed(9))) : amount.value;
+  'share' in amount ? round(shareOf(amount.share, servers)) : amount.value;
 
 /** Surge is rounded up and unavailable down; where both are 0 nothing could ever begin, so one may be missing. */
 export function fencepostsOf({ surge, unavailable }: ReplacementLimits, servers: number): Fenceposts {

@@ -2,8 +2,9 @@
 import type { Kernel } from '../../../kernel/kernel.ts';
 import type { ReleaseObservation } from '../../../kernel/observation.ts';
 import type { Trace } from '../../../kernel/trace.ts';
-import { type Analyse, guideReleases, type ReleaseChange, type ReplaceablePool } from './guide-releases.ts';
+import { type Analyse, guideReleases, type ReleaseChange } from './guide-releases.ts';
 import { isGuided, type ReleaseSpec } from './release.ts';
+import type { ReplaceablePool } from './replace-servers.ts';
 import { type RestartedPool, type RunningReleases, restartInBatches } from './restart-in-batches.ts';
 
 export interface ReleasesOfPool extends RunningReleases {

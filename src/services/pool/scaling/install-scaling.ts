@@ -1,7 +1,7 @@
 /**
  * The control loop of a pool that scales: every `every` the autoscaler decides from what the metric pipeline has
- * delivered, and the pool is made to follow. More servers: machines are provisioned, node pool by node pool, and paid for
- * from the decision on. Fewer: what is not started yet is given up, then servers are drained, from the end. Servers of
+ * delivered, and the pool is made to follow. More servers: machines are provisioned, and paid for from the decision on.
+ * Fewer: what is not started yet is given up, then servers are drained. `placement.ts` chooses the machines. Servers of
  * another size: they are restarted with it, one at a time.
  *
  * A server that was abandoned with its machine is missing, and another is started on a machine that is heard. While the
@@ -16,7 +16,7 @@ import type { Trace } from '../../../kernel/trace.ts';
 import type { Pool } from '../install-pool.ts';
 import type { ScalingSpec } from '../pool.ts';
 import { createCoreQuotas } from './core-quotas.ts';
-import { createInstanceBook } from './instance-book.ts';
+import { createInstanceBook, type InstancePhase } from './instance-book.ts';
 import { createMetricPipeline } from './metric-pipeline.ts';
 import { nodeOrder, type ScalablePlace } from './node-order.ts';
 
@@ -36,6 +36,7 @@ export function installScaling(
   const autoscaler = algorithm.create(scaling.options, { min: scaling.min, max: scaling.max });
   const nodes = servers.map(({ node }) => node);
   const order = nodeOrder(scaling.nodePools, servers, service, seed);
+  const placeOf = [...order].sort((a, b) => a.server - b.server);
   const book = createInstanceBook(
     servers.map(({ name }) => name),
     () => kernel.now,
@@ -97,14 +98,23 @@ export function installScaling(
   }
 
   function follow(): void {
-    const inPhase = (phase: string): ScalablePlace[] => order.filter(({ server }) => book.phase(server) === phase);
-    const heard = ({ server }: ScalablePlace): boolean => pool.heard(server);
-    const missing = replicas - book.wanted();
-    if (missing > 0) [...inPhase('absent'), ...inPhase('terminating')].filter(heard).slice(0, missing).forEach(add);
-    else if (missing < 0) {
-      const running = inPhase('running').reverse();
-      const silent = running.filter((place) => !heard(place));
-      [...inPhase('pending').reverse(), ...silent, ...running.filter(heard)].slice(0, -missing).forEach(remove);
+    const { placement } = pool;
+    const inPhase = (phase: InstancePhase): number[] => placement.machines.filter((each) => book.phase(each) === phase);
+    const occupied = (): number[] => [...inPhase('pending'), ...inPhase('running')];
+    if (replicas > book.wanted()) {
+      for (const phase of ['absent', 'terminating'] as const) {
+        const free = inPhase(phase).filter(pool.heard);
+        for (const server of placement.toStart(free, occupied(), replicas - book.wanted())) add(placeOf[server]);
+      }
+    } else if (replicas < book.wanted()) {
+      const running = inPhase('running');
+      for (const group of [
+        inPhase('pending'),
+        running.filter((each) => !pool.heard(each)),
+        running.filter(pool.heard),
+      ]) {
+        for (const server of placement.toStop(group, occupied(), book.wanted() - replicas)) remove(placeOf[server]);
+      }
     }
   }
 
@@ -164,10 +174,15 @@ export function installScaling(
       resizeNext();
     },
     replace: follow,
+    isReserved: (machine) => provisioning.has(machine),
+    moved(from, to) {
+      book.setPhase(from, 'terminating');
+      book.setPhase(to, 'pending');
+    },
     answered: metrics.answered,
   });
   for (const { server } of order) {
     quotas.set(server, request);
-    if (pool.wanted(server)) book.setPhase(server, 'pending');
+    if (pool.wanted(server)) book.establish(server);
   }
 }

@@ -1,6 +1,6 @@
 /** What the control plane knows of the servers of a pool: which it has asked for, what has become of them, since when. */
 import type { ObservedInstance } from '../../../algorithms/autoscaling/autoscaler.ts';
-import type { Micros } from '../../../core/time.ts';
+import { type Micros, YEAR } from '../../../core/time.ts';
 import type { MetricReport } from './metric-pipeline.ts';
 import type { ServerNews } from './server-watcher.ts';
 
@@ -13,6 +13,8 @@ export interface InstanceBook {
   /** Numbers the lives of a server from 1; 0 while it is not there. */
   life(server: number): number;
   ready(server: number): boolean;
+  /** Records a server that exists when the run starts: it has been running and ready for a year. */
+  establish(server: number): void;
   /** To be told what becomes of a server. */
   changed(server: number, state: ServerNews): void;
   /** Pending and running. */
@@ -46,6 +48,13 @@ export function createInstanceBook(names: readonly string[], now: () => Micros):
     setPhase,
     life: (server) => lives[server],
     ready: (server) => ready[server] === 1,
+    establish(server) {
+      setPhase(server, 'running');
+      lives[server] = ++started[server];
+      ready[server] = 1;
+      startedAt[server] = now() - YEAR;
+      readinessChangedAt[server] = now() - YEAR;
+    },
     changed(server, state) {
       if (state === 'gone' || state === 'down') lives[server] = 0;
       if (state === 'down') return;

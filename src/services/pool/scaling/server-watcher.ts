@@ -12,6 +12,10 @@ export interface ServerWatcher {
   state(server: number, state: ServerNews): void;
   /** Others are to take the place of those that were abandoned. */
   replace(): void;
+  /** The machine is being provisioned for another server. */
+  isReserved?(machine: number): boolean;
+  /** A drain is about to stop the server on `from` and start one on `to`. */
+  moved?(from: number, to: number): void;
   /** Answered with `ok`, so long after its arrival. */
   answered(sojourn: Micros): void;
 }
