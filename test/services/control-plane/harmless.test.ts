@@ -57,13 +57,14 @@ describe('where much is silent', () => {
   });
 
   it('a zone that is dark is replaced in another, one machine every ten seconds', () => {
-    const run = runOf(cluster('{outage: zone a, at: 1min, for: 20min}'));
+    const zones = '{zones: {a: {nodes: 3}, b: {nodes: 4}}}';
+    const run = runOf(cluster('{outage: zone a, at: 1min, for: 20min}', '', zones).replace('initial: 4', 'initial: 5'));
     const gone = run.of('suspicion').filter(({ change }) => change === 'failed');
     expect(gone.map(({ node }) => node).sort()).toEqual([0, 1, 2]);
     expect(gone[2].time - gone[0].time).toBeGreaterThanOrEqual(20e6);
     const started = run.of('instance').filter(({ change, time }) => change === 'started' && time > 60e6);
     // There is no third free machine before the zone is back.
-    expect(started.slice(0, 2).map(({ node }) => node)).toEqual([4, 5]);
+    expect(started.slice(0, 2).map(({ node }) => node)).toEqual([5, 6]);
     expect(started).toHaveLength(3);
     expect(started[2].time / 1e6).toBeGreaterThan(21 * 60);
   });
@@ -84,10 +85,10 @@ describe('whoever repairs by rules of its own', () => {
     expect(pools[0].wanted(0)).toBe(true);
     controlPlane?.giveUp(0);
     kernel.run(run.end + 30e6);
-    expect([pools[0].wanted(0), pools[0].wanted(4)]).toEqual([false, false]);
+    expect([pools[0].wanted(0), pools[0].wanted(2)]).toEqual([false, false]);
     controlPlane?.replace();
     kernel.run(run.end + 60e6);
-    expect(pools[0].listed(4)).toBe(true);
+    expect(pools[0].listed(2)).toBe(true);
     expect(() => controlPlane?.giveUp(99)).toThrow('does not watch over');
   });
 });
