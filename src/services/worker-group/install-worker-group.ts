@@ -5,7 +5,7 @@
  * It publishes `storage-write` for every write that reaches the storage; who leads is a `protocol` observation, the fencing
  * token being the term.
  */
-import type { OperationOutcome, StoreClient } from '../../algorithms/client-library/client-library.ts';
+import type { OperationOutcome } from '../../algorithms/client-library/client-library.ts';
 import type { LockAnswer, LockRequest } from '../../algorithms/election/election.ts';
 import { electionRecipes } from '../../algorithms/election/registry.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
@@ -17,6 +17,7 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { ReplicatedStore } from '../replicated-store.ts';
+import { createStoreCaller, type StoreCaller } from '../store-caller.ts';
 import { createStorage } from './storage.ts';
 import { createWorker, type Worker } from './worker.ts';
 import type { WorkerGroupSpec } from './worker-group.ts';
@@ -148,10 +149,7 @@ function installLockClient(
   answered: (call: number, answer: LockAnswer) => void,
 ): Ask {
   const random = randomStream(seed, `retry/${name}`);
-  /** Calls of the worker by the operation that carries them out. */
-  const calls = new Map<number, number>();
-  let client: StoreClient | undefined;
-  let invoked = -1;
+  let caller: StoreCaller | undefined;
   const replicas: readonly ProcessId[] = store.processes;
   cluster.addProcess({
     name: `${name}→${store.name}`,
@@ -159,25 +157,13 @@ function installLockClient(
     node,
     transport: 'stream',
     create(environment) {
-      calls.clear();
       const plan = { ...PATIENCE, replicas, first: number % replicas.length, valueBytes: VALUE_BYTES, random };
-      client = store.createClient(environment, plan, {
-        invoked({ id }) {
-          invoked = id;
-        },
-        completed({ id }, outcome) {
-          const call = calls.get(id);
-          calls.delete(id);
-          if (call !== undefined) answered(call, answerOf(outcome));
-        },
-      });
-      return client;
+      caller = createStoreCaller(store.createClient, environment, plan);
+      return caller.client;
     },
   });
-  return (call, request, timeout) => {
-    client?.invoke(request.op, request.key, 0, { ...request, timeout });
-    calls.set(invoked, call);
-  };
+  return (call, request, timeout) =>
+    caller?.call(request.op, request.key, { ...request, timeout }, (outcome) => answered(call, answerOf(outcome)));
 }
 
 const answerOf = ({ type, value, reason }: OperationOutcome): LockAnswer => {

@@ -38,6 +38,10 @@ export const NO_CONFIGURATION: StoreConfiguration = { epoch: 0, term: 0, members
 /** A few numbers. */
 export const CONFIGURATION_BYTES = 64;
 
+/** The members whose leases must expire before `proposal` replaces `current`. A proposer has given its own lease up. */
+export const leftOutBy = (proposal: StoreConfiguration, current: StoreConfiguration): readonly ProcessId[] =>
+  current.members.filter((each) => each !== proposal.by && !proposal.members.includes(each));
+
 interface ServiceState {
   configuration: StoreConfiguration;
   /** Waits for the leases of whom it leaves out. Those are not renewed. */
@@ -56,8 +60,7 @@ export function createConfigurationService(
   const tell = (to: ProcessId, lease?: MemberLease): void =>
     environment.send(to, { kind: 'configuration/is', configuration: state.configuration, lease }, CONFIGURATION_BYTES);
 
-  const leftOut = ({ members, by }: StoreConfiguration): readonly ProcessId[] =>
-    state.configuration.members.filter((each) => each !== by && !members.includes(each));
+  const leftOut = (proposal: StoreConfiguration): readonly ProcessId[] => leftOutBy(proposal, state.configuration);
 
   function decide(): void {
     const { proposal, leases } = state;

@@ -3,11 +3,11 @@
  * then complete without what servers write.
  */
 
-import type { StoreClient } from '../../../algorithms/client-library/client-library.ts';
 import type { Cluster } from '../../../cluster/cluster.ts';
 import { randomStream } from '../../../core/random/random-stream.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
 import type { ReplicatedStore } from '../../replicated-store.ts';
+import { createStoreCaller, type StoreCaller } from '../../store-caller.ts';
 import type { CallSpec } from '../pool.ts';
 import type { Egress } from './egress.ts';
 
@@ -30,9 +30,7 @@ export function createStoreEgress(plan: StoreEgressPlan): Egress {
   const { cluster, seed, name, service, node, server, call, store } = plan;
   const { timeout, attemptTimeout, retry } = call;
   const random = randomStream(seed, `retry/${name}`);
-  const waiting = new Map<number, (ok: boolean) => void>();
-  let client: StoreClient | undefined;
-  let invoked = -1;
+  let caller: StoreCaller | undefined;
 
   const process = cluster.addProcess({
     name,
@@ -41,38 +39,18 @@ export function createStoreEgress(plan: StoreEgressPlan): Egress {
     transport: 'stream',
     create(environment) {
       const { processes: replicas, createClient } = store();
-      waiting.clear();
-      client = createClient(
-        environment,
-        {
-          replicas,
-          first: server % replicas.length,
-          timeout,
-          attemptTimeout,
-          retry,
-          valueBytes: VALUE_BYTES,
-          random,
-        },
-        {
-          invoked({ id }) {
-            invoked = id;
-          },
-          completed({ id }, { type }) {
-            const done = waiting.get(id);
-            waiting.delete(id);
-            done?.(type === 'ok');
-          },
-        },
-      );
-      return client;
+      const first = server % replicas.length;
+      const calls = { replicas, first, timeout, attemptTimeout, retry, valueBytes: VALUE_BYTES, random };
+      caller = createStoreCaller(createClient, environment, calls);
+      return caller.client;
     },
   });
 
   return {
     process,
     call(request, done) {
-      client?.invoke(call.write ? 'write' : 'read', `${service}/${request.key}`, 0, { timeout: request.timeout });
-      waiting.set(invoked, done);
+      const operation = call.write ? 'write' : 'read';
+      caller?.call(operation, `${service}/${request.key}`, { timeout: request.timeout }, ({ type }) => done(type === 'ok'));
     },
   };
 }
