@@ -21,6 +21,8 @@ export interface DetectorEnvironment
   extends Pick<Environment, 'self' | 'incarnation' | 'now' | 'random' | 'setTimer' | 'cancelTimer' | 'send'> {
   /** The other members, always in the same order. At the start of each life all are taken to be well. */
   readonly peers: readonly ProcessId[];
+  /** The peers know only this member and not each other, as the machines of a control plane with a `pairwise` detector do. */
+  readonly hub?: boolean;
   /** From now on this member takes that peer for … Called when it changes its mind, and only then. */
   judge(peer: ProcessId, standing: Standing): void;
 }
@@ -54,7 +56,7 @@ export interface DetectionAlgorithm {
   readonly summary: string;
   readonly source: string;
   readonly options: Parameters;
-  /** What a member takes another for hangs only on messages between these two: it can watch over others that do not know each other. */
+  /** It can judge each peer by the messages between the two alone, and so monitor peers that do not know each other. */
   readonly pairwise?: true;
   /** A member that is not cut off hears somebody at least this often. Absent: every second. */
   rhythm?(options: ParameterValues): Micros;

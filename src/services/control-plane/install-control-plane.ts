@@ -147,7 +147,7 @@ export function installControlPlane(
       return createDetectorController(environment, {
         ...parts,
         rhythm: algorithm?.rhythm?.(detection.options) ?? SECOND,
-        begin: (host, judge) => members.begin(node, host, { peers: agents, judge }),
+        begin: (host, judge) => members.begin(node, host, { peers: agents, hub: algorithm?.pairwise, judge }),
       });
     },
     ended: () => members?.ended(node),

@@ -43,7 +43,7 @@ export const asProcess = (member: Detector): Process => ({
 
 export interface MemberGroup extends MembershipGroup {
   /** A member on that node begins a life, in place of the one that it may have. */
-  begin(node: NodeId, host: Host, watches: Pick<DetectorEnvironment, 'peers' | 'judge'>): Detector;
+  begin(node: NodeId, host: Host, watches: Pick<DetectorEnvironment, 'peers' | 'hub' | 'judge'>): Detector;
   ended(node: NodeId): void;
   /** Of messages to the process with that name. */
   costOf(process: string): () => MessageCost;
@@ -69,7 +69,7 @@ export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: Member
     watchTraffic(watcher) {
       sent = watcher;
     },
-    begin(node, host, { peers, judge }) {
+    begin(node, host, { peers, hub, judge }) {
       const convicted = new Set<NodeId>();
       failed.set(node, convicted);
       const incarnation = starts.get(node) ?? 0;
@@ -79,6 +79,7 @@ export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: Member
           self: host.self,
           incarnation,
           peers,
+          hub,
           now: () => host.now(),
           random: () => host.random(),
           setTimer: (timer, delay) => host.setTimer(timer, delay),

@@ -14,25 +14,39 @@ export interface HeartbeatPlan {
    * tell nothing about its rhythm. Answers how long the next may take.
    */
   patience(peer: number, since: Micros | undefined): Micros;
+  /** A member whose own heartbeat is later than this was paused, and convicts no peer for as long again. Absent: it convicts. */
+  readonly maxLocalPause?: Micros;
 }
 
-const HEARTBEAT: Message = { kind: 'detector/heartbeat' };
+export const HEARTBEAT: Message = { kind: 'detector/heartbeat' };
 /** A datagram with its headers and the name of its sender. */
-const HEARTBEAT_BYTES = 64;
+export const HEARTBEAT_BYTES = 64;
 
 /** Patience that is learnt is told in such steps: whoever asks reckons with it, and that takes time. */
 const STEP = 100 * MILLISECOND;
+
+/** The shortest of these timeouts, for `Watchfulness`. */
+export const toleratedSilenceOf = (timeouts: readonly Micros[]): Micros =>
+  Math.floor(Math.min(...timeouts) / STEP) * STEP;
 
 /** Timers: the next heartbeat, and behind it the end of patience with each peer. */
 const BEAT = 0;
 const FIRST_PEER = 1;
 
-export function createHeartbeats(environment: DetectorEnvironment, { interval, patience }: HeartbeatPlan): Detector {
+export function createHeartbeats(environment: DetectorEnvironment, plan: HeartbeatPlan): Detector {
+  const { interval, patience, maxLocalPause = Number.POSITIVE_INFINITY } = plan;
   const { peers } = environment;
   const numbers = new Map(peers.map((peer, number) => [peer, number]));
   const heardAt = peers.map(() => 0);
   const failed = peers.map(() => false);
   const patienceWith = peers.map(() => 0);
+  let beatDueAt: Micros = 0;
+  let convictsFrom: Micros = 0;
+
+  function armBeat(delay: Micros): void {
+    beatDueAt = environment.now() + delay;
+    environment.setTimer(BEAT, delay);
+  }
 
   function expect(peer: number, since: Micros | undefined): void {
     heardAt[peer] = environment.now();
@@ -43,7 +57,7 @@ export function createHeartbeats(environment: DetectorEnvironment, { interval, p
   return {
     start() {
       // In step, all would send at once for ever.
-      environment.setTimer(BEAT, Math.round(interval * environment.random()));
+      armBeat(Math.round(interval * environment.random()));
       for (let peer = 0; peer < peers.length; peer++) expect(peer, undefined);
     },
     receive(from) {
@@ -55,9 +69,15 @@ export function createHeartbeats(environment: DetectorEnvironment, { interval, p
       environment.judge(from, 'cleared');
     },
     timeout(timer) {
+      const now = environment.now();
+      if (now - beatDueAt > maxLocalPause) convictsFrom = now + maxLocalPause;
       if (timer === BEAT) {
-        environment.setTimer(BEAT, interval);
+        armBeat(interval);
         for (const peer of peers) environment.send(peer, HEARTBEAT, HEARTBEAT_BYTES);
+        return;
+      }
+      if (now < convictsFrom) {
+        environment.setTimer(timer, convictsFrom - now);
         return;
       }
       const peer = timer - FIRST_PEER;
@@ -70,7 +90,7 @@ export function createHeartbeats(environment: DetectorEnvironment, { interval, p
         alive(peer) ? !failed[number] && now - heardAt[number] < 2 * interval : failed[number];
       if (!peers.every(isAsExpected)) return undefined;
       const watched = patienceWith.filter((_, number) => !failed[number]);
-      const toleratedSilence = Math.floor(Math.min(...watched) / STEP) * STEP;
+      const toleratedSilence = toleratedSilenceOf(watched);
       return { signsPerSecond: (watched.length * SECOND) / interval, interval, toleratedSilence };
     },
   };

@@ -4,13 +4,18 @@
  *
  * Source: N. Hayashibara et al., "The φ accrual failure detector" (SRDS 2004); akka/akka, PhiAccrualFailureDetector.scala;
  * apache/cassandra, FailureDetector.java. φ grows with the silence, so it is not looked at every second as there: a timer is
- * set to when it will pass the threshold. Left out is that Cassandra accuses nobody after a pause of its own.
+ * set to when it will pass the threshold.
+ *
+ * With the normal estimate it follows Akka, which monitors only a few members of a large group (`heartbeat-ring.ts`). With the
+ * exponential estimate it follows Cassandra, which monitors all and convicts none after a pause of its own (`interpret`).
  */
+import { getOrCreate } from '../../../core/get-or-create.ts';
 import type { Parameters } from '../../../core/parameters.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
 import type { DetectionAlgorithm } from '../detector.ts';
-import { createHeartbeats } from '../parts/heartbeats.ts';
+import { createHeartbeats, type HeartbeatPlan } from '../parts/heartbeats.ts';
 import { ArrivalWindow } from './arrival-window.ts';
+import { HeartbeatRing } from './heartbeat-ring.ts';
 import { deviationsAt } from './phi.ts';
 
 const options = {
@@ -57,6 +62,21 @@ const options = {
     source: 'Akka: acceptable-heartbeat-pause',
     min: 0,
   },
+  monitoredBy: {
+    type: 'integer',
+    doc: 'normal: each member sends heartbeats to this many others, which reply, and gossip tells the rest. Simplified: where that covers the whole group, or with 0, all send heartbeats to all without replies; members gossip only while one is unreachable',
+    default: 9,
+    source: 'Akka: monitored-by-nr-of-members',
+    min: 0,
+    max: 100_000,
+  },
+  maxLocalPause: {
+    type: 'duration',
+    doc: 'exponential: a member that was paused for longer convicts no peer for this long; 0 turns that off. Simplified: heartbeats go from all to all, where Cassandra gossips them',
+    default: 5 * SECOND,
+    source: 'Cassandra: FailureDetector, DEFAULT_MAX_PAUSE',
+    min: 0,
+  },
 } satisfies Parameters;
 
 type Options = Readonly<Record<Exclude<keyof typeof options, 'estimate'>, number>> & {
@@ -83,9 +103,12 @@ export const phiAccrual: DetectionAlgorithm = {
       window,
       minDeviation,
       acceptablePause,
+      monitoredBy,
+      maxLocalPause,
     } = values as Options;
     const first = FIRST_ESTIMATE[estimate].map((intervals) => intervals * interval);
-    const windows = environment.peers.map(() => new ArrivalWindow(window, first));
+    const windows = new Map<number, ArrivalWindow>();
+    const createWindow = (): ArrivalWindow => new ArrivalWindow(window, first);
     const deviations = deviationsAt(threshold);
     /** The silence at which φ reaches the threshold. */
     const convictedAfter =
@@ -93,13 +116,18 @@ export const phiAccrual: DetectionAlgorithm = {
         ? ({ mean, deviation }: ArrivalWindow): Micros =>
             mean + acceptablePause + deviations * Math.max(deviation, minDeviation)
         : ({ mean }: ArrivalWindow): Micros => threshold * Math.LN10 * mean;
-    return createHeartbeats(environment, {
+    const plan: HeartbeatPlan = {
       interval,
+      maxLocalPause: estimate === 'exponential' && maxLocalPause > 0 ? maxLocalPause : undefined,
       patience(peer, since) {
-        const known = windows[peer];
+        const known = getOrCreate(windows, peer, createWindow);
         if (since !== undefined && (estimate === 'normal' || since <= LONGEST * interval)) known.add(since);
         return Math.ceil(convictedAfter(known));
       },
-    });
+    };
+    const monitorsFew = estimate === 'normal' && monitoredBy > 0 && monitoredBy < environment.peers.length;
+    return monitorsFew && !environment.hub
+      ? new HeartbeatRing(environment, plan, monitoredBy)
+      : createHeartbeats(environment, plan);
   },
 };
