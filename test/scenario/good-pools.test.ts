@@ -406,7 +406,13 @@ describe('groups of workers', () => {
       nodes: [3, 4],
       store: 'locks',
       election: 'client-go',
-      options: { leaseDuration: 60 * SECOND, renewDeadline: 30 * SECOND, retryPeriod: 2 * SECOND, jitter: 1.2 },
+      options: {
+        leaseDuration: 60 * SECOND,
+        renewDeadline: 30 * SECOND,
+        retryPeriod: 2 * SECOND,
+        jitter: 1.2,
+        releaseOnCancel: false,
+      },
       writeEvery: { kind: 'exponential', mean: 0.1 * SECOND },
       fence: false,
     });

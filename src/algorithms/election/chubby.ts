@@ -4,7 +4,8 @@
  * vanished stays taken for the lock-delay, in which writes that were under way arrive: that protects storage without a fence.
  *
  * Source: M. Burrows, "The Chubby lock service for loosely-coupled distributed systems" (OSDI 2006), §2.4 and §2.8. The fencing
- * token is the number with which the lock was taken, its sequencer. Others wait for the lock by a watch.
+ * token is the number with which the lock was taken, its sequencer. Others wait for the lock by a watch. A lock that is
+ * released in the normal way is free at once (§2.4), so a worker that is stopped closes its session.
  */
 import type { Parameters } from '../../core/parameters.ts';
 import { MINUTE, SECOND } from '../../core/time.ts';
@@ -100,12 +101,13 @@ function createCandidate(environment: CandidateEnvironment, { lease, grace, lock
       if (!session.timeout(timer)) look();
     },
     gone: acquire,
+    release: session.close,
   };
 }
 
 export const chubby: ElectionRecipe = {
   name: 'chubby',
-  summary: 'a lock that is held by a session, and stays taken for a while when its holder vanishes',
+  summary: 'a lock held by a session: free at once after an orderly stop, taken for the lock-delay after a crash',
   source: 'Burrows, Chubby (OSDI 2006), §2.4 and §2.8',
   options,
   sessions: true,

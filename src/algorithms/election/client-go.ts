@@ -48,11 +48,20 @@ const options = {
     min: 0,
     max: 1000,
   },
+  releaseOnCancel: {
+    type: 'boolean',
+    doc: 'a leader that is stopped in good order clears the record, and the next candidate that polls takes over',
+    default: false,
+    source: 'client-go: LeaderElectionConfig.ReleaseOnCancel',
+  },
 } satisfies Parameters;
 
-type Options = Readonly<Record<keyof typeof options, number>>;
+type Options = Readonly<Record<Exclude<keyof typeof options, 'releaseOnCancel'>, number>> & {
+  readonly releaseOnCancel: boolean;
+};
 
 interface LeaderElectionRecord {
+  /** Empty when the lease was released. */
   readonly holderIdentity: string;
   readonly leaseDuration: Micros;
   readonly acquireTime: Micros;
@@ -153,7 +162,7 @@ function createCandidate(environment: CandidateEnvironment, options: Options): C
         if (answer.status !== 'ok') return fail();
         const raw = answer.value as Scalar;
         if (raw !== observedRawRecord) observe(raw);
-        if (observedRecord !== undefined && isLeaseValid() && !isLeader()) fail();
+        if (observedRecord?.holderIdentity && isLeaseValid() && !isLeader()) fail();
         else update('update');
       } else if (answer.status === 'ok') succeed();
       else if (step === 'optimistic update') get();
@@ -169,6 +178,11 @@ function createCandidate(environment: CandidateEnvironment, options: Options): C
       renewing = false;
       environment.stop();
       tryAcquireOrRenew();
+    },
+    release() {
+      if (!options.releaseOnCancel || !isLeader()) return undefined;
+      const value = JSON.stringify({ ...observedRecord, holderIdentity: '' });
+      return { op: 'cas', key: lock, value, expected: observedRawRecord };
     },
   };
 }

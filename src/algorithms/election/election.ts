@@ -50,6 +50,11 @@ export interface Candidate {
   answered(call: number, answer: LockAnswer): void;
   timeout(timer: TimerId): void;
   gone?(key: string): void;
+  /**
+   * Called last, when the worker is stopped in good order. Returns the request that gives up its lock or its place in the queue.
+   * Absent or undefined: the lock expires as after a crash.
+   */
+  release?(): LockRequest | undefined;
 }
 
 /** What a recipe promises beside tokens that grow: hunts hold it to that, and time their faults by it. */

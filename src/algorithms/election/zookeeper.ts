@@ -4,7 +4,8 @@
  *
  * Source: the recipe "Leader Election" of ZooKeeper's documentation; Hunt et al., "ZooKeeper" (USENIX ATC 2010), §2.4. As in its
  * client, a session is renewed after a third of its timeout and doubted after two. The leader stops while it is in doubt, as
- * Curator's leader latch does. The fencing token is the number of its node.
+ * Curator's leader latch does. The fencing token is the number of its node. A worker that is stopped closes its session,
+ * which removes its node at once (Javadoc of `ZooKeeper.close`).
  */
 import type { Parameters } from '../../core/parameters.ts';
 import { SECOND } from '../../core/time.ts';
@@ -80,6 +81,7 @@ function createCandidate(environment: CandidateEnvironment, sessionTimeout: numb
       if (!session.timeout(timer)) look();
     },
     gone: look,
+    release: session.close,
   };
 }
 

@@ -41,6 +41,7 @@ export const watchCandidates = (recipe: ElectionRecipe, met: (branch: number) =>
       answered: (call, answer) => upon(answer.status, () => candidate.answered(call, answer)),
       timeout: (timer) => upon('timeout', () => candidate.timeout(timer)),
       gone: (key) => upon('gone', () => candidate.gone?.(key)),
+      release: () => candidate.release?.(),
     };
   },
 });

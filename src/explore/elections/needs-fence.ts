@@ -14,11 +14,12 @@ function sparesWrites({ kind, groups, parameters }: PlannedFault): boolean {
   const onlyStore = parts.every((part) => part.endsWith(`of ${STORE}`));
   switch (kind) {
     case 'crash':
-    case 'stop':
     case 'slow-disk':
     case 'clock-jump':
     case 'heal':
       return true;
+    // A worker that is stopped releases its lock at once, while its last write may still be in flight.
+    case 'stop':
     case 'pause':
       return onlyStore;
     // The storage stands on a client machine, and so is among the rest.

@@ -6,6 +6,7 @@ import type { ServiceDraft } from '../format/service-shape.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { sentences } from '../sentences.ts';
 import type { ScalarNode, TreeNode } from '../yaml/tree.ts';
+import { lockProblem } from './check-locks.ts';
 import { compileBatch } from './compile-batch.ts';
 import { compileMembership } from './compile-membership.ts';
 import { compilePool } from './compile-pool.ts';
@@ -65,19 +66,15 @@ const checkConfigurations = (
   }
 };
 
-/** Recipes that need a store which ends sessions, on one that does not. */
 const checkLocks = (
   services: readonly ServiceSpec[],
   drafts: readonly Named<ServiceDraft>[],
   { vocabulary, reporter }: Omit<ServiceContext, 'kinds'>,
 ) => {
   for (const group of servicesOfKind(services, 'worker-group')) {
-    const store = servicesOfKind(services, 'replicated-store').find(({ name }) => name === group.store);
-    const machine = vocabulary.stateMachines.get(store?.stateMachine?.name ?? 'key-value');
+    const problem = lockProblem(group, services, vocabulary);
     const draft = drafts.find(({ name }) => name === group.name)?.value;
-    if (store === undefined || draft?.kind !== 'worker-group' || machine?.leases !== undefined) continue;
-    if (vocabulary.elections.get(group.election)?.sessions !== true) continue;
-    reporter.report(draft.store[0], sentences.noSessions(group.election, store.name));
+    if (problem !== undefined && draft?.kind === 'worker-group') reporter.report(draft.store[0], problem);
   }
 };
 

@@ -1,7 +1,9 @@
 /** A random quantity: a bare quantity is constant, as is `{constant: 5ms}`; otherwise `{lognormal: {median: 1ms, p99: 8ms}}` and kin. */
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
-import { YEAR } from '../../core/time.ts';
+import { MILLISECOND, YEAR } from '../../core/time.ts';
 import { parseShare } from '../../core/units/parse-quantity.ts';
+import type { Sentence } from '../problems/problem.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { sentences } from '../sentences.ts';
 import type { TreeNode } from '../yaml/tree.ts';
@@ -18,6 +20,12 @@ const SPREAD_PARAMETER = quantity('number', { min: 0.01, max: 1_000 });
 const TRUNCATED_MAX = 8;
 /** What the weights of a mixture or a mix may add up to besides 1, for rounding. */
 const SUM_TOLERANCE = 1e-9;
+
+const MEAN_TOO_SMALL: Sentence = {
+  code: 'out-of-range',
+  message: 'the mean of this distribution is too small',
+  expected: 'a mean of at least 1 ms',
+};
 
 /** p50, p99.9. */
 const QUANTILE = /^p\d{1,3}(?:\.\d+)?$/;
@@ -152,5 +160,12 @@ export const randomQuantity = (name: string, kind: FileQuantityKind, bounds: Bou
 export const randomDuration = randomQuantity('randomDuration', 'duration');
 /** A random length of time that is not always zero. */
 export const randomGap = randomQuantity('randomGap', 'duration', { above: 0 });
+/** The pause of a loop that waits for nothing else. Single draws may be 0; a mean near 0 would make the run spin. */
+export const randomInterval: Shape<DistributionSpec> = refine(randomDuration, (spec, node, reporter) => {
+  if (createDistribution(spec).mean >= MILLISECOND) return spec;
+  const written = node.type === 'scalar' ? sentences.tooSmall(node.text, 'at least 1 ms') : MEAN_TOO_SMALL;
+  reporter.report(node, written);
+  return undefined;
+});
 /** A random shift in time, either way. */
 export const randomOffset = randomQuantity('randomOffset', 'duration', { min: -YEAR, max: YEAR });

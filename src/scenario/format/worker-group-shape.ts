@@ -1,7 +1,7 @@
 /** A `services.<name>` of kind worker-group: workers that elect one of them, and the storage that it writes to. */
 import { algorithmShape } from '../decode/algorithm-shape.ts';
 import { kindField } from '../decode/alternatives.ts';
-import { randomDuration } from '../decode/random-quantity.ts';
+import { randomInterval } from '../decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../decode/record.ts';
 import { references, truth } from '../decode/scalars.ts';
 import type { Decoded } from '../decode/shape.ts';
@@ -16,7 +16,7 @@ export const workerGroupShape = (vocabulary: Vocabulary) =>
     store: required(references('the name of a replicated store'), 'the replicated store that holds the lock'),
     election: required(algorithmShape('election recipe', vocabulary.elections), 'how they agree on who leads'),
     writeEvery: withDefault(
-      randomDuration,
+      randomInterval,
       DEFAULTS.leaderWrites,
       'from one write of the leader to its storage to the next; it asks nobody before whether it still leads',
     ),

@@ -18,6 +18,7 @@ import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { ReplicatedStore } from '../replicated-store.ts';
 import { createStoreCaller, type StoreCaller } from '../store-caller.ts';
+import { installReleaseOnStop } from './release-on-stop.ts';
 import { createStorage } from './storage.ts';
 import { createWorker, type Worker } from './worker.ts';
 import type { WorkerGroupSpec } from './worker-group.ts';
@@ -110,6 +111,15 @@ export function installWorkerGroup(
         workers[number] = undefined;
       },
     });
+  });
+
+  const random = randomStream(seed, `retry/${service}/release`);
+  installReleaseOnStop(cluster, trace, {
+    service,
+    storageNode,
+    store,
+    calls: { ...PATIENCE, replicas: store.processes, first: 0, valueBytes: VALUE_BYTES, random },
+    lastRequest: (node) => workers[nodes.indexOf(node)]?.release(),
   });
 
   return {

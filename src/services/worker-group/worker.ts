@@ -2,7 +2,7 @@
  * A worker: it hosts a candidate, and while that leads it writes to the storage of its group. It does what programs do: it
  * asks nobody before a write whether it still leads.
  */
-import type { Candidate, CandidateEnvironment, LockAnswer } from '../../algorithms/election/election.ts';
+import type { Candidate, CandidateEnvironment, LockAnswer, LockRequest } from '../../algorithms/election/election.ts';
 import type { Environment, Message, Process, ProcessId } from '../../algorithms/environment.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
 import { isGone, WATCH_BYTES, type WatchMessage } from '../watches.ts';
@@ -13,6 +13,8 @@ export interface Worker extends Process {
   answered(call: number, answer: LockAnswer): void;
   /** Its fencing token while it acts as the leader. */
   token(): number | undefined;
+  /** See `Candidate.release`. */
+  release(): LockRequest | undefined;
 }
 
 export interface WorkerParts extends Pick<CandidateEnvironment, 'ask' | 'lock'> {
@@ -83,6 +85,7 @@ export function createWorker(environment: Environment<Message, unknown>, parts: 
 
   return {
     token: () => token,
+    release: () => candidate.release?.(),
     answered: (call, answer) => candidate.answered(call, answer),
     start: () => candidate.start(),
     receive(_from, message) {

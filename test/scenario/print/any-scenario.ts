@@ -489,7 +489,7 @@ const workers = some(
     nodes: fc.constantFrom('n1..n3', 'all nodes'),
     store: fc.constant('store'),
     election: algorithm(electionRecipes),
-    writeEvery: distribution,
+    writeEvery: fc.constantFrom('1ms', '3s', { exponential: '100ms' }, { uniform: '0s..2s' }),
     fence: fc.boolean(),
   },
   ['store', 'election'],

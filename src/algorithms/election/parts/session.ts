@@ -5,7 +5,7 @@
  */
 import type { Micros } from '../../../core/time.ts';
 import type { TimerId } from '../../environment.ts';
-import type { CandidateEnvironment, LockAnswer } from '../election.ts';
+import type { CandidateEnvironment, LockAnswer, LockRequest } from '../election.ts';
 
 export interface SessionOptions {
   readonly lease: Micros;
@@ -31,6 +31,8 @@ export interface SessionEvents {
 
 export interface Session {
   open(): void;
+  /** The request that closes the session. The store frees what it holds at once, without lock-delay. */
+  close(): LockRequest;
   /** Nobody may begin to lead while it is not: the doubt that would stop that leader is past. */
   isReliable(): boolean;
   /** Whether the call was one of the session. */
@@ -88,6 +90,7 @@ export function createSession(
 
   return {
     open,
+    close: () => ({ op: 'delete', key: name }),
     isReliable: () => state === 'open',
     answered(answered, { status }) {
       if (answered < OWN) return false;
