@@ -18,7 +18,7 @@ import type { Piece, PlaceContext } from './incidents/attribute-outage.ts';
 import { OVERCOME } from './incidents/causes.ts';
 import { type DegradationOf, watchFaults, watchRefusals } from './incidents/fault-log.ts';
 import { incidentsOf } from './incidents/incidents.ts';
-import { watchLeaderless } from './incidents/leaderless.ts';
+import { type LeaderlessOptions, watchLeaderless } from './incidents/leaderless.ts';
 import { watchLeadership } from './incidents/leadership.ts';
 import type { VotersOptions } from './incidents/voters.ts';
 import { watchLatency } from './latency.ts';
@@ -29,19 +29,23 @@ import type { CallWatcher } from './pools/call-log.ts';
 import type { ServerUse } from './pools/server-use-log.ts';
 import { type ObservedPool, type PoolWatch, watchPools } from './pools/watch-pools.ts';
 import { NO_PHASES, type ObservedRepairs, watchRepairs } from './repair/watch-repairs.ts';
+import { type ConsensusStore, watchConsensusLosses } from './replication/lost-by-consensus.ts';
 import { type WatchedStore, watchStores } from './replication/watch-stores.ts';
 import type { HistoryVerdict, NodeLoad, RepairPhases, RunResult, Violation } from './result.ts';
 import type { SteadyAnswers } from './steady-answers.ts';
 import { watchTimeline } from './timeline.ts';
 
-export interface ObservedStore extends Pick<VotersOptions, 'voters' | 'votes'> {
+export interface ObservedStore extends Pick<VotersOptions, 'voters' | 'votes' | 'membersNeeded'> {
   readonly name: string;
   /** Replicated by a scheme, and not by consensus. */
   readonly scheme?: true;
   /** Where nobody leads: see `ReplicationScheme.writesNeed`. */
   readonly writesNeed?: number;
   readonly left?: WatchedStore['left'];
+  readonly writeQuorums?: LeaderlessOptions['writeQuorums'];
   readonly copies?: number;
+  readonly replicaSets?: WatchedStore['replicaSets'];
+  readonly lastIndex?: ConsensusStore['lastIndex'];
   /** Of a shard: the store that it is a part of. */
   readonly store?: string;
 }
@@ -141,13 +145,13 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
     writesNeed: 1,
   }));
   const leaderships = [...services, ...pooled].map(
-    ({ name: service, store: name = service, voters, votes, scheme: waitsForEach, writesNeed: needed }) => ({
+    ({ name: service, store: name = service, voters, votes, scheme: waitsForEach, writesNeed: needed, ...needs }) => ({
       service,
       name,
       leadership:
         needed === undefined
-          ? watchLeadership(within, { service, voters, votes, faults, connected, machines, waitsForEach })
-          : watchLeaderless(within, { service, voters, needed, connected, machines }),
+          ? watchLeadership(within, { service, voters, votes, faults, connected, machines, waitsForEach, ...needs })
+          : watchLeaderless(within, { service, voters, needed, connected, machines, ...needs }),
     }),
   );
   const pools = watchPools(trace, {
@@ -167,6 +171,11 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
   });
   const schemes = services.filter(({ scheme }) => scheme);
   const stores = watchStores(trace, schemes, period);
+  const consensusLosses = watchConsensusLosses(
+    trace,
+    services.filter(({ scheme }) => !scheme),
+    start,
+  );
   const elections = watchElections(within, {
     groups: options.workerGroups ?? [],
     names: nodes,
@@ -268,7 +277,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
         errors: byRequest.errors,
         errorsByService: byRequest.errorsByService,
         ...loaded,
-        ...(services.length === 0 ? {} : { stores: { ...lostByConsensus(services, facts.violations), ...stores() } }),
+        ...(services.length === 0 ? {} : { stores: { ...consensusLosses(), ...stores() } }),
         ...(Object.keys(elected).length === 0 ? {} : { elections: elected }),
         ...(Object.keys(detected).length === 0 ? {} : { detection: detected }),
         ...(alerts === undefined ? {} : { alerts: alerts.finish(incidents, places.length > 0) }),
@@ -305,25 +314,6 @@ const loadOf = (
       ];
     }),
   );
-
-/**
- * Consensus loses no acknowledged write, and every run is held to it: what the figure counts is what was reported. So it can be
- * compared with that of a scheme.
- */
-function lostByConsensus(
-  stores: readonly ObservedStore[],
-  violations: readonly Violation[],
-): Record<string, { readonly lostWrites: number }> {
-  const lost: Record<string, { lostWrites: number }> = {};
-  for (const { name, store = name, scheme } of stores) {
-    if (scheme) continue;
-    const reported = violations.filter(
-      ({ property, detail }) => property === 'durable-acknowledgement' && detail.startsWith(`${name}: `),
-    );
-    lost[store] = { lostWrites: (lost[store]?.lostWrites ?? 0) + reported.length };
-  }
-  return lost;
-}
 
 function loadedServicesOf(pools: PoolWatch, batches: BatchWatch): Pick<RunResult, 'pools' | 'batches'> {
   const ofPools = pools.finish();

@@ -3,7 +3,9 @@
  * and not by a machine that thrashes. An upper bound in spirit, to an order of magnitude: calendar that can be skipped counts in
  * full, faults and retries count nothing.
  */
+
 import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
+import { replicationSchemes } from '../algorithms/replication/registry.ts';
 import { createDistribution } from '../core/distributions/create-distribution.ts';
 import { SECOND } from '../core/time.ts';
 import { formatBytes, formatCount } from '../core/units/format-quantity.ts';
@@ -82,7 +84,8 @@ const watchRate = ({ nodes, detector, options }: Pick<MembershipSpec, 'nodes' | 
 /** Of one request to a service. */
 const eventsPerRequest = (service: ServiceSpec): number => {
   if (service.kind !== 'replicated-store') return EVENTS_PER_POOL_REQUEST;
-  return EVENTS_PER_REQUEST + 2 * Math.max(0, service.voters.length - 1) * EVENTS_PER_MESSAGE;
+  const copies = replicationSchemes.get(service.consensus)?.copies?.(service.options) ?? service.voters.length;
+  return EVENTS_PER_REQUEST + 2 * Math.max(0, copies - 1) * EVENTS_PER_MESSAGE;
 };
 
 /** Balancers of a pool: so many on every machine of its clients, and one on every server that calls it. */

@@ -10,7 +10,7 @@ import type { ConsensusConfig, Grounds, LogObserver } from '../algorithms/consen
 import { consensusProtocols } from '../algorithms/consensus/registry.ts';
 import type { Environment, Message, ProcessId } from '../algorithms/environment.ts';
 import { replicationSchemes } from '../algorithms/replication/registry.ts';
-import type { SchemeReplica } from '../algorithms/replication/replication.ts';
+import type { FailureDomains, SchemeReplica } from '../algorithms/replication/replication.ts';
 import { commandDigest } from '../algorithms/state-machine/command-digest.ts';
 import { keyValue } from '../algorithms/state-machine/key-value.ts';
 import type { KeyValueCommand } from '../algorithms/state-machine/key-value-command.ts';
@@ -32,6 +32,8 @@ import type { StoreVersions } from './store-versions.ts';
 
 /** Who belongs to the store, known once all its processes are placed. */
 export interface StoreMembers extends Pick<ConsensusConfig, 'voters' | 'learners'> {
+  /** Of the voters, in their order. */
+  readonly domains: readonly FailureDomains[];
   /** Of the replica on that node. */
   configurationService(node: NodeId): ProcessId | undefined;
   /** The median between two processes. */
@@ -123,10 +125,10 @@ export function hostReplicas(
     throw new RangeError(`unknown consensus protocol or replication scheme: ${spec.consensus}`);
   }
   return (node) => (environment) => {
-    const { voters: replicas, configurationService: serviceOf } = placement();
+    const { voters: replicas, domains, configurationService: serviceOf } = placement();
     const configurationService = serviceOf(node) ?? environment.self;
     const log = observeLog(environment.self, node);
-    const config = { replicas, configurationService, options, machine, machineOptions, log };
+    const config = { replicas, domains, configurationService, options, machine, machineOptions, log };
     return createSchemeReplica(environment, scheme, config, () => tellServed(node));
   };
 }

@@ -160,6 +160,7 @@ export function installReplicatedStore(
   const placement: StoreMembers = {
     roundTrip: medianRoundTrips(cluster),
     voters: processes.slice(0, spec.voters.length),
+    domains: spec.voters.map((node) => cluster.topology.nodes[node]),
     learners: processes.slice(spec.voters.length, spec.voters.length + spec.learners.length),
     configurationService: (node) => agents[nodes.indexOf(node)] ?? ownService,
   };
@@ -283,6 +284,7 @@ export function installReplicatedStore(
         spec.options,
         replicas,
         (a, b) => cluster.connected(nodes[a], nodes[b]) && cluster.connected(nodes[b], nodes[a]),
+        placement.domains,
       );
       return found && { key: found.key, between: found.between.map((place) => nodes[place]) };
     },

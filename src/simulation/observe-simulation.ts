@@ -13,16 +13,35 @@ import type { Pool } from '../services/pool/install-pool.ts';
 import { repairActions } from '../services/repair/actions.ts';
 import type { ReplicatedStore } from '../services/replicated-store.ts';
 import { servicesOfKind } from '../services/service.ts';
+import { needsOf } from '../services/store-needs.ts';
 import type { ClientSpec } from '../workload/client.ts';
 import { keySpaceOf } from '../workload/probe-keys.ts';
 import type { Simulation } from './build-simulation.ts';
 
-function observedStore({ name, spec, votes, left }: ReplicatedStore): ObservedStore {
+/** The last index of the longest log, if every replica runs and so can tell. */
+function lastIndexOf({ replicas, isStarted, status }: ReplicatedStore): number | undefined {
+  const ends = replicas()
+    .filter(isStarted)
+    .map((node) => status(node)?.lastIndex);
+  return ends.every((end) => end !== undefined) ? Math.max(...ends) : undefined;
+}
+
+function observedStore(store: ReplicatedStore, { cluster }: Simulation): ObservedStore {
+  const { name, spec, votes, left } = store;
   const { voters, consensus, options } = spec;
   const scheme = replicationSchemes.get(consensus);
-  if (scheme === undefined) return { name, store: spec.shard?.store, voters, votes };
+  if (scheme === undefined)
+    return { name, store: spec.shard?.store, voters, votes, lastIndex: () => lastIndexOf(store) };
   const writesNeed = scheme.writesNeed?.(options, voters.length);
-  return { name, voters, scheme: true, writesNeed, copies: scheme.copies?.(options), left };
+  return {
+    name,
+    voters,
+    scheme: true,
+    writesNeed,
+    copies: scheme.copies?.(options),
+    left,
+    ...needsOf(spec, cluster.topology.nodes),
+  };
 }
 
 function observedProbe({ scenario, stores }: Simulation, client: ClientSpec): ObservedProbe | undefined {
@@ -53,7 +72,7 @@ export function observeSimulation(
   return observeRun({
     trace,
     nodes: scenario.topology.nodes.map(({ name }) => name),
-    services: stores.map(observedStore),
+    services: stores.map((store) => observedStore(store, simulation)),
     pools: servicesOfKind(scenario.services, 'pool'),
     batches: servicesOfKind(scenario.services, 'batch').map(({ name, nodes, memory }) => ({
       name,

@@ -19,7 +19,7 @@ const N = 3;
 const REPLICAS = N + 1;
 const KEY = 'k';
 /** Whoever keeps no copy. */
-const COORDINATOR = createRing([0, 1, 2, 3], N).from(KEY)[N];
+const COORDINATOR = createRing([0, 1, 2, 3], N).standIn(KEY, [], () => true)!;
 const MILLISECOND = 1000;
 
 const mixture = (weight: number, scale: number, shape: number, rate: number): DistributionSpec => ({

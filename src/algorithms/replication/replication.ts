@@ -40,9 +40,32 @@ export interface Clients {
   answer(request: ClientRequest, answer: StoreAnswer, valueBytes?: number): void;
 }
 
+/** Where a replica runs. Names are unique within the topology. */
+export interface FailureDomains {
+  readonly region: string;
+  readonly zone: string;
+  readonly rack: string;
+}
+
+/** A write needs `count` of these replicas, which are named by their position in the store's list. */
+export interface WriteQuorum {
+  readonly among: readonly number[];
+  readonly count: number;
+}
+
+/** How many members must run and reach one another, the leader included. */
+export interface MembersNeeded {
+  /** For a leader to acknowledge writes, once it has dropped the other members or given up waiting for them. */
+  readonly toServe: number;
+  /** To replace a leader that has failed. */
+  readonly toFailOver: number;
+}
+
 export interface ReplicationConfig {
   /** All replicas, in the order in which the scenario lists them. */
   readonly replicas: readonly ProcessId[];
+  /** The failure domains of `replicas`, in the same order. Absent: they all share one. */
+  readonly domains?: readonly FailureDomains[];
   /** Who keeps the configuration, for schemes that have one; see `configuration/`. */
   readonly configurationService: ProcessId;
   readonly options: ParameterValues;
@@ -91,8 +114,20 @@ export interface ReplicationScheme {
    * of its own among them.
    */
   writesNeed?(options: ParameterValues, replicas: number): number;
+  /**
+   * Refines `writesNeed` where it matters which replicas are left: every key can be written if all of these quorums are reached.
+   * Default: any `writesNeed` replicas.
+   */
+  writeQuorums?(options: ParameterValues, domains: readonly FailureDomains[]): readonly WriteQuorum[];
+  /**
+   * For a scheme with a leader, given its current number of members. Causes of downtime and rare events follow it. Default: one member
+   * if the scheme is `configured`, otherwise a majority.
+   */
+  membersNeeded?(options: ParameterValues, members: number): MembersNeeded;
   /** How many replicas keep a key. Absent: all. */
   copies?(options: ParameterValues): number;
+  /** With `copies`: the sets of replicas, by position, that keep the same keys. Default: any `copies` replicas may be such a set. */
+  replicaSets?(options: ParameterValues, domains: readonly FailureDomains[]): readonly (readonly number[])[];
   /**
    * Present where copies are kept by key and not by log: what is left of `key` once these replicas have told each other all that
    * they have. For observers.
@@ -108,6 +143,7 @@ export interface ReplicationScheme {
     options: ParameterValues,
     replicas: readonly (Pick<SchemeReplica, 'state'> | undefined)[],
     hear: (a: number, b: number) => boolean,
+    domains?: readonly FailureDomains[],
   ): Dispute | undefined;
   /** Commands that it cannot carry out. Absent: it can all. */
   refuses?(options: ParameterValues): readonly KeyValueCommand['op'][];

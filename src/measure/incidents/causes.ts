@@ -5,11 +5,11 @@
 export const CAUSES = {
   'loss of quorum': "fewer than a majority of the service's voters were running and in contact, or just had been",
   'too few replicas':
-    'nobody leads this service, and no replica or server of it was in contact with as many as a call needs, or just had been',
+    'the service needs no majority, but fewer of its replicas or servers were running and in contact than a write or a failover needs, or just had been',
   'disk full': 'a disk that the service writes to was full',
   'leader crash': 'the leader lost power or gave up, until another one worked',
   'leader pause': 'the leader stood still (garbage collection, a frozen machine), until it or another one worked',
-  'leader isolated': 'the leader ran, but could not reach a majority',
+  'leader isolated': 'the leader ran, but could not reach a majority or, where it needs none, any other replica',
   'split vote': 'voting had to be repeated, from the first round without a winner to the election',
   'leadership transfer': 'an orderly hand-over of leadership was under way',
   'orderly stop': 'the leader was shut down on purpose',

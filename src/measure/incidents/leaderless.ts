@@ -18,12 +18,14 @@ import { createVoters, type VotersOptions } from './voters.ts';
 export interface LeaderlessOptions extends VotersOptions {
   /** Replicas in contact with one another that every write finds what it needs among. */
   readonly needed: number;
+  /** Replaces `needed` where it matters which replicas are reached: `count` of each of these groups. */
+  readonly writeQuorums?: readonly { readonly among: readonly NodeId[]; readonly count: number }[];
   /** Client machines whose contact with the replicas is to be followed. */
   readonly machines: ReadonlySet<NodeId>;
 }
 
 export function watchLeaderless(trace: Trace, options: LeaderlessOptions): LeadershipLog {
-  const { voters: replicas, needed, machines } = options;
+  const { voters: replicas, needed, writeQuorums, machines } = options;
   const voters = createVoters(options);
   const conditions: Condition[] = [];
   const cuts = new Map<NodeId, Condition[]>();
@@ -35,6 +37,10 @@ export function watchLeaderless(trace: Trace, options: LeaderlessOptions): Leade
 
   /** Of a pool any server is enough, and it may have thousands: who reaches whom is looked at as far as it matters. */
   const hasEnough = (node: NodeId, running: readonly NodeId[]): boolean => {
+    if (writeQuorums !== undefined) {
+      const reached = new Set(running.filter((other) => voters.inContact(node, other)));
+      return writeQuorums.every(({ among, count }) => among.filter((other) => reached.has(other)).length >= count);
+    }
     let missing = needed - 1;
     for (const other of running) {
       if (missing <= 0) break;

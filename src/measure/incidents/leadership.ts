@@ -1,9 +1,10 @@
 /**
  * Who leads a service, when nobody does, and why: watched from roles, suspicions, membership and the life of nodes.
  *
- * A leader *works* while its node runs and it is in contact, both ways, with a majority of the voters. From the moment
- * when no leader works until one does there is an *episode*, with one cause:
- * - `loss of quorum` as soon as no node runs that is in contact with a majority, then up to the end of the episode;
+ * A leader *works* while its node runs and it is in contact, both ways, with a majority of the voters, or with as many as its
+ * replication scheme needs. From the moment when no leader works until one does there is an *episode*, with one cause:
+ * - `loss of quorum` as soon as no node runs that is in contact with a majority, then up to the end of the episode
+ *   (`too few replicas` for a scheme that needs no majority);
  * - `split vote` from the first round of voting without a winner on;
  * - else how the leader was lost: see `causeOfLoss`.
  *
@@ -90,6 +91,7 @@ interface Leader {
 export function watchLeadership(trace: Trace, options: LeadershipOptions): LeadershipLog {
   const { service, faults, machines = new Set<NodeId>(), waitsForEach = false } = options;
   const voters = createVoters(options);
+  const tooFew: Cause = options.membersNeeded === undefined ? 'loss of quorum' : 'too few replicas';
   const episodes: Episode[] = [];
   const conditions: Condition[] = [];
   const cuts = new Map<NodeId, Condition[]>();
@@ -108,7 +110,7 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
   const workingLeader = (): Leader | undefined => {
     let best: Leader | undefined;
     for (const [node, term] of claims) {
-      if ((best === undefined || term > best.term) && voters.hasMajority(node)) best = { node, term };
+      if ((best === undefined || term > best.term) && voters.canLead(node)) best = { node, term };
     }
     return best;
   };
@@ -118,7 +120,7 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
     if (!voters.hasQuorum()) {
       const touched = new Set(voters.nodes());
       if (leader !== undefined) touched.add(leader.node);
-      return { cause: 'loss of quorum', fault: faults.latestAt(time, touched) };
+      return { cause: tooFew, fault: faults.latestAt(time, touched) };
     }
     if (leader === undefined) return { cause: 'election' };
     const { node } = leader;
@@ -126,7 +128,7 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
     const standstill = voters.standstill(node);
     if (standstill === 'halt' && diskFull.has(node)) return { cause: 'disk full', fault };
     if (standstill !== undefined) return { cause: STANDSTILL_CAUSES[standstill], fault };
-    if (claims.has(node) && !voters.hasMajority(node)) return { cause: 'leader isolated', fault };
+    if (claims.has(node) && !voters.canLead(node)) return { cause: 'leader isolated', fault };
     if (transferring) return { cause: 'leadership transfer' };
     if (voters.changing(node)) return { cause: 'membership change' };
     const degradation = faults.degradation(since, time, new Set([...voters.nodes(), node]));
@@ -134,9 +136,10 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
     return degradation.cause === 'partition' ? { ...degradation, cause: 'leader isolated' } : degradation;
   };
 
-  const missingMember = (leading: NodeId): Cause | undefined => {
+  /** What holds up the writes of a replication scheme's working leader. */
+  const heldUpBy = (leading: NodeId): Cause | undefined => {
     const missing = [...voters.nodes()].filter((node) => !voters.inContact(leading, node));
-    if (missing.length === 0) return undefined;
+    if (missing.length === 0) return transferring ? 'leadership transfer' : undefined;
     return missing.some((node) => voters.standstill(node) !== undefined) ? 'replica down' : 'partition';
   };
 
@@ -192,8 +195,8 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
       const witness = leader !== undefined && !claims.has(leader.node) ? leader.node : undefined;
       episode ??= openEpisode(time, witness);
       const before = conditions.at(-1);
-      const lost = before?.episode === episode && before.cause === 'loss of quorum';
-      const cause = !quorum || lost ? 'loss of quorum' : episode.splitVotes > 0 ? 'split vote' : episode.cause;
+      const lost = before?.episode === episode && before.cause === tooFew;
+      const cause = !quorum || lost ? tooFew : episode.splitVotes > 0 ? 'split vote' : episode.cause;
       setCondition(conditions, { time: opens ? episode.start : time, cause, episode });
     } else {
       if (episode !== undefined) closeEpisode(episode, time, next);
@@ -210,7 +213,7 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
       }
       leader = next;
       episode = undefined;
-      setCondition(conditions, { time, cause: waitsForEach ? missingMember(next.node) : undefined });
+      setCondition(conditions, { time, cause: waitsForEach ? heldUpBy(next.node) : undefined });
     }
     for (const machine of machines) {
       const cut = next !== undefined && !voters.inContact(machine, next.node);
@@ -243,7 +246,7 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
         return true;
       case 'transfer':
         transferring = event.phase !== 'aborted';
-        return false;
+        return waitsForEach;
       case 'membership':
         return voters.membership(process, event);
       default:

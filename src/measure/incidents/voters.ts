@@ -1,5 +1,6 @@
 /**
- * The voters of one service: who runs, who is in contact with whom, and whether that makes a majority.
+ * The voters of one service: who runs, who is in contact with whom, and whether they are enough. Consensus needs a
+ * majority; a replication scheme states its own need.
  *
  * Membership is the one in force, which in Raft is the last one appended: an uncommitted one counts until it is rolled
  * back or a later one is committed in its place. During joint consensus both majorities are needed. A voter whose node
@@ -7,6 +8,7 @@
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { ProtocolEvent } from '../../algorithms/protocol-event.ts';
+import type { MembersNeeded } from '../../algorithms/replication/replication.ts';
 import { haltsAnother } from '../../kernel/concerns.ts';
 import type { NodeId, NodeObservation } from '../../kernel/observation.ts';
 
@@ -16,6 +18,8 @@ export interface VotersOptions {
   readonly voters: readonly NodeId[];
   /** How many votes the replica on a node has; absent: one each. */
   readonly votes?: (node: NodeId) => number;
+  /** Replaces the majority rule: see `ReplicationScheme.membersNeeded`. */
+  readonly membersNeeded?: (members: number) => MembersNeeded;
   /** Whether a message sent now from one node to the other could arrive; absent: always. */
   readonly connected?: (from: NodeId, to: NodeId) => boolean;
 }
@@ -35,7 +39,9 @@ export interface Voters {
   inContact(a: NodeId, b: NodeId): boolean;
   /** The node runs and is in contact with a majority. */
   hasMajority(node: NodeId): boolean;
-  /** Some voter has a majority. */
+  /** The node runs and is in contact with enough voters to serve as the leader. */
+  canLead(node: NodeId): boolean;
+  /** Some voter is in contact with enough others to become the leader and serve. */
   hasQuorum(): boolean;
   /** A change is under way, or `node` was removed. */
   changing(node: NodeId): boolean;
@@ -47,7 +53,8 @@ type MembershipEvent = Extract<ProtocolEvent, { type: 'membership' }>;
 
 const UNKNOWN_NODE: NodeId = -1;
 
-export function createVoters({ service, voters: atBoot, votes, connected }: VotersOptions): Voters {
+export function createVoters(options: VotersOptions): Voters {
+  const { service, voters: atBoot, votes, membersNeeded, connected } = options;
   const down = new Map<NodeId, DownReason>();
   const paused = new Set<NodeId>();
   const nodeOf = new Map<ProcessId, NodeId>();
@@ -69,6 +76,19 @@ export function createVoters({ service, voters: atBoot, votes, connected }: Vote
     group.length === 0 || votesOf(group.filter((other) => inContact(node, other))) * 2 > votesOf(group);
   const hasMajority = (node: NodeId): boolean =>
     runs(node) && majorityOf(node, incoming()) && majorityOf(node, outgoing());
+  const reached = (node: NodeId): NodeId[] => (runs(node) ? incoming().filter((other) => inContact(node, other)) : []);
+  const canLead = (node: NodeId): boolean => {
+    if (membersNeeded === undefined) return hasMajority(node);
+    const others = incoming().filter((other) => other !== node && runs(other));
+    // A leader that is cut off from all running members is isolated until it has dropped them, or they have replaced it.
+    const isIsolated = others.length > 0 && !others.some((other) => inContact(node, other));
+    return !isIsolated && reached(node).length >= membersNeeded(incoming().length).toServe;
+  };
+  const canTakeOver = (node: NodeId): boolean => {
+    if (membersNeeded === undefined) return hasMajority(node);
+    const { toServe, toFailOver } = membersNeeded(incoming().length);
+    return reached(node).length >= Math.max(toServe, toFailOver);
+  };
 
   return {
     node(observation) {
@@ -102,7 +122,8 @@ export function createVoters({ service, voters: atBoot, votes, connected }: Vote
     standstill: (node) => (paused.has(node) ? 'pause' : down.get(node)),
     inContact,
     hasMajority,
-    hasQuorum: () => known().some(hasMajority),
+    canLead,
+    hasQuorum: () => known().some(canTakeOver),
     // The membership at boot, at index 0, is nobody's change.
     changing: (node) =>
       inForce !== undefined && ((!inForce.committed && inForce.index > 0) || !incoming().includes(node)),

@@ -1,4 +1,5 @@
 /** What clients have written, key by key: what their reads, and what is left at the end, are held against. */
+import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
 import type { OperationObservation } from '../../kernel/observation.ts';
 
@@ -14,23 +15,54 @@ export interface KeyWrite {
 /** Of one key, in the order in which they were invoked. */
 export type KeyWrites = readonly KeyWrite[];
 
-/** More than that of a key are forgotten, the oldest first: whoever reads them is that many versions behind. */
-const KEPT = 1000;
+/** At least this many writes of a key stay objects. Older ones are rarely needed, and move to columns that take less memory. */
+const RECENT = 1000;
+/** Bounds the columns of one store to about 130 MB. Beyond it the oldest writes are forgotten. */
+const OLDER_MAX = 4_000_000;
+
+/** The older writes of one key, in the order in which they were invoked. */
+export interface OlderWrites {
+  readonly f: KeyWrite['f'][];
+  /** What each left behind: null for a deletion, the new value for a `cas`. */
+  readonly value: unknown[];
+  readonly invokedAt: Micros[];
+  readonly endedAt: Micros[];
+}
 
 export interface WrittenKeys {
   /** Takes in what became of an operation. */
   note(operation: OperationObservation): void;
+  /** The recent writes of a key. */
   of(key: string): KeyWrites;
+  older(key: string): OlderWrites | undefined;
+  /** The recent writes, preceded by the older ones unless a recent write has replaced them by making `left`. */
+  relevantTo(key: string, left: unknown): KeyWrites;
   keys(): Iterable<string>;
 }
 
 export function createWrittenKeys(): WrittenKeys {
   const written = new Map<string, KeyWrite[]>();
+  const archives = new Map<string, OlderWrites>();
+  let archived = 0;
+  const archive = (key: string, writes: KeyWrites): void => {
+    const older = getOrCreate(archives, key, (): OlderWrites => ({ f: [], value: [], invokedAt: [], endedAt: [] }));
+    for (const { f, value, invokedAt, endedAt } of writes) {
+      older.f.push(f === 'cas' ? 'write' : f);
+      older.value.push(f === 'cas' ? (value as readonly unknown[])[1] : f === 'delete' ? null : value);
+      older.invokedAt.push(invokedAt);
+      older.endedAt.push(endedAt);
+    }
+    archived += writes.length;
+    if (archived <= OLDER_MAX) return;
+    const forgotten = Math.max(writes.length, older.f.length >>> 2);
+    for (const column of Object.values(older)) column.splice(0, forgotten);
+    archived -= forgotten;
+  };
   return {
     note({ type, f, key, id, value, time, invokedAt }) {
       const writes = written.get(key) ?? [];
       if (type === 'invoke') {
-        if (writes.length === 2 * KEPT) writes.splice(0, KEPT);
+        if (writes.length === 2 * RECENT) archive(key, writes.splice(0, RECENT));
         writes.push({ id, f, value, invokedAt, endedAt: Number.POSITIVE_INFINITY });
         written.set(key, writes);
         return;
@@ -42,6 +74,21 @@ export function createWrittenKeys(): WrittenKeys {
       else writes.splice(at, 1);
     },
     of: (key) => written.get(key) ?? [],
+    older: (key) => archives.get(key),
+    relevantTo(key, left) {
+      const recent = written.get(key) ?? [];
+      const older = archives.get(key);
+      if (older === undefined || recent.some((write) => write.f !== 'append' && hasMade(write, left))) return recent;
+      const { value, invokedAt, endedAt } = older;
+      const restored = older.f.map((f, i) => ({
+        id: -1,
+        f,
+        value: value[i],
+        invokedAt: invokedAt[i],
+        endedAt: endedAt[i],
+      }));
+      return [...restored, ...recent];
+    },
     keys: () => written.keys(),
   };
 }

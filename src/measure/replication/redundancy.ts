@@ -9,7 +9,7 @@ import { haltsAnother } from '../../kernel/concerns.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { StoreWatch } from './watch-stores.ts';
 
-export const watchRedundancy: StoreWatch = (trace, { name, voters, copies = voters.length, period }) => {
+export const watchRedundancy: StoreWatch = (trace, { name, voters, copies = voters.length, replicaSets, period }) => {
   const down = new Set<NodeId>();
   const nodeOf = new Map<ProcessId, NodeId>();
   const inPeriod = (time: Micros): Micros => Math.min(Math.max(time, period.start), period.end);
@@ -24,6 +24,8 @@ export const watchRedundancy: StoreWatch = (trace, { name, voters, copies = vote
   const copiesNow = (): number => {
     const runs = (node: NodeId | undefined): boolean => node === undefined || !down.has(node);
     if (members !== undefined) return members.filter((member) => runs(nodeOf.get(member))).length;
+    if (replicaSets !== undefined)
+      return replicaSets.reduce((least, set) => Math.min(least, set.filter(runs).length), copies);
     return copies - voters.filter((node) => !runs(node)).length;
   };
   const look = (time: Micros): void => {

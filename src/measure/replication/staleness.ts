@@ -5,7 +5,7 @@
  * Source: k-staleness and t-visibility, Bailis et al., VLDB 2012.
  */
 import type { Micros } from '../../core/time.ts';
-import { hasMade, type KeyWrites } from './key-writes.ts';
+import { hasMade, type KeyWrites, type OlderWrites } from './key-writes.ts';
 
 export interface Staleness {
   /** How many it missed; 0 for a fresh read. */
@@ -14,16 +14,23 @@ export interface Staleness {
   readonly time: Micros;
 }
 
-export function stalenessOf(writes: KeyWrites, found: unknown, invokedAt: Micros): Staleness {
+export function stalenessOf(writes: KeyWrites, found: unknown, invokedAt: Micros, older?: OlderWrites): Staleness {
   let versions = 0;
   let time = 0;
   const source = writes.findLast((write) => hasMade(write, found));
-  const endedAt = source?.endedAt ?? Number.NEGATIVE_INFINITY;
-  for (let i = writes.length - 1; i >= 0 && writes[i].invokedAt > endedAt; i--) {
-    const since = invokedAt - writes[i].endedAt;
-    if (since <= 0) continue;
+  const archived = source === undefined ? older : undefined;
+  const endedAt = source?.endedAt ?? archived?.endedAt[lastThatMade(archived, found)] ?? Number.NEGATIVE_INFINITY;
+  const count = (acknowledgedAt: Micros): void => {
+    if (acknowledgedAt >= invokedAt) return;
     versions++;
-    time = Math.max(time, since);
+    time = Math.max(time, invokedAt - acknowledgedAt);
+  };
+  for (let i = writes.length - 1; i >= 0 && writes[i].invokedAt > endedAt; i--) count(writes[i].endedAt);
+  if (archived !== undefined) {
+    for (let i = archived.f.length - 1; i >= 0 && archived.invokedAt[i] > endedAt; i--) count(archived.endedAt[i]);
   }
   return { versions, time };
 }
+
+const lastThatMade = ({ value }: OlderWrites, found: unknown): number =>
+  Array.isArray(found) ? value.findLastIndex((written) => found.includes(written)) : value.lastIndexOf(found);

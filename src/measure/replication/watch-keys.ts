@@ -19,7 +19,7 @@ export const watchKeys: StoreWatch = (trace, { name, period, left }) => {
       return;
     }
     if (type !== 'ok' || !isMeasured(period, invokedAt)) return;
-    const { versions, time } = stalenessOf(written.of(key), value, invokedAt);
+    const { versions, time } = stalenessOf(written.of(key), value, invokedAt, written.older(key));
     seen.reads++;
     if (versions > 0) seen.stale++;
     seen.versions = Math.max(seen.versions, versions);
@@ -38,7 +38,8 @@ export const watchKeys: StoreWatch = (trace, { name, period, left }) => {
     if (left === undefined) return staleness();
     let lostWrites = 0;
     for (const key of written.keys()) {
-      lostWrites += lostFrom(written.of(key), left(key)).filter(({ invokedAt }) =>
+      const value = left(key);
+      lostWrites += lostFrom(written.relevantTo(key, value), value).filter(({ invokedAt }) =>
         isMeasured(period, invokedAt),
       ).length;
     }

@@ -15,6 +15,8 @@ export interface WatchedStore {
   readonly voters: readonly NodeId[];
   /** So many of them keep a key; absent: all. */
   readonly copies?: number;
+  /** The groups of nodes that keep the same keys. Absent: any `copies` of them may be such a group. */
+  readonly replicaSets?: readonly (readonly NodeId[])[];
   /** Calendar times between which figures are taken. */
   readonly period: { readonly start: Micros; readonly end: Micros };
 }

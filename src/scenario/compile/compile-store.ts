@@ -162,7 +162,8 @@ const compileOperation = (
     if (nodes.length === 0 && reporter.problems.length === before) {
       reporter.report(written ?? node, sentences.emptySelection(`the voters of ${service}`));
     }
-    if (nodes.length > VOTERS_MAX) reporter.warn(written, sentences.manyVoters(nodes.length, service));
+    const votes = !vocabulary.replication.has(draft.consensus);
+    if (votes && nodes.length > VOTERS_MAX) reporter.warn(written, sentences.manyVoters(nodes.length, service));
     return { at, ...insists, type: 'run-on', nodes, order };
   }
   const orderKey = node.type === 'map' ? entryOf(node, 'order')?.key : undefined;
@@ -198,7 +199,8 @@ export const compileStore = (
   if (scheme !== undefined) checkScheme(draft, scheme.configured, reporter);
   const voters = replicas.voters.length;
   if (voters === 0) reporter.report(draft.voters?.node ?? key, sentences.emptySelection(`the voters of ${name}`));
-  if (voters > VOTERS_MAX) reporter.warn(draft.voters?.node ?? key, sentences.manyVoters(voters, name));
+  if (scheme === undefined && voters > VOTERS_MAX)
+    reporter.warn(draft.voters?.node ?? key, sentences.manyVoters(voters, name));
   const [keeper] = draft.configuration ?? [];
   if (keeper !== undefined && scheme?.configured !== true) {
     reporter.report(keeper, sentences.needsNoConfiguration(draft.consensus));

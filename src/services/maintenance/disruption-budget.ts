@@ -5,6 +5,7 @@
  * (kubernetes#72320).
  */
 
+import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { shareOf } from '../../core/maths/share-of.ts';
 import { MINUTE, type Micros } from '../../core/time.ts';
@@ -92,10 +93,15 @@ export function poolAsDisrupted(pool: Pool, now: () => Micros): readonly Disrupt
 
 /**
  * Whoever was down owes what was committed when it is seen again, until it has applied that. Those that are switched off
- * since an order has taken the store elsewhere are missed by nobody.
+ * since an order has taken the store elsewhere are missed by nobody. A store without a leader has no common log, so its replica
+ * counts as soon as it runs. A replica that a replication scheme has dropped counts once it is a member again.
  */
 export function storeAsDisrupted(cluster: Cluster, store: ReplicatedStore): Disrupted {
   const debts = new Map<NodeId, number>();
+  const scheme = replicationSchemes.get(store.spec.consensus);
+  const isDropped = (node: NodeId, leader: NodeId | undefined): boolean =>
+    scheme?.configured === true &&
+    (leader === undefined || store.status(leader)?.membership.voters.includes(store.processOn(node)) !== true);
   return {
     name: store.name,
     nodes: store.replicas(),
@@ -108,10 +114,10 @@ export function storeAsDisrupted(cluster: Cluster, store: ReplicatedStore): Disr
         if (debt === 0 || !cluster.isRunning(node)) continue;
         const committed = leader === undefined ? undefined : store.status(leader)?.commitIndex;
         const applied = store.status(node)?.appliedIndex;
-        if (applied === undefined) debts.delete(node);
+        if (applied === undefined || scheme?.writesNeed !== undefined) debts.delete(node);
         else if (debt === Number.POSITIVE_INFINITY) {
           if (committed !== undefined) debts.set(node, committed);
-        } else if (applied >= debt) debts.delete(node);
+        } else if (applied >= debt && !isDropped(node, leader)) debts.delete(node);
       }
     },
   };

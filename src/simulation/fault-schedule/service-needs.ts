@@ -8,6 +8,7 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import type { PoolSpec } from '../../services/pool/pool.ts';
 import { votesByNode } from '../../services/replicated-store.ts';
 import type { ReplicatedStoreSpec } from '../../services/service.ts';
+import { needsOf } from '../../services/store-needs.ts';
 
 export interface StoreNeeds {
   readonly kind: 'store';
@@ -36,7 +37,7 @@ export type ServiceNeeds = StoreNeeds | PoolNeeds;
 /** Clients call only stores and pools. */
 export const serviceNeeds = (scenario: Scenario): ServiceNeeds[] =>
   scenario.services.flatMap((service): ServiceNeeds[] => {
-    if (service.kind === 'replicated-store') return [storeNeeds(service)];
+    if (service.kind === 'replicated-store') return [storeNeeds(service, scenario)];
     return service.kind === 'pool' ? [poolNeeds(service, scenario)] : [];
   });
 
@@ -47,12 +48,14 @@ export const replicaNodes = ({ voters, learners, spares, reserves = [] }: Replic
   ...reserves,
 ];
 
-export function storeNeeds(spec: ReplicatedStoreSpec): StoreNeeds {
+export function storeNeeds(spec: ReplicatedStoreSpec, { topology }: Scenario): StoreNeeds {
   const { name, voters, options, operations } = spec;
   const nodes = replicaNodes(spec);
   const store = { kind: 'store', name, nodes, votes: nodes.map(() => 1), isSufficient: false } as const;
-  const scheme = replicationSchemes.get(spec.consensus);
-  if (scheme !== undefined) return { ...store, needed: scheme.writesNeed?.(options, voters.length) ?? 1 };
+  if (replicationSchemes.has(spec.consensus)) {
+    const { writeQuorums, membersNeeded } = needsOf(spec, topology.nodes);
+    return { ...store, needed: writeQuorums?.[0].count ?? membersNeeded?.(voters.length).toServe ?? 1 };
+  }
   const changesVoters = operations.some(({ type }) => !KEEPS_VOTERS.has(type));
   if (changesVoters) return { ...store, needed: 1 };
   const votesOf = votesByNode(spec) ?? (() => 1);

@@ -17,6 +17,7 @@ import {
 import type { Incident, Violation } from '../../measure/result.ts';
 import type { RareEventsSpec, Scenario } from '../../scenario/scenario.ts';
 import { servicesOfKind } from '../../services/service.ts';
+import { enoughRunning } from '../../services/store-needs.ts';
 import { checkRun, type RunCheck } from '../../verify/check-run.ts';
 import { buildSimulation, type Simulation } from '../build-simulation.ts';
 import { observeSimulation } from '../observe-simulation.ts';
@@ -171,12 +172,11 @@ function build(scenario: Scenario, seed: number, { bias }: RareEventsSpec): Buil
     },
     (world, specs) => {
       const { cluster } = world;
-      const lost = ({ voters }: { readonly voters: readonly number[] }): boolean =>
-        2 * voters.filter((node) => cluster.isRunning(node)).length <= voters.length;
+      const checks = services.map((service) => enoughRunning(service, topology.nodes));
       faults = biasFaults(world, specs, {
         bias,
         failuresMax: Math.max(...services.map(({ voters }) => voters.length)),
-        reached: () => services.some(lost),
+        reached: () => checks.some((areEnough) => !areEnough((node) => cluster.isRunning(node))),
       });
       return faults;
     },

@@ -3,6 +3,7 @@
  * so the calendar between two requests may be skipped; the requests are made, and fail as they do.
  */
 import type { Membership } from '../../algorithms/protocol-event.ts';
+import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { Micros } from '../../core/time.ts';
 import type { ReplicatedStore } from '../../services/replicated-store.ts';
 import { votesAmong } from '../../verify/quorums.ts';
@@ -29,6 +30,9 @@ export function watchQuorums({
   trace.subscribe('fault', stir);
 
   const isPowerless = (store: ReplicatedStore): boolean => {
+    // A replication scheme needs no majority: any running replica may still serve some keys, or hand hints over.
+    if (replicationSchemes.has(store.spec.consensus) && store.replicas().some((node) => cluster.isRunning(node)))
+      return false;
     const statuses = store.replicas().flatMap((node) => store.status(node) ?? []);
     const running = store
       .replicas()

@@ -125,6 +125,35 @@ describe('a quorum store', () => {
   });
 });
 
+describe('the options that follow Cassandra', () => {
+  it('stores no hints for a replica that has been away for longer than the hint window', () => {
+    // The first read shows n1 that n3 is away.
+    const delivered = (at: string, options: string): unknown =>
+      play({ options, calls: [read('2s', 'n1'), write(at, 1, 'n1'), read('20s', 'n3')], faults }).answers.at(-1);
+    const faults = ['crash: n3, at: 1s, for: 10s'];
+    for (const handoff of ['strict', 'sloppy']) {
+      const options = `readQuorum: 1, handoff: ${handoff}, ${ALONE}`;
+      expect(delivered('9s', options)).toBe(1);
+      expect(delivered('4s', `${options}, hintWindow: 5s`)).toBe(1);
+      expect(delivered('9s', `${options}, hintWindow: 5s`)).toBeNull();
+    }
+  });
+
+  it('keeps quorum reads monotonic with a blocking read repair', () => {
+    // The write reaches n1 only, and so do repairs until 6 s. The read at n1 finds it; the next read cannot ask n1.
+    const calls = [write('1s', 1, 'n1'), read('3s', 'n1'), read('5.6s', 'n3'), read('8s', 'n1'), read('9.5s', 'n3')];
+    const faults = [
+      'tamper: n1, messages: quorum/write, count: 100, at: 0s, for: 6s',
+      'partition: [n1, n2 and n3], at: 5.5s, for: 1s',
+      'partition: [n1, n2 and n3], at: 9s, for: 5s',
+    ];
+    const options = 'handoff: off, antiEntropyInterval: 0s';
+    expect(play({ options, calls, faults }).answers).toEqual(['info', 1, null, 1, 1]);
+    const blocking = play({ options: `${options}, blockingReadRepair: true`, calls, faults });
+    expect(blocking.answers).toEqual(['info', 'fail', null, 1, 1]);
+  });
+});
+
 describe('deletions in a quorum store', () => {
   const calls = [write('2s', 1, 'n1'), remove('5s', 'n1'), read('55s', 'n1'), read('56s', 'n3')];
   const away = (until: number): string => `crash: n3, at: 4s, for: ${until - 4}s`;

@@ -35,7 +35,8 @@ const TIMER = { group: 1, acknowledgement: 2 } as const;
 
 export const primaryBackup: ReplicationScheme = {
   name: 'primary-backup',
-  summary: 'a primary orders all updates and ships its log to the others',
+  summary:
+    'a primary orders all updates and ships its log to the others. Simplified: failover is built in, and a returning primary truncates its own diverged writes, where MySQL needs external tools for both',
   source: 'Lin et al., PacificA, Microsoft Research 2008; acknowledgements as in MySQL, PostgreSQL and Kafka',
   options: primaryBackupOptions,
   check: checkOptions,
@@ -48,6 +49,12 @@ export const primaryBackup: ReplicationScheme = {
   },
   entryPoints: (values) => (readOptions(values).reads === 'any' ? 'any-read' : 'one'),
   configured: true,
+  membersNeeded(values, members) {
+    const { acknowledge, replicas, timeout } = readOptions(values);
+    if (acknowledge !== 'semi-synchronous') return { toServe: 1, toFailOver: 1 };
+    // A failover must hear from one of the backups that each acknowledgement waited for: see `latestOf`.
+    return { toServe: timeout === 0 ? 1 + replicas : 1, toFailOver: Math.max(1, members - replicas) };
+  },
   create: createPrimaryBackup,
 };
 

@@ -30,12 +30,12 @@ export function createAntiEntropy(
   const others = replicas.filter((peer) => peer !== self && ring.shared(self, peer).length > 0);
   let turn = replicas.indexOf(self);
 
-  const treeOf = (part: number): Tree => ({ part, leaves: [...copies.state.trees[part]] });
+  const treeOf = (part: number): Tree => ({ part, leaves: [...copies.tree(part)] });
 
   function compare(from: ProcessId, theirs: readonly Tree[]): void {
     const leaves = theirs.map(({ part, leaves: sums }) => ({
       part,
-      leaves: sums.flatMap((sum, leaf) => (sum === copies.state.trees[part][leaf] ? [] : [leaf])),
+      leaves: sums.flatMap((sum, leaf) => (sum === copies.tree(part)[leaf] ? [] : [leaf])),
     }));
     if (leaves.every((tree) => tree.leaves.length === 0)) return;
     const keys = new Map(within(leaves).map(([key, versions]) => [key, digestOf(versions)]));

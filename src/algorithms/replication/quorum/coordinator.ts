@@ -1,6 +1,6 @@
 /**
- * The replica that a client asks carries its request out: Dynamo §4.5. It sends a write to the N replicas that come first on
- * the ring, or to others for those that are away, and answers once W have it on disk; it asks the same N for what they have
+ * The replica that a client asks carries its request out: Dynamo §4.5. It sends a write to the N homes of the
+ * key, or to others for those that are away, and answers once W have it on disk; it asks the same N for what they have
  * and answers once R have told, with what stands of it.
  */
 import type { Micros } from '../../../core/time.ts';
@@ -9,7 +9,7 @@ import type { ClientRequest } from '../client-request.ts';
 import type { Clients } from '../replication.ts';
 import type { Copies } from './copies.ts';
 import type { HintedHandoff } from './hinted-handoff.ts';
-import type { QuorumMessage } from './messages.ts';
+import type { KeyEntry, QuorumMessage } from './messages.ts';
 import type { QuorumOptions } from './options.ts';
 import type { Ring } from './ring.ts';
 import { bytesOf, contentOf, nextVersion, reconcile, type Versions } from './versions.ts';
@@ -25,6 +25,8 @@ interface Operation {
   readonly waiting: Map<ProcessId, ProcessId | undefined>;
   /** Of a read: what each has. */
   readonly found: Map<ProcessId, Versions>;
+  /** The result of a read with blocking repair, fixed when R replicas have answered. */
+  result: Versions | undefined;
   /** Those that were given up in this operation. */
   readonly missing: Set<ProcessId>;
   /** Answers that count towards R or W. */
@@ -65,14 +67,14 @@ export function createCoordinator(
     return state.lastTime;
   };
 
-  /** The next on the ring that is no home of the key, is not away and has not been asked. */
-  const standIn = (key: string, { waiting, found, missing }: Operation): ProcessId | undefined =>
-    sloppy
-      ? ring
-          .from(key)
-          .slice(options.copies)
-          .find((peer) => !handoff.isAway(peer) && !waiting.has(peer) && !found.has(peer) && !missing.has(peer))
-      : undefined;
+  /** A replica that is not away and has not been asked, to take the place of `home`. */
+  function standIn(home: ProcessId, { request, waiting, found, missing }: Operation): ProcessId | undefined {
+    if (!sloppy || !handoff.takesHints(home)) return undefined;
+    const { key } = request.command;
+    const isThere = (peer: ProcessId): boolean => !handoff.isAway(peer) && !missing.has(peer);
+    const holders = [...new Set([...ring.homes(key), ...waiting.keys(), ...found.keys()])].filter(isThere);
+    return ring.standIn(key, holders, (peer) => isThere(peer) && !holders.includes(peer));
+  }
 
   const arm = (): void => {
     const [first] = operations.values();
@@ -103,6 +105,7 @@ export function createCoordinator(
       versions: isWrite ? [nextVersion(command, held, copies.state.writer, nextTime(), siblings)] : [],
       waiting: new Map(),
       found: new Map(),
+      result: undefined,
       missing: new Set(),
       answers: 0,
       answered: false,
@@ -110,9 +113,9 @@ export function createCoordinator(
     const token = newToken();
     operations.set(token, operation);
     // A version replaces all earlier versions of its writer, so the writer must hold them: see `CopiesState.writer`.
-    if (writesForHomes) keepHere(homes[0], operation);
+    if (writesForHomes) hold(command.key, operation.versions, homes[0]);
     for (const home of homes) {
-      const other = handoff.isAway(home) ? standIn(command.key, operation) : undefined;
+      const other = handoff.isAway(home) ? standIn(home, operation) : undefined;
       operation.waiting.set(other ?? home, other === undefined ? undefined : home);
       if (other !== undefined || !handoff.isAway(home)) continue;
       operation.missing.add(home);
@@ -124,43 +127,71 @@ export function createCoordinator(
 
   function ask(peer: ProcessId, token: number, { request, versions }: Operation, home: ProcessId | undefined): void {
     const { key, op } = request.command;
+    if (op !== 'read') write(peer, token, [key, versions], home);
+    else if (peer === self) receive(self, token, copies.get(key));
+    else send(peer, { kind: 'quorum/read', token, key });
+  }
+
+  function write(peer: ProcessId, token: number, entry: KeyEntry, home: ProcessId | undefined): void {
     if (peer !== self) {
-      if (op === 'read') send(peer, { kind: 'quorum/read', token, key });
-      else send(peer, { kind: 'quorum/write', entries: [[key, versions]], token, home });
-    } else if (op === 'read') {
-      receive(self, token, copies.get(key));
-    } else {
-      copies.take(key, versions);
-      if (home !== undefined) handoff.keepFor(home, key);
-      if (copies.confirm({ to: self, token })) receive(self, token);
+      send(peer, { kind: 'quorum/write', entries: [entry], token, home });
+      return;
     }
+    hold(...entry, home);
+    if (copies.confirm({ to: self, token })) receive(self, token);
+  }
+
+  function hold(key: string, versions: Versions, home: ProcessId | undefined): void {
+    copies.take(key, versions);
+    if (home !== undefined) handoff.keepFor(home, key);
   }
 
   /** Nobody stands in for `home`: this replica keeps a write for it, which does not count. */
   function keepHere(home: ProcessId, { request, versions }: Operation): void {
-    if (request.command.op === 'read' || options.handoff === 'off') return;
-    copies.take(request.command.key, versions);
-    handoff.keepFor(home, request.command.key);
+    if (request.command.op === 'read' || options.handoff === 'off' || !handoff.takesHints(home)) return;
+    hold(request.command.key, versions, home);
   }
 
   function receive(from: ProcessId, token: number, versions?: Versions): boolean {
     const operation = operations.get(token);
     if (operation === undefined || !operation.waiting.has(from)) return false;
     operation.waiting.delete(from);
-    operation.answers++;
     if (versions !== undefined) {
       operation.found.set(from, versions);
       operation.versions = reconcile(operation.versions, versions);
     }
     const isRead = operation.request.command.op === 'read';
+    if (isRead && options.blockingReadRepair && !operation.answered)
+      repair(token, operation, from, versions === undefined);
+    else operation.answers++;
     const enough = operation.answers >= (isRead ? options.readQuorum : options.writeQuorum);
     if (enough && !operation.answered) answer(operation);
-    if (operation.waiting.size === 0) finish(token, operation);
+    if (operation.waiting.size === 0 && operations.has(token)) finish(token, operation);
     return true;
   }
 
+  /**
+   * Blocking read repair: a replica counts towards R only once it has the result of the read. `repaired`: `from` has acknowledged the
+   * repair. Source: Cassandra documentation, "Read repair", on monotonic quorum reads.
+   */
+  function repair(token: number, operation: Operation, from: ProcessId, repaired: boolean): void {
+    const { request, found, waiting } = operation;
+    if (found.size < options.readQuorum) return;
+    const peers = operation.result === undefined ? [...found.keys()] : [from];
+    operation.result ??= operation.versions;
+    const { result } = operation;
+    if (repaired) found.set(from, reconcile(found.get(from)!, result));
+    const stale = peers.filter((peer) => reconcile(found.get(peer)!, result) !== found.get(peer));
+    operation.answers += peers.length - stale.length;
+    const { key } = request.command;
+    const homes = ring.homes(key);
+    const absent = homes.find(handoff.isAway) ?? homes[0];
+    for (const peer of stale) waiting.set(peer, homes.includes(peer) ? undefined : absent);
+    for (const peer of stale) write(peer, token, [key, result], waiting.get(peer));
+  }
+
   function answer(operation: Operation): void {
-    const { request, versions } = operation;
+    const { request, result: versions = operation.versions } = operation;
     operation.answered = true;
     if (request.command.op !== 'read') clients.answer(request, { status: 'ok', value: null });
     else clients.answer(request, { status: 'ok', value: contentOf(versions) }, bytesOf(versions));
@@ -187,7 +218,7 @@ export function createCoordinator(
       handoff.missed(peer);
       if (answered && request.command.op === 'read') continue;
       const home = standsFor ?? peer;
-      const other = standIn(request.command.key, operation);
+      const other = standIn(home, operation);
       if (other === undefined) {
         keepHere(home, operation);
       } else {

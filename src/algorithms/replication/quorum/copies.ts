@@ -5,6 +5,7 @@
  *
  * A *hint* says that a key is kept for one of its homes, which is away. Dynamo §4.6.
  */
+import { getOrCreate } from '../../../core/get-or-create.ts';
 import { mix32, mixIn } from '../../../core/hash.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { Environment, ProcessId } from '../../environment.ts';
@@ -41,8 +42,8 @@ export interface CopiesState {
   writer: number;
   readonly held: Map<string, Versions>;
   readonly hints: Map<ProcessId, Map<string, Hint>>;
-  /** Sums of the digests of keys, by part of the ring and leaf. */
-  readonly trees: readonly number[][];
+  /** Sums of the digests of keys, by part of the ring and leaf. A part is absent until it is used. */
+  readonly trees: Map<number, number[]>;
   /** Records since the log began. */
   records: number;
   dirty: boolean;
@@ -55,6 +56,8 @@ export interface Copies {
   readonly state: CopiesState;
   recover(records: readonly unknown[]): void;
   get(key: string): Versions;
+  /** The digests of one part of the ring, by leaf. */
+  tree(part: number): readonly number[];
   /** Takes in what others have. Answers what is held then. */
   take(key: string, versions: Versions): Versions;
   /** Keeps `key` for `home`. */
@@ -72,12 +75,12 @@ export interface Copies {
 const RECORD_BYTES = 16;
 const NOTHING: Versions = [];
 const WORD = 4_294_967_296;
+const emptyTree = (): number[] => new Array<number>(LEAVES).fill(0);
 
 export function createCopies(
   environment: Environment,
   ring: Ring,
   { compactEvery, tombstoneGrace }: QuorumOptions,
-  parts: number,
 ): Copies {
   const { self, storage } = environment;
   const newWriter = (): number => Math.floor(environment.random() * WORD);
@@ -85,7 +88,7 @@ export function createCopies(
     writer: newWriter(),
     held: new Map(),
     hints: new Map(),
-    trees: Array.from({ length: parts }, () => new Array<number>(LEAVES).fill(0)),
+    trees: new Map(),
     records: 0,
     dirty: false,
     tokens: 0,
@@ -94,10 +97,13 @@ export function createCopies(
   };
   const { held, hints, trees } = state;
 
+  const tree = (part: number): number[] => getOrCreate(trees, part, emptyTree);
+
   const set = (key: string, versions: Versions): void => {
     const { part, leaf } = ring.placeOf(key);
-    const sum = trees[part][leaf] - digestOf(held.get(key) ?? NOTHING) + digestOf(versions);
-    trees[part][leaf] = ((sum % WORD) + WORD) % WORD;
+    const leaves = tree(part);
+    const sum = leaves[leaf] - digestOf(held.get(key) ?? NOTHING) + digestOf(versions);
+    leaves[leaf] = ((sum % WORD) + WORD) % WORD;
     if (versions.length === 0) held.delete(key);
     else held.set(key, versions);
   };
@@ -145,6 +151,7 @@ export function createCopies(
 
   const copies: Copies = {
     state,
+    tree,
     recover(records) {
       for (const record of records as readonly CopyRecord[]) {
         if (record.kind === 'held') for (const [key, versions] of record.entries) set(key, versions);

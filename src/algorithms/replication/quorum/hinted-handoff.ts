@@ -10,6 +10,8 @@ import type { QuorumOptions } from './options.ts';
 
 export interface HintedHandoff {
   isAway(peer: ProcessId): boolean;
+  /** False once `home` has been away for longer than `hintWindow`: no more hints are stored for it. */
+  takesHints(home: ProcessId): boolean;
   /** It has left something unanswered. */
   missed(peer: ProcessId): void;
   /** It has said something, and so can take what is kept for it. */
@@ -39,12 +41,13 @@ interface Delivery {
 export function createHintedHandoff(
   environment: Environment,
   copies: Copies,
-  { tombstoneGrace }: QuorumOptions,
+  { tombstoneGrace, hintWindow }: QuorumOptions,
   timer: number,
   newToken: () => number,
   send: (to: ProcessId, message: QuorumMessage) => void,
 ): HintedHandoff {
-  const away = new Set<ProcessId>();
+  /** Since when each peer has been away. */
+  const away = new Map<ProcessId, Micros>();
   const deliveries = new Map<ProcessId, Delivery>();
   const { hints } = copies.state;
   let ticking = false;
@@ -83,8 +86,10 @@ export function createHintedHandoff(
 
   return {
     isAway: (peer) => away.has(peer),
+    // Source: Cassandra, `StorageProxy.shouldHint`. The window stops new hints; those already stored are still delivered.
+    takesHints: (home) => hintWindow === 0 || environment.now() - (away.get(home) ?? environment.now()) <= hintWindow,
     missed(peer) {
-      away.add(peer);
+      if (!away.has(peer)) away.set(peer, environment.now());
       keepTicking();
     },
     heard(peer) {
@@ -107,7 +112,7 @@ export function createHintedHandoff(
       for (const [peer, { sentAt }] of deliveries) {
         if (environment.now() - sentAt >= PING_INTERVAL) deliveries.delete(peer);
       }
-      for (const peer of new Set([...away, ...hints.keys()])) send(peer, { kind: 'quorum/ping' });
+      for (const peer of new Set([...away.keys(), ...hints.keys()])) send(peer, { kind: 'quorum/ping' });
       keepTicking();
     },
     state: { away, deliveries },

@@ -5,7 +5,7 @@ import { DAY, MILLISECOND, MINUTE, type Micros, SECOND } from '../../../core/tim
 export const quorumOptions = {
   copies: {
     type: 'integer',
-    doc: 'N: replicas that keep a key, those that come first on the ring after its place',
+    doc: 'N: replicas that keep a key. They are spread over regions, then zones, then racks',
     default: 3,
     source: 'Dynamo §6: (N, R, W) = (3, 2, 2)',
     min: 1,
@@ -39,16 +39,30 @@ export const quorumOptions = {
   },
   handoff: {
     type: { oneOf: ['sloppy', 'strict', 'off'] },
-    doc: 'of a write for a replica that is away. sloppy: the next one on the ring keeps it, hands it on later and counts towards W; strict: whoever took the write up keeps it and hands it on, and does not count; off: it is missing there',
+    doc: 'of a write for a replica that is away. sloppy: another replica keeps it, hands it on later and counts towards W; strict: whoever took the write up keeps it and hands it on, and does not count; off: it is missing there',
     default: 'sloppy',
     source: 'Dynamo §4.6; strict: Cassandra 5',
     swarm: ['sloppy', 'strict'],
+  },
+  hintWindow: {
+    type: 'duration',
+    doc: 'no more hints are stored for a replica that has been away for this long, so only repair brings it the later writes; 0 for no limit. Simplified: each coordinator counts from its first unanswered message, and again after a restart; a hint names a key and delivers its latest version',
+    default: 0,
+    source: 'Dynamo §4.6 has no limit. Cassandra 5: max_hint_window, 3 h',
+    min: 0,
   },
   readRepair: {
     type: 'boolean',
     doc: 'a read brings replicas up to date that answered something older',
     default: true,
     source: 'Dynamo §5',
+  },
+  blockingReadRepair: {
+    type: 'boolean',
+    doc: 'a read whose R answers differ is answered only once R replicas have its result, so that a later quorum read returns nothing older. Simplified: all N replicas are asked for the value, where Cassandra asks R, and all but one for a digest',
+    default: false,
+    source: 'Dynamo §5 repairs after answering. Cassandra 5 blocks: read_repair = BLOCKING',
+    swarm: [false, true],
   },
   antiEntropyInterval: {
     type: 'duration',
@@ -97,7 +111,9 @@ export interface QuorumOptions {
   readonly writeQuorum: number;
   readonly conflicts: 'last-write-wins' | 'siblings';
   readonly handoff: 'sloppy' | 'strict' | 'off';
+  readonly hintWindow: Micros;
   readonly readRepair: boolean;
+  readonly blockingReadRepair: boolean;
   readonly antiEntropyInterval: Micros;
   readonly tombstoneGrace: Micros;
   readonly replicaTimeout: Micros;
@@ -108,12 +124,19 @@ export interface QuorumOptions {
 export const readOptions = (values: ParameterValues): QuorumOptions => values as unknown as QuorumOptions;
 
 export function checkOptions(values: ParameterValues, replicas?: number): OptionConflict | undefined {
-  const { copies, ...quorums } = readOptions(values);
+  const { copies, readRepair, blockingReadRepair, ...quorums } = readOptions(values);
   if (replicas !== undefined && copies > replicas) {
     return {
       option: 'copies',
       message: `there are not enough replicas for ${copies} copies of a key`,
       expected: `at most ${replicas}`,
+    };
+  }
+  if (blockingReadRepair && !readRepair) {
+    return {
+      option: 'blockingReadRepair',
+      message: 'blockingReadRepair has no effect while readRepair is off',
+      expected: 'false, or readRepair: true',
     };
   }
   for (const option of ['readQuorum', 'writeQuorum'] as const) {

@@ -10,7 +10,14 @@ import type { ParameterValues } from '../../../core/parameters.ts';
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { ConsensusStatus } from '../../consensus/consensus.ts';
 import type { Environment, Message, ProcessId } from '../../environment.ts';
-import type { Clients, Dispute, ReplicationConfig, ReplicationScheme, SchemeReplica } from '../replication.ts';
+import type {
+  Clients,
+  Dispute,
+  FailureDomains,
+  ReplicationConfig,
+  ReplicationScheme,
+  SchemeReplica,
+} from '../replication.ts';
 import { storageFailure } from '../update-log.ts';
 import { createAntiEntropy } from './anti-entropy.ts';
 import { createCoordinator } from './coordinator.ts';
@@ -18,6 +25,7 @@ import { type CopiesState, createCopies } from './copies.ts';
 import { createHintedHandoff } from './hinted-handoff.ts';
 import { messageBytes, type QuorumMessage } from './messages.ts';
 import { checkOptions, quorumOptions, readOptions } from './options.ts';
+import { placeCopies } from './placement.ts';
 import { createRing } from './ring.ts';
 import { contentOf, reconcile, standTheSame } from './versions.ts';
 
@@ -29,7 +37,8 @@ const TIMER = { requests: 1, handoff: 2, antiEntropy: 3, tombstones: 4 } as cons
 
 export const quorum: ReplicationScheme = {
   name: 'quorum',
-  summary: 'every replica takes calls; a write waits for W copies, a read for R answers, of N',
+  summary:
+    'every replica takes calls; a write waits for W copies, a read for R answers, of N. The ring is fixed: replicas neither join nor leave',
   source: 'DeCandia et al., Dynamo, SOSP 2007; last write wins as in Cassandra',
   options: quorumOptions,
   check: checkOptions,
@@ -48,7 +57,13 @@ export const quorum: ReplicationScheme = {
     const { copies, writeQuorum, handoff } = readOptions(values);
     return handoff === 'sloppy' ? writeQuorum : replicas - copies + writeQuorum;
   },
+  writeQuorums(values, domains) {
+    const { copies, writeQuorum: count, handoff } = readOptions(values);
+    if (handoff === 'sloppy') return [{ among: [...domains.keys()], count }];
+    return placeCopies(domains, copies).homes.map((among) => ({ among, count }));
+  },
   copies: (values) => readOptions(values).copies,
+  replicaSets: (values, domains) => placeCopies(domains, readOptions(values).copies).homes,
   left: (replicas, key) =>
     contentOf(
       replicas
@@ -73,9 +88,10 @@ function disputed(
   values: ParameterValues,
   replicas: readonly (Pick<SchemeReplica, 'state'> | undefined)[],
   hear: (a: number, b: number) => boolean,
+  domains?: readonly FailureDomains[],
 ): Dispute | undefined {
   const places = replicas.map((_, place) => place);
-  const ring = createRing(places, readOptions(values).copies);
+  const ring = createRing(places, readOptions(values).copies, domains);
   const held = replicas.map((replica) => (replica?.state as QuorumState | undefined)?.copies.held);
   for (const key of new Set(held.flatMap((keys) => [...(keys?.keys() ?? [])]))) {
     const homes = ring.homes(key).filter((place) => held[place] !== undefined);
@@ -90,13 +106,13 @@ function disputed(
 function createQuorumReplica(
   environment: Environment<Message, unknown>,
   clients: Clients,
-  { replicas, options: values }: ReplicationConfig,
+  { replicas, domains, options: values }: ReplicationConfig,
 ): SchemeReplica {
   const { self } = environment;
   const options = readOptions(values);
   const { antiEntropyInterval, tombstoneGrace } = options;
-  const ring = createRing(replicas, options.copies);
-  const copies = createCopies(environment, ring, options, replicas.length);
+  const ring = createRing(replicas, options.copies, domains);
+  const copies = createCopies(environment, ring, options);
   const state = { token: 0, failed: false };
   const newToken = (): number => ++state.token;
   const send = (to: ProcessId, message: QuorumMessage): void => environment.send(to, message, messageBytes(message));

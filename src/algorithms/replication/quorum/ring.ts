@@ -1,17 +1,22 @@
 /**
- * Where the copies of a key are: a ring on which all replicas stand at equal distances, in the order of the scenario, and each
- * key has its place. Dynamo §4.2–4.3, with the equal partitions of §6.2.
+ * Maps keys to replicas. The ring consists of equal partitions (Dynamo §4.2–4.3 and §6.2), and `placement.ts` assigns each partition to
+ * its replicas. The replicas that hold a key are its *homes*.
  */
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { murmur3 } from '../../../core/hash.ts';
 import type { ProcessId } from '../../environment.ts';
+import type { FailureDomains } from '../replication.ts';
+import { mostDistant, placeCopies, sameDomains } from './placement.ts';
 
 export interface Ring {
   /** Number of the part of the ring that `key` falls into, and the leaf within it, see `anti-entropy.ts`. */
   placeOf(key: string): KeyPlace;
-  /** All replicas from the place of `key` on. The first ones, as many as there are copies, are its *homes*. */
-  from(key: string): readonly ProcessId[];
   homes(key: string): readonly ProcessId[];
+  /**
+   * A replica to hold `key` for a home that is away: the usable one whose failure domains differ most from those of `holders`, and of
+   * these the next on the ring. It is never a home of the key.
+   */
+  standIn(key: string, holders: readonly ProcessId[], isUsable: (peer: ProcessId) => boolean): ProcessId | undefined;
   /** Parts whose keys have both as homes. */
   shared(a: ProcessId, b: ProcessId): readonly number[];
 }
@@ -23,21 +28,43 @@ export interface KeyPlace {
 
 export const LEAVES = 64;
 
-export function createRing(replicas: readonly ProcessId[], copies: number): Ring {
-  const orders = replicas.map((_, part) => [...replicas.slice(part), ...replicas.slice(0, part)]);
-  const homes = orders.map((order) => order.slice(0, copies));
+/** `domains`: in the order of `replicas`. */
+export function createRing(
+  replicas: readonly ProcessId[],
+  copies: number,
+  domains: readonly FailureDomains[] = sameDomains(replicas.length),
+): Ring {
+  const { order, homes: positions } = placeCopies(domains, copies);
+  const parts = positions.length;
+  const homes: (readonly ProcessId[])[] = [];
+  const homesOf = (part: number): readonly ProcessId[] =>
+    (homes[part] ??= positions[part].map((position) => replicas[position]));
+  const held = new Map<ProcessId, readonly number[]>();
+  const partsOf = (replica: ProcessId): readonly number[] =>
+    getOrCreate(held, replica, () => {
+      const position = replicas.indexOf(replica);
+      return [...positions.keys()].filter((part) => positions[part].includes(position));
+    });
   /** Of the keys that were asked for. */
   const places = new Map<string, KeyPlace>();
   const placeOf = (key: string): KeyPlace =>
     getOrCreate(places, key, () => {
       const hash = murmur3(key);
-      return { part: hash % replicas.length, leaf: Math.floor(hash / replicas.length) % LEAVES };
+      return { part: hash % parts, leaf: Math.floor(hash / parts) % LEAVES };
     });
   return {
     placeOf,
-    from: (key) => orders[placeOf(key).part],
-    homes: (key) => homes[placeOf(key).part],
-    shared: (a, b) =>
-      replicas.map((_, part) => part).filter((part) => homes[part].includes(a) && homes[part].includes(b)),
+    homes: (key) => homesOf(placeOf(key).part),
+    standIn(key, holders, isUsable) {
+      const { part } = placeOf(key);
+      const start = part % order.length;
+      const candidates = [...order.slice(start), ...order.slice(0, start)].filter(
+        (position) => !positions[part].includes(position) && isUsable(replicas[position]),
+      );
+      const taken = holders.map((holder) => replicas.indexOf(holder));
+      const chosen = mostDistant(domains, taken, candidates);
+      return chosen === undefined ? undefined : replicas[chosen];
+    },
+    shared: (a, b) => partsOf(a).filter((part) => homesOf(part).includes(b)),
   };
 }

@@ -1,0 +1,88 @@
+/**
+ * Counts the acknowledged writes that a consensus store has lost, which takes a fault outside its fault model (lost fsyncs, disk wipes) or
+ * a bug. When a replica applies a different entry at an index than was applied there before, the history has forked, and every
+ * acknowledged write from that index on is lost. Terms alone cannot show this: a cluster that has lost its disks starts again at term 1.
+ */
+import { mixIn } from '../../core/hash.ts';
+import type { Micros } from '../../core/time.ts';
+import type { Trace } from '../../kernel/trace.ts';
+
+export interface ConsensusStore {
+  readonly name: string;
+  /** For a shard: the store that its losses are added to. */
+  readonly store?: string;
+  /** The last index of the longest log now; undefined if that is unknown. Finds losses that no later write has revealed. */
+  readonly lastIndex?: () => number | undefined;
+}
+
+/** An entry takes 16 bits, because a long run has many millions: this flag, and a hash of its term and command that is never 0. */
+const ACKNOWLEDGED = 0x8000;
+const HASH = 0x7fff;
+
+interface History {
+  entries: Uint16Array;
+  last: number;
+  lost: number;
+}
+
+/** Counts the losses from `start` on. The returned function gives the counts by store at the end of the run. */
+export function watchConsensusLosses(
+  trace: Pick<Trace, 'subscribe'>,
+  stores: readonly ConsensusStore[],
+  start: Micros,
+): () => Record<string, { readonly lostWrites: number }> {
+  if (stores.length === 0) return () => ({});
+  const histories = new Map(
+    stores.map(({ name }): [string, History] => [name, { entries: new Uint16Array(64), last: 0, lost: 0 }]),
+  );
+
+  trace.subscribe('apply', ({ time, service, index, term, digest }) => {
+    const history = histories.get(service);
+    if (history === undefined) return;
+    const hash = 1 + ((mixIn(digest, term) >>> 0) % HASH);
+    const known = index <= history.last ? history.entries[index] & HASH : 0;
+    if (known === hash) return;
+    if (known !== 0) {
+      const gone = cutFrom(history, index);
+      if (time >= start) history.lost += gone;
+    }
+    record(history, index, hash);
+  });
+  trace.subscribe('operation', ({ service, type, f, position }) => {
+    if (type !== 'ok' || f === 'read' || position === undefined) return;
+    const history = histories.get(service);
+    if (history === undefined) return;
+    // A replica applies a write before it answers, so an index beyond the history was cut while the answer was in flight.
+    if (position.index > history.last) history.lost++;
+    else history.entries[position.index] |= ACKNOWLEDGED;
+  });
+
+  return () => {
+    const lost: Record<string, { lostWrites: number }> = {};
+    for (const { name, store = name, lastIndex } of stores) {
+      const history = histories.get(name)!;
+      const beyond = cutFrom(history, (lastIndex?.() ?? history.last) + 1);
+      lost[store] = { lostWrites: (lost[store]?.lostWrites ?? 0) + history.lost + beyond };
+    }
+    return lost;
+  };
+}
+
+function record(history: History, index: number, hash: number): void {
+  if (index >= history.entries.length) {
+    const grown = new Uint16Array(2 * index);
+    grown.set(history.entries);
+    history.entries = grown;
+  }
+  history.entries[index] = hash;
+  history.last = Math.max(history.last, index);
+}
+
+/** Forgets the entries from `index` on, and returns how many of them were acknowledged. */
+function cutFrom(history: History, index: number): number {
+  const cut = history.entries.subarray(index, history.last + 1);
+  const acknowledged = cut.reduce((count, entry) => count + Number(entry >= ACKNOWLEDGED), 0);
+  cut.fill(0);
+  history.last = Math.min(history.last, index - 1);
+  return acknowledged;
+}
