@@ -1,8 +1,11 @@
 /** From finished runs to the contents of comparison.json; pure, and the same in whatever order the runs come. */
 import { confidenceInterval } from '../core/statistics/confidence-interval.ts';
+import type { IncidentSizes } from '../measure/intervals/run-losses.ts';
 import { metricInfo } from '../measure/metric-info.ts';
 import type { CompareAxis } from '../scenario/compare-spec.ts';
-import type { Expectation } from '../scenario/scenario.ts';
+import type { Expectation, Scenario } from '../scenario/scenario.ts';
+import { isScripted } from '../simulation/fault-schedule/interval-context.ts';
+import { availabilitiesOf, stepOf, withEstimate } from './availability-intervals.ts';
 import { describeAxes } from './axes.ts';
 import type { Comparison, Interval, MetricInfo, UntilOutcome } from './comparison.ts';
 import { gridOf } from './grid.ts';
@@ -17,6 +20,8 @@ export interface ComparedRun {
   readonly seed: number;
   /** Of `run-metrics.ts`. */
   readonly metrics: Readonly<Record<string, number>>;
+  /** Absent in the journals of earlier releases. */
+  readonly incidents?: IncidentSizes;
 }
 
 export interface ComparisonContext {
@@ -29,12 +34,14 @@ export interface ComparisonContext {
   readonly metrics: readonly string[];
   /** Of the file. */
   readonly expect?: readonly Expectation[];
+  /** By variant. The intervals of availability use their fault schedules. */
+  readonly scenarios?: readonly Scenario[];
   readonly interrupted: boolean;
   readonly until?: Pick<UntilOutcome, 'metric' | 'halfWidth' | 'most'>;
 }
 
 export function assembleComparison(runs: readonly ComparedRun[], context: ComparisonContext): Comparison {
-  const { version, scenario, text, axes, interrupted, until } = context;
+  const { version, scenario, text, axes, interrupted, until, scenarios } = context;
   const sizes = axes.map(({ values }) => values.length);
   const described = describeAxes(axes);
   const points = gridOf(sizes);
@@ -45,12 +52,27 @@ export function assembleComparison(runs: readonly ComparedRun[], context: Compar
   const metrics = metricsOf(measured, until === undefined ? wanted : [...wanted, until.metric]);
   const values = table.map((row) => row.map((run) => metrics.map(({ name }) => figure(run, name))));
   const byMetric = metrics.map((_, metric) => values.map((row) => row.map((figures) => figures[metric])));
-  const means = byMetric.map((rows, metric) => rows.map((row) => withinBounds(metrics[metric], row, intervalOf(row))));
+  const estimates = table.map((row, variant) =>
+    availabilitiesOf(
+      scenarios?.[variant],
+      row.filter((run) => run !== undefined),
+    ),
+  );
+  const unbounded = byMetric.map((rows, metric) =>
+    rows.map((row, variant) => {
+      const { name } = metrics[metric];
+      const [interval, estimate] = [intervalOf(row), estimates[variant](name)];
+      return interval && estimate ? withEstimate(name, interval, estimate) : interval;
+    }),
+  );
+  const means = unbounded.map((row, metric) =>
+    row.map((each, variant) => withinBounds(metrics[metric], byMetric[metric][variant], each)),
+  );
   return {
     schema: 1,
     version,
     ...(context.engine === undefined ? {} : { engine: context.engine }),
-    scenario,
+    scenario: scenarios?.every(isScripted) ? { ...scenario, scripted: true } : scenario,
     text,
     interrupted,
     seeds,
@@ -64,13 +86,18 @@ export function assembleComparison(runs: readonly ComparedRun[], context: Compar
     metrics,
     values,
     rankings: metrics.flatMap((info, metric) =>
-      info.asked ? rank({ info, values: byMetric[metric], means: means[metric] }, sizes) : [],
+      info.asked
+        ? rank(
+            { info, values: byMetric[metric], means: means[metric], step: stepOf(info.name, scenarios, runs) },
+            sizes,
+          )
+        : [],
     ),
-    expectations: judgeExpectations(context.expect ?? [], { metrics, values }),
+    expectations: judgeExpectations(context.expect ?? [], { metrics, values }, estimates),
     ...(until === undefined
       ? {}
       : {
-          until: untilOutcome(until, byMetric[metrics.findIndex(({ name }) => name === until.metric)].map(intervalOf)),
+          until: untilOutcome(until, unbounded[metrics.findIndex(({ name }) => name === until.metric)]),
         }),
   };
 }
@@ -143,7 +170,9 @@ function untilOutcome(
 }
 
 /** Infinity where nothing is known of the spread. That a few seeds saw no outage does not mean that there are none. */
-function halfOf({ ci95, runs }: Interval): number {
+function halfOf({ mean, ci95, runs, withheld }: Interval): number {
+  // Nothing failed and no fault suggests that anything will, so more seeds would not end the wait.
+  if (withheld?.moreRuns === null && runs >= SEEDS_ALIKE) return 0;
   if (ci95 === null || (ci95[0] === ci95[1] && runs < SEEDS_ALIKE)) return Infinity;
-  return (ci95[1] - ci95[0]) / 2;
+  return Math.max(ci95[1] - mean, mean - ci95[0]);
 }

@@ -3,14 +3,19 @@
  * differences are real. Plain data: the contents of comparison.json. Units of metrics are those of result.json.
  */
 import type { MetricMeaning } from '../measure/metric-meaning.ts';
-import type { ScenarioText } from '../measure/result.ts';
+import type { AvailabilityEstimate, ScenarioText } from '../measure/result.ts';
 
 export interface Comparison {
   readonly schema: 1;
   readonly version: string;
   /** Hash of the code that made the runs. Absent in files of version 0.1.0. */
   readonly engine?: string;
-  readonly scenario: ScenarioText & { readonly name: string; readonly description: string };
+  readonly scenario: ScenarioText & {
+    readonly name: string;
+    readonly description: string;
+    /** No fault recurs in any variant, so downtime cannot be extrapolated to a year. */
+    readonly scripted?: true;
+  };
   /** What to look at, what one should see, and the literature: as the file's `compare:` says. */
   readonly text: string;
   readonly interrupted: boolean;
@@ -25,9 +30,16 @@ export interface Comparison {
   /** Of the metrics asked for: one for each axis with several values and each setting of the others. */
   readonly rankings: readonly Ranking[];
   /** Those of the file, and that no invariant is broken. */
-  readonly expectations: readonly { readonly expression: string; readonly missedBy: readonly number[] }[];
+  readonly expectations: readonly VariantExpectation[];
   /** Where seeds were added until the intervals were narrow enough. */
   readonly until?: UntilOutcome;
+}
+
+export interface VariantExpectation {
+  readonly expression: string;
+  readonly missedBy: readonly number[];
+  /** The variants whose runs can neither confirm nor refute it. Absent without any. */
+  readonly undecidedBy?: readonly number[];
 }
 
 export interface UntilOutcome {
@@ -68,10 +80,13 @@ export interface Variant {
   readonly means: readonly (Interval | null)[];
 }
 
-/** Over seeds; 95 %, Student's t; of means, within the bounds of the figure. */
-export interface Interval {
+/**
+ * The mean over seeds with its 95 % interval (Student's t), clipped to the range of the metric. The availability of a variant has
+ * the interval of `measure/intervals/` instead, and says why if that is withheld.
+ */
+export interface Interval extends Pick<AvailabilityEstimate, 'withheld' | 'unvisitedStates' | 'corrected'> {
   readonly mean: number;
-  /** Of this figure alone, not adjusted for others. null: one run says nothing about the spread. */
+  /** Of this figure alone, not adjusted for others. Null with one run, or if it is withheld. */
   readonly ci95: readonly [number, number] | null;
   readonly runs: number;
 }
@@ -115,7 +130,7 @@ export interface PairedDifference {
   readonly a: number;
   readonly b: number;
   readonly difference: Interval;
-  /** Of the paired t-test (the exact sign test where all differences are the same), 1 with a single seed. */
+  /** Of the paired t-test (see `paired-t-test.ts` for differences that are all the same), 1 with a single seed. */
   readonly p: number;
   /** For all pairs of all rankings by this metric (Holm 1979). */
   readonly adjusted: number;

@@ -18,6 +18,8 @@ export interface Answer {
   readonly unbeaten: readonly number[];
   /** The largest difference that is told; undefined if there is none. */
   readonly told: PairedDifference | undefined;
+  /** The largest difference that has the same sign with every seed, but is not significant. Undefined if there is none. */
+  readonly lead: PairedDifference | undefined;
   /** Whether all variants have the same figure, seed by seed. */
   readonly same: boolean;
   /** Whether there is a best: not where neither direction is better, nor among loads and faults, which nobody chooses. */
@@ -69,6 +71,7 @@ export function findAnswer(comparison: Comparison, metric: number): Answer | und
     rankings,
     unbeaten,
     told: largest(pairs.filter(({ distinguishable }) => distinguishable)),
+    lead: largest(open.filter((pair) => isConsistent(comparison, metric, pair))),
     same: pairs.every(({ difference: { mean, ci95 } }) => mean === 0 && (ci95 === null || ci95[0] === ci95[1])),
     ranked,
     winner:
@@ -79,6 +82,14 @@ export function findAnswer(comparison: Comparison, metric: number): Answer | und
     clear: !ranked || rankings.every(isInOrder),
     more: moreSeeds(largest(amongBest), open.length),
   };
+}
+
+function isConsistent({ values }: Comparison, metric: number, { a, b, difference }: PairedDifference): boolean {
+  const agrees = (run: readonly (number | null)[], seed: number): boolean => {
+    const [first, second] = [run[metric], values[b][seed][metric]];
+    return first === null || second === null || (first - second) * difference.mean > 0;
+  };
+  return difference.runs >= 2 && values[a].every(agrees);
 }
 
 const largest = (pairs: readonly PairedDifference[]): PairedDifference | undefined =>

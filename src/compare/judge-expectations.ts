@@ -4,7 +4,8 @@
  */
 
 import type { Expectation } from '../scenario/scenario.ts';
-import { evaluateExpectation } from '../simulation/expectation.ts';
+import { evaluateAvailability, evaluateExpectation, measureOfMetric } from '../simulation/expectation.ts';
+import type { EstimateOfMetric } from './availability-intervals.ts';
 import type { Comparison } from './comparison.ts';
 
 /** Expected of every scenario, whether its file says so or not. */
@@ -20,22 +21,29 @@ const TOTAL =
   /^(incidents|violations|errors\b.*|(virtual|skipped)Seconds|downtime\..*(seconds|incidents)|(failover|latency|availability)\..*(count|unanswered|simulated|attempted|ok|failed|unknown))$/;
 const LARGEST = /^(failover|latency)\..*max$/;
 
-/** Without those about what is not measured in every variant, or says nothing about single runs. */
+/** Leaves out the expectations about metrics that not every variant has. `estimates` is by variant. */
 export function judgeExpectations(
   expectations: readonly Expectation[],
   { metrics, values }: Pick<Comparison, 'metrics' | 'values'>,
+  estimates: readonly EstimateOfMetric[],
 ): Comparison['expectations'] {
   const all = [UNBROKEN, ...expectations.filter(({ expression }) => expression !== UNBROKEN.expression)];
   return all.flatMap((expectation) => {
-    const name = expectation.metric.replace(/^(availability\.\w+)\.mean$/, '$1');
+    const measure = measureOfMetric(expectation.metric);
+    const name = measure === undefined ? expectation.metric : `availability.${measure}`;
     const at = metrics.findIndex((metric) => metric.name === name);
     if (at < 0) return [];
-    const missedBy = values.flatMap((runs, variant) => {
+    const outcomes = values.map((runs, variant) => {
+      const estimate = estimates[variant]?.(name);
+      if (measure !== undefined) return estimate && evaluateAvailability(expectation, measure, estimate);
       const figures = runs.flatMap((figure) => figure[at] ?? []);
-      if (figures.length === 0) return [];
-      return evaluateExpectation(expectation, () => together(name, figures)).pass ? [] : [variant];
+      return figures.length === 0 ? undefined : evaluateExpectation(expectation, () => together(name, figures));
     });
-    return [{ expression: expectation.expression, missedBy }];
+    const missedBy = outcomes.flatMap((outcome, variant) =>
+      outcome?.pass === false && !outcome.undecided ? [variant] : [],
+    );
+    const undecidedBy = outcomes.flatMap((outcome, variant) => (outcome?.undecided ? [variant] : []));
+    return [{ expression: expectation.expression, missedBy, ...(undecidedBy.length > 0 ? { undecidedBy } : {}) }];
   });
 }
 

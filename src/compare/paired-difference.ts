@@ -18,10 +18,17 @@ export interface RawDifference {
 /** Rounding of a double, with room: as R's t.test tells data that are essentially constant. */
 const ROUNDING = 10 * Number.EPSILON;
 
-/** Values by seed. undefined without a seed that both have. */
+/** Relative to the value. Quantiles come from histograms, which are about this precise. */
+const RESOLUTION = 0.01;
+
+/**
+ * Values by seed. undefined without a seed that both have. `step` is the smallest change of the metric. By default it is 1 for
+ * whole numbers, and at least `RESOLUTION` of the largest value.
+ */
 export function pairedDifference(
   a: readonly (number | null)[],
   b: readonly (number | null)[],
+  step?: number,
 ): RawDifference | undefined {
   const [ofA, ofB] = [createRunningMoments(), createRunningMoments()];
   const moments = createRunningMoments();
@@ -41,10 +48,11 @@ export function pairedDifference(
   const settled = Math.abs(moments.mean) <= noise ? 0 : moments.mean;
   const constant = moments.count > 1 && moments.standardDeviation <= noise;
   const tested = constant ? differences.map(() => settled) : differences;
+  const isWhole = [...a, ...b].every((value) => value === null || Number.isInteger(value));
   const { mean, ci95 } = confidenceInterval(tested);
   return {
     difference: { mean, ci95: tested.length < 2 ? null : ci95, runs: tested.length },
-    p: pairedTTest(tested).p,
+    p: pairedTTest(tested, step ?? Math.max(isWhole ? 1 : 0, RESOLUTION * largest)).p,
     standardDeviation: constant ? 0 : moments.standardDeviation,
     varianceReduction:
       constant || !(ofA.variance > 0 && ofB.variance > 0) ? null : (ofA.variance + ofB.variance) / moments.variance,

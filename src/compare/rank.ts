@@ -21,10 +21,12 @@ export interface RankedMetric {
   readonly values: readonly (readonly (number | null)[])[];
   /** By variant. */
   readonly means: readonly (Interval | null)[];
+  /** The smallest change of the metric in one run, where it is known. */
+  readonly step?: number;
 }
 
 /** `sizes`: how many values each axis has. */
-export function rank({ info, values, means }: RankedMetric, sizes: readonly number[]): Ranking[] {
+export function rank({ info, values, means, step }: RankedMetric, sizes: readonly number[]): Ranking[] {
   const lines = linesOf(sizes).map((line) => ({
     ...line,
     order: [...line.variants].sort((a, b) => byMean(info, means[a], means[b]) || a - b),
@@ -32,7 +34,7 @@ export function rank({ info, values, means }: RankedMetric, sizes: readonly numb
   const pairs = lines.flatMap(({ order }, line) =>
     order.flatMap((a, i) =>
       order.slice(i + 1).flatMap((b) => {
-        const raw = pairedDifference(values[a], values[b]);
+        const raw = pairedDifference(values[a], values[b], step);
         return raw === undefined ? [] : [{ line, a, b, raw }];
       }),
     ),

@@ -1,7 +1,7 @@
 /** From finished runs to the contents of result.json. */
 import { lookUpMetric } from '../measure/metrics.ts';
 import { summarizeRepairs } from '../measure/repair/repair-metrics.ts';
-import type { Result, RunResult, ScenarioText } from '../measure/result.ts';
+import type { Result, RunResult, ScenarioText, Summary } from '../measure/result.ts';
 import { summarize } from '../measure/summarize.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { evaluateAvailability, evaluateExpectation, measureOfMetric } from './expectation.ts';
@@ -12,6 +12,11 @@ export interface FinishedRun {
   readonly wallSeconds: number;
 }
 
+export function summarizeRuns(scenario: Scenario, finished: readonly FinishedRun[]): Summary {
+  const runs = finished.map(({ result }) => result);
+  return summarize(runs, intervalContext(scenario, summarizeRepairs(runs)?.timeToRepair.mean));
+}
+
 /** At least one run. */
 export function assembleResult(
   scenario: Scenario,
@@ -19,7 +24,7 @@ export function assembleResult(
   context: Pick<Result, 'version' | 'engine' | 'interrupted'> & Pick<ScenarioText, 'text' | 'overrides' | 'plugins'>,
 ): Result {
   const runs = finished.map(({ result }) => result);
-  const summary = summarize(runs, intervalContext(scenario, summarizeRepairs(runs)?.timeToRepair.mean));
+  const summary = summarizeRuns(scenario, finished);
   return {
     schema: 1,
     version: context.version,

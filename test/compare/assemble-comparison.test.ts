@@ -129,7 +129,7 @@ describe('a comparison', () => {
       [0, 1, 2, 3].map((variant) => ({
         variant,
         seed,
-        metrics: { 'availability.time': seed === 0 ? 1 : 0.8, 'latency.web.call.p99': 0.1 + seed },
+        metrics: { 'availability.time': seed === 0 ? 0.99 : 0.81, 'latency.web.call.p99': 0.1 + seed },
       })),
     );
     const until = { metric: 'latency.web.call.p99', halfWidth: 4, most: 50 };

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { createHistogram } from '../../src/core/statistics/histogram.ts';
-import { NO_SCENARIO } from '../../src/measure/intervals/fault-survey.ts';
 import { lookUpMetric, metricNames } from '../../src/measure/metrics.ts';
 import type { Incident, RunResult } from '../../src/measure/result.ts';
 import { summarize } from '../../src/measure/summarize.ts';
@@ -58,7 +57,7 @@ const failover = (seconds: number) => ({
 describe('the summary of runs', () => {
   it('estimates availability of a scripted scenario as a mean with a 95 % interval, clipped to shares', () => {
     const runs = [0.89, 0.99, 0.94].map((time) => run({}, { time }));
-    const { availability } = summarize(runs, { ...NO_SCENARIO, randomFaults: false });
+    const { availability } = summarize(runs);
     // s = 0.05, t(0.975, 2) = 4.30265: half the interval is 0.12421.
     expect(availability.time?.mean).toBeCloseTo(0.94, 12);
     expect(availability.time?.ci95?.[0]).toBeCloseTo(0.81579, 5);

@@ -327,6 +327,7 @@ function conclude(comparison: Comparison, { finished, needed }: RanComparison): 
   for (const { name } of broken) say(`${name}: breaks an invariant; \`fivenines run\` with these values shows which`);
   if (broken.length > 0) return EXIT.found;
   if (until !== undefined && !until.reached) return EXIT.undecided;
+  if (comparison.expectations.some(({ undecidedBy }) => undecidedBy !== undefined)) return EXIT.undecided;
   return EXIT.ok;
 }
 

@@ -3,6 +3,8 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { CommandModule } from 'yargs';
 import type { Result } from '../../measure/result.ts';
+import { addRareEvents } from '../../node/add-rare-events.ts';
+import type { Build } from '../../node/build.ts';
 import { commandText, wordsWithout } from '../../node/command-text.ts';
 import { formatDifference } from '../../node/determinism/format-difference.ts';
 import { verifyDeterminism } from '../../node/determinism/verify-determinism.ts';
@@ -14,7 +16,8 @@ import { usedPlugins } from '../../node/plugins/plugin-files.ts';
 import type { QueueConnection } from '../../node/queue/connection.ts';
 import { gatherRuns } from '../../node/queue/gather.ts';
 import { isOwn, type Shard } from '../../node/shards/shard.ts';
-import { type SimulateOptions, seedsOf, simulateAll } from '../../node/simulate-all.ts';
+import { type Simulated, type SimulateOptions, seedsOf, simulateAll } from '../../node/simulate-all.ts';
+import { type PreciseRuns, type PrecisionGoal, simulateToPrecision } from '../../node/simulate-to-precision.ts';
 import type { TraceOutcome, TraceRequest } from '../../node/trace-file.ts';
 import { CHART_FORMATS, type ReportOptions, resultToJson, writeReport } from '../../node/write-report.ts';
 import { renderSummary } from '../../report/text/summary.ts';
@@ -25,7 +28,8 @@ import { RUNS_MAX } from '../../scenario/format/scenario-shape.ts';
 import type { Override } from '../../scenario/parse-scenario.ts';
 import { printScenario } from '../../scenario/print/print-scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { assembleResult } from '../../simulation/assemble-result.ts';
+import { assembleResult, type FinishedRun } from '../../simulation/assemble-result.ts';
+import { planCycles } from '../../simulation/rare-events/plan-cycles.ts';
 import { commandLine, currentBuild } from '../command-line.ts';
 import { EXIT, type ExitCode, explainFailure, interruptSignal, UsageError } from '../exit.ts';
 import {
@@ -39,6 +43,7 @@ import {
   wholeNumber,
 } from '../options.ts';
 import { holdFolders, labelFiles } from '../output-folders.ts';
+import { PRECISION_OPTIONS, type PrecisionArguments, readPrecision, sayLook } from '../precision-options.ts';
 import { followed, openQueue, QUEUE_OPTION, type QueueArguments, readQueue, tellCampaign } from '../queueing.ts';
 import { reportProblems, reportWarnings, sayStandstill } from '../report-problems.ts';
 import {
@@ -62,10 +67,12 @@ import {
   type TraceArguments,
 } from '../trace-options.ts';
 
-interface RunArguments extends TraceArguments, PluginArguments, ShardArguments, QueueArguments {
+interface RunArguments extends TraceArguments, PluginArguments, ShardArguments, QueueArguments, PrecisionArguments {
   files: string[];
   runs?: string | string[];
   rareEvents?: string | string[];
+  /** Absent in the shards of earlier releases. */
+  autoRareEvents?: boolean;
   seed?: string | string[];
   jobs?: string | string[];
   out?: string | string[];
@@ -100,9 +107,15 @@ export const runCommand: CommandModule<object, RunArguments> = {
           string: true,
           describe: 'The first seed; the others count up, so 1 and 2 share all runs but one [the scenario says which]',
         },
+        ...PRECISION_OPTIONS,
         'rare-events': {
           string: true,
           describe: 'Also simulate so many cycles per run with failures made likely, for what is too rare to be seen',
+        },
+        'auto-rare-events': {
+          boolean: true,
+          default: true,
+          describe: 'Simulate a few such cycles if the runs missed a dominant outage (--no-auto-rare-events: never)',
         },
         jobs: { string: true, describe: 'Worker threads [all cores]; the result does not depend on it' },
         out: { string: true, describe: 'Folder to write to [reports/<name of the file>]' },
@@ -168,6 +181,11 @@ async function run(args: RunArguments): Promise<void> {
   if (args.resume && args.verifyDeterminism) {
     throw new UsageError('--verify-determinism runs every seed twice: leave --resume out');
   }
+  const precision = readPrecision(args, runs, {
+    '--shard': args.shard !== undefined,
+    '--queue': args.queue !== undefined,
+    '--verify-determinism': args.verifyDeterminism,
+  });
   const shard = readShard(args, {
     'several scenarios: one at a time': args.files.length > 1,
     'a scenario from standard input: merge reads it again': args.files.includes(STANDARD_INPUT),
@@ -205,6 +223,9 @@ async function run(args: RunArguments): Promise<void> {
     if (!each.ok) return [];
     const { scenario, source } = each;
     if (trace !== undefined) checkWindow(trace, scenario);
+    if (precision !== undefined && scenario.clients.length === 0) {
+      throw new UsageError(`--precision needs an availability, and ${label} has no client: add a probe`);
+    }
     const timelineSeed = chosenSeed ?? scenario.seed;
     if (timelineSeed < scenario.seed || timelineSeed >= scenario.seed + scenario.runs) {
       const range = `${scenario.seed} to ${scenario.seed + scenario.runs - 1}`;
@@ -216,7 +237,7 @@ async function run(args: RunArguments): Promise<void> {
     return [
       {
         ...{ scenario, source, label, folder, timelineSeed, jobs, plugins, used, overrides, values },
-        ...{ trace, args, formats, signal, shard },
+        ...{ trace, args, formats, signal, shard, precision },
       },
     ];
   });
@@ -257,6 +278,7 @@ interface Job {
   readonly formats: ReturnType<typeof choices<(typeof CHART_FORMATS)[number]>>;
   readonly signal: AbortSignal;
   readonly shard: Shard | undefined;
+  readonly precision: PrecisionGoal | undefined;
 }
 
 /** `connection`: to those who make the runs, if it is not this machine. */
@@ -267,7 +289,7 @@ async function runOne(job: Job, connection?: QueueConnection): Promise<{ result?
   const seeds = seedsOf(scenario).filter((_, i) => isOwn(shard, i));
   const say = (text: string) => (args.json ? process.stderr : process.stdout).write(text);
   const passes = args.verifyDeterminism && connection === undefined ? 2 : 1;
-  const progress = createProgress(job.label, seeds.length * passes);
+  let progress = createProgress(job.label, seeds.length * passes);
   const warn = (text: string) => {
     progress.end();
     process.stderr.write(`${job.label}: ${text}\n`);
@@ -278,13 +300,15 @@ async function runOne(job: Job, connection?: QueueConnection): Promise<{ result?
     if (shard !== undefined) noteShard(folder, shard, { command: 'run', keys, args });
     if (merging !== undefined) checkMerging(merging, args.files[0], keys, folder);
     const shards = merging?.shards.map((each) => join(each.folder, 'runs.jsonl'));
+    const possibleSeeds = job.precision ? seedsOf({ ...scenario, runs: job.precision.maxRuns }) : seeds;
     const journal = args.report
-      ? openRunJournal({ ...job, ...build, skip: args.skip, resume: args.resume, seeds, shards })
+      ? openRunJournal({ ...job, ...build, skip: args.skip, resume: args.resume, seeds: possibleSeeds, shards })
       : undefined;
     if (merging !== undefined) {
       const missing = seeds.flatMap((seed, i) => (journal?.known.has(seed) ? [] : [i]));
       checkFinished(merging, missing, 'runs');
-    } else if (journal !== undefined) tellFinishedRuns({ ...journal, wanted: seeds.length }, build, args.resume);
+    } else if (journal !== undefined)
+      tellFinishedRuns({ ...journal, wanted: Math.max(seeds.length, journal.there) }, build, args.resume);
     const options: SimulateOptions = {
       seeds,
       jobs: job.jobs,
@@ -312,9 +336,16 @@ async function runOne(job: Job, connection?: QueueConnection): Promise<{ result?
           line: () => progress,
         },
       );
-    const { runs, interrupted } = campaign
+    const onLook: PrecisionGoal['onLook'] = (made, achieved, next) => {
+      warn(sayLook(made, achieved, next));
+      progress = createProgress(job.label, next);
+    };
+    const simulated: Simulated & Partial<PreciseRuns> = campaign
       ? await followed(campaign, gatherRuns(scenario, options, campaign))
-      : await simulateAll(scenario, options);
+      : await (job.precision
+          ? simulateToPrecision(scenario, options, { ...job.precision, onLook })
+          : simulateAll(scenario, options));
+    const { runs, interrupted, planned = scenario.runs } = simulated;
     await campaign?.page.end(interrupted ? 'interrupted' : 'finished');
     const determinism =
       args.verifyDeterminism && !interrupted && campaign === undefined
@@ -336,12 +367,7 @@ async function runOne(job: Job, connection?: QueueConnection): Promise<{ result?
       process.stderr.write(`${job.label}: interrupted before the first of ${scenario.runs} runs was finished\n`);
       return { exit: EXIT.interrupted };
     }
-    const result = assembleResult(scenario, runs, {
-      ...{ ...build, interrupted },
-      text: job.source.text,
-      overrides: job.values,
-      plugins: job.used,
-    });
+    const result = await resultOf(job, simulated, build);
     if (!args.json) say(renderSummary(result, { color: colorWanted(process.stdout), width: widthOf(process.stdout) }));
     if (args.report) {
       const report = await writeReport(
@@ -369,7 +395,7 @@ async function runOne(job: Job, connection?: QueueConnection): Promise<{ result?
     }
     if (interrupted) {
       const hint = args.report ? '; the same call with --resume goes on from there' : '';
-      process.stderr.write(`interrupted: kept ${runs.length} of ${scenario.runs} runs${hint}\n`);
+      process.stderr.write(`interrupted: kept ${runs.length} of ${planned} runs${hint}\n`);
       return { result, exit: EXIT.interrupted };
     }
     const verdict = verdictOf(result);
@@ -379,6 +405,26 @@ async function runOne(job: Job, connection?: QueueConnection): Promise<{ result?
     progress.end();
     throw explainFailure(error, args.report ? folder : undefined);
   }
+}
+
+/** The result of the runs, with a rare-event estimate if they missed a dominant outage state and one can be made cheaply. */
+async function resultOf(job: Job, simulated: Simulated & Partial<PreciseRuns>, build: Build): Promise<Result> {
+  const { scenario, args, jobs, plugins, signal } = job;
+  const { runs, interrupted, precision, planned = scenario.runs } = simulated;
+  const overrides = precision
+    ? [...job.values.filter((value) => !value.startsWith('runs=')), `runs=${planned}`]
+    : job.values;
+  const context = { ...build, interrupted, text: job.source.text, overrides, plugins: job.used };
+  const assemble = (finished: readonly FinishedRun[]): Result => ({
+    ...assembleResult({ ...scenario, runs: planned }, finished, context),
+    ...(precision && { precision }),
+  });
+  const result = assemble(runs);
+  const plan = args.autoRareEvents !== false && args.skip && !interrupted ? planCycles(scenario, result) : undefined;
+  if (plan === undefined) return result;
+  const progress = createProgress(`${job.label}, rare events`, plan.seeds.length);
+  const options = { jobs, plugins, signal, onProgress: progress.update };
+  return assemble(await addRareEvents(runs, scenario, plan, options).finally(progress.end));
 }
 
 /** This call, for one of its runs. */

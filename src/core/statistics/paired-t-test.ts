@@ -3,9 +3,12 @@
  * Source: "Student", "The Probable Error of a Mean", Biometrika 6 (1908); Casella and Berger, "Statistical Inference"
  * (2002), §8.3. It supposes differences that are roughly normal, which averages over long runs are.
  *
- * Differences that are all the same have no spread to hold their mean against, and t would be infinite for two of them
- * as for a thousand. There the exact sign test stands in, which supposes nothing: n equal signs have a chance of 2^(1−n).
+ * Differences that are all the same have no spread, and t would be infinite. They can be the same by chance if the metric moves
+ * in steps, such as a count. So the test takes one step as their standard deviation: a difference of many steps is significant
+ * with two pairs, and one of a single step is not. The exact sign test, by which n equal signs have a chance of 2^(1−n), is
+ * used where it gives a smaller value. Neither is ever below the t-test's own value of 0, so the test keeps its level.
  */
+import { normalSurvival } from '../maths/normal-survival.ts';
 import { studentTTails } from '../maths/student-t-tails.ts';
 import { createRunningMoments } from './running-moments.ts';
 
@@ -16,13 +19,17 @@ export interface PairedTest {
   readonly p: number;
 }
 
-export function pairedTTest(differences: readonly number[]): PairedTest {
+/** `step` is the resolution of the differences. Without it, equal differences get the sign test alone. */
+export function pairedTTest(differences: readonly number[], step = Infinity): PairedTest {
   const moments = createRunningMoments();
   for (const difference of differences) moments.record(difference);
   const { count, mean, standardDeviation } = moments;
   if (count < 2) return { t: Number.NaN, p: 1 };
   if (mean === 0) return { t: 0, p: 1 };
-  if (standardDeviation === 0) return { t: mean < 0 ? -Infinity : Infinity, p: chanceOfEqualSigns(count) };
+  if (standardDeviation === 0) {
+    const bySteps = 2 * normalSurvival((Math.abs(mean) * Math.sqrt(count)) / step);
+    return { t: mean < 0 ? -Infinity : Infinity, p: Math.min(bySteps, chanceOfEqualSigns(count)) };
+  }
   const t = (mean * Math.sqrt(count)) / standardDeviation;
   return { t, p: studentTTails(t, count - 1) };
 }

@@ -42,9 +42,9 @@ export interface IntervalContext {
   readonly survey: (measure: AvailabilityMeasure, seeds: readonly number[]) => FaultSurvey | undefined;
 }
 
-/** For runs whose scenario is not known: only their incidents count. */
+/** For runs whose scenario is not known: they are taken for repetitions of one experiment. */
 export const NO_SCENARIO: IntervalContext = {
-  randomFaults: true,
+  randomFaults: false,
   probeShare: 0,
   unnoticedShare: 0,
   survey: () => undefined,

@@ -52,7 +52,8 @@ export function observedInterval(
 
 /** The smallest change of a run's availability: one probe, or one request. */
 function stepOf({ measure, runs }: MeasuredLosses, { probeShare }: IntervalContext): number {
-  return measure === 'time' ? probeShare : runs.length / Math.max(1, total(runs.map(({ requests }) => requests)));
+  const requests = total(runs.map((run) => run.requests));
+  return measure === 'time' || requests === 0 ? probeShare : runs.length / requests;
 }
 
 /**

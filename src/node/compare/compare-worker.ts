@@ -1,6 +1,7 @@
 /** A thread of a comparison: one run a task, and only its figures back. */
 import { performance } from 'node:perf_hooks';
 import { runMetrics } from '../../compare/run-metrics.ts';
+import { type IncidentSizes, runLosses } from '../../measure/intervals/run-losses.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { runScenario } from '../../simulation/run-scenario.ts';
 import { ensureRoomOffHeap } from '../memory.ts';
@@ -16,6 +17,7 @@ export interface CompareTask {
 export interface CompareAnswer {
   /** Of `compare/run-metrics.ts`. */
   readonly metrics: Readonly<Record<string, number>>;
+  readonly incidents?: IncidentSizes;
   readonly wallSeconds: number;
 }
 
@@ -32,5 +34,9 @@ serveTasks(({ scenario, seed, skip }: CompareTask, watch: TaskWatch): CompareAns
     },
   });
   if (result === undefined) return undefined;
-  return { metrics: runMetrics(result), wallSeconds: (performance.now() - begin) / 1000 };
+  return {
+    metrics: runMetrics(result),
+    incidents: runLosses(result).incidents,
+    wallSeconds: (performance.now() - begin) / 1000,
+  };
 });

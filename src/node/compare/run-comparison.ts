@@ -62,7 +62,7 @@ export async function runComparison(options: RunComparisonOptions): Promise<RanC
     });
     const finished = runs.length;
     if (finished === 0) return { comparison: undefined, finished, needed };
-    const comparison = assembleComparison(runs, { ...context, interrupted });
+    const comparison = assembleComparison(runs, { ...context, scenarios, interrupted });
     const enough = until === undefined || comparison.until?.reached === true || seeds >= until.most;
     if (enough || interrupted || !isMeasured(comparison, until.metric)) return { comparison, finished, needed };
     seeds = nextLook(seeds, until.most);

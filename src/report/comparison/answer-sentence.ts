@@ -3,7 +3,7 @@
  * or that no difference was found and what more seeds would show. What speaks against it follows: an expectation that the
  * best misses, or another metric by which it is not. No difference is claimed that is not told (see `find-answer.ts`).
  */
-import type { Comparison, MetricInfo } from '../../compare/comparison.ts';
+import type { Comparison, MetricInfo, PairedDifference } from '../../compare/comparison.ts';
 import { type Answer, findAnswers } from '../../compare/find-answer.ts';
 import { UNBROKEN } from '../../compare/judge-expectations.ts';
 import { formatCount, formatFigure, formatSpread } from '../format.ts';
@@ -56,11 +56,12 @@ function claim(
   begins: boolean,
 ): { readonly text: string; readonly where: string } {
   const { axes, metrics } = comparison;
-  const { axis, rankings, unbeaten, told, same, ranked, winner, clear } = answer;
+  const { axis, rankings, unbeaten, told, lead, same, ranked, winner, clear } = answer;
   const own = (text: string): string => (begins ? text[0].toUpperCase() + text.slice(1) : text);
   const info = metrics[answer.metric];
   const metric = plain(info.name, 2 * NAME_MAX);
   if (same) return { text: `${metric} is the same in every variant`, where: '' };
+  if (told === undefined && lead !== undefined) return { text: leadClaim(comparison, answer, lead), where: '' };
   if (told === undefined) return { text: `${own('no difference found')} in ${metric}`, where: '' };
   if (!ranked) return { text: `${metric} differs with ${plain(axes[axis].label, NAME_MAX)}`, where: '' };
   const { runs } = told.difference;
@@ -90,6 +91,15 @@ function claim(
   return { text: `${who} ${beaten.length === 1 ? 'is' : 'are'} beaten in ${metric}`, where: any };
 }
 
+/** A difference that every seed shows is worth saying, even where the seeds are too few for the test. */
+function leadClaim(comparison: Comparison, { metric, axis }: Answer, { a, b, difference }: PairedDifference): string {
+  const info = comparison.metrics[metric];
+  const [first, second] = [a, b].map((variant) => nameOf(comparison, axis, comparison.variants[variant].at[axis]));
+  const direction = `${difference.mean > 0 ? 'higher' : 'lower'} ${plain(info.name, 2 * NAME_MAX)}`;
+  const seeds = difference.runs === 2 ? 'both seeds' : `all ${difference.runs} seeds`;
+  return `${first} has a ${direction} than ${second} with ${seeds}, by ${size(info, difference.mean)} on average, which is not significant yet`;
+}
+
 /** What weighs more than any metric: a broken invariant, or an expectation that the best misses, or all. */
 function missed(comparison: Comparison, { axis, unbeaten, told, ranked, winner, clear }: Answer): string | undefined {
   const { expectations, variants } = comparison;
@@ -113,7 +123,7 @@ function missed(comparison: Comparison, { axis, unbeaten, told, ranked, winner, 
 /** What stands behind a claim that nothing speaks against. */
 function detail(
   comparison: Comparison,
-  { metric, axis, rankings, unbeaten, told, ranked, winner, more }: Answer,
+  { metric, axis, rankings, unbeaten, told, lead, ranked, winner, more }: Answer,
 ): string {
   const { variants, metrics } = comparison;
   const info = metrics[metric];
@@ -135,7 +145,7 @@ function detail(
   }
   if (more === undefined) return '';
   const seeds = `${formatCount(more.seeds, ' ')} more ${more.seeds === 1 ? 'seed' : 'seeds'}`;
-  return `; ${seeds} would show ${told === undefined ? 'one' : 'a difference'} of ${size(info, more.difference)}`;
+  return `; ${seeds} would show ${(told ?? lead) === undefined ? 'one' : 'a difference'} of ${size(info, more.difference)}`;
 }
 
 /** Percentage points in plain words. */

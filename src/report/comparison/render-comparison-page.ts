@@ -16,7 +16,14 @@ import { differencesChart, mainChart, tradeOffChart } from './comparison-charts.
 import { COMPARISON_SCRIPT } from './comparison-script.ts';
 import { COMPARISON_STYLE } from './comparison-style.ts';
 import { type PageData, pageData } from './page-data.ts';
-import { answeredSentence, countVariants, judgedSentence, missedSentences, pairingSentence } from './sentences.ts';
+import {
+  answeredSentence,
+  countVariants,
+  judgedSentence,
+  missedSentences,
+  pairingSentence,
+  withheldVariantNotes,
+} from './sentences.ts';
 import { rankingTable, valuesTable } from './tables.ts';
 import { comparisonTemplates } from './templates.ts';
 import { usualMetric, usualRanking, usualTradeOff, usualView, type View } from './usual-view.ts';
@@ -48,7 +55,7 @@ export async function renderComparisonPage(comparison: Comparison, options: Comp
     title: scenario.name,
     style: PAGE_STYLE + COMPARISON_STYLE,
     content: html`${header(comparison)}
-${await mainSection(data, first, mainChart(data, metric, templates))}
+${await mainSection(comparison, data, first, mainChart(data, metric, templates))}
 ${textSection(comparison)}
 ${await rankingSection(comparison, data, metric, differencesChart(data, metric, templates))}
 ${await tradeOffSection(comparison, data, tradeOffChart(comparison, data, templates))}
@@ -83,7 +90,7 @@ function header(comparison: Comparison): Html {
   return html`<header><p class="eyebrow">fivenines ${version}, a comparison</p>
 <h1>${scenario.name}</h1>
 <p class="answer">${answerSentence(comparison)}</p>
-${missedSentences(comparison).map((sentence) => html`<p class="bad">${sentence}</p>`)}
+${missedSentences(comparison).map((sentence) => html`<p class="bad">${sentence}</p>`)}${withheldVariantNotes(comparison).map(({ text, isWarning }) => html`<p class="${isWarning ? 'warning' : 'quiet'}">${text}</p>`)}
 <p class="quiet">${countVariants(comparison)}, with the same arrivals and faults.${interrupted && html` <strong class="bad">Interrupted: some runs are missing.</strong>`}${
     until !== undefined &&
     html` ${until.reached ? 'Every' : 'Not every'} interval of ${until.metric} is at most ± ${formatFigure(unit, until.halfWidth)}.`
@@ -105,14 +112,25 @@ const paragraphs = (text: string): Html[] =>
     .filter((part) => part !== '')
     .map((part) => html`<p>${part.replace(/\s+/g, ' ')}</p>`);
 
-async function mainSection(data: PageData, view: View, chart: Chart | undefined): Promise<Html> {
+/** Scripted faults say nothing about a year. */
+const isOffered = ({ scenario, metrics }: Comparison, metric: number): boolean =>
+  metrics[metric].asked || !(scenario.scripted && metrics[metric].name.endsWith('.downtimeSecondsPerYear'));
+
+async function mainSection(
+  comparison: Comparison,
+  data: PageData,
+  view: View,
+  chart: Chart | undefined,
+): Promise<Html> {
   if (chart === undefined)
     return html`<section><h2>Comparison</h2><p>Nothing that was asked for was measured.</p></section>`;
   const live = data.axes.flatMap(({ label, texts }, value) => (texts.length > 1 ? [{ value, text: label }] : []));
-  const metrics = data.metrics.map(({ name, asked }, value) => ({
-    value,
-    text: asked ? name : `${name} (not ranked)`,
-  }));
+  const metrics = data.metrics
+    .map(({ name, asked }, value) => ({
+      value,
+      text: asked ? name : `${name} (not ranked)`,
+    }))
+    .filter(({ value }) => isOffered(comparison, value));
   const figure = await renderFigure(chart);
   return html`<section class="first"><h2>Comparison</h2>
 <div class="legend" id="shown" role="group" aria-label="in colour"></div>
@@ -165,7 +183,9 @@ async function tradeOffSection(
 ): Promise<Html | undefined> {
   const usual = usualTradeOff(comparison, data, usualView(data, 0).at);
   if (usual === undefined || chart === undefined) return undefined;
-  const metrics = data.metrics.map(({ name }, value) => ({ value, text: name }));
+  const metrics = data.metrics
+    .map(({ name }, value) => ({ value, text: name }))
+    .filter(({ value }) => isOffered(comparison, value));
   const live = data.axes.flatMap(({ label, texts }, value) => (texts.length > 1 ? [{ value, text: label }] : []));
   const figure = await renderFigure(chart);
   return html`<section><h2>Trade-off</h2>

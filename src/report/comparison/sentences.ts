@@ -2,6 +2,7 @@
 import type { Comparison, Ranking } from '../../compare/comparison.ts';
 import { formatCount } from '../../core/units/format-quantity.ts';
 import { formatFigure } from '../format.ts';
+import { type IntervalNote, withheldSentences } from '../interval-messages.ts';
 
 /** `4 variants, 3 seeds each`; after an interruption `4 variants, 2 to 3 seeds each`. */
 export function countVariants({ variants }: Pick<Comparison, 'variants'>): string {
@@ -46,16 +47,38 @@ export function answeredSentence({ metrics, variants }: Pick<Comparison, 'metric
 /** More would be a list that nobody reads. */
 const NAMES_MAX = 3;
 
-/** Which variants miss what the file expects: a sentence for each expectation that one of them misses. */
+/** Which variants miss what the file expects, or leave it undecided: a sentence for each such expectation. */
 export const missedSentences = ({ expectations, variants }: Comparison): string[] =>
-  expectations
-    .filter(({ missedBy }) => missedBy.length > 0)
-    .map(({ expression, missedBy }) => {
-      if (missedBy.length === variants.length) return `${expression} is missed by every variant.`;
-      const names = missedBy.slice(0, NAMES_MAX).map((variant) => variants[variant].name);
-      const more = missedBy.length - names.length;
-      return `${expression} is missed by ${[...names, ...(more > 0 ? [`${more} more`] : [])].join('; ')}.`;
-    });
+  expectations.flatMap(({ expression, missedBy, undecidedBy = [] }) => [
+    ...(missedBy.length > 0 ? [`${expression} is missed by ${variantNames(variants, missedBy)}.`] : []),
+    ...(undecidedBy.length > 0 ? [`${expression} is undecided for ${variantNames(variants, undecidedBy)}.`] : []),
+  ]);
+
+function variantNames(variants: Comparison['variants'], some: readonly number[]): string {
+  if (some.length === variants.length) return 'every variant';
+  const names = some.slice(0, NAMES_MAX).map((variant) => variants[variant].name);
+  const more = some.length - names.length;
+  return [...names, ...(more > 0 ? [`${more} more`] : [])].join('; ');
+}
+
+/** Why variants have no interval for the first availability that was asked for: a note for each reason, with its worst case. */
+export function withheldVariantNotes({ metrics, variants, expectations }: Comparison): IntervalNote[] {
+  const isOpen = (name: string): boolean =>
+    expectations.some((each) => each.undecidedBy && each.expression.startsWith(name));
+  const metric = metrics.findIndex(
+    ({ name, asked }, at) => (asked || isOpen(name)) && variants.some(({ means }) => means[at]?.withheld !== undefined),
+  );
+  const withheldOf = (variant: number) => variants[variant].means[metric]?.withheld;
+  return (['unvisited-states', 'few-incidents', 'no-incident'] as const).flatMap((reason) => {
+    const some = [...variants.keys()].filter((variant) => withheldOf(variant)?.reason === reason);
+    if (some.length === 0) return [];
+    const worst = some.reduce((a, b) => ((withheldOf(b)?.moreRuns ?? 0) > (withheldOf(a)?.moreRuns ?? 0) ? b : a));
+    const example = some.length > 1 && reason !== 'no-incident' ? [`For example ${variants[worst].name}:`] : [];
+    const sentences = [...example, ...withheldSentences(variants[worst].means[metric] ?? {})];
+    const text = `${metrics[metric].name} has no interval for ${variantNames(variants, some)}. ${sentences.join(' ')}`;
+    return [{ text, isWarning: reason === 'unvisited-states' }];
+  });
+}
 
 const REDUCTION_WORTH_SAYING = 1.1;
 

@@ -13,6 +13,7 @@ import {
   judgedSentence,
   missedSentences,
   pairingSentence,
+  withheldVariantNotes,
 } from '../comparison/sentences.ts';
 import { formatFigure, formatMargin } from '../format.ts';
 import { type Alignment, align, createPaint, type Paint, plain, wrap } from './typeset.ts';
@@ -40,6 +41,9 @@ export function renderComparison(comparison: Comparison, { color, width }: Compa
       `${paint('bold', plain(scenario.name, width - 12))}${state}`,
       ...wrap(answerSentence(comparison), width),
       ...missedSentences(comparison).flatMap((sentence) => wrap(plain(sentence, 400), width)),
+      ...withheldVariantNotes(comparison).flatMap(({ text, isWarning }) =>
+        wrap(plain(text, 800), width).map((line) => paint(isWarning ? 'yellow' : 'dim', line)),
+      ),
       paint('dim', countVariants(comparison)),
     ],
   ];

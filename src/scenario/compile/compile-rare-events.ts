@@ -9,7 +9,7 @@ import type { ServiceSpec } from '../../services/service.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import type { RareEventsDraft } from '../format/rare-events-shape.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import type { RareEventsSpec } from '../scenario.ts';
+import type { RareEventsSpec, Scenario } from '../scenario.ts';
 import { sentences } from '../sentences.ts';
 import { nameOfFault, type PlacedFault } from './compile-faults.ts';
 
@@ -17,6 +17,14 @@ import { nameOfFault, type PlacedFault } from './compile-faults.ts';
 const isSteady = (client: ClientSpec): boolean =>
   client.kind === 'probe' ||
   (client.kind === 'open' && (client.arrivals.kind === 'constant' || client.arrivals.kind === 'poisson'));
+
+/** Whether `compileRareEvents` would accept the scenario. */
+export const allowsRareEvents = ({ services, clients, faults }: Scenario): boolean =>
+  services.every(({ kind }) => kind === 'replicated-store') &&
+  clients.some(({ kind }) => kind === 'probe') &&
+  clients.every(isSteady) &&
+  faults.length > 0 &&
+  faults.every((fault) => memoryOfFault(fault) === undefined);
 
 /** `clients` is undefined where they are not known. */
 export const compileRareEvents = (

@@ -58,6 +58,25 @@ describe('the answer of a comparison', () => {
     );
   });
 
+  it.each([2, 3, 5])('names a winner that is ahead by the same large amount with each of %i seeds', (count) => {
+    const axes = [{ path: 'services.web.balancer', values: ['a', 'b', 'c', 'd', 'e', 'f'] }];
+    const rows = [0.97, 0.77, 0.57, 0.37, 0.27, 0.17].map((time) => Array(count).fill({ 'availability.time': time }));
+    expect(answer(rows, { axes, metrics: ['availability.time'] })).toMatch(
+      /^a has the highest availability\.time: 97 %, 20 points/,
+    );
+  });
+
+  it('says who is ahead with every seed, even if the seeds are too few for the test', () => {
+    const axes = [{ path: 'services.web.balancer', values: ['a', 'b'] }];
+    const rows = [
+      [0.97, 0.95],
+      [0.77, 0.65],
+    ].map((row) => row.map((time) => ({ 'availability.time': time })));
+    expect(answer(rows, { axes, metrics: ['availability.time'] })).toMatch(
+      /^a has a higher availability\.time than b with both seeds, by 25 points on average, which is not significant yet; \d+ more seeds/,
+    );
+  });
+
   it('says so where nothing differs at all, whatever the number of seeds', () => {
     expect(answer([slow, slow, slow])).toMatch(/^Nothing measured differs between the variants/);
     expect(answer([[1], [1], [1]])).toMatch(/^Nothing measured differs/);
@@ -196,7 +215,8 @@ describe('the answer of a comparison', () => {
           expect(ofBest).toHaveLength(values.length - 1);
           expect(ofBest.every(excludesZero)).toBe(true);
         }
-        if (text.startsWith('No difference')) expect(pairs.some(({ distinguishable }) => distinguishable)).toBe(false);
+        if (/^No difference|not significant yet/.test(text))
+          expect(pairs.some(({ distinguishable }) => distinguishable)).toBe(false);
         else if (!/^Nothing measured|the same in every/.test(text)) expect(pairs.some(excludesZero)).toBe(true);
         if (found.more !== undefined) {
           const { seeds: further, difference } = found.more;

@@ -61,7 +61,7 @@ gains little here.
     const axes = [...CONTEXT.axes, { path: 'clients.web.rate', values: ['1/s', '2/s', '3/s', '4/s', '5/s'] }];
     const rows = Array.from({ length: 20 }, (_, i) => [i, i + 1, i + 3, i + 7]);
     const text = renderComparison(assembleComparison(runsOf(rows), { ...CONTEXT, axes, interrupted: true }), STYLE);
-    expect(text).toMatch(/^Four balancers {2}interrupted\nNo difference [\s\S]*?\n20 variants/);
+    expect(text).toMatch(/^Four balancers {2}interrupted\nrandom has the lowest [\s\S]*?\n20 variants/);
     expect(text.match(/at rate=.*\n.*balancer/g)?.map((lines) => lines.replace(/ +/g, ' '))).toEqual([
       'at rate=1/s\n by balancer',
       'at rate=3/s\n by balancer',

@@ -1,0 +1,53 @@
+/** The options of `run --precision`, and its progress messages. */
+import type { PrecisionGoal } from '../node/simulate-to-precision.ts';
+import { RUNS_MAX } from '../scenario/format/scenario-shape.ts';
+import { UsageError } from './exit.ts';
+import { last, wholeNumber } from './options.ts';
+
+export interface PrecisionArguments {
+  precision?: string | string[];
+  maxRuns?: string | string[];
+}
+
+const USUAL_MAX_RUNS = 1000;
+
+export const PRECISION_OPTIONS = {
+  precision: { string: true, describe: 'Add runs until the number of nines is known to within this, such as 0.1' },
+  'max-runs': { string: true, describe: `Runs at which --precision gives up, with exit code 3 [${USUAL_MAX_RUNS}]` },
+} as const;
+
+/** `conflicts` says which of the options that cannot be combined with `--precision` were given. */
+export function readPrecision(
+  args: PrecisionArguments,
+  runs: number | undefined,
+  conflicts: Readonly<Record<string, boolean>>,
+): PrecisionGoal | undefined {
+  const text = last(args.precision);
+  const limit = wholeNumber('max-runs', last(args.maxRuns), 2, RUNS_MAX);
+  if (text === undefined) {
+    if (limit !== undefined) throw new UsageError('--max-runs is for --precision');
+    return undefined;
+  }
+  const wanted = /^(\d+\.?\d*|\.\d+)(e-?\d+)?$/.test(text) ? Number(text) : 0;
+  if (!(wanted > 0 && wanted < Infinity)) {
+    throw new UsageError(`--precision takes a positive number of nines, such as 0.1, not "${text}"`);
+  }
+  const [conflict] = Object.keys(conflicts).filter((option) => conflicts[option]);
+  if (conflict !== undefined) {
+    throw new UsageError(
+      `--precision cannot be combined with ${conflict}, which needs a fixed number of runs: use --runs instead`,
+    );
+  }
+  const maxRuns = limit ?? USUAL_MAX_RUNS;
+  if (runs !== undefined && runs > maxRuns) {
+    throw new UsageError(
+      `--precision gives up at ${maxRuns} runs, before --runs ${runs}: raise the limit with --max-runs`,
+    );
+  }
+  return { wanted, maxRuns };
+}
+
+export function sayLook(runs: number, achieved: number | null, next: number): string {
+  const state = achieved === null ? 'not bounded yet' : `known to ±${Number(achieved.toPrecision(2))}`;
+  return `after ${runs} run${runs === 1 ? '' : 's'} the number of nines is ${state}; continuing to ${next} runs`;
+}

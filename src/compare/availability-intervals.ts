@@ -1,0 +1,83 @@
+/** The availabilities of one variant, with the same confidence intervals that `run` reports. */
+import { downtimeSecondsPerYear } from '../core/statistics/nines.ts';
+import { estimateAvailability } from '../measure/intervals/estimate-availability.ts';
+import { NO_SCENARIO } from '../measure/intervals/fault-survey.ts';
+import { AVAILABILITY_MEASURES, type RunLosses } from '../measure/intervals/run-losses.ts';
+import type { AvailabilityEstimate } from '../measure/result.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { measureOfMetric } from '../simulation/expectation.ts';
+import { intervalContext } from '../simulation/fault-schedule/interval-context.ts';
+import type { ComparedRun } from './assemble-comparison.ts';
+import type { Interval } from './comparison.ts';
+
+/** Undefined for a metric that is no availability, or that no run measured. */
+export type EstimateOfMetric = (metric: string) => AvailabilityEstimate | undefined;
+
+/** `runs` are those of one variant, ordered by seed. */
+export function availabilitiesOf(scenario: Scenario | undefined, runs: readonly ComparedRun[]): EstimateOfMetric {
+  const context = scenario === undefined ? NO_SCENARIO : intervalContext(scenario, meanRepairSeconds(runs));
+  const losses = runs.map(lossesOf);
+  const estimates = new Map(AVAILABILITY_MEASURES.map((each) => [each, estimateAvailability(each, losses, context)]));
+  return (metric) => {
+    const measure = measureOfMetric(metric);
+    return measure && estimates.get(measure);
+  };
+}
+
+/** `interval` is Student's interval of `metric`, which is an availability or its yearly downtime. */
+export function withEstimate(metric: string, interval: Interval, estimate: AvailabilityEstimate): Interval {
+  const { ci95, withheld, unvisitedStates, corrected } = estimate;
+  if (!metric.endsWith('.downtimeSecondsPerYear')) {
+    return {
+      ...interval,
+      ci95,
+      ...(withheld && { withheld }),
+      ...(unvisitedStates && { unvisitedStates }),
+      ...(corrected && { corrected }),
+    };
+  }
+  return { ...interval, ci95: ci95 && [downtimeSecondsPerYear(ci95[1]), downtimeSecondsPerYear(ci95[0])] };
+}
+
+/** The smallest change of an availability in one run: one probe, or one request. Undefined for other metrics. */
+export function stepOf(
+  metric: string,
+  scenarios: readonly Scenario[] = [],
+  runs: readonly ComparedRun[],
+): number | undefined {
+  if (metric === 'availability.time' && scenarios.length > 0) {
+    return scenarios.reduce((most, scenario) => Math.max(most, intervalContext(scenario).probeShare), 0);
+  }
+  if (metric !== 'availability.requests') return undefined;
+  return (
+    runs.reduce(
+      (most, { metrics }) => Math.max(most, 1 / (metrics['availability.requests.attempted'] || Infinity)),
+      0,
+    ) || undefined
+  );
+}
+
+function lossesOf({ seed, metrics, incidents }: ComparedRun): RunLosses {
+  const requests = (count: string): number => metrics[`availability.requests.${count}`] ?? 0;
+  return {
+    seed,
+    availability: {
+      time: metrics['availability.time'],
+      requests: metrics['availability.requests'],
+      userUptime: metrics['availability.userUptime'],
+    },
+    incidents: incidents ?? { count: 0, sum: 0, squares: 0, largest: 0 },
+    requests: requests('attempted'),
+    lostRequests: requests('failed') + requests('unknown'),
+  };
+}
+
+function meanRepairSeconds(runs: readonly ComparedRun[]): number {
+  let [seconds, repairs] = [0, 0];
+  for (const { metrics } of runs) {
+    const count = metrics['repair.timeToRepair.count'] ?? 0;
+    seconds += count * (metrics['repair.timeToRepair.mean'] ?? 0);
+    repairs += count;
+  }
+  return repairs === 0 ? 0 : seconds / repairs;
+}
