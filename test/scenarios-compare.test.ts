@@ -363,7 +363,9 @@ describe('failure detectors', () => {
     ].map((detector) => measure('failure-detectors', { 'services.members.detector': detector, duration: '5min' }));
     expect(quick[KNOWN]).toBeLessThan(2);
     expect(quick[FALSE]).toBeGreaterThan(200);
-    expect([patient, phi, swim].map((figures) => figures[FALSE])).toEqual([0, 0, 0]);
+    expect([patient, swim].map((figures) => figures[FALSE])).toEqual([0, 0]);
+    // φ convicts after four lost round trips in a row: 108 pairs × 300 s × (1 − 0.95²)⁴ = 2.9 times in a run.
+    expect(phi[FALSE]).toBeLessThan(3 * 2.9);
     expect(phi[KNOWN]).toBeLessThan(0.7 * patient[KNOWN]);
     expect(swim['detection.members.messages']).toBeLessThan(0.5 * phi['detection.members.messages']);
   });
