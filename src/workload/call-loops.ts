@@ -89,6 +89,9 @@ export interface ClosedLoop {
   completed(user: number): void;
 }
 
+/** The pause of a caller whose calls take no time at all: 1 ms, the lower limit of other intervals. */
+const SPIN_PAUSE: Micros = 1000;
+
 /** Callers are dealt out to the machines in turn; caller j acts for user j modulo `users`. */
 export function startClosedLoop(
   kernel: Kernel,
@@ -99,8 +102,15 @@ export function startClosedLoop(
 ): ClosedLoop {
   const random = randomStream(seed, `think/${client}/${zone}`);
   const due = kernel.register(call, { name: `call of ${client} in ${zone}` });
+  let instant = Number.NEGATIVE_INFINITY;
+  let completedInInstant = 0;
   const completed = (user: number): void => {
-    kernel.at(kernel.now + think.sample(random), PRIORITY.workload, due, user);
+    const { now } = kernel;
+    completedInInstant = now === instant ? completedInInstant + 1 : 1;
+    instant = now;
+    // Callers complete again and again at one instant: calls and thinking take no time, and the clock would never advance.
+    const pause = completedInInstant > 2 * spec.concurrency ? SPIN_PAUSE : 0;
+    kernel.at(now + Math.max(pause, think.sample(random)), PRIORITY.workload, due, user);
   };
   for (let caller = index; caller < spec.concurrency; caller += count) completed(caller % spec.users);
   return { completed };
