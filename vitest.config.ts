@@ -1,8 +1,9 @@
 import { availableParallelism } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
-import { defineConfig, type Plugin } from 'vitest/config';
+import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { ENGINE_FLAGS } from './src/node/tune-engine.ts';
+import { affectedTests } from './test/affected-tests.ts';
 
 /**
  * Tests that change what the others in their process would see: they register algorithms, watch functions of Node, or plug
@@ -15,6 +16,11 @@ const ALONE = [
   'test/services/broken-algorithms.test.ts',
   'test/services/pool/caller/{laws,in-a-pool}.test.ts',
   'test/testing/laws.test.ts',
+];
+/** `--mode unit`: the folders that test one part at a time. The others run whole services, hunts, processes or browsers. */
+const UNIT = [
+  'test/{core,algorithms,kernel,measure,verify,cluster,faults,workload,scenario,compare}/**/*.test.ts',
+  'test/architecture.test.ts',
 ];
 /** They take longest, in this order, and begin first: a new machine knows no lengths, and one that began last would be waited for alone. */
 const LONGEST = [
@@ -41,11 +47,12 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-const [SRC, DIST] = ['src', 'dist'].map((name) => join(import.meta.dirname, name));
+const ROOT = import.meta.dirname;
+const [SRC, DIST] = ['src', 'dist'].map((name) => join(ROOT, name));
 
 /**
  * What tests import from src/, Node itself loads from dist/. In vitest's own modules every use of an import is a call of a getter,
- * and simulations take several times as long.
+ * and simulations take several times as long. Source maps lead stack traces and breakpoints back to src/.
  */
 const compiled: Plugin = {
   name: 'compiled',
@@ -75,19 +82,36 @@ const shared = {
   server: { deps: { external: [/\/dist\/.*\.js$/] } },
 };
 
-export default defineConfig({
+const project = (test: TestProjectInlineConfiguration['test']) => ({
+  plugins: [compiled],
+  test: { ...shared, ...test },
+});
+const together = (include: string[]) => project({ name: 'together', include, exclude: ALONE, isolate: false });
+
+export default defineConfig(({ mode }) => ({
+  // A rerun builds first, and that must not start another one.
+  server: { watch: { ignored: [`${DIST}/**`] } },
   test: {
     // One more than there are cores: many tests wait for processes, browsers and disks.
     maxWorkers: availableParallelism() + 1,
     globalSetup: 'test/prepare.ts',
-    forceRerunTriggers: [`${SRC}/**`],
-    sequence: { sequencer: LongestFirst },
-    projects: [
-      { plugins: [compiled], test: { ...shared, name: 'alone', include: ALONE } },
+    watchTriggerPatterns: [
       {
-        plugins: [compiled],
-        test: { ...shared, name: 'together', include: ['test/**/*.test.ts'], exclude: ALONE, isolate: false },
+        pattern: /\/src\//,
+        testsToRun: (file) => (resolve(file).startsWith(SRC) ? affectedTests(ROOT, resolve(file)) : undefined),
       },
     ],
+    coverage: {
+      provider: 'custom',
+      customProviderModule: 'test/coverage-provider.ts',
+      include: ['dist/**/*.js'],
+      exclude: ['dist/program/**'],
+      reporter: ['text-summary', 'html'],
+    },
+    sequence: { sequencer: LongestFirst },
+    projects:
+      mode === 'unit'
+        ? [together(UNIT)]
+        : [project({ name: 'alone', include: ALONE }), together(['test/**/*.test.ts'])],
   },
-});
+}));

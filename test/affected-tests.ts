@@ -1,0 +1,35 @@
+/**
+ * Which tests watch mode reruns after a change in src/. Vitest cannot tell: the tests load dist/ through Node, outside its
+ * module graph.
+ */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
+// @ts-expect-error: a plain module
+import { importsOf, reachable } from '../src/import-graph.mjs';
+
+/** A thread's module, named as it will be in dist/. */
+const THREAD = /new URL\('(\.[^']+)\.js', import\.meta\.url\)/g;
+/** Code that runs the bundled program or imports the package by its name. */
+const USES_BUNDLE = /program\/|from 'fivenines\b/;
+
+/** Absolute paths, in `changed` and in the result. A test that uses the bundle is affected by every change. */
+export function affectedTests(project: string, changed: string): string[] {
+  const users = new Map<string, string[]>();
+  const tests = modulesIn(join(project, 'test'));
+  for (const file of [...modulesIn(join(project, 'src')), ...modulesIn(join(project, 'bench')), ...tests]) {
+    for (const used of dependenciesOf(file, changed)) users.set(used, [...(users.get(used) ?? []), file]);
+  }
+  const affected: Set<string> = reachable([changed], (file: string) => users.get(file) ?? []);
+  return tests.filter((file) => file.endsWith('.test.ts') && affected.has(file));
+}
+
+function dependenciesOf(file: string, changed: string): string[] {
+  const text = readFileSync(file, 'utf8');
+  const threads = [...text.matchAll(THREAD)].map(([, name]) => resolve(dirname(file), `${name}.ts`));
+  return [...importsOf(file).filter(isAbsolute), ...threads, ...(USES_BUNDLE.test(text) ? [changed] : [])];
+}
+
+const modulesIn = (folder: string): string[] =>
+  (existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : [])
+    .filter((name) => /\.(ts|mjs)$/.test(name) && !/(^|[\\/])(dist|node_modules)[\\/]/.test(name))
+    .map((name) => join(folder, name));
