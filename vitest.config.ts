@@ -11,11 +11,11 @@ import { affectedTests } from './test/affected-tests.ts';
  */
 const ALONE = [
   'test/cli/{exit,tell-journal}.test.ts',
-  'test/explore/run-plan.test.ts',
+  'test/hunt/run-plan.test.ts',
   'test/node/{plugins,threads}/**/*.test.ts',
   'test/services/broken-algorithms.test.ts',
   'test/services/pool/caller/{laws,in-a-pool}.test.ts',
-  'test/testing/laws.test.ts',
+  'test/testing/conformance.test.ts',
 ];
 /** `--mode unit`: the folders that test one part at a time. The others run whole services, hunts, processes or browsers. */
 const UNIT = [

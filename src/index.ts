@@ -1,5 +1,5 @@
 /** The library: `import { parseScenario, runScenario } from 'fivenines'`. */
-export type { FaultKind, Strike } from './faults/fault-kind.ts';
+export type { FaultInjection, FaultKind, Strike } from './faults/fault-kind.ts';
 export type { Result, RunResult, Summary } from './measure/result.ts';
 export type { Plugin, PluginRegistries } from './node/plugins/plugin.ts';
 export { parseScenario } from './scenario/parse-scenario.ts';

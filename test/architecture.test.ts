@@ -19,7 +19,7 @@ const FLOORS: Record<string, number> = {
   simulation: 5.25,
   report: 6,
   compare: 5.5,
-  explore: 6.5,
+  hunt: 6.5,
   playground: 6.75,
   node: 7.5,
   testing: 7.75,

@@ -1,14 +1,15 @@
 /** A thread of `correct.ts`: one configuration a task. */
-import type { Upgrade } from '../../src/explore/hunt-space.ts';
-import { findHunted } from '../../src/explore/hunted-algorithm.ts';
-import type { LearntMessages } from '../../src/explore/learn-messages.ts';
+
+import type { DiscoveredMessages } from '../../src/hunt/discover-message-kinds.ts';
+import type { Upgrade } from '../../src/hunt/hunt-space.ts';
+import { findHunted } from '../../src/hunt/hunted-algorithm.ts';
 import { serveTasks } from '../../src/node/threads/serve-tasks.ts';
 import { type FalseReport, huntCorrect } from './hunt-correct.ts';
 
 export interface ConfigurationTask {
   readonly protocol: string;
   readonly upgrade?: Upgrade;
-  readonly messages: LearntMessages;
+  readonly messages: DiscoveredMessages;
   readonly seed: number;
   readonly runs: number;
 }

@@ -7,9 +7,9 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { consensusProtocols } from '../../src/algorithms/consensus/registry.ts';
-import { huntedAlgorithms } from '../../src/explore/hunted-algorithm.ts';
-import { learnMessages } from '../../src/explore/learn-messages.ts';
-import { workOff } from '../../src/node/threads/work-off.ts';
+import { discoverMessageKinds } from '../../src/hunt/discover-message-kinds.ts';
+import { huntedAlgorithms } from '../../src/hunt/hunted-algorithm.ts';
+import { runOnWorkers } from '../../src/node/threads/run-on-workers.ts';
 import { tuneEngine } from '../../src/node/tune-engine.ts';
 import type { ConfigurationTask } from './correct-worker.ts';
 import type { FalseReport } from './hunt-correct.ts';
@@ -48,7 +48,7 @@ async function hunt(name: string): Promise<number> {
   const before = consensusProtocols.get(name)?.succeeds?.of;
   const protocol = before ?? name;
   const upgrade = before === undefined ? {} : { upgrade: [before, name] as const };
-  const messages = learnMessages({ protocol, options: {}, beyond: false, ...upgrade });
+  const messages = discoverMessageKinds({ protocol, options: {}, beyond: false, ...upgrade });
   /** Those that wait for one before them. */
   const answers = new Map<number, readonly FalseReport[]>();
   let [next, told, wrong] = [first, first, 0];
@@ -68,7 +68,7 @@ async function hunt(name: string): Promise<number> {
     },
     isTTY ? ON_TERMINAL_MS : ELSEWHERE_MS,
   );
-  await workOff<number, ConfigurationTask, readonly FalseReport[]>({
+  await runOnWorkers<number, ConfigurationTask, readonly FalseReport[]>({
     module: new URL('./correct-worker.js', import.meta.url),
     threads: Math.min(Number(values.jobs), configurations),
     plugins: [],

@@ -2,14 +2,14 @@
 
 import type { ParameterValues } from '../../src/core/parameters.ts';
 import { randomStream } from '../../src/core/random/random-stream.ts';
-import { createCampaign } from '../../src/explore/campaign.ts';
-import { createDraw } from '../../src/explore/draw/draw.ts';
-import type { Finding } from '../../src/explore/finding.ts';
-import type { HuntSpace } from '../../src/explore/hunt-space.ts';
-import type { HuntedAlgorithm } from '../../src/explore/hunted-algorithm.ts';
-import type { LearntMessages } from '../../src/explore/learn-messages.ts';
-import { cook } from '../../src/explore/recipe.ts';
-import { runPlan } from '../../src/explore/run-plan.ts';
+import { createCampaign } from '../../src/hunt/campaign.ts';
+import type { DiscoveredMessages } from '../../src/hunt/discover-message-kinds.ts';
+import { createDraw } from '../../src/hunt/draw/draw.ts';
+import type { Finding } from '../../src/hunt/finding.ts';
+import type { HuntSpace } from '../../src/hunt/hunt-space.ts';
+import type { HuntedAlgorithm } from '../../src/hunt/hunted-algorithm.ts';
+import { buildPlan } from '../../src/hunt/plan-source.ts';
+import { runPlan } from '../../src/hunt/run-plan.ts';
 import { drawFixedOptions } from './draw-fixed-options.ts';
 
 export interface FalseReport extends Finding {
@@ -20,7 +20,7 @@ export interface FalseReport extends Finding {
 /** A campaign of `runs` runs, with options that are drawn from `seed`. A pure function of its arguments. */
 export function huntCorrect(
   protocol: HuntedAlgorithm,
-  more: LearntMessages & Pick<HuntSpace, 'upgrade'>,
+  more: DiscoveredMessages & Pick<HuntSpace, 'upgrade'>,
   seed: number,
   runs: number,
 ): readonly FalseReport[] {
@@ -31,7 +31,7 @@ export function huntCorrect(
   for (let run = 0; run < runs; run++) {
     const trial = campaign.next();
     if (trial === undefined) throw new Error('runs are proposed as soon as those before them are known');
-    const plan = cook(space, trial);
+    const plan = buildPlan(space, trial);
     const found = campaign.feed(trial, runPlan(plan), plan);
     reports.push(...found.map((finding) => ({ ...finding, options })));
   }

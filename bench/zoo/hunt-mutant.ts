@@ -2,8 +2,8 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { HuntSpace } from '../../src/explore/hunt-space.ts';
-import { learnMessages } from '../../src/explore/learn-messages.ts';
+import { discoverMessageKinds } from '../../src/hunt/discover-message-kinds.ts';
+import type { HuntSpace } from '../../src/hunt/hunt-space.ts';
 import type { huntAll } from '../../src/node/hunt/hunt-all.ts';
 import { projectRoot } from '../truth/project-root.ts';
 import { bundleMutant } from './bundle.ts';
@@ -46,7 +46,7 @@ function spaceOf({ protocol, upgrade }: Mutant): HuntSpace {
   let space = spaces.get(name);
   if (space === undefined) {
     const known = { options: {}, beyond: false, ...(upgrade ? { protocol: upgrade[0], upgrade } : { protocol }) };
-    space = { ...known, ...learnMessages(known) };
+    space = { ...known, ...discoverMessageKinds(known) };
     spaces.set(name, space);
   }
   return space;

@@ -85,7 +85,7 @@ const SAME_MS = 500;
 
 /**
  * Ctrl-C and SIGTERM. The first aborts the signal returned, so that what is finished is kept and said (runs that do not
- * stop are given up: `node/threads/work-off.ts`); a second ends the process at once. To be called before anything that
+ * stop are given up: `node/threads/run-on-workers.ts`); a second ends the process at once. To be called before anything that
  * takes time: until then both kill without a word.
  */
 export function interruptSignal(): AbortSignal {

@@ -2,7 +2,7 @@
 /** The entry point. It turns on Node's compile cache (Node 22 and later) and starts a thread before it loads the program. */
 import module from 'node:module';
 import { dirname } from 'node:path';
-import { startAhead } from '../node/threads/start-ahead.ts';
+import { prestartWorker } from '../node/threads/prestart-worker.ts';
 
 // Everybody on a machine may see how a program was called, but not with which password.
 if (process.argv.some((word) => /rediss?:\/\//i.test(word))) process.title = 'fivenines';
@@ -24,6 +24,6 @@ const THREADS = new Map([
 ]);
 const thread = THREADS.get(process.argv[2]);
 const simulatesHere = !process.argv.some((word) => /^(-h|--help|--queue)\b/.test(word));
-if (thread !== undefined && simulatesHere) startAhead(new URL(thread, import.meta.url));
+if (thread !== undefined && simulatesHere) prestartWorker(new URL(thread, import.meta.url));
 
 await import('./program.ts');

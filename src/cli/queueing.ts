@@ -1,7 +1,7 @@
 /** `--queue redis://…`, the same for every command that takes it: others do the work, and this process coordinates. */
 import { hostname } from 'node:os';
 import { join, resolve } from 'node:path';
-import { CANARY } from '../explore/canary.ts';
+import { CANARY } from '../hunt/canary.ts';
 import { type CampaignWork, campaignId, describePlugins, nameOfPiece } from '../node/queue/campaign.ts';
 import { type CampaignPage, openCampaignPage } from '../node/queue/campaign-page.ts';
 import { connectToQueue, type QueueConnection } from '../node/queue/connection.ts';

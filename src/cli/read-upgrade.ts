@@ -2,7 +2,7 @@
 import { consensusProtocols } from '../algorithms/consensus/registry.ts';
 import { nextVersionsOf } from '../algorithms/consensus/versions/lineage.ts';
 import { nearestName } from '../core/nearest-name.ts';
-import type { Upgrade } from '../explore/hunt-space.ts';
+import type { Upgrade } from '../hunt/hunt-space.ts';
 import { UsageError } from './exit.ts';
 
 /** Undefined where nothing is asked for. UsageError for what is no upgrade. */

@@ -5,15 +5,15 @@ import type { RandomStream } from '../core/random/random-stream.ts';
 import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Cause } from '../measure/incidents/causes.ts';
-import type { Holds } from './holds.ts';
+import type { OutageHolds } from './overlapping-outages.ts';
 
 /** Undoes a strike. Called once; the strike's pending `after` actions are dropped before it. */
 export type Heal = () => void;
 
 /** One occurrence of a fault, as its kind sees it. */
-export interface Strike {
+export interface FaultInjection {
   readonly cluster: ClusterControl;
-  readonly holds: Holds;
+  readonly holds: OutageHolds;
   /** Machines by group, disjoint, client machines included where the target has them (see `target.ts`). */
   readonly groups: readonly (readonly NodeId[])[];
   /** The servers among them, in order. */
@@ -27,6 +27,9 @@ export interface Strike {
   /** Ends every occurrence of the fault of that name, or of all faults if `name` is absent. */
   healNamed(name?: string): void;
 }
+
+/** @deprecated Use `FaultInjection`. */
+export type Strike = FaultInjection;
 
 export interface FaultKind {
   /** As written in scenario files: `slow-disk`. */
@@ -81,7 +84,7 @@ export interface FaultKind {
    */
   inert?(parameters: ParameterValues): boolean;
   /** Changes the world. Never called without servers (`nodes`) or with an empty first group (`groups`). */
-  strike(strike: Strike): Heal | undefined;
+  strike(strike: FaultInjection): Heal | undefined;
   /** As a person would say it, given the text of each group: `crash of n3`, `partition: zone a | rest`. */
   describe(groups: readonly string[], parameters: ParameterValues): string;
   /** When it ends by itself, if the scenario gives no length, microseconds after it struck. */

@@ -8,11 +8,11 @@ import type { RandomStream } from '../core/random/random-stream.ts';
 import type { Micros } from '../core/time.ts';
 import type { EventHandle } from '../kernel/event-queue.ts';
 import type { NodeId } from '../kernel/observation.ts';
-import type { Agenda } from './agenda.ts';
 import { describeGroup } from './describe-group.ts';
-import type { FaultKind, Heal, Strike } from './fault-kind.ts';
-import { createGrips, type Grips } from './grips.ts';
-import { createHolds } from './holds.ts';
+import type { FaultInjection, FaultKind, Heal } from './fault-kind.ts';
+import type { FaultTimers } from './fault-timers.ts';
+import { createOutageHolds } from './overlapping-outages.ts';
+import { createPerNodeUndo, type PerNodeUndo } from './per-node-undo.ts';
 import { resolveGroups } from './resolve-groups.ts';
 import type { Target } from './target.ts';
 import type { FaultWorld } from './world.ts';
@@ -32,7 +32,7 @@ export interface ActiveFault {
   readonly inert: boolean;
 }
 
-export interface PlannedStrike {
+export interface PlannedInjection {
   readonly name: string;
   readonly kind: FaultKind;
   readonly targets: readonly Target[];
@@ -51,7 +51,7 @@ export interface Occurrences {
    * The servers struck, or undefined if it misses: a target is nobody at the moment, or the fault has no end and still
    * holds the same machines (it would pile up for nothing).
    */
-  strike(attempt: PlannedStrike): { readonly servers: readonly NodeId[] } | undefined;
+  strike(attempt: PlannedInjection): { readonly servers: readonly NodeId[] } | undefined;
   active(): readonly ActiveFault[];
   /** Whether whatever is active changes nothing until it ends. */
   inert(): boolean;
@@ -64,7 +64,7 @@ interface Entry extends ActiveFault {
   /** Machines that it touches and that nobody has repaired since. */
   nodes: readonly NodeId[];
   readonly endedBy: FaultKind['endedBy'];
-  readonly grips: Grips;
+  readonly nodeUndo: PerNodeUndo;
   readonly over?: () => void;
   readonly groups: readonly (readonly NodeId[])[];
   readonly losesData?: true;
@@ -72,11 +72,11 @@ interface Entry extends ActiveFault {
   undo?: Heal;
 }
 
-export function createOccurrences(world: FaultWorld, agenda: Agenda): Occurrences {
+export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occurrences {
   const { kernel, trace, cluster } = world;
   const surroundings = { topology: cluster.topology, services: world.services };
   const servers = new Set(cluster.topology.nodes.filter(({ role }) => role !== 'client').map(({ id }) => id));
-  const holds = createHolds(cluster);
+  const holds = createOutageHolds(cluster);
   const entries = new Map<number, Entry>();
   let next = 0;
 
@@ -87,7 +87,7 @@ export function createOccurrences(world: FaultWorld, agenda: Agenda): Occurrence
 
   const end = (entry: Entry): void => {
     if (!entries.delete(entry.id)) return;
-    for (const timer of entry.timers) agenda.cancel(timer);
+    for (const timer of entry.timers) timers.cancel(timer);
     entry.undo?.();
     publish(entry, 'end');
     entry.over?.();
@@ -104,7 +104,7 @@ export function createOccurrences(world: FaultWorld, agenda: Agenda): Occurrence
     if (entry.nodes.length === 1) end(entry);
     else {
       entry.nodes = entry.nodes.filter((other) => other !== node);
-      entry.grips.letGo(node);
+      entry.nodeUndo.undoOn(node);
     }
   };
   /** What has an end is over by then, and not before, but for those that leave with their machine. */
@@ -125,9 +125,9 @@ export function createOccurrences(world: FaultWorld, agenda: Agenda): Occurrence
   };
 
   const afterFor =
-    (entry: Entry): Strike['after'] =>
+    (entry: Entry): FaultInjection['after'] =>
     (delay, action) => {
-      const timer = agenda.at(kernel.now + delay, entry.id, () => {
+      const timer = timers.at(kernel.now + delay, entry.id, () => {
         entry.timers.delete(timer);
         action();
       });
@@ -135,7 +135,7 @@ export function createOccurrences(world: FaultWorld, agenda: Agenda): Occurrence
     };
 
   /** When it will be over, if that is known; a length beyond exact time is for ever. */
-  const endTime = ({ kind, parameters, length }: PlannedStrike, struck: number): Micros | undefined => {
+  const endTime = ({ kind, parameters, length }: PlannedInjection, struck: number): Micros | undefined => {
     if (!kind.lasting) return kernel.now;
     const until = kernel.now + (length ?? kind.naturalLength?.(parameters, struck) ?? Number.POSITIVE_INFINITY);
     return until <= Number.MAX_SAFE_INTEGER ? until : undefined;
@@ -171,15 +171,15 @@ export function createOccurrences(world: FaultWorld, agenda: Agenda): Occurrence
         inert: kind.inert?.(parameters) ?? false,
         losesData: kind.losesData,
         endedBy: kind.endedBy,
-        grips: createGrips(cluster, holds),
+        nodeUndo: createPerNodeUndo(cluster, holds),
         over: attempt.over,
       };
       entries.set(entry.id, entry);
       publish(entry, 'start');
       const after = afterFor(entry);
       entry.undo = kind.strike({
-        cluster: entry.grips.cluster,
-        holds: entry.grips.holds,
+        cluster: entry.nodeUndo.cluster,
+        holds: entry.nodeUndo.holds,
         groups,
         servers: struck,
         parameters,

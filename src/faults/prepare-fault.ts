@@ -9,7 +9,7 @@ import { parseTarget } from './parse-target.ts';
 import { faultKinds } from './registry.ts';
 import { expandEach, type Surroundings } from './resolve-target.ts';
 import type { Target } from './target.ts';
-import { vocabularyOf } from './vocabulary-of.ts';
+import { targetVocabularyOf } from './target-vocabulary.ts';
 
 /** What has a schedule of its own: the whole fault, or one node, zone, … of `each …`. */
 export interface FaultMember {
@@ -38,7 +38,7 @@ const expandMembers = (targets: readonly Target[], surroundings: Surroundings): 
 export function prepareFault(
   spec: FaultSpec,
   surroundings: Surroundings,
-  vocabulary = vocabularyOf(surroundings),
+  vocabulary = targetVocabularyOf(surroundings),
 ): PreparedFault {
   const kind = faultKinds.get(spec.kind);
   if (kind === undefined) throw new RangeError(`fault ${spec.name}: unknown kind ${spec.kind}`);

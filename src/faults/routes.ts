@@ -2,8 +2,8 @@
 import type { ClusterControl, LinkImpairment } from '../cluster/control.ts';
 import type { Parameter } from '../core/parameters.ts';
 import type { NodeId } from '../kernel/observation.ts';
-import type { Heal, Strike } from './fault-kind.ts';
-import { onEach } from './on-each.ts';
+import { applyToEach } from './apply-to-each.ts';
+import type { FaultInjection, Heal } from './fault-kind.ts';
 import { read } from './parameter-values.ts';
 
 export interface Route {
@@ -35,7 +35,7 @@ export const betweenAll = (groups: readonly (readonly NodeId[])[]): Route[] =>
   groups.flatMap((a, index) => groups.slice(index + 1).flatMap((b) => betweenGroups(a, b)));
 
 /** What the machines of the first group send: to the second, or to everybody, their own group included. */
-export const sentBy = (cluster: ClusterControl, [first, second]: Strike['groups']): Route[] =>
+export const sentBy = (cluster: ClusterControl, [first, second]: FaultInjection['groups']): Route[] =>
   second === undefined
     ? first.map((node) => ({ from: [node], to: othersThan(cluster, [node]) }))
     : [{ from: first, to: second }];
@@ -44,7 +44,7 @@ export const sentBy = (cluster: ClusterControl, [first, second]: Strike['groups'
  * The links of a link fault. Two groups: the traffic between them. One group: all traffic to and from its machines,
  * among themselves too, but never a machine's traffic with itself. Each directed pair is covered once.
  */
-export function linkRoutes({ cluster, groups, parameters }: Strike): Route[] {
+export function linkRoutes({ cluster, groups, parameters }: FaultInjection): Route[] {
   const sent = sentBy(cluster, groups);
   if (read.boolean(parameters, 'oneWay')) return sent;
   const [first, second] = groups;
@@ -57,7 +57,7 @@ export const impairRoutes = (
   routes: readonly Route[],
   impairment: Omit<LinkImpairment, 'from' | 'to'>,
 ): Heal =>
-  onEach(
+  applyToEach(
     routes.filter(({ from, to }) => from.length > 0 && to.length > 0),
     (route) => cluster.impair({ ...route, ...impairment }),
   );

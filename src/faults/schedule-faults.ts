@@ -13,15 +13,15 @@
  */
 import type { MachineRepairs } from '../cluster/control.ts';
 import type { Micros } from '../core/time.ts';
-import { createAgenda } from './agenda.ts';
 import type { FaultSpec } from './fault.ts';
+import { createFaultTimers } from './fault-timers.ts';
 import { installFault } from './install-fault.ts';
-import { type ActiveFault, createOccurrences, type PlannedStrike } from './occurrences.ts';
+import { type ActiveFault, createOccurrences, type PlannedInjection } from './occurrences.ts';
 import { read } from './parameter-values.ts';
 import { prepareFault } from './prepare-fault.ts';
 import { faultKinds } from './registry.ts';
 import { createStreams } from './streams.ts';
-import { vocabularyOf } from './vocabulary-of.ts';
+import { targetVocabularyOf } from './target-vocabulary.ts';
 import type { FaultWorld } from './world.ts';
 
 export interface FaultEngine {
@@ -65,8 +65,8 @@ export function scheduleFaults(
   checkNames(faults);
   const { kernel, cluster, services, seed } = world;
   const { topology } = cluster;
-  const agenda = createAgenda(kernel);
-  const occurrences = createOccurrences(world, agenda);
+  const timers = createFaultTimers(kernel);
+  const occurrences = createOccurrences(world, timers);
   let stopped = false;
   let missed = 0;
 
@@ -77,18 +77,18 @@ export function scheduleFaults(
     start,
     end,
     at: (time: Micros, owner: number, action: () => void): void => {
-      agenda.at(time, owner, () => {
+      timers.at(time, owner, () => {
         if (!stopped) action();
       });
     },
-    strike: (attempt: PlannedStrike) => {
+    strike: (attempt: PlannedInjection) => {
       const struck = occurrences.strike(attempt);
       if (struck === undefined) missed++;
       return struck;
     },
   };
   const surroundings = { topology, services };
-  const vocabulary = vocabularyOf(surroundings);
+  const vocabulary = targetVocabularyOf(surroundings);
   faults
     .map((spec) => prepareFault(spec, surroundings, vocabulary))
     .forEach((fault, index) => {

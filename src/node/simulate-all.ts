@@ -8,7 +8,7 @@ import type { FinishedRun } from '../simulation/assemble-result.ts';
 import { ensureRoom } from './memory.ts';
 import type { SimulateAnswer, SimulateTask } from './simulate-worker.ts';
 import { hearStandstills, type LongStandstill } from './standstills.ts';
-import { workOff } from './threads/work-off.ts';
+import { runOnWorkers } from './threads/run-on-workers.ts';
 import type { TraceOutcome, TraceRequest } from './trace-file.ts';
 import { temporaryName } from './write-file.ts';
 
@@ -70,7 +70,7 @@ export async function simulateAll(scenario: Scenario, options: SimulateOptions):
   const standstills = options.onStandstill && hearStandstills(options.onStandstill);
   let next = 0;
   try {
-    await workOff<number, SimulateTask, NonNullable<SimulateAnswer>>({
+    await runOnWorkers<number, SimulateTask, NonNullable<SimulateAnswer>>({
       module: simulateModule,
       threads: Math.max(1, Math.min(options.jobs, missing.length)),
       plugins,

@@ -3,10 +3,10 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { type Micros, SECOND } from '../core/time.ts';
 import type { Result } from '../measure/result.ts';
-import type { Carried, Scene } from '../playground/carried.ts';
 import { drawPreview } from '../playground/draw-preview.ts';
-import { castOf } from '../playground/engine/cast.ts';
-import { createSurveyor } from '../playground/engine/survey.ts';
+import type { EmbeddedData, Scene } from '../playground/embedded-data.ts';
+import { layoutOf } from '../playground/engine/run-layout.ts';
+import { createOverviewBuilder } from '../playground/engine/run-overview.ts';
 import { renderPlayground } from '../playground/render-playground.ts';
 import type { ReadFile, ScenarioSource } from '../scenario/files/scenario-source.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
@@ -16,8 +16,8 @@ import { engineWith } from './bundle-engine.ts';
 import { readSource } from './load-scenario.ts';
 import { writeFileWhole } from './write-file.ts';
 
-export interface Playground extends Omit<Carried, 'engine' | 'start'> {
-  readonly start?: Carried['start'];
+export interface Playground extends Omit<EmbeddedData, 'engine' | 'start'> {
+  readonly start?: EmbeddedData['start'];
   /** Absolute paths of those that its scenarios need: see `engineWith`. */
   readonly plugins?: readonly string[];
 }
@@ -79,7 +79,7 @@ export const readScenes = (folder: string): ReadScene[] =>
 const PREVIEW_EVENTS = 30_000;
 
 function previewOf(scenario: Scenario): string {
-  return drawPreview(createSurveyor(scenario, scenario.seed).goOn(PREVIEW_EVENTS), castOf(scenario).cast);
+  return drawPreview(createOverviewBuilder(scenario, scenario.seed).advance(PREVIEW_EVENTS), layoutOf(scenario).layout);
 }
 
 /** Events that a page gets through in a moment. */

@@ -4,8 +4,8 @@
  */
 import type { Micros } from '../core/time.ts';
 import { FAULT_COLOUR } from '../report/theme.ts';
-import type { Cast } from './engine/reel.ts';
-import type { Survey } from './engine/survey.ts';
+import type { RunOverview } from './engine/run-overview.ts';
+import type { RunLayout } from './engine/trace-segment.ts';
 import { termColour } from './term-colour.ts';
 
 const WIDTH = 300;
@@ -18,8 +18,14 @@ const POINTS_MAX = 120;
 
 /** An SVG without anything from a scenario but numbers. */
 export function drawPreview(
-  { lives, loads, violations, lines, time: end }: Pick<Survey, 'lives' | 'loads' | 'violations' | 'lines' | 'time'>,
-  { machines, start }: Pick<Cast, 'machines' | 'start'>,
+  {
+    lives,
+    loads,
+    violations,
+    lines,
+    time: end,
+  }: Pick<RunOverview, 'lives' | 'loads' | 'violations' | 'lines' | 'time'>,
+  { machines, start }: Pick<RunLayout, 'machines' | 'start'>,
 ): string {
   const rows = machines.flatMap(({ isServer }, place) => (isServer ? [place] : [])).slice(0, ROWS_MAX);
   const step = HEIGHT / rows.length;

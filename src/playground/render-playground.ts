@@ -5,12 +5,12 @@
 import { renderDocument } from '../report/html/document.ts';
 import { html } from '../report/html/html.ts';
 import { PAGE_STYLE } from '../report/html/page-style.ts';
-import { CARRIED_ID, type Carried } from './carried.ts';
+import { EMBEDDED_DATA_ID, type EmbeddedData } from './embedded-data.ts';
 import { PLAYGROUND_STYLE } from './playground-style.ts';
 
 /** `script`: the page's own code, a classic script. */
-export function renderPlayground(carried: Carried, script: string): Promise<string> {
-  const { scenes, version } = carried;
+export function renderPlayground(data: EmbeddedData, script: string): Promise<string> {
+  const { scenes, version } = data;
   return renderDocument({
     title: scenes.length === 1 ? scenes[0].title : 'A cluster to play with',
     style: PAGE_STYLE + PLAYGROUND_STYLE,
@@ -18,7 +18,7 @@ export function renderPlayground(carried: Carried, script: string): Promise<stri
 <p>This page simulates a cluster, and needs scripts for that.</p></div>`,
     footer: `Written by fivenines ${version}. It runs in this page; nothing leaves this machine.`,
     scripts: [script],
-    data: { id: CARRIED_ID, value: carried },
+    data: { id: EMBEDDED_DATA_ID, value: data },
     worker: true,
   });
 }

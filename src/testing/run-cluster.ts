@@ -1,13 +1,13 @@
 /** Runs a plan with a protocol that need not be registered, and tells what came of it. */
 
 import { MILLISECOND, SECOND } from '../core/time.ts';
-import { formatLine } from '../explore/explain/line.ts';
-import { narrate } from '../explore/explain/narrate.ts';
-import { recordRun } from '../explore/explain/record-run.ts';
-import { type StoreAlgorithm, withAlgorithm } from '../explore/hunted-algorithm.ts';
-import type { Plan } from '../explore/plan.ts';
-import type { PlanOutcome } from '../explore/plan-outcome.ts';
-import { type RunPlanOptions, runPlan, UNFINISHED } from '../explore/run-plan.ts';
+import { narrate } from '../hunt/explain/narrate.ts';
+import { recordRun } from '../hunt/explain/record-run.ts';
+import { formatLine } from '../hunt/explain/trace-line.ts';
+import { type StoreAlgorithm, withAlgorithm } from '../hunt/hunted-algorithm.ts';
+import type { Plan } from '../hunt/plan.ts';
+import type { PlanOutcome } from '../hunt/plan-outcome.ts';
+import { type RunPlanOptions, runPlan, UNFINISHED } from '../hunt/run-plan.ts';
 import type { HistoryEvent } from '../verify/history/history-event.ts';
 import { recordHistory } from '../verify/history/record-history.ts';
 

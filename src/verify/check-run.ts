@@ -11,15 +11,15 @@ import type { Trace } from '../kernel/trace.ts';
 import type { HistoryVerdict, Violation } from '../measure/result.ts';
 import { LINEARIZABILITY, watchHistory } from './check-history.ts';
 import type { CheckedService } from './checked-service.ts';
+import { filterTrace } from './filter-trace.ts';
 import type { Invariant, InvariantContext } from './invariant.ts';
 import { boundedResponse, type Pace } from './invariants/bounded-response.ts';
 import { liveness, type ReplicaView } from './invariants/liveness.ts';
 import { mutualExclusion } from './invariants/mutual-exclusion.ts';
 import { steadyLeader } from './invariants/steady-leader.ts';
 import { INVARIANTS } from './invariants.ts';
-import { onlyServices } from './only-services.ts';
 import { type Replicas, watchReplicas } from './replicas.ts';
-import { watchServerEnds } from './server-ends.ts';
+import { watchServerCompletions } from './server-completions.ts';
 import type { ServerFlow } from './server-flow.ts';
 import type { VerifySpec } from './verify-spec.ts';
 
@@ -71,7 +71,7 @@ export function checkRun(trace: Trace, options: RunCheckOptions): RunCheck {
     onViolation?.(violation);
   };
   let replicas: Replicas | undefined;
-  let ends: ReturnType<typeof watchServerEnds> | undefined;
+  let ends: ReturnType<typeof watchServerCompletions> | undefined;
 
   const watch = (invariant: Invariant, of: Pick<Trace, 'subscribe' | 'attempts'>): ((end: Micros) => void) => {
     let told = 0;
@@ -84,7 +84,7 @@ export function checkRun(trace: Trace, options: RunCheckOptions): RunCheck {
       },
       flows,
       ends() {
-        ends ??= watchServerEnds(trace);
+        ends ??= watchServerCompletions(trace);
         return ends;
       },
       service: (name) => services?.find((service) => service.name === name),
@@ -105,7 +105,7 @@ export function checkRun(trace: Trace, options: RunCheckOptions): RunCheck {
 
   const owed: Invariant[] = [];
   const finishers = invariantsOf(options).flatMap((invariant) => {
-    const of = options.invariants === undefined ? onlyServices(trace, servicesOwing(invariant, options)) : trace;
+    const of = options.invariants === undefined ? filterTrace(trace, servicesOwing(invariant, options)) : trace;
     if (of === undefined) return [];
     owed.push(invariant);
     return [watch(invariant, of)];

@@ -2,10 +2,10 @@
 import fc from 'fast-check';
 import { constantSpec } from '../../src/core/distributions/distribution.ts';
 import type { ParameterValues } from '../../src/core/parameters.ts';
-import { faultValues } from '../../src/explore/fault-values.ts';
 import type { FaultSpec } from '../../src/faults/fault.ts';
 import type { FaultKind } from '../../src/faults/fault-kind.ts';
 import { faultKinds } from '../../src/faults/registry.ts';
+import { faultValues } from '../../src/hunt/fault-values.ts';
 import { faultSpec } from './fault-spec.ts';
 
 /** Values for the parameters that have to be given. */

@@ -8,7 +8,7 @@ import { TIMING_KEYS } from '../../src/faults/fault.ts';
 import { faultKinds } from '../../src/faults/registry.ts';
 import { scheduleFaults } from '../../src/faults/schedule-faults.ts';
 import { parseTarget } from '../../src/faults/target.ts';
-import { vocabularyOf } from '../../src/faults/vocabulary-of.ts';
+import { targetVocabularyOf } from '../../src/faults/target-vocabulary.ts';
 import { anyFaults, IRREVERSIBLE, requiredBy } from './any-faults.ts';
 import { createFakeWorld } from './fake-world.ts';
 import { faultSpec } from './fault-spec.ts';
@@ -33,7 +33,7 @@ describe.each([...faultKinds.values()].map((kind) => [kind.name, kind] as const)
     expect(Object.keys(example).filter((key) => !keys.includes(key))).toEqual([]);
     if (kind.targets === 'none') return;
     const { cluster, services } = createFakeWorld();
-    const vocabulary = vocabularyOf({ topology: cluster.topology, services });
+    const vocabulary = targetVocabularyOf({ topology: cluster.topology, services });
     const targets = [example[name]].flat().map((text) => parseTarget(String(text), vocabulary));
     expect(targets.filter(({ ok }) => !ok)).toEqual([]);
     expect(

@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { openCamera } from '../../src/playground/engine/camera.ts';
-import { castOf } from '../../src/playground/engine/cast.ts';
-import { REEL_EVENTS } from '../../src/playground/engine/reel.ts';
-import { createSurveyor } from '../../src/playground/engine/survey.ts';
+import { openRecorder } from '../../src/playground/engine/recorder.ts';
+import { layoutOf } from '../../src/playground/engine/run-layout.ts';
+import { createOverviewBuilder } from '../../src/playground/engine/run-overview.ts';
+import { SEGMENT_EVENTS } from '../../src/playground/engine/trace-segment.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import { buildSimulation } from '../../src/simulation/build-simulation.ts';
@@ -28,9 +28,9 @@ describe('a film', () => {
     ['a pool', storm],
   ])('has the fingerprint of the run after every event: %s', (_, scenario) => {
     const { kernel } = buildSimulation(scenario, scenario.seed);
-    const camera = openCamera(scenario, scenario.seed);
+    const recorder = openRecorder(scenario, scenario.seed);
     for (let number = 0; number < 3; number++) {
-      const { fingerprints, times, first, isLast } = camera.film(number);
+      const { fingerprints, times, first, isLast } = recorder.record(number);
       expect(fingerprints.length).toBe(times.length);
       for (const [i, fingerprint] of fingerprints.entries()) {
         if (i > 0) kernel.run(scenario.duration, 1);
@@ -42,32 +42,32 @@ describe('a film', () => {
   });
 
   it('goes back and on again without a difference', () => {
-    const camera = openCamera(storm, 7);
-    const [first, second, third] = [0, 1, 2].map((number) => camera.film(number));
-    expect(camera.film(1)).toEqual(second);
-    expect(camera.film(0)).toEqual(first);
-    expect(camera.film(2)).toEqual(third);
-    expect(second.first).toBe(REEL_EVENTS);
+    const recorder = openRecorder(storm, 7);
+    const [first, second, third] = [0, 1, 2].map((number) => recorder.record(number));
+    expect(recorder.record(1)).toEqual(second);
+    expect(recorder.record(0)).toEqual(first);
+    expect(recorder.record(2)).toEqual(third);
+    expect(second.first).toBe(SEGMENT_EVENTS);
   });
 
   it('ends as the run does, and says so', () => {
-    const camera = openCamera(repair, repair.seed);
-    const reel = camera.film(0);
-    expect(reel.isLast).toBe(true);
-    const survey = createSurveyor(repair, repair.seed).goOn(1_000_000);
+    const recorder = openRecorder(repair, repair.seed);
+    const segment = recorder.record(0);
+    expect(segment.isLast).toBe(true);
+    const survey = createOverviewBuilder(repair, repair.seed).advance(1_000_000);
     const result = runScenario(repair, repair.seed, { skip: false });
     expect(survey.end).toBe('run');
     expect(survey.fingerprint).toBe(result?.fingerprint);
-    expect(reel.fingerprints.at(-1)).toBe(result?.fingerprint);
+    expect(segment.fingerprints.at(-1)).toBe(result?.fingerprint);
     expect(survey.events).toBe(result?.events);
-    expect(() => camera.film(1)).toThrow(RangeError);
+    expect(() => recorder.record(1)).toThrow(RangeError);
   });
 
   it('shows what replicas are, have and wait for', () => {
-    const { looks } = openCamera(repair, repair.seed).film(0);
+    const { views: looks } = openRecorder(repair, repair.seed).record(0);
     const last = looks.map((changes) => changes.at(-1)!.value);
-    const { cast } = castOf(repair);
-    const replicas = last.filter((_, place) => cast.machines[place].isServer).map(({ parts }) => parts[0]);
+    const { layout } = layoutOf(repair);
+    const replicas = last.filter((_, place) => layout.machines[place].isServer).map(({ parts }) => parts[0]);
     expect(replicas.map(({ state }) => state).sort()).toEqual(['follower', 'follower', 'leader']);
     for (const { log, committed } of replicas) {
       expect(committed).toBe(5);

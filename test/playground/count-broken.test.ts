@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { countBroken } from '../../src/playground/engine/count-broken.ts';
-import { createSurveyor } from '../../src/playground/engine/survey.ts';
+import { countViolations } from '../../src/playground/engine/count-violations.ts';
+import { createOverviewBuilder } from '../../src/playground/engine/run-overview.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { PROJECT } from '../cli/fivenines.ts';
 
@@ -15,14 +15,14 @@ it('rises from luck to certainty as a write gets lost', () => {
   const parsed = parseScenario({ name: 'scene', text, sha256: '' });
   if (!parsed.ok) throw new Error('the scene is not valid');
   const run = { scenario: parsed.scenario, seed: parsed.scenario.seed };
-  const { violations, lines } = createSurveyor(run.scenario, run.seed).goOn(1e6);
+  const { violations, lines } = createOverviewBuilder(run.scenario, run.seed).advance(1e6);
   const { event: last } = violations.find(({ property }) => property === PROPERTY)!;
   const { event: elected } = lines.findLast(({ text: line }) => /becomes leader of term 1/.test(line))!;
-  const [first, after] = [0, elected].map((event) => countBroken(run, PROPERTY, event, 0, RUNS));
+  const [first, after] = [0, elected].map((event) => countViolations(run, PROPERTY, event, 0, RUNS));
   // Fixed seeds: the shares are what they are, and far apart.
   expect(first.broken).toBeGreaterThan(0);
   expect(first.broken).toBeLessThan(RUNS / 2);
   expect(after.broken).toBe(RUNS);
   expect(elected).toBeLessThan(last);
-  expect(countBroken(run, PROPERTY, 0, 0, RUNS)).toEqual(first);
+  expect(countViolations(run, PROPERTY, 0, 0, RUNS)).toEqual(first);
 });

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { openCamera } from '../../src/playground/engine/camera.ts';
-import { castOf } from '../../src/playground/engine/cast.ts';
-import { addDeed, type Deed } from '../../src/playground/engine/deed.ts';
-import { findRush } from '../../src/playground/engine/find-rush.ts';
-import type { Reel, SentMessage } from '../../src/playground/engine/reel.ts';
+import { findClockAdvance } from '../../src/playground/engine/find-clock-advance.ts';
+import { openRecorder } from '../../src/playground/engine/recorder.ts';
+import { layoutOf } from '../../src/playground/engine/run-layout.ts';
+import type { SentMessage, TraceSegment } from '../../src/playground/engine/trace-segment.ts';
+import { addAction, type UserAction } from '../../src/playground/engine/user-action.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import { PROJECT } from '../cli/fivenines.ts';
@@ -19,13 +19,13 @@ function scenarioOf(written: string): Scenario {
   return parsed.scenario;
 }
 
-function filmOf(written: string): Reel {
+function filmOf(written: string): TraceSegment {
   const scenario = scenarioOf(written);
-  return openCamera(scenario, scenario.seed).film(0);
+  return openRecorder(scenario, scenario.seed).record(0);
 }
 
-function filmAfter(deed: Deed, scenario = text): { readonly reel: Reel; readonly text: string } {
-  const edited = addDeed(scenario, deed);
+function filmAfter(action: UserAction, scenario = text): { readonly reel: TraceSegment; readonly text: string } {
+  const edited = addAction(scenario, action);
   if (!edited.ok) throw new Error(edited.message);
   expect(edited.text).toContain(edited.line);
   return { reel: filmOf(edited.text), text: edited.text };
@@ -34,8 +34,8 @@ function filmAfter(deed: Deed, scenario = text): { readonly reel: Reel; readonly
 const written = filmOf(text);
 
 /** What was on the way and when, up to `time`. */
-const messagesBefore = ({ flights }: Reel, time: number, scenario = text) => {
-  const { machines } = castOf(scenarioOf(scenario)).cast;
+const messagesBefore = ({ flights }: TraceSegment, time: number, scenario = text) => {
+  const { machines } = layoutOf(scenarioOf(scenario)).layout;
   return flights
     .filter(({ sent }) => sent < time)
     .map(({ kind, from, to, sent, text: fields }) => {
@@ -49,15 +49,15 @@ const AT = 2_684_722;
 
 describe('a deed', () => {
   const vote = written.flights.find(({ kind }) => kind === 'raft/vote-response')!;
-  const machines = castOf(scenarioOf(text)).cast.machines.map(({ name }) => name);
+  const machines = layoutOf(scenarioOf(text)).layout.machines.map(({ name }) => name);
   const meansOf = ({ from, to, kind, before, sent }: SentMessage) => ({
     ...{ from: machines[from], to: machines[to], kind, before, at: sent },
   });
   const means = meansOf(vote);
-  const findAgain = ({ flights }: Reel, { kind, from, to, sent }: SentMessage): SentMessage =>
+  const findAgain = ({ flights }: TraceSegment, { kind, from, to, sent }: SentMessage): SentMessage =>
     flights.find((one) => one.kind === kind && one.from === from && one.to === to && one.sent === sent)!;
 
-  it.each<Deed>([
+  it.each<UserAction>([
     { do: 'crash', machine: 'n2', at: AT },
     { do: 'pause', machine: 'n2', at: AT },
     { do: 'isolate', machine: 'n2', at: AT },
@@ -65,17 +65,17 @@ describe('a deed', () => {
     { do: 'add-replica', store: 'store', machine: 'n4', at: AT },
     { do: 'write', store: 'store', key: 'x', via: 'n1', at: AT },
     { do: 'read', store: 'store', key: 'x', at: AT },
-  ])('changes nothing before it, and something after it: $do', (deed) => {
-    const { reel, text: now } = filmAfter(deed);
-    expect(messagesBefore(reel, AT, now)).toEqual(messagesBefore(written, AT));
-    expect(messagesBefore(reel, Infinity, now)).not.toEqual(messagesBefore(written, Infinity));
+  ])('changes nothing before it, and something after it: $do', (action) => {
+    const { reel: segment, text: now } = filmAfter(action);
+    expect(messagesBefore(segment, AT, now)).toEqual(messagesBefore(written, AT));
+    expect(messagesBefore(segment, Infinity, now)).not.toEqual(messagesBefore(written, Infinity));
   });
 
   it('is undone by the name of its fault', () => {
     const crashed = filmAfter({ do: 'crash', machine: 'n2', at: AT });
-    const { name } = crashed.reel.weather.at(-1)!.value.faults.find(({ kind }) => kind === 'crash')!;
-    const { reel } = filmAfter({ do: 'heal', fault: name, at: AT + 1_000_000 }, crashed.text);
-    expect(reel.looks[1].map(({ value }) => value.power).filter((power, i, all) => power !== all[i - 1])).toEqual([
+    const { name } = crashed.reel.faultState.at(-1)!.value.faults.find(({ kind }) => kind === 'crash')!;
+    const { reel: segment } = filmAfter({ do: 'heal', fault: name, at: AT + 1_000_000 }, crashed.text);
+    expect(segment.views[1].map(({ value }) => value.power).filter((power, i, all) => power !== all[i - 1])).toEqual([
       'up',
       'down',
       'up',
@@ -83,62 +83,62 @@ describe('a deed', () => {
   });
 
   it('loses the very message that was meant', () => {
-    const { reel } = filmAfter({ do: 'drop', ...means });
-    const lost = reel.flights.filter((flight) => flight.lost === 'tampered');
+    const { reel: segment } = filmAfter({ do: 'drop', ...means });
+    const lost = segment.flights.filter((flight) => flight.lost === 'tampered');
     expect(lost).toHaveLength(1);
     expect(lost[0]).toMatchObject({ kind: vote.kind, from: vote.from, to: vote.to, sent: vote.sent });
   });
 
   it('holds up the very message that was meant', () => {
-    const { reel } = filmAfter({ do: 'hold', ...means, by: 100_000 });
-    expect(findAgain(reel, vote).ended! - vote.ended!).toBe(100_000);
+    const { reel: segment } = filmAfter({ do: 'hold', ...means, by: 100_000 });
+    expect(findAgain(segment, vote).ended! - vote.ended!).toBe(100_000);
   });
 
   it('delivers a message early, also one that was held before, and then says so in the same line', () => {
     const held = filmAfter({ do: 'hold', ...means });
     expect(findAgain(held.reel, vote).ended).toBeUndefined();
-    const { reel, text: now } = filmAfter({ do: 'deliver', ...means, by: 1000 }, held.text);
+    const { reel: segment, text: now } = filmAfter({ do: 'deliver', ...means, by: 1000 }, held.text);
     // Its receiver then needs a few microseconds to read it.
-    expect(Math.floor((findAgain(reel, vote).ended! - vote.sent) / 100)).toBe(10);
+    expect(Math.floor((findAgain(segment, vote).ended! - vote.sent) / 100)).toBe(10);
     expect(now.match(/tamper/g)).toHaveLength(1);
   });
 
   it('reaches what clients send and are told', () => {
-    const { cast } = castOf(scenarioOf(text));
-    const isClient = (place: number): boolean => !cast.machines[place].isServer;
+    const { layout } = layoutOf(scenarioOf(text));
+    const isClient = (place: number): boolean => !layout.machines[place].isServer;
     const request = written.flights.find(({ from }) => isClient(from))!;
     const answer = written.flights.find(({ to }) => isClient(to))!;
     for (const message of [request, answer]) {
-      const { reel } = filmAfter({ do: 'drop', ...meansOf(message) });
-      expect(findAgain(reel, message).lost).toBe('tampered');
+      const { reel: segment } = filmAfter({ do: 'drop', ...meansOf(message) });
+      expect(findAgain(segment, message).lost).toBe('tampered');
     }
   });
 
   it('lets a timer of a replica go off, however long it would have waited', () => {
     const scenario = scenarioOf(text);
-    const roleOf = (changes: Reel['looks'][number], time: number) =>
+    const roleOf = (changes: TraceSegment['views'][number], time: number) =>
       changes.findLast(({ event }) => written.times[event] < time)!.value.parts[0].state;
-    const place = written.looks.findIndex((changes) => roleOf(changes, AT) === 'follower');
-    const by = findRush(scenario, scenario.seed, AT, place)!;
-    const { reel } = filmAfter({ do: 'clock-rush', machine: machines[place], by, at: AT });
-    const { value } = reel.looks[place].find(({ event }) => reel.times[event] >= AT)!;
+    const place = written.views.findIndex((changes) => roleOf(changes, AT) === 'follower');
+    const by = findClockAdvance(scenario, scenario.seed, AT, place)!;
+    const { reel: segment } = filmAfter({ do: 'clock-rush', machine: machines[place], by, at: AT });
+    const { value } = segment.views[place].find(({ event }) => segment.times[event] >= AT)!;
     expect(value.parts[0].state).toBe('pre-candidate');
   });
 
   it('takes in a replica that was not there', () => {
-    const { reel, text: now } = filmAfter({ do: 'add-replica', store: 'store', machine: 'n4', at: AT });
-    const [first, last] = [reel.looks[3][0], reel.looks[3].at(-1)!].map(({ value }) => value.parts[0]);
+    const { reel: segment, text: now } = filmAfter({ do: 'add-replica', store: 'store', machine: 'n4', at: AT });
+    const [first, last] = [segment.views[3][0], segment.views[3].at(-1)!].map(({ value }) => value.parts[0]);
     expect([first.votes, last.votes]).toEqual([false, true]);
-    expect(last.log).toEqual(reel.looks[0].at(-1)!.value.parts[0].log);
+    expect(last.log).toEqual(segment.views[0].at(-1)!.value.parts[0].log);
     const another = filmAfter({ do: 'add-replica', store: 'store', machine: 'n5', at: AT + 1_000_000 }, now);
-    expect(another.reel.looks[4].at(-1)!.value.parts[0].votes).toBe(true);
+    expect(another.reel.views[4].at(-1)!.value.parts[0].votes).toBe(true);
   });
 
   it.each([
     ['zones', 'topology: {zones: {a: {nodes: 2}, b: {nodes: 1}}}', 'b: {nodes: 2}'],
     ['regions', 'topology:\n  regions:\n    eu: {zones: {a: {racks: {r1: {nodes: 3}}}}}', 'r1: {nodes: 4}'],
   ])('finds the place of another machine in %s', (_, topology, found) => {
-    const edited = addDeed(`${topology}\nservices: {s: {kind: replicated-store}}\n`, {
+    const edited = addAction(`${topology}\nservices: {s: {kind: replicated-store}}\n`, {
       ...{ do: 'add-replica', store: 's', machine: 'n4', at: 5 },
     });
     expect(edited.ok && edited.text).toContain(found);
@@ -156,12 +156,12 @@ describe('a deed', () => {
   ])('finds its place in a text with %s', async (_, before) => {
     const { parse } = await import('yaml');
     let now = before;
-    for (const deed of [
+    for (const action of [
       { do: 'crash', machine: 'n9', at: 5_000_000 },
       { do: 'write', store: 'store', key: 'k', at: 6_000_000 },
       { do: 'read', store: 'store', key: 'k', at: 7_000_000 },
-    ] satisfies Deed[]) {
-      const edited = addDeed(now, deed);
+    ] satisfies UserAction[]) {
+      const edited = addAction(now, action);
       if (!edited.ok) throw new Error(edited.message);
       now = edited.text;
     }
@@ -179,6 +179,6 @@ describe('a deed', () => {
   });
 
   it('cannot be done while the cluster warms up', () => {
-    expect(addDeed(text, { do: 'crash', machine: 'n1', at: -5 })).toMatchObject({ ok: false });
+    expect(addAction(text, { do: 'crash', machine: 'n1', at: -5 })).toMatchObject({ ok: false });
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { raft } from '../../src/algorithms/consensus/raft/raft.ts';
-import { planToScenario } from '../../src/explore/plan-to-scenario.ts';
+import { planToScenario } from '../../src/hunt/plan-to-scenario.ts';
 import { checkLinearizable } from '../../src/index.ts';
 import { runScenario } from '../../src/simulation/run-scenario.ts';
 import { type ClusterMatchers, findCounterexample, historyOf, matchers, planOf } from '../../src/testing/index.ts';

@@ -2,8 +2,8 @@
 import type { ParameterValues } from '../../src/core/parameters.ts';
 import { randomInteger, randomStream } from '../../src/core/random/random-stream.ts';
 import { MILLISECOND, SECOND } from '../../src/core/time.ts';
-import type { Plan, PlannedFault, PlannedOperation, PlannedOrder } from '../../src/explore/plan.ts';
 import { faultKinds } from '../../src/faults/registry.ts';
+import type { Plan, PlannedAdminOperation, PlannedFault, PlannedOperation } from '../../src/hunt/plan.ts';
 
 /** Storage that forgets or rots is more than they bear; `heal` is the plan's own. */
 const UNBEARABLE: ReadonlySet<string> = new Set(['wipe', 'lost-fsync', 'bit-rot', 'heal']);
@@ -77,7 +77,7 @@ export function randomPlan(seed: number, { kinds = BEARABLE, protocol = 'raft' }
       ...(chance(0.5) ? { via: below(voters) } : {}),
     }),
   );
-  const orders = some(chance(0.4) ? between(1, 3) : 0, (): PlannedOrder => {
+  const orders = some(chance(0.4) ? between(1, 3) : 0, (): PlannedAdminOperation => {
     const type = oneOf(['add-voter', 'add-learner', 'remove', 'transfer-leadership', 'replace'] as const);
     const nodes = type === 'replace' ? machines.filter(() => chance(0.7)) : [oneOf(machines)];
     return { at: between(100, 2500) * MILLISECOND, type, nodes: nodes.length > 0 ? nodes : [0] };

@@ -12,10 +12,10 @@ import { ednValue } from '../../verify/history/edn-value.ts';
 import { HISTORY_FORMATS } from '../../verify/history/history-formats.ts';
 import { type HistoryValue, valueFault } from '../../verify/history/history-value.ts';
 import { type Assumptions, NIL_READS } from '../../verify/linearizability/assumptions.ts';
+import { initialStateProblem } from '../../verify/linearizability/initial-states.ts';
 import { type Judgement, judgeHistory } from '../../verify/linearizability/judge-history.ts';
 import type { Model } from '../../verify/linearizability/model.ts';
 import { MODELS } from '../../verify/linearizability/models.ts';
-import { startFault } from '../../verify/linearizability/starts.ts';
 import { packageVersion } from '../command-line.ts';
 import { EXIT, type ExitCode, UsageError } from '../exit.ts';
 import { choices, last, loadNamedPlugins, PLUGIN_OPTION, type PluginArguments } from '../options.ts';
@@ -106,7 +106,7 @@ function initialOf(text: string | undefined, model: Model): HistoryValue | undef
   if (text === undefined) return undefined;
   if (text.trim() === '') throw new UsageError(`--initial takes a value, such as 0, or '""' for an empty text`);
   const initial = readValue(text);
-  const fault = valueFault(initial) ?? startFault(model, initial);
+  const fault = valueFault(initial) ?? initialStateProblem(model, initial);
   if (fault !== undefined) throw new UsageError(`--initial: ${fault}`);
   return initial;
 }

@@ -6,7 +6,7 @@ import { parseSignedDuration } from '../../core/units/parse-duration.ts';
 import { NoBundler } from '../../node/bundle-engine.ts';
 import { readSource } from '../../node/load-scenario.ts';
 import { type ReadScene, readScene, readScenes, writePlayground } from '../../node/write-playground.ts';
-import type { Scene } from '../../playground/carried.ts';
+import type { Scene } from '../../playground/embedded-data.ts';
 import { packagePlace, packageVersion } from '../command-line.ts';
 import { EXIT, explainFailure, UsageError } from '../exit.ts';
 import { last, loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, wholeNumber } from '../options.ts';

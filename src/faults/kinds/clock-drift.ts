@@ -1,6 +1,7 @@
 /** All clocks of the node run fast or slow, its timers and leases with them. */
+
+import { applyToEach } from '../apply-to-each.ts';
 import type { FaultKind } from '../fault-kind.ts';
-import { onEach } from '../on-each.ts';
 import { read } from '../parameter-values.ts';
 
 export const clockDrift: FaultKind = {
@@ -25,6 +26,6 @@ export const clockDrift: FaultKind = {
     },
   },
   strike: ({ servers, cluster, parameters }) =>
-    onEach(servers, (node) => cluster.driftClock(node, read.number(parameters, 'rate'))),
+    applyToEach(servers, (node) => cluster.driftClock(node, read.number(parameters, 'rate'))),
   describe: ([nodes], parameters) => `clock drift (${read.number(parameters, 'rate')} ppm) of ${nodes}`,
 };

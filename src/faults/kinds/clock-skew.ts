@@ -1,8 +1,8 @@
 /** The wall clock stands wrong for a while, as with a bad NTP server, and is set right when healed. */
 
+import { applyToEach } from '../apply-to-each.ts';
 import { CLOCK_STEP } from '../clock-step.ts';
 import type { FaultKind } from '../fault-kind.ts';
-import { onEach } from '../on-each.ts';
 import { read } from '../parameter-values.ts';
 
 export const clockSkew: FaultKind = {
@@ -17,7 +17,7 @@ export const clockSkew: FaultKind = {
   parameters: { by: CLOCK_STEP },
   strike({ servers, cluster, parameters }) {
     const by = read.number(parameters, 'by');
-    return onEach(servers, (node) => {
+    return applyToEach(servers, (node) => {
       cluster.jumpClock(node, by);
       return () => cluster.jumpClock(node, -by);
     });

@@ -1,6 +1,7 @@
 /** Power failure. The pages that were not synced are gone, as in a kernel panic; the orderly counterpart is `stop`. */
+
+import { applyToEach } from '../apply-to-each.ts';
 import type { FaultKind } from '../fault-kind.ts';
-import { onEach } from '../on-each.ts';
 import { read } from '../parameter-values.ts';
 
 export const crash: FaultKind = {
@@ -18,6 +19,6 @@ export const crash: FaultKind = {
     torn: { type: 'boolean', doc: 'half of the first lost write is left on the disk', default: false },
   },
   strike: ({ servers, holds, parameters }) =>
-    onEach(servers, (node) => holds.down(node, read.boolean(parameters, 'torn') ? 'torn' : 'crash')),
+    applyToEach(servers, (node) => holds.down(node, read.boolean(parameters, 'torn') ? 'torn' : 'crash')),
   describe: ([nodes]) => `crash of ${nodes}`,
 };

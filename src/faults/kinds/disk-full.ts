@@ -1,6 +1,7 @@
 /** Writes fail. A process that gave up over it is started again when there is room: what an operator would do. */
+
+import { applyToEach } from '../apply-to-each.ts';
 import type { FaultKind } from '../fault-kind.ts';
-import { onEach } from '../on-each.ts';
 
 export const diskFull: FaultKind = {
   name: 'disk-full',
@@ -16,7 +17,7 @@ export const diskFull: FaultKind = {
   needs: 'disk',
   parameters: {},
   strike: ({ servers, cluster, holds }) =>
-    onEach(servers, (node) => {
+    applyToEach(servers, (node) => {
       const free = cluster.faultDisk(node, { type: 'full' });
       return () => {
         free();

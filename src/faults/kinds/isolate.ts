@@ -1,6 +1,7 @@
 /** Every node of the target alone: cut off from all machines, from each other too. */
+
+import { applyToEach } from '../apply-to-each.ts';
 import type { FaultKind } from '../fault-kind.ts';
-import { onEach } from '../on-each.ts';
 import { read } from '../parameter-values.ts';
 import { betweenGroups, impairRoutes, othersThan } from '../routes.ts';
 
@@ -19,7 +20,7 @@ export const isolate: FaultKind = {
   strike({ cluster, servers, parameters }) {
     const clients = read.boolean(parameters, 'clients');
     const clientMachines = new Set(cluster.topology.nodes.filter(({ role }) => role === 'client').map(({ id }) => id));
-    return onEach(servers, (node) => {
+    return applyToEach(servers, (node) => {
       // The servers of the target that come later cut themselves off: each pair is blocked once.
       const before = servers.slice(0, servers.indexOf(node));
       const others = othersThan(cluster, [node, ...before]).filter((id) => clients || !clientMachines.has(id));

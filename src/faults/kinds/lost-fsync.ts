@@ -2,8 +2,9 @@
  * The disk answers a sync without having done it (a volatile write cache, a lying controller). Nothing shows until a
  * crash before the heal: combine it with one. Outside the fault model of every consensus protocol: expect violations.
  */
+
+import { applyToEach } from '../apply-to-each.ts';
 import type { FaultKind } from '../fault-kind.ts';
-import { onEach } from '../on-each.ts';
 
 export const lostFsync: FaultKind = {
   name: 'lost-fsync',
@@ -17,6 +18,6 @@ export const lostFsync: FaultKind = {
   losesData: true,
   needs: 'disk',
   parameters: {},
-  strike: ({ servers, cluster }) => onEach(servers, (node) => cluster.faultDisk(node, { type: 'lying-fsync' })),
+  strike: ({ servers, cluster }) => applyToEach(servers, (node) => cluster.faultDisk(node, { type: 'lying-fsync' })),
   describe: ([nodes]) => `lost fsyncs on ${nodes}`,
 };

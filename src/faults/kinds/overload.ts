@@ -3,8 +3,8 @@
  * More load from clients is the business of their arrivals, not of a fault.
  */
 import { formatShare } from '../../core/units/format-quantity.ts';
+import { applyToEach } from '../apply-to-each.ts';
 import type { FaultKind } from '../fault-kind.ts';
-import { onEach } from '../on-each.ts';
 import { read } from '../parameter-values.ts';
 
 export const overload: FaultKind = {
@@ -22,7 +22,7 @@ export const overload: FaultKind = {
     share: { type: 'share', doc: 'share of the CPU that is taken', default: 0.8, min: 0, max: 0.999 },
   },
   strike: ({ servers, cluster, parameters }) =>
-    onEach(servers, (node) => cluster.slowCpu(node, 1 - read.number(parameters, 'share'))),
+    applyToEach(servers, (node) => cluster.slowCpu(node, 1 - read.number(parameters, 'share'))),
   describe: ([nodes], parameters) =>
     `overload (${formatShare(read.number(parameters, 'share'))} of the CPU) of ${nodes}`,
 };

@@ -1,6 +1,7 @@
 /** The process stands still and does not know it: a stop-the-world collection, a live migration, SIGSTOP. */
+
+import { applyToEach } from '../apply-to-each.ts';
 import type { FaultKind } from '../fault-kind.ts';
-import { onEach } from '../on-each.ts';
 
 export const pause: FaultKind = {
   name: 'pause',
@@ -13,6 +14,6 @@ export const pause: FaultKind = {
   toldByEffect: true,
   obscurity: 1,
   parameters: {},
-  strike: ({ servers, holds }) => onEach(servers, (node) => holds.pause(node)),
+  strike: ({ servers, holds }) => applyToEach(servers, (node) => holds.pause(node)),
   describe: ([nodes]) => `pause of ${nodes}`,
 };

@@ -1,6 +1,7 @@
 /** A limping machine: throttled, overheated, a bad stepping. Everything on its CPU takes longer. */
+
+import { applyToEach } from '../apply-to-each.ts';
 import type { FaultKind } from '../fault-kind.ts';
-import { onEach } from '../on-each.ts';
 import { read } from '../parameter-values.ts';
 
 export const slowCpu: FaultKind = {
@@ -18,6 +19,6 @@ export const slowCpu: FaultKind = {
     factor: { type: 'number', doc: 'how many times as long work takes', default: 10, min: 1, max: 1_000_000 },
   },
   strike: ({ servers, cluster, parameters }) =>
-    onEach(servers, (node) => cluster.slowCpu(node, 1 / read.number(parameters, 'factor'))),
+    applyToEach(servers, (node) => cluster.slowCpu(node, 1 / read.number(parameters, 'factor'))),
   describe: ([nodes], parameters) => `slow CPU (×${read.number(parameters, 'factor')}) of ${nodes}`,
 };

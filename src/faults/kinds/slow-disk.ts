@@ -1,6 +1,7 @@
 /** A dying or contended disk: it works, but late. What "gray failure" (Huang et al., HotOS 2017) is mostly about. */
+
+import { applyToEach } from '../apply-to-each.ts';
 import type { FaultKind } from '../fault-kind.ts';
-import { onEach } from '../on-each.ts';
 import { read } from '../parameter-values.ts';
 
 export const slowDisk: FaultKind = {
@@ -20,7 +21,7 @@ export const slowDisk: FaultKind = {
     stall: { type: 'duration', doc: 'added to every operation', default: 0, min: 0 },
   },
   strike: ({ servers, cluster, parameters }) =>
-    onEach(servers, (node) =>
+    applyToEach(servers, (node) =>
       cluster.faultDisk(node, {
         type: 'slow',
         factor: read.number(parameters, 'factor'),

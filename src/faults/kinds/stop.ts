@@ -1,6 +1,7 @@
 /** Orderly shutdown: what is pending is synced first. */
+
+import { applyToEach } from '../apply-to-each.ts';
 import type { FaultKind } from '../fault-kind.ts';
-import { onEach } from '../on-each.ts';
 
 export const stop: FaultKind = {
   name: 'stop',
@@ -15,6 +16,6 @@ export const stop: FaultKind = {
   inert: () => true,
   obscurity: 5,
   parameters: {},
-  strike: ({ servers, holds }) => onEach(servers, (node) => holds.down(node, 'stop')),
+  strike: ({ servers, holds }) => applyToEach(servers, (node) => holds.down(node, 'stop')),
   describe: ([nodes]) => `stop of ${nodes}`,
 };

@@ -1,6 +1,7 @@
 /** A crash in the middle of a write: what recovery has to find by its checksum. The same as `crash` with `torn`. */
+
+import { applyToEach } from '../apply-to-each.ts';
 import type { FaultKind } from '../fault-kind.ts';
-import { onEach } from '../on-each.ts';
 
 export const tornWrite: FaultKind = {
   name: 'torn-write',
@@ -13,6 +14,6 @@ export const tornWrite: FaultKind = {
   simpler: 'crash',
   inert: () => true,
   parameters: {},
-  strike: ({ servers, holds }) => onEach(servers, (node) => holds.down(node, 'torn')),
+  strike: ({ servers, holds }) => applyToEach(servers, (node) => holds.down(node, 'torn')),
   describe: ([nodes]) => `torn write and crash of ${nodes}`,
 };

@@ -1,6 +1,7 @@
 /** A lost machine is replaced: it crashes, and what restarts when healed has its name and a blank disk. */
+
+import { applyToEach } from '../apply-to-each.ts';
 import type { FaultKind } from '../fault-kind.ts';
-import { onEach } from '../on-each.ts';
 
 export const wipe: FaultKind = {
   name: 'wipe',
@@ -15,7 +16,7 @@ export const wipe: FaultKind = {
   inert: () => true,
   parameters: {},
   strike: ({ servers, cluster, holds }) =>
-    onEach(servers, (node) => {
+    applyToEach(servers, (node) => {
       const release = holds.down(node, 'crash');
       cluster.wipeDisk(node);
       return release;

@@ -7,7 +7,7 @@ import { createDealer, type Deal } from '../../compare/deal.ts';
 import { estimateCost } from '../../scenario/cost-estimate.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { isOwn, pieceOf, type Shard } from '../shards/shard.ts';
-import { workOff } from '../threads/work-off.ts';
+import { runOnWorkers } from '../threads/run-on-workers.ts';
 import type { CompareAnswer, CompareTask } from './compare-worker.ts';
 
 /** Of the threads: makes a `CompareTask` a `CompareAnswer`. */
@@ -67,7 +67,7 @@ export async function compareAll(options: CompareAllOptions): Promise<ComparedAl
   for (const { variant, wallSeconds } of runs) dealer.took(variant, wallSeconds);
 
   let spent = 0;
-  await workOff<Deal, CompareTask, CompareAnswer>({
+  await runOnWorkers<Deal, CompareTask, CompareAnswer>({
     module: compareModule,
     threads: Math.max(1, Math.min(options.jobs, missing.length)),
     plugins,

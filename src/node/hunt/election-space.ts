@@ -1,6 +1,6 @@
 /** Whether a hunt in a scenario is about an election recipe, and with which of its options fixed. */
-import type { HuntSpace } from '../../explore/hunt-space.ts';
-import { isElection } from '../../explore/hunted-algorithm.ts';
+import type { HuntSpace } from '../../hunt/hunt-space.ts';
+import { isElection } from '../../hunt/hunted-algorithm.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { servicesOfKind } from '../../services/service.ts';
 import { fixedElectionOptions } from './fixed-options.ts';

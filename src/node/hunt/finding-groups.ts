@@ -4,8 +4,8 @@
  * one behind the same property still has its chance. The first may become any smaller plan that breaks its property; the
  * others stay what they were, lest two bugs become one.
  */
-import type { Finding } from '../../explore/finding.ts';
-import { comparePlans } from '../../explore/shrink/plan-cost.ts';
+import type { Finding } from '../../hunt/finding.ts';
+import { comparePlans } from '../../hunt/shrink/plan-cost.ts';
 import type { ShrinkAnswer } from './hunt-worker.ts';
 
 export interface FindingGroup {

@@ -3,13 +3,13 @@
  * Each thread takes a handful of runs at a time, and now and then a finding to shrink, which goes before.
  */
 import { performance } from 'node:perf_hooks';
-import { createCampaign, type Trial } from '../../explore/campaign.ts';
-import type { Finding } from '../../explore/finding.ts';
-import type { HuntSpace } from '../../explore/hunt-space.ts';
-import { comparePlans } from '../../explore/shrink/plan-cost.ts';
+import { createCampaign, type Trial } from '../../hunt/campaign.ts';
+import type { Finding } from '../../hunt/finding.ts';
+import type { HuntSpace } from '../../hunt/hunt-space.ts';
+import { comparePlans } from '../../hunt/shrink/plan-cost.ts';
 import type { HuntJournal, HuntPast } from '../journal/hunt-journal.ts';
+import { createConditionVariable } from './condition-variable.ts';
 import { createFindingGroups, type FindingGroup, type FindingGroups } from './finding-groups.ts';
-import { createGate } from './gate.ts';
 import { type HuntThreads, openHuntThreads } from './hunt-threads.ts';
 import { HANDFUL, runTrials } from './run-trials.ts';
 import { shrinkFinding } from './shrink-finding.ts';
@@ -85,7 +85,7 @@ export async function huntAll(options: HuntOptions): Promise<Hunted> {
   };
   const begin = performance.now();
   const passed = () => (performance.now() - begin) / 1000;
-  const gate = createGate();
+  const runsFinished = createConditionVariable();
   let shrinking = 0;
   let proposed = earlier.runs;
   let graced: NodeJS.Timeout | undefined;
@@ -150,12 +150,12 @@ export async function huntAll(options: HuntOptions): Promise<Hunted> {
       if (trials.length === 0) {
         if (proposed >= runsMax) return;
         // Another thread has the runs that the next ones depend on.
-        await gate.passed();
+        await runsFinished.wait();
         continue;
       }
       const ran = await runTrials(threads, space, trials, patient);
       for (const [i, { outcome, plan }] of ran.entries()) campaign.feed(trials[i], outcome, plan).forEach(note);
-      gate.pass();
+      runsFinished.notifyAll();
     }
   };
 

@@ -3,11 +3,11 @@
  * makes it and however often. Coverage guides within a chunk and is forgotten behind it, as `campaign.ts` does after a stage.
  */
 import { performance } from 'node:perf_hooks';
-import { createCampaign, type Trial } from '../../explore/campaign.ts';
-import { nameOf } from '../../explore/coverage/corpus.ts';
-import type { Finding } from '../../explore/finding.ts';
-import type { HuntSpace } from '../../explore/hunt-space.ts';
-import { createGate } from './gate.ts';
+import { createCampaign, type Trial } from '../../hunt/campaign.ts';
+import { nameOf } from '../../hunt/coverage/corpus.ts';
+import type { Finding } from '../../hunt/finding.ts';
+import type { HuntSpace } from '../../hunt/hunt-space.ts';
+import { createConditionVariable } from './condition-variable.ts';
 import type { HuntThreads, Patience } from './hunt-threads.ts';
 import { HANDFUL, runTrials } from './run-trials.ts';
 
@@ -46,7 +46,7 @@ export async function huntChunk(
   const begin = performance.now();
   const firstRun = chunk * CHUNK_RUNS;
   const campaign = createCampaign(space, { seed, firstRun });
-  const gate = createGate();
+  const runsFinished = createConditionVariable();
   const failures: Record<string, number> = {};
   const findings: Finding[] = [];
   const note = (finding: Finding): void => {
@@ -70,15 +70,15 @@ export async function huntChunk(
       const trials = takeTrials();
       if (trials.length === 0) {
         if (proposed >= runs) return;
-        await gate.passed();
+        await runsFinished.wait();
         continue;
       }
       const ran = await runTrials(threads, space, trials, patience);
       for (const [i, { outcome, plan }] of ran.entries()) campaign.feed(trials[i], outcome, plan).forEach(note);
       onRuns?.(campaign.completed - firstRun);
-      gate.pass();
+      runsFinished.notifyAll();
     }
-    gate.pass();
+    runsFinished.notifyAll();
   };
   await Promise.all(Array.from({ length: lanes ?? patience.threads }, lane));
   if (campaign.completed < firstRun + runs) return undefined;

@@ -2,11 +2,11 @@
 import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { SECOND } from '../../core/time.ts';
-import { renderFinding } from '../../explore/explain/render-finding.ts';
-import type { Finding } from '../../explore/finding.ts';
-import type { Upgrade } from '../../explore/hunt-space.ts';
-import { planToScenario } from '../../explore/plan-to-scenario.ts';
-import { describeShape } from '../../explore/shrink/describe-shape.ts';
+import { renderFinding } from '../../hunt/explain/render-finding.ts';
+import type { Finding } from '../../hunt/finding.ts';
+import type { Upgrade } from '../../hunt/hunt-space.ts';
+import { planToScenario } from '../../hunt/plan-to-scenario.ts';
+import { describeShape } from '../../hunt/shrink/describe-shape.ts';
 import type { UsedPlugin } from '../../measure/result.ts';
 import { printScenario } from '../../scenario/print/print-scenario.ts';
 import { canBundle } from '../bundle-engine.ts';

@@ -1,8 +1,8 @@
 /** What a shard of a hunt does: its own chunks, one after the other. And what all shards' chunks come to. */
 import { performance } from 'node:perf_hooks';
-import type { Finding } from '../../explore/finding.ts';
-import type { HuntSpace } from '../../explore/hunt-space.ts';
-import { comparePlans } from '../../explore/shrink/plan-cost.ts';
+import type { Finding } from '../../hunt/finding.ts';
+import type { HuntSpace } from '../../hunt/hunt-space.ts';
+import { comparePlans } from '../../hunt/shrink/plan-cost.ts';
 import type { HuntJournal } from '../journal/hunt-journal.ts';
 import type { Shard } from '../shards/shard.ts';
 import { createFindingGroups, type FindingGroup, SHRUNK_UP_TO } from './finding-groups.ts';

@@ -3,8 +3,8 @@
  * set of threads serves all that a hunt does, learning included: what V8 has compiled on one thread it compiles anew on every
  * other, which takes longer than hundreds of runs.
  */
-import { type LearntMessages, NOTHING_LEARNT } from '../../explore/learn-messages.ts';
-import type { PlanOutcome } from '../../explore/plan-outcome.ts';
+import { type DiscoveredMessages, NO_MESSAGES } from '../../hunt/discover-message-kinds.ts';
+import type { PlanOutcome } from '../../hunt/plan-outcome.ts';
 import { openWorkerPool, type WorkerPool, type WorkerPoolOptions } from '../threads/worker-pool.ts';
 import type { HuntAnswer, HuntAnswers, HuntTask, LearnTask } from './hunt-worker.ts';
 
@@ -65,17 +65,17 @@ const LOOKS = 8;
 const LEARNING_MS = 20_000;
 
 /**
- * What `learnMessages` learns. Nothing, if it takes longer than anybody would wait: messages are meddled with whatever their
+ * What `discoverMessageKinds` learns. Nothing, if it takes longer than anybody would wait: messages are meddled with whatever their
  * kind then.
  */
 export async function learnInThread(
   pool: HuntThreads,
   space: LearnTask['space'],
   signal: AbortSignal,
-): Promise<LearntMessages> {
+): Promise<DiscoveredMessages> {
   const patience = { patience: LEARNING_MS, threads: 1, signal };
   const learnt = await runPatiently(pool, { type: 'learn', space }, `learning what ${space.protocol} sends`, patience);
-  return 'answer' in learnt ? learnt.answer : NOTHING_LEARNT;
+  return 'answer' in learnt ? learnt.answer : NO_MESSAGES;
 }
 
 /** The property that a run breaks which does not end. */

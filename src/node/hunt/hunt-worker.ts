@@ -1,23 +1,23 @@
 /** A hunting thread: learns what a protocol sends, runs a handful of trials, or shrinks one finding. */
 
-import type { Trial } from '../../explore/campaign.ts';
-import { withCanary } from '../../explore/canary.ts';
-import type { Finding } from '../../explore/finding.ts';
-import type { HuntSpace } from '../../explore/hunt-space.ts';
-import { findHunted } from '../../explore/hunted-algorithm.ts';
-import { keepsToContract } from '../../explore/keep-to-contract.ts';
-import { type LearntMessages, learnMessages } from '../../explore/learn-messages.ts';
-import type { Plan } from '../../explore/plan.ts';
-import type { PlanOutcome } from '../../explore/plan-outcome.ts';
-import { cook } from '../../explore/recipe.ts';
-import { runPlan } from '../../explore/run-plan.ts';
-import { describeShape } from '../../explore/shrink/describe-shape.ts';
-import { shrinkViolation } from '../../explore/shrink/shrink-violation.ts';
+import type { Trial } from '../../hunt/campaign.ts';
+import { withCanary } from '../../hunt/canary.ts';
+import { type DiscoveredMessages, discoverMessageKinds } from '../../hunt/discover-message-kinds.ts';
+import { satisfiesFaultModel } from '../../hunt/enforce-fault-model.ts';
+import type { Finding } from '../../hunt/finding.ts';
+import type { HuntSpace } from '../../hunt/hunt-space.ts';
+import { findHunted } from '../../hunt/hunted-algorithm.ts';
+import type { Plan } from '../../hunt/plan.ts';
+import type { PlanOutcome } from '../../hunt/plan-outcome.ts';
+import { buildPlan } from '../../hunt/plan-source.ts';
+import { runPlan } from '../../hunt/run-plan.ts';
+import { describeShape } from '../../hunt/shrink/describe-shape.ts';
+import { shrinkViolation } from '../../hunt/shrink/shrink-violation.ts';
 import { serveTasks, type TaskWatch } from '../threads/serve-tasks.ts';
 
 export interface LearnTask {
   readonly type: 'learn';
-  readonly space: Omit<HuntSpace, keyof LearntMessages>;
+  readonly space: Omit<HuntSpace, keyof DiscoveredMessages>;
 }
 
 /** Reports how many trials have been run. */
@@ -62,7 +62,7 @@ export type HuntTask = LearnTask | TrialsTask | ShrinkTask;
 
 /** By the type of the task. `run`: of all trials, in their order. */
 export interface HuntAnswers {
-  readonly learn: LearntMessages;
+  readonly learn: DiscoveredMessages;
   readonly run: readonly RanTrial[];
   readonly shrink: ShrinkAnswer;
 }
@@ -71,7 +71,7 @@ export type HuntAnswer = HuntAnswers[keyof HuntAnswers];
 
 export const work = (task: HuntTask, watch: TaskWatch): HuntAnswer =>
   withCanary(task.space, () => {
-    if (task.type === 'learn') return learnMessages(task.space);
+    if (task.type === 'learn') return discoverMessageKinds(task.space);
     return task.type === 'run' ? runTrials(task, watch) : shrinkFinding(task, watch);
   });
 
@@ -80,7 +80,7 @@ serveTasks(work);
 /** All of them, whatever stops meanwhile: the campaign goes on behind the last run that has none missing before it. */
 function runTrials({ space, trials }: TrialsTask, watch: TaskWatch): readonly RanTrial[] {
   return trials.map((trial, i) => {
-    const plan = cook(space, trial);
+    const plan = buildPlan(space, trial);
     const outcome = runPlan(plan);
     watch.report(i + 1);
     return { outcome, plan };
@@ -92,7 +92,7 @@ function shrinkFinding({ space, finding, fromScratch, endless, budget }: ShrinkT
   const protocol = findHunted(space.protocol);
   let begun = 0;
   const { plan, tried, complete } = shrinkViolation(finding.plan, property, {
-    admits: (candidate) => protocol !== undefined && keepsToContract(candidate, space, protocol),
+    admits: (candidate) => protocol !== undefined && satisfiesFaultModel(candidate, space, protocol),
     shouldStop: watch.stopped,
     ...{ fromScratch, endless },
     onTried: () => watch.report(++begun),

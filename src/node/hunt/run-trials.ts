@@ -1,6 +1,6 @@
 /** A handful of trials on the threads of a hunt, whatever becomes of them. */
-import type { Trial } from '../../explore/campaign.ts';
-import type { HuntSpace } from '../../explore/hunt-space.ts';
+import type { Trial } from '../../hunt/campaign.ts';
+import type { HuntSpace } from '../../hunt/hunt-space.ts';
 import { type HuntThreads, hungOutcome, type Patience, runPatiently } from './hunt-threads.ts';
 import type { RanTrial } from './hunt-worker.ts';
 

@@ -1,6 +1,6 @@
 /** Shrinks a finding on a thread of the hunt; candidates may never end, as any run may. */
-import type { Finding } from '../../explore/finding.ts';
-import type { HuntSpace } from '../../explore/hunt-space.ts';
+import type { Finding } from '../../hunt/finding.ts';
+import type { HuntSpace } from '../../hunt/hunt-space.ts';
 import { HANG, type HuntThreads, type Patience, runPatiently } from './hunt-threads.ts';
 import type { ShrinkAnswer } from './hunt-worker.ts';
 

@@ -4,8 +4,8 @@
  */
 import { createHash } from 'node:crypto';
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
-import type { Campaign, CampaignOptions, MetStates } from '../../explore/campaign.ts';
-import type { Finding } from '../../explore/finding.ts';
+import type { Campaign, CampaignOptions, MetStates } from '../../hunt/campaign.ts';
+import type { Finding } from '../../hunt/finding.ts';
 import type { Build } from '../build.ts';
 import type { HuntedChunk } from '../hunt/hunt-chunk.ts';
 import type { ShrinkAnswer } from '../hunt/hunt-worker.ts';

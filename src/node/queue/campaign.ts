@@ -4,7 +4,7 @@
  */
 import { basename } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
-import type { HuntSpace } from '../../explore/hunt-space.ts';
+import type { HuntSpace } from '../../hunt/hunt-space.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Build } from '../build.ts';
 import { digestOf, scenarioKeys } from '../journal/finished-runs.ts';

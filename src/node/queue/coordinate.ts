@@ -3,7 +3,7 @@
  * Redis may forget, workers may die, and it may be killed itself: what is missing is handed out again, and what was taken lies
  * in the journal of whoever called.
  */
-import type { Finding } from '../../explore/finding.ts';
+import type { Finding } from '../../hunt/finding.ts';
 import { type CampaignNote, type CampaignPiece, type CampaignWork, nameOfPiece, type RunPiece } from './campaign.ts';
 import { type Crowd, type Failure, openCampaignStore, type PieceRecord, type Repeat } from './campaign-store.ts';
 import { openChunkJobs } from './chunk-jobs.ts';

@@ -3,7 +3,7 @@
  * as if it had made them itself.
  */
 import { performance } from 'node:perf_hooks';
-import { CANARY } from '../../explore/canary.ts';
+import { CANARY } from '../../hunt/canary.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { FinishedRun } from '../../simulation/assemble-result.ts';
 import type { CompareAllOptions, ComparedAll, TimedComparedRun } from '../compare/compare-all.ts';

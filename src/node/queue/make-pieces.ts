@@ -1,5 +1,5 @@
 /** Makes pieces of a campaign on threads that stay warm: the thread that has the event loop renews the locks of its chunks. */
-import { CANARY } from '../../explore/canary.ts';
+import { CANARY } from '../../hunt/canary.ts';
 import { compareModule } from '../compare/compare-all.ts';
 import type { CompareAnswer, CompareTask } from '../compare/compare-worker.ts';
 import { USUAL_PATIENCE_MS } from '../hunt/hunt-all.ts';

@@ -5,22 +5,22 @@
  */
 import type { Worker } from 'node:worker_threads';
 import { isOutOfMemory, OutOfMemory } from '../memory.ts';
+import { takeThread } from './prestart-worker.ts';
 import { type Order, PROGRESS, type Reply, STOP, type ThreadData } from './serve-tasks.ts';
-import { takeThread } from './start-ahead.ts';
 
 export interface WorkerPool<Task, Answer> {
   /**
    * Waits for a free thread. `name`: what messages call the task, as in "the run with seed 7". When `signal` is aborted its
    * thread is ended, whatever it does, and the answer rejected. Rejects with `OutOfMemory` if the task needs too much.
    */
-  run(task: Task, name: string, signal?: AbortSignal): TaskUnderWay<Answer>;
+  run(task: Task, name: string, signal?: AbortSignal): TaskInFlight<Answer>;
   /** Asks all tasks to end early, those that are still to come as well. */
   stop(): void;
   /** Ends all threads. What they have not answered yet they never will. */
   close(): Promise<void>;
 }
 
-export interface TaskUnderWay<Answer> {
+export interface TaskInFlight<Answer> {
   readonly answer: Promise<Answer>;
   /** What the task has reported last, 0 before. */
   progress(): number;

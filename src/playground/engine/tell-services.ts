@@ -2,10 +2,11 @@
  * What the story of a violation leaves out, and who watches a cluster wants to hear: entries that logs give up, servers of pools
  * that come and go, and what their callers and autoscalers decide.
  */
-import type { Line } from '../../explore/explain/line.ts';
-import { logHistory } from '../../explore/explain/log-history.ts';
-import { nameOf, type RecordedRun } from '../../explore/explain/recorded-run.ts';
-import { describeSuspicion } from '../../explore/explain/tell-suspicions.ts';
+
+import { logHistory } from '../../hunt/explain/log-history.ts';
+import { nameOf, type RecordedRun } from '../../hunt/explain/recorded-run.ts';
+import { describeSuspicion } from '../../hunt/explain/tell-suspicions.ts';
+import type { TraceLine } from '../../hunt/explain/trace-line.ts';
 
 const ROUTING: Readonly<Record<string, string>> = {
   'breaker-open': 'opens its circuit breaker',
@@ -17,9 +18,9 @@ const ROUTING: Readonly<Record<string, string>> = {
 };
 
 /** Where something is violated, the story tells of the entries that matter. */
-export function tellLostEntries(run: RecordedRun): Line[] {
+export function tellLostEntries(run: RecordedRun): TraceLine[] {
   if (run.violation.property !== '') return [];
-  return logHistory(run).flatMap(({ about, index, type, entry, before }): Line[] => {
+  return logHistory(run).flatMap(({ about, index, type, entry, before }): TraceLine[] => {
     if (type !== 'removed' && type !== 'replaced') return [];
     const { time, node } = about;
     const old = `entry ${index} of ${run.epoch} ${(before ?? entry).term}`;
@@ -31,9 +32,9 @@ export function tellLostEntries(run: RecordedRun): Line[] {
   });
 }
 
-export function tellServices(run: RecordedRun): Line[] {
-  return run.observations.flatMap((about): Line[] => {
-    const line = (node: number | undefined, text: string, routine = false): Line[] => [
+export function tellServices(run: RecordedRun): TraceLine[] {
+  return run.observations.flatMap((about): TraceLine[] => {
+    const line = (node: number | undefined, text: string, routine = false): TraceLine[] => [
       { time: about.time, about, node, subject: 'log', text, routine },
     ];
     switch (about.kind) {

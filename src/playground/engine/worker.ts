@@ -4,14 +4,14 @@ import type { FileText } from '../../scenario/files/scenario-source.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import type { Problem } from '../../scenario/problems/problem.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { type Camera, openCamera } from './camera.ts';
-import { castOf } from './cast.ts';
-import { type Broken, countBroken } from './count-broken.ts';
-import { addDeed, type Deed, type Edited } from './deed.ts';
-import { createExaminer, type Examiner } from './examine.ts';
-import { findRush } from './find-rush.ts';
-import type { Cast, Reel } from './reel.ts';
-import { createSurveyor, type Survey, type Surveyor } from './survey.ts';
+import { countViolations, type ViolationCount } from './count-violations.ts';
+import { findClockAdvance } from './find-clock-advance.ts';
+import { createReplicaInspector, type ReplicaInspector } from './inspect-replica.ts';
+import { openRecorder, type Recorder } from './recorder.ts';
+import { layoutOf } from './run-layout.ts';
+import { createOverviewBuilder, type OverviewBuilder, type RunOverview } from './run-overview.ts';
+import type { RunLayout, TraceSegment } from './trace-segment.ts';
+import { addAction, type Edited, type UserAction } from './user-action.ts';
 
 /** A scenario as a page carries it. */
 export interface PlayedScenario {
@@ -28,7 +28,7 @@ export type Opened =
       readonly title: string;
       readonly description: string;
       readonly seed: number;
-      readonly cast: Cast;
+      readonly layout: RunLayout;
     }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
@@ -36,15 +36,15 @@ export type Opened =
 export interface Questions {
   /** `seed`: in place of the scenario's own. */
   open(script: PlayedScenario, seed?: number): Opened;
-  film(reel: number): Reel;
-  survey(events: number): Survey;
-  edit(text: string, deed: Deed): Edited;
-  /** See `countBroken`. */
-  odds(property: string, event: number, from: number, runs: number): Broken;
-  /** See `findRush`. */
-  rush(time: Micros, place: number): Micros | undefined;
+  record(segment: number): TraceSegment;
+  overview(events: number): RunOverview;
+  edit(text: string, action: UserAction): Edited;
+  /** See `countViolations`. */
+  countViolations(property: string, event: number, from: number, runs: number): ViolationCount;
+  /** See `findClockAdvance`. */
+  findClockAdvance(time: Micros, place: number): Micros | undefined;
   /** See `Examiner`. */
-  examine(event: number, place: number): string;
+  inspect(event: number, place: number): string;
 }
 
 export interface Question {
@@ -55,9 +55,9 @@ export interface Question {
 
 export type EngineReply = { readonly id: number } & ({ readonly answer: unknown } | { readonly error: string });
 
-let camera: () => Camera = notOpen;
-let surveyor: () => Surveyor = notOpen;
-let examiner: () => Examiner = notOpen;
+let recorder: () => Recorder = notOpen;
+let overviewBuilder: () => OverviewBuilder = notOpen;
+let inspector: () => ReplicaInspector = notOpen;
 let played: () => { readonly scenario: Scenario; readonly seed: number } = notOpen;
 
 function notOpen(): never {
@@ -80,18 +80,24 @@ const answers: Questions = {
     if (!parsed.ok) return { ok: false, problems: parsed.problems };
     const { scenario } = parsed;
     const seed = wanted ?? scenario.seed;
-    camera = once(() => openCamera(scenario, seed));
-    surveyor = once(() => createSurveyor(scenario, seed));
+    recorder = once(() => openRecorder(scenario, seed));
+    overviewBuilder = once(() => createOverviewBuilder(scenario, seed));
     played = () => ({ scenario, seed });
-    examiner = once(() => createExaminer(scenario, seed));
-    return { ok: true, title: scenario.name, description: scenario.description, seed, cast: castOf(scenario).cast };
+    inspector = once(() => createReplicaInspector(scenario, seed));
+    return {
+      ok: true,
+      title: scenario.name,
+      description: scenario.description,
+      seed,
+      layout: layoutOf(scenario).layout,
+    };
   },
-  film: (reel) => camera().film(reel),
-  survey: (events) => surveyor().goOn(events),
-  edit: addDeed,
-  odds: (...question) => countBroken(played(), ...question),
-  rush: (time, place) => findRush(played().scenario, played().seed, time, place),
-  examine: (event, place) => examiner().examine(event, place),
+  record: (segment) => recorder().record(segment),
+  overview: (events) => overviewBuilder().advance(events),
+  edit: addAction,
+  countViolations: (...question) => countViolations(played(), ...question),
+  findClockAdvance: (time, place) => findClockAdvance(played().scenario, played().seed, time, place),
+  inspect: (event, place) => inspector().inspect(event, place),
 };
 
 /** What a worker has of its page. */

@@ -1,5 +1,5 @@
 /** The address of a moment: a scene or a whole text, a seed and the number of an event. What is after the # stays on the machine. */
-import type { Scene } from '../carried.ts';
+import type { Scene } from '../embedded-data.ts';
 import type { PlayedScenario } from '../engine/worker.ts';
 import type { Show, StartAt } from './show.ts';
 
@@ -21,10 +21,10 @@ async function through(
 
 /** `#scene=2&seed=1&event=1234`, with the text if it is not the scene's any more. */
 export async function addressOf(show: Show, scenes: readonly Scene[], scene: number): Promise<string> {
-  const { script, drama } = show.current!;
+  const { script, opened } = show.current!;
   const parts = new URLSearchParams({
     scene: String(scene),
-    seed: String(drama.seed),
+    seed: String(opened.seed),
     event: String(show.moment.event),
   });
   if (script.text !== scenes[scene].text) {

@@ -1,20 +1,20 @@
 /** Which colour stands for what: kinds of messages in the order in which a run has them. */
-import type { Reel } from '../engine/reel.ts';
+import type { TraceSegment } from '../engine/trace-segment.ts';
 import { QUIET_COLOURS } from '../term-colour.ts';
 
 /** From the other end: the first terms and the first kinds are not to be taken for each other. */
 const KIND_COLOURS = QUIET_COLOURS.toReversed();
 const kinds: string[] = [];
-const known = new WeakSet<Reel>();
+const known = new WeakSet<TraceSegment>();
 
 /** `raft/append` for `raft/append-response`: an answer has the colour of what it answers. */
 const questionOf = (kind: string): string => kind.replace(/-?response$/, '');
 
 /** Before any of it is drawn, so that colours do not hang on where one looks first. */
-export function learnKinds(reel: Reel): void {
-  if (known.has(reel)) return;
-  known.add(reel);
-  for (const { kind } of reel.flights) kindColour(kind);
+export function learnKinds(segment: TraceSegment): void {
+  if (known.has(segment)) return;
+  known.add(segment);
+  for (const { kind } of segment.flights) kindColour(kind);
 }
 
 export function kindColour(kind: string): string {

@@ -1,11 +1,11 @@
 /** The picture: machines on a circle, who calls them below it, messages on their way between them. */
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit-html';
 import { FAULT_COLOUR, OUTCOME_COLOURS } from '../../report/theme.ts';
-import type { Cast, Duty, Look, Player, ShownCall } from '../engine/reel.ts';
-import type { Picture, Seen } from '../picture-at.ts';
+import type { MachineView, RunLayout, ServiceStatus, ShownCall, ShownMachine } from '../engine/trace-segment.ts';
+import type { Frame, VisibleMessage } from '../frame-at.ts';
 import { termColour } from '../term-colour.ts';
 import { isAnswer, kindColour, shortKind } from './colours.ts';
-import { answerOf, shortName, stateOf } from './describe-look.ts';
+import { answerOf, shortName, stateOf } from './describe-view.ts';
 import {
   type Arc,
   CALLERS,
@@ -31,19 +31,19 @@ export interface Hands {
   select(selection: Selection | undefined): void;
 }
 
-const stages = new WeakMap<Cast, MachinePlaces>();
+const stages = new WeakMap<RunLayout, MachinePlaces>();
 
 /** Not drawn anew as long as nobody is looked for. */
-function stageOf(cast: Cast): MachinePlaces {
-  const stage = stages.get(cast) ?? placeMachines(cast);
-  stages.set(cast, stage);
+function stageOf(layout: RunLayout): MachinePlaces {
+  const stage = stages.get(layout) ?? placeMachines(layout);
+  stages.set(layout, stage);
   return stage;
 }
 
 export interface Drawn {
-  readonly cast: Cast;
+  readonly layout: RunLayout;
   /** Absent while nothing is known but who is there. */
-  readonly picture: Picture | undefined;
+  readonly frame: Frame | undefined;
   /** In words. */
   readonly label: string;
   /** Absent: only to look at. */
@@ -52,18 +52,18 @@ export interface Drawn {
   readonly marked?: ReadonlySet<number>;
 }
 
-const UNKNOWN: Look = { power: 'up', parts: [] };
+const UNKNOWN: MachineView = { power: 'up', parts: [] };
 
-export function drawCluster({ cast, picture, label, hands, marked }: Drawn): TemplateResult {
-  const { spots, arcs } = stageOf(cast);
-  const { looks = [], weather, flights = [], calls = [] } = picture ?? {};
-  const servers = cast.machines.filter(({ isServer }) => isServer).length;
-  const height = servers < cast.machines.length ? CALLERS + 44 : CENTRE.y + RING + 72;
-  const nameOf = ({ name, zone }: Player): string => (arcs.length > 0 ? `${name} · ${zone}` : name);
-  const machine = (player: Player, place: number): SVGTemplateResult => {
+export function drawCluster({ layout, frame, label, hands, marked }: Drawn): TemplateResult {
+  const { spots, arcs } = stageOf(layout);
+  const { views = [], faultState, flights = [], calls = [] } = frame ?? {};
+  const servers = layout.machines.filter(({ isServer }) => isServer).length;
+  const height = servers < layout.machines.length ? CALLERS + 44 : CENTRE.y + RING + 72;
+  const nameOf = ({ name, zone }: ShownMachine): string => (arcs.length > 0 ? `${name} · ${zone}` : name);
+  const machine = (player: ShownMachine, place: number): SVGTemplateResult => {
     const isSelected = hands?.selection?.of === 'machine' && hands.selection.place === place;
     const choose = (): void => hands?.select(isSelected ? undefined : { of: 'machine', place });
-    const look = looks[place] ?? UNKNOWN;
+    const look = views[place] ?? UNKNOWN;
     const own = player.isServer ? [] : calls.filter(({ from }) => from === place);
     const name = player.isServer
       ? `${player.name}, ${stateOf(look)}`
@@ -80,8 +80,8 @@ export function drawCluster({ cast, picture, label, hands, marked }: Drawn): Tem
   return html`<svg class="cluster" viewBox="0 0 ${WIDTH} ${height}" role=${hands === undefined ? 'img' : 'group'} aria-label=${label}>
     ${servers > 1 ? svg`<circle class="ring" cx=${CENTRE.x} cy=${CENTRE.y} r=${RING}></circle>` : nothing}
     ${arcs.map((arc) => drawZone(arc, spots[0].r))}
-    ${weather?.cut.map(([a, b]) => svg`<line class="cut" x1=${spots[a].x} y1=${spots[a].y} x2=${spots[b].x} y2=${spots[b].y} stroke=${FAULT_COLOUR}></line>`)}
-    ${cast.machines.map(machine)}
+    ${faultState?.cut.map(([a, b]) => svg`<line class="cut" x1=${spots[a].x} y1=${spots[a].y} x2=${spots[b].x} y2=${spots[b].y} stroke=${FAULT_COLOUR}></line>`)}
+    ${layout.machines.map(machine)}
     ${drawFlights(flights, spots, hands)}
   </svg>`;
 }
@@ -103,7 +103,7 @@ function drawZone({ from, to }: Arc, r: number): SVGTemplateResult {
   return svg`<path class="zone" d="M${at(from)}A${RING} ${RING} 0 ${end - from > Math.PI ? 1 : 0} 1 ${at(end)}" stroke-width=${2 * r + 20}></path>`;
 }
 
-function drawMachine(look: Look, { r }: Spot, name: string, isMarked: boolean) {
+function drawMachine(look: MachineView, { r }: Spot, name: string, isMarked: boolean) {
   const [part] = look.parts;
   const colour = look.power === 'down' ? FAULT_COLOUR : termColour(part?.term ?? 0);
   const figure = figureOf(look, part);
@@ -118,10 +118,11 @@ function drawMachine(look: Look, { r }: Spot, name: string, isMarked: boolean) {
 }
 
 /** How full a server looks: half at ten requests. */
-const busy = (part: Duty | undefined): number => (part?.load === undefined ? 0 : (0.6 * part.load) / (part.load + 10));
+const busy = (part: ServiceStatus | undefined): number =>
+  part?.load === undefined ? 0 : (0.6 * part.load) / (part.load + 10);
 
 /** The number in a circle: its term, or the requests that are there. */
-function figureOf({ power }: Look, part: Duty | undefined): string {
+function figureOf({ power }: MachineView, part: ServiceStatus | undefined): string {
   if (power === 'down') return '×';
   if (power === 'off') return '';
   if (power === 'paused') return 'Ⅱ';
@@ -135,7 +136,7 @@ const saidBy = (calls: readonly ShownCall[]): string => {
   return latest === undefined ? '' : open > 1 ? ` ${open} calls wait` : ` ${latest.text}${answerOf(latest)}`;
 };
 
-function drawCaller({ name }: Player, calls: readonly ShownCall[], { r }: Spot) {
+function drawCaller({ name }: ShownMachine, calls: readonly ShownCall[], { r }: Spot) {
   const latest = calls[calls.length - 1];
   const colour = latest?.outcome === undefined ? 'currentColor' : OUTCOME_COLOURS[latest.outcome];
   return svg`<circle class="halo" r=${r + 5}></circle>
@@ -144,7 +145,7 @@ function drawCaller({ name }: Player, calls: readonly ShownCall[], { r }: Spot) 
 }
 
 /** Those that are held up wait where they were sent, one behind the other. */
-function drawFlights(flights: readonly Seen[], spots: readonly Spot[], hands: Hands | undefined) {
+function drawFlights(flights: readonly VisibleMessage[], spots: readonly Spot[], hands: Hands | undefined) {
   const queues = new Map<string, number>();
   const drawn = flights.map((seen) => {
     if (!seen.isHeld) return drawFlight(seen, spots, 0, hands);
@@ -170,7 +171,12 @@ function alongLink(spots: readonly Spot[], [from, to]: readonly number[], share:
   return { x: a.x + dx * way - dy * ASIDE, y: a.y + dy * way + dx * ASIDE };
 }
 
-function drawFlight({ flight, share, fading, isHeld }: Seen, spots: readonly Spot[], place: number, hands?: Hands) {
+function drawFlight(
+  { flight, share, fading, isHeld }: VisibleMessage,
+  spots: readonly Spot[],
+  place: number,
+  hands?: Hands,
+) {
   const { x, y } = alongLink(spots, [flight.from, flight.to], share, place + (isHeld ? 0.7 : 0));
   const colour = kindColour(flight.kind);
   const isSelected = hands?.selection?.of === 'message' && hands.selection.id === flight.id;

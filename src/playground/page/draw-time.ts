@@ -7,12 +7,12 @@ import { guard } from 'lit-html/directives/guard.js';
 import type { Micros } from '../../core/time.ts';
 import { FAULT_COLOUR } from '../../report/theme.ts';
 import type { Lifespan } from '../engine/lifelines.ts';
-import type { SentMessage } from '../engine/reel.ts';
 import type { LoadCurves } from '../engine/sample-loads.ts';
+import type { SentMessage } from '../engine/trace-segment.ts';
 import { termColour } from '../term-colour.ts';
+import { type Branch, divergenceOf } from './branch.ts';
 import { kindColour } from './colours.ts';
 import { formatTime } from './format-time.ts';
-import { type Future, partingOf } from './future.ts';
 import type { Show } from './show.ts';
 
 /** Of the drawing, which is as wide as there is room. */
@@ -30,14 +30,14 @@ export interface TimeSpan {
 
 /** The part of the calendar that is shown: all that is known, or `zoom` times less, around the moment. */
 export function windowOf(show: Show, zoom: number): TimeSpan {
-  const { cast } = show.current!.drama;
+  const { layout } = show.current!.opened;
   const known = Math.max(
-    ...show.futures.map(({ survey }) => survey?.time ?? cast.start),
+    ...show.branches.map(({ overview }) => overview?.time ?? layout.start),
     show.moment.time,
-    cast.start + 1,
+    layout.start + 1,
   );
-  const length = (known - cast.start) / zoom;
-  const from = Math.min(Math.max(show.moment.time - length / 2, cast.start), known - length);
+  const length = (known - layout.start) / zoom;
+  const from = Math.min(Math.max(show.moment.time - length / 2, layout.start), known - length);
   return { from, to: from + length };
 }
 
@@ -47,41 +47,41 @@ export const drawn =
   (time: Micros): number =>
     Math.round((10 * WIDTH * (time - from)) / (to - from)) / 10;
 
-export function drawTime(show: Show, future: Future, zoom: number): TemplateResult {
+export function drawTime(show: Show, branch: Branch, zoom: number): TemplateResult {
   const span = windowOf(show, zoom);
-  const { cast } = future.drama;
-  const rows = cast.machines.flatMap(({ isServer }, place) => (isServer ? [place] : [])).slice(0, ROWS_MAX);
-  const shown = cast.machines.filter(({ isServer }) => isServer).length <= ROWS_MAX ? rows : [];
+  const { layout } = branch.opened;
+  const rows = layout.machines.flatMap(({ isServer }, place) => (isServer ? [place] : [])).slice(0, ROWS_MAX);
+  const shown = layout.machines.filter(({ isServer }) => isServer).length <= ROWS_MAX ? rows : [];
   const height = HEAD + Math.max(shown.length, 1) * ROW + 4;
   const x = drawn(span);
   const inside = ({ from, to }: TimeSpan): boolean => to >= span.from && from <= span.to;
   const y = (place: number): number => HEAD + shown.indexOf(place) * ROW + ROW / 2;
-  const isCurrent = future === show.current;
+  const isCurrent = branch === show.current;
   const jump = (event: MouseEvent): void => {
     const box = (event.currentTarget as Element).getBoundingClientRect();
     const time = span.from + ((event.clientX - box.left) / box.width) * (span.to - span.from);
     if (isCurrent) show.seek({ time });
-    else show.turnTo(future, { time });
+    else show.turnTo(branch, { time });
   };
   /** All but the moment: the same for many pictures. */
   const still = () => {
-    const lives = future.survey?.lives ?? [];
-    const lines = future.lines.filter(({ routine, time }) => !routine && time >= span.from && time <= span.to);
-    const parting = future.parent && partingOf(future, future.parent);
+    const lives = branch.overview?.lives ?? [];
+    const lines = branch.lines.filter(({ routine, time }) => !routine && time >= span.from && time <= span.to);
+    const parting = branch.parent && divergenceOf(branch, branch.parent);
     return svg`
       ${shown.map((place) => svg`<line class="lane" x1="0" x2=${WIDTH} y1=${y(place)} y2=${y(place)}></line>`)}
       ${shown.flatMap((place) => (lives[place] ?? []).filter(inside).map((life) => drawLife(life, x, y(place))))}
-      ${shown.map((place) => drawLoad(future.survey?.loads, place, x, y(place), span))}
-      ${arrowsOf(future, span, shown).map((flight) => drawArrow(flight, x, y))}
+      ${shown.map((place) => drawLoad(branch.overview?.loads, place, x, y(place), span))}
+      ${arrowsOf(branch, span, shown).map((flight) => drawArrow(flight, x, y))}
       ${lines.map(({ time, subject, at }) => svg`<line class="told ${subject}" x1=${x(time)} x2=${x(time)} y1=${at !== undefined && shown.includes(at) ? y(at) - 7 : 0} y2=${at !== undefined && shown.includes(at) ? y(at) + 7 : 6}></line>`)}
-      ${(future.survey?.violations ?? []).map(({ time }) => svg`<line class="broken" x1=${x(time)} x2=${x(time)} y1="0" y2=${height}></line>`)}
+      ${(branch.overview?.violations ?? []).map(({ time }) => svg`<line class="broken" x1=${x(time)} x2=${x(time)} y1="0" y2=${height}></line>`)}
       ${parting ? svg`<line class="parting" x1=${x(parting.time)} x2=${x(parting.time)} y1="0" y2=${height}></line>` : nothing}
 `;
   };
   return html`<div class="axis ${isCurrent ? 'current' : ''}">
-    <div class="rows" aria-hidden="true">${shown.map((place) => html`<span>${cast.machines[place].name}</span>`)}</div>
+    <div class="rows" aria-hidden="true">${shown.map((place) => html`<span>${layout.machines[place].name}</span>`)}</div>
     <svg class="times" viewBox="0 0 ${WIDTH} ${height}" height=${height} preserveAspectRatio="none" aria-hidden="true" @click=${jump}>
-      ${guard([future.survey, future.held().length, future.parent?.survey, span.from, span.to], () => still())}
+      ${guard([branch.overview, branch.held().length, branch.parent?.overview, span.from, span.to], () => still())}
       <line class="now" x1=${x(show.moment.time)} x2=${x(show.moment.time)} y1="0" y2=${height}></line>
     </svg>
   </div>`;
@@ -120,11 +120,11 @@ function drawLoad(
 }
 
 /** Nothing where they would only be a haze. */
-function arrowsOf(future: Future, { from, to }: TimeSpan, shown: readonly number[]): readonly SentMessage[] {
+function arrowsOf(branch: Branch, { from, to }: TimeSpan, shown: readonly number[]): readonly SentMessage[] {
   const flights: SentMessage[] = [];
-  for (const reel of future.held()) {
-    if (reel.times[0] > to || reel.times[reel.times.length - 1] < from) continue;
-    for (const flight of reel.flights) {
+  for (const segment of branch.held()) {
+    if (segment.times[0] > to || segment.times[segment.times.length - 1] < from) continue;
+    for (const flight of segment.flights) {
       if (flight.sent > to || (flight.ended ?? flight.sent) < from) continue;
       if (!shown.includes(flight.from) || !shown.includes(flight.to)) continue;
       if (flights.push(flight) > ARROWS_MAX) return [];

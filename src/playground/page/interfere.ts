@@ -1,10 +1,10 @@
 /** What can be done to a machine, a message or the cluster. Each deed begins another future. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Deed, MessageDeed } from '../engine/deed.ts';
-import type { Duty, SentMessage, Weather } from '../engine/reel.ts';
-import type { Picture, Seen } from '../picture-at.ts';
+import type { FaultState, SentMessage, ServiceStatus } from '../engine/trace-segment.ts';
+import type { MessageAction, UserAction } from '../engine/user-action.ts';
+import type { Frame, VisibleMessage } from '../frame-at.ts';
 import { isAnswer, kindColour, shortKind } from './colours.ts';
-import { answerOf, shortName, stateOf } from './describe-look.ts';
+import { answerOf, shortName, stateOf } from './describe-view.ts';
 import { swatch } from './legend.ts';
 import type { Show } from './show.ts';
 
@@ -12,39 +12,39 @@ import type { Show } from './show.ts';
 const LISTED = 6;
 
 /** What can be done to whatever was chosen. */
-export function chosen(show: Show, picture: Picture): TemplateResult {
+export function chosen(show: Show, frame: Frame): TemplateResult {
   const { selection } = show;
-  if (selection === undefined) return nothingChosen(show, picture);
-  return selection.of === 'machine' ? machine(show, picture, selection.place) : message(show, picture, selection.id);
+  if (selection === undefined) return nothingChosen(show, frame);
+  return selection.of === 'machine' ? machine(show, frame, selection.place) : message(show, frame, selection.id);
 }
 
 const action = (label: string, act: () => void, title?: string): TemplateResult =>
   html`<button class="deed" title=${title ?? nothing} @click=${act}>${label}</button>`;
 
-const deed = (show: Show, label: string, act: Deed, title?: string): TemplateResult =>
+const actionButton = (show: Show, label: string, act: UserAction, title?: string): TemplateResult =>
   action(label, () => void show.interfere(act), title);
 
-function nothingChosen(show: Show, { flights, looks }: Picture): TemplateResult {
-  const { cast } = show.current!.drama;
-  const [store] = cast.stores;
+function nothingChosen(show: Show, { flights, views }: Frame): TemplateResult {
+  const { layout } = show.current!.opened;
+  const [store] = layout.stores;
   const at = show.now();
-  const servers = cast.machines.filter(({ isServer }) => isServer).length;
-  const votes = looks.some(({ parts }) => parts.some((part) => part.votes !== undefined));
+  const servers = layout.machines.filter(({ isServer }) => isServer).length;
+  const votes = views.some(({ parts }) => parts.some((part) => part.votes !== undefined));
   const next = `n${servers + 1}`;
   return html`<section class="chosen"><h2>Interfere</h2>
     <p class="quiet">Choose a machine or a message. Whatever you do begins another future; this one is kept.</p>
     ${
       store === undefined
         ? nothing
-        : html`<p class="deeds">${deed(show, 'Write x', { do: 'write', store, key: 'x', at })}${deed(show, 'Read x', { do: 'read', store, key: 'x', at })}
-      ${votes && cast.unseen === 0 && cast.stores.length === 1 ? deed(show, 'Add a replica', { do: 'add-replica', store, machine: next, at }, `${next}, a machine that is not there yet`) : nothing}</p>`
+        : html`<p class="deeds">${actionButton(show, 'Write x', { do: 'write', store, key: 'x', at })}${actionButton(show, 'Read x', { do: 'read', store, key: 'x', at })}
+      ${votes && layout.unseen === 0 && layout.stores.length === 1 ? actionButton(show, 'Add a replica', { do: 'add-replica', store, machine: next, at }, `${next}, a machine that is not there yet`) : nothing}</p>`
     }
     ${show.playing ? nothing : underWay(show, flights)}</section>`;
 }
 
 /** For keys, and where dots are too small to be hit: whatever arrives next comes first. */
-function underWay(show: Show, flights: readonly Seen[]): TemplateResult | typeof nothing {
-  const { machines } = show.current!.drama.cast;
+function underWay(show: Show, flights: readonly VisibleMessage[]): TemplateResult | typeof nothing {
+  const { machines } = show.current!.opened.layout;
   const left = flights
     .filter(({ fading }) => fading === undefined)
     .map(({ flight }) => flight)
@@ -62,10 +62,10 @@ function underWay(show: Show, flights: readonly Seen[]): TemplateResult | typeof
 /** What ends a fault that makes a machine look so. */
 const UNDO = { crash: 'Restart', stop: 'Restart', pause: 'Go on', isolate: 'Connect again' } as const;
 
-function machine(show: Show, { looks, weather, calls: made }: Picture, place: number): TemplateResult {
-  const { machines, stores } = show.current!.drama.cast;
+function machine(show: Show, { views, faultState, calls: made }: Frame, place: number): TemplateResult {
+  const { machines, stores } = show.current!.opened.layout;
   const { name, isServer } = machines[place];
-  const look = looks[place];
+  const look = views[place];
   const at = show.now();
   const [store] = stores;
   if (!isServer) {
@@ -74,12 +74,12 @@ function machine(show: Show, { looks, weather, calls: made }: Picture, place: nu
       <ul class="way">${own.map((call) => html`<li>${call.text}${answerOf(call)}</li>`)}</ul></section>`;
   }
   const part = look.parts.find(({ service }) => service === store);
-  const isCutOff = weather.faults.some(({ kind, at: struck }) => kind === 'isolate' && struck.includes(place));
+  const isCutOff = faultState.faults.some(({ kind, at: struck }) => kind === 'isolate' && struck.includes(place));
   const isUp = look.power === 'up';
   return html`<section class="chosen">${title(show, name)}<p class="quiet">${stateOf(look)}${part?.waits === undefined || !isUp ? '' : html`; waits for ${part.waits}`}</p>
-    <p class="deeds">${undo(show, weather, place)}
-      ${isUp ? html`${deed(show, 'Crash', { do: 'crash', machine: name, at }, 'power failure: what was not synced is lost')}${deed(show, 'Pause', { do: 'pause', machine: name, at }, 'it stands still and does not know')}` : nothing}
-      ${isCutOff ? nothing : deed(show, 'Cut off', { do: 'isolate', machine: name, at }, 'nothing gets to it or away from it')}
+    <p class="deeds">${undo(show, faultState, place)}
+      ${isUp ? html`${actionButton(show, 'Crash', { do: 'crash', machine: name, at }, 'power failure: what was not synced is lost')}${actionButton(show, 'Pause', { do: 'pause', machine: name, at }, 'it stands still and does not know')}` : nothing}
+      ${isCutOff ? nothing : actionButton(show, 'Cut off', { do: 'isolate', machine: name, at }, 'nothing gets to it or away from it')}
       ${part !== undefined && isUp && part.state !== 'leader' ? action('Let it time out', () => void show.fireTimer(place), 'its clock runs ahead, to the timer that makes it act') : nothing}</p>
     ${part === undefined || !isUp ? nothing : html`<p class="deeds">${calls(show, store, name)}${part.log === undefined ? nothing : orders(show, store, name, part)}</p>`}
     ${part === undefined ? nothing : everything(show, place)}</section>`;
@@ -90,12 +90,12 @@ const title = (show: Show, name: TemplateResult | string): TemplateResult =>
   html`<div class="heading"><h2>${name}</h2><button class="small" aria-label="Choose nothing" title="Choose nothing (Escape)" @click=${() => show.select(undefined)}>×</button></div>`;
 
 const calls = (show: Show, store: string, via: string): TemplateResult =>
-  html`${(['write', 'read'] as const).map((one) => deed(show, one === 'write' ? 'Write here' : 'Read here', { do: one, store, key: 'x', via, at: show.now() }))}`;
+  html`${(['write', 'read'] as const).map((one) => actionButton(show, one === 'write' ? 'Write here' : 'Read here', { do: one, store, key: 'x', via, at: show.now() }))}`;
 
 /** What an operator tells the leader of the store. */
-function orders(show: Show, store: string, name: string, { state, votes }: Duty): TemplateResult {
+function orders(show: Show, store: string, name: string, { state, votes }: ServiceStatus): TemplateResult {
   const order = (label: string, what: 'transfer-leadership' | 'add-voter' | 'remove'): TemplateResult =>
-    deed(show, label, { do: what, store, machine: name, at: show.now() });
+    actionButton(show, label, { do: what, store, machine: name, at: show.now() });
   if (votes === false) return order('Give it a vote', 'add-voter');
   return html`${state === 'leader' ? nothing : order('Let it lead', 'transfer-leadership')}${votes ? order('Take its vote', 'remove') : nothing}`;
 }
@@ -103,25 +103,25 @@ function orders(show: Show, store: string, name: string, { state, votes }: Duty)
 /** Its whole state; asked for when somebody looks. */
 function everything(show: Show, place: number): TemplateResult {
   const toggle = (event: Event): void => {
-    show.examine((event.target as HTMLDetailsElement).open ? place : undefined);
+    show.inspect((event.target as HTMLDetailsElement).open ? place : undefined);
   };
-  return html`<details @toggle=${toggle}><summary>Everything it knows</summary><pre class="state">${show.examined}</pre></details>`;
+  return html`<details @toggle=${toggle}><summary>Everything it knows</summary><pre class="state">${show.inspected}</pre></details>`;
 }
 
-const undo = (show: Show, { faults }: Weather, place: number): TemplateResult[] =>
+const undo = (show: Show, { faults }: FaultState, place: number): TemplateResult[] =>
   faults
     .filter(({ at }) => at.includes(place))
     .map(({ name, kind, text }) =>
-      deed(show, kind in UNDO ? UNDO[kind as keyof typeof UNDO] : `End the ${text}`, {
+      actionButton(show, kind in UNDO ? UNDO[kind as keyof typeof UNDO] : `End the ${text}`, {
         do: 'heal',
         fault: name,
         at: show.now(),
       }),
     );
 
-function message(show: Show, picture: Picture, id: number): TemplateResult {
-  const { machines } = show.current!.drama.cast;
-  const flight = show.current!.reelOf(show.moment.event)?.flights.find((one) => one.id === id);
+function message(show: Show, frame: Frame, id: number): TemplateResult {
+  const { machines } = show.current!.opened.layout;
+  const flight = show.current!.segmentOf(show.moment.event)?.flights.find((one) => one.id === id);
   if (flight === undefined)
     return html`<section class="chosen">${title(show, 'A message')}<p class="quiet">It is not there any more.</p></section>`;
   const { kind, text, lost, endedBy } = flight;
@@ -130,16 +130,16 @@ function message(show: Show, picture: Picture, id: number): TemplateResult {
   const fate = isUnderWay ? '' : lost === undefined ? ' It has arrived.' : ` It was lost: ${lost}.`;
   return html`<section class="chosen">${title(show, html`${swatch(kindColour(kind), isAnswer(kind))}${shortKind(kind)}`)}
     <p class="quiet">${shortName(from.name)} → ${shortName(to.name)}: ${text}.${fate}</p>
-    <p class="deeds">${meddling(show, picture, flight, isUnderWay)}
+    <p class="deeds">${meddling(show, frame, flight, isUnderWay)}
     ${endedBy === undefined || !isUnderWay ? nothing : action(lost === undefined ? 'See it arrive' : 'See it end', () => show.seek({ event: endedBy }))}</p></section>`;
 }
 
 /** What can be done to one message: also to one that has arrived, as if it had not. */
-function meddling(show: Show, { weather }: Picture, flight: SentMessage, isUnderWay: boolean): TemplateResult {
-  const { machines } = show.current!.drama.cast;
+function meddling(show: Show, { faultState }: Frame, flight: SentMessage, isUnderWay: boolean): TemplateResult {
+  const { machines } = show.current!.opened.layout;
   const { from, to, kind, before, sent } = flight;
-  const means: Omit<MessageDeed, 'do'> = { from: machines[from].name, to: machines[to].name, kind, before, at: sent };
-  const isCut = weather.cut.some((pair) => pair.includes(from) && pair.includes(to));
-  return html`${isUnderWay && !isCut ? deed(show, 'Deliver it now', { do: 'deliver', ...means, by: Math.max(show.now() - sent, 0) }) : nothing}
-    ${deed(show, 'Hold it', { do: 'hold', ...means }, 'until you deliver it, or for 10 s')}${deed(show, 'Lose it', { do: 'drop', ...means })}`;
+  const means: Omit<MessageAction, 'do'> = { from: machines[from].name, to: machines[to].name, kind, before, at: sent };
+  const isCut = faultState.cut.some((pair) => pair.includes(from) && pair.includes(to));
+  return html`${isUnderWay && !isCut ? actionButton(show, 'Deliver it now', { do: 'deliver', ...means, by: Math.max(show.now() - sent, 0) }) : nothing}
+    ${actionButton(show, 'Hold it', { do: 'hold', ...means }, 'until you deliver it, or for 10 s')}${actionButton(show, 'Lose it', { do: 'drop', ...means })}`;
 }

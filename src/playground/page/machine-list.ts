@@ -1,7 +1,7 @@
 /** Each machine beside the picture: what it is, the end of its log, what it waits for. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Duty, LogCell } from '../engine/reel.ts';
-import type { Picture } from '../picture-at.ts';
+import type { LogCell, ServiceStatus } from '../engine/trace-segment.ts';
+import type { Frame } from '../frame-at.ts';
 import { termColour } from '../term-colour.ts';
 import { swatch } from './legend.ts';
 import type { Show } from './show.ts';
@@ -11,9 +11,9 @@ const LISTED = 12;
 /** Of the text of an entry, in characters. */
 const CELL_TEXT = 7;
 
-export function machineList(show: Show, { looks }: Picture): TemplateResult {
-  const { machines } = show.current!.drama.cast;
-  const all = looks.flatMap((look, place) =>
+export function machineList(show: Show, { views }: Frame): TemplateResult {
+  const { machines } = show.current!.opened.layout;
+  const all = views.flatMap((look, place) =>
     machines[place].isServer ? look.parts.map((part) => ({ place, look, part })) : [],
   );
   const several = new Set(all.map(({ part }) => part.service)).size > 1;
@@ -33,7 +33,7 @@ export function machineList(show: Show, { looks }: Picture): TemplateResult {
 }
 
 /** Committed entries are full, the others only outlined. */
-function log({ log: cells = [], committed = 0, keys }: Duty): TemplateResult {
+function log({ log: cells = [], committed = 0, keys }: ServiceStatus): TemplateResult {
   if (keys !== undefined) return servedKeys(keys);
   return html`<span class="entries">${cells.slice(-8).map(({ index, term, text }: LogCell) => {
     const shown = text === '' ? '–' : text.slice(0, CELL_TEXT);

@@ -1,16 +1,16 @@
 /** The playground: draws the show, passes on time and keys, and opens what the address says. */
 import { html, nothing, render, type TemplateResult } from 'lit-html';
-import { CARRIED_ID, type Carried } from '../carried.ts';
-import type { Picture } from '../picture-at.ts';
+import { EMBEDDED_DATA_ID, type EmbeddedData } from '../embedded-data.ts';
+import type { Frame } from '../frame-at.ts';
 import { addressOf, readAddress } from './address.ts';
+import { type Branch, titleOf } from './branch.ts';
 import { forgetKinds, learnKinds } from './colours.ts';
 import { controls, keyList, onShowKey, settings } from './controls.ts';
-import { describe, differingFrom } from './describe-look.ts';
+import { describe, differingFrom } from './describe-view.ts';
 import { drawCluster } from './draw-cluster.ts';
-import { drawOdds } from './draw-odds.ts';
 import { drawTime, timeSlider } from './draw-time.ts';
+import { drawViolationProbability } from './draw-violation-probability.ts';
 import { formatCount } from './format-time.ts';
-import { type Future, titleOf } from './future.ts';
 import { chosen } from './interfere.ts';
 import { legend } from './legend.ts';
 import { machineList } from './machine-list.ts';
@@ -18,7 +18,9 @@ import { futures, scenario } from './scenario-text.ts';
 import { Show, type StartAt } from './show.ts';
 import { story } from './story.ts';
 
-const { engine, scenes, start, version } = JSON.parse(document.getElementById(CARRIED_ID)!.textContent!) as Carried;
+const { engine, scenes, start, version } = JSON.parse(
+  document.getElementById(EMBEDDED_DATA_ID)!.textContent!,
+) as EmbeddedData;
 const root = document.getElementById('play')!;
 root.replaceChildren();
 const url = URL.createObjectURL(new Blob([engine], { type: 'text/javascript' }));
@@ -53,7 +55,7 @@ function frame(now: number): void {
   drawn = now;
   render(page(), root);
   keepPresentInView();
-  keepDeedInView();
+  keepActionInView();
   if (show.playing) redraw();
   else settle();
 }
@@ -69,46 +71,46 @@ function page(): TemplateResult {
     return scene === undefined
       ? menu()
       : html`<p class="quiet">Opening …</p>${show.problems.map(({ line, message }) => html`<p class="bad">line ${line}: ${message}</p>`)}`;
-  const picture = show.picture();
-  const { title, description, seed, cast } = current.drama;
-  const reel = current.reelOf(show.moment.event);
-  if (reel !== undefined) learnKinds(reel);
+  const frame = show.frame();
+  const { title, description, seed, layout } = current.opened;
+  const segment = current.segmentOf(show.moment.event);
+  if (segment !== undefined) learnKinds(segment);
   return html`<header><p class="eyebrow">fivenines ${version} ${scenes.length > 1 ? html`· <a href="#" @click=${leave}>all scenes</a>` : nothing}</p>
   <h1>${title}</h1><p class="about">${description}</p></header>
   <p class="bad notice" role="alert">${show.notice}</p>
   <div class="stage">
     <div class="left">
-      ${pictures(current, picture)}
-      ${reel === undefined ? html`<p class="legend"></p>` : legend(reel)}
+      ${pictures(current, frame)}
+      ${segment === undefined ? html`<p class="legend"></p>` : legend(segment)}
       ${controls(show)}
       ${timeSlider(show, zoom)}
-      ${show.beside().map((future) => drawTime(show, future, zoom))}
-      ${drawOdds(show, zoom)}
+      ${show.beside().map((branch) => drawTime(show, branch, zoom))}
+      ${drawViolationProbability(show, zoom)}
       ${settings(show, zoom, zoomBy)}
       ${futures(show)}
-      <p class="quiet moment">seed ${seed} <button @click=${() => show.otherSeed()}>another</button>, event ${formatCount(show.moment.event)}, fingerprint <code id="fingerprint">${show.fingerprint()}</code>${cast.unseen > 0 ? html`; ${formatCount(cast.unseen)} more machines are not shown` : nothing}</p>
+      <p class="quiet moment">seed ${seed} <button @click=${() => show.otherSeed()}>another</button>, event ${formatCount(show.moment.event)}, fingerprint <code id="fingerprint">${show.fingerprint()}</code>${layout.unseen > 0 ? html`; ${formatCount(layout.unseen)} more machines are not shown` : nothing}</p>
       ${keyList()}
     </div>
-    <div class="right">${picture === undefined ? nothing : html`${machineList(show, picture)}${chosen(show, picture)}`}${panels()}</div>
+    <div class="right">${frame === undefined ? nothing : html`${machineList(show, frame)}${chosen(show, frame)}`}${panels()}</div>
   </div>
   <p class="aloud" role="status">${said}</p>`;
 }
 
 /** The picture, and beside it the other future at the same time, with what is not the same there marked in both. */
-function pictures(current: Future, picture: Picture | undefined): TemplateResult {
-  const { cast } = current.drama;
+function pictures(current: Branch, frame: Frame | undefined): TemplateResult {
+  const { layout } = current.opened;
   const other = show.against();
-  const beside = other && show.pictureOf(other);
-  const label = picture === undefined || show.playing ? 'The cluster' : describe(current, picture);
-  if (other === undefined || beside === undefined || picture === undefined)
-    return html`<div class="picture">${drawCluster({ cast, picture, label, hands: show })}</div>`;
+  const beside = other && show.frameOf(other);
+  const label = frame === undefined || show.playing ? 'The cluster' : describe(current, frame);
+  if (other === undefined || beside === undefined || frame === undefined)
+    return html`<div class="picture">${drawCluster({ layout, frame, label, hands: show })}</div>`;
   const [marked, markedThere] = [
-    differingFrom(current, picture, other, beside),
-    differingFrom(other, beside, current, picture),
+    differingFrom(current, frame, other, beside),
+    differingFrom(other, beside, current, frame),
   ];
   return html`<div class="picture two">
-    <figure>${drawCluster({ cast, picture, label, hands: show, marked })}<figcaption><b>${titleOf(current)}</b></figcaption></figure>
-    <figure class="other" @click=${() => show.turnTo(other)}>${drawCluster({ cast: other.drama.cast, picture: beside, label: 'The other future', marked: markedThere })}
+    <figure>${drawCluster({ layout, frame, label, hands: show, marked })}<figcaption><b>${titleOf(current)}</b></figcaption></figure>
+    <figure class="other" @click=${() => show.turnTo(other)}>${drawCluster({ layout: other.opened.layout, frame: beside, label: 'The other future', marked: markedThere })}
       <figcaption><button>${titleOf(other)}</button></figcaption></figure></div>`;
 }
 
@@ -172,11 +174,11 @@ async function followAddress(): Promise<void> {
 
 /** Once nothing moves, the address is that of the moment, and the picture is read out. */
 async function settle(): Promise<void> {
-  const picture = show.current && show.picture();
-  if (picture === undefined || scene === undefined) return;
+  const frame = show.current && show.frame();
+  if (frame === undefined || scene === undefined) return;
   document.documentElement.dataset.ready ??= 'yes';
-  show.examine();
-  const words = describe(show.current!, picture);
+  show.inspect();
+  const words = describe(show.current!, frame);
   if (words !== said) {
     said = words;
     redraw();
@@ -188,7 +190,7 @@ async function settle(): Promise<void> {
 }
 
 /** Once for every text: what was done last is to be seen. */
-function keepDeedInView(): void {
+function keepActionInView(): void {
   const area = root.querySelector<HTMLTextAreaElement>('.scenario textarea');
   const mark = root.querySelector('.marks rect:last-child');
   const text = show.current?.script.text;

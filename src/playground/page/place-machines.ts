@@ -1,5 +1,5 @@
 /** Where the machines of a cast stand: servers on a circle, side by side with those of their zone, and who calls them below. */
-import type { Cast } from '../engine/reel.ts';
+import type { RunLayout } from '../engine/trace-segment.ts';
 
 export const WIDTH = 420;
 export const CENTRE = { x: WIDTH / 2, y: 180 } as const;
@@ -31,7 +31,7 @@ export interface MachinePlaces {
   readonly arcs: readonly Arc[];
 }
 
-export function placeMachines({ machines }: Pick<Cast, 'machines'>): MachinePlaces {
+export function placeMachines({ machines }: Pick<RunLayout, 'machines'>): MachinePlaces {
   const servers = machines.filter(({ isServer }) => isServer);
   const others = machines.length - servers.length;
   const zones = [...new Set(servers.map(({ zone }) => zone))];

@@ -1,8 +1,8 @@
 /** The futures that there are, and the text of the one that is shown: what was done is in it. */
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
+import { type Branch, divergenceOf, titleOf } from './branch.ts';
 import { formatTime } from './format-time.ts';
-import { type Future, partingOf, titleOf } from './future.ts';
 import type { Show } from './show.ts';
 
 /** Pixels of a line of the text, as the style has it. */
@@ -10,9 +10,9 @@ const LINE = 20;
 
 /** The futures there are, and where each parts from the one that it began in. */
 export function futures(show: Show): TemplateResult | typeof nothing {
-  if (show.futures.length < 2) return nothing;
-  const part = (future: Future): string => {
-    const parting = future.parent && partingOf(future, future.parent);
+  if (show.branches.length < 2) return nothing;
+  const part = (branch: Branch): string => {
+    const parting = branch.parent && divergenceOf(branch, branch.parent);
     if (parting === undefined) return '';
     const { a, b, time } = parting;
     if (a !== undefined && a.text === b?.text)
@@ -20,9 +20,9 @@ export function futures(show: Show): TemplateResult | typeof nothing {
     const there = b === undefined ? 'nothing more' : `“${b.text}”`;
     return `parts at ${formatTime(time)}: “${a?.text ?? 'nothing more'}” instead of ${there}`;
   };
-  return html`<ul class="futures" aria-label="Futures">${show.futures.map(
-    (future) =>
-      html`<li><button aria-pressed=${future === show.current} @click=${() => show.turnTo(future)}>${titleOf(future)}</button>${future.deed?.line === undefined ? nothing : html` <code>${future.deed.line}</code>`} <span class="quiet">${part(future)}</span></li>`,
+  return html`<ul class="futures" aria-label="Futures">${show.branches.map(
+    (branch) =>
+      html`<li><button aria-pressed=${branch === show.current} @click=${() => show.turnTo(branch)}>${titleOf(branch)}</button>${branch.action?.line === undefined ? nothing : html` <code>${branch.action.line}</code>`} <span class="quiet">${part(branch)}</span></li>`,
   )}</ul>`;
 }
 
@@ -32,10 +32,10 @@ export function scenario(
   draft: string | undefined,
   edit: (text: string | undefined) => void,
 ): TemplateResult {
-  const { script, drama } = show.current!;
+  const { script, opened } = show.current!;
   const changed = draft !== undefined && draft !== script.text;
   const run = async (): Promise<void> => {
-    if (await show.branch(draft!, { words: 'edited by hand' })) edit(undefined);
+    if (await show.fork(draft!, { words: 'edited by hand' })) edit(undefined);
   };
   const save = (): void => {
     const link = document.createElement('a');
@@ -44,7 +44,7 @@ export function scenario(
     link.click();
     URL.revokeObjectURL(link.href);
   };
-  const first = new Set(show.futures[0].script.text.split('\n'));
+  const first = new Set(show.branches[0].script.text.split('\n'));
   const text = draft ?? script.text;
   const own = text.split('\n').flatMap((line, i) => (first.has(line) ? [] : [i]));
   return html`<div class="scenario">
@@ -52,7 +52,7 @@ export function scenario(
     <div class="paper"><svg class="marks" aria-hidden="true" height=${text.split('\n').length * LINE}>${own.map((i) => svg`<rect width="100%" y=${i * LINE} height=${LINE}></rect>`)}</svg>
     <textarea spellcheck="false" aria-label="Scenario" rows="20" .value=${live(text)} @scroll=${scrollMarks} @input=${(event: Event) => edit((event.target as HTMLTextAreaElement).value)}></textarea></div>
     <p class="deeds"><button class="deed" ?disabled=${!changed} @click=${run}>Run the changed text</button><button class="deed" @click=${save}>Save</button></p>
-    <p class="quiet">All that was done is in it. Saved, it is the same run on the command line: <code>fivenines run FILE --seed ${drama.seed} --runs 1 --no-skip</code></p></div>`;
+    <p class="quiet">All that was done is in it. Saved, it is the same run on the command line: <code>fivenines run FILE --seed ${opened.seed} --runs 1 --no-skip</code></p></div>`;
 }
 
 /** The marks lie behind the text. */

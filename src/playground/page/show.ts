@@ -1,13 +1,13 @@
 /** What the page shows and what can be done to it. Whoever draws it reads this and changes nothing. */
 import type { Micros } from '../../core/time.ts';
 import type { Problem } from '../../scenario/problems/problem.ts';
-import type { Deed } from '../engine/deed.ts';
-import type { StoryLine } from '../engine/survey.ts';
+import { advancePlayback } from '../advance-playback.ts';
+import type { OverviewLine } from '../engine/run-overview.ts';
+import type { UserAction } from '../engine/user-action.ts';
 import type { PlayedScenario } from '../engine/worker.ts';
-import { type Moment, type Picture, pictureAt } from '../picture-at.ts';
-import { playOn } from '../play-on.ts';
-import { startEngine } from './ask-engine.ts';
-import { type Done, Future } from './future.ts';
+import { type Frame, frameAt, type Moment } from '../frame-at.ts';
+import { type AppliedAction, Branch } from './branch.ts';
+import { startEngine } from './engine-client.ts';
 
 /** Microseconds of the run that pass in a second. */
 export const RATES: readonly number[] = [1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9].flatMap((rate) => [
@@ -34,8 +34,8 @@ export interface StartAt {
 }
 
 export class Show {
-  readonly futures: Future[] = [];
-  current: Future | undefined;
+  readonly branches: Branch[] = [];
+  current: Branch | undefined;
   moment: Moment = { event: 0, time: 0 };
   playing = false;
   rate = 1000;
@@ -66,22 +66,22 @@ export class Show {
   async open(script: PlayedScenario, { seed, event, time = 0 }: StartAt = {}): Promise<boolean> {
     this.close();
     const { turn } = this;
-    const future = await this.create(script, seed, undefined, undefined);
+    const branch = await this.create(script, seed, undefined, undefined);
     // Somebody may have opened another one meanwhile.
-    if (turn !== this.turn) future?.leave();
-    if (future === undefined || turn !== this.turn) return false;
-    this.futures.push(future);
+    if (turn !== this.turn) branch?.leave();
+    if (branch === undefined || turn !== this.turn) return false;
+    this.branches.push(branch);
     this.selection = undefined;
     this.playing = false;
-    this.moment = { event: 0, time: future.drama.cast.start };
-    this.turnTo(future, event === undefined ? { time } : { event });
+    this.moment = { event: 0, time: branch.opened.layout.start };
+    this.turnTo(branch, event === undefined ? { time } : { event });
     return true;
   }
 
   /** Nothing is shown any more. */
   close(): void {
     this.turn++;
-    for (const future of this.futures.splice(0)) future.leave();
+    for (const branch of this.branches.splice(0)) branch.leave();
     this.current = undefined;
     this.playing = false;
   }
@@ -89,24 +89,24 @@ export class Show {
   private async create(
     script: PlayedScenario,
     seed: number | undefined,
-    deed: Done | undefined,
-    parent: Future | undefined,
-    camera = startEngine(this.url),
-  ): Promise<Future | undefined> {
-    const opened = await camera.ask('open', script, seed);
+    action: AppliedAction | undefined,
+    parent: Branch | undefined,
+    recorder = startEngine(this.url),
+  ): Promise<Branch | undefined> {
+    const opened = await recorder.ask('open', script, seed);
     this.problems = opened.ok ? [] : opened.problems;
     if (!opened.ok) {
-      camera.close();
+      recorder.close();
       this.changed();
       return undefined;
     }
-    return new Future({ script, drama: opened, deed, parent }, camera, this.url, () => this.arrived());
+    return new Branch({ script, opened, action, parent }, recorder, this.url, () => this.arrived());
   }
 
   /** Changes to another future, at the same time unless told otherwise. */
-  turnTo(future: Future, at: { readonly event?: number; readonly time?: Micros } = { time: this.moment.time }): void {
-    if (this.current !== future) this.current?.leave();
-    this.current = future;
+  turnTo(branch: Branch, at: { readonly event?: number; readonly time?: Micros } = { time: this.moment.time }): void {
+    if (this.current !== branch) this.current?.leave();
+    this.current = branch;
     this.wanted = at;
     this.arrived();
   }
@@ -120,29 +120,29 @@ export class Show {
     this.changed();
   }
 
-  private reach(future: Future, { event, time }: { readonly event?: number; readonly time?: Micros }): void {
+  private reach(branch: Branch, { event, time }: { readonly event?: number; readonly time?: Micros }): void {
     if (event !== undefined) {
-      const reel = future.reelOf(event);
-      if (reel === undefined) return;
-      const last = Math.min(event, reel.first + reel.times.length - 1);
-      this.moment = { event: last, time: reel.times[last - reel.first] };
+      const segment = branch.segmentOf(event);
+      if (segment === undefined) return;
+      const last = Math.min(event, segment.first + segment.times.length - 1);
+      this.moment = { event: last, time: segment.times[last - segment.first] };
     } else if (time !== undefined) {
-      const moment = future.momentAt(time);
+      const moment = branch.momentAt(time);
       if (moment === undefined) return;
       this.moment = moment;
     }
-    if (this.wanted !== undefined && future.isReady(0)) this.choosePace(future);
+    if (this.wanted !== undefined && branch.isReady(0)) this.choosePace(branch);
     this.wanted = undefined;
   }
 
-  private paced: Future | undefined;
+  private paced: Branch | undefined;
 
   /** Once for each scenario. */
-  private choosePace(future: Future): void {
-    if (this.paced !== undefined && this.futures.includes(this.paced)) return;
-    this.paced = future;
-    const single = future.drama.cast.stores.length > 0;
-    const rate = single ? future.usual / FLIGHT_SECONDS : CROWD_RATE;
+  private choosePace(branch: Branch): void {
+    if (this.paced !== undefined && this.branches.includes(this.paced)) return;
+    this.paced = branch;
+    const single = branch.opened.layout.stores.length > 0;
+    const rate = single ? branch.latency / FLIGHT_SECONDS : CROWD_RATE;
     this.rate = RATES.findLast((one) => one <= rate) ?? RATES[0];
   }
 
@@ -158,13 +158,13 @@ export class Show {
       this.playing = !this.isAtEnd();
       return;
     }
-    this.moment = playOn(this.moment, seconds, this, (event) => current.reelOf(event));
+    this.moment = advancePlayback(this.moment, seconds, this, (event) => current.segmentOf(event));
     if (this.isAtEnd()) this.playing = false;
   }
 
   isAtEnd(): boolean {
-    const reel = this.current?.reelOf(this.moment.event);
-    return reel?.isLast === true && this.moment.event === reel.first + reel.times.length - 1;
+    const segment = this.current?.segmentOf(this.moment.event);
+    return segment?.isLast === true && this.moment.event === segment.first + segment.times.length - 1;
   }
 
   play(on = !this.playing): void {
@@ -195,11 +195,11 @@ export class Show {
 
   /** As far as anybody looks ahead. */
   toEnd(): void {
-    if (this.current !== undefined) this.seek({ time: this.current.drama.cast.end });
+    if (this.current !== undefined) this.seek({ time: this.current.opened.layout.end });
   }
 
   /** Lines of the story that are shown. */
-  told(): readonly StoryLine[] {
+  told(): readonly OverviewLine[] {
     const lines = this.current?.lines ?? [];
     return this.everything ? lines : lines.filter(({ routine }) => !routine);
   }
@@ -217,57 +217,57 @@ export class Show {
     this.changed();
   }
 
-  picture(): Picture | undefined {
-    const reel = this.current?.reelOf(this.moment.event);
-    return reel && pictureAt(reel, this.moment, this.current!.usual);
+  frame(): Frame | undefined {
+    const segment = this.current?.segmentOf(this.moment.event);
+    return segment && frameAt(segment, this.moment, this.current!.latency);
   }
 
   /** The future to hold this one against: the one that it began in, or the latest that began in it. */
-  against(): Future | undefined {
-    const { current, futures } = this;
-    return current?.parent ?? futures.findLast(({ parent }) => parent === current);
+  against(): Branch | undefined {
+    const { current, branches } = this;
+    return current?.parent ?? branches.findLast(({ parent }) => parent === current);
   }
 
   /** The other one at the same time. */
-  pictureOf(future: Future): Picture | undefined {
-    const moment = future.momentAt(this.moment.time);
-    const reel = moment && future.reelOf(moment.event);
-    return reel && pictureAt(reel, moment, future.usual);
+  frameOf(branch: Branch): Frame | undefined {
+    const moment = branch.momentAt(this.moment.time);
+    const segment = moment && branch.segmentOf(moment.event);
+    return segment && frameAt(segment, moment, branch.latency);
   }
 
   fingerprint(): string {
-    const reel = this.current?.reelOf(this.moment.event);
-    return reel?.fingerprints[this.moment.event - reel.first] ?? '';
+    const segment = this.current?.segmentOf(this.moment.event);
+    return segment?.fingerprints[this.moment.event - segment.first] ?? '';
   }
 
   /** The state of `looksInto`, as it is now. */
-  examined = '';
+  inspected = '';
   private looksInto: number | undefined;
   private lookedAt = '';
 
   /** Looks into a machine, and again whenever time stands still elsewhere; undefined: no more. */
-  async examine(place: number | undefined = this.looksInto): Promise<void> {
+  async inspect(place: number | undefined = this.looksInto): Promise<void> {
     this.looksInto = place;
     const { current } = this;
     const { event } = this.moment;
-    const key = `${this.futures.indexOf(current!)}/${event}/${place}`;
+    const key = `${this.branches.indexOf(current!)}/${event}/${place}`;
     if (place === undefined || current === undefined || this.playing || key === this.lookedAt) return;
     this.lookedAt = key;
-    const text = await current.examine(event, place);
+    const text = await current.inspect(event, place);
     if (key !== this.lookedAt) return;
-    this.examined = text === '' ? 'Nothing: it does not run.' : text;
+    this.inspected = text === '' ? 'Nothing: it does not run.' : text;
     this.changed();
   }
 
   /** Does something to the run, here and now: another future begins, and this one is kept. */
-  async interfere(deed: Deed): Promise<void> {
+  async interfere(action: UserAction): Promise<void> {
     const { current } = this;
     if (current === undefined) return;
     this.playing = false;
     const engine = startEngine(this.url);
-    const edited = await engine.ask('edit', current.script.text, deed);
+    const edited = await engine.ask('edit', current.script.text, action);
     this.notice = edited.ok ? '' : edited.message;
-    if (edited.ok) await this.branch(edited.text, edited, engine);
+    if (edited.ok) await this.fork(edited.text, edited, engine);
     else {
       engine.close();
       this.changed();
@@ -278,37 +278,37 @@ export class Show {
   async fireTimer(place: number): Promise<void> {
     const { current } = this;
     const at = this.now();
-    const machine = current!.drama.cast.machines[place].name;
+    const machine = current!.opened.layout.machines[place].name;
     this.playing = false;
-    const by = await current!.findRush(at, place);
+    const by = await current!.findClockAdvance(at, place);
     if (by !== undefined) return this.interfere({ do: 'clock-rush', machine, by, at });
     this.notice = `No timer of ${machine} would make it do anything now.`;
     this.changed();
   }
 
   /** The same from a text that somebody has edited. */
-  async branch(text: string, deed: Done, engine = startEngine(this.url)): Promise<boolean> {
+  async fork(text: string, action: AppliedAction, engine = startEngine(this.url)): Promise<boolean> {
     const { current } = this;
     if (current === undefined) return false;
-    const future = await this.create({ ...current.script, text }, current.drama.seed, deed, current, engine);
-    if (future === undefined) {
+    const branch = await this.create({ ...current.script, text }, current.opened.seed, action, current, engine);
+    if (branch === undefined) {
       const [problem] = this.problems;
-      if (deed.line !== undefined) this.notice = `${deed.line}: ${problem?.message ?? 'cannot be run'}`;
+      if (action.line !== undefined) this.notice = `${action.line}: ${problem?.message ?? 'cannot be run'}`;
       this.changed();
       return false;
     }
-    this.futures.push(future);
-    this.selection = this.sameIn(future, current);
-    this.turnTo(future, { time: this.now() });
+    this.branches.push(branch);
+    this.selection = this.sameIn(branch, current);
+    this.turnTo(branch, { time: this.now() });
     return true;
   }
 
   /** What is selected, in another future: a machine has its name, a message its number. */
-  private sameIn(future: Future, from: Future): Selection | undefined {
+  private sameIn(branch: Branch, from: Branch): Selection | undefined {
     const { selection } = this;
     if (selection?.of !== 'machine') return selection;
-    const { name } = from.drama.cast.machines[selection.place];
-    const place = future.drama.cast.machines.findIndex((machine) => machine.name === name);
+    const { name } = from.opened.layout.machines[selection.place];
+    const place = branch.opened.layout.machines.findIndex((machine) => machine.name === name);
     return place < 0 ? undefined : { of: 'machine', place };
   }
 
@@ -316,17 +316,17 @@ export class Show {
   async otherSeed(): Promise<void> {
     const { current } = this;
     if (current === undefined) return;
-    const seed = Math.max(...this.futures.map(({ drama }) => drama.seed)) + 1;
-    const future = await this.create(current.script, seed, { words: `seed ${seed}` }, current);
-    if (future === undefined) return;
-    this.futures.push(future);
-    this.turnTo(future);
+    const seed = Math.max(...this.branches.map(({ opened }) => opened.seed)) + 1;
+    const branch = await this.create(current.script, seed, { words: `seed ${seed}` }, current);
+    if (branch === undefined) return;
+    this.branches.push(branch);
+    this.turnTo(branch);
   }
 
   /** The futures whose time axes are shown: this one, the one it began in, and the latest others. */
-  beside(): readonly Future[] {
-    const near = new Set([this.current, this.current?.parent, ...this.futures.toReversed()].slice(0, AXES + 1));
-    return this.futures.filter((future) => near.has(future)).slice(-AXES);
+  beside(): readonly Branch[] {
+    const near = new Set([this.current, this.current?.parent, ...this.branches.toReversed()].slice(0, AXES + 1));
+    return this.branches.filter((branch) => near.has(branch)).slice(-AXES);
   }
 
   /** The time that a deed has which is done now: whole microseconds. */

@@ -2,18 +2,18 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { live } from 'lit-html/directives/live.js';
-import type { BrokenRule, Survey } from '../engine/survey.ts';
+import type { RunOverview, ViolatedInvariant } from '../engine/run-overview.ts';
 import { formatTime } from './format-time.ts';
-import { ODDS_EVENTS_MAX } from './odds.ts';
 import type { Show } from './show.ts';
+import { PROBABILITY_EVENTS_MAX } from './violation-probability.ts';
 
 /** What is told of the run; a click goes there. */
 export function story(show: Show): TemplateResult {
   const told = show.told();
   const { event } = show.moment;
   const present = told.findLastIndex((line) => line.event <= event);
-  const { survey, trouble } = show.current!;
-  const broken = survey?.violations ?? [];
+  const { overview, error: trouble } = show.current!;
+  const broken = overview?.violations ?? [];
   const toggle = (): void => {
     show.everything = !show.everything;
     show.seek({ event });
@@ -21,31 +21,31 @@ export function story(show: Show): TemplateResult {
   return html`<div class="story">
     ${trouble === undefined ? nothing : html`<p class="bad">${trouble}</p>`}
     ${firstOfEach(broken).map((rule) => violation(show, rule))}
-    <div class="heading">${survey === undefined ? html`<span></span>` : rules(survey, event)}<label class="switch"><input type="checkbox" .checked=${live(show.everything)} @change=${toggle}> everything</label></div>
-    <ol class="lines">${guard([survey, show.everything, present], () =>
+    <div class="heading">${overview === undefined ? html`<span></span>` : rules(overview, event)}<label class="switch"><input type="checkbox" .checked=${live(show.everything)} @change=${toggle}> everything</label></div>
+    <ol class="lines">${guard([overview, show.everything, present], () =>
       told.map(
         (line, i) =>
           html`<li class="${line.subject} ${i === present ? 'present' : i > present ? 'to-come' : ''}"><button @click=${() => show.seek({ event: line.event })} aria-current=${i === present ? 'step' : nothing}><time>${(line.time / 1e6).toFixed(3)}</time><span>${line.text}</span></button></li>`,
       ),
     )}</ol>
-    ${survey?.end === 'patience' ? html`<p class="quiet">The run goes on after ${formatTime(survey.time)}; the story ends here.</p>` : nothing}</div>`;
+    ${overview?.end === 'patience' ? html`<p class="quiet">The run goes on after ${formatTime(overview.time)}; the story ends here.</p>` : nothing}</div>`;
 }
 
 /** One violation often brings others of the same property. */
-const firstOfEach = (broken: readonly BrokenRule[]): BrokenRule[] =>
+const firstOfEach = (broken: readonly ViolatedInvariant[]): ViolatedInvariant[] =>
   broken.filter(({ property }, i) => broken.findIndex((other) => other.property === property) === i);
 
-function violation(show: Show, rule: BrokenRule): TemplateResult {
+function violation(show: Show, rule: ViolatedInvariant): TemplateResult {
   const { property, detail, time, event } = rule;
   const ask = (): void => {
-    show.current?.askOdds(rule);
+    show.current?.estimateProbability(rule);
   };
   return html`<p class="broken"><button @click=${() => show.seek({ event })}><b>${property} is violated</b> at ${formatTime(time)}</button>: ${detail}.
-    ${event > ODDS_EVENTS_MAX ? nothing : html`<button class="deed" @click=${ask}>When was it lost?</button>`}</p>`;
+    ${event > PROBABILITY_EVENTS_MAX ? nothing : html`<button class="deed" @click=${ask}>When was it lost?</button>`}</p>`;
 }
 
 /** What should hold, and whether it does now. */
-function rules({ rules: all, violations, end }: Survey, event: number): TemplateResult {
+function rules({ rules: all, violations, end }: RunOverview, event: number): TemplateResult {
   const brokenBy = new Map(violations.toReversed().map((one) => [one.property, one]));
   const hold = all.filter(({ name }) => !brokenBy.has(name)).length;
   const until = end === 'run' ? 'to the end' : 'so far';

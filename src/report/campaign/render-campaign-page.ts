@@ -8,13 +8,13 @@ import { inlineSvg } from '../html/figure.ts';
 import { type Html, html, renderTable } from '../html/html.ts';
 import { PAGE_STYLE } from '../html/page-style.ts';
 import { type CampaignFinding, type CampaignStatus, hourlyPace } from './campaign-status.ts';
-import { courseChart } from './course-chart.ts';
+import { progressChart } from './progress-chart.ts';
 
 const RELOAD_SECONDS = 10;
 
 export async function renderCampaignPage(status: CampaignStatus): Promise<string> {
   const { version, label, command, state, of } = status;
-  const chart = courseChart(status);
+  const chart = progressChart(status);
   const resume = state === 'interrupted' && html`<p>The same call with <code>--resume</code> goes on from there.</p>`;
   return renderDocument({
     title: `${label}, a campaign`,

@@ -7,7 +7,7 @@ import type { FaultSpec } from '../../faults/fault.ts';
 import { prepareFault } from '../../faults/prepare-fault.ts';
 import { resolveGroups } from '../../faults/resolve-groups.ts';
 import type { Target } from '../../faults/target.ts';
-import { vocabularyOf } from '../../faults/vocabulary-of.ts';
+import { targetVocabularyOf } from '../../faults/target-vocabulary.ts';
 import type { ServiceView } from '../../faults/world.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { createStrikeDrawer, type DrawnStrike, type NamedStreams, type StrikeSource } from './draw-strikes.ts';
@@ -149,7 +149,7 @@ function prepareFaults(input: ScheduleInput, isDown: (node: NodeId) => boolean):
     }),
   );
   const surroundings = { topology, services };
-  const vocabulary = vocabularyOf(surroundings);
+  const vocabulary = targetVocabularyOf(surroundings);
   const faults = input.faults.map((spec) => prepareFault(spec, surroundings, vocabulary));
   const isComplete = callers.every(({ target }) =>
     needs.some((service) => service.name === target && service.kind === 'store' && service.isSufficient),

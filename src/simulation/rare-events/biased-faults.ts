@@ -8,8 +8,8 @@
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import type { Distribution, DistributionSpec } from '../../core/distributions/distribution.ts';
 import type { Micros } from '../../core/time.ts';
-import { createAgenda } from '../../faults/agenda.ts';
 import type { FaultSpec } from '../../faults/fault.ts';
+import { createFaultTimers } from '../../faults/fault-timers.ts';
 import { createOccurrences } from '../../faults/occurrences.ts';
 import { type FaultMember, type PreparedFault, prepareFault } from '../../faults/prepare-fault.ts';
 import type { FaultEngine } from '../../faults/schedule-faults.ts';
@@ -82,7 +82,7 @@ const EVEN_SHARE = 0.5;
 /** RangeError on a fault that has a memory (see `compile-rare-events.ts`). */
 export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], policy: BiasingPolicy): BiasedFaults {
   const { kernel, cluster, services, seed } = world;
-  const agenda = createAgenda(kernel);
+  const agenda = createFaultTimers(kernel);
   const occurrences = createOccurrences(world, agenda);
   const stream = createStreams(seed);
   const stages = stream('rare-events/stages');

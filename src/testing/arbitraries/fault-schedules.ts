@@ -1,8 +1,8 @@
 /** Faults at random times, for tests that make everything else themselves. */
 import * as fc from 'fast-check';
-import { faultArbitrary } from '../../explore/arbitraries/fault-arbitrary.ts';
-import type { PlanLimits } from '../../explore/arbitraries/plan-limits.ts';
-import type { PlannedFault } from '../../explore/plan.ts';
+import { faultArbitrary } from '../../hunt/arbitraries/fault-arbitrary.ts';
+import type { PlanLimits } from '../../hunt/arbitraries/plan-limits.ts';
+import type { PlannedFault } from '../../hunt/plan.ts';
 import { limitsOf } from './plans.ts';
 
 export interface FaultScheduleOptions {

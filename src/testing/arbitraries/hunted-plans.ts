@@ -4,16 +4,16 @@ import * as fc from 'fast-check';
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { nextVersionsOf } from '../../algorithms/consensus/versions/lineage.ts';
 import type { ParameterValues, Range } from '../../core/parameters.ts';
-import { shrinkingBy } from '../../explore/arbitraries/shrinking-by.ts';
-import { drawPlan } from '../../explore/draw-plan.ts';
-import type { HuntSpace } from '../../explore/hunt-space.ts';
-import { type StoreAlgorithm, withAlgorithm } from '../../explore/hunted-algorithm.ts';
-import { learnMessages } from '../../explore/learn-messages.ts';
-import type { Plan } from '../../explore/plan.ts';
-import { comparePlans } from '../../explore/shrink/plan-cost.ts';
-import { everySimplerPlan } from '../../explore/shrink/simpler-plans.ts';
-import { withItsBound, withinContract } from '../../explore/shrink/within-contract.ts';
 import { faultKinds } from '../../faults/registry.ts';
+import { withShrinker } from '../../hunt/arbitraries/with-shrinker.ts';
+import { discoverMessageKinds } from '../../hunt/discover-message-kinds.ts';
+import { drawPlan } from '../../hunt/draw-plan.ts';
+import type { HuntSpace } from '../../hunt/hunt-space.ts';
+import { type StoreAlgorithm, withAlgorithm } from '../../hunt/hunted-algorithm.ts';
+import type { Plan } from '../../hunt/plan.ts';
+import { comparePlans } from '../../hunt/shrink/plan-cost.ts';
+import { preservesFaultModel, withAdjustedLivenessBound } from '../../hunt/shrink/preserves-fault-model.ts';
+import { everySimplerPlan } from '../../hunt/shrink/simpler-plans.ts';
 import { requireConfiguration, requireKnown } from '../require-known.ts';
 import { whileKnown } from './plans.ts';
 
@@ -71,14 +71,14 @@ export function huntedPlans(protocol: StoreAlgorithm, options: HuntedPlanOptions
     throw new RangeError(`no plan with ${voters.min} to ${voters.max} voters and at most ${spares} spares is drawn`);
   };
   const drawn = fc.noBias(fc.nat(SEEDS)).map(draw);
-  const shrinking = shrinkingBy<Plan>(drawn, {
+  const shrinking = withShrinker<Plan>(drawn, {
     accepts: (value): value is Plan =>
       typeof value === 'object' && value !== null && 'protocol' in value && value.protocol === protocol.name,
     *simpler(plan) {
       for (const proposed of everySimplerPlan(plan)) {
         const owed = proposed.healing !== undefined;
-        const candidate = owed ? withItsBound(proposed, plan) : proposed;
-        if (admitted(candidate) && withinContract(candidate, plan, owed) && comparePlans(candidate, plan) < 0)
+        const candidate = owed ? withAdjustedLivenessBound(proposed, plan) : proposed;
+        if (admitted(candidate) && preservesFaultModel(candidate, plan, owed) && comparePlans(candidate, plan) < 0)
           yield candidate;
       }
     },
@@ -102,7 +102,7 @@ function spaceOf(protocol: StoreAlgorithm, options: HuntedPlanOptions): () => Hu
   };
   let space: HuntSpace | undefined;
   return () => {
-    space ??= { ...bare, ...withAlgorithm(protocol, () => learnMessages(bare)) };
+    space ??= { ...bare, ...withAlgorithm(protocol, () => discoverMessageKinds(bare)) };
     return space;
   };
 }

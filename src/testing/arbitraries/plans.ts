@@ -2,11 +2,11 @@
 
 import * as fc from 'fast-check';
 import { defaultValues, type ParameterValues } from '../../core/parameters.ts';
-import { optionsArbitrary } from '../../explore/arbitraries/options-arbitrary.ts';
-import { planArbitrary } from '../../explore/arbitraries/plan-arbitrary.ts';
-import { DEFAULT_LIMITS, type PlanLimits } from '../../explore/arbitraries/plan-limits.ts';
-import { type StoreAlgorithm, withAlgorithm } from '../../explore/hunted-algorithm.ts';
-import type { Plan } from '../../explore/plan.ts';
+import { optionsArbitrary } from '../../hunt/arbitraries/options-arbitrary.ts';
+import { planArbitrary } from '../../hunt/arbitraries/plan-arbitrary.ts';
+import { DEFAULT_LIMITS, type PlanLimits } from '../../hunt/arbitraries/plan-limits.ts';
+import { type StoreAlgorithm, withAlgorithm } from '../../hunt/hunted-algorithm.ts';
+import type { Plan } from '../../hunt/plan.ts';
 
 /**
  * Without healing, so that safety alone is at stake. Shrinks to fewer decisions, fewer machines, defaults and round

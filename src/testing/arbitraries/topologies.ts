@@ -1,10 +1,10 @@
 /** Sizes, networks and disks of clusters, for tests that make everything else themselves. */
 import * as fc from 'fast-check';
 import type { Range } from '../../core/parameters.ts';
-import { DEFAULT_LIMITS } from '../../explore/arbitraries/plan-limits.ts';
-import { shrinkingBy } from '../../explore/arbitraries/shrinking-by.ts';
-import type { Plan } from '../../explore/plan.ts';
-import { rounderTimes } from '../../explore/shrink/rounder.ts';
+import { DEFAULT_LIMITS } from '../../hunt/arbitraries/plan-limits.ts';
+import { withShrinker } from '../../hunt/arbitraries/with-shrinker.ts';
+import type { Plan } from '../../hunt/plan.ts';
+import { rounderTimes } from '../../hunt/shrink/round-numbers.ts';
 
 /** What a cluster is made of. Latencies and fsyncs are uniform within their range, constant where both ends are equal. */
 export type ClusterTopology = Pick<Plan, 'voters' | 'spares' | 'transport' | 'latency' | 'fsync'>;
@@ -40,7 +40,7 @@ export function topologies(options: TopologyOptions = {}): fc.Arbitrary<ClusterT
     latency: within(latency),
     fsync: within(fsync),
   });
-  return shrinkingBy(drawn, {
+  return withShrinker(drawn, {
     accepts: (value): value is ClusterTopology =>
       typeof value === 'object' && value !== null && 'voters' in value && 'latency' in value && 'fsync' in value,
     *simpler(topology) {

@@ -1,8 +1,8 @@
 /** Calls of clients at random times, for tests that make everything else themselves. */
 import type * as fc from 'fast-check';
-import { operationArbitrary } from '../../explore/arbitraries/operation-arbitrary.ts';
-import type { PlanLimits } from '../../explore/arbitraries/plan-limits.ts';
-import type { PlannedOperation } from '../../explore/plan.ts';
+import { operationArbitrary } from '../../hunt/arbitraries/operation-arbitrary.ts';
+import type { PlanLimits } from '../../hunt/arbitraries/plan-limits.ts';
+import type { PlannedOperation } from '../../hunt/plan.ts';
 import { inOrderOfTime } from './fault-schedules.ts';
 import { limitsOf } from './plans.ts';
 

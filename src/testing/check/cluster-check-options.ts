@@ -1,5 +1,5 @@
 /** What `checkCluster` does, and how hard it tries. */
-import { EXCEPTION } from '../../explore/run-plan.ts';
+import { EXCEPTION } from '../../hunt/run-plan.ts';
 import { LINEARIZABILITY } from '../../verify/check-history.ts';
 import { steadyLeader } from '../../verify/invariants/steady-leader.ts';
 import { INVARIANTS } from '../../verify/invariants.ts';

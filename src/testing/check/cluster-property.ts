@@ -1,8 +1,8 @@
 /** The same check as a property, for those who call `fc.assert` themselves, with other arbitraries, reporters and limits. */
 
 import * as fc from 'fast-check';
-import type { StoreAlgorithm } from '../../explore/hunted-algorithm.ts';
-import type { Plan } from '../../explore/plan.ts';
+import type { StoreAlgorithm } from '../../hunt/hunted-algorithm.ts';
+import type { Plan } from '../../hunt/plan.ts';
 import { huntedPlans } from '../arbitraries/hunted-plans.ts';
 import { explainRun, runCluster } from '../run-cluster.ts';
 import { type ClusterCheckOptions, countsIn } from './cluster-check-options.ts';

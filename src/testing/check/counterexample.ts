@@ -1,5 +1,5 @@
 /** A run that breaks a property, made small: plain data. */
-import type { Plan } from '../../explore/plan.ts';
+import type { Plan } from '../../hunt/plan.ts';
 import { replayCommand } from '../../node/command-text.ts';
 import { writeFileWhole } from '../../node/write-file.ts';
 import type { ClusterCheckOptions } from './cluster-check-options.ts';

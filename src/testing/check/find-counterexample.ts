@@ -4,16 +4,16 @@
  */
 
 import * as fc from 'fast-check';
-import { formatLine } from '../../explore/explain/line.ts';
-import { narrate } from '../../explore/explain/narrate.ts';
-import { recordRun } from '../../explore/explain/record-run.ts';
-import { type StoreAlgorithm, withAlgorithm } from '../../explore/hunted-algorithm.ts';
-import type { Plan } from '../../explore/plan.ts';
-import { planToScenario } from '../../explore/plan-to-scenario.ts';
-import { runPlan } from '../../explore/run-plan.ts';
-import { decisionsOf } from '../../explore/shrink/decisions.ts';
-import { recordDeliveries } from '../../explore/shrink/record-deliveries.ts';
-import { shrinkPlan } from '../../explore/shrink/shrink-plan.ts';
+import { narrate } from '../../hunt/explain/narrate.ts';
+import { recordRun } from '../../hunt/explain/record-run.ts';
+import { formatLine } from '../../hunt/explain/trace-line.ts';
+import { type StoreAlgorithm, withAlgorithm } from '../../hunt/hunted-algorithm.ts';
+import type { Plan } from '../../hunt/plan.ts';
+import { planToScenario } from '../../hunt/plan-to-scenario.ts';
+import { runPlan } from '../../hunt/run-plan.ts';
+import { decisionsOf } from '../../hunt/shrink/decisions.ts';
+import { recordDeliveries } from '../../hunt/shrink/record-deliveries.ts';
+import { shrinkPlan } from '../../hunt/shrink/shrink-plan.ts';
 import type { Violation } from '../../measure/result.ts';
 import { printScenario } from '../../scenario/print/print-scenario.ts';
 import { admittedBy, huntedPlans } from '../arbitraries/hunted-plans.ts';

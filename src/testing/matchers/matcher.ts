@@ -2,8 +2,8 @@
 
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
-import type { StoreAlgorithm } from '../../explore/hunted-algorithm.ts';
-import type { Plan } from '../../explore/plan.ts';
+import type { StoreAlgorithm } from '../../hunt/hunted-algorithm.ts';
+import type { Plan } from '../../hunt/plan.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 
 /** What `expect.extend` of vitest and jest asks of a matcher. */

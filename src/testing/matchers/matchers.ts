@@ -1,5 +1,5 @@
 /** The matchers of this folder for `expect.extend`, in vitest and jest; neither is needed to load them. */
-import type { StoreAlgorithm } from '../../explore/hunted-algorithm.ts';
+import type { StoreAlgorithm } from '../../hunt/hunted-algorithm.ts';
 import type { HistoryValue } from '../../verify/history/history-value.ts';
 import type { CheckOptions } from '../../verify/linearizability/check-linearizability.ts';
 import type { Model } from '../../verify/linearizability/model.ts';

@@ -1,5 +1,5 @@
 /** `expect(plan).toHoldInvariants(protocol)`, or of what a run came to: `expect(runScenario(…)).toHoldInvariants()`. */
-import type { StoreAlgorithm } from '../../explore/hunted-algorithm.ts';
+import type { StoreAlgorithm } from '../../hunt/hunted-algorithm.ts';
 import type { Violation } from '../../measure/result.ts';
 import { explainRun, runCluster } from '../run-cluster.ts';
 import { isPlan, type MatcherResult, protocolOf } from './matcher.ts';

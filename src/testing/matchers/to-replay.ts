@@ -1,9 +1,9 @@
 /** `expect(plan).toReplay(protocol)`, `expect(scenario).toReplay()`: two runs of it are the same, event by event. */
 
-import { formatInstant } from '../../explore/explain/line.ts';
-import { type StoreAlgorithm, withAlgorithm } from '../../explore/hunted-algorithm.ts';
-import type { Plan } from '../../explore/plan.ts';
-import { runPlan } from '../../explore/run-plan.ts';
+import { formatInstant } from '../../hunt/explain/trace-line.ts';
+import { type StoreAlgorithm, withAlgorithm } from '../../hunt/hunted-algorithm.ts';
+import type { Plan } from '../../hunt/plan.ts';
+import { runPlan } from '../../hunt/run-plan.ts';
 import { identityOf, type RecordedEvent, recordEvents } from '../../node/determinism/record-events.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { runScenario } from '../../simulation/run-scenario.ts';

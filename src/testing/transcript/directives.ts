@@ -5,14 +5,21 @@ import { SECOND } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { Bench, BenchDelay, BenchReplica } from './bench.ts';
 import { describePosition, replicaName } from './describe.ts';
-import { BadDirective, isReplicaName, readOptions, replicaNamed, takeFlights, type Words } from './read-words.ts';
+import {
+  BadDirective,
+  type DirectiveArguments,
+  isReplicaName,
+  readOptions,
+  replicaNamed,
+  takeFlights,
+} from './directive-arguments.ts';
 import { bootScript, type Script } from './script.ts';
 
 export interface DirectiveKind {
   /** As `usage` in error messages: what may follow. */
   readonly usage: string;
   readonly doc: string;
-  readonly run: (script: Script, words: Words) => void;
+  readonly run: (script: Script, words: DirectiveArguments) => void;
 }
 
 /** Messages and syncs until nothing is left, or what looks like it never will be. */
@@ -23,14 +30,14 @@ const EARLY_MAX = 10;
 const PATIENCE = 60 * SECOND;
 
 const onBench =
-  (run: (bench: Bench, words: Words, script: Script) => void): DirectiveKind['run'] =>
+  (run: (bench: Bench, words: DirectiveArguments, script: Script) => void): DirectiveKind['run'] =>
   (script, words) => {
     if (script.bench === undefined) throw new BadDirective('nothing runs yet: boot comes first');
     run(script.bench, words, script);
   };
 
 const beforeBoot =
-  (run: (script: Script, words: Words) => void): DirectiveKind['run'] =>
+  (run: (script: Script, words: DirectiveArguments) => void): DirectiveKind['run'] =>
   (script, words) => {
     if (script.bench !== undefined) throw new BadDirective('the replicas run already: this comes before boot');
     run(script, words);
@@ -273,7 +280,7 @@ export const DIRECTIVES: Readonly<Record<string, DirectiveKind>> = {
   },
 };
 
-function paceOf(words: Words): BenchDelay {
+function paceOf(words: DirectiveArguments): BenchDelay {
   return words.takes('hand') ? 'hand' : words.duration();
 }
 
@@ -334,7 +341,7 @@ function leaderOf(bench: Bench): BenchReplica {
   return leader;
 }
 
-function changeOf({ replicas }: Bench, words: Words): MembershipChange {
+function changeOf({ replicas }: Bench, words: DirectiveArguments): MembershipChange {
   const type = words.next('a change');
   if (type === 'replace') {
     const voters = words.replicas(replicas).map(({ id }) => id);

@@ -17,9 +17,9 @@
  */
 import type { ConsensusProtocol } from '../../algorithms/consensus/consensus.ts';
 import { nearestName } from '../../core/nearest-name.ts';
+import { BadDirective, readArguments } from './directive-arguments.ts';
 import { DIRECTIVES } from './directives.ts';
 import { type Directive, parseTranscript, RULE } from './parse-transcript.ts';
-import { BadDirective, readWords } from './read-words.ts';
 import { createScript, type Script } from './script.ts';
 import { TranscriptError, type TranscriptOptions } from './transcript-options.ts';
 
@@ -50,7 +50,7 @@ export const TRANSCRIPT_HELP: string = Object.entries(DIRECTIVES)
   .join('\n');
 
 function carryOut(script: Script, { line, text }: Directive): void {
-  const words = readWords(text);
+  const words = readArguments(text);
   try {
     const name = words.next('a directive');
     const kind = Object.hasOwn(DIRECTIVES, name) ? DIRECTIVES[name] : undefined;

@@ -9,7 +9,7 @@ import { getOrCreate } from '../../core/get-or-create.ts';
 import { type AcceptedBallots, accept, acceptedIn, createAcceptedBallots } from '../accepted-ballots.ts';
 import { createEntryTable, type EntryTable, firstTold, toldAt } from '../entry-table.ts';
 import type { Invariant } from '../invariant.ts';
-import { watchLeading } from '../leading-in.ts';
+import { watchLeaderTerms } from '../watch-leader-terms.ts';
 
 interface Slots {
   /** What each ballot proposed. */
@@ -25,7 +25,7 @@ export const chosenValue: Invariant = {
   cost: 'logs',
   of: 'slots',
   watch(trace, { report }) {
-    const leadsIn = watchLeading(trace);
+    const leadsIn = watchLeaderTerms(trace);
     const services = new Map<string, Slots>();
     const committed = new Map<ProcessId, number>();
     trace.subscribe('log', ({ time, service, process, change, index, term, digest }) => {

@@ -5,8 +5,8 @@
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Invariant } from '../invariant.ts';
-import { watchLeading } from '../leading-in.ts';
-import { watchSlotDeciders } from '../slot-deciders.ts';
+import { watchSlotVoters } from '../slot-voters.ts';
+import { watchLeaderTerms } from '../watch-leader-terms.ts';
 
 export const promisedQuorum: Invariant = {
   name: 'election-safety',
@@ -16,8 +16,8 @@ export const promisedQuorum: Invariant = {
   of: 'slots',
   watch(trace, context) {
     const { nodeName, report } = context;
-    const decidersOf = watchSlotDeciders(trace, context);
-    const leadsIn = watchLeading(trace);
+    const decidersOf = watchSlotVoters(trace, context);
+    const leadsIn = watchLeaderTerms(trace);
     const promised = new Map<ProcessId, number>();
     trace.subscribe('protocol', ({ process, event }) => {
       if (event.type === 'promise') promised.set(process, Math.max(event.term, promised.get(process) ?? 0));

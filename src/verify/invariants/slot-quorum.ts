@@ -11,8 +11,8 @@ import { concerns } from '../../kernel/concerns.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { type AcceptedBallots, accept, acceptedIn, createAcceptedBallots } from '../accepted-ballots.ts';
 import type { Invariant } from '../invariant.ts';
-import { watchLeading } from '../leading-in.ts';
-import { watchSlotDeciders } from '../slot-deciders.ts';
+import { watchSlotVoters } from '../slot-voters.ts';
+import { watchLeaderTerms } from '../watch-leader-terms.ts';
 
 /** What an acceptor has told. */
 interface Memory {
@@ -46,8 +46,8 @@ export const slotQuorum: Invariant = {
   of: 'slots',
   watch(trace, context) {
     const { nodeName, report } = context;
-    const decidersOf = watchSlotDeciders(trace, context);
-    const leadsIn = watchLeading(trace);
+    const decidersOf = watchSlotVoters(trace, context);
+    const leadsIn = watchLeaderTerms(trace);
     const acceptors = new Map<ProcessId, Acceptor>();
     /** By service: in which ballot each slot was chosen, where a leader was the first to know. */
     const chosen = new Map<string, Memory>();

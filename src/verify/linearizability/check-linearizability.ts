@@ -10,10 +10,10 @@
 import type { Operation } from '../history/operation.ts';
 import type { Assumptions, NilReads, Start } from './assumptions.ts';
 import { explainFailure } from './explain-failure.ts';
+import { initialStateProblem, initialStatesOf } from './initial-states.ts';
 import type { Given, Model, Spans } from './model.ts';
+import { operationSpans } from './operation-spans.ts';
 import { type SearchControl, type SearchOutcome, search } from './search.ts';
-import { spansOf } from './spans-of.ts';
-import { startFault, startsOf } from './starts.ts';
 import type { LinearizabilityVerdict } from './verdict.ts';
 
 export interface CheckOptions extends Assumptions {
@@ -39,14 +39,14 @@ export function checkLinearizability(
   general: Model,
   options: CheckOptions = {},
 ): LinearizabilityVerdict {
-  const fault = startFault(general, options.initial);
+  const fault = initialStateProblem(general, options.initial);
   if (fault !== undefined) throw new RangeError(fault);
   const model = general.forHistory?.(operations) ?? general;
   const { steps: stepsMax = STEPS, entries = ENTRIES } = options.budget ?? {};
   let steps = 0;
   let undecided: Extract<LinearizabilityVerdict, { verdict: 'unknown' }> | undefined;
   for (const [partition, members] of partitionsOf(operations, model, options.nil)) {
-    const starts = startsOf(members, model, options.initial);
+    const starts = initialStatesOf(members, model, options.initial);
     const control: SearchControl = { shouldStop: options.shouldStop, steps: stepsMax - steps, entries };
     const outcome = decideFromAny(members, model, starts, options.nil, control);
     steps += outcome.steps;
@@ -74,7 +74,7 @@ function decideFromAny(
   nil: NilReads | undefined,
   control: SearchControl,
 ): SearchDecision {
-  const spans = spansOf(members);
+  const spans = operationSpans(members);
   let steps = 0;
   let reason: SearchDecision['reason'];
   for (const [i, start] of starts.entries()) {

@@ -1,7 +1,7 @@
 /** An operation as a person would say it: `read → 3`, `cas 1 → 2`, `write 3`. */
 import type { Operation } from '../history/operation.ts';
 import { isPair, short } from './arguments.ts';
-import { isRead } from './cells/cell-words.ts';
+import { isRead } from './cells/classify-operations.ts';
 
 export function describeCall({ f, value, result, outcome }: Operation): string {
   const given =

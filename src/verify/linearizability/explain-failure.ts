@@ -5,8 +5,8 @@
  */
 import type { Operation } from '../history/operation.ts';
 import { type Given, ILLEGAL, type Model, type PreparedModel } from './model.ts';
+import { operationSpans } from './operation-spans.ts';
 import { type DeadEnd, type SearchControl, search } from './search.ts';
-import { spansOf } from './spans-of.ts';
 import type { LinearizablePrefix, Refutation } from './verdict.ts';
 
 /** Looks at an operation: enough for most, and done in a second. */
@@ -42,7 +42,7 @@ function explain(
   const operations = cut === undefined ? all : beginning(all, cut);
   const prepared = model.prepare(operations, given);
   // States that lead nowhere are not cut off: they tell what was tried.
-  const outcome = search({ ...prepared, trap: undefined }, spansOf(operations), {
+  const outcome = search({ ...prepared, trap: undefined }, operationSpans(operations), {
     ...control,
     steps: Math.min(control.steps, STEPS),
   });
@@ -82,7 +82,7 @@ function shortestUndone(operations: readonly Operation[], model: Model, given: G
     .sort((a, b) => a - b);
   const decide = (end: number): boolean | undefined => {
     const cut = beginning(operations, end).filter(isTold).map(untold);
-    return model.prepare(cut, given).decide?.(spansOf(cut));
+    return model.prepare(cut, given).decide?.(operationSpans(cut));
   };
   if (ends.length === 0 || decide(ends[ends.length - 1]) !== false) return undefined;
   let low = 0;

@@ -7,10 +7,10 @@ import type { HistoryFormat } from '../history/history-formats.ts';
 import { type HistoryValue, valueText } from '../history/history-value.ts';
 import type { Operation } from '../history/operation.ts';
 import { type Assumptions, type NilReads, UNKNOWN } from './assumptions.ts';
-import { isRead } from './cells/cell-words.ts';
+import { isRead } from './cells/classify-operations.ts';
 import { type CheckOptions, checkLinearizability } from './check-linearizability.ts';
+import { initialStateProblem } from './initial-states.ts';
 import type { Model } from './model.ts';
-import { startFault } from './starts.ts';
 import type { LinearizabilityVerdict } from './verdict.ts';
 
 export interface Judgement {
@@ -76,7 +76,7 @@ function findHinges(
   const { start } = model.forHistory?.(operations) ?? model;
   if (verdict.verdict !== 'not-linearizable' || start === undefined || options.initial === UNKNOWN) return [];
   const isHinge = (changed: Assumptions): boolean => turns(changed, operations, model, options, verdict);
-  const open = startFault(model, UNKNOWN) === undefined;
+  const open = initialStateProblem(model, UNKNOWN) === undefined;
   if (open && !isHinge({ initial: UNKNOWN })) return [];
   const likely = [...byKey(operations).values()].flatMap((members) => start.likely(members));
   const found = mostCommon(likely, TRIES).find((initial) => isHinge({ initial }));

@@ -2,8 +2,8 @@
 import { type HistoryValue, isList, valueText } from '../history/history-value.ts';
 import type { Operation } from '../history/operation.ts';
 import { short } from './arguments.ts';
-import { labelsOf } from './labels-of.ts';
 import { ILLEGAL, KIND, type Model, type PreparedModel } from './model.ts';
+import { operationLabels } from './operation-labels.ts';
 import type { Effect, SequentialSpecification } from './sequential-specification.ts';
 import { createTupleStates } from './tuple-states.ts';
 
@@ -58,7 +58,7 @@ function prepare<State extends HistoryValue>(
   const told = ({ outcome, result }: Operation): string | undefined =>
     outcome === 'ok' ? valueText(result ?? null) : undefined;
 
-  const labels = labelsOf(members.map((member) => `${member.f} ${valueText(member.value)} ${told(member)}`));
+  const labels = operationLabels(members.map((member) => `${member.f} ${valueText(member.value)} ${told(member)}`));
   const byLabel = new Map(members.map((member, i) => [labels[i], member]));
   const states = createTupleStates(
     byLabel.size,

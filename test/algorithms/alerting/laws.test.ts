@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { type AlertingRule, WHOLE_SERVICE } from '../../../src/algorithms/alerting/alerting.ts';
 import { alertingRules } from '../../../src/algorithms/alerting/registry.ts';
-import { checkAlertingRule } from '../../../src/testing/laws/check-alerting-rule.ts';
+import { checkAlertingRule } from '../../../src/testing/conformance/check-alerting-rule.ts';
 
 const VALUES = {
   expr: ['errors > 5%', 'up == 0', 'p99 > 100ms', 'queue >= 10', 'ready < 3'],

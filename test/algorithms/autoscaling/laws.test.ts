@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { autoscalingAlgorithms } from '../../../src/algorithms/autoscaling/registry.ts';
 import { defaultValues } from '../../../src/core/parameters.ts';
 import { HOUR } from '../../../src/core/time.ts';
-import { checkAutoscaler } from '../../../src/testing/laws/check-autoscaler.ts';
+import { checkAutoscaler } from '../../../src/testing/conformance/check-autoscaler.ts';
 import { NOON, observed } from './observations.ts';
 
 /** Options without a default, which every scenario has to give. The first keeps the number of instances. */

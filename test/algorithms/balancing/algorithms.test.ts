@@ -5,7 +5,7 @@ import { smoothPick } from '../../../src/algorithms/balancing/parts/smooth-pick.
 import { balancingAlgorithms } from '../../../src/algorithms/balancing/registry.ts';
 import { defaultValues, type ParameterValues } from '../../../src/core/parameters.ts';
 import { randomStream } from '../../../src/core/random/random-stream.ts';
-import { backendsOf, type FakeProxy, fakeProxy } from '../../../src/testing/laws/fake-proxy.ts';
+import { backendsOf, type FakeProxy, fakeProxy } from '../../../src/testing/conformance/fake-proxy.ts';
 
 /** How often each of `count` backends is picked in `picks` requests with keys 0, 1, …, none under way. */
 function tally(proxy: FakeProxy, count: number, picks: number): number[] {

@@ -6,7 +6,7 @@ import { buildRing, ringIndex } from '../../../src/algorithms/balancing/parts/ha
 import { jumpBucket } from '../../../src/algorithms/balancing/parts/jump-bucket.ts';
 import { maglevTable, nextPrime } from '../../../src/algorithms/balancing/parts/maglev-table.ts';
 import { mix32 } from '../../../src/core/hash.ts';
-import { backendsOf, fakeProxy } from '../../../src/testing/laws/fake-proxy.ts';
+import { backendsOf, fakeProxy } from '../../../src/testing/conformance/fake-proxy.ts';
 
 const KEYS = 4000;
 const N = 20;

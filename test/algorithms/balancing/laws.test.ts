@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { balancingAlgorithms } from '../../../src/algorithms/balancing/registry.ts';
-import { checkBalancer } from '../../../src/testing/laws/check-balancer.ts';
+import { checkBalancer } from '../../../src/testing/conformance/check-balancer.ts';
 
 describe.each([...balancingAlgorithms])('%s', (name, algorithm) => {
   it('is described for people', () => {

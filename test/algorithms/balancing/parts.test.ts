@@ -9,7 +9,7 @@ import { randomAvailable, weightedAvailable } from '../../../src/algorithms/bala
 import { createIdleQueue } from '../../../src/algorithms/balancing/parts/idle-queue.ts';
 import { createSessionTable } from '../../../src/algorithms/balancing/parts/session-table.ts';
 import { randomStream } from '../../../src/core/random/random-stream.ts';
-import { backendsOf } from '../../../src/testing/laws/fake-proxy.ts';
+import { backendsOf } from '../../../src/testing/conformance/fake-proxy.ts';
 
 const environmentWith = (available: (backend: number) => boolean): BalancerEnvironment => ({
   zone: 'a',

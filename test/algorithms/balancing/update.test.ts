@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { balancingAlgorithms } from '../../../src/algorithms/balancing/registry.ts';
 import type { ParameterValues } from '../../../src/core/parameters.ts';
 import { randomStream } from '../../../src/core/random/random-stream.ts';
-import { backendsOf, type FakeProxy, fakeProxy } from '../../../src/testing/laws/fake-proxy.ts';
+import { backendsOf, type FakeProxy, fakeProxy } from '../../../src/testing/conformance/fake-proxy.ts';
 
 const WEIGHTS = [5, 1, 1, 2, 3, 1];
 const LIST = backendsOf(6, WEIGHTS);

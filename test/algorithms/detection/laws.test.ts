@@ -1,6 +1,6 @@
 import { describe, it } from 'vitest';
 import { detectionAlgorithms } from '../../../src/algorithms/detection/registry.ts';
-import { checkDetector } from '../../../src/testing/laws/check-detector.ts';
+import { checkDetector } from '../../../src/testing/conformance/check-detector.ts';
 
 describe.each([...detectionAlgorithms.values()])('$name', (algorithm) => {
   it('keeps the laws of failure detectors', () => checkDetector(algorithm, { numRuns: 8 }));

@@ -1,6 +1,6 @@
 import { describe, it } from 'vitest';
 import { electionRecipes } from '../../../src/algorithms/election/registry.ts';
-import { checkElection } from '../../../src/testing/laws/check-election.ts';
+import { checkElection } from '../../../src/testing/conformance/check-election.ts';
 
 describe.each([...electionRecipes.values()])('$name', (recipe) => {
   it('keeps the laws of election recipes', () => checkElection(recipe, { numRuns: 4 }));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { primaryBackup } from '../../../src/algorithms/replication/primary-backup/primary-backup.ts';
-import { runPlan } from '../../../src/explore/run-plan.ts';
+import { runPlan } from '../../../src/hunt/run-plan.ts';
 import type { RunResult } from '../../../src/measure/result.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';

@@ -5,7 +5,7 @@ import { leastAllocated } from '../../../src/algorithms/scheduling/least-allocat
 import { mostAllocated } from '../../../src/algorithms/scheduling/most-allocated.ts';
 import { priority } from '../../../src/algorithms/scheduling/priority.ts';
 import { random } from '../../../src/algorithms/scheduling/random.ts';
-import { fakeHost, task } from '../../../src/testing/laws/fake-host.ts';
+import { fakeHost, task } from '../../../src/testing/conformance/fake-host.ts';
 
 describe('first come, first served', () => {
   const crowd = (backfill: string) => {

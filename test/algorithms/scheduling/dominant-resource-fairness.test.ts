@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { dominantResourceFairness } from '../../../src/algorithms/scheduling/dominant-resource-fairness.ts';
-import { fakeHost, task } from '../../../src/testing/laws/fake-host.ts';
+import { fakeHost, task } from '../../../src/testing/conformance/fake-host.ts';
 
 /** How many tasks each user has on one machine when everybody always wants more. */
 function allocate(

@@ -1,6 +1,6 @@
 import { describe, it } from 'vitest';
 import { schedulingAlgorithms } from '../../../src/algorithms/scheduling/registry.ts';
-import { checkScheduler } from '../../../src/testing/laws/check-scheduler.ts';
+import { checkScheduler } from '../../../src/testing/conformance/check-scheduler.ts';
 
 const BACKFILLS = ['none', 'reserve', 'any'];
 const cases = [...schedulingAlgorithms.values()].flatMap((algorithm) =>

@@ -4,15 +4,15 @@ import { huntCorrect } from '../../../bench/zoo/hunt-correct.ts';
 import { consensusProtocols } from '../../../src/algorithms/consensus/registry.ts';
 import { defaultValues } from '../../../src/core/parameters.ts';
 import { randomStream } from '../../../src/core/random/random-stream.ts';
-import { createDraw } from '../../../src/explore/draw/draw.ts';
-import { drawPlan } from '../../../src/explore/draw-plan.ts';
-import { huntedAlgorithms, isElection } from '../../../src/explore/hunted-algorithm.ts';
-import { NOTHING_LEARNT } from '../../../src/explore/learn-messages.ts';
+import { NO_MESSAGES } from '../../../src/hunt/discover-message-kinds.ts';
+import { createDraw } from '../../../src/hunt/draw/draw.ts';
+import { drawPlan } from '../../../src/hunt/draw-plan.ts';
+import { huntedAlgorithms, isElection } from '../../../src/hunt/hunted-algorithm.ts';
 
 const CONFIGURATIONS = 4;
 const RUNS_EACH = 8;
 
-/** Later versions are hunted in `test/explore/upgrades.test.ts`, recipes in `elections.test.ts` beside it. */
+/** Later versions are hunted in `test/hunt/upgrades.test.ts`, recipes in `elections.test.ts` beside it. */
 const hunted = huntedAlgorithms().filter(
   ({ name }) => consensusProtocols.get(name)?.succeeds === undefined && !isElection(name),
 );
@@ -21,7 +21,7 @@ describe.each(hunted)('$name under options that a user has fixed', (protocol) =>
   it('is drawn in clusters that a file would be accepted for', () => {
     for (let seed = 0; seed < 300; seed++) {
       const options = drawFixedOptions(protocol, createDraw(randomStream(seed, 'fixed')));
-      const plan = drawPlan({ protocol: protocol.name, options, beyond: false, ...NOTHING_LEARNT }, seed);
+      const plan = drawPlan({ protocol: protocol.name, options, beyond: false, ...NO_MESSAGES }, seed);
       expect(plan.options).toMatchObject(options);
       expect(protocol.check?.(defaultValues(protocol.options, plan.options), plan.voters)).toBeUndefined();
     }
@@ -29,7 +29,7 @@ describe.each(hunted)('$name under options that a user has fixed', (protocol) =>
 
   it('is not blamed for anything', () => {
     for (let seed = 1; seed <= CONFIGURATIONS; seed++) {
-      expect(huntCorrect(protocol, NOTHING_LEARNT, seed, RUNS_EACH)).toEqual([]);
+      expect(huntCorrect(protocol, NO_MESSAGES, seed, RUNS_EACH)).toEqual([]);
     }
   });
 });

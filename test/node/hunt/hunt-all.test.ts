@@ -8,7 +8,7 @@ import { bundleMutant } from '../../../bench/zoo/bundle.ts';
 import type { Mutant } from '../../../bench/zoo/mutant.ts';
 import { MUTANTS } from '../../../bench/zoo/mutants.ts';
 import type { huntAll } from '../../../src/node/hunt/hunt-all.ts';
-import { RAFT } from '../../explore/raft-space.ts';
+import { RAFT } from '../../hunt/raft-space.ts';
 
 const root = projectRoot();
 /** Within node_modules, so that what is not bundled is found. */

@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { getOrCreate } from '../../../src/core/get-or-create.ts';
-import type { Trial } from '../../../src/explore/campaign.ts';
+import type { Trial } from '../../../src/hunt/campaign.ts';
 import { type Hunted, huntAll } from '../../../src/node/hunt/hunt-all.ts';
 import type { HuntThreads } from '../../../src/node/hunt/hunt-threads.ts';
 import { type HuntAnswer, type HuntTask, type RanTrial, work } from '../../../src/node/hunt/hunt-worker.ts';
 import { openHuntJournal } from '../../../src/node/journal/hunt-journal.ts';
-import { RAFT } from '../../explore/raft-space.ts';
+import { RAFT } from '../../hunt/raft-space.ts';
 
 const KEY = { version: '1', engine: 'e', protocol: 'raft', settings: '', seed: 2, code: '' };
 const RUNS = 264;

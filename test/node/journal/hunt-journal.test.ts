@@ -2,8 +2,8 @@ import { appendFileSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../../src/explore/finding.ts';
-import type { Plan } from '../../../src/explore/plan.ts';
+import type { Finding } from '../../../src/hunt/finding.ts';
+import type { Plan } from '../../../src/hunt/plan.ts';
 import { createFindingGroups } from '../../../src/node/hunt/finding-groups.ts';
 import { fixedOptions } from '../../../src/node/hunt/fixed-options.ts';
 import { openFindingFiles } from '../../../src/node/hunt/hunt-files.ts';

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Trial } from '../../../src/explore/campaign.ts';
-import { markOf } from '../../../src/explore/coverage/corpus.ts';
-import type { Plan } from '../../../src/explore/plan.ts';
-import { cook } from '../../../src/explore/recipe.ts';
+import type { Trial } from '../../../src/hunt/campaign.ts';
+import { markOf } from '../../../src/hunt/coverage/corpus.ts';
+import type { Plan } from '../../../src/hunt/plan.ts';
+import { buildPlan } from '../../../src/hunt/plan-source.ts';
 import { CHUNK_RUNS } from '../../../src/node/hunt/hunt-chunk.ts';
 import { concludeChunks, huntShard } from '../../../src/node/hunt/hunt-in-chunks.ts';
 import type { HuntThreads } from '../../../src/node/hunt/hunt-threads.ts';
@@ -15,7 +15,7 @@ import type { HuntAnswer, HuntTask, RanTrial, TrialsTask } from '../../../src/no
 import { openFinishedRuns } from '../../../src/node/journal/finished-runs.ts';
 import { openHuntJournal } from '../../../src/node/journal/hunt-journal.ts';
 import { isOwn, pieceOf } from '../../../src/node/shards/shard.ts';
-import { RAFT } from '../../explore/raft-space.ts';
+import { RAFT } from '../../hunt/raft-space.ts';
 
 const newFolder = (): string => mkdtempSync(join(tmpdir(), 'fivenines-'));
 
@@ -70,7 +70,7 @@ const plans = new Map<string, Plan>();
 /** Drawing them takes most of the time, and each hunt should draw the same. */
 function planOf(trial: Trial): Plan {
   const name = `${trial.run} ${trial.seed} ${trial.near?.reached} ${trial.near?.plan.seed} ${trial.near?.other.seed}`;
-  const plan = plans.get(name) ?? cook(RAFT, trial);
+  const plan = plans.get(name) ?? buildPlan(RAFT, trial);
   plans.set(name, plan);
   return plan;
 }

@@ -1,8 +1,8 @@
 /** What a hunt draws is written as a file that says the same, and runs the same. */
 import { describe, expect, it } from 'vitest';
 import type { NodePlan } from '../../../src/cluster/topology.ts';
-import { drawPlan } from '../../../src/explore/draw-plan.ts';
-import { planToScenario } from '../../../src/explore/plan-to-scenario.ts';
+import { drawPlan } from '../../../src/hunt/draw-plan.ts';
+import { planToScenario } from '../../../src/hunt/plan-to-scenario.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';

@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { HistoryValue } from '../../../src/verify/history/history-value.ts';
 import { checkLinearizability } from '../../../src/verify/linearizability/check-linearizability.ts';
+import { initialStateProblem } from '../../../src/verify/linearizability/initial-states.ts';
 import type { Model } from '../../../src/verify/linearizability/model.ts';
 import { kv } from '../../../src/verify/linearizability/models/kv.ts';
 import { multiRegister } from '../../../src/verify/linearizability/models/multi-register.ts';
 import { MODELS } from '../../../src/verify/linearizability/models.ts';
-import { startFault } from '../../../src/verify/linearizability/starts.ts';
 import { anyHistory } from './any-history.ts';
 import { bruteForce } from './brute-force.ts';
 import { SPECIFICATIONS } from './specifications.ts';
@@ -82,13 +82,13 @@ describe.each([...MODELS])('%s agrees with brute force', (name, model: Model) =>
       const known = checkLinearizability(operations, model, { initial: value }).verdict;
       const same = name === 'multi-register' ? { x: value, y: value, z: value } : initial;
       expect(known).toBe(from(same) ? 'linearizable' : 'not-linearizable');
-      if (startFault(model, 'unknown') !== undefined) return;
+      if (initialStateProblem(model, 'unknown') !== undefined) return;
       const { verdict } = checkLinearizability(operations, model, { initial: 'unknown' });
       counts[verdict]++;
       expect(verdict).toBe(starts.some(from) ? 'linearizable' : 'not-linearizable');
     });
     fc.assert(property, { seed: 4, numRuns: name === 'multi-register' ? 80 : 250 });
-    if (startFault(model, 'unknown') === undefined)
+    if (initialStateProblem(model, 'unknown') === undefined)
       expect(Math.min(counts.linearizable, counts['not-linearizable'])).toBeGreaterThan(10);
   });
 

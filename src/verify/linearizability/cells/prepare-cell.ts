@@ -2,10 +2,10 @@
 import { MISMATCH } from '../../history/history-event.ts';
 import type { HistoryValue } from '../../history/history-value.ts';
 import type { Operation } from '../../history/operation.ts';
-import { labelsOf } from '../labels-of.ts';
 import { type Given, ILLEGAL, KIND, type PreparedModel } from '../model.ts';
+import { operationLabels } from '../operation-labels.ts';
 import { ABSENT, type Appends, type CellStates, createCellStates, UNSEEN } from './cell-states.ts';
-import { isRead } from './cell-words.ts';
+import { isRead } from './classify-operations.ts';
 import { decideUnique } from './decide-unique.ts';
 
 /** What an operation does to its key. */
@@ -44,7 +44,7 @@ export function prepareCell(operations: readonly Operation[], appends: Appends, 
       }
     },
     kinds: Uint8Array.from(actions, (action) => kindOf(action, unseenMatters)),
-    labels: labelsOf(actions.map((action) => JSON.stringify(action))),
+    labels: operationLabels(actions.map((action) => JSON.stringify(action))),
     trap: UNSEEN,
     decide: (spans) => (appends === 'texts' ? undefined : decideUnique(operations, actions, states, spans, initial)),
     describeState: (state) => states.text(state),

@@ -3,7 +3,7 @@ import { type HistoryValue, isList, valueText } from '../../history/history-valu
 import type { Operation } from '../../history/operation.ts';
 import type { Given } from '../model.ts';
 import type { Appends } from './cell-states.ts';
-import { isWrite } from './cell-words.ts';
+import { isWrite } from './classify-operations.ts';
 
 export function replayCell(order: readonly Operation[], appends: Appends, { start }: Given = {}): string {
   /** Undefined where nobody knows. */

@@ -4,8 +4,8 @@
  */
 import { MISMATCH } from '../../history/history-event.ts';
 import { pairFault } from '../arguments.ts';
-import { cellStarts } from '../cells/cell-starts.ts';
-import { isNilRead } from '../cells/cell-words.ts';
+import { isNilRead } from '../cells/classify-operations.ts';
+import { cellInitialValues } from '../cells/initial-values.ts';
 import { prepareCell } from '../cells/prepare-cell.ts';
 import { replayCell } from '../cells/replay-cell.ts';
 import { describeCall } from '../describe-call.ts';
@@ -21,7 +21,7 @@ export const casRegister: Model = {
   speaks: ({ f, reason }) => f === 'cas' && reason === MISMATCH,
   isKnossos: true,
   silentInKnossos: isNilRead,
-  start: cellStarts('none'),
+  start: cellInitialValues('none'),
   prepare: (operations, given) => prepareCell(operations, 'none', given),
   describe: describeCall,
   stateAfter: (order, given) => replayCell(order, 'none', given),

@@ -3,8 +3,8 @@ import type { Operation } from '../../history/operation.ts';
 import { integerFault } from '../arguments.ts';
 import { describeCall } from '../describe-call.ts';
 import { createInterner } from '../interner.ts';
-import { labelsOf } from '../labels-of.ts';
 import { ILLEGAL, KIND, type Model } from '../model.ts';
+import { operationLabels } from '../operation-labels.ts';
 
 export const counter: Model = {
   name: 'counter',
@@ -39,7 +39,7 @@ export const counter: Model = {
         return sums.add(sum + amounts[operation]);
       },
       kinds: Uint8Array.from(operations, kindOf),
-      labels: labelsOf(operations.map(({ f }, i) => `${f} ${amounts[i]}`)),
+      labels: operationLabels(operations.map(({ f }, i) => `${f} ${amounts[i]}`)),
       describeState: (state) => sums.text(state),
     };
   },

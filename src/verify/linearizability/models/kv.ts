@@ -10,9 +10,9 @@ import { MISMATCH } from '../../history/history-event.ts';
 import { isList } from '../../history/history-value.ts';
 import type { Operation } from '../../history/operation.ts';
 import { pairFault } from '../arguments.ts';
-import { cellStarts } from '../cells/cell-starts.ts';
 import type { Appends } from '../cells/cell-states.ts';
-import { isNilRead, isRead } from '../cells/cell-words.ts';
+import { isNilRead, isRead } from '../cells/classify-operations.ts';
+import { cellInitialValues } from '../cells/initial-values.ts';
 import { prepareCell } from '../cells/prepare-cell.ts';
 import { replayCell } from '../cells/replay-cell.ts';
 import { describeCall } from '../describe-call.ts';
@@ -27,7 +27,7 @@ const store = (appends: Appends): Model => ({
   fault: (operation) => (operation.f === 'cas' ? pairFault(operation, '[expected, new]') : undefined),
   speaks: ({ f, reason }) => f === 'cas' && reason === MISMATCH,
   silentInKnossos: isNilRead,
-  start: cellStarts(appends),
+  start: cellInitialValues(appends),
   prepare: (operations, given) => prepareCell(operations, appends, given),
   describe: describeCall,
   stateAfter: (order, given) => replayCell(order, appends, given),

@@ -8,8 +8,8 @@ import type { Operation } from '../../history/operation.ts';
 import { short } from '../arguments.ts';
 import { describeCall } from '../describe-call.ts';
 import { createInterner } from '../interner.ts';
-import { labelsOf } from '../labels-of.ts';
 import { ILLEGAL, KIND, type Model } from '../model.ts';
+import { operationLabels } from '../operation-labels.ts';
 import { createTupleStates } from '../tuple-states.ts';
 import { connectedKeys } from './connected-keys.ts';
 import { createRegisterValues } from './register-values.ts';
@@ -51,7 +51,7 @@ export const multiRegister: Model = {
         return [{ do: READS.has(f) ? 'read' : change, key: keys.add(key), value: values.add(value) }];
       });
     });
-    const labels = labelsOf(transactions.map((transaction) => JSON.stringify(transaction)));
+    const labels = operationLabels(transactions.map((transaction) => JSON.stringify(transaction)));
     const byLabel = new Map(transactions.map((transaction, i) => [labels[i], transaction]));
     const states = createTupleStates(
       byLabel.size,

@@ -2,8 +2,9 @@
  * A lock: `acquire` is legal when it is free, `release` when it is held, by whomever: owners are not told apart, so that
  * a process that died holding it may be relieved by another.
  */
-import { labelsOf } from '../labels-of.ts';
+
 import { ILLEGAL, type Model } from '../model.ts';
+import { operationLabels } from '../operation-labels.ts';
 
 const FREE = 0;
 const HELD = 1;
@@ -27,7 +28,7 @@ export const mutex: Model = {
       return state === wanted ? HELD - wanted : ILLEGAL;
     },
     kinds: new Uint8Array(operations.length),
-    labels: labelsOf(operations.map(({ f }) => f)),
+    labels: operationLabels(operations.map(({ f }) => f)),
     describeState: (state) => (state === FREE ? 'free' : 'held'),
   }),
   describe: ({ f }) => f,

@@ -10,8 +10,8 @@ import type { Operation } from '../../history/operation.ts';
 import { short } from '../arguments.ts';
 import { describeCall } from '../describe-call.ts';
 import { createInterner } from '../interner.ts';
-import { labelsOf } from '../labels-of.ts';
 import { type Given, ILLEGAL, KIND, type Model, type PreparedModel, type StartRule } from '../model.ts';
+import { operationLabels } from '../operation-labels.ts';
 import { createTupleStates } from '../tuple-states.ts';
 
 /** What a dequeue of unknown outcome takes away. */
@@ -59,7 +59,7 @@ function prepareQueue(operations: readonly Operation[], { start }: Given = {}, n
   const texts = operations.map(({ f, value, result, outcome }) =>
     f === 'enqueue' ? `+${values.add(value)}` : outcome === 'ok' || named ? `-${values.add(result ?? null)}` : '-',
   );
-  const labels = labelsOf(texts);
+  const labels = operationLabels(texts);
   const actions = new Map(texts.map((text, i) => [labels[i], text]));
   const empty = named ? undefined : values.find(null);
   const states = createTupleStates(

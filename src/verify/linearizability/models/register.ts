@@ -1,7 +1,7 @@
 /** A register: `read` and `write`. Many of them, told apart by key. Nothing (null) at first. */
 
-import { cellStarts } from '../cells/cell-starts.ts';
-import { isNilRead } from '../cells/cell-words.ts';
+import { isNilRead } from '../cells/classify-operations.ts';
+import { cellInitialValues } from '../cells/initial-values.ts';
 import { prepareCell } from '../cells/prepare-cell.ts';
 import { replayCell } from '../cells/replay-cell.ts';
 import { describeCall } from '../describe-call.ts';
@@ -16,7 +16,7 @@ export const register: Model = {
   fault: () => undefined,
   isKnossos: true,
   silentInKnossos: isNilRead,
-  start: cellStarts('none'),
+  start: cellInitialValues('none'),
   prepare: (operations, given) => prepareCell(operations, 'none', given),
   describe: describeCall,
   stateAfter: (order, given) => replayCell(order, 'none', given),

@@ -7,8 +7,8 @@ import type { Operation } from '../../history/operation.ts';
 import { listFault, short } from '../arguments.ts';
 import { describeCall } from '../describe-call.ts';
 import { createInterner } from '../interner.ts';
-import { labelsOf } from '../labels-of.ts';
 import { ILLEGAL, KIND, type Model } from '../model.ts';
+import { operationLabels } from '../operation-labels.ts';
 import { createTupleStates } from '../tuple-states.ts';
 
 export const set: Model = {
@@ -47,7 +47,7 @@ export const set: Model = {
       if (f === 'read') return { f, element: 0, found: seen(result ?? null) };
       return { f, element: elements.add(value), found: f === 'contains' ? String(result) : '' };
     });
-    const labels = labelsOf(actions.map(({ f, element, found }) => `${f} ${element} ${found}`));
+    const labels = operationLabels(actions.map(({ f, element, found }) => `${f} ${element} ${found}`));
     const byLabel = new Map(actions.map((action, i) => [labels[i], action]));
     const states = createTupleStates(
       byLabel.size,

@@ -5,8 +5,8 @@
 import { isList, valueText } from '../../history/history-value.ts';
 import type { Operation } from '../../history/operation.ts';
 import { describeCall } from '../describe-call.ts';
-import { labelsOf } from '../labels-of.ts';
 import { ILLEGAL, KIND, type Model } from '../model.ts';
+import { operationLabels } from '../operation-labels.ts';
 import { queueStart } from './queue.ts';
 
 export const unorderedQueue: Model = {
@@ -38,7 +38,7 @@ export const unorderedQueue: Model = {
         operations[operation].f === 'enqueue' ? count + 1 : count === 0 ? ILLEGAL : count - 1,
       // One more changes nothing for the worse, but one less might.
       kinds: Uint8Array.from(operations, ({ f, outcome }) => (f === 'dequeue' && outcome !== 'ok' ? KIND.idle : 0)),
-      labels: labelsOf(operations.map(({ f }) => f)),
+      labels: operationLabels(operations.map(({ f }) => f)),
       describeState: (count) => (count === 0 ? 'nothing' : `${text}, ${count === 1 ? 'once' : `${count} times`}`),
     };
   },

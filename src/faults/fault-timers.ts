@@ -1,0 +1,20 @@
+/** Actions at calendar times: the one kernel handler that all faults share. Faults are rare, so closures are cheap here. */
+import type { Micros } from '../core/time.ts';
+import type { EventHandle } from '../kernel/event-queue.ts';
+import { type Kernel, PRIORITY } from '../kernel/kernel.ts';
+
+export interface FaultTimers {
+  /** `owner` numbers whose action it is; it goes into the run's fingerprint. */
+  at(time: Micros, owner: number, action: () => void): EventHandle;
+  cancel(handle: EventHandle): void;
+}
+
+export function createFaultTimers(kernel: Kernel): FaultTimers {
+  const handler = kernel.register((_owner, _unused, action) => (action as () => void)(), { name: 'fault' });
+  return {
+    at: (time, owner, action) => kernel.at(time, PRIORITY.fault, handler, owner, 0, action),
+    cancel(handle) {
+      kernel.cancelCalendar(handle);
+    },
+  };
+}

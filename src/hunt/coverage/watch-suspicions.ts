@@ -1,0 +1,43 @@
+/**
+ * Which abstract states a group of members goes through that watch over each other, as `watch-states.ts` has them for replicas. A state
+ * is the set of what its members are: up, paused or down, suspected or held for failed by nobody, by some or by many.
+ */
+import { getOrCreate } from '../../core/get-or-create.ts';
+import { mixIn } from '../../core/hash.ts';
+import type { NodeId, SuspicionObservation } from '../../kernel/observation.ts';
+import type { Trace } from '../../kernel/trace.ts';
+import { conditionAfter } from './watch-states.ts';
+
+interface Member {
+  condition: number;
+  readonly suspicions: Map<NodeId, SuspicionObservation['change']>;
+}
+
+const HASH_SEED = 0x51f15eed;
+/** More than that are many. */
+const SOME = 2;
+
+/** `met`: told the state that the group is in whenever that may have changed. */
+export function watchSuspicions(trace: Pick<Trace, 'subscribe'>, met: (state: number) => void): void {
+  const members = new Map<NodeId, Member>();
+  const memberOn = (node: NodeId): Member =>
+    getOrCreate(members, node, () => ({ condition: 0, suspicions: new Map() }));
+  const look = (): void => {
+    const parts = new Set<number>();
+    for (const { condition, suspicions: opinions } of members.values()) {
+      const count = (change: SuspicionObservation['change']): number =>
+        Math.min(SOME, [...opinions.values()].filter((one) => one === change).length);
+      parts.add((condition * (SOME + 1) + count('suspected')) * (SOME + 1) + count('failed'));
+    }
+    met([...parts].sort((a, b) => a - b).reduce(mixIn, HASH_SEED));
+  };
+  trace.subscribe('suspicion', ({ by, node, change }) => {
+    memberOn(node).suspicions.set(by, change);
+    look();
+  });
+  trace.subscribe('node', ({ node, change }) => {
+    const member = memberOn(node);
+    member.condition = conditionAfter(change) ?? member.condition;
+    look();
+  });
+}

@@ -1,0 +1,43 @@
+/** Which kinds of messages a protocol sends, from what it sends in a few runs with some trouble in them. */
+
+import { getOrCreate } from '../core/get-or-create.ts';
+import { drawPlan } from './draw-plan.ts';
+import type { HuntSpace } from './hunt-space.ts';
+import { isElection } from './hunted-algorithm.ts';
+import { runPlan, UNFINISHED } from './run-plan.ts';
+
+const RUNS = 24;
+/** What clients and the store say to each other is no business of the protocol, and all the business of an election recipe. */
+const OF_CLIENTS = 'store/';
+
+export type DiscoveredMessages = Required<Pick<HuntSpace, 'messageKinds' | 'carriers'>>;
+
+export const NO_MESSAGES: DiscoveredMessages = { messageKinds: [], carriers: [] };
+
+/**
+ * In alphabetical order; the same for the same space. Commands make messages longer, so that a kind of which some are
+ * longer than others is taken to carry them.
+ */
+export function discoverMessageKinds(space: Omit<HuntSpace, keyof DiscoveredMessages>): DiscoveredMessages {
+  const sizes = new Map<string, { min: number; max: number }>();
+  for (let seed = 0; seed < RUNS; seed++) {
+    const { violations } = runPlan(drawPlan({ ...space, ...NO_MESSAGES }, seed), {
+      watch: (trace) =>
+        trace.subscribe('message', ({ message, bytes }) => {
+          const size = getOrCreate(sizes, message.kind, () => ({ min: bytes, max: bytes }));
+          size.min = Math.min(size.min, bytes);
+          size.max = Math.max(size.max, bytes);
+        }),
+    });
+    // Such a run takes as long as a thousand others, and the hunt will tell of it.
+    if (violations.some(({ property }) => property === UNFINISHED)) break;
+  }
+  const messageKinds = [...sizes.keys()]
+    .filter((kind) => kind.startsWith(OF_CLIENTS) === isElection(space.protocol))
+    .sort();
+  const carriers = messageKinds.filter((kind) => {
+    const { min, max } = sizes.get(kind) ?? { min: 0, max: 0 };
+    return max > min;
+  });
+  return { messageKinds, carriers };
+}

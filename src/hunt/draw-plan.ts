@@ -1,0 +1,160 @@
+/**
+ * Draws a run: a configuration, the motifs that are on in it, the load, the healing. A pure function of (space, seed).
+ * Swarm testing: a run with few features goes deeper into them than one that has a little of everything.
+ * Source: Groce et al., Swarm Testing (ISSTA 2012).
+ */
+import { randomStream } from '../core/random/random-stream.ts';
+import { MILLISECOND, type Micros, SECOND } from '../core/time.ts';
+import { createDraw, type Draw } from './draw/draw.ts';
+import { drawConfiguration } from './draw/draw-configuration.ts';
+import { drawMachineOptions, USUAL_MACHINE } from './draw/draw-options.ts';
+import type { FaultPattern } from './draw/fault-pattern.ts';
+import { clocks } from './draw/fault-patterns/clocks.ts';
+import { rollingUpgrade } from './draw/fault-patterns/rolling-upgrade.ts';
+import { faultPatternsFor } from './draw/fault-patterns.ts';
+import { type ClientProfile, createPlanBuilder, type Decisions, type PlanBuilder } from './draw/plan-builder.ts';
+import { addRecoveryProbe } from './draw/recovery-probes.ts';
+import { injectDuring } from './draw/secondary-faults.ts';
+import { enforceFaultModel, OPERATIONS_MAX } from './enforce-fault-model.ts';
+import type { HuntSpace } from './hunt-space.ts';
+import { huntedAlgorithm, isDetector, isElection, takesMembershipOrders } from './hunted-algorithm.ts';
+import type { Plan, PlannedOperation } from './plan.ts';
+import { machineName, partsOf } from './shrink/machine-names.ts';
+
+/** Of the motifs, and of the kinds of messages, how many are on in a run. */
+const ON = 0.25;
+/** How often the motif that sets the scene has its wishes, has the run to itself, is played where another could be. */
+const GRANTED = 0.7;
+const ALONE = 0.35;
+const ON_THEME = 0.5;
+/** In a run. Few, as a rule: what one leaves stuck, the next is likely to clear away. For that reason the theme comes last. */
+const PATTERN_COUNTS = [1, 1, 1, 2, 2, 3, 4, 6];
+/** Of the runs that are about an upgrade, how many have it set the scene. */
+const UPGRADING = 0.8;
+/** How many runs strike a second time while a motif is being played. */
+const PAIRED = 0.3;
+/** How many have an aftermath. */
+const FOLLOWED_UP = 0.3;
+/** How often those who stay cut off in the end are still heard by the others. */
+const DEAF = 0.5;
+/** What is called first once all is well again. */
+const FIRST_CALLS = [
+  { call: 'write', weight: 55 },
+  { call: 'read', weight: 35 },
+  { call: 'append', weight: 4 },
+  { call: 'cas', weight: 3 },
+  { call: 'delete', weight: 3 },
+] as const;
+const CLIENTS_MAX = 3;
+const LONGEST = 5 * SECOND;
+const KEYS = ['x', 'y', 'z'];
+const WRITES: readonly (readonly PlannedOperation['f'][])[] = [
+  ['write'],
+  ['append'],
+  ['write', 'append', 'cas'],
+  ['write', 'write', 'write', 'cas', 'delete'],
+];
+
+/** RangeError if the registry knows no such protocol. */
+export function drawPlan(space: HuntSpace, seed: number): Plan {
+  const protocol = huntedAlgorithm(space.protocol);
+  const draw = createDraw(randomStream(seed, 'hunt/plan'));
+  const known = faultPatternsFor(space);
+  // One of them sets the scene: where there is an upgrade, as a rule that.
+  const theme = space.upgrade !== undefined && draw.chance(UPGRADING) ? rollingUpgrade : draw.weighted(known);
+  const share = draw.chance(ALONE) ? 0 : ON;
+  // Where a bound on drifting clocks was asked for, they are wanted in every run, and so is an upgrade.
+  const wanted = new Set([
+    ...(space.driftBound === undefined ? [] : [clocks]),
+    ...(space.upgrade === undefined ? [] : [rollingUpgrade]),
+  ]);
+  const on = [theme, ...known.filter((pattern) => pattern !== theme && (draw.chance(share) || wanted.has(pattern)))];
+  const configuration = drawConfiguration(space, protocol, draw, draw.chance(GRANTED) ? theme.hints : {});
+  const kinds = space.messageKinds.length === 0 ? [] : draw.some(space.messageKinds, ON);
+  const builder = createPlanBuilder(configuration, drawClientProfile(draw), space, kinds, draw);
+
+  const { timeout } = configuration.timing;
+  const fitting = (list: readonly FaultPattern[]) => list.filter((pattern) => pattern.fits?.(builder) ?? true);
+  const patterns = fitting(on).length > 0 ? fitting(on) : draw.some(fitting(known), ON);
+  const count = draw.pick(PATTERN_COUNTS);
+  const longest = Math.max(LONGEST, 8 * timeout.max);
+  // Most runs wait for a leader; some begin with trouble.
+  const begin = draw.chance(0.8) ? draw.between(1.2 * timeout.max, 3 * timeout.max) : draw.between(1, timeout.max);
+  const paired = draw.chance(PAIRED);
+  let time = begin;
+  for (let i = 0; i < count && time < longest; i++) {
+    const pattern =
+      patterns.includes(theme) && (i === count - 1 || draw.chance(ON_THEME)) ? theme : draw.weighted(patterns);
+    const before = builder.decisions();
+    time = pattern.inject(builder, time);
+    if (paired) injectDuring(builder, addedSince(before, builder.decisions()));
+  }
+  const calm = Math.min(longest, Math.round(time + draw.between(timeout.min / 10, 3 * timeout.max)));
+  const isStore = !isDetector(protocol.name) && !isElection(protocol.name);
+  const end = isStore && draw.chance(FOLLOWED_UP) ? addRecoveryProbe(builder, calm) : calm;
+  steadyLoad(builder, calm);
+
+  const { protocol: name, options, voters, spares, transport, latency, fsync } = configuration;
+  const without = draw.chance(0.6) ? leftOut(builder) : [];
+  const deaf = draw.chance(DEAF) ? { deaf: true } : {};
+  const first = draw.weighted(FIRST_CALLS).call;
+  const machineOptions = takesMembershipOrders(name)
+    ? drawMachineOptions(space.stateMachine ?? USUAL_MACHINE, draw)
+    : undefined;
+  const plan: Plan = {
+    ...{ seed, protocol: name, options, voters, spares, transport, latency, fsync, duration: end },
+    ...(space.stateMachine === undefined ? {} : { stateMachine: space.stateMachine }),
+    ...(machineOptions === undefined ? {} : { machineOptions }),
+    ...(space.clientLibrary === undefined ? {} : { clientLibrary: space.clientLibrary }),
+    ...builder.decisions(),
+    healing: { at: end, without, within: 0, ...deaf, ...(first === 'write' ? {} : { first }) },
+  };
+  return enforceFaultModel(plan, end, space, protocol);
+}
+
+function addedSince(before: Decisions, after: Decisions): Decisions {
+  const added = <T>(known: readonly T[], list: readonly T[]): T[] => {
+    const old = new Set(known);
+    return list.filter((each) => !old.has(each));
+  };
+  return {
+    faults: added(before.faults, after.faults),
+    orders: added(before.orders, after.orders),
+    operations: added(before.operations, after.operations),
+  };
+}
+
+const drawClientProfile = (draw: Draw): ClientProfile => ({
+  keys: KEYS.slice(0, 1 + draw.integer(KEYS.length)),
+  clients: 1 + draw.integer(CLIENTS_MAX),
+  writes: draw.pick(WRITES),
+});
+
+/** Now and then somebody calls, whatever else happens: as often as the calls that belong to some trouble leave room for. */
+function steadyLoad(builder: PlanBuilder, end: Micros): void {
+  const { draw, clientProfile } = builder;
+  const room = OPERATIONS_MAX - builder.decisions().operations.length;
+  if (draw.chance(0.2) || room <= 0) return;
+  const gap = Math.max(draw.between(20 * MILLISECOND, 500 * MILLISECOND), (1.2 * end) / room);
+  const reading = draw.pick([0, 0.3, 0.6]);
+  const roaming = draw.pick([0, 0.2, 0.5]);
+  for (let at = draw.between(1, 2 * gap); at < end; at += draw.between(gap / 4, 2 * gap)) {
+    if (builder.isLoadSuppressed(at)) continue;
+    const via = draw.chance(roaming) ? { via: builder.machine() } : {};
+    builder.call(at, draw.chance(reading) ? 'read' : draw.pick(clientProfile.writes), via);
+  }
+}
+
+/**
+ * Who stays cut off in the end, the contract keeps a minority of them: anybody, or those first that have had the least
+ * trouble, so that the others have to do.
+ */
+function leftOut({ draw, voters, decisions }: PlanBuilder): readonly number[] {
+  const first = draw.integer(voters);
+  const count = draw.integer(voters);
+  const machines = Array.from({ length: voters }, (_, i) => (first + i) % voters);
+  if (draw.chance(0.5)) return machines.slice(0, count);
+  const named = decisions().faults.flatMap(({ groups }) => groups.flatMap(partsOf));
+  const trouble = (machine: number) => named.filter((name) => name === machineName(machine)).length;
+  return machines.sort((a, b) => trouble(a) - trouble(b));
+}

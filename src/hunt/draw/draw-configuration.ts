@@ -1,0 +1,155 @@
+/** What a run is made of before anything happens in it: sizes, options, network and disks, from fast to barely bearable. */
+import { defaultValues, type ParameterValues, type Range } from '../../core/parameters.ts';
+import { MILLISECOND } from '../../core/time.ts';
+import type { HuntSpace } from '../hunt-space.ts';
+import { type HuntedAlgorithm, isDetector, takesMembershipOrders } from '../hunted-algorithm.ts';
+import type { Plan } from '../plan.ts';
+import type { Draw } from './draw.ts';
+import { drawOptions } from './draw-options.ts';
+import type { ConfigurationHints } from './fault-pattern.ts';
+import { keepsItsLeader, type ProtocolTiming, timeoutOf, timingOf } from './protocol-timing.ts';
+
+type ConfiguredPlan = Pick<Plan, 'protocol' | 'options' | 'voters' | 'spares' | 'transport' | 'latency' | 'fsync'>;
+
+export type DrawnConfiguration = ConfiguredPlan & {
+  readonly timing: ProtocolTiming;
+  /** How far clocks may run fast or slow, parts per million. */
+  readonly driftBound: number;
+};
+
+interface Size {
+  readonly voters: number;
+  readonly weight: number;
+}
+
+const SIZES: readonly Size[] = [
+  { voters: 1, weight: 3 },
+  { voters: 2, weight: 6 },
+  { voters: 3, weight: 52 },
+  { voters: 4, weight: 13 },
+  { voters: 5, weight: 22 },
+  { voters: 7, weight: 4 },
+];
+/** Voters at most, where fixed options work with none of the usual sizes. */
+const LARGEST = 100;
+const SPARES = [
+  { spares: 0, weight: 50 },
+  { spares: 1, weight: 30 },
+  { spares: 2, weight: 20 },
+];
+
+/** In parts of the shortest patience, where not in microseconds. */
+interface Span {
+  readonly weight: number;
+  /** Even the shortest patience is long beside it. */
+  readonly quick?: boolean;
+  readonly of: 'time' | 'patience';
+  readonly min: number;
+  readonly max: number;
+}
+
+const LATENCIES: readonly Span[] = [
+  { weight: 25, quick: true, of: 'time', min: 200, max: MILLISECOND },
+  { weight: 30, quick: true, of: 'time', min: MILLISECOND, max: 5 * MILLISECOND },
+  { weight: 15, of: 'patience', min: 1 / 40, max: 1 / 15 },
+  { weight: 20, of: 'patience', min: 1 / 200, max: 1 / 5 },
+  { weight: 8, of: 'patience', min: 1 / 20, max: 1 / 2 },
+  { weight: 5, of: 'patience', min: 1 / 50, max: 1.5 },
+];
+const FSYNCS: readonly Span[] = [
+  { weight: 20, quick: true, of: 'time', min: 0, max: 0 },
+  { weight: 30, quick: true, of: 'time', min: 100, max: 2 * MILLISECOND },
+  { weight: 35, of: 'patience', min: 1 / 40, max: 1 / 8 },
+  { weight: 15, of: 'patience', min: 1 / 20, max: 1 / 2 },
+];
+const QUICK = { latency: { min: 0, max: 2 * MILLISECOND }, fsync: { min: 0, max: 2 * MILLISECOND } };
+/** Uniform otherwise. */
+const CONSTANT = 0.3;
+
+/** `wishes` are granted, where the fixed options let them. RangeError if these work with no number of voters. */
+export function drawConfiguration(
+  space: HuntSpace,
+  protocol: HuntedAlgorithm,
+  draw: Draw,
+  hints: ConfigurationHints = {},
+): DrawnConfiguration {
+  const sizes = sizesFor(protocol, space.options);
+  const { voters: size } = draw.weighted(sizes);
+  const { spares: others } = draw.weighted(SPARES);
+  const hinted = (hints.voters ?? []).filter((voters) => sizes.some((each) => each.voters === voters));
+  const voters = hinted.length === 0 ? size : draw.pick(hinted);
+  const spares = takesMembershipOrders(protocol.name) ? Math.max(hints.spares ?? 0, others) : 0;
+  const rules = { fixed: space.options, wished: hints.options ?? {}, voters };
+  let options = drawOptions(protocol, rules, draw);
+  if (hints.quick === true && isRestless(protocol, options)) options = drawOptions(protocol, rules, draw);
+  const timeout = timeoutOf(defaultValues(protocol.options, options));
+  // A detector owes no truth about members whose answers are late.
+  const quick = hints.quick === true || isDetector(protocol.name);
+  const latency = hints.steadyLinks ? drawSteady(draw) : drawLatency(timeout, draw, { ...hints, quick });
+  const fsync = hints.steadyDisk ? drawSteady(draw) : drawFsync(timeout, draw, hints);
+  const transport = hints.transport ?? (draw.chance(0.5) ? 'stream' : 'datagram');
+  const plan = { protocol: protocol.name, options, voters, spares, transport, latency, fsync };
+  return configurationOf(plan, protocol, space);
+}
+
+/** Leaders would not last, though messages and disks are quick. */
+const isRestless = (protocol: HuntedAlgorithm, options: ParameterValues): boolean =>
+  !keepsItsLeader(timingOf(defaultValues(protocol.options, options), QUICK));
+
+/** Clusters that a file with these options would be accepted for. */
+function sizesFor(protocol: HuntedAlgorithm, fixed: ParameterValues): readonly Size[] {
+  const options = defaultValues(protocol.options, fixed);
+  const works = ({ voters }: Size): boolean => protocol.check?.(options, voters) === undefined;
+  const usual = SIZES.filter(works);
+  if (usual.length > 0) return usual;
+  const smallest = Array.from({ length: LARGEST }, (_, i): Size => ({ voters: i + 1, weight: 1 })).find(works);
+  if (smallest !== undefined) return [smallest];
+  const conflict = protocol.check?.(options, SIZES[0].voters)?.message;
+  throw new RangeError(`the options work with no number of voters up to ${LARGEST}: ${conflict}`);
+}
+
+/** What a plan says of its configuration, and what follows from it. */
+export function configurationOf(
+  plan: ConfiguredPlan,
+  protocol: HuntedAlgorithm,
+  space: Pick<HuntSpace, 'driftBound'> = {},
+): DrawnConfiguration {
+  const { options, voters, spares, transport, latency, fsync } = plan;
+  const filled = defaultValues(protocol.options, options);
+  const timing = timingOf(filled, plan);
+  const driftBound = driftBoundOf(protocol, filled, space);
+  return { protocol: plan.protocol, options, voters, spares, transport, latency, fsync, timing, driftBound };
+}
+
+/** One way, as fast as within a rack or so slow that leaders hardly last. */
+export const drawLatency = (timeout: Range, draw: Draw, { quick }: ConfigurationHints = {}): Range =>
+  drawSpan(draw.weighted(LATENCIES.filter((span) => !quick || span.quick)), timeout.min, draw);
+
+export const drawFsync = (timeout: Range, draw: Draw, { quick }: ConfigurationHints = {}): Range =>
+  drawSpan(draw.weighted(FSYNCS.filter((span) => !quick || span.quick)), timeout.min, draw);
+
+function drawSteady(draw: Draw): Range {
+  const value = draw.between(100, 2 * MILLISECOND);
+  return { min: value, max: value };
+}
+
+function drawSpan({ of, min, max }: Span, timeout: number, draw: Draw): Range {
+  const unit = of === 'time' ? 1 : timeout;
+  const [low, high] = [Math.round(min * unit), Math.round(max * unit)];
+  if (!draw.chance(CONSTANT)) return { min: low, max: high };
+  const value = low === high ? low : draw.between(low, high);
+  return { min: value, max: value };
+}
+
+/** A protocol that says how far clocks may drift says it in parts per million; for one that does not, the space does. */
+export function driftBoundOf(
+  protocol: HuntedAlgorithm,
+  options: ParameterValues,
+  { driftBound = 0 }: Pick<HuntSpace, 'driftBound'> = {},
+): number {
+  const bounds = Object.entries(protocol.options).flatMap(([name, { type }]) => {
+    const value = options[name];
+    return type === 'ppm' && typeof value === 'number' ? [value] : [];
+  });
+  return bounds.length === 0 ? driftBound : Math.min(...bounds);
+}

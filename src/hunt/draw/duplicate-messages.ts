@@ -1,0 +1,15 @@
+/** Everything that one group says to the other is heard a second time, much later. */
+import type { Micros } from '../../core/time.ts';
+import type { PlanBuilder } from './plan-builder.ts';
+
+/** Messages of a link: as many as it has in that time. */
+const ALL = 1000;
+
+export const duplicateMessages = (
+  builder: PlanBuilder,
+  at: Micros,
+  groups: readonly string[],
+  length: Micros,
+  by: Micros,
+): void =>
+  builder.fault(at, 'tamper', groups, length, { action: 'duplicate', by: Math.max(1, Math.round(by)), count: ALL });

@@ -1,0 +1,129 @@
+/** All motifs that runs are made of. */
+
+import { replicationSchemes } from '../../algorithms/replication/registry.ts';
+import { addedFaults } from '../../faults/registry.ts';
+import type { HuntSpace } from '../hunt-space.ts';
+import { isDetector, isElection } from '../hunted-algorithm.ts';
+import type { FaultPattern } from './fault-pattern.ts';
+import { badDisk } from './fault-patterns/bad-disk.ts';
+import { clocks } from './fault-patterns/clocks.ts';
+import { concurrentWrites } from './fault-patterns/concurrent-writes.ts';
+import { crashAfterAppend } from './fault-patterns/crash-after-append.ts';
+import { delayedLockGrant } from './fault-patterns/delayed-lock-grant.ts';
+import { delayedReplies } from './fault-patterns/delayed-replies.ts';
+import { deposedLeader } from './fault-patterns/deposed-leader.ts';
+import { diskDataLoss } from './fault-patterns/disk-data-loss.ts';
+import { disturbedElection } from './fault-patterns/disturbed-election.ts';
+import { divergentLogTails } from './fault-patterns/divergent-log-tails.ts';
+import { doubleVote } from './fault-patterns/double-vote.ts';
+import { exchangedVoters } from './fault-patterns/exchanged-voters.ts';
+import { withFailedFirstAttempts } from './fault-patterns/failed-first-attempts.ts';
+import { failoverToStaleReplica } from './fault-patterns/failover-to-stale-replica.ts';
+import { faultFreePeriod } from './fault-patterns/fault-free-period.ts';
+import { flakyNetwork } from './fault-patterns/flaky-network.ts';
+import { forgottenWrite } from './fault-patterns/forgotten-write.ts';
+import { handover } from './fault-patterns/handover.ts';
+import { interruptedLeader } from './fault-patterns/interrupted-leader.ts';
+import { laggard } from './fault-patterns/laggard.ts';
+import { lateFsync } from './fault-patterns/late-fsync.ts';
+import { leaderChurn } from './fault-patterns/leader-churn.ts';
+import { lostAnswers } from './fault-patterns/lost-answers.ts';
+import { lostHintedHandoff } from './fault-patterns/lost-hinted-handoff.ts';
+import { lostLease } from './fault-patterns/lost-lease.ts';
+import { lostMessages } from './fault-patterns/lost-messages.ts';
+import { membershipChanges } from './fault-patterns/membership-changes.ts';
+import { newLeader } from './fault-patterns/new-leader.ts';
+import { partialMesh } from './fault-patterns/partial-mesh.ts';
+import { pluginFault } from './fault-patterns/plugin-fault.ts';
+import { powerFailure } from './fault-patterns/power-failure.ts';
+import { preferredLeader } from './fault-patterns/preferred-leader.ts';
+import { reelectedLeader } from './fault-patterns/reelected-leader.ts';
+import { relocation } from './fault-patterns/relocation.ts';
+import { replacedMajority } from './fault-patterns/replaced-majority.ts';
+import { replacedTail } from './fault-patterns/replaced-tail.ts';
+import { withReplayedMessages } from './fault-patterns/replayed-messages.ts';
+import { restarts } from './fault-patterns/restarts.ts';
+import { rivalChanges } from './fault-patterns/rival-changes.ts';
+import { rollingUpgrade } from './fault-patterns/rolling-upgrade.ts';
+import { snapshotTransfer } from './fault-patterns/snapshot-transfer.ts';
+import { split } from './fault-patterns/split.ts';
+import { staleConfiguration } from './fault-patterns/stale-configuration.ts';
+import { staleIncarnation } from './fault-patterns/stale-incarnation.ts';
+import { staleLease } from './fault-patterns/stale-lease.ts';
+import { staleRound } from './fault-patterns/stale-round.ts';
+import { unequalQuorums } from './fault-patterns/unequal-quorums.ts';
+
+/** Within what protocols bear. */
+export const FAULT_PATTERNS: readonly FaultPattern[] = [
+  ...[
+    deposedLeader,
+    staleLease,
+    staleRound,
+    unequalQuorums,
+    divergentLogTails,
+    reelectedLeader,
+    leaderChurn,
+    newLeader,
+  ],
+  ...[handover, disturbedElection, doubleVote, restarts, interruptedLeader, delayedReplies, preferredLeader],
+  ...[crashAfterAppend, powerFailure, laggard, snapshotTransfer, staleIncarnation, badDisk, lateFsync, replacedTail],
+  ...[split, partialMesh, lostMessages, lostAnswers, flakyNetwork],
+  ...[membershipChanges, rivalChanges, exchangedVoters, replacedMajority, relocation, clocks, faultFreePeriod],
+  ...withReplayedMessages([
+    handover,
+    disturbedElection,
+    leaderChurn,
+    interruptedLeader,
+    snapshotTransfer,
+    membershipChanges,
+  ]),
+  ...withFailedFirstAttempts([handover, preferredLeader, newLeader, snapshotTransfer, membershipChanges]),
+];
+
+const OUTSIDE_FAULT_MODEL: readonly FaultPattern[] = [diskDataLoss];
+/** Of replication schemes: where one replica comes first, and where none does. */
+const OF_SCHEMES: readonly FaultPattern[] = [failoverToStaleReplica];
+const OF_CONFIGURED: readonly FaultPattern[] = [staleConfiguration];
+const OF_LEADERLESS: readonly FaultPattern[] = [concurrentWrites, forgottenWrite, lostHintedHandoff];
+
+/** What failure detectors have to do with: nobody leads, nothing is written, and nothing is on disks. */
+const OF_DETECTORS: readonly FaultPattern[] = [
+  ...[deposedLeader, restarts, powerFailure, split, partialMesh, lostMessages, flakyNetwork, faultFreePeriod],
+];
+
+/** What befalls workers, which are the machines that motifs name, and the store of their lock, which they name by its roles. */
+const OF_ELECTIONS: readonly FaultPattern[] = [
+  ...[
+    lostLease,
+    delayedLockGrant,
+    deposedLeader,
+    restarts,
+    powerFailure,
+    split,
+    lostMessages,
+    lostAnswers,
+    flakyNetwork,
+  ],
+];
+
+function defaultPatterns(protocol: string): readonly FaultPattern[] {
+  if (isElection(protocol)) return OF_ELECTIONS;
+  return isDetector(protocol) ? OF_DETECTORS : FAULT_PATTERNS;
+}
+
+/** With those of plug-ins' faults. `beyond`: what no protocol bears as well. */
+export const faultPatternsFor = ({
+  beyond,
+  protocol,
+  upgrade,
+}: Pick<HuntSpace, 'beyond' | 'protocol' | 'upgrade'>): readonly FaultPattern[] => [
+  ...defaultPatterns(protocol),
+  ...(beyond ? OUTSIDE_FAULT_MODEL : []),
+  ...(upgrade === undefined ? [] : [rollingUpgrade]),
+  ...(replicationSchemes.has(protocol) ? OF_SCHEMES : []),
+  ...(replicationSchemes.get(protocol)?.configured === true ? OF_CONFIGURED : []),
+  ...(replicationSchemes.get(protocol)?.writesNeed === undefined ? [] : OF_LEADERLESS),
+  ...addedFaults()
+    .filter(({ losesData }) => beyond || !losesData)
+    .map(pluginFault),
+];

@@ -1,0 +1,33 @@
+/** Somebody leads who is not meant to, so that the cluster hands over of its own accord, while clients call and a machine may be away. */
+import { MILLISECOND } from '../../../core/time.ts';
+import { reads, writes } from '../calls.ts';
+import type { FaultPattern } from '../fault-pattern.ts';
+
+const DELAY = 200 * MILLISECOND;
+
+export const preferredLeader: FaultPattern = {
+  name: 'preferred-leader',
+  weight: 2,
+  hints: {
+    quick: true,
+    options: {
+      leaderPreference: ['voter-order', 'weight'],
+      leaderWeights: ['1 3 2'],
+      leaderPreferenceDelay: [DELAY],
+      transferTimeout: [0, 500 * MILLISECOND],
+    },
+  },
+  fits: ({ voters, options }) => voters > 1 && options.leaderPreference !== undefined,
+  inject(builder, at) {
+    const { draw, voters } = builder;
+    builder.admin(at, 'transfer-leadership', [draw.integer(voters)]);
+    const over = at + 3 * DELAY;
+    if (draw.chance(0.4)) {
+      const kind = draw.pick(['crash', 'isolate', 'pause']);
+      builder.fault(at + DELAY + draw.integer(DELAY), kind, [builder.node()], builder.mediumDelay());
+    }
+    if (draw.chance(0.5)) writes(builder, at + DELAY, 1 + draw.integer(4), DELAY / 2);
+    if (draw.chance(0.5)) reads(builder, at + DELAY, 2 * DELAY);
+    return over;
+  },
+};

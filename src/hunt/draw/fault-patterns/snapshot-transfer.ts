@@ -1,0 +1,94 @@
+/**
+ * A machine has missed more than logs are kept for, and gets a snapshot: perhaps of a time when others had a vote. Its
+ * disk, its power or a message fails it on the way, and then it is needed.
+ */
+import type { Micros } from '../../../core/time.ts';
+import { machineName } from '../../shrink/machine-names.ts';
+import type { FaultPattern } from '../fault-pattern.ts';
+import type { PlanBuilder } from '../plan-builder.ts';
+
+/** Entries that it misses. */
+const MISSED = { min: 8, more: 8 };
+
+export const snapshotTransfer: FaultPattern = {
+  name: 'snapshot-transfer',
+  weight: 7,
+  hints: {
+    voters: [3],
+    spares: 1,
+    transport: 'datagram',
+    quick: true,
+    options: { snapshotEvery: [3], snapshotKeep: [0], snapshotChunk: [100], alpha: [1, 2, 5] },
+  },
+  fits: ({ voters }) => voters > 2,
+  inject(builder, at) {
+    const { draw, voters, spares, timing, clientProfile } = builder;
+    const { timeout, roundTrip, heartbeat } = timing;
+    const first = draw.integer(voters);
+    const [behind, leader, ...others] = Array.from({ length: voters }, (_, i) => (first + i) % voters);
+    builder.admin(at, 'transfer-leadership', [leader]);
+
+    const away = at + 3 * roundTrip + builder.mediumDelay();
+    const count = MISSED.min + draw.integer(MISSED.more);
+    const gap = 3 * roundTrip + builder.fsync.max;
+    const back = away + (count + 2) * gap;
+    builder.fault(away, 'isolate', [machineName(behind)], back - away);
+    if (spares > 0 && draw.chance(0.4)) builder.admin(away, 'add-voter', [voters + draw.integer(spares)], timeout.max);
+    for (let i = 1; i <= count; i++) builder.call(away + i * gap, draw.pick(clientProfile.writes), { via: leader });
+
+    const caught = back + heartbeat + draw.between(4 * roundTrip, 40 * roundTrip);
+    builder.suppressLoad(back, caught);
+    const over = draw.pick(MISHAPS)(builder, back, caught, behind, leader) ?? caught;
+
+    const span = builder.longDelay();
+    const needed = over + builder.shortDelay();
+    if (draw.chance(0.3)) builder.fault(over, 'crash', [machineName(behind)], builder.shortDelay());
+    if (draw.chance(0.7)) {
+      const gone = draw.chance(0.5) ? leader : draw.pick(others);
+      builder.fault(needed, draw.pick(['isolate', 'crash']), [machineName(gone)], span);
+    }
+    for (let i = draw.integer(5); i > 0; i--)
+      builder.call(needed + builder.mediumDelay(), draw.pick(clientProfile.writes));
+    return needed + (draw.chance(0.5) ? span : builder.mediumDelay());
+  },
+};
+
+/** Answers when it is over, if that is after `caught`. */
+type Mishap = (
+  builder: PlanBuilder,
+  back: Micros,
+  caught: Micros,
+  behind: number,
+  leader: number,
+) => Micros | undefined;
+
+/** One message between the two. */
+const lost: Mishap = (builder, back, caught, behind, leader) => {
+  const { draw } = builder;
+  const way = [machineName(behind), machineName(leader)];
+  const parameters = { skip: draw.integer(12), count: 1 };
+  builder.fault(back, 'tamper', draw.chance(0.6) ? way : way.reverse(), caught - back, parameters);
+};
+
+/** No room, and then there is, and more comes: whoever went on as if all had been written finds out in a restart, and whoever still waits for it, without one. */
+const noRoom: Mishap = (builder, back, caught, behind, leader) => {
+  const { draw, clientProfile, timing } = builder;
+  builder.fault(back, 'disk-full', [machineName(behind)], caught - back);
+  const more = 1 + draw.integer(3);
+  const gap = 2 * timing.roundTrip;
+  for (let i = 0; i < more; i++) builder.call(caught + i * gap, draw.pick(clientProfile.writes), { via: leader });
+  const restart = caught + (more + 1) * gap;
+  builder.suppressLoad(caught, restart);
+  if (draw.chance(0.6)) builder.fault(restart, 'crash', [machineName(behind)], builder.shortDelay());
+  return restart;
+};
+
+const struck: Mishap = (builder, back, caught, behind, leader) => {
+  const { draw, timing } = builder;
+  const who = draw.chance(0.6) ? behind : leader;
+  builder.fault(back + draw.integer(Math.max(1, caught - back)), 'crash', [machineName(who)], 2 * timing.roundTrip);
+};
+
+const none: Mishap = () => undefined;
+
+const MISHAPS: readonly Mishap[] = [lost, lost, noRoom, noRoom, struck, none];

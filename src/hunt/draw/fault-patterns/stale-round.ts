@@ -1,0 +1,19 @@
+/** A leader takes for a confirmation that it leads what confirms nothing any more, and reads while another one writes. */
+import type { FaultPattern } from '../fault-pattern.ts';
+import { handedOver } from '../stale-leader/handed-over.ts';
+import { lateAnswers } from '../stale-leader/late-answers.ts';
+import { partitionedLeader } from '../stale-leader/partitioned-leader.ts';
+import { readFromOldLeader } from '../stale-leader/read-from-old-leader.ts';
+
+export const staleRound: FaultPattern = {
+  name: 'stale-round',
+  weight: 5,
+  hints: {
+    voters: [3, 3, 5],
+    spares: 2,
+    quick: true,
+    options: { readMode: ['read-index'], checkQuorum: [true, false] },
+  },
+  fits: ({ voters }) => voters > 1,
+  inject: (builder, at) => readFromOldLeader(builder, at, [handedOver, lateAnswers, partitionedLeader]),
+};

@@ -1,0 +1,28 @@
+import { machineName, machineNames } from '../../shrink/machine-names.ts';
+import { type LeaderIsolation, machinesOf, othersThan, uniform } from './read-from-old-leader.ts';
+
+/**
+ * Somebody stands for election at the very moment at which the patience of the others runs out: a lease that lasts only a
+ * little too long is still running. Who has stood still until then need not wait for its own timer.
+ */
+export const electionAtTimeout: LeaderIsolation = (builder, at, old, other) => {
+  const { draw, timing } = builder;
+  const { timeout, roundTrip, heartbeat, tick } = timing;
+  const stands = at + Math.round(1.2 * timeout.max + timeout.min);
+  const silent = stands - uniform(builder, 0.88 * timeout.min, 1.05 * timeout.min + tick);
+  const to = stands + Math.round(timeout.min / 4) + 4 * roundTrip;
+  // It would get no vote if it missed an entry.
+  builder.suppressLoad(at - 2 * roundTrip, to);
+  builder.fault(at, 'partition', [machineName(old), machineName(other)], to - at);
+  builder.fault(at, 'pause', [machineName(other)], stands - at);
+  // Machines that have booted together tick together.
+  const rest = machinesOf(builder).filter((machine) => machine !== old && machine !== other);
+  if (tick > 0 && rest.length > 0) builder.fault(at, 'crash', [machineNames(rest)], 1 + draw.integer(tick));
+  // Patience counts from the last heartbeat: one is overdue, and leaves, right before the silence.
+  if (2 * (heartbeat + roundTrip) < timeout.min)
+    builder.fault(silent - roundTrip - heartbeat, 'pause', [machineName(old)], heartbeat);
+  if (draw.chance(0.8)) builder.fault(silent, 'isolate', [machineName(old)], to - silent, { clients: false });
+  else builder.fault(silent, 'one-way-partition', [othersThan(old, builder), machineName(old)], to - silent);
+  // The less it is too long, the sooner somebody has to call.
+  return { from: stands + roundTrip, to: stands + draw.between(4 * roundTrip, to - stands) };
+};

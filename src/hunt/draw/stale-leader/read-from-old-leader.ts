@@ -1,0 +1,75 @@
+/**
+ * A leader that cannot know yet that it is none any more, while others elect and write, and it is asked to read: what leases
+ * and rounds of heartbeats are for. The machine is since "the leader" is soon another one; an order makes it lead.
+ */
+import type { Micros } from '../../../core/time.ts';
+import { machineName, machineNames } from '../../shrink/machine-names.ts';
+import type { PlanBuilder } from '../plan-builder.ts';
+
+/** When others may lead already, and the old leader may not know it. */
+export interface Window {
+  readonly from: Micros;
+  readonly to: Micros;
+}
+
+/** Puts `old` out of touch from about `at` on; `other` is another voter. */
+export type LeaderIsolation = (builder: PlanBuilder, at: Micros, old: number, other: number) => Window;
+
+/** How often the other one has led before, or was asked to. */
+const HANDED = 0.25;
+/** How often clocks drift apart meanwhile, as far as they may, and how often somebody sets them. */
+const APART = 0.7;
+const SET = 0.25;
+
+/** The old leader's time hardly passes, that of the others flies. */
+function driftApart(builder: PlanBuilder, at: Micros, old: number, length: Micros): void {
+  for (const machine of machinesOf(builder)) {
+    builder.drift(at, machine === old ? -builder.driftBound : builder.driftBound, length, machine);
+  }
+}
+
+/** The old leader's time of day is set back, or that of the others forward: for whoever goes by it, no time has passed, or enough. */
+function setClocks(builder: PlanBuilder, at: Micros, old: number): void {
+  const { draw, timing } = builder;
+  const by = draw.between(timing.timeout.min / 2, 8 * timing.timeout.max);
+  const back = draw.chance(0.6);
+  builder.fault(at, 'clock-jump', [back ? machineName(old) : othersThan(old, builder)], undefined, {
+    by: back ? -by : by,
+  });
+}
+
+/** Plays one of `cuts`, and answers when it is over. */
+export function readFromOldLeader(builder: PlanBuilder, at: Micros, cuts: readonly LeaderIsolation[]): Micros {
+  const { draw, clientProfile, voters, timing } = builder;
+  const old = draw.integer(voters);
+  const other = (old + 1 + draw.integer(voters - 1)) % voters;
+  // A hand-over before that may have left something behind.
+  const begin = draw.chance(HANDED) ? at + 8 * timing.roundTrip + builder.shortDelay() : at;
+  if (begin > at) builder.admin(at, 'transfer-leadership', [other], timing.timeout.min);
+  if (begin > at || draw.chance(0.8)) builder.admin(begin, 'transfer-leadership', [old]);
+  const cut = begin + timing.roundTrip * 3 + builder.mediumDelay();
+  const { from, to } = draw.pick(cuts)(builder, cut, old, other);
+  if (builder.driftBound > 0 && draw.chance(APART)) driftApart(builder, cut, old, to - cut);
+  if (draw.chance(SET)) setClocks(builder, cut + draw.integer(Math.max(1, from - cut)), old);
+  const within = (share: number): Micros => from + Math.round((to - from) * share);
+  const key = draw.pick(clientProfile.keys);
+  for (let i = 3 + draw.integer(5); i > 0; i--) {
+    const via = draw.chance(0.8) ? other : builder.machine();
+    builder.call(within(draw.integer(70) / 100), draw.pick(clientProfile.writes), { via, key });
+  }
+  for (let i = 5 + draw.integer(7); i > 0; i--) {
+    builder.call(within(0.2 + draw.integer(90) / 100), 'read', { via: old, key });
+  }
+  return to + builder.shortDelay();
+}
+
+/** The voters of the first membership. */
+export const machinesOf = ({ voters }: PlanBuilder): readonly number[] =>
+  Array.from({ length: voters }, (_, each) => each);
+
+export const othersThan = (machine: number, builder: PlanBuilder): string =>
+  machineNames(machinesOf(builder).filter((each) => each !== machine));
+
+/** A time between the bounds, each as likely. */
+export const uniform = ({ draw }: PlanBuilder, min: number, max: number): Micros =>
+  min + draw.integer(Math.max(1, max - min));

@@ -1,0 +1,198 @@
+/**
+ * The nearest plan that asks of a correct protocol no more than it promises, where it can be told from the plan. What
+ * generating and mutating leave to chance is put right here:
+ * - some voter is left by every change of membership;
+ * - nobody goes back to a version that is older than one which was finalized;
+ * - everything strikes before the healing, or before the end;
+ * - what a slow disk has begun is over soon after the fault is;
+ * - clocks drift no further than the protocol bears, each under one fault at a time;
+ * - liveness is owed where a leader can last, within a bound that follows from the timeouts. Not where servers were removed
+ *   that may depose every leader. Those who stay cut off are a minority of every membership that there may be, and are heard by
+ *   others only where a leader checks its quorum and nobody changes who has a vote;
+ * - operations are few enough for their history to be checked in no time.
+ */
+
+import { defaultValues, type Range } from '../core/parameters.ts';
+import { sameData } from '../core/same-data.ts';
+import { MILLISECOND, MINUTE } from '../core/time.ts';
+import { faultKinds } from '../faults/registry.ts';
+import { driftBoundOf } from './draw/draw-configuration.ts';
+import {
+  changesVoters,
+  ignoresRemovedServers,
+  keepsItsLeader,
+  livenessBound,
+  messagesOfCopy,
+  slotsOfChange,
+  timingOf,
+  toleratesSendOnlyNodes,
+  upToTenth,
+} from './draw/protocol-timing.ts';
+import { leaseTerms } from './elections/lease-terms.ts';
+import type { HuntSpace } from './hunt-space.ts';
+import { type HuntedAlgorithm, isDetector, isElection, takesMembershipOrders } from './hunted-algorithm.ts';
+import { leavingSomebody, minorityOf } from './memberships.ts';
+import { MEMBERS, type Plan, type PlannedFault, STORE } from './plan.ts';
+import { withoutDowngrades } from './without-downgrades.ts';
+
+const FAULTS_MAX = 40;
+export const OPERATIONS_MAX = 80;
+const ADMIN_OPERATIONS_MAX = 12;
+/** An upgrade takes one for every machine. */
+const UPGRADE_OPERATIONS_MAX = 24;
+/** Entries that may wait for their turn one by one at the healing: calls, and what clients repeated of them. */
+const BACKLOG = 300;
+/** Room for the last fault to have an effect where there is no healing. */
+const TAIL = 500 * MILLISECOND;
+
+/** Whether the contract has nothing to put right: what a shrinker's candidates are held against. */
+export function satisfiesFaultModel(plan: Plan, space: HuntSpace, protocol: HuntedAlgorithm): boolean {
+  const kept = enforceFaultModel(plan, endOfFaults(plan), space, protocol);
+  const isLivenessRequired =
+    plan.healing === undefined || (kept.healing !== undefined && plan.healing.within >= kept.healing.within);
+  const delays = sameData([kept.latency, kept.fsync], [plan.latency, plan.fsync]);
+  return (
+    isLivenessRequired &&
+    delays &&
+    sameData(kept.faults.slice(0, plan.faults.length), plan.faults) &&
+    sameData(kept.orders, plan.orders)
+  );
+}
+
+/** When they were meant to end. */
+export const endOfFaults = ({ healing, faults, duration }: Plan): number =>
+  healing?.at ?? faults.find(({ kind }) => kind === 'heal')?.at ?? duration;
+
+/** `end`: when the cluster is healed, or if liveness is not owed, when all faults end. */
+export function enforceFaultModel(plan: Plan, end: number, space: HuntSpace, protocol: HuntedAlgorithm): Plan {
+  if (isDetector(protocol.name)) return enforceForDetector(plan, end, space, protocol);
+  if (isElection(protocol.name)) return enforceForElection(plan, end, protocol);
+  const options = defaultValues(protocol.options, plan.options);
+  const timing = timingOf(options, plan);
+  const before = <T extends { readonly at: number }>(list: readonly T[], most: number): T[] =>
+    list
+      .filter(({ at }) => at < end)
+      .sort((a, b) => a.at - b.at)
+      .slice(0, most);
+  const tolerated = plan.faults.filter(
+    ({ kind }) => kind !== 'heal' && (space.beyond || !faultKinds.get(kind)?.losesData),
+  );
+  const slowest = 4 * timing.timeout.max;
+  const steady = limitClockDrift(tolerated, driftBoundOf(protocol, options, space));
+  const limited = limitDiskSlowdown(steady, slowest / plan.fsync.max);
+  const faults = before(limited, FAULTS_MAX);
+  const ordered = takesMembershipOrders(protocol.name)
+    ? plan.orders
+    : plan.orders.filter((each) => !changesVoters(each));
+  const most = space.upgrade === undefined ? ADMIN_OPERATIONS_MAX : UPGRADE_OPERATIONS_MAX;
+  const orders = leavingSomebody(withoutDowngrades({ ...plan, orders: before(ordered, most) }), plan);
+  const refused: readonly string[] = protocol.refuses?.(options) ?? [];
+  const isTaken = (f: string | undefined): boolean => f === undefined || !refused.includes(f);
+  const operations = before(
+    plan.operations.filter(({ f }) => isTaken(f)),
+    OPERATIONS_MAX,
+  );
+  const isLivenessRequired =
+    keepsItsLeader(timing) &&
+    !faults.some(({ kind }) => faultKinds.get(kind)?.losesData) &&
+    (!orders.some(({ type }) => type === 'remove' || type === 'replace') || ignoresRemovedServers(options));
+  const kept = { ...plan, faults, orders, operations };
+  if (!isLivenessRequired) {
+    const heal: PlannedFault = { kind: 'heal', groups: [], at: end, parameters: { fault: 'all' } };
+    const healed = faults.length === 0 ? [] : [heal];
+    const rest = Math.max(TAIL, 4 * timing.timeout.max);
+    return { ...kept, faults: [...faults, ...healed], healing: undefined, duration: end + rest };
+  }
+  const rounds = BACKLOG + 2 * orders.length * slotsOfChange(options) + messagesOfCopy(options);
+  const within = upToTenth(livenessBound(timing) + slowest + rounds * timing.roundTrip);
+  // One that has outlived the others is the only one that may go on. Where nobody leads, who is cut off is asked as well.
+  const leftOut =
+    protocol.configured === true || protocol.writesNeed !== undefined ? [] : (plan.healing?.without ?? []);
+  const without = minorityOf(leftOut, { ...plan, orders }, options);
+  const deaf =
+    plan.healing?.deaf === true && !orders.some(changesVoters) && without.length > 0 && toleratesSendOnlyNodes(options)
+      ? { deaf: true }
+      : {};
+  const called = plan.healing?.first;
+  const first = called === undefined || !isTaken(called) ? {} : { first: called };
+  return { ...kept, healing: { at: end, without, within, ...deaf, ...first }, duration: end + within };
+}
+
+/** A member that is looked for every half a minute, and was suspected for as long as may be, is known by all to be well again. */
+const REDISCOVERY = 4 * MINUTE;
+
+/** Nobody calls and nobody leads: who should be the leader is the first member. */
+function enforceForDetector(plan: Plan, end: number, space: HuntSpace, protocol: HuntedAlgorithm): Plan {
+  const options = defaultValues(protocol.options, plan.options);
+  const timing = timingOf(options, plan);
+  const faults = limitClockDrift(plan.faults, driftBoundOf(protocol, options, space))
+    .filter(({ kind, at }) => kind !== 'heal' && at < end && !faultKinds.get(kind)?.losesData)
+    .sort((a, b) => a.at - b.at)
+    .slice(0, FAULTS_MAX)
+    .map((fault) => ({
+      ...fault,
+      groups: fault.groups.map((group) =>
+        group.replaceAll(`leader of ${STORE}`, 'n1').replaceAll(`of ${STORE}`, `of ${MEMBERS}`),
+      ),
+    }));
+  const within = upToTenth(livenessBound(timing) + REDISCOVERY);
+  const without = minorityOf(plan.healing?.without ?? [], { ...plan, orders: [] }, options);
+  return {
+    ...plan,
+    ...{ faults, orders: [], operations: [], healing: { at: end, without, within }, duration: end + within },
+  };
+}
+
+/** Of messages and disks where an election is hunted: what takes longer is a fault, and has an end. */
+const PROMPT = 5 * MILLISECOND;
+/** Trips within which a store answers, also one who has to look for its leader. */
+const TRIPS_TO_ANSWER = 10;
+/** Streams that have backed off for as long as may be are heard again. */
+const RECONNECTED = 2 * MINUTE;
+
+/** Only workers call, the store keeps what it has, and one worker that reaches it is enough. */
+function enforceForElection(plan: Plan, end: number, protocol: HuntedAlgorithm): Plan {
+  const prompt = (delay: Range): Range => (delay.max <= PROMPT ? delay : { min: PROMPT, max: PROMPT });
+  const timely: Plan = { ...plan, latency: prompt(plan.latency), fsync: prompt(plan.fsync), transport: 'stream' };
+  const timing = timingOf(defaultValues(protocol.options, plan.options), timely);
+  const tolerated = plan.faults.filter(({ kind, at }) => {
+    const { losesData, mayHalt } = faultKinds.get(kind) ?? {};
+    return kind !== 'heal' && at < end && !losesData && !mayHalt;
+  });
+  const first = tolerated.sort((a, b) => a.at - b.at).slice(0, FAULTS_MAX);
+  const kept = { ...timely, faults: limitDiskSlowdown(first, timing.timeout.max / PROMPT), orders: [], operations: [] };
+  if (leaseTerms(plan).answersWithin < TRIPS_TO_ANSWER * timing.roundTrip)
+    return { ...kept, healing: undefined, duration: end };
+  const within = upToTenth(livenessBound(timing) + RECONNECTED);
+  const without = [...new Set(plan.healing?.without)].slice(0, plan.voters - 1);
+  return { ...kept, healing: { at: end, without, within }, duration: end + within };
+}
+
+function limitClockDrift(faults: readonly PlannedFault[], bound: number): PlannedFault[] {
+  const drifted = new Set<string>();
+  return faults.flatMap((fault) => {
+    const { kind, groups, parameters } = fault;
+    const strains = faultKinds.get(kind)?.strains;
+    if (strains?.what !== 'clock') return [fault];
+    const given = parameters[strains.parameter];
+    const rate = typeof given === 'number' ? given : 0;
+    const [machine] = groups;
+    if (bound === 0 || drifted.has(machine) || !/^n\d+$/.test(machine)) return [];
+    drifted.add(machine);
+    return [{ ...fault, parameters: { ...parameters, [strains.parameter]: Math.max(-bound, Math.min(bound, rate)) } }];
+  });
+}
+
+/** Factors of all slow disks together, since they may overlap, up to `most`. */
+function limitDiskSlowdown(faults: readonly PlannedFault[], most: number): PlannedFault[] {
+  let left = most;
+  return faults.map((fault) => {
+    const { kind, parameters } = fault;
+    const strains = faultKinds.get(kind)?.strains;
+    const given = strains?.what === 'disk' ? parameters[strains.parameter] : undefined;
+    if (strains === undefined || typeof given !== 'number') return fault;
+    const factor = Math.max(1, Math.min(given, Math.floor(left)));
+    left /= factor;
+    return { ...fault, parameters: { ...parameters, [strains.parameter]: factor } };
+  });
+}

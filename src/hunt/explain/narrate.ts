@@ -1,0 +1,74 @@
+/**
+ * Why a run went wrong, as sentences in order of time: faults, who voted for whom and had promised what, who led, what
+ * became of the entries in question, what clients were told, and the violation at the end. Says nothing that it did not
+ * observe, and nothing of what is the same in every run.
+ */
+
+import { type Micros, SECOND } from '../../core/time.ts';
+import type { RecordedRun } from './recorded-run.ts';
+import { tellElections } from './tell-elections.ts';
+import { tellLogs } from './tell-logs.ts';
+import { tellMachines } from './tell-machines.ts';
+import { tellMessages } from './tell-messages.ts';
+import { tellOperations } from './tell-operations.ts';
+import { tellSuspicions } from './tell-suspicions.ts';
+import { tellWorkers } from './tell-workers.ts';
+import { formatInstant, type TraceLine } from './trace-line.ts';
+
+/** Lines that are read to the end. */
+const ENOUGH = 60;
+
+export function narrate(run: RecordedRun): readonly TraceLine[] {
+  const end = Math.round(run.violation.atSeconds * SECOND);
+  return [...thinned(storyOf(run, { until: end, others: [tellSuspicions] })), conclusion(run, end)];
+}
+
+export interface StoryOptions {
+  readonly until?: Micros;
+  /** Who tell of what else was observed. */
+  readonly others?: readonly ((run: RecordedRun) => TraceLine[])[];
+}
+
+/** All that there is to tell, in order of time. */
+export function storyOf(run: RecordedRun, { until = Infinity, others = [] }: StoryOptions = {}): TraceLine[] {
+  const ofLeaders = run.workers === undefined ? [tellElections, tellLogs] : [tellWorkers];
+  const tellers = [tellMachines, tellOperations, tellMessages, ...ofLeaders, ...others];
+  const places = new Map(run.observations.map((observation, place) => [observation, place]));
+  const placeOf = ({ about }: TraceLine): number => (about === undefined ? 0 : (places.get(about) ?? 0));
+  const ordered = tellers
+    .flatMap((tell) => tell(run))
+    .filter(({ time }) => time <= until)
+    .sort((a, b) => a.time - b.time || placeOf(a) - placeOf(b))
+    .filter(({ time, text }, i, all) => all[i - 1]?.time !== time || all[i - 1].text !== text);
+  return together(ordered);
+}
+
+/** What happens again and again, with nothing between, is one line. */
+function together(lines: readonly TraceLine[]): TraceLine[] {
+  const told: TraceLine[] = [];
+  for (let i = 0; i < lines.length; ) {
+    let next = i + 1;
+    while (lines[next]?.text === lines[i].text) next++;
+    const again = next - i > 1 ? ` (${next - i} times, until ${formatInstant(lines[next - 1].time)})` : '';
+    told.push({ ...lines[i], text: lines[i].text + again });
+    i = next;
+  }
+  return told;
+}
+
+function conclusion({ violation }: RecordedRun, time: number): TraceLine {
+  const text = `${violation.property} is violated: ${violation.detail}`;
+  return { time, node: undefined, subject: 'violation', text, routine: false };
+}
+
+/** What is routine goes first, then the middle. */
+function thinned(lines: readonly TraceLine[]): TraceLine[] {
+  if (lines.length <= ENOUGH) return [...lines];
+  const rest = lines.filter(({ routine }) => !routine);
+  if (rest.length <= ENOUGH) return rest;
+  const head = rest.slice(0, ENOUGH / 3);
+  const tail = rest.slice(-(2 * ENOUGH) / 3);
+  const { time } = head[head.length - 1];
+  const gap = `(${rest.length - head.length - tail.length} lines left out)`;
+  return [...head, { time, node: undefined, subject: 'machine', text: gap, routine: true }, ...tail];
+}

@@ -1,0 +1,23 @@
+/** How a plan came about: enough to make it again, small enough to be handed around. */
+import type { Micros } from '../core/time.ts';
+import { drawPlan } from './draw-plan.ts';
+import type { HuntSpace } from './hunt-space.ts';
+import { mutatePlan } from './mutate-plan.ts';
+import type { Plan } from './plan.ts';
+
+export interface MutationBase {
+  readonly plan: Plan;
+  /** May lend decisions. */
+  readonly other: Plan;
+  /** When the run of `plan` met something rare. */
+  readonly reached: Micros;
+}
+
+export interface PlanSource {
+  readonly seed: number;
+  /** Absent: drawn from nothing. */
+  readonly near?: MutationBase;
+}
+
+export const buildPlan = (space: HuntSpace, { seed, near }: PlanSource): Plan =>
+  near === undefined ? drawPlan(space, seed) : mutatePlan(space, near, seed);

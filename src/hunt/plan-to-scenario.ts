@@ -1,0 +1,297 @@
+/**
+ * A plan as the scenario that it is shorthand for: all machines in one zone, perfect clocks, work that costs no CPU time,
+ * a scripted client per caller, everything that can be checked checked. What `fivenines run` replays.
+ *
+ * Healing is three things: `heal: all`, the isolation of those who stay cut off, and a client that calls from then on.
+ */
+
+import type { LinkSpec, NodePlan, Topology } from '../cluster/topology.ts';
+import { constantSpec, type DistributionSpec } from '../core/distributions/distribution.ts';
+import { defaultValues, type Range } from '../core/parameters.ts';
+import { MILLISECOND, type Micros } from '../core/time.ts';
+import type { FaultSpec } from '../faults/fault.ts';
+import { withDefaults } from '../faults/parameter-values.ts';
+import { faultKinds } from '../faults/registry.ts';
+import { mixOfScript } from '../scenario/compile/compile-script.ts';
+import { unspoken, unspokenService } from '../scenario/print/lay-out.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import type { MembershipSpec } from '../services/membership/membership.ts';
+import { overseerOf } from '../services/overseers.ts';
+import type { ReplicatedStoreSpec, ServiceOperation } from '../services/service.ts';
+import type { VerifySpec } from '../verify/verify-spec.ts';
+import type { ClientSpec, ScriptedOperation } from '../workload/client.ts';
+import { USUAL_MACHINE } from './draw/draw-options.ts';
+import { requiresSteadyLeader, upToTenth } from './draw/protocol-timing.ts';
+import { lockServices } from './elections/lock-services.ts';
+import { huntedAlgorithm, isDetector, isElection } from './hunted-algorithm.ts';
+import {
+  type Healing,
+  MEMBERS,
+  type Plan,
+  type PlannedAdminOperation,
+  type PlannedFault,
+  type PlannedOperation,
+  STORE,
+} from './plan.ts';
+import { machineNames } from './shrink/machine-names.ts';
+
+/** Calls after the healing, and does nothing else. */
+export const HEALED_CLIENT = 'healed';
+
+const ZONE = 'a';
+const HEALED_KEY = 'healed';
+const HEALED_CALLS = 5;
+const VALUE_BYTES = 50;
+/** Never the reason to give up: an attempt takes longer than the shortest pause. */
+const ATTEMPTS = 10_000;
+const BACKOFF: Range = { min: 10 * MILLISECOND, max: 200 * MILLISECOND };
+const SHORTEST_ATTEMPT = 200 * MILLISECOND;
+/** Requests and answers that fit into an attempt, with what replicas say to each other in between. */
+const TRIPS_PER_ATTEMPT = 6;
+const ATTEMPTS_PER_CALL = 6;
+
+export function planToScenario(plan: Plan): Scenario {
+  const { name, faults } = {
+    name: `${plan.protocol} ${plan.seed}`,
+    faults: [...plan.faults, ...faultsOfHealing(plan)],
+  };
+  const run = { name, description: '', sha256: '', duration: plan.duration, warmup: 0, runs: 1, seed: plan.seed };
+  return {
+    ...run,
+    ...castOf(plan),
+    faults: faults.map(toFault),
+    expect: [],
+  };
+}
+
+type Cast = Pick<Scenario, 'topology' | 'services' | 'clients' | 'verify'>;
+
+function castOf(plan: Plan): Cast {
+  if (isElection(plan.protocol)) return workersOf(plan);
+  return isDetector(plan.protocol) ? membersOf(plan) : storeOf(plan);
+}
+
+function workersOf(plan: Plan): Cast {
+  const [store, workers] = lockServices(plan);
+  const servers = [...workers.nodes, ...store.voters].map((id) => server(id, plan.fsync));
+  const storage = [overseerOf(workers) ?? []].flat().map(({ name }) => clientMachine(servers.length, name));
+  return {
+    topology: { nodes: [...servers, ...storage], links: linksOf(plan.latency) },
+    services: [store, workers],
+    clients: [],
+    verify: { ...unspoken().verify, oneLeader: true, ...livenessOf(plan) },
+  };
+}
+
+function membersOf(plan: Plan): Cast {
+  // Nothing is on disks.
+  const { disk } = unspoken().topology.nodes[0].machine;
+  const nodes = Array.from({ length: plan.voters }, (_, id): NodePlan => {
+    const node = server(id, plan.fsync);
+    return { ...node, machine: { ...node.machine, disk } };
+  });
+  const members: MembershipSpec = {
+    ...unspokenService('membership'),
+    name: MEMBERS,
+    nodes: nodes.map(({ id }) => id),
+    detector: plan.protocol,
+    options: defaultValues(huntedAlgorithm(plan.protocol).options, plan.options),
+    transport: plan.transport,
+  };
+  return {
+    topology: { nodes, links: linksOf(plan.latency) },
+    services: [members],
+    clients: [],
+    verify: { ...unspoken().verify, ...livenessOf(plan) },
+  };
+}
+
+function storeOf(plan: Plan): Cast {
+  const servers = plan.voters + plan.spares;
+  const options = defaultValues(huntedAlgorithm(plan.protocol).options, plan.options);
+  const clients = clientsOf(plan);
+  const machines = (from: number, to: number): number[] => Array.from({ length: to - from }, (_, i) => from + i);
+  const store: ReplicatedStoreSpec = {
+    kind: 'replicated-store',
+    name: STORE,
+    consensus: plan.protocol,
+    options,
+    ...machineOf(plan),
+    ...(plan.clientLibrary === undefined ? {} : { clientLibrary: plan.clientLibrary }),
+    voters: machines(0, plan.voters),
+    learners: [],
+    spares: machines(plan.voters, servers),
+    transport: plan.transport,
+    requestCost: constantSpec(0),
+    messageCost: constantSpec(0),
+    queueLimit: 5000,
+    operations: plan.orders.map(toOperation),
+  };
+  const others = [...clients, ...[overseerOf(store) ?? []].flat()];
+  const nodes = [
+    ...Array.from({ length: servers }, (_, id) => server(id, plan.fsync)),
+    ...others.map(({ name }, index) => clientMachine(servers + index, name)),
+  ];
+  const topology: Topology = { nodes, links: linksOf(plan.latency) };
+  return {
+    topology,
+    services: [store],
+    clients,
+    verify: {
+      logs: true,
+      linearizability: true,
+      ...(requiresSteadyLeader(options, plan) ? { steadyLeader: true } : {}),
+      ...livenessOf(plan),
+    },
+  };
+}
+
+function machineOf({ stateMachine, machineOptions }: Plan): Pick<ReplicatedStoreSpec, 'stateMachine'> {
+  if (machineOptions === undefined) return stateMachine === undefined ? {} : { stateMachine };
+  const { name, options } = stateMachine ?? USUAL_MACHINE;
+  return { stateMachine: { name, options: { ...options, ...machineOptions } } };
+}
+
+/** A run that was cut short once its property had broken may end before liveness is due. */
+function livenessOf({ healing, duration }: Plan): Pick<VerifySpec, 'liveness'> {
+  if (healing === undefined || healing.at + healing.within > duration) return {};
+  return { liveness: { after: healing.at, within: healing.within } };
+}
+
+const between = ({ min, max }: Range): DistributionSpec =>
+  min === max ? constantSpec(min) : { kind: 'uniform', min, max };
+
+const server = (id: number, fsync: Range): NodePlan => ({
+  id,
+  name: `n${id + 1}`,
+  role: 'server',
+  region: 'r',
+  zone: ZONE,
+  rack: `${ZONE}/r1`,
+  machine: {
+    cores: 1,
+    speed: 1,
+    disk: {
+      write: constantSpec(0),
+      fsync: between(fsync),
+      bandwidth: Number.POSITIVE_INFINITY,
+      capacity: Number.POSITIVE_INFINITY,
+      groupCommit: true,
+    },
+    clock: { offset: constantSpec(0), drift: 0 },
+  },
+});
+
+const clientMachine = (id: number, client: string): NodePlan => ({
+  ...server(id, { min: 0, max: 0 }),
+  name: `${client}@${ZONE}`,
+  role: 'client',
+  rack: `${ZONE}/@clients`,
+});
+
+function linksOf(latency: Range): Topology['links'] {
+  const link: LinkSpec = {
+    latency: between(latency),
+    loss: 0,
+    duplicate: 0,
+    reorder: 0,
+    bandwidth: Number.POSITIVE_INFINITY,
+  };
+  const sameNode = { ...link, latency: constantSpec(0) };
+  // There is one zone: what is said of other links would have no effect.
+  const { crossZone, crossRegion } = unspoken().topology.links;
+  return { sameNode, sameRack: link, sameZone: link, crossZone, crossRegion, regionPairs: {} };
+}
+
+function toOperation({ type, nodes, version, ...when }: PlannedAdminOperation): ServiceOperation {
+  if (type === 'restart') return { ...when, type, node: nodes[0], ...(version === undefined ? {} : { version }) };
+  if (type === 'finalize') {
+    if (version === undefined) throw new RangeError('an order to finalize says which version');
+    return { ...when, type, version };
+  }
+  return type === 'replace' ? { ...when, type, voters: nodes, learners: [] } : { ...when, type, node: nodes[0] };
+}
+
+/** In the order of their numbers; who calls nothing is left out. */
+function clientsOf(plan: Plan): ClientSpec[] {
+  const callers = [...new Set(plan.operations.map(({ client }) => client))].sort((a, b) => a - b);
+  const attempt = Math.max(SHORTEST_ATTEMPT, TRIPS_PER_ATTEMPT * plan.latency.max);
+  const scripted = callers.map((caller) =>
+    scriptedClient(
+      `c${caller + 1}`,
+      plan.operations.filter(({ client }) => client === caller).map(toCall),
+      ATTEMPTS_PER_CALL * attempt,
+      attempt,
+    ),
+  );
+  // It never gives up, so it waits for disks as well: its attempts would fill the log faster than they empty it.
+  const patient = Math.max(attempt, TRIPS_PER_ATTEMPT * plan.fsync.max);
+  return plan.healing === undefined ? scripted : [...scripted, healedClient(plan.healing, patient)];
+}
+
+const toCall = ({ at, f, key, via }: PlannedOperation): ScriptedOperation => ({
+  at,
+  f,
+  key,
+  ...(via === undefined ? {} : { via }),
+});
+
+const healedClient = ({ at, within, first = 'write' }: Healing, attempt: Micros): ClientSpec => {
+  const step = upToTenth(within / (2 * HEALED_CALLS));
+  const calls = Array.from({ length: HEALED_CALLS }, (_, i): ScriptedOperation => {
+    // As a rule the first two are all that it takes, and the cluster idles between them.
+    return { at: at + (i === 1 ? upToTenth(step / 4) : i * step), f: i % 2 === 0 ? first : 'read', key: HEALED_KEY };
+  });
+  return scriptedClient(HEALED_CLIENT, calls, within, attempt);
+};
+
+const scriptedClient = (
+  name: string,
+  operations: readonly ScriptedOperation[],
+  timeout: Micros,
+  attemptTimeout: Micros,
+): ClientSpec => ({
+  name,
+  target: STORE,
+  zones: [ZONE],
+  timeout,
+  attemptTimeout: Math.min(attemptTimeout, timeout),
+  retry: {
+    attempts: ATTEMPTS,
+    backoff: BACKOFF,
+    budget: Number.POSITIVE_INFINITY,
+  },
+  valueBytes: VALUE_BYTES,
+  kind: 'scripted',
+  keys: { kind: 'uniform', count: 1 },
+  mix: mixOfScript(operations),
+  users: operations.length,
+  operations,
+});
+
+function faultsOfHealing({ healing, voters, spares }: Plan): PlannedFault[] {
+  if (healing === undefined) return [];
+  const { at, without, deaf = false } = healing;
+  const heal: PlannedFault = { kind: 'heal', groups: [], at, parameters: { fault: 'all' } };
+  if (without.length === 0) return [heal];
+  const others = Array.from({ length: voters + spares }, (_, machine) => machine).filter((id) => !without.includes(id));
+  // Where everybody is left out, nobody hears them.
+  const cut =
+    deaf && others.length > 0
+      ? { kind: 'one-way-partition', groups: [machineNames(others), machineNames(without)] }
+      : { kind: 'isolate', groups: [machineNames(without)] };
+  return [heal, { ...cut, at, parameters: {} }];
+}
+
+function toFault({ kind, groups, at, for: length, parameters }: PlannedFault, index: number): FaultSpec {
+  const known = faultKinds.get(kind);
+  if (known === undefined) throw new RangeError(`unknown kind of fault: ${kind}`);
+  return {
+    name: `${kind}#${index + 1}`,
+    kind,
+    targets: groups,
+    schedule: { type: 'at', times: [at] },
+    ...(length === undefined ? {} : { length: constantSpec(length) }),
+    parameters: withDefaults(kind, known.parameters, parameters),
+  };
+}

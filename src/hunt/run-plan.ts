@@ -1,0 +1,244 @@
+/**
+ * Runs a plan and holds it against everything. Nothing is measured. The run ends at its first violation, and a while after
+ * each kind of call was answered after the healing, once every replica has what was written and nothing is under way: what
+ * lies beyond is an idle cluster.
+ */
+
+import { MILLISECOND, type Micros, SECOND, toSeconds } from '../core/time.ts';
+import { faultKinds } from '../faults/registry.ts';
+import { answered } from '../kernel/answered.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { NodeId } from '../kernel/observation.ts';
+import type { Trace } from '../kernel/trace.ts';
+import type { Violation } from '../measure/result.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { servicesOfKind } from '../services/service.ts';
+import { assembleSimulation, type Simulation } from '../simulation/build-simulation.ts';
+import { checkScenario } from '../simulation/check-scenario.ts';
+import { misjudgedMembers } from '../simulation/misjudged-members.ts';
+import { misledWorkers } from '../simulation/misled-workers.ts';
+import type { RunCheck } from '../verify/check-run.ts';
+import { markOf } from './coverage/corpus.ts';
+import { watchingBranches } from './coverage/watch-branches.ts';
+import { watchStates } from './coverage/watch-states.ts';
+import { watchSuspicions } from './coverage/watch-suspicions.ts';
+import { timingOf } from './draw/protocol-timing.ts';
+import { leaseTerms } from './elections/lease-terms.ts';
+import { endOfFaults } from './enforce-fault-model.ts';
+import { isDetector, isElection } from './hunted-algorithm.ts';
+import type { Plan } from './plan.ts';
+import type { PlanOutcome } from './plan-outcome.ts';
+import { HEALED_CLIENT, planToScenario } from './plan-to-scenario.ts';
+
+export interface RunPlanOptions {
+  /** Further observers; they cannot change the run. */
+  readonly watch?: (trace: Trace, kernel: Kernel) => void;
+  /** Whether violations of a property count; by default all do. Others neither end the run nor are told; `UNFINISHED` is. */
+  readonly counts?: (property: string) => boolean;
+  /** Events after which a run is cut off. Default: what no drawn run of a protocol that gets on comes near. */
+  readonly storm?: number;
+}
+
+/** The property that is broken when a protocol throws. */
+export const EXCEPTION = 'exception';
+/** What is said of a run that was cut off, whatever counts: nobody knows what it would have broken. */
+export const UNFINISHED = 'unfinished';
+
+/** Time in which what is still under way gets its answers once calls get through again. */
+const SETTLING = SECOND / 2;
+/** How often a run is looked at. */
+const SLICE = 100 * MILLISECOND;
+/** Looks at an operation: some 20 ms. A history that takes more is left undecided: the next run is a better use of the time. */
+const HISTORY_STEPS = 100_000;
+/** Thrown through the protocol: the run is over and nobody looks at its state any more. */
+const VIOLATED = new Error('a property was broken');
+/** Drawn runs of a protocol that gets on have some 2000 events, few more than 20 000. */
+const STORM = 300_000;
+/** Unless somebody has fixed signs of life that are far quicker than the patience with them: five replicas make some 100 events of each. */
+const EVENTS_A_BEAT = 300;
+
+/** A pure function of the plan. RangeError for a plan that is no run: an unknown protocol, fault or target. */
+export function runPlan(plan: Plan, options: RunPlanOptions = {}): PlanOutcome {
+  const scenario = planToScenario(plan);
+  const run = prepare(plan, scenario, options);
+  const { kernel, check, counts } = run;
+  const { storm = stormOf(plan, scenario) } = options;
+  const thrown = advance(run, plan.duration, storm);
+  const violations =
+    thrown === undefined
+      ? [...check.finish(kernel.now).filter(({ property }) => counts(property)), ...cutOff(plan, kernel, storm, counts)]
+      : [thrown];
+  return {
+    violations,
+    states: [...run.met.values()],
+    fingerprint: kernel.fingerprint.toString(),
+    events: kernel.events,
+  };
+}
+
+interface Run {
+  readonly kernel: Kernel;
+  /** Starts every replica. */
+  readonly boot: () => void;
+  /** On to that time, or by so many events; throws `VIOLATED` at the first violation. */
+  readonly run: (until: number, atMost: number) => void;
+  readonly check: RunCheck;
+  /** Marks of what was met first, by its hash. */
+  readonly met: ReadonlyMap<number, number>;
+  /** Nothing of interest comes after this, as it looks now. */
+  readonly settled: () => number;
+  /** Whether violations of a property count, as things stand. */
+  readonly counts: (property: string) => boolean;
+  /** Some violation counts. */
+  readonly broken: () => boolean;
+  readonly seed: number;
+}
+
+function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
+  const { seed } = plan;
+  let built: Simulation | undefined;
+  let check: RunCheck | undefined;
+  const met = new Map<number, number>();
+  const end = Math.max(1, endOfFaults(plan));
+  let now = (): Micros => 0;
+  const note = (hash: number): void => {
+    if (!met.has(hash)) met.set(hash, markOf(hash, now(), end));
+  };
+  const script = scenario.clients.find(({ name }) => name === HEALED_CLIENT);
+  const awaited = new Set<string>(script?.kind === 'scripted' ? script.operations.map(({ f }) => f) : []);
+  let written: number | undefined;
+  let healed: { readonly time: Micros; readonly index: number } | undefined;
+  let broken = false;
+  let advancing = false;
+  // A process may give up over a full disk when there is room again, and nobody starts it then.
+  const givenUp = new Set<NodeId>();
+  const counts = (property: string): boolean =>
+    options.counts?.(property) !== false && (property !== 'liveness' || givenUp.size === 0);
+  const assemble = () =>
+    assembleSimulation(scenario, seed, (trace, kernel) => {
+      now = () => kernel.now;
+      check = checkScenario(scenario, seed, trace, {
+        simulation: () => built,
+        historySteps: HISTORY_STEPS,
+        onViolation: ({ property }) => {
+          if (!counts(property)) return;
+          broken = true;
+          // A kernel that is told to stop would wait for the handler, which may never come to its end.
+          if (advancing) throw VIOLATED;
+        },
+      });
+      if (plan.faults.some(({ kind }) => faultKinds.get(kind)?.mayHalt)) {
+        trace.subscribe('node', ({ node, change }) => {
+          if (change === 'halt') givenUp.add(node);
+          else if (change === 'restart') givenUp.delete(node);
+        });
+      }
+      if (isDetector(plan.protocol)) watchSuspicions(trace, note);
+      else watchStates(trace, note);
+      trace.subscribe('operation', (operation) => {
+        const { time, type, client, f, position } = operation;
+        if (client !== HEALED_CLIENT || type === 'invoke' || !answered(operation)) return;
+        written ??= position?.index;
+        if (awaited.delete(f) && awaited.size === 0) healed = { time, index: written ?? 0 };
+      });
+      options.watch?.(trace, kernel);
+    });
+  const versions = new Set([plan.protocol, ...plan.orders.flatMap(({ version }) => version ?? [])]);
+  const watchingAll = [...versions].reduce(
+    (act: () => Simulation, version) => () => watchingBranches(version, note, act),
+    assemble,
+  );
+  const simulation = watchingAll();
+  built = simulation;
+  if (check === undefined) throw new Error('the simulation was not watched');
+  const { kernel, cluster, stores } = simulation;
+  const run: Run['run'] = (until, atMost) => {
+    advancing = true;
+    try {
+      kernel.run(until, atMost);
+    } finally {
+      advancing = false;
+    }
+  };
+  /** Each member is right about all others and has nothing to tell: nothing comes of that by itself. */
+  const agreed = (): boolean =>
+    kernel.now > end &&
+    simulation.memberships.every((group) =>
+      group.replicas().every((node) => plan.healing?.without.includes(node) || group.quiescence(node) !== undefined),
+    ) &&
+    misjudgedMembers(simulation).length === 0;
+  // Who leads right after the healing may do so by a lease that it has lost.
+  const elected = isElection(plan.protocol) ? end + 2 * leaseTerms(plan).takeover : undefined;
+  const settled = (): number => {
+    if (elected !== undefined) return ledSince(simulation, elected);
+    if (isDetector(plan.protocol)) return agreed() ? kernel.now : Number.POSITIVE_INFINITY;
+    if (healed === undefined) return Number.POSITIVE_INFINITY;
+    const { time, index } = healed;
+    const quiet = (plan.healing?.within ?? 0) / 2;
+    const unsettled = stores.some(
+      (store) =>
+        store.behind(index).length > 0 ||
+        store.disputed(quiet) !== undefined ||
+        store.unanswered().length > 0 ||
+        store.outstanding(end) !== undefined,
+    );
+    return unsettled ? Number.POSITIVE_INFINITY : time + SETTLING;
+  };
+  return { kernel, boot: cluster.boot, run, check, met, settled, counts, broken: () => broken, seed };
+}
+
+/** Now, if that is after `earliest` and the workers have one leader. */
+const ledSince = (simulation: Simulation, earliest: Micros): number =>
+  simulation.kernel.now > earliest && misledWorkers(simulation).length === 0
+    ? simulation.kernel.now
+    : Number.POSITIVE_INFINITY;
+
+function stormOf(plan: Plan, { services }: Scenario): number {
+  const [{ options }] = [
+    ...servicesOfKind(services, 'worker-group'),
+    ...servicesOfKind(services, 'replicated-store'),
+    ...servicesOfKind(services, 'membership'),
+  ];
+  return Math.max(STORM, (EVENTS_A_BEAT * plan.duration) / timingOf(options, plan).heartbeat);
+}
+
+/** To the end, to the first violation or to what the protocol threw. */
+function advance(prepared: Run, duration: number, storm: number): Violation | undefined {
+  const { kernel, boot, run, broken, settled, seed } = prepared;
+  try {
+    boot();
+    for (;;) {
+      const end = Math.min(duration, settled());
+      if (kernel.now >= end || kernel.events > storm || broken()) return undefined;
+      run(Math.min(end, kernel.now + SLICE), storm + 1 - kernel.events);
+    }
+  } catch (error) {
+    if (error === VIOLATED) return undefined;
+    return { property: EXCEPTION, seed, atSeconds: toSeconds(kernel.now), detail: describe(error) };
+  }
+}
+
+/** Who sends without end where liveness is owed gets nowhere: the run is over before the bound is. */
+function cutOff(
+  { healing, seed, duration }: Plan,
+  { events, now }: Kernel,
+  storm: number,
+  counts: (property: string) => boolean,
+): Violation[] {
+  if (events <= storm) return [];
+  const atSeconds = toSeconds(now);
+  const reached = `${events} events by ${atSeconds} s`;
+  if (healing !== undefined && counts('liveness'))
+    return [
+      { property: 'liveness', seed, atSeconds, detail: `a storm of messages or timers: ${reached}, and no end of it` },
+    ];
+  const detail = `cut off after ${reached} of ${toSeconds(duration)} s: a storm of messages or timers, or a plan too long for the limit, \`storm\``;
+  return [{ property: UNFINISHED, seed, atSeconds, detail }];
+}
+
+/** What was thrown and where, without the folders of the machine at hand. */
+function describe(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  const [what, where = ''] = (error.stack ?? error.message).split('\n');
+  return `${what} ${where.trim().replace(/(?:file:\/\/)?\/\S*\//, '')}`.trim();
+}

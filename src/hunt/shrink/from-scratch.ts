@@ -1,0 +1,84 @@
+/**
+ * Small plans that owe little to the one that was found. What is left of a long run when nothing can be left out any more
+ * need not be the shortest way to its bug: where three faults made room for a fourth, one power failure at the right time
+ * may do. Most bugs show in some small case: Jackson's small scope hypothesis.
+ */
+import type { Range } from '../../core/parameters.ts';
+import { randomStream } from '../../core/random/random-stream.ts';
+import type { Micros } from '../../core/time.ts';
+import { createDraw, type Draw } from '../draw/draw.ts';
+import { configurationOf, drawLatency } from '../draw/draw-configuration.ts';
+import { huntedAlgorithm } from '../hunted-algorithm.ts';
+import { at } from '../mutate/mutation.ts';
+import type { Plan, PlannedFault } from '../plan.ts';
+import { type Decision, decisionsOf, withDecisions } from './decisions.ts';
+import { machineNames } from './machine-names.ts';
+import { withoutMachine } from './rename-machines.ts';
+
+const SIZES = [1, 2, 3, 3];
+const VOTERS = 3;
+/** How often there are no more voters than that. */
+const FEW = 0.7;
+/** How often network and disks are those of the plan. */
+const SAME_NETWORK = 0.5;
+const SAME_DISKS = 0.2;
+/** How often calls and troubles take turns. */
+const TURNS = 0.8;
+/** How often a decision follows within the time of a message. */
+const CLOSE = 0.6;
+/** How often a trouble is one of the plan's own, and how often one of the others is a power failure that is over at once. */
+const OWN = 0.3;
+const CRASH = 0.7;
+const AT_ONCE = 0.7;
+
+/**
+ * A few decisions, fewer than the plan has: calls and troubles of its own at other times, and machines that crash or are cut
+ * off. The plan must have two at least. A pure function of the plan and the number of the attempt.
+ */
+export function fromScratch(plan: Plan, attempt: number): Plan {
+  const protocol = huntedAlgorithm(plan.protocol);
+  const draw = createDraw(randomStream(attempt, 'hunt/from-scratch'));
+  const { timeout } = configurationOf(plan, protocol).timing;
+  const latency = draw.chance(SAME_NETWORK) ? plan.latency : steady(drawLatency(timeout, draw));
+  // Slow ones: what is not durable yet can be lost.
+  const fsync = draw.chance(SAME_DISKS) ? plan.fsync : steady(draw.between(timeout.min / 20, timeout.min / 2));
+  const few = draw.chance(FEW) ? withFewVoters(plan) : plan;
+  const lull = () => draw.between(timeout.min / 20, 3 * timeout.max);
+  const own = decisionsOf(few);
+  const calls = own.filter(({ type }) => type === 'operation');
+  const troubles = own.filter(({ type }) => type !== 'operation');
+
+  let time: Micros = draw.between(timeout.min / 2, 4 * timeout.max);
+  let calling = draw.chance(0.5);
+  const decisions = Array.from({ length: Math.min(draw.pick(SIZES), decisionsOf(plan).length - 1) }, () => {
+    const called = calling && calls.length > 0;
+    const decision = at(called ? draw.pick(calls) : drawFault(troubles, few.voters, lull, draw), time);
+    if (draw.chance(TURNS)) calling = !calling;
+    time += draw.chance(CLOSE) ? draw.integer(2 * latency.max + fsync.max) : lull();
+    return decision;
+  });
+  const end = time + lull();
+  const healing = few.healing && { ...few.healing, at: end };
+  const duration = end + (healing?.within ?? 0);
+  return withDecisions({ ...few, seed: attempt, latency, fsync, healing, duration }, decisions);
+}
+
+function drawFault(own: readonly Decision[], voters: number, lull: () => Micros, draw: Draw): Decision {
+  if (own.length > 0 && draw.chance(OWN)) return draw.pick(own);
+  const kind = draw.chance(CRASH) ? 'crash' : 'isolate';
+  const majority = Math.floor(voters / 2) + 1;
+  const count = kind === 'isolate' ? 1 : draw.pick([1, majority, voters]);
+  const first = draw.integer(voters);
+  const machines = Array.from({ length: count }, (_, i) => (first + i) % voters).sort((a, b) => a - b);
+  const length = kind === 'crash' && draw.chance(AT_ONCE) ? 0 : lull();
+  const fault: PlannedFault = { kind, groups: [machineNames(machines)], at: 0, for: length, parameters: {} };
+  return { type: 'fault', fault };
+}
+
+const withFewVoters = (plan: Plan): Plan =>
+  plan.voters > VOTERS ? withFewVoters(withoutMachine(plan, plan.voters - 1)) : plan;
+
+function steady(delay: Range | Micros): Range {
+  const value = typeof delay === 'number' ? delay : Math.round((delay.min + delay.max) / 2);
+  return { min: value, max: value };
+}

@@ -1,0 +1,275 @@
+/**
+ * From a plan that breaks a property to a small one that breaks the same property. Deterministic; works on the recorded
+ * decisions, not on the events of the run: every candidate is a whole plan and is run anew.
+ *
+ * Delta debugging over the decisions, then greedy passes over everything else, again and again until none finds anything
+ * simpler. What a run does between its decisions is drawn from its seed and shifts with every change: what cannot be left
+ * out under one seed (`ddmin`) may well be under another (`probabilisticDdmin`). That comes first, since everything else takes more
+ * runs the more decisions there are. Where several are left in the end, plans made from scratch may do with fewer.
+ */
+import type { Plan, PlannedFault } from '../plan.ts';
+import { ddmin } from './ddmin.ts';
+import { type Decision, decisionsOf, withDecisions } from './decisions.ts';
+import { fromScratch } from './from-scratch.ts';
+import { hasRandomDeliveries, type PinnedDelivery, pinDeliveries } from './pin-deliveries.ts';
+import { compareCosts, planCost } from './plan-cost.ts';
+import { preservesFaultModel, withAdjustedLivenessBound } from './preserves-fault-model.ts';
+import { probabilisticDdmin } from './probabilistic-ddmin.ts';
+import { reseedOrJitter } from './reseed-or-jitter.ts';
+import {
+  constantDelays,
+  endedByThemselves,
+  fewerMachines,
+  fewerOptions,
+  lowerSeeds,
+  otherNames,
+  type Pass,
+  shorterRuns,
+  simplerDecisions,
+  smallerOptions,
+  steadyDelays,
+  withoutFeatures,
+  withoutOne,
+} from './simpler-plans.ts';
+import { closerTogether, roundOneByOne, roundTogether } from './simpler-times.ts';
+
+export interface ShrinkOptions {
+  /** Runs at most. Default: as many as it takes, some thousands. */
+  readonly budget?: number;
+  /**
+   * Whether any smaller plan will do that breaks the property, wherever it comes from. Not for every finding of a hunt: two
+   * bugs behind one property might become one. Default false.
+   */
+  readonly fromScratch?: boolean;
+  /** The property is liveness: the healing stays, and its bound follows the timeouts and delays of each candidate. */
+  readonly liveness?: boolean;
+  /** Whether a candidate is within what the protocol bears, beyond what the shrinker knows itself. Default: all are. */
+  readonly admits?: (candidate: Plan) => boolean;
+  /** What became of the messages of a plan's run, see `pinDeliveries`. Absent: chance on the links stays chance. */
+  readonly deliveriesOf?: (plan: Plan) => readonly PinnedDelivery[];
+  /** Called whenever a simpler plan is found. */
+  readonly onProgress?: (plan: Plan, tried: number) => void;
+  /** Asked before every run. */
+  readonly shouldStop?: () => boolean;
+}
+
+export interface Shrunk {
+  /** Breaks the property; no pass finds anything simpler, if `complete`. */
+  readonly plan: Plan;
+  /** Candidates that were run. */
+  readonly tried: number;
+  readonly complete: boolean;
+}
+
+/** Runs until nothing can be left out any more. */
+const BUDGET = 3000;
+/** Plans made from scratch for each decision beyond those that are few enough. Some bugs of the zoo show in one of 1500. */
+const SCRATCH = 1500;
+const FEW = 2;
+const SCRATCH_MAX = 7500;
+
+/** Under which a decision is left out alone before it is believed to matter. */
+const SEEDS = 24;
+/** Sorts of luck that are tried in turn. */
+const ATTEMPTS = 48;
+/** Messages of a run beyond which pinning takes longer than it is worth. */
+const PINNED = 1500;
+/** So many of the last ones are tried alone: that may be enough even where the run does not repeat itself exactly. */
+const ALONE = 150;
+
+/** Once, because they make every later run cheaper. */
+const OPENING: readonly Pass[] = [shorterRuns, withoutFeatures];
+/** What is there at all. */
+const STRUCTURE: readonly Pass[] = [
+  ...[
+    shorterRuns,
+    withoutFeatures,
+    endedByThemselves,
+    fewerMachines,
+    fewerOptions,
+    smallerOptions,
+    constantDelays,
+    simplerDecisions,
+  ],
+];
+/** How it looks, once nothing can be left out any more. */
+const POLISH: readonly Pass[] = [otherNames, roundTogether, closerTogether, roundOneByOne, lowerSeeds];
+/** Steps worth a try with so much other luck, once nothing else helps. */
+const RESEEDED_PASSES: readonly (readonly [pass: Pass, attempts: number])[] = [
+  [steadyDelays, 30],
+  [fewerMachines, 8],
+  [withoutFeatures, 8],
+  [fewerOptions, 8],
+  [smallerOptions, 8],
+  [otherNames, 4],
+];
+
+/** `violates` must hold for `plan`; it is asked about candidates only. */
+export function shrinkPlan(plan: Plan, violates: (candidate: Plan) => boolean, options: ShrinkOptions = {}): Shrunk {
+  const { budget = Number.POSITIVE_INFINITY, deliveriesOf } = options;
+  const searched = (from: Shrunk, most: number, action: (search: Search) => void): Shrunk => {
+    const search = createSearch(from.plan, violates, { ...options, budget: Math.min(most, budget - from.tried) });
+    action(search);
+    return { plan: search.plan, tried: from.tried + search.tried, complete: !search.stopped };
+  };
+  const reduced = searched({ plan, tried: 0, complete: false }, BUDGET, (search) => reduce(search, deliveriesOf));
+  const tries = Math.min(SCRATCH_MAX, SCRATCH * (decisionsOf(reduced.plan).length - FEW));
+  if (options.fromScratch !== true || tries <= 0) return reduced;
+  const other = searched(reduced, tries, (search) => step(search, madeFromScratch(tries)));
+  if (other.plan === reduced.plan) return { ...reduced, tried: other.tried };
+  return searched(other, BUDGET, (search) => reduce(search, deliveriesOf));
+}
+
+function reduce(search: Search, deliveriesOf: ShrinkOptions['deliveriesOf']): void {
+  for (const pass of OPENING) descend(search, pass);
+  untilStable(search, () => {
+    // A run that hardly depends on chance is what most can be left out of.
+    step(search, withReseeding(steadyDelays, 30));
+    leaveOutWithReseeding(search);
+  });
+  untilStable(search, () => {
+    untilStable(search, () => {
+      leaveOut(search);
+      for (const pass of STRUCTURE) descend(search, pass);
+    });
+    const { plan: stuck } = search;
+    leaveOutWithReseeding(search);
+    if (search.plan === stuck) step(search, reseeded(withoutOne, SEEDS));
+    for (const [pass, attempts] of RESEEDED_PASSES)
+      if (search.plan === stuck) step(search, withReseeding(pass, attempts));
+    if (search.plan === stuck && deliveriesOf !== undefined) pin(search, deliveriesOf);
+    if (search.plan === stuck) for (const pass of POLISH) descend(search, pass);
+  });
+}
+
+function madeFromScratch(attempts: number): Pass {
+  return function* (plan) {
+    for (let attempt = 0; attempt < attempts; attempt++) yield fromScratch(plan, attempt);
+  };
+}
+
+interface Search {
+  plan: Plan;
+  tried: number;
+  /** Out of budget, or told to stop: every further candidate is refused. */
+  stopped: boolean;
+  /** Whether the candidate breaks the property, if it may be run. */
+  fails(candidate: Plan): boolean;
+  /** Takes the candidate in place of the plan if it is simpler and fails as well. */
+  take(candidate: Plan): boolean;
+}
+
+function createSearch(
+  original: Plan,
+  violates: (candidate: Plan) => boolean,
+  options: ShrinkOptions & { readonly budget: number },
+): Search {
+  const { budget, liveness = false, admits = () => true, onProgress, shouldStop } = options;
+  const refused = new Set<string>();
+  let cost = planCost(original);
+  const search: Search = {
+    plan: original,
+    tried: 0,
+    stopped: false,
+    fails(candidate) {
+      const key = JSON.stringify(candidate);
+      if (refused.has(key)) return false;
+      search.stopped ||= search.tried >= budget || (shouldStop?.() ?? false);
+      if (search.stopped) return false;
+      const allowed = preservesFaultModel(candidate, original, liveness) && admits(candidate);
+      if (allowed) search.tried++;
+      if (allowed && violates(candidate)) return true;
+      refused.add(key);
+      return false;
+    },
+    take(proposed) {
+      const candidate = liveness ? withAdjustedLivenessBound(proposed, original) : proposed;
+      const its = planCost(candidate);
+      if (compareCosts(its, cost) >= 0 || !search.fails(candidate)) return false;
+      search.plan = candidate;
+      cost = its;
+      onProgress?.(candidate, search.tried);
+      return true;
+    },
+  };
+  return search;
+}
+
+/** Takes what the pass offers, until it offers nothing that helps. */
+function descend(search: Search, pass: Pass): void {
+  untilStable(search, () => sweep(search, pass));
+}
+
+/** Once through the pass. After a step it goes on from there: what was refused before is hardly any better now. */
+function sweep(search: Search, pass: Pass): void {
+  let from = 0;
+  for (let before: Plan | undefined; before !== search.plan; ) {
+    before = search.plan;
+    let place = 0;
+    for (const candidate of pass(before)) {
+      if (place++ < from) continue;
+      if (search.stopped) return;
+      if (!search.take(candidate)) continue;
+      from = place - 1;
+      break;
+    }
+  }
+}
+
+/** Takes the first candidate that helps. */
+function step(search: Search, pass: Pass): void {
+  for (const candidate of pass(search.plan)) if (search.take(candidate) || search.stopped) break;
+}
+
+function untilStable(search: Search, action: () => void): void {
+  for (let before: Plan | undefined; before !== search.plan && !search.stopped; ) {
+    before = search.plan;
+    action();
+  }
+}
+
+function leaveOut(search: Search): void {
+  const { plan } = search;
+  ddmin(decisionsOf(plan), (subset) => search.take(withDecisions(plan, subset)));
+}
+
+/** The same with other luck, and in between with the same, which holds as long as little has changed. */
+function leaveOutWithReseeding(search: Search): void {
+  const { plan } = search;
+  let tries = 0;
+  probabilisticDdmin(decisionsOf(plan), (subset) => {
+    const candidate = withDecisions(plan, subset);
+    const attempt = tries++;
+    if (attempt % 4 === 0) return search.take({ ...candidate, seed: search.plan.seed });
+    return search.take(reseedOrJitter(candidate, attempt % ATTEMPTS));
+  });
+}
+
+/** Single messages in place of chance, if few enough of them are left for that to be simpler. */
+function pin(search: Search, deliveriesOf: (plan: Plan) => readonly PinnedDelivery[]): void {
+  if (search.stopped || !hasRandomDeliveries(search.plan)) return;
+  const { plan, tampering } = pinDeliveries(search.plan, deliveriesOf(search.plan));
+  const tampered = (subset: readonly PlannedFault[]): Plan =>
+    withDecisions(plan, [...decisionsOf(plan), ...subset.map((fault): Decision => ({ type: 'fault', fault }))]);
+  const latest = tampering.slice(-ALONE).reverse();
+  if (latest.some((fault) => search.take(tampered([fault])))) return;
+  if (tampering.length > PINNED || !search.fails(tampered(tampering))) return;
+  search.take(tampered(ddmin(tampering, (subset) => search.fails(tampered(subset)))));
+}
+
+function reseeded(pass: Pass, seeds: number): Pass {
+  return function* (plan) {
+    for (const candidate of pass(plan)) {
+      for (let seed = 0; seed < seeds; seed++) if (seed !== plan.seed) yield { ...candidate, seed };
+    }
+  };
+}
+
+/** Each candidate so many times, the boldest first each time. */
+function withReseeding(pass: Pass, attempts: number): Pass {
+  return function* (plan) {
+    for (let attempt = 0; attempt < attempts; attempt++) {
+      for (const candidate of pass(plan)) yield reseedOrJitter(candidate, attempt);
+    }
+  };
+}

@@ -1,0 +1,55 @@
+/** How time passes for whoever watches. It follows the run's and never drives it. */
+import type { Micros } from '../core/time.ts';
+import type { TraceSegment } from './engine/trace-segment.ts';
+import type { Moment } from './frame-at.ts';
+
+/** Seconds of the watcher that a wait takes at most: between two heartbeats nothing happens for a thousand messages' time. */
+const LONGEST_WAIT = 0.8;
+
+export interface PlayOptions {
+  /** Microseconds of the run that pass in a second. */
+  readonly rate: number;
+  /** Waits in which nothing happens are shortened. */
+  readonly shorten: boolean;
+}
+
+/** The calendar time after so many events; undefined where no reel has it. */
+export function timeAfter(event: number, segmentOf: (event: number) => TraceSegment | undefined): Micros | undefined {
+  const segment = segmentOf(event);
+  return segment?.times[event - segment.first];
+}
+
+/** Where `seconds` later one is. Stands still where the reels end. */
+export function advancePlayback(
+  moment: Moment,
+  seconds: number,
+  { rate, shorten }: PlayOptions,
+  segmentOf: (event: number) => TraceSegment | undefined,
+): Moment {
+  let { event, time } = moment;
+  let left = seconds;
+  for (;;) {
+    const before = timeAfter(event, segmentOf);
+    const next = timeAfter(event + 1, segmentOf);
+    if (before === undefined || next === undefined) return { event, time };
+    const gap = next - before;
+    const whole = shorten ? Math.min(gap / rate, LONGEST_WAIT) : gap / rate;
+    const rest = gap === 0 ? 0 : ((next - time) / gap) * whole;
+    if (rest > left) return { event, time: time + (gap * left) / whole };
+    left -= rest;
+    event++;
+    time = next;
+  }
+}
+
+/** The last event at or before `time`, among those of a reel. */
+export function eventAt({ times, first }: TraceSegment, time: Micros): number {
+  let low = 0;
+  let high = times.length - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if (times[middle] <= time) low = middle;
+    else high = middle - 1;
+  }
+  return first + low;
+}

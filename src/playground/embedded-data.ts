@@ -1,0 +1,23 @@
+/** What a playground carries with it, as JSON: the engine, and scenarios to open. */
+import type { Micros } from '../core/time.ts';
+import type { PlayedScenario } from './engine/worker.ts';
+
+/** The id of its element. */
+export const EMBEDDED_DATA_ID = 'carried';
+
+export interface Scene extends PlayedScenario {
+  readonly title: string;
+  readonly description: string;
+  /** An SVG: the run at a glance, for menus. */
+  readonly preview?: string;
+}
+
+export interface EmbeddedData {
+  readonly version: string;
+  /** Code of the worker: a classic script. */
+  readonly engine: string;
+  /** More than one: a menu comes first. */
+  readonly scenes: readonly Scene[];
+  /** Of the only scene. */
+  readonly start: { readonly seed?: number; readonly time?: Micros };
+}

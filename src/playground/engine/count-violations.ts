@@ -1,0 +1,65 @@
+/**
+ * When was it lost? The run is repeated up to an event, and from there on every draw is another one: the share of such futures in
+ * which the same property breaks says how much was decided by then.
+ */
+
+import { withLuck } from '../../core/random/luck.ts';
+import type { Micros } from '../../core/time.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { buildSimulation, type Simulation } from '../../simulation/build-simulation.ts';
+import { checkScenario } from '../../simulation/check-scenario.ts';
+
+export interface PlayedRun {
+  readonly scenario: Scenario;
+  readonly seed: number;
+}
+
+/** Events between two looks at whether it has broken. */
+const STRIDE = 500;
+
+export interface ViolationCount {
+  readonly broken: number;
+  /** Of the event, on the calendar. */
+  readonly time: Micros;
+}
+
+/** Of the futures `from` up to `from + runs` that begin after `event`, in how many `property` breaks. */
+export function countViolations(
+  run: PlayedRun,
+  property: string,
+  event: number,
+  from: number,
+  runs: number,
+): ViolationCount {
+  const branches = Array.from({ length: runs }, (_, i) => runBranch(run, property, event, from + i));
+  return { broken: branches.filter(({ isBroken }) => isBroken).length, time: branches[0].time };
+}
+
+function runBranch(
+  { scenario, seed }: PlayedRun,
+  property: string,
+  event: number,
+  reseed: number,
+): { readonly isBroken: boolean; readonly time: Micros } {
+  return withLuck((change) => {
+    let isBroken = false;
+    let simulation: Simulation | undefined;
+    let check!: ReturnType<typeof checkScenario>;
+    simulation = buildSimulation(scenario, seed, (trace) => {
+      check = checkScenario(scenario, seed, trace, {
+        simulation: () => simulation,
+        onViolation(violation) {
+          isBroken ||= violation.property === property;
+        },
+      });
+    });
+    const { kernel, end } = simulation;
+    kernel.run(end, event);
+    const time = kernel.now;
+    change(reseed);
+    while (!isBroken && kernel.run(end, STRIDE) === STRIDE);
+    // Some properties are judged at the end, such as the histories of clients.
+    if (!isBroken) check.finish(kernel.now);
+    return { isBroken, time };
+  });
+}

@@ -1,0 +1,33 @@
+/**
+ * How far a machine's clocks have to run ahead so that one of its timers makes a replica there act now: an election timeout, in most
+ * protocols. Found by trying, so that it is known of plug-ins, too.
+ */
+import { MILLISECOND, type Micros } from '../../core/time.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { buildSimulation } from '../../simulation/build-simulation.ts';
+import { layoutOf } from './run-layout.ts';
+
+/** From 10 ms to 500 s. */
+const STEPS: readonly Micros[] = [10, 100, 1000, 10_000, 100_000].flatMap((decade) =>
+  [1, 2, 5].map((step) => step * decade * MILLISECOND),
+);
+
+/** At the calendar time `time`; `place`: in the cast. undefined where no timer does anything. */
+export function findClockAdvance(scenario: Scenario, seed: number, time: Micros, place: number): Micros | undefined {
+  const node = layoutOf(scenario).nodes[place];
+  let acts = false;
+  const { kernel, cluster } = buildSimulation(scenario, seed, (trace) => {
+    trace.subscribe('protocol', (told) => {
+      acts ||= told.node === node && told.time === time;
+    });
+  });
+  kernel.run(time);
+  acts = false;
+  let gone = 0;
+  return STEPS.find((step) => {
+    cluster.rushClock(node, step - gone);
+    gone = step;
+    kernel.run(time);
+    return acts;
+  });
+}

@@ -1,0 +1,62 @@
+/** Everything that a replica knows at some event, as text: its whole state, for whoever wants to see behind the picture. */
+import type { Scenario } from '../../scenario/scenario.ts';
+import { buildSimulation, type Simulation } from '../../simulation/build-simulation.ts';
+import { layoutOf } from './run-layout.ts';
+
+/** Entries of a list, and levels, that are told. */
+const LISTED = 8;
+const DEEPEST = 5;
+
+export interface ReplicaInspector {
+  /** `place`: in the cast. Empty for who has no replica there, or is down. */
+  inspect(event: number, place: number): string;
+}
+
+/** Keeps a run of its own, which goes on with the questions and begins anew when they go back. */
+export function createReplicaInspector(scenario: Scenario, seed: number): ReplicaInspector {
+  const { layout, nodes } = layoutOf(scenario);
+  let simulation: Simulation | undefined;
+  return {
+    inspect(event, place) {
+      if (simulation === undefined || simulation.kernel.events > event) simulation = buildSimulation(scenario, seed);
+      const { kernel, cluster, stores } = simulation;
+      kernel.run(layout.end, event - kernel.events);
+      const node = nodes[place];
+      const texts = stores
+        .filter((store) => store.replicas().includes(node))
+        .map((store) => {
+          const replica = cluster.processAt(store.processOn(node)) as
+            | { state?: unknown; consensus?: { state: unknown } }
+            | undefined;
+          const state = replica?.consensus?.state ?? replica?.state;
+          return state === undefined ? '' : describeState(state);
+        });
+      return texts.join('\n\n').trim();
+    },
+  };
+}
+
+/** Plain data, a line for each field. */
+export function describeState(value: unknown, indent = '', depth = 0): string {
+  if (value === undefined) return 'none';
+  if (typeof value !== 'object' || value === null) return String(value);
+  const entries = entriesOf(value);
+  if (entries.length === 0) return 'none';
+  if (depth === DEEPEST) return '…';
+  const isList = Array.isArray(value) || value instanceof Set;
+  const shown = isList ? entries.slice(-LISTED) : entries;
+  const left = entries.length - shown.length;
+  const flat = shown.every(([, part]) => typeof part !== 'object' || part === null);
+  if (depth > 0 && flat) {
+    const parts = shown.map(([name, part]) => (isList ? String(part) : `${name} ${part ?? 'none'}`));
+    return `${left > 0 ? `${left} more, ` : ''}${parts.join(', ')}`;
+  }
+  const below = `${indent}  `;
+  const lines = shown.map(([name, part]) => `${indent}${name}: ${describeState(part, below, depth + 1)}`);
+  return `${depth > 0 ? '\n' : ''}${left > 0 ? `${indent}${left} more\n` : ''}${lines.join('\n')}`;
+}
+
+function entriesOf(value: object): readonly (readonly [string, unknown])[] {
+  if (value instanceof Map) return [...value].map(([name, part]) => [String(name), part]);
+  return Object.entries(value instanceof Set ? [...value] : value);
+}

@@ -1,0 +1,14 @@
+/** How long messages take, so that whoever watches can choose a pace. */
+import { MILLISECOND, type Micros } from '../../core/time.ts';
+import type { TraceSegment } from './trace-segment.ts';
+
+/** The median of those that arrive, between machines that run a service if there are any: who oversees them may be nearer. */
+export function medianLatency({ flights, views }: Pick<TraceSegment, 'flights' | 'views'>): Micros {
+  const serves = views.map(([first]) => first.value.parts.length > 0);
+  const arrived = flights.filter(({ ended, lost }) => ended !== undefined && lost === undefined);
+  const between = arrived.filter(({ from, to }) => serves[from] && serves[to]);
+  const times = (between.length > 0 ? between : arrived)
+    .map(({ sent, ended = sent }) => ended - sent)
+    .sort((a, b) => a - b);
+  return times[times.length >> 1] ?? MILLISECOND;
+}

@@ -1,0 +1,35 @@
+/** Which machines of a scenario are shown, and in which order. */
+import type { NodeId } from '../../kernel/observation.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { servicesOfKind } from '../../services/service.ts';
+import type { RunLayout } from './trace-segment.ts';
+
+/** More than that would be dots without names. */
+const SERVERS_MAX = 40;
+const OTHERS_MAX = 10;
+
+export interface IndexedLayout {
+  readonly layout: RunLayout;
+  /** Node ids, in the order of `cast.machines`. */
+  readonly nodes: readonly NodeId[];
+  /** Place of a node in the cast; undefined for whoever is not shown. */
+  placeOf(node: NodeId): number | undefined;
+}
+
+export function layoutOf({ topology, services, warmup, duration }: Scenario): IndexedLayout {
+  const servers = topology.nodes.filter(({ role }) => role === 'server');
+  const others = topology.nodes.filter(({ role }) => role !== 'server');
+  const shown = [...servers.slice(0, SERVERS_MAX), ...others.slice(0, OTHERS_MAX)];
+  const places = new Map(shown.map(({ id }, place) => [id, place]));
+  return {
+    layout: {
+      machines: shown.map(({ name, zone, role }) => ({ name, zone, isServer: role === 'server' })),
+      unseen: topology.nodes.length - shown.length,
+      stores: servicesOfKind(services, 'replicated-store').map(({ name }) => name),
+      start: 0 - warmup,
+      end: duration,
+    },
+    nodes: shown.map(({ id }) => id),
+    placeOf: (node) => places.get(node),
+  };
+}

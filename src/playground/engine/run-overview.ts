@@ -1,0 +1,185 @@
+/**
+ * A run from above: its story, who led when, and what it broke. Made ahead of whoever watches the run, in steps, so that the
+ * time axis has something to show and a next event of interest is known.
+ */
+import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
+import { describeSignedRecords } from '../../algorithms/consensus/versions/describe-signed-records.ts';
+import { type Micros, SECOND } from '../../core/time.ts';
+import { storyOf } from '../../hunt/explain/narrate.ts';
+import type { TraceLine } from '../../hunt/explain/trace-line.ts';
+import type { NodeObservation, Observation, ObservationKind } from '../../kernel/observation.ts';
+import type { Violation } from '../../measure/result.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { servicesOfKind } from '../../services/service.ts';
+import { buildSimulation, type Simulation } from '../../simulation/build-simulation.ts';
+import { checkScenario } from '../../simulation/check-scenario.ts';
+import type { Invariant } from '../../verify/invariant.ts';
+import { INVARIANTS } from '../../verify/invariants.ts';
+import { type Lifespan, lifelinesOf } from './lifelines.ts';
+import { layoutOf } from './run-layout.ts';
+import { type LoadCurves, sampleLoads } from './sample-loads.ts';
+import { tellLostEntries, tellServices } from './tell-services.ts';
+import { SEGMENT_EVENTS } from './trace-segment.ts';
+import { watchCalls } from './watch-calls.ts';
+
+/** A sentence of the story, and after which event it is true. */
+export interface OverviewLine extends Pick<TraceLine, 'time' | 'text' | 'routine'> {
+  /** `broken`: an invariant, from here on. */
+  readonly subject: TraceLine['subject'] | 'broken';
+  readonly event: number;
+  /** Place in the cast; absent for what happened to several, or to nobody who is shown. */
+  readonly at?: number;
+}
+
+/** An invariant that does not hold, and since when. */
+export interface ViolatedInvariant extends Pick<Violation, 'property' | 'detail'> {
+  readonly time: Micros;
+  readonly event: number;
+  /** What should hold. */
+  readonly statement: string;
+}
+
+export interface RunOverview {
+  /** How far it has come. */
+  readonly events: number;
+  readonly time: Micros;
+  readonly fingerprint: string;
+  /** `run`: the run is over; `patience`: it goes on, but nobody looks any further. */
+  readonly end: 'run' | 'patience' | undefined;
+  /** By reel, the calendar time at which it opens. */
+  readonly openings: readonly Micros[];
+  readonly lines: readonly OverviewLine[];
+  readonly violations: readonly ViolatedInvariant[];
+  /** What the run is held against. */
+  readonly rules: readonly Pick<Invariant, 'name' | 'statement'>[];
+  /** By machine of the cast. */
+  readonly lives: readonly (readonly Lifespan[])[];
+  /** Absent where no service counts requests. */
+  readonly loads?: LoadCurves;
+}
+
+export interface OverviewBuilder {
+  /** Goes on for about so many events and tells all that is known so far. */
+  advance(events: number): RunOverview;
+}
+
+const TOLD: readonly ObservationKind[] = [
+  ...(['node', 'fault', 'disk', 'protocol', 'log', 'grounds', 'apply', 'operation', 'message', 'upgrade'] as const),
+  ...(['routing', 'scaling', 'instance', 'suspicion', 'alert'] as const),
+];
+/** Of one kind: a story has no use for more, and so much of it is load and no story. */
+const KEPT = 30_000;
+const FEW_CALLS = 400;
+/** So few lines about calls are all of interest. */
+const EACH_TOLD = 60;
+/** Events after which nobody looks any further: a few seconds of work. */
+const EVENTS_MAX = 4_000_000;
+
+const isStopOf = (other: Observation, { node, time }: NodeObservation): boolean =>
+  other.kind === 'instance' && other.node === node && other.time === time;
+
+export function createOverviewBuilder(scenario: Scenario, seed: number): OverviewBuilder {
+  const { layout, nodes, placeOf } = layoutOf(scenario);
+  let observations: Observation[] = [];
+  const counts = new Map<ObservationKind, number>();
+  const eventOf = new Map<Observation, number>();
+  const calls = watchCalls();
+  let simulation: Simulation | undefined;
+  let check!: ReturnType<typeof checkScenario>;
+  simulation = buildSimulation(scenario, seed, (trace, kernel) => {
+    check = checkScenario(scenario, seed, trace, { simulation: () => simulation });
+    trace.subscribe('operation', (operation) => calls.note(operation, kernel.events));
+    for (const kind of TOLD) {
+      const most = kind === 'operation' ? FEW_CALLS : KEPT;
+      trace.subscribe(kind, (observation) => {
+        const count = (counts.get(kind) ?? 0) + 1;
+        counts.set(kind, count);
+        if (count > most) return;
+        if (count === most && (kind === 'operation' || kind === 'message')) {
+          // Half a story of them would mislead.
+          observations = observations.filter((other) => other.kind !== kind);
+          return;
+        }
+        observations.push(observation);
+        eventOf.set(observation, kernel.events);
+      });
+    }
+  });
+  const { kernel } = simulation;
+  const sampler = sampleLoads(simulation, nodes);
+  const openings: Micros[] = [kernel.now];
+  let broken: readonly Violation[] = [];
+  let end: RunOverview['end'];
+  const [store] = servicesOfKind(scenario.services, 'replicated-store');
+  const protocol = store && consensusProtocols.get(store.consensus);
+  const machines = scenario.topology.nodes.map(({ name }) => name.split('@')[0]);
+
+  /** The last event that was told of by then. */
+  const eventAt = (time: Micros): number => {
+    const about = observations.findLast((observation) => observation.time <= time);
+    return about === undefined ? 0 : (eventOf.get(about) ?? 0);
+  };
+  const tellBroken = ({ property, detail, atSeconds }: Violation): ViolatedInvariant => {
+    const time = Math.round(atSeconds * SECOND);
+    const statement = INVARIANTS.find(({ name }) => name === property)?.statement ?? '';
+    return { property, detail, time, event: eventAt(time), statement };
+  };
+
+  return {
+    advance(events) {
+      const last = kernel.events + events;
+      while (end === undefined && kernel.events < last) {
+        const left = openings.length * SEGMENT_EVENTS - kernel.events;
+        const planned = Math.min(left, sampler?.stride ?? left);
+        const done = kernel.run(layout.end, planned);
+        sampler?.look();
+        if (kernel.events === openings.length * SEGMENT_EVENTS) openings.push(kernel.now);
+        else if (done < planned) {
+          end = 'run';
+          broken = check.finish(kernel.now);
+        }
+        if (end === undefined && kernel.events >= EVENTS_MAX) end = 'patience';
+      }
+      const first = check.first();
+      if (end !== 'run') broken = first === undefined ? [] : [first];
+      const run = {
+        machines,
+        epoch: protocol?.logs === 'slots' ? ('ballot' as const) : ('term' as const),
+        describeRecord: describeSignedRecords(protocol, consensusProtocols),
+        observations,
+        violation: first ?? { property: '', seed, atSeconds: kernel.now / SECOND, detail: '' },
+      };
+      const story = storyOf(run, { others: [tellServices, tellLostEntries] });
+      const fewCalls = story.filter(({ subject }) => subject === 'operation').length <= EACH_TOLD;
+      const lines = story.map(({ time, text, subject, node, about, ...line }): OverviewLine => {
+        // What is stopped by who runs the service is told as such.
+        const isService = about?.kind === 'node' && run.observations.some((other) => isStopOf(other, about));
+        const routine = isService || (line.routine && !(fewCalls && subject === 'operation'));
+        const at = node === undefined ? undefined : placeOf(node);
+        return { time, text, subject, routine, event: eventOf.get(about!) ?? 0, ...(at === undefined ? {} : { at }) };
+      });
+      if ((counts.get('operation') ?? 0) >= FEW_CALLS) {
+        lines.push(...calls.news().map((one): OverviewLine => ({ ...one, subject: 'operation', routine: false })));
+        lines.sort((a, b) => a.event - b.event);
+      }
+      const violations = broken.map(tellBroken);
+      const firsts = violations.filter(({ property }, i) => broken.findIndex((one) => one.property === property) === i);
+      for (const { time, event, property } of firsts) {
+        const at = lines.findLastIndex((line) => line.event <= event) + 1;
+        lines.splice(at, 0, { time, event, text: `${property} is violated`, subject: 'broken', routine: false });
+      }
+      return {
+        events: kernel.events,
+        time: kernel.now,
+        fingerprint: kernel.fingerprint.toString(),
+        end,
+        openings,
+        lines,
+        violations,
+        rules: check.invariants.map(({ name, statement }) => ({ name, statement })),
+        lives: lifelinesOf(observations, nodes, layout.start, kernel.now),
+        ...(sampler === undefined ? {} : { loads: sampler.curves() }),
+      };
+    },
+  };
+}

@@ -1,0 +1,140 @@
+/**
+ * What a run shows, as plain data. A *reel* is a span of its events, complete in itself: how everything stands when it opens,
+ * and each change after that with the number of its event. Whoever shows a run holds a few reels and can stand at any event of
+ * them, go back as well as on; further ones are filmed again from the start, the same each time.
+ */
+
+import type { Role } from '../../algorithms/protocol-event.ts';
+import type { Micros } from '../../core/time.ts';
+
+/** Events of a reel; the last of a run may have fewer. Few, since the first picture waits for the first reel. */
+export const SEGMENT_EVENTS = 2000;
+
+/** Who is there, the same all through a run. */
+export interface RunLayout {
+  readonly machines: readonly ShownMachine[];
+  /** Machines that are there as well and are not shown: a picture of thousands shows nobody. */
+  readonly unseen: number;
+  /** Stores that take calls. */
+  readonly stores: readonly string[];
+  /** Calendar times; before 0 the cluster warms up. */
+  readonly start: Micros;
+  readonly end: Micros;
+}
+
+/** A machine. Its place in `Cast.machines` names it everywhere else. */
+export interface ShownMachine {
+  readonly name: string;
+  readonly zone: string;
+  readonly isServer: boolean;
+}
+
+/** How a machine stands between two of its events. */
+export interface MachineView {
+  /** `off`: nobody wants it now, as a server that an autoscaler has sent away. */
+  readonly power: 'up' | 'down' | 'paused' | 'off';
+  readonly parts: readonly ServiceStatus[];
+}
+
+/** What a machine does for one service. */
+export interface ServiceStatus {
+  readonly service: string;
+  /** A role, or what else there is to say of it: `ready`, `draining`, `runs tasks`. */
+  readonly state: Role | (string & {});
+  /** Term, ballot, epoch or fencing token; 0 where nothing is counted. */
+  readonly term: number;
+  /** What its protocol calls that. Absent: a term. */
+  readonly epoch?: 'ballot';
+  /** Requests at a server of a pool, tasks of an executor. Absent for replicas. */
+  readonly load?: number;
+  /** Whom it takes for the leader. */
+  readonly leader?: string;
+  /** It has a vote in the configuration that it knows. Absent where nobody votes. */
+  readonly votes?: boolean;
+  readonly committed?: number;
+  readonly applied?: number;
+  /** Keys that this server was the last to serve, numbered from 0, where there are few: who goes where. */
+  readonly keys?: readonly number[];
+  /** The end of its log. Absent where copies are kept without one. */
+  readonly log?: readonly LogCell[];
+  /** What has to come before it can go on; absent for nothing. */
+  readonly waits?: string;
+}
+
+export interface LogCell {
+  readonly index: number;
+  readonly term: number;
+  /** `k1=3`; empty for entries of the protocol's own. */
+  readonly text: string;
+}
+
+/** A message. Events count from 1; `sent` and `ended` are calendar times. */
+export interface SentMessage {
+  readonly id: number;
+  readonly from: number;
+  readonly to: number;
+  readonly kind: string;
+  /** Its fields, for people. */
+  readonly text: string;
+  readonly sent: Micros;
+  readonly sentBy: number;
+  /** Messages of its kind that its link had taken in the same microsecond, before it. */
+  readonly before: number;
+  /** Absent while it is under way at the end of the reel; the next one knows. */
+  ended?: Micros;
+  endedBy?: number;
+  /** When it gets on, if something holds it up where it was sent; see `markDelayedMessages`. */
+  leaves?: Micros;
+  /** Why it was lost. */
+  lost?: string;
+}
+
+/** A call of a client. */
+export interface ShownCall {
+  readonly id: string;
+  readonly from: number;
+  /** `write of 3 to k1`. */
+  readonly text: string;
+  readonly madeBy: number;
+  endedBy?: number;
+  endedAt?: Micros;
+  outcome?: 'ok' | 'fail' | 'info';
+  /** What was read, or why it failed. */
+  answer?: string;
+}
+
+/** The faults that are active, and who cannot reach whom because of them. */
+export interface FaultState {
+  readonly faults: readonly {
+    readonly name: string;
+    readonly kind: string;
+    readonly text: string;
+    readonly at: readonly number[];
+  }[];
+  /** Pairs of servers that both run. */
+  readonly cut: readonly (readonly [number, number])[];
+}
+
+/** Something that holds from an event on. */
+export interface Since<T> {
+  readonly event: number;
+  readonly value: T;
+}
+
+export interface TraceSegment {
+  readonly number: number;
+  /** Events before it. */
+  readonly first: number;
+  /** `times[i]` is the calendar time after `first + i` events. */
+  readonly times: Float64Array;
+  /** `fingerprints[i]`: of the run up to there. */
+  readonly fingerprints: readonly string[];
+  /** By machine, ascending; the first holds when the reel opens. */
+  readonly views: readonly (readonly Since<MachineView>[])[];
+  readonly faultState: readonly Since<FaultState>[];
+  /** By `sentBy`; those under way when it opens come first. */
+  readonly flights: readonly SentMessage[];
+  readonly calls: readonly ShownCall[];
+  /** The run ends with it. */
+  readonly isLast: boolean;
+}

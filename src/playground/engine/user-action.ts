@@ -1,0 +1,171 @@
+/** What somebody does to a run, as a line of its scenario: whoever runs the file sees the same. */
+
+import { parseDocument } from 'yaml';
+import { type Micros, SECOND } from '../../core/time.ts';
+import { printQuantity } from '../../scenario/print/print-quantity.ts';
+import { printText } from '../../scenario/print/print-text.ts';
+import { addSpare } from './add-replica.ts';
+import { addItem, addPair, replaceValue } from './add-to-text.ts';
+
+export type UserAction = { readonly at: Micros } & (
+  | { readonly do: 'crash' | 'pause' | 'isolate'; readonly machine: string }
+  /** Ends a fault, by its name. */
+  | { readonly do: 'heal'; readonly fault: string }
+  /** Lets a timer go off: the machine's clocks run so far ahead. */
+  | { readonly do: 'clock-rush'; readonly machine: string; readonly by: Micros }
+  | MessageAction
+  | {
+      readonly do: 'write' | 'read';
+      readonly store: string;
+      readonly key: string;
+      /** Of a write. Absent: a number that nobody else writes. */
+      readonly value?: number;
+      readonly via?: string;
+    }
+  /** A machine that the scenario has not yet, with a replica that the leader is to take in. */
+  | { readonly do: 'add-replica'; readonly store: string; readonly machine: string }
+  /** An order to the leader of a store. */
+  | {
+      readonly do: 'transfer-leadership' | 'add-voter' | 'remove';
+      readonly store: string;
+      readonly machine: string;
+    }
+);
+
+/** `at`: when the message was sent; `before`: see `SentMessage`. */
+export interface MessageAction {
+  readonly at: Micros;
+  readonly do: 'drop' | 'hold' | 'deliver';
+  readonly from: string;
+  readonly to: string;
+  readonly kind: string;
+  readonly before: number;
+  /** Of one that is held: how much later it arrives. Of one that is delivered: how long after it was sent. */
+  readonly by?: Micros;
+}
+
+export type Edited =
+  | { readonly ok: true; readonly text: string; readonly line: string; readonly words: string }
+  | { readonly ok: false; readonly message: string };
+
+/** The client that makes calls by hand. */
+const CALLER = 'you';
+/** Of a message that is held: long enough to do something else, and then to deliver it. */
+const USUAL_HOLD = 10 * SECOND;
+
+const duration = (time: Micros): string => printQuantity('duration', time);
+
+export function lineOf(action: UserAction): string {
+  const at = `at: ${duration(action.at)}`;
+  switch (action.do) {
+    case 'crash':
+    case 'pause':
+    case 'isolate':
+      return `{${action.do}: ${printText(action.machine)}, ${at}}`;
+    case 'heal':
+      return `{heal: ${printText(action.fault)}, ${at}}`;
+    case 'clock-rush':
+      return `{clock-rush: ${printText(action.machine)}, by: ${duration(action.by)}, ${at}}`;
+    case 'drop':
+    case 'hold':
+    case 'deliver': {
+      const { by = USUAL_HOLD } = action;
+      const [head, tail] = aroundAction(action);
+      return `${head}${action.do}${action.do === 'drop' ? '' : `, by: ${duration(by)}`}${tail}`;
+    }
+    case 'add-replica':
+      return `{${at}, add-voter: ${printText(action.machine)}}`;
+    case 'write':
+    case 'read': {
+      const value = 'value' in action && action.value !== undefined ? `, value: ${action.value}` : '';
+      const via = action.via === undefined ? '' : `, via: ${printText(action.via)}`;
+      return `{${at}, ${action.do}: ${printText(action.key)}${value}${via}}`;
+    }
+    case 'transfer-leadership':
+    case 'add-voter':
+    case 'remove':
+      return `{${at}, ${action.do}: ${printText(action.machine)}}`;
+  }
+}
+
+const DONE: Readonly<Record<UserAction['do'], string>> = {
+  crash: 'crashes',
+  pause: 'pauses',
+  isolate: 'is cut off',
+  heal: 'ends',
+  'clock-rush': 'times out',
+  drop: 'is lost',
+  hold: 'is held',
+  deliver: 'arrives early',
+  write: 'is written',
+  read: 'is read',
+  'add-replica': 'joins',
+  'transfer-leadership': 'is to lead',
+  'add-voter': 'gets a vote',
+  remove: 'loses its vote',
+};
+
+/** `n2 crashes`, `n1 → n2 append is lost`. */
+function wordsOf(action: UserAction): string {
+  const done = DONE[action.do];
+  if (isOfMessage(action))
+    return `${action.from} → ${action.to} ${action.kind.slice(action.kind.indexOf('/') + 1)} ${done}`;
+  if ('machine' in action) return `${action.machine} ${done}`;
+  return `${'fault' in action ? action.fault : action.key} ${done}`;
+}
+
+/** What says which message is meant, before and behind what is done to it. */
+function aroundAction({ from, to, kind, before, at }: MessageAction): readonly [string, string] {
+  const skip = before === 0 ? '' : `, skip: ${before}`;
+  // Faults strike after the machines of the same microsecond have moved, so this one is there for that very microsecond.
+  const when = `at: ${duration(at - 1)}, for: ${duration(1)}`;
+  return [`{tamper: [${printText(from)}, ${printText(to)}], messages: ${kind}, action: `, `${skip}, ${when}}`];
+}
+
+const isOfMessage = (action: UserAction): action is MessageAction => ['drop', 'hold', 'deliver'].includes(action.do);
+
+/** The scenario with the deed in it. */
+export function addAction(text: string, action: UserAction): Edited {
+  if (action.at < (isOfMessage(action) ? 1 : 0))
+    return { ok: false, message: 'the cluster warms up until 0 s: nothing can be done to it before' };
+  const line = lineOf(action.do === 'write' ? { value: nextValue(text), ...action } : action);
+  const added = placed(text, action, line);
+  if (added !== undefined) return { ok: true, text: added, line, words: wordsOf(action) };
+  return { ok: false, message: `this scenario is written in a way that nobody can tell where ${line} belongs` };
+}
+
+/** One more than what is written so far: short enough for the picture of a log. */
+const nextValue = (text: string): number =>
+  1 + Math.max(0, ...[...text.matchAll(/\bvalue: (\d{1,4})\b/g)].map(([, value]) => Number(value)));
+
+/** Where something else was done to the same message before. */
+function earlierAction(text: string, action: MessageAction): readonly [number, number] | undefined {
+  const [head, tail] = aroundAction(action);
+  for (let from = text.indexOf(head); from >= 0; from = text.indexOf(head, from + 1)) {
+    const to = text.indexOf('}', from) + 1;
+    if (text.slice(from, to).endsWith(tail)) return [from, to];
+  }
+  return undefined;
+}
+
+function placed(text: string, action: UserAction, line: string): string | undefined {
+  const former = isOfMessage(action) ? earlierAction(text, action) : undefined;
+  if (former !== undefined) return replaceValue(text, former, line);
+  switch (action.do) {
+    case 'add-replica': {
+      const grown = addSpare(text, action.store, action.machine);
+      return grown && addItem(grown, ['services', action.store, 'operations'], line);
+    }
+    case 'write':
+    case 'read':
+      return parseDocument(text).hasIn(['clients', CALLER])
+        ? addItem(text, ['clients', CALLER, 'operations'], line)
+        : addPair(text, ['clients'], `${CALLER}: {target: ${printText(action.store)}, operations: [${line}]}`);
+    case 'transfer-leadership':
+    case 'add-voter':
+    case 'remove':
+      return addItem(text, ['services', action.store, 'operations'], line);
+    default:
+      return addItem(text, ['faults'], line);
+  }
+}

@@ -1,0 +1,77 @@
+/** What there is to see at one moment of a reel. */
+import type { Micros } from '../core/time.ts';
+import type { FaultState, MachineView, SentMessage, ShownCall, Since, TraceSegment } from './engine/trace-segment.ts';
+
+/** A place in a run: so many events have happened, and it is this late. Between two events time goes on. */
+export interface Moment {
+  readonly event: number;
+  readonly time: Micros;
+}
+
+/** A message on its way. */
+export interface VisibleMessage {
+  readonly flight: SentMessage;
+  /** 0 at the sender, 1 at the receiver. */
+  readonly share: number;
+  /** Something holds it up at its sender. */
+  readonly isHeld?: true;
+  /** 1 as it gets lost, down to 0 as it is forgotten; absent while it flies. */
+  readonly fading?: number;
+}
+
+export interface Frame {
+  /** By machine of the cast. */
+  readonly views: readonly MachineView[];
+  readonly faultState: FaultState;
+  readonly flights: readonly VisibleMessage[];
+  /** Those that wait, and those answered a moment ago. */
+  readonly calls: readonly ShownCall[];
+}
+
+/** What is lost at once is seen to get as far as this. */
+const HALF_WAY = 0.55;
+/** An answer is shown for so many times as long as a message flies. */
+const ANSWER_STAYS = 3;
+
+/** `usual`: how long a message flies; what was lost at once is seen leaving for as long. */
+export function frameAt(segment: TraceSegment, { event, time }: Moment, usual: Micros): Frame {
+  return {
+    views: segment.views.map((changes) => valueAt(changes, event)),
+    faultState: valueAt(segment.faultState, event),
+    flights: segment.flights.flatMap((flight) => seenAt(flight, event, time, usual) ?? []),
+    calls: segment.calls.flatMap((call) => {
+      const { madeBy, endedBy = Infinity, endedAt = Infinity } = call;
+      if (madeBy > event) return [];
+      // Nobody knows yet how it will end.
+      if (endedBy > event) return { id: call.id, from: call.from, text: call.text, madeBy };
+      return time < endedAt + ANSWER_STAYS * usual ? call : [];
+    }),
+  };
+}
+
+/** The value that holds after `event` events. The first holds from the beginning. */
+export function valueAt<T>(changes: readonly Since<T>[], event: number): T {
+  let low = 0;
+  let high = changes.length - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if (changes[middle].event <= event) low = middle;
+    else high = middle - 1;
+  }
+  return changes[low].value;
+}
+
+function seenAt(flight: SentMessage, event: number, time: Micros, usual: Micros): VisibleMessage | undefined {
+  const { sent, sentBy, leaves = sent, ended = leaves + usual, endedBy = Infinity, lost } = flight;
+  if (sentBy > event) return undefined;
+  const arrives = ended > sent;
+  if (endedBy > event && time < leaves) return { flight, share: 0, isHeld: true };
+  if (endedBy > event) return { flight, share: arrives ? Math.min((time - leaves) / (ended - leaves), 1) : 0 };
+  if (lost === undefined) return undefined;
+  // What is lost as it is sent is still seen to leave.
+  const lostAt = arrives ? ended : sent + usual * HALF_WAY;
+  if (time < lostAt) return { flight, share: Math.max(time - sent, 0) / usual };
+  const fading = 1 - (time - lostAt) / usual;
+  const share = !arrives ? HALF_WAY : leaves > sent ? 0 : 1;
+  return fading > 0 ? { flight, share, fading } : undefined;
+}

@@ -1,0 +1,31 @@
+/**
+ * Messages that something held up on their way: a partition, a lost packet, somebody. They wait where they were sent, and fly when
+ * they get through, instead of creeping.
+ */
+import { getOrCreate } from '../core/get-or-create.ts';
+import type { Micros } from '../core/time.ts';
+import type { SentMessage } from './engine/trace-segment.ts';
+
+/** Of the messages of a link, so many are taken to be quick; what takes so many times as long was held up. */
+const QUICK = 0.1;
+const HELD = 10;
+
+const linkOf = ({ from, to }: SentMessage): string => `${from}/${to}`;
+
+/** Sets `leaves` of all of them anew. `now`: how far they are known; `usual`: how long a message flies. */
+export function markDelayedMessages(flights: readonly SentMessage[], now: Micros, usual: Micros): void {
+  const times = new Map<string, Micros[]>();
+  for (const flight of flights) {
+    if (flight.ended === undefined || flight.lost !== undefined) continue;
+    getOrCreate(times, linkOf(flight), (): Micros[] => []).push(flight.ended - flight.sent);
+  }
+  const quick = new Map(
+    [...times].map(([link, all]) => [link, all.sort((a, b) => a - b)[Math.floor(all.length * QUICK)]]),
+  );
+  for (const flight of flights) {
+    const { sent, ended, lost } = flight;
+    const flies = Math.max(quick.get(linkOf(flight)) ?? usual, 1);
+    const isHeld = (ended ?? now) - sent > HELD * flies;
+    flight.leaves = !isHeld ? undefined : ended === undefined || lost !== undefined ? Infinity : ended - flies;
+  }
+}

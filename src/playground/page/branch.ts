@@ -1,0 +1,258 @@
+/**
+ * One course that a run takes: a scenario, with whatever was done to it, and a seed. Acting in the past begins another future and
+ * keeps this one.
+ */
+import type { Micros } from '../../core/time.ts';
+import { eventAt } from '../advance-playback.ts';
+import { medianLatency } from '../engine/median-latency.ts';
+import type { OverviewLine, RunOverview, ViolatedInvariant } from '../engine/run-overview.ts';
+import { SEGMENT_EVENTS, type TraceSegment } from '../engine/trace-segment.ts';
+import type { Opened, PlayedScenario } from '../engine/worker.ts';
+import type { Moment } from '../frame-at.ts';
+import { markDelayedMessages } from '../mark-delayed-messages.ts';
+import { Closed, type Engine, startEngine } from './engine-client.ts';
+import { estimateViolationProbability, type ViolationProbability } from './violation-probability.ts';
+
+/** Reels that are kept: back and forth over two hundred thousand events. */
+const SEGMENTS_KEPT = 100;
+/** The first look ahead is short, so that there soon is something to see. */
+const FIRST_LOOK = 10_000;
+
+export type OpenedScenario = Extract<Opened, { readonly ok: true }>;
+
+/** A deed in words, and the line of the scenario that it is. */
+export interface AppliedAction {
+  readonly words: string;
+  readonly line?: string;
+}
+
+export const titleOf = ({ action }: Pick<Branch, 'action'>): string => action?.words ?? 'as it was written';
+
+export class Branch {
+  readonly script: PlayedScenario;
+  readonly opened: OpenedScenario;
+  /** What was done to have it. Absent for the first. */
+  readonly action: AppliedAction | undefined;
+  readonly parent: Branch | undefined;
+  overview: RunOverview | undefined;
+  /** How long a message usually flies. */
+  latency: Micros = 1000;
+  error: string | undefined;
+  /** Of the violation that was asked about last. */
+  probability: ViolationProbability | undefined;
+  private readonly url: string;
+  private readonly changed: () => void;
+  private readonly segments = new Map<number, TraceSegment>();
+  private readonly asked = new Set<number>();
+  private recorder: Engine | undefined;
+  private overviewEngine: Engine | undefined;
+  private isLooking = false;
+  private probabilityEngine: Engine | undefined;
+
+  /** `camera` has the scenario open. */
+  constructor(
+    parts: Pick<Branch, 'script' | 'opened' | 'action' | 'parent'>,
+    recorder: Engine,
+    url: string,
+    changed: () => void,
+  ) {
+    this.script = parts.script;
+    this.opened = parts.opened;
+    this.action = parts.action;
+    this.parent = parts.parent;
+    this.recorder = recorder;
+    this.url = url;
+    this.changed = changed;
+  }
+
+  /** The reel that shows how things stand after so many events; asks for it, and for the two behind it, if need be. */
+  segmentOf(event: number): TraceSegment | undefined {
+    const number = Math.floor(event / SEGMENT_EVENTS);
+    const segment = this.segments.get(number) ?? this.endingWith(event);
+    if (segment === undefined) this.fetch(number);
+    else if (event - segment.first > SEGMENT_EVENTS / 4 && !segment.isLast) {
+      const next = this.segments.get(segment.number + 1);
+      if (next?.isLast !== true) this.fetch(segment.number + (next === undefined ? 1 : 2));
+    }
+    return segment;
+  }
+
+  /** That very reel; asks for it if need be. */
+  segmentNumber(number: number): TraceSegment | undefined {
+    const segment = this.segments.get(number);
+    if (segment === undefined) this.fetch(number);
+    return segment;
+  }
+
+  /** At the seam of two reels the earlier one will do. */
+  private endingWith(event: number): TraceSegment | undefined {
+    const before = this.segments.get(event / SEGMENT_EVENTS - 1);
+    return before !== undefined && before.first + before.times.length - 1 === event ? before : undefined;
+  }
+
+  /** Where one stands at a time of the calendar; undefined while its reel is on its way. */
+  momentAt(time: Micros): Moment | undefined {
+    const { layout } = this.opened;
+    const openings = this.overview?.openings ?? [layout.start];
+    const number = Math.max(
+      openings.findLastIndex((opening) => opening <= time),
+      0,
+    );
+    const segment = this.segmentNumber(number);
+    if (segment === undefined) return undefined;
+    // The run may go on where nobody has looked ahead yet.
+    const isBeyond = segment.times[segment.times.length - 1] < time && !segment.isLast;
+    if (isBeyond && this.overview?.end === undefined && number === openings.length - 1) return undefined;
+    const event = eventAt(segment, time);
+    const at = segment.times[event - segment.first];
+    // Behind the last event there still is time.
+    const next = segment.times[event - segment.first + 1] ?? (segment.isLast ? layout.end : undefined);
+    return { event, time: next === undefined ? at : Math.max(at, Math.min(time, next)) };
+  }
+
+  isReady(event: number): boolean {
+    return this.segments.has(Math.floor(event / SEGMENT_EVENTS)) || this.endingWith(event) !== undefined;
+  }
+
+  /** Those that are at hand. */
+  held(): readonly TraceSegment[] {
+    return [...this.segments.values()];
+  }
+
+  private async fetch(number: number): Promise<void> {
+    if (this.segments.has(number) || this.asked.has(number)) return;
+    this.asked.add(number);
+    try {
+      this.keep(await (await this.openRecorder()).ask('record', number));
+    } catch (error) {
+      this.fail(error);
+    }
+    this.asked.delete(number);
+    this.changed();
+  }
+
+  private async openRecorder(): Promise<Engine> {
+    if (this.recorder === undefined) {
+      this.recorder = startEngine(this.url);
+      await this.recorder.ask('open', this.script, this.opened.seed);
+    }
+    return this.recorder;
+  }
+
+  /** How far a machine's clocks have to run ahead for a timer to make it act; undefined if nobody can tell. */
+  async findClockAdvance(time: Micros, place: number): Promise<Micros | undefined> {
+    try {
+      return await (await this.openRecorder()).ask('findClockAdvance', time, place);
+    } catch (error) {
+      this.fail(error);
+      return undefined;
+    }
+  }
+
+  /** What a replica knows after so many events; empty if nobody can tell. */
+  async inspect(event: number, place: number): Promise<string> {
+    try {
+      return await (await this.openRecorder()).ask('inspect', event, place);
+    } catch (error) {
+      this.fail(error);
+      return '';
+    }
+  }
+
+  private keep(segment: TraceSegment): void {
+    this.segments.set(segment.number, segment);
+    if (segment.number === 0) this.latency = Math.max(medianLatency(segment), 1);
+    // What was under way at the end of a reel, the next one knows the end of.
+    for (const number of [segment.number, segment.number + 1]) {
+      const [earlier, later] = [this.segments.get(number - 1), this.segments.get(number)];
+      if (earlier === undefined || later === undefined) continue;
+      const ends = new Map(
+        later.flights.filter(({ sentBy }) => sentBy <= later.first).map((flight) => [flight.id, flight]),
+      );
+      for (const flight of earlier.flights) {
+        if (flight.endedBy === undefined) Object.assign(flight, ends.get(flight.id));
+      }
+    }
+    for (const one of [this.segments.get(segment.number - 1), segment])
+      if (one !== undefined) markDelayedMessages(one.flights, one.times[one.times.length - 1], this.latency);
+    const [oldest] = this.segments.keys();
+    if (this.segments.size > SEGMENTS_KEPT) this.segments.delete(oldest);
+  }
+
+  /** Looks ahead to the end of the run, or as far as patience goes. */
+  async lookAhead(): Promise<void> {
+    if (this.isLooking || this.overview?.end !== undefined || this.error !== undefined) return;
+    this.isLooking = true;
+    try {
+      const engine = await this.openOverviewEngine();
+      for (let events = FIRST_LOOK; this.overview?.end === undefined; events *= 2) {
+        this.overview = await engine.ask('overview', events);
+        this.changed();
+      }
+    } catch (error) {
+      this.fail(error);
+    }
+    this.overviewEngine?.close();
+    this.overviewEngine = undefined;
+    this.isLooking = false;
+    this.changed();
+  }
+
+  /** A short run is over at once: who films it can look ahead, too. */
+  private async openOverviewEngine(): Promise<Engine> {
+    if (this.segments.get(0)?.isLast === true) return this.openRecorder();
+    const engine = startEngine(this.url);
+    this.overviewEngine = engine;
+    await engine.ask('open', this.script, this.opened.seed);
+    return engine;
+  }
+
+  /** When was it lost? Takes a few seconds, and tells what it has meanwhile. */
+  async estimateProbability(rule: ViolatedInvariant): Promise<void> {
+    this.probabilityEngine?.close();
+    const engine = startEngine(this.url);
+    this.probabilityEngine = engine;
+    this.probability = { property: rule.property, points: [], isDone: false };
+    try {
+      await engine.ask('open', this.script, this.opened.seed);
+      await estimateViolationProbability(engine, rule, (probability) => {
+        this.probability = probability;
+        this.changed();
+      });
+    } catch (error) {
+      this.fail(error);
+    }
+    engine.close();
+  }
+
+  private fail(error: unknown): void {
+    if (!(error instanceof Closed)) this.error = error instanceof Error ? error.message : String(error);
+  }
+
+  /** Nobody looks at it any more: it keeps what it has. */
+  leave(): void {
+    this.recorder?.close();
+    this.overviewEngine?.close();
+    this.probabilityEngine?.close();
+    this.recorder = undefined;
+    this.overviewEngine = undefined;
+  }
+
+  get lines(): readonly OverviewLine[] {
+    return this.overview?.lines ?? [];
+  }
+}
+
+/** Where two futures begin to differ, by what is told of them; undefined if they do not, as far as is known. */
+export function divergenceOf(
+  a: Branch,
+  b: Branch,
+): { readonly time: Micros; readonly a?: OverviewLine; readonly b?: OverviewLine } | undefined {
+  const [ours, theirs] = [a, b].map(({ lines }) => lines.filter(({ routine }) => !routine));
+  const known = Math.min(a.overview?.time ?? 0, b.overview?.time ?? 0);
+  const i = ours.findIndex((line, at) => line.text !== theirs[at]?.text || line.time !== theirs[at].time);
+  const at = i < 0 ? ours.length : i;
+  const [one, other] = [ours[at], theirs[at]];
+  const time = Math.min(one?.time ?? Infinity, other?.time ?? Infinity);
+  return time <= known ? { time, a: one, b: other } : undefined;
+}

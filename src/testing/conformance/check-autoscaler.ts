@@ -1,0 +1,134 @@
+/** What holds for every autoscaler, whatever it is told: the laws of the built-in ones. */
+import * as fc from 'fast-check';
+import type {
+  AutoscalingAlgorithm,
+  ObservedInstance,
+  ReplicaBounds,
+  ScalingDecision,
+  ScalingObservation,
+} from '../../algorithms/autoscaling/autoscaler.ts';
+import type { ParameterValues } from '../../core/parameters.ts';
+import { MINUTE, SECOND } from '../../core/time.ts';
+import { optionValues, usualValues } from './option-values.ts';
+import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
+
+const bounds = fc
+  .tuple(fc.integer({ min: 0, max: 6 }), fc.integer({ min: 0, max: 20 }))
+  .map(([min, more]) => ({ min, max: min + more }));
+const amount = (max: number) => fc.double({ min: 0, max, noNaN: true });
+const instances = fc.array(
+  fc.record(
+    {
+      phase: fc.constantFrom('running' as const, 'running' as const, 'pending' as const, 'failed' as const),
+      terminating: fc.boolean(),
+      ready: fc.constantFrom(true, true, false),
+      age: fc.integer({ min: 0, max: 1000 }),
+      request: fc.constantFrom(1e-9, 0.25, 1, 4),
+      cores: amount(5),
+    },
+    { requiredKeys: ['phase', 'terminating', 'ready', 'age', 'request'] },
+  ),
+  { maxLength: 10 },
+);
+const looks = fc.array(
+  fc.record(
+    {
+      after: fc.integer({ min: 1, max: 3000 }),
+      instances,
+      requestsPerSecond: amount(1e4),
+      queueLength: amount(1e3),
+      latency: amount(10),
+      /** Where it is not what was asked for: people interfere. */
+      replicas: fc.integer({ min: 0, max: 30 }),
+    },
+    { requiredKeys: ['after', 'instances'] },
+  ),
+  { minLength: 1, maxLength: 40, size: 'max' },
+);
+type Looks = typeof looks extends fc.Arbitrary<infer T> ? T : never;
+
+/**
+ * Throws an Error that names the law that is broken, with a small case:
+ *
+ * - `bounds`: whole numbers of instances within the bounds, for a reason that can be read; sizes above 0;
+ * - `repeatability`: the same observations, the same decisions; and they are left as they are;
+ * - `caution`: while no metric arrives, the number stays.
+ *
+ * @example
+ * it('keeps the laws of autoscalers', () => checkAutoscaler(squareRootStaffing));
+ */
+export function checkAutoscaler(algorithm: AutoscalingAlgorithm, options: ConformanceOptions = {}): void {
+  const values = optionValues(algorithm.options, options.options).filter(
+    (chosen) => algorithm.check?.(chosen) === undefined,
+  );
+  const laws = {
+    bounds: fc.property(values, bounds, looks, (chosen, limits, script) => {
+      for (const decision of play(algorithm, chosen, limits, script)) demandSound(decision, limits);
+    }),
+    repeatability: fc.property(values, bounds, looks, (chosen, limits, script) => {
+      const [once, again] = [1, 2].map(() =>
+        play(algorithm, chosen, limits, script).map((each) => JSON.stringify(each)),
+      );
+      const at = once.findIndex((decision, i) => decision !== again[i]);
+      demand(at < 0, `decision ${at} was ${once[at]}, and ${again[at]} when the same was seen again`);
+    }),
+    caution() {
+      const autoscaler = algorithm.create(usualValues(algorithm.options, options.options), { min: 1, max: 10 });
+      for (let look = 0; look < 5; look++) {
+        const { replicas, request } = autoscaler.decide({ now: look * MINUTE, replicas: 4, instances: [UNSEEN] });
+        demand(
+          replicas === 4 && request === undefined,
+          `goes from 4 instances to ${replicas}, though no metric has arrived`,
+        );
+      }
+    },
+  };
+  runConformanceTests(algorithm.name, laws, options);
+}
+
+/** It runs, and no metric of it has arrived. */
+const UNSEEN: ObservedInstance = {
+  name: 'i0',
+  phase: 'running',
+  terminating: false,
+  ready: true,
+  startedAt: -60 * MINUTE,
+  readinessChangedAt: -60 * MINUTE,
+  request: 1,
+};
+
+function play(
+  algorithm: AutoscalingAlgorithm,
+  options: ParameterValues,
+  limits: ReplicaBounds,
+  script: Looks,
+): readonly ScalingDecision[] {
+  const autoscaler = algorithm.create(options, limits);
+  let now = -10 * MINUTE;
+  let replicas = limits.min;
+  return script.map((look) => {
+    const { after, instances: seen, ...told } = look;
+    now += after * SECOND;
+    const observation: ScalingObservation = {
+      ...{ now, replicas, ...told },
+      instances: seen.map(({ age, cores, ...rest }, index) => ({
+        ...{ name: `i${index}`, ...rest, startedAt: now - age * SECOND },
+        readinessChangedAt: now - Math.floor(age / 2) * SECOND,
+        ...(cores === undefined ? {} : { usage: { cores, sampledAt: now - 15 * SECOND, window: MINUTE } }),
+      })),
+    };
+    const before = JSON.stringify(observation);
+    const decision = autoscaler.decide(observation);
+    demand(JSON.stringify(observation) === before, 'changes what it was shown');
+    replicas = decision.replicas;
+    return decision;
+  });
+}
+
+function demandSound({ replicas, request, reason }: ScalingDecision, { min, max }: ReplicaBounds): void {
+  const within = Number.isInteger(replicas) && replicas >= min && replicas <= max;
+  demand(within, `wants ${replicas} instances, where ${min} to ${max} are allowed`);
+  demand(request === undefined || request > 0, `wants ${request} cores for each instance`);
+  const readable = typeof reason === 'string' && reason !== '' && !/NaN|undefined|Infinity|\n/.test(reason);
+  demand(readable, `gives the reason ${JSON.stringify(reason)}, which people cannot read`);
+}

@@ -1,0 +1,161 @@
+/** What holds for every balancer, whatever happens around it: the laws of the built-in ones. */
+import * as fc from 'fast-check';
+import type { Backend, BalancingAlgorithm } from '../../algorithms/balancing/balancer.ts';
+import { backendsOf, type FakeProxy, fakeProxy } from './fake-proxy.ts';
+import { optionValues, usualValues } from './option-values.ts';
+import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
+
+type Step =
+  | { readonly do: 'request'; readonly key: number; readonly session: number }
+  | { readonly do: 'end'; readonly which: number; readonly latency: number; readonly ok: boolean }
+  | { readonly do: 'availability'; readonly which: number; readonly up: boolean }
+  | { readonly do: 'all-down' }
+  | { readonly do: 'idle'; readonly which: number }
+  | { readonly do: 'poll'; readonly loads: readonly number[] }
+  | { readonly do: 'wait'; readonly micros: number }
+  | { readonly do: 'update'; readonly backends: readonly Backend[] };
+
+const lists = fc.uniqueArray(
+  fc.record({
+    name: fc.constantFrom(...'abcdefghijklmno').map((letter) => `s-${letter}`),
+    weight: fc.constantFrom(1, 2, 5, 0.5),
+    zone: fc.constantFrom('a', 'b', 'c'),
+  }),
+  { selector: ({ name }) => name, maxLength: 12 },
+);
+const which = fc.nat({ max: 1000 });
+const step = <Kind extends Step['do'], Rest extends object>(
+  kind: Kind,
+  rest: { [key in keyof Rest]: fc.Arbitrary<Rest[key]> },
+) => fc.record({ do: fc.constant(kind), ...rest }) as unknown as fc.Arbitrary<Step>;
+const steps = fc.array(
+  fc.oneof(
+    {
+      weight: 10,
+      arbitrary: step('request', { key: fc.nat({ max: 2 ** 32 - 1 }), session: fc.integer({ min: -1, max: 20 }) }),
+    },
+    { weight: 6, arbitrary: step('end', { which, latency: fc.nat({ max: 1e6 }), ok: fc.boolean() }) },
+    step('availability', { which, up: fc.boolean() }),
+    step('all-down', {}),
+    step('idle', { which }),
+    step('poll', { loads: fc.array(fc.nat({ max: 20 }), { minLength: 12, maxLength: 12 }) }),
+    step('wait', { micros: fc.nat({ max: 3e7 }) }),
+    step('update', { backends: lists }),
+  ),
+  { maxLength: 60, size: 'max' },
+);
+
+/**
+ * Throws an Error that names the law that is broken, with a small case:
+ *
+ * - `availability`: a pick is a backend that may get requests, and −1 if and only if there is none;
+ * - `repeatability`: the same random numbers, the same picks;
+ * - `reachability`: whichever backend is the only one left is found, and among equals nobody is left out.
+ *
+ * @example
+ * it('keeps the laws of balancers', () => checkBalancer(withMemory));
+ */
+export function checkBalancer(algorithm: BalancingAlgorithm, options: ConformanceOptions = {}): void {
+  const cases = [
+    lists,
+    steps,
+    optionValues(algorithm.options, options.options),
+    fc.constantFrom('a', 'elsewhere'),
+  ] as const;
+  const laws = {
+    availability: fc.property(...cases, (list, script, values, zone) => {
+      play(fakeProxy(algorithm, values, { zone }), list, script);
+    }),
+    repeatability: fc.property(...cases, (list, script, values, zone) => {
+      const [once, again] = [1, 2].map(() => play(fakeProxy(algorithm, values, { zone }), list, script));
+      const at = once.findIndex((backend, i) => backend !== again[i]);
+      demand(at < 0, `request ${at} went to backend ${once[at]}, and to ${again[at]} when the same was done again`);
+    }),
+    reachability() {
+      const values = usualValues(algorithm.options, options.options);
+      findLast(fakeProxy(algorithm, values));
+      leaveNobodyOut(fakeProxy(algorithm, values, { zone: 'elsewhere' }));
+    },
+  };
+  runConformanceTests(algorithm.name, laws, options);
+}
+
+/** Does what `script` says, and answers what was picked. */
+function play(proxy: FakeProxy, first: readonly Backend[], script: readonly Step[]): number[] {
+  const { balancer, unavailable } = proxy;
+  const picked: number[] = [];
+  let backends = first;
+  let underway: string[] = [];
+  balancer.update(backends);
+  for (const step of script) {
+    proxy.now += 100;
+    if (step.do === 'request') {
+      const backend = balancer.pick({ key: step.key, session: step.session });
+      demandAvailable(backend, backends.length, unavailable);
+      picked.push(backend);
+      if (backend >= 0) {
+        balancer.sent(backend);
+        underway.push(backends[backend].name);
+      }
+    } else if (step.do === 'end' && underway.length > 0) {
+      const [name] = underway.splice(step.which % underway.length, 1);
+      const backend = backends.findIndex((other) => other.name === name);
+      if (backend >= 0) balancer.ended(backend, step.latency, step.ok);
+    } else if (step.do === 'availability' && backends.length > 0) {
+      if (step.up) unavailable.delete(step.which % backends.length);
+      else unavailable.add(step.which % backends.length);
+    } else if (step.do === 'all-down') for (const position of backends.keys()) unavailable.add(position);
+    else if (step.do === 'idle' && backends.length > 0) balancer.idle?.(step.which % backends.length);
+    else if (step.do === 'poll') proxy.loads = [...step.loads];
+    else if (step.do === 'wait') proxy.now += step.micros;
+    else if (step.do === 'update') {
+      backends = step.backends;
+      underway = underway.filter((_, i) => i % 2 === 0 || backends.some(({ name }) => name === underway[i]));
+      unavailable.clear();
+      balancer.update(backends);
+    }
+  }
+  return picked;
+}
+
+function demandAvailable(backend: number, count: number, unavailable: ReadonlySet<number>): void {
+  if (unavailable.size === count) demand(backend === -1, `picked ${backend} where no backend is available, not −1`);
+  else {
+    demand(Number.isInteger(backend) && backend >= 0 && backend < count, `picked ${backend} of ${count} backends`);
+    demand(!unavailable.has(backend), `picked backend ${backend}, which is not available`);
+  }
+}
+
+/** Of a hundred backends the one that is left, whichever it is; one of two, where two are. */
+function findLast(proxy: FakeProxy): void {
+  const { unavailable } = proxy;
+  const leave = (...left: readonly number[]): void => {
+    for (let backend = 0; backend < 100; backend++) unavailable.add(backend);
+    for (const backend of left) unavailable.delete(backend);
+  };
+  proxy.balancer.update(backendsOf(100));
+  for (let last = 0; last < 100; last += 9) {
+    leave(last);
+    const backend = proxy.pick({ key: last });
+    demand(backend === last, `picked ${backend} where backend ${last} is the only one available`);
+  }
+  leave(3, 99);
+  for (let key = 0; key < 64; key++) demandAvailable(proxy.pick({ key }), 100, unavailable);
+  leave();
+  demandAvailable(proxy.pick(), 100, unavailable);
+}
+
+/** Of twelve that are alike. */
+function leaveNobodyOut(proxy: FakeProxy): void {
+  const backends = backendsOf(12);
+  proxy.balancer.update(backends);
+  const left = new Set(backends.keys());
+  for (let key = 0; key < 6000; key++) {
+    proxy.now += 1000;
+    const backend = proxy.pick({ key });
+    left.delete(backend);
+    proxy.balancer.sent(backend);
+    proxy.balancer.ended(backend, 1000, true);
+  }
+  demand(left.size === 0, `backends ${[...left].join(', ')} of 12 that are alike got none of 6000 requests`);
+}

@@ -1,0 +1,232 @@
+/** What holds for every client library of replicated stores, whatever becomes of its requests. */
+import * as fc from 'fast-check';
+import type {
+  ClientLibrary,
+  ClientPlan,
+  OperationName,
+  OperationOutcome,
+  StoreOperation,
+} from '../../algorithms/client-library/client-library.ts';
+import {
+  isStoreRequest,
+  type StoreAnswer,
+  type StoreRequest,
+  type StoreResponse,
+} from '../../algorithms/client-library/store-messages.ts';
+import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
+import { applyKeyValue, createKeyValueState, readKeyValue } from '../../algorithms/state-machine/key-value.ts';
+import type { ParameterValues } from '../../core/parameters.ts';
+import { randomStream } from '../../core/random/random-stream.ts';
+import { sameData } from '../../core/same-data.ts';
+import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
+import { optionValues } from './option-values.ts';
+import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
+
+const REPLICAS = [0, 1, 2];
+const CLIENT = 9;
+const TIMEOUT = SECOND;
+const ATTEMPT = 100 * MILLISECOND;
+/** So few that some are dropped while they are in use. */
+const SESSIONS = 4;
+
+/** What becomes of a request. `late`, `unanswered` and `deposed` have their effect all the same. */
+const FATES = [
+  ...(['answered', 'answered', 'answered', 'elsewhere', 'nowhere', 'overload'] as const),
+  ...(['lost', 'late', 'unanswered', 'deposed', 'broken'] as const),
+] as const;
+
+interface Call {
+  readonly f: OperationName;
+  readonly key: string;
+  /** Milliseconds after the one before. */
+  readonly after: number;
+}
+
+const calls = fc.array(
+  fc.record<Call>({
+    f: fc.constantFrom('read', 'write', 'cas', 'append', 'delete'),
+    key: fc.constantFrom('a', 'b'),
+    after: fc.constantFrom(0, 1, 50, 400),
+  }),
+  { minLength: 1, maxLength: 12, size: 'max' },
+);
+/** Of one request after the other; then all is well. */
+const fates = fc.array(fc.constantFrom(...FATES), { maxLength: 40, size: 'max' });
+
+/** What became of a call. */
+interface Told {
+  readonly operation: StoreOperation;
+  readonly begun: Micros;
+  /** How often the store carried it out. */
+  effects: number;
+  /** What reads of it were answered. */
+  readonly found: unknown[];
+  ended?: { readonly at: Micros; readonly outcome: OperationOutcome };
+}
+
+/**
+ * Throws an Error that names the law that is broken, with a small case:
+ *
+ * - `calls`: each is told once when it begins, at once, and once when it is over, in time; `pending` counts those between;
+ * - `outcomes`: what ended `ok` was carried out or read, and what ended `fail` never takes effect, however late a request comes;
+ * - `sessions`: nothing is carried out twice, however often it is asked for;
+ * - `repeatability`: the same calls and answers, the same requests.
+ *
+ * @example
+ * it('keeps the laws of client libraries', () => checkClientLibrary(anyReplica));
+ */
+export function checkClientLibrary(library: ClientLibrary, options: ConformanceOptions = {}): void {
+  const values = optionValues(library.options, options.options);
+  const laws = {
+    calls: fc.property(values, calls, fates, (chosen, script, luck) => {
+      const { told, pending } = play(library, chosen, script, luck);
+      demand(told.length === script.length, `${script.length} calls were made, and ${told.length} begun`);
+      demand(pending === 0, `${pending} calls are pending when all are over`);
+      for (const { operation, begun, ended } of told) {
+        demand(ended !== undefined, `${nameOf(operation)} is never over`);
+        const took = ended.at - begun;
+        demand(took <= TIMEOUT, `${nameOf(operation)} took ${took / 1000} ms of ${TIMEOUT / 1000}`);
+      }
+    }),
+    outcomes: fc.property(values, calls, fates, (chosen, script, luck) => {
+      for (const { operation, effects, found, ended } of play(library, chosen, script, luck).told) {
+        if (ended === undefined) continue;
+        const { type, value } = ended.outcome;
+        const name = nameOf(operation);
+        if (operation.f !== 'read') {
+          demand(type !== 'ok' || effects > 0, `${name} ended ok, and was never carried out`);
+          demand(type !== 'fail' || effects === 0, `${name} ended as fail, and took effect`);
+        } else if (type === 'ok') {
+          demand(
+            found.some((each) => sameData(each, value)),
+            `${name} ended with ${JSON.stringify(value)}, which nobody answered`,
+          );
+        }
+      }
+    }),
+    sessions: fc.property(values, calls, fates, (chosen, script, luck) => {
+      for (const { operation, effects } of play(library, chosen, script, luck).told) {
+        demand(effects < 2, `${nameOf(operation)} was carried out ${effects} times`);
+      }
+    }),
+    repeatability: fc.property(values, calls, fates, (chosen, script, luck) => {
+      const [one, other] = [0, 1].map(() => play(library, chosen, script, luck).requests);
+      demand(sameData(one, other), 'other requests were sent the second time');
+    }),
+  };
+  runConformanceTests(library.name, laws, options);
+}
+
+const nameOf = ({ f, key, id }: StoreOperation): string => `${f} of ${key}, operation ${id},`;
+
+/** The library against a store of three replicas, whose leader is whoever is asked where nothing else is said. */
+function play(library: ClientLibrary, options: ParameterValues, script: readonly Call[], luck: readonly Fate[]) {
+  let now: Micros = 0;
+  let asked = 0;
+  const queue: { readonly at: Micros; readonly run: () => void }[] = [];
+  const timers = new Map<number, () => void>();
+  const told = new Map<number, Told>();
+  const requests: (readonly [Micros, ProcessId, StoreRequest])[] = [];
+  const store = createKeyValueState(SESSIONS);
+
+  const later = (delay: Micros, run: () => void): void => {
+    const at = now + Math.max(0, delay);
+    const place = queue.findIndex((event) => event.at > at);
+    queue.splice(place < 0 ? queue.length : place, 0, { at, run });
+  };
+  const carryOut = ({ operation, command }: StoreRequest): StoreAnswer => {
+    const call = told.get(operation);
+    if (command.op === 'read') {
+      const value = readKeyValue(store, command.key);
+      call?.found.push(value);
+      return { status: 'ok', value };
+    }
+    const before = store.carriedOut;
+    const response = applyKeyValue(store, command);
+    if (response.status === 'stale') return { status: 'unknown', leader: undefined };
+    if (response.status === 'ok' && store.carriedOut > before && call !== undefined) call.effects++;
+    return response;
+  };
+  const serve = (to: ProcessId, request: StoreRequest, fate: Fate): void => {
+    const { operation, attempt } = request;
+    const answer = (content: StoreAnswer): void => {
+      const response: StoreResponse = { kind: 'store/response', operation, attempt, answer: content };
+      later(MILLISECOND, () => client.receive(to, response));
+    };
+    const refused = (leader?: ProcessId): void => answer({ status: 'not-leader', leader });
+    if (fate === 'answered') answer(carryOut(request));
+    else if (fate === 'elsewhere') refused(REPLICAS[(to + 1) % REPLICAS.length]);
+    else if (fate === 'nowhere') refused();
+    else if (fate === 'overload') answer({ status: 'overload' });
+    else if (fate === 'late') later(3 * ATTEMPT, () => answer(carryOut(request)));
+    else if (fate === 'unanswered') carryOut(request);
+    else if (fate === 'deposed') {
+      answer({ status: 'unknown', leader: undefined });
+      later(ATTEMPT, () => carryOut(request));
+    } else if (fate === 'broken') later(MILLISECOND, () => client.disconnected?.(to));
+  };
+
+  const environment: Environment<Message, unknown> = {
+    self: CLIENT,
+    incarnation: 0,
+    now: () => now,
+    wallClock: () => now,
+    random: randomStream(1, 'client'),
+    setTimer(id, delay) {
+      const ring = (): void => {
+        if (timers.get(id) !== ring) return;
+        timers.delete(id);
+        client.timeout(id);
+      };
+      timers.set(id, ring);
+      later(delay, ring);
+    },
+    cancelTimer: (id) => void timers.delete(id),
+    send(to, message) {
+      demand(isStoreRequest(message), `sends ${message.kind}, which no store understands`);
+      requests.push([now, to, message]);
+      const fate = luck[asked++] ?? 'answered';
+      if (fate !== 'lost') later(MILLISECOND, () => serve(to, message, fate));
+    },
+    storage: { append() {}, rewrite() {}, sync() {} },
+    observe() {},
+    halt() {},
+  };
+  const plan: ClientPlan = {
+    ...{ replicas: REPLICAS, first: 0, timeout: TIMEOUT, attemptTimeout: ATTEMPT, valueBytes: 10 },
+    retry: { attempts: 5, backoff: { min: MILLISECOND, max: 20 * MILLISECOND }, budget: Number.POSITIVE_INFINITY },
+    random: randomStream(1, 'retry'),
+  };
+  const observer = {
+    invoked(operation: StoreOperation) {
+      demand(!told.has(operation.id), `${nameOf(operation)} begins a second time`);
+      told.set(operation.id, { operation, begun: now, effects: 0, found: [] });
+    },
+    completed(operation: StoreOperation, outcome: OperationOutcome) {
+      const call = told.get(operation.id);
+      demand(call !== undefined, `${nameOf(operation)} is over, and never began`);
+      demand(call.ended === undefined, `${nameOf(operation)} is over a second time`);
+      call.ended = { at: now, outcome };
+    },
+  };
+  const client = library.create(environment, plan, observer, options);
+  client.start({ records: [], integrity: 'clean' });
+  let begin = 0;
+  for (const { f, key, after } of script) {
+    begin += after * MILLISECOND;
+    later(begin, () => {
+      const before = told.size;
+      client.invoke(f, key, 0);
+      demand(told.size === before + 1, `${f} of ${key} does not begin when it is called`);
+    });
+  }
+  // What is late has come by then; a library may have timers without end.
+  const end = begin + 2 * TIMEOUT;
+  for (let next = queue.shift(); next !== undefined && next.at <= end; next = queue.shift()) {
+    now = next.at;
+    next.run();
+  }
+  return { told: [...told.values()], pending: client.pending(), requests };
+}
+
+type Fate = (typeof FATES)[number];

@@ -1,0 +1,127 @@
+/** What holds for every failure detector, tried by five members on a network that loses nothing. */
+import * as fc from 'fast-check';
+import type { DetectionAlgorithm } from '../../algorithms/detection/detector.ts';
+import { withDetection } from '../../algorithms/detection/registry.ts';
+import { constantSpec } from '../../core/distributions/distribution.ts';
+import type { ParameterValues } from '../../core/parameters.ts';
+import { SECOND } from '../../core/time.ts';
+import type { FaultSpec } from '../../faults/fault.ts';
+import type { RunResult } from '../../measure/result.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { runScenario } from '../../simulation/run-scenario.ts';
+import { optionValues } from './option-values.ts';
+import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
+
+/** Each case is a whole run, or two. */
+const RUNS = 20;
+const NODES = 5;
+/** Faults are over by then, but for those that stay. */
+const TROUBLE = 60;
+const SECONDS = 300;
+
+const TEXT = `
+name: laws
+duration: ${SECONDS}s
+topology: {nodes: ${NODES}}
+services:
+  members: {kind: membership, detector: swim}
+`;
+
+interface Trouble {
+  readonly kind: string;
+  readonly node: number;
+  readonly at: number;
+  readonly seconds: number;
+}
+
+const node = fc.integer({ min: 1, max: NODES });
+const troubles = fc.array(
+  fc.record({
+    kind: fc.constantFrom('crash', 'isolate', 'pause', 'slow-cpu'),
+    node,
+    at: fc.integer({ min: 0, max: TROUBLE / 2 }),
+    seconds: fc.integer({ min: 1, max: TROUBLE / 2 }),
+  }),
+  { minLength: 1, maxLength: 4 },
+);
+
+/**
+ * Throws an Error that names the law that is broken, with a small case. 20 are tried of each unless `numRuns` says more:
+ *
+ * - `completeness`: who crashes and stays away is held for failed by all others, four minutes later at the latest;
+ * - `accuracy`: while nothing happens, nobody is held for failed;
+ * - `recovery`: four minutes after the last fault nobody is held for failed any more;
+ * - `repeatability`: the same seed, the same run.
+ *
+ * @example
+ * it('keeps the laws of failure detectors', () => checkDetector(heartbeatsInARing));
+ */
+export function checkDetector(algorithm: DetectionAlgorithm, options: ConformanceOptions = {}): void {
+  const scenario = plainScenario();
+  const values = optionValues(algorithm.options, options.options);
+  const run = (chosen: ParameterValues, faults: readonly Trouble[], seed = 1): RunResult =>
+    // Nothing stops it.
+    runScenario(scenarioWith(scenario, algorithm.name, chosen, faults), seed, { timeline: true }) as RunResult;
+  withDetection(algorithm, () =>
+    runConformanceTests(
+      algorithm.name,
+      {
+        completeness: fc.property(values, node, fc.integer({ min: 0, max: TROUBLE }), (chosen, crashed, at) => {
+          const { detection } = run(chosen, [{ kind: 'crash', node: crashed, at, seconds: SECONDS }]);
+          demand(
+            detection?.members.undetected === 0,
+            `not all know ${SECONDS - at} s after its crash that n${crashed} failed`,
+          );
+        }),
+        accuracy: fc.property(values, fc.integer({ min: 1, max: 1000 }), (chosen, seed) => {
+          const wrong = run(chosen, [], seed).detection?.members.falsePositives;
+          demand(wrong === 0, `somebody is held for failed, though nothing happens: ${wrong} times`);
+        }),
+        recovery: fc.property(values, troubles, (chosen, faults) => {
+          const beliefs = run(chosen, faults).detection?.members.timeline?.beliefs ?? [];
+          const last = beliefs.filter(({ endSeconds }) => endSeconds === SECONDS);
+          const accused = last.find(({ state }) => state.startsWith('failed'));
+          demand(
+            accused === undefined,
+            `${accused?.node} is still held for failed, ${SECONDS - TROUBLE} s after the last fault`,
+          );
+        }),
+        repeatability: fc.property(values, troubles, (chosen, faults) => {
+          const [once, again] = [1, 2].map(() => run(chosen, faults).fingerprint);
+          demand(once === again, 'the same run went another way when it was made again');
+        }),
+      },
+      { numRuns: RUNS, ...options },
+    ),
+  );
+}
+
+function plainScenario(): Scenario {
+  const parsed = parseScenario({ name: 'laws', text: TEXT, sha256: '' });
+  demand(parsed.ok, parsed.ok ? '' : parsed.problems.map(({ message }) => message).join('; '));
+  return parsed.scenario;
+}
+
+const scenarioWith = (
+  scenario: Scenario,
+  detector: string,
+  options: ParameterValues,
+  faults: readonly Trouble[],
+): Scenario => ({
+  ...scenario,
+  services: scenario.services.map((service) =>
+    service.kind === 'membership' ? { ...service, detector, options } : service,
+  ),
+  faults: faults.map(
+    ({ kind, node: struck, at, seconds }, index): FaultSpec => ({
+      name: `${kind}#${index + 1}`,
+      kind,
+      targets: [`n${struck}`],
+      schedule: { type: 'at', times: [at * SECOND] },
+      length: constantSpec(seconds * SECOND),
+      // Messages stay away as long as it lasts; timers do not.
+      parameters: kind === 'slow-cpu' ? { factor: 1_000_000 } : {},
+    }),
+  ),
+});

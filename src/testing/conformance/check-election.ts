@@ -1,0 +1,126 @@
+/** What holds for every election recipe, tried by three workers whose lock is in a store that runs Raft. */
+import * as fc from 'fast-check';
+import type { ElectionRecipe } from '../../algorithms/election/election.ts';
+import { withElection } from '../../algorithms/election/registry.ts';
+import { constantSpec } from '../../core/distributions/distribution.ts';
+import type { ParameterValues } from '../../core/parameters.ts';
+import { SECOND } from '../../core/time.ts';
+import type { FaultSpec } from '../../faults/fault.ts';
+import type { RunResult } from '../../measure/result.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { runScenario } from '../../simulation/run-scenario.ts';
+import { optionValues } from './option-values.ts';
+import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
+
+/** Each case is a whole run, or two. */
+const RUNS = 20;
+/** Faults are over by then; a leader is owed at the end. */
+const TROUBLE = 100;
+const SECONDS = 200;
+
+const TEXT = `
+name: laws
+duration: ${SECONDS}s
+warmup: 1min
+topology: {nodes: 6}
+services:
+  locks:
+    kind: replicated-store
+    nodes: n1..n3
+    consensus: raft
+    options: {heartbeatInterval: 2s, electionTimeout: 10s..20s}
+    stateMachine: lock-service
+  workers: {kind: worker-group, nodes: n4..n6, store: locks, election: client-go}
+`;
+
+interface Trouble {
+  readonly kind: string;
+  readonly worker: number;
+  readonly at: number;
+  readonly seconds: number;
+}
+
+const troubles = (...kinds: readonly string[]): fc.Arbitrary<readonly Trouble[]> =>
+  fc.array(
+    fc.record({
+      kind: fc.constantFrom(...kinds),
+      worker: fc.integer({ min: 4, max: 6 }),
+      at: fc.integer({ min: 0, max: TROUBLE / 2 }),
+      seconds: fc.integer({ min: 1, max: TROUBLE / 2 }),
+    }),
+    { maxLength: 4 },
+  );
+
+/**
+ * Throws an Error that names the law that is broken, with a small case. 20 are tried of each unless `numRuns` says more:
+ *
+ * - `fencing`: whatever is paused, cut off or crashes, a later leader has a greater token;
+ * - `one leader`: nobody begins to act before the one before has stopped, as long as nobody is paused and clocks run well;
+ * - `progress`: long after the last fault somebody leads, and only one;
+ * - `repeatability`: the same seed, the same run.
+ *
+ * @example
+ * it('keeps the laws of election recipes', () => checkElection(bully));
+ */
+export function checkElection(recipe: ElectionRecipe, options: ConformanceOptions = {}): void {
+  const scenario = plainScenario();
+  const values = optionValues(recipe.options, options.options);
+  const run = (chosen: ParameterValues, faults: readonly Trouble[]): RunResult =>
+    // Nothing stops it.
+    runScenario(scenarioWith(scenario, recipe.name, chosen, faults), 1, { timeline: true }) as RunResult;
+  const any = troubles('crash', 'isolate', 'pause');
+  withElection(recipe, () =>
+    runConformanceTests(
+      recipe.name,
+      {
+        fencing: fc.property(values, any, (chosen, faults) => {
+          const [violation] = run(chosen, faults).violations;
+          demand(violation === undefined, `${violation?.property} is violated: ${violation?.detail}`);
+        }),
+        'one leader': fc.property(values, troubles('crash', 'isolate'), (chosen, faults) => {
+          const together = run(chosen, faults).elections?.workers.twoLeadersSeconds;
+          demand(together === 0, `two led at once, for ${together} s`);
+        }),
+        progress: fc.property(values, any, (chosen, faults) => {
+          const spans = run(chosen, faults).elections?.workers.timeline?.spans ?? [];
+          const leading = spans.filter(({ state, endSeconds }) => state === 'leads' && endSeconds === SECONDS);
+          demand(leading.length === 1, `${leading.length} lead, ${SECONDS - TROUBLE} s after the last fault`);
+        }),
+        repeatability: fc.property(values, any, (chosen, faults) => {
+          const [once, again] = [1, 2].map(() => run(chosen, faults).fingerprint);
+          demand(once === again, 'the same run went another way when it was made again');
+        }),
+      },
+      { numRuns: RUNS, ...options },
+    ),
+  );
+}
+
+function plainScenario(): Scenario {
+  const parsed = parseScenario({ name: 'laws', text: TEXT, sha256: '' });
+  demand(parsed.ok, parsed.ok ? '' : parsed.problems.map(({ message }) => message).join('; '));
+  return parsed.scenario;
+}
+
+const scenarioWith = (
+  scenario: Scenario,
+  election: string,
+  options: ParameterValues,
+  faults: readonly Trouble[],
+): Scenario => ({
+  ...scenario,
+  services: scenario.services.map((service) =>
+    service.kind === 'worker-group' ? { ...service, election, options } : service,
+  ),
+  faults: faults.map(
+    ({ kind, worker, at, seconds }, index): FaultSpec => ({
+      name: `${kind}#${index + 1}`,
+      kind,
+      targets: [`n${worker}`],
+      schedule: { type: 'at', times: [at * SECOND] },
+      length: constantSpec(seconds * SECOND),
+      parameters: {},
+    }),
+  ),
+});

@@ -1,0 +1,91 @@
+/** What holds for every kind of fault, tried on a store that runs Raft. */
+import * as fc from 'fast-check';
+import { raft } from '../../algorithms/consensus/raft/raft.ts';
+import { constantSpec } from '../../core/distributions/distribution.ts';
+import { MILLISECOND, SECOND } from '../../core/time.ts';
+import type { FaultKind } from '../../faults/fault-kind.ts';
+import { withDefaults } from '../../faults/parameter-values.ts';
+import { withFault } from '../../faults/registry.ts';
+import { faultArbitrary } from '../../hunt/arbitraries/fault-arbitrary.ts';
+import { planArbitrary } from '../../hunt/arbitraries/plan-arbitrary.ts';
+import { DEFAULT_LIMITS, type PlanLimits } from '../../hunt/arbitraries/plan-limits.ts';
+import { enforceFaultModel } from '../../hunt/enforce-fault-model.ts';
+import { runPlan } from '../../hunt/run-plan.ts';
+import { summarize } from '../../measure/summarize.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { runScenario } from '../../simulation/run-scenario.ts';
+import {
+  type ConformanceOptions,
+  type ConformanceTests,
+  demand,
+  runConformanceTests,
+} from './run-conformance-tests.ts';
+
+const DURATION = 4 * SECOND;
+/** Each case is a whole run, or two. */
+const RUNS = 20;
+
+/**
+ * Throws an Error that names the law that is broken, with a small case. 20 are tried of each unless `numRuns` says more:
+ *
+ * - `example`: a scenario may say what the kind gives as its example;
+ * - `repeatability`: the same seed, the same run;
+ * - `undoing`: once it is over, a store gets going again, and has kept every promise. Not of kinds that lose data;
+ * - `cause`: the downtime that it brings is not of unknown cause.
+ *
+ * @example
+ * it('keeps the laws of faults', () => checkFault(raidRebuild));
+ */
+export const checkFault = (kind: FaultKind, options: Omit<ConformanceOptions, 'options'> = {}): void =>
+  withFault(kind, () => runConformanceTests(kind.name, lawsOf(kind), { numRuns: RUNS, ...options }));
+
+/** `kind` is known while they are made, and while they are tried. */
+function lawsOf(kind: FaultKind): ConformanceTests {
+  const { name } = kind;
+  const limits: PlanLimits = {
+    ...{ ...DEFAULT_LIMITS, protocol: raft.name, parameters: {}, duration: DURATION },
+    ...{ latency: { min: 100, max: MILLISECOND }, fsync: { min: 100, max: MILLISECOND } },
+    ...{ faultKinds: [name], faults: 4, orders: 0, operations: 10 },
+  };
+  const space = { protocol: raft.name, options: {}, messageKinds: [], beyond: false };
+  return {
+    example: () => void scenarioWith(`faults: [${kind.example}]`),
+    repeatability: fc.property(planArbitrary(limits), (plan) => {
+      const [once, again] = [1, 2].map(() => runPlan(plan).fingerprint);
+      demand(once === again, 'the same run went another way when it was made again');
+    }),
+    undoing: fc.property(planArbitrary(limits), (plan) => {
+      const [violation] = runPlan(enforceFaultModel(plan, DURATION, space, raft)).violations;
+      demand(violation === undefined, `${violation?.property} is violated: ${violation?.detail}`);
+    }),
+    cause: fc.property(faultArbitrary(limits, 3), ({ groups, parameters }) => {
+      const schedule = { type: 'at', times: [10 * SECOND] } as const;
+      const given = withDefaults(name, kind.parameters, parameters);
+      const length = constantSpec(20 * SECOND);
+      // Whoever it strikes, somebody else might do instead.
+      const targets = kind.targets === 'nodes' ? ['all nodes'] : groups;
+      const fault = { name, kind: name, targets, schedule, length, parameters: given };
+      const { downtime } = summarize([runScenario({ ...scenarioWith(''), faults: [fault] }, 1)]);
+      const unknown = downtime.find(({ cause }) => cause === 'unknown');
+      demand(
+        unknown === undefined,
+        `${unknown?.seconds} s of downtime are of unknown cause: it has no \`degradation\``,
+      );
+    }),
+  };
+}
+
+function scenarioWith(line: string): Scenario {
+  const text = `
+name: laws
+duration: 40s
+topology: {regions: {eu: {zones: {a: {nodes: 2}, b: {nodes: 2}, c: {nodes: 1}}}}}
+services: {store: {kind: replicated-store, consensus: raft}}
+clients: {probes: {kind: probe, target: store, every: 1s, timeout: 1s}}
+${line}
+`;
+  const parsed = parseScenario({ name: 'example', text, sha256: '' });
+  demand(parsed.ok, parsed.ok ? '' : parsed.problems.map(({ message }) => message).join('; '));
+  return parsed.scenario;
+}

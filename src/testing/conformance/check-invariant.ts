@@ -1,0 +1,42 @@
+/** What holds for every invariant: it watches, and correct protocols do not break it. */
+import * as fc from 'fast-check';
+import { multiPaxos } from '../../algorithms/consensus/multi-paxos/multi-paxos.ts';
+import { raft } from '../../algorithms/consensus/raft/raft.ts';
+import { drawPlan } from '../../hunt/draw-plan.ts';
+import { runPlan } from '../../hunt/run-plan.ts';
+import type { Invariant } from '../../verify/invariant.ts';
+import { withInvariant } from '../../verify/invariants.ts';
+import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
+
+/** Each case is a whole run, or two. */
+const RUNS = 50;
+
+/**
+ * Throws an Error that names the law that is broken, with the seed of a run. 50 are tried unless `numRuns` says more:
+ *
+ * - `truth`: runs of Raft and of Multi-Paxos, with whatever trouble `fivenines hunt` draws for them, keep it;
+ * - `restraint`: a run goes the same way whether it is watched or not.
+ *
+ * @example
+ * it('keeps the laws of invariants', () => checkInvariant(realTimeOrder));
+ */
+export function checkInvariant(invariant: Invariant, options: Omit<ConformanceOptions, 'options'> = {}): void {
+  const { name } = invariant;
+  const counts = (property: string): boolean => property === name;
+  const runs = fc.tuple(fc.constantFrom(raft.name, multiPaxos.name), fc.nat(0xffff_ffff));
+  const planned = ([protocol, seed]: readonly [string, number]) =>
+    drawPlan({ protocol, options: {}, messageKinds: [], beyond: false }, seed);
+  const laws = {
+    truth: fc.property(runs, (run) => {
+      const [violation] = withInvariant(invariant, () => runPlan(planned(run), { counts }).violations);
+      demand(violation === undefined, `${run[0]} breaks it after ${violation?.atSeconds} s: ${violation?.detail}`);
+    }),
+    restraint: fc.property(runs, (run) => {
+      // Where it is broken the run ends early, which is no influence.
+      const ignored = { counts: () => false };
+      const watched = withInvariant(invariant, () => runPlan(planned(run), ignored).fingerprint);
+      demand(watched === runPlan(planned(run), ignored).fingerprint, 'a run went another way while it was watched');
+    }),
+  };
+  runConformanceTests(name, laws, { numRuns: RUNS, ...options });
+}

@@ -1,0 +1,136 @@
+/** What holds for every repair action, tried on the machines of a store that break and do not get well by themselves. */
+import * as fc from 'fast-check';
+import type { ParameterValues } from '../../core/parameters.ts';
+import { SECOND } from '../../core/time.ts';
+import type { FaultSpec } from '../../faults/fault.ts';
+import type { RepairObservation } from '../../kernel/observation.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { type RepairAction, withRepairAction } from '../../services/repair/actions.ts';
+import { buildSimulation } from '../../simulation/build-simulation.ts';
+import { optionValues } from './option-values.ts';
+import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
+
+/** Each case is a whole run, or two. */
+const RUNS = 20;
+const NODES = 4;
+const SECONDS = 1200;
+
+const TEXT = `
+name: laws
+duration: ${SECONDS}s
+topology: {nodes: ${NODES}}
+services: {store: {kind: replicated-store, consensus: raft, nodes: n1..n3, spares: n4}}
+controlPlane: swarm
+repair: {rule: {when: silent, do: restart, coolDown: 1min}}
+`;
+
+interface Trouble {
+  readonly kind: 'crash' | 'pause';
+  readonly node: number;
+  readonly at: number;
+}
+
+const troubles = fc.array(
+  fc.record({
+    kind: fc.constantFrom('crash' as const, 'pause' as const),
+    node: fc.integer({ min: 1, max: NODES }),
+    at: fc.integer({ min: 10, max: 60 }),
+  }),
+  { minLength: 1, maxLength: 2 },
+);
+
+interface Repaired {
+  readonly repairs: readonly RepairObservation[];
+  /** Machines without a fault that do not run. */
+  readonly leftOff: readonly string[];
+  readonly fingerprint: string;
+}
+
+/**
+ * Throws an Error that names the law that is broken, with a small case. 20 are tried of each unless `numRuns` says more. What takes
+ * longer than a quarter of an hour needs shorter times in `options`.
+ *
+ * - `completion`: what is begun is done some time, once;
+ * - `no harm`: a machine that nothing ails runs when all is done;
+ * - `repeatability`: the same seed, the same run.
+ *
+ * @example
+ * it('keeps the laws of repair actions', () => checkRepairAction(reimage, { options: { takes: [constantSpec(60e6)] } }));
+ */
+export function checkRepairAction(action: RepairAction, options: ConformanceOptions = {}): void {
+  const scenario = plainScenario();
+  const values = optionValues(action.options, options.options);
+  const run = (chosen: ParameterValues, faults: readonly Trouble[]) =>
+    repaired(scenarioWith(scenario, action.name, chosen, faults));
+  withRepairAction(action, () =>
+    runConformanceTests(
+      action.name,
+      {
+        completion: fc.property(values, troubles, (chosen, faults) => {
+          const underWay = new Map<string, number>();
+          for (const { change, nodes, time } of run(chosen, faults).repairs) {
+            const on = nodes.join();
+            if (change === 'begun') underWay.set(on, time);
+            else if (change === 'done') demand(underWay.delete(on), 'it was done without having begun');
+          }
+          const left = [...underWay.values()].find((time) => time < (SECONDS / 4) * SECOND);
+          demand(left === undefined, `what was begun at ${(left ?? 0) / SECOND} s is not done at ${SECONDS} s`);
+        }),
+        'no harm': fc.property(values, troubles, (chosen, faults) => {
+          const [left] = run(chosen, faults).leftOff;
+          demand(left === undefined, `${left} has no fault any more and does not run`);
+        }),
+        repeatability: fc.property(values, troubles, (chosen, faults) => {
+          const [once, again] = [1, 2].map(() => run(chosen, faults).fingerprint);
+          demand(once === again, 'the same run went another way when it was made again');
+        }),
+      },
+      { numRuns: RUNS, ...options },
+    ),
+  );
+}
+
+function repaired(scenario: Scenario): Repaired {
+  const repairs: RepairObservation[] = [];
+  const { kernel, cluster, faults, end } = buildSimulation(scenario, 1, (trace) =>
+    trace.subscribe('repair', (observation) => void repairs.push(observation)),
+  );
+  kernel.run(end);
+  const ailing = new Set(faults.active().flatMap(({ nodes }) => nodes));
+  const underWay = new Set<number>();
+  for (const { change, nodes } of repairs) {
+    for (const node of nodes)
+      if (change === 'begun') underWay.add(node);
+      else if (change === 'done') underWay.delete(node);
+  }
+  const leftOff = scenario.topology.nodes.filter(
+    ({ id }) => !cluster.isRunning(id) && !ailing.has(id) && !underWay.has(id),
+  );
+  return { repairs, leftOff: leftOff.map(({ name }) => name), fingerprint: kernel.fingerprint.toString() };
+}
+
+function plainScenario(): Scenario {
+  const parsed = parseScenario({ name: 'laws', text: TEXT, sha256: '' });
+  demand(parsed.ok, parsed.ok ? '' : parsed.problems.map(({ message }) => message).join('; '));
+  return parsed.scenario;
+}
+
+const scenarioWith = (
+  scenario: Scenario,
+  name: string,
+  options: ParameterValues,
+  faults: readonly Trouble[],
+): Scenario => ({
+  ...scenario,
+  repair: (scenario.repair ?? []).map((rule) => ({ ...rule, do: [{ name, options }] })),
+  faults: faults.map(
+    ({ kind, node, at }, index): FaultSpec => ({
+      name: `${kind}#${index + 1}`,
+      kind,
+      targets: [`n${node}`],
+      schedule: { type: 'at', times: [at * SECOND] },
+      parameters: {},
+    }),
+  ),
+});

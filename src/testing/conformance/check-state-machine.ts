@@ -1,0 +1,132 @@
+/** What holds for every state machine of a replicated store, whatever is called, repeated and restored. */
+import * as fc from 'fast-check';
+import { applyKeyValue, createKeyValueState, readKeyValue } from '../../algorithms/state-machine/key-value.ts';
+import type { KeyValueCommand, KeyValueResponse } from '../../algorithms/state-machine/key-value-command.ts';
+import type { MachineState, ReplicatedStateMachine } from '../../algorithms/state-machine/state-machine.ts';
+import { sameData } from '../../core/same-data.ts';
+import { optionValues } from './option-values.ts';
+import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
+
+const KEYS = ['a', 'b', 'c'];
+const CLIENTS = 3;
+
+interface Call extends Omit<KeyValueCommand, 'session'> {
+  readonly client: number;
+  /** The last command of the client once more, in place of this one. */
+  readonly again: boolean;
+}
+
+const value = fc.constantFrom(1, 2, 'x');
+const calls = fc.array(
+  fc.record<Call>({
+    op: fc.constantFrom('read', 'write', 'write', 'cas', 'append', 'delete'),
+    key: fc.constantFrom(...KEYS),
+    value,
+    expected: fc.option(value),
+    valueBytes: fc.nat(50),
+    client: fc.nat(CLIENTS - 1),
+    again: fc.integer({ min: 0, max: 3 }).map((n) => n === 0),
+  }),
+  { minLength: 1, maxLength: 30, size: 'max' },
+);
+
+/**
+ * Throws an Error that names the law that is broken, with a small case:
+ *
+ * - `sessions`: a command that is repeated is answered as it was at first, unless its session is over, and does nothing more;
+ * - `meaning`: a command does to the keys what its name says, one that is refused does nothing, and `carriedOut` counts;
+ * - `snapshots`: whoever is restored from one goes on as the original did, which meanwhile changed nothing in it;
+ * - `repeatability`: the same commands, the same responses.
+ *
+ * @example
+ * it('keeps the laws of state machines', () => checkStateMachine(sortedRows));
+ */
+export function checkStateMachine<State extends MachineState, Snapshot>(
+  machine: ReplicatedStateMachine<State, Snapshot>,
+  options: ConformanceOptions = {},
+): void {
+  const values = optionValues(machine.options, options.options);
+  const laws = {
+    sessions: fc.property(values, calls, (chosen, script) => {
+      const state = machine.create(chosen);
+      const answered = new Map<KeyValueCommand, KeyValueResponse>();
+      for (const command of commandsOf(script)) {
+        const before = state.carriedOut;
+        const response = machine.apply(state, command);
+        const first = answered.get(command);
+        if (first === undefined) {
+          if (response.status !== 'expired' && command.op !== 'read') answered.set(command, response);
+          continue;
+        }
+        demand(
+          state.carriedOut === before,
+          `${JSON.stringify(command)} was carried out once more when it was repeated`,
+        );
+        if (response.status !== 'expired') demandSame(command, response, first);
+      }
+    }),
+    meaning: fc.property(values, calls, (chosen, script) => {
+      const state = machine.create(chosen);
+      const model = createKeyValueState();
+      const called = new Set<KeyValueCommand>();
+      for (const command of commandsOf(script)) {
+        const before = state.carriedOut;
+        const response = machine.apply(state, command);
+        const refused = response.status === 'expired' || response.status === 'stale';
+        const { session: _, ...plain } = command;
+        if (!refused && !called.has(command)) demandSame(command, response, applyKeyValue(model, plain));
+        const counted = refused || called.has(command) || command.op === 'read' ? 0 : 1;
+        const added = state.carriedOut - before;
+        demand(added === counted, `${JSON.stringify(command)} added ${added} to carriedOut, not ${counted}`);
+        called.add(command);
+        for (const key of KEYS) {
+          const [found, expected] = [machine.read(state, key)?.value ?? null, readKeyValue(model, key)];
+          const what = `after ${JSON.stringify(command)}, ${key} holds ${JSON.stringify(found)}`;
+          demand(sameData(found, expected), `${what}, not ${JSON.stringify(expected)}`);
+        }
+      }
+    }),
+    snapshots: fc.property(values, calls, fc.nat(30), (chosen, script, at) => {
+      const commands = commandsOf(script);
+      const state = machine.create(chosen);
+      for (const command of commands.slice(0, at)) machine.apply(state, command);
+      const { data, bytes } = machine.snapshot(state);
+      demand(Number.isFinite(bytes) && bytes >= 0, `a snapshot has ${bytes} bytes`);
+      const later = commands.slice(at);
+      const original = later.map((command) => machine.apply(state, command));
+      // The second one finds what the first left, and the third what goes over a network.
+      for (const copy of [data, data, structuredClone(data)]) {
+        const restored = machine.restore(copy);
+        for (const [i, command] of later.entries()) demandSame(command, machine.apply(restored, command), original[i]);
+      }
+    }),
+    repeatability: fc.property(values, calls, (chosen, script) => {
+      const [one, other] = [machine.create(chosen), machine.create(chosen)];
+      for (const command of commandsOf(script)) {
+        demandSame(command, machine.apply(other, command), machine.apply(one, command));
+      }
+    }),
+  };
+  runConformanceTests(machine.name, laws, options);
+}
+
+/** As one session of each client numbers them. Repeated ones are the same object. */
+function commandsOf(script: readonly Call[]): readonly KeyValueCommand[] {
+  const last = new Map<number, KeyValueCommand>();
+  return script.map(({ client, again, ...call }) => {
+    const before = last.get(client);
+    if (again && before !== undefined) return before;
+    if (call.op === 'read') return { op: call.op, key: call.key };
+    const sequence = (before?.session?.sequence ?? 0) + 1;
+    const command = { ...call, session: { client, session: 0, sequence } };
+    last.set(client, command);
+    return command;
+  });
+}
+
+function demandSame(command: KeyValueCommand, response: KeyValueResponse, expected: KeyValueResponse): void {
+  const [found, wanted] = [response, expected].map((each) =>
+    JSON.stringify({ status: each.status, value: ('value' in each ? each.value : undefined) ?? null }),
+  );
+  demand(found === wanted, `${JSON.stringify(command)} was answered ${found}, not ${wanted}`);
+}

@@ -1,0 +1,145 @@
+/** The words of a directive, read one after the other; whatever does not fit is an error that says what would. */
+import type { ProcessId } from '../../algorithms/environment.ts';
+import type { Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { Micros } from '../../core/time.ts';
+import { parseDuration } from '../../core/units/parse-duration.ts';
+import { definedValues, parameterFields } from '../../scenario/decode/algorithm-shape.ts';
+import { record } from '../../scenario/decode/record.ts';
+import { createReporter } from '../../scenario/problems/reporter.ts';
+import { sourceText } from '../../scenario/problems/source-text.ts';
+import { readYaml } from '../../scenario/yaml/read-yaml.ts';
+import type { Bench, BenchReplica } from './bench.ts';
+import type { MessageInFlight } from './bench-network.ts';
+import { replicaName } from './describe.ts';
+
+/** What is wrong with a directive; its line is added by whoever runs it. */
+export class BadDirective extends Error {}
+
+export interface DirectiveArguments {
+  /** The next word, or undefined at the end. */
+  peek(): string | undefined;
+  next(what: string): string;
+  /** The rest of the line, as written. */
+  rest(what: string): string;
+  /** Whether the next word is this one; takes it if so. */
+  takes(word: string): boolean;
+  replica(replicas: readonly BenchReplica[]): BenchReplica;
+  /** Those that follow, up to the end or to a word that names none. */
+  replicas(replicas: readonly BenchReplica[]): BenchReplica[];
+  count(what: string): number;
+  duration(): Micros;
+  /** Nothing may follow. */
+  end(): void;
+}
+
+const REPLICA = /^n[1-9]\d*$/;
+
+export const isReplicaName = (word: string | undefined): boolean => word !== undefined && REPLICA.test(word);
+
+export function readArguments(text: string): DirectiveArguments {
+  let left = text.trim();
+  const words: DirectiveArguments = {
+    peek: () => /^\S+/.exec(left)?.[0],
+    next(what) {
+      const word = words.peek();
+      if (word === undefined) throw new BadDirective(`${what} is missing`);
+      left = left.slice(word.length).trimStart();
+      return word;
+    },
+    rest(what) {
+      if (left === '') throw new BadDirective(`${what} is missing`);
+      const rest = left;
+      left = '';
+      return rest;
+    },
+    takes(word) {
+      if (words.peek() !== word) return false;
+      words.next(word);
+      return true;
+    },
+    replica(replicas) {
+      return replicaNamed(words.next('a replica'), replicas);
+    },
+    replicas(replicas) {
+      const found: BenchReplica[] = [];
+      while (isReplicaName(words.peek())) found.push(words.replica(replicas));
+      return found;
+    },
+    count(what) {
+      const word = words.next(what);
+      if (!/^\d+$/.test(word)) throw new BadDirective(`${what} is a whole number, not "${word}"`);
+      return Number(word);
+    },
+    duration() {
+      const parsed = parseDuration(words.next('a duration'));
+      if (!parsed.ok) throw new BadDirective(parsed.message);
+      return parsed.value;
+    },
+    end() {
+      if (left !== '') throw new BadDirective(`nothing may follow, and "${left}" does`);
+    },
+  };
+  return words;
+}
+
+export function replicaNamed(word: string, replicas: readonly BenchReplica[]): BenchReplica {
+  const id: ProcessId = REPLICA.test(word) ? Number(word.slice(1)) - 1 : -1;
+  const found = replicas[id];
+  if (found !== undefined) return found;
+  throw new BadDirective(`there is no replica "${word}": they are n1 to n${replicas.length}`);
+}
+
+const ANY = '*';
+
+/**
+ * The messages that `deliver`, `drop` and `duplicate` are about: `n1->n2 append 2`, `n1->*`, `*`. In the order in which
+ * they were sent; they stay in flight.
+ */
+export function takeFlights({ network, replicas }: Bench, words: DirectiveArguments): readonly MessageInFlight[] {
+  const link = words.next('a link');
+  const [from, to = link === ANY ? ANY : undefined, ...more] = link.split('->');
+  if (to === undefined || more.length > 0) throw new BadDirective(`a link is written n1->n2 or n1->*, not "${link}"`);
+  const isEnd = (word: string): ((process: number) => boolean) => {
+    if (word === ANY) return () => true;
+    const { id } = replicaNamed(word, replicas);
+    return (process) => process === id;
+  };
+  const [isFrom, isTo] = [isEnd(from), isEnd(to)];
+  const word = words.peek();
+  const kind = word === undefined || /^\d+$/.test(word) ? undefined : words.next('a kind of message');
+  const count = words.peek() === undefined ? Number.POSITIVE_INFINITY : words.count('the number of messages');
+  const isKind = (name: string): boolean => kind === undefined || name === kind || name.endsWith(`/${kind}`);
+  const found = network.flights.filter(
+    (flight) => isFrom(flight.from) && isTo(flight.to) && isKind(flight.message.kind),
+  );
+  if (found.length === 0) throw new BadDirective(`no such message is in flight; in flight: ${listed(network.flights)}`);
+  return found.slice(0, count);
+}
+
+const listed = (flights: readonly MessageInFlight[]): string =>
+  flights.length === 0
+    ? 'none'
+    : flights.map(({ from, to, message }) => `${replicaName(from)}->${replicaName(to)} ${message.kind}`).join(', ');
+
+/**
+ * Options of a protocol as a script sets them: `electionTimeout=300ms..600ms preVote=false`, with the errors of scenario
+ * files. Only those that are named.
+ */
+export function readOptions(text: string, parameters: Parameters): ParameterValues {
+  const pairs = text.split(/\s+/).map((pair) => /^([^=]+)=(.+)$/.exec(pair) ?? undefined);
+  if (pairs.includes(undefined)) throw new BadDirective('options are written name=value');
+  const named = Object.fromEntries(
+    Object.entries(parameters).map(([name, parameter]) => [name, { ...parameter, default: undefined, optional: true }]),
+  );
+  const lines = pairs.map((pair) => `${pair![1]}: ${pair![2]}\n`).join('');
+  const reporter = createReporter();
+  const tree = readYaml(sourceText('options', lines), reporter);
+  const values = tree && record('options', parameterFields(named)).decode(tree, reporter);
+  const [problem] = reporter.problems;
+  if (problem !== undefined || values === undefined) {
+    const { message = 'these are no options', suggestion, expected } = problem ?? {};
+    const hint = suggestion !== undefined ? `: did you mean ${suggestion}?` : expected && `; expected ${expected}`;
+    throw new BadDirective(`${message}${hint ?? ''}`);
+  }
+  return definedValues(values);
+}

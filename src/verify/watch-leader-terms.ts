@@ -1,0 +1,20 @@
+/** The term or ballot in which each replica leads at the moment, from what it tells. */
+import type { ProcessId } from '../algorithms/environment.ts';
+import { concerns } from '../kernel/concerns.ts';
+import type { NodeId } from '../kernel/observation.ts';
+import type { Trace } from '../kernel/trace.ts';
+
+/** The answer is undefined for a replica that does not lead, or is down. */
+export function watchLeaderTerms(trace: Pick<Trace, 'subscribe'>): (process: ProcessId) => number | undefined {
+  const leading = new Map<ProcessId, { readonly node: NodeId; readonly term: number }>();
+  trace.subscribe('node', (observation) => {
+    if (observation.change === 'pause' || observation.change === 'resume') return;
+    for (const [process, { node }] of leading) if (concerns(observation, process, node)) leading.delete(process);
+  });
+  trace.subscribe('protocol', ({ process, node, event }) => {
+    if (event.type !== 'role') return;
+    if (event.role === 'leader') leading.set(process, { node, term: event.term });
+    else leading.delete(process);
+  });
+  return (process) => leading.get(process)?.term;
+}

@@ -1,0 +1,58 @@
+/** Hunts for mistakes of failure detectors: correct ones are not blamed, and what a wrong one does can be told and replayed. */
+import { afterAll, describe, expect, it } from 'vitest';
+import type { DetectionAlgorithm } from '../../src/algorithms/detection/detector.ts';
+import { fixedTimeout } from '../../src/algorithms/detection/fixed-timeout.ts';
+import { detectionAlgorithms, registerDetection } from '../../src/algorithms/detection/registry.ts';
+import { discoverMessageKinds } from '../../src/hunt/discover-message-kinds.ts';
+import { drawPlan } from '../../src/hunt/draw-plan.ts';
+import { renderFinding } from '../../src/hunt/explain/render-finding.ts';
+import type { HuntSpace } from '../../src/hunt/hunt-space.ts';
+import { runPlan } from '../../src/hunt/run-plan.ts';
+import { shrinkViolation } from '../../src/hunt/shrink/shrink-violation.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { runScenario } from '../../src/simulation/run-scenario.ts';
+
+const RUNS = 30;
+
+const spaceOf = (protocol: string): HuntSpace => {
+  const bare = { protocol, options: {}, beyond: false };
+  return { ...bare, ...discoverMessageKinds(bare) };
+};
+
+describe.each([...detectionAlgorithms.keys()])('%s', (name) => {
+  it('is not blamed for anything', () => {
+    const space = spaceOf(name);
+    expect(space.messageKinds.length).toBeGreaterThan(0);
+    for (let seed = 0; seed < RUNS; seed++) expect(runPlan(drawPlan(space, seed)).violations).toEqual([]);
+  });
+});
+
+const unforgiving: DetectionAlgorithm = {
+  ...fixedTimeout,
+  name: 'unforgiving',
+  create: (environment, options) =>
+    fixedTimeout.create(
+      { ...environment, judge: (peer, standing) => standing === 'failed' && environment.judge(peer, standing) },
+      options,
+    ),
+};
+
+// Other tests share this process.
+afterAll(() => (detectionAlgorithms as Map<string, DetectionAlgorithm>).delete(unforgiving.name));
+
+it('a detector that forgives nobody is found, made small, told and replayed', async () => {
+  registerDetection(unforgiving);
+  const space = spaceOf(unforgiving.name);
+  const plans = Array.from({ length: RUNS }, (_, seed) => drawPlan(space, seed));
+  const found = plans.find((plan) => runPlan(plan).violations.length > 0);
+  expect(found).toBeDefined();
+  const { plan } = shrinkViolation(found!, 'liveness');
+  expect(plan.faults).toHaveLength(1);
+  const { yaml, text, html } = await renderFinding({ plan, command: 'run', version: '' });
+  expect(text).toMatch(/n\d takes n\d for failed/);
+  expect(text).toMatch(/n\d still holds n\d for failed, which it reaches/);
+  expect(html).toContain('<svg class="space-time"');
+  const parsed = parseScenario({ name: '', text: yaml, sha256: '' });
+  expect(parsed.warnings).toEqual([]);
+  expect(parsed.ok && runScenario(parsed.scenario, plan.seed).violations[0]).toMatchObject({ property: 'liveness' });
+});
