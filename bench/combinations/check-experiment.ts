@@ -1,0 +1,95 @@
+/** Runs one generated scenario and checks the properties that its conditions promise. */
+import { isDeepStrictEqual } from 'node:util';
+import type { ScenarioSource } from '../../src/scenario/files/scenario-source.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { printScenario } from '../../src/scenario/print/print-scenario.ts';
+import type { Scenario } from '../../src/scenario/scenario.ts';
+import type { ConditionsName, Experiment } from './generate/experiments.ts';
+import { takeNodes } from './generate/machines.ts';
+import { changesAreHarmless, fullyAvailable, noViolation, recovers, releaseIsBlamed } from './properties/behaviour.ts';
+import { consistent, wellFormed } from './properties/consistency.ts';
+import { type Metrics, sameMetrics } from './properties/equivalence.ts';
+import { type Finding, unless } from './properties/finding.ts';
+import { type Outcome, simulate } from './simulate.ts';
+import { writeScenario } from './write-scenario.ts';
+
+export interface Verdict {
+  /** Why the scenario was refused. The command line ends with exit code 2 then. */
+  readonly refusal?: string;
+  readonly findings: readonly Finding[];
+}
+
+type Property = (outcome: Outcome, experiment: Experiment) => Finding[];
+
+/** In addition to `wellFormed`, `consistent` and `printsBack`, which always hold. */
+const PROPERTIES: Readonly<Record<ConditionsName, readonly Property[]>> = {
+  healthy: [noViolation, fullyAvailable],
+  faults: [noViolation, recovers],
+  'planned changes': [noViolation, changesAreHarmless],
+  'bad release': [noViolation, releaseIsBlamed],
+  anything: [],
+  rewritten: [noViolation, ignoresHowItIsWritten],
+  skipping: [noViolation, ignoresSkipping],
+};
+
+export function checkExperiment(experiment: Experiment): Verdict {
+  try {
+    const parsed = parseScenario(writeScenario(experiment));
+    if (!parsed.ok) return { refusal: parsed.problems[0].message, findings: [] };
+    const outcome = simulate(parsed.scenario, experiment.seed);
+    const properties = [wellFormed, consistent, printsBack, ...PROPERTIES[experiment.conditions]];
+    return { findings: properties.flatMap((property) => property(outcome, experiment)) };
+  } catch (error) {
+    const detail = (error as Error).stack?.split('\n').slice(0, 4).join('\n') ?? String(error);
+    return { findings: [{ property: 'no crash and no hang', detail }] };
+  }
+}
+
+function parse(source: ScenarioSource): Scenario {
+  const parsed = parseScenario(source);
+  if (parsed.ok) return parsed.scenario;
+  throw new Error(`a rewritten scenario is refused: ${parsed.problems[0].message}`);
+}
+
+/** Hunts and the playground print scenarios. The printer writes no recordings, so scenarios with one are left out. */
+function printsBack({ scenario }: Outcome, experiment: Experiment): Finding[] {
+  if (Object.keys(experiment.system.recordings).length > 0) return [];
+  const again = parse({ ...writeScenario(experiment), text: printScenario(scenario) });
+  const keys = Object.keys({ ...scenario, ...again }) as (keyof Scenario)[];
+  const different = keys.filter((key) => !isDeepStrictEqual(scenario[key], again[key]));
+  return unless(different.length === 0, 'a printed scenario reads back the same', () => different.join(', '));
+}
+
+const metricsBySeed =
+  (first: Outcome) =>
+  (seed: number): Metrics =>
+    (seed === first.run.seed ? first : simulate(first.scenario, seed)).metrics;
+
+/** The file in the opposite order, which renames every node, and with one more service on nodes of its own. */
+function ignoresHowItIsWritten(outcome: Outcome, experiment: Experiment): Finding[] {
+  const system = structuredClone(experiment.system);
+  const faults = JSON.stringify(system.file.faults);
+  // A bridge splits all other nodes in two, and a control plane counts all nodes: no service is unrelated to those.
+  if (!faults.includes('bridge') && system.file.repair === undefined) {
+    const nodes = takeNodes(system.machines, 1, false);
+    const entry = { kind: 'membership', nodes, detector: 'fixed-timeout' };
+    system.services.push({ name: 'unrelated', kind: entry.kind, nodes, entry, hasLeader: false });
+  }
+  const rewritten = parse(writeScenario({ ...experiment, system }, true));
+  return sameMetrics(
+    'node names, the order of the file and unrelated services change no metric',
+    [metricsBySeed(outcome), (seed) => simulate(rewritten, seed).metrics],
+    experiment.seed,
+    (name) => !name.includes('.unrelated.') && name !== 'skippedSeconds',
+  );
+}
+
+function ignoresSkipping(outcome: Outcome, { seed }: Experiment): Finding[] {
+  if (outcome.run.skippedSeconds === 0) return [];
+  return sameMetrics(
+    'skipping changes no metric',
+    [metricsBySeed(outcome), (each) => simulate(outcome.scenario, each, false).metrics],
+    seed,
+    (name) => name !== 'skippedSeconds',
+  );
+}

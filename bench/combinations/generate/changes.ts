@@ -1,0 +1,70 @@
+/** Planned changes: releases of pools, maintenance of nodes, and admin operations on stores. */
+import type { Draw, Mapping } from './draw.ts';
+import { takeNodes } from './machines.ts';
+import { frontService, type Service, type System } from './system.ts';
+
+/** One planned change or two, which may overlap. With `careless`, also those that are expected to lose requests. */
+export function addChanges(draw: Draw, system: System, careless: boolean): void {
+  draw.list(1, 2, () => {
+    const service = draw.pick(system.services);
+    const at = draw.seconds(1, 30);
+    if (service.kind === 'pool' && draw.chance(0.7)) addRelease(service, { at, ...drawRelease(draw, careless) });
+    else if (service.kind === 'replicated-store' && service.hasLeader && draw.chance(0.5)) {
+      service.entry.operations ??= [{ at, ...drawOperation(draw, system, service, careless) }];
+    } else system.file.maintenance ??= { kernel: { at, ...drawMaintenance(draw, service, careless) } };
+  });
+}
+
+/** A release of the pool in front, whose servers fail every request. */
+export function addBadRelease(draw: Draw, system: System): void {
+  const release = { at: draw.seconds(5, 30), ...drawRelease(draw, false), bad: { errors: '100%' } };
+  addRelease(frontService(system), release);
+}
+
+function addRelease({ entry }: Service, release: Mapping): void {
+  const earlier = (entry.releases ?? []) as Mapping[];
+  if (earlier.every(({ at }) => at !== release.at)) entry.releases = [...earlier, release];
+}
+
+function drawRelease(draw: Draw, careless: boolean): Mapping {
+  const steps = [
+    { share: '25%', for: '15s' },
+    { share: '50%', for: '15s' },
+  ];
+  const strategy = draw.pick([
+    'rolling',
+    { rolling: { surge: 0, unavailable: 1 } },
+    { 'blue-green': { keep: '15s' } },
+    { canary: { steps } },
+  ]);
+  if (careless && draw.chance(0.3)) return { batch: draw.pick([1, '100%']), pause: '2s' };
+  return {
+    strategy,
+    minReady: draw.maybe(0.3, () => '10s'),
+    analysis: draw.maybe(0.4, () => ({ failing: { expr: 'errors > 20%', window: '1min' } })),
+    ...draw.maybe(careless ? 0.5 : 0, () => ({ bad: { errors: '50%' }, preStop: '0s' })),
+  };
+}
+
+function drawMaintenance(draw: Draw, { nodes, entry }: Service, careless: boolean): Mapping {
+  return {
+    nodes: nodes.slice(0, draw.integer(1, 4)),
+    takes: draw.pick(['2s', '15s']),
+    grace: '5s',
+    speed: draw.maybe(0.1, () => 1.5),
+    version: draw.maybe(entry.consensus === 'raft' ? 0.3 : 0, () => 'raft-2'),
+    ...draw.maybe(careless ? 0.4 : 0, () => ({ order: 'as-listed', unavailable: '50%' })),
+  };
+}
+
+function drawOperation(draw: Draw, system: System, { nodes, entry }: Service, careless: boolean): Mapping {
+  if (entry.spares !== undefined && draw.chance(0.5))
+    return { [draw.pick(['add-voter', 'add-learner'])]: entry.spares };
+  if (draw.chance(0.5)) return { 'transfer-leadership': draw.pick(nodes) };
+  if (careless && draw.chance(0.3)) return { restart: draw.pick(nodes) };
+  const moved = draw.integer(1, 2);
+  return {
+    'run-on': [...nodes.slice(moved), ...takeNodes(system.machines, moved, false)],
+    order: draw.maybe(careless ? 0.5 : 0, () => 'remove-first'),
+  };
+}

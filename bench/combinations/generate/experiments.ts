@@ -1,0 +1,107 @@
+/**
+ * The generator of whole scenarios. An experiment is a system and the conditions under which it runs, and the conditions
+ * decide which properties must hold (see `../check-experiment.ts`).
+ */
+import fc from 'fast-check';
+import { addBadRelease, addChanges } from './changes.ts';
+import { addClients } from './clients.ts';
+import { createDraw, type Draw, type Mapping } from './draw.ts';
+import { drawAnyFaults, drawSparseFaults, drawTolerableFaults, HEALED_BY_SECONDS } from './faults.ts';
+import { addOperations } from './operations.ts';
+import { drawServices } from './services.ts';
+import type { Constraints, System } from './system.ts';
+
+/** After the last fault has healed, a system must answer every request again within this time. */
+export const RECOVERY_SECONDS = 90;
+
+export interface Experiment {
+  readonly conditions: ConditionsName;
+  readonly seed: number;
+  readonly system: System;
+}
+
+interface Conditions {
+  /** Relative frequency. Conditions that need many runs of a scenario are rarer. */
+  readonly weight: number;
+  readonly durationSeconds: number;
+  readonly constraints?: Partial<Constraints>;
+  /** The least number of pools. */
+  readonly tiers?: number;
+  disturb?(draw: Draw, system: System): void;
+}
+
+const CONDITIONS = {
+  healthy: { weight: 6, durationSeconds: 120 },
+  faults: {
+    weight: 20,
+    durationSeconds: HEALED_BY_SECONDS + RECOVERY_SECONDS + 20,
+    disturb(draw, system) {
+      if (draw.chance(0.25)) addChanges(draw, system, false);
+      system.file.faults = drawTolerableFaults(draw, system);
+    },
+  },
+  'planned changes': {
+    weight: 8,
+    durationSeconds: 240,
+    constraints: { redundant: true },
+    disturb: (draw, system) => addChanges(draw, system, false),
+  },
+  'bad release': { weight: 1, durationSeconds: 150, tiers: 1, disturb: addBadRelease },
+  anything: {
+    weight: 12,
+    durationSeconds: 120,
+    constraints: { harsh: true },
+    disturb(draw, system) {
+      if (draw.chance(0.5)) addChanges(draw, system, true);
+      system.file.faults = drawAnyFaults(draw, system);
+    },
+  },
+  rewritten: {
+    weight: 1,
+    durationSeconds: 90,
+    disturb(draw, system) {
+      if (draw.chance(0.3)) addChanges(draw, system, false);
+      system.file.faults = drawTolerableFaults(draw, system).slice(0, 2);
+    },
+  },
+  skipping: {
+    weight: 2,
+    durationSeconds: 900,
+    constraints: { skippable: true },
+    disturb(draw, system) {
+      if (draw.chance(0.25)) addChanges(draw, system, false);
+      system.file.faults = drawSparseFaults(draw, system);
+    },
+  },
+} satisfies Readonly<Record<string, Conditions>>;
+
+export type ConditionsName = keyof typeof CONDITIONS;
+export const CONDITIONS_NAMES = Object.keys(CONDITIONS) as ConditionsName[];
+
+/** All invariants. Stale reads are not linearizable by design, and a history has gaps where time is skipped. */
+function addChecks({ services, file }: System, { skippable }: Constraints): void {
+  const readsStale = services.some(({ entry }) => (entry.options as Mapping | undefined)?.readMode === 'stale');
+  file.verify = { logs: true, linearizability: !readsStale && !skippable };
+}
+
+function drawExperiment(draw: Draw, only: ConditionsName | undefined): Experiment {
+  const drawn = draw.pick(CONDITIONS_NAMES.flatMap((name) => new Array(CONDITIONS[name].weight).fill(name)));
+  const name: ConditionsName = only ?? drawn;
+  const conditions: Conditions = CONDITIONS[name];
+  const constraints = { redundant: false, skippable: false, harsh: false, ...conditions.constraints };
+  const system = drawServices(draw, constraints, conditions.tiers);
+  Object.assign(system.file, { duration: `${conditions.durationSeconds}s`, warmup: '20s' });
+  addClients(draw, system, constraints);
+  addOperations(draw, system);
+  addChecks(system, constraints);
+  conditions.disturb?.(draw, system);
+  return { conditions: name, seed: draw.integer(1, 1_000_000), system };
+}
+
+/** Whole scenarios, under all conditions or under one. `../shrink.ts` shrinks them part by part, so fast-check does not. */
+export const experiments = (only?: ConditionsName): fc.Arbitrary<Experiment> =>
+  fc.noShrink(fc.noBias(fc.gen()).map((generate) => drawExperiment(createDraw(generate), only)));
+
+/** The experiment with this number: the same in every campaign. */
+export const experimentNumber = (number: number, only?: ConditionsName): Experiment =>
+  fc.sample(experiments(only), { seed: number, numRuns: 1 })[0];

@@ -1,0 +1,80 @@
+/** Pools of servers, each of which may call the stores and the pools that were added before it. */
+import { autoscalingAlgorithms } from '../../../src/algorithms/autoscaling/registry.ts';
+import { balancingAlgorithms } from '../../../src/algorithms/balancing/registry.ts';
+import { DISCIPLINES } from '../../../src/services/pool/queues/disciplines.ts';
+import { type Draw, drawAlgorithm, type Mapping } from './draw.ts';
+import { takeNodes } from './machines.ts';
+import { type Constraints, callableServices, type Service, type System } from './system.ts';
+
+/** Options with which each autoscaler acts within a run of a few minutes. */
+const AUTOSCALER_OPTIONS: Readonly<Record<string, Mapping>> = {
+  horizontal: { requests: '1/s', downWindow: '30s' },
+  'step-scaling': { metric: 'cpu', upAfter: '15s', downAfter: '30s', warmup: '15s', downCooldown: '30s' },
+  'target-tracking': { requests: '1/s', outAfter: '15s', inAfter: '30s', outCooldown: '15s', inCooldown: '30s' },
+  scheduled: { plan: '00:00 3; 00:01 5; 00:02 2' },
+  'queue-length': { downWindow: '30s' },
+  predictive: { requests: '1/s', season: '1min', step: '15s', horizon: '15s' },
+  vertical: { minCores: 0.5 },
+};
+
+export function addPool(draw: Draw, system: System, name: string, constraints: Constraints): void {
+  const fewest = constraints.redundant ? 3 : 1;
+  const size = draw.integer(fewest, 6);
+  // A scenario in which a pool calls a sharded store must be refused.
+  const callable = callableServices(system).filter(({ entry }) => entry.shards === undefined || constraints.harsh);
+  const nodes = takeNodes(system.machines, size, draw.chance(0.25));
+  const entry = {
+    kind: 'pool',
+    nodes,
+    serviceTime: draw.pick(['5ms', { exponential: '5ms' }, { lognormal: { median: '3ms', p99: '30ms' } }]),
+    transport: draw.maybe(0.15, () => 'datagram'),
+    queue: draw.maybe(0.3, () => ({ discipline: draw.pick(Object.keys(DISCIPLINES)) })),
+    startUp: draw.maybe(0.3, () => ({ readiness: draw.seconds(1, 8), length: '10s', slowdown: 1 })),
+    hiccup: draw.maybe(0.1, () => ({ chance: '2%', time: '50ms' })),
+    weights: draw.maybe(0.15, () => nodes.map((_, i) => 1 + (i % 2))),
+    ...draw.maybe(0.1, () => ({ price: 1, requestSize: '200B', responseSize: '20kB' })),
+    dropExpired: draw.maybe(0.2, () => true),
+    calls: callable.length === 0 ? undefined : draw.list(1, 2, (i) => drawCall(draw, draw.pick(callable), i)),
+    ...drawRouting(draw),
+    ...drawCapacity(draw, nodes, fewest),
+    ...draw.maybe(constraints.harsh ? 0.4 : 0, () => drawOverload(draw)),
+  };
+  system.services.push({ name, kind: 'pool', nodes, entry, hasLeader: false });
+}
+
+const drawCall = (draw: Draw, { name, kind }: Service, index: number): Mapping => ({
+  target: name,
+  write: kind === 'pool' ? undefined : draw.chance(0.6),
+  share: draw.maybe(0.2, () => '50%'),
+  parallel: index > 0 ? draw.chance(0.5) : undefined,
+  required: draw.maybe(0.15, () => false),
+  retry: draw.maybe(0.3, () => ({ attempts: 3 })),
+  hedge: draw.maybe(kind === 'pool' ? 0.15 : 0, () => ({ after: '20ms' })),
+});
+
+const drawRouting = (draw: Draw): Mapping => ({
+  balancer: draw.maybe(0.7, () => drawAlgorithm(draw, balancingAlgorithms, { maglev: { tableSize: 1009 } })),
+  balancers: draw.maybe(0.2, () => ({ instances: 2, poll: '1s', propagation: '100ms' })),
+  healthChecks: draw.maybe(0.3, () => ({ every: '3s' })),
+  outlierEjection: draw.maybe(0.25, () => draw.pick([{ baseTime: '10s', maxShare: '50%' }, { nginx: {} }])),
+  slowStart: draw.maybe(0.15, () => ({ window: '20s' })),
+  circuitBreaker: draw.maybe(0.15, () => ({ minimum: 5 })),
+});
+
+/** An autoscaler, or a fixed number of servers that may leave nodes free. */
+function drawCapacity(draw: Draw, nodes: readonly string[], fewest: number): Mapping {
+  if (!draw.chance(0.35)) return { initial: draw.maybe(0.4, () => draw.integer(fewest, nodes.length)) };
+  return {
+    autoscaler: drawAlgorithm(draw, autoscalingAlgorithms, AUTOSCALER_OPTIONS),
+    initial: draw.maybe(0.5, () => nodes.length),
+    scaling: { min: fewest, pools: [{ name: 'on-demand', nodes, provisioning: '10s' }] },
+  };
+}
+
+const drawOverload = (draw: Draw): Mapping => ({
+  serviceTime: draw.pick(['300ms', { pareto: { min: '100ms', shape: 1.2 } }]),
+  concurrency: draw.integer(1, 2),
+  queue: { discipline: draw.pick(Object.keys(DISCIPLINES)), limit: draw.integer(0, 5) },
+  shedding: draw.maybe(0.5, () => ({ expectedWait: '200ms' })),
+  drain: draw.pick(['0s', '1s']),
+});

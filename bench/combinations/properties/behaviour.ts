@@ -1,0 +1,86 @@
+/** What a system must do under each of the conditions. */
+import { RECOVERY_SECONDS } from '../generate/experiments.ts';
+import { HEALED_BY_SECONDS } from '../generate/faults.ts';
+import { type Outcome, type Unanswered, unansweredOfUsers } from '../simulate.ts';
+import { type Finding, unless } from './finding.ts';
+
+/** The most requests that the planned changes of one run may lose, of about a thousand. */
+export const PLANNED_LOSS_MAX = 5;
+
+const describe = (requests: readonly Unanswered[]): string =>
+  `${requests.length} requests without an answer, from ${requests[0].atSeconds} s to ${requests.at(-1)?.atSeconds} s; ` +
+  `the first is of ${requests[0].client} (${requests[0].reason})`;
+
+/** Each metric whose name matches must be 0. */
+const allZero = ({ metrics }: Outcome, names: RegExp, property: string): Finding[] =>
+  [...metrics].flatMap(([name, value]) =>
+    unless(!names.test(name) || value === 0, property, () => `${name} is ${value}`),
+  );
+
+export const noViolation = ({ run }: Outcome): Finding[] =>
+  run.violations.map(({ property, atSeconds, detail }) => ({
+    property: `no violation of ${property}`,
+    detail: `at ${atSeconds} s: ${detail}`,
+  }));
+
+export const fullyAvailable = (outcome: Outcome): Finding[] => [
+  ...unless(outcome.unanswered.length === 0, 'a healthy system answers every request', () =>
+    describe(outcome.unanswered),
+  ),
+  ...allZero(outcome, /^downtime\.seconds$/, 'a healthy system has no downtime'),
+  ...allZero(outcome, /^alerts\..*perWeek$/, 'a healthy system fires no alert'),
+  ...allZero(
+    outcome,
+    /^(repair\.need(ed|less)|.*\.(lostWrites|falsePositives|leaderless|twoLeaders|taskFailures|ejections))$/,
+    'nothing goes wrong in a healthy system',
+  ),
+];
+
+export function recovers({ unanswered, run }: Outcome): Finding[] {
+  const deadline = HEALED_BY_SECONDS + RECOVERY_SECONDS;
+  const late = unanswered.filter(({ atSeconds }) => atSeconds >= deadline);
+  const leaderless = Object.entries(run.elections ?? {}).filter(
+    ([, { timeline }]) => !timeline?.spans.some(({ state, endSeconds }) => state === 'leads' && endSeconds > deadline),
+  );
+  return [
+    ...unless(late.length === 0, `a system recovers within ${RECOVERY_SECONDS} s`, () => describe(late)),
+    ...leaderless.map(([name]) => ({ property: 'a worker group gets a leader again', detail: name })),
+  ];
+}
+
+export function changesAreHarmless(outcome: Outcome): Finding[] {
+  const { unanswered, run } = outcome;
+  const open = Object.values(run.changes ?? {}).filter(({ outcome }) => outcome !== 'done' && outcome !== 'superseded');
+  return [
+    ...unless(unanswered.length <= PLANNED_LOSS_MAX, 'planned changes lose few requests', () => describe(unanswered)),
+    ...open.map(({ what, outcome, waitsFor = 'nothing' }) => ({
+      property: 'planned changes are completed',
+      detail: `${what}: ${outcome}, waits for ${waitsFor}`,
+    })),
+    ...allZero(outcome, /\.lostWrites$/, 'planned changes lose no write'),
+  ];
+}
+
+/** A bad release is the only thing that goes wrong, so every part of the report must blame it. */
+export function releaseIsBlamed(outcome: Outcome): Finding[] {
+  const { run, metrics } = outcome;
+  const unanswered = unansweredOfUsers(outcome);
+  const [release] = Object.values(run.changes ?? {});
+  const downtime = metrics.get('downtime.seconds') ?? 0;
+  const pages = run.alerts?.pages;
+  return [
+    ...unless(
+      release.lostRequests === unanswered.length && Math.abs((release.downSeconds ?? 0) - downtime) < 1e-3,
+      'a bad release costs all that was lost',
+      () =>
+        `it cost ${release.lostRequests} of ${unanswered.length} requests and ${release.downSeconds} of ${downtime} s`,
+    ),
+    ...allZero(outcome, /^downtime\.(?!bad-release)[a-z-]+\.seconds$/, 'a bad release is the cause of its downtime'),
+    ...allZero(outcome, /^availability\.requests\.unknown$/, 'an error reply counts as failed'),
+    ...unless(
+      pages?.judged === undefined || pages.judged.incidents === 0 || pages.judged.justified === pages.firings,
+      'pages for a significant incident are justified',
+      () => `${pages?.judged?.justified} of ${pages?.firings} are`,
+    ),
+  ];
+}

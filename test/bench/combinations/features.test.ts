@@ -1,0 +1,45 @@
+/** Every feature joins the generator of whole scenarios. This test names those that have not. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { Mapping } from '../../../bench/combinations/generate/draw.ts';
+import { experiments } from '../../../bench/combinations/generate/experiments.ts';
+import { writeScenario } from '../../../bench/combinations/write-scenario.ts';
+import { SERVICE_KINDS } from '../../../src/scenario/format/service-fields.ts';
+import { type FileSection, fileKeys } from '../../../src/scenario/json-schema.ts';
+import { builtInVocabulary } from '../../../src/scenario/vocabulary.ts';
+import { platforms } from '../../../src/services/control-plane/platforms.ts';
+import { repairActions } from '../../../src/services/repair/actions.ts';
+import { ARRIVAL_KINDS } from '../../../src/workload/arrival-kinds.ts';
+
+const sample = fc.sample(experiments(), { seed: 1, numRuns: 600 });
+const systems = sample.map(({ system }) => system);
+
+/** Keys that change nothing in a single run, and those that the writer of the file sets itself. */
+const NOT_DRAWN = ['description', 'expect', 'compare', 'rareEvents', 'name', 'runs', 'seed', 'topology', 'services'];
+
+const valuesOf = (key: string) => systems.flatMap(({ file }) => Object.values(file[key] ?? {}) as Mapping[]);
+const entriesOf = (kind: string) =>
+  systems.flatMap(({ services }) => services.filter((service) => service.kind === kind).map(({ entry }) => entry));
+
+const SECTIONS: [string, Mapping[]][] = [
+  ['file', systems.map(({ file }) => file)],
+  ['clients', valuesOf('clients')],
+  ['jobs', valuesOf('jobs')],
+  ['timing', valuesOf('faults')],
+  ...SERVICE_KINDS.map((kind): [string, Mapping[]] => [kind, entriesOf(kind)]),
+];
+
+describe('the generator of whole scenarios', () => {
+  it.each(SECTIONS)('draws every key of the section %s', (section, drawn) => {
+    const keys = fileKeys(section as FileSection).map(({ path }) => path.split('.')[0]);
+    const missing = keys.filter((key) => !NOT_DRAWN.includes(key) && drawn.every((entry) => entry[key] === undefined));
+    expect([...new Set(missing)]).toEqual([]);
+  });
+
+  it('draws every algorithm, fault, arrival process, platform and repair action', () => {
+    const words = new Set(sample.flatMap((experiment) => writeScenario(experiment).text.split(/[^\w-]+/)));
+    const registries = [...Object.values(builtInVocabulary), platforms, repairActions];
+    const names = [...registries.flatMap((registry) => [...registry.keys()]), ...ARRIVAL_KINDS.map(({ name }) => name)];
+    expect(names.filter((name) => !words.has(name))).toEqual([]);
+  });
+});

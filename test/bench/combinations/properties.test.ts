@@ -1,0 +1,49 @@
+/** Each property reports a system that breaks it. */
+import { describe, expect, it } from 'vitest';
+import * as behaviour from '../../../bench/combinations/properties/behaviour.ts';
+import { consistent, wellFormed } from '../../../bench/combinations/properties/consistency.ts';
+import { sameMetrics } from '../../../bench/combinations/properties/equivalence.ts';
+import { simulate } from '../../../bench/combinations/simulate.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
+
+function run(more: string, seed = 1) {
+  const text = `name: test
+duration: 3min
+topology: {nodes: 3}
+services: {db: {kind: replicated-store, replication: primary-backup}}
+clients: {probes: {kind: probe, target: db}, users: {target: db, arrivals: {poisson: 2/s}, mix: {write: 100%}}}
+${more}`;
+  const parsed = parseScenario({ name: 'test', text, sha256: '' });
+  if (!parsed.ok) throw new Error(parsed.problems[0].message);
+  return simulate(parsed.scenario, seed);
+}
+
+const failing = (findings) => findings.map(({ property }) => property);
+
+describe('the properties of whole scenarios', () => {
+  const outage = run('faults: [{crash: all nodes, at: 10s}]\nalerts: {failing: {expr: errors > 10%}}');
+
+  it('report an outage that does not end', () => {
+    expect(failing(behaviour.recovers(outage))).toEqual(['a system recovers within 90 s']);
+    expect(failing(behaviour.changesAreHarmless(outage))).toEqual(['planned changes lose few requests']);
+    expect(failing(behaviour.fullyAvailable(outage))).toEqual(
+      expect.arrayContaining(['a healthy system answers every request', 'a healthy system fires no alert']),
+    );
+  });
+
+  it('report metrics that contradict each other, and a NaN', () => {
+    expect([...consistent(outage), ...wellFormed(outage)]).toEqual([]);
+    const metrics = new Map([...outage.metrics, ['availability.requests.failed', 0.5]]);
+    expect(failing(consistent({ ...outage, metrics }))).toContain('metrics of the same events agree');
+    expect(failing(wellFormed({ ...outage, run: { ...outage.run, events: Number.NaN } }))).toEqual(['no value is NaN']);
+  });
+
+  it('tell a systematic difference from chance', () => {
+    const side = (length: string, offset: number) => (seed: number) =>
+      run(`faults: [{crash: all nodes, at: 10s, for: ${length}}]`, seed + offset).metrics;
+    const compared = (name: string) => name === 'downtime.seconds' || name.startsWith('latency.');
+    expect(sameMetrics('same', [side('20s', 0), side('20s', 100)], 1, compared)).toEqual([]);
+    const different = sameMetrics('same', [side('20s', 0), side('30s', 100)], 1, compared);
+    expect(different.map(({ detail }) => detail.split(':')[0])).toContain('downtime.seconds');
+  });
+});
