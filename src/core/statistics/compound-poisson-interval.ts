@@ -5,6 +5,7 @@
  * distribution with that mean and variance. The upper bound is the 97.5 % quantile after one more event of the largest size
  * has been added. This is the gamma interval of Fay and Feuer for weighted sums of Poisson counts; with equal sizes it is the
  * exact Poisson interval.
+ * Source: Fay and Feuer, Statistics in Medicine 16 (1997), as documented for `wspoissonTest` in the R package asht.
  */
 import { gammaQuantile } from '../maths/gamma-quantile.ts';
 import { regularizedGamma } from '../maths/regularized-gamma.ts';

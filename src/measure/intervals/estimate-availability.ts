@@ -73,7 +73,7 @@ function runsForIncidents(
 ): number | null {
   if (runs === 1 && incidents > 0 && !randomFaults) return 2;
   // Before the first incident, the rate is at most about one in as many runs, and at most that of the faults.
-  const observed = incidents > 0 ? incidents / runs : Math.min(1 / runs, survey?.strikesPerRun ?? 0);
+  const observed = incidents > 0 ? incidents / runs : Math.min(1 / runs, survey?.occurrencesPerRun ?? 0);
   const rate = Math.max(observed, survey?.outagesPerRun ?? 0);
   return rate > 0 ? INCIDENTS_WANTED / rate : null;
 }

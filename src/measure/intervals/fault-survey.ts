@@ -10,23 +10,24 @@ export interface StateExposure {
   readonly state: string;
   /** In each of the runs, in their order. Absent where repair rules decide it, so that the schedule cannot be replayed. */
   readonly visited?: readonly number[];
-  /** The mean and the variance per run, over all schedules that were drawn. */
+  /** The mean, the variance and the maximum per run, over all schedules that were drawn. */
   readonly expected: number;
   readonly variance: number;
+  readonly largest: number;
 }
 
 export interface FaultSurvey {
   /** The number of schedules drawn, each as long as a run. */
   readonly draws: number;
   /** The fault occurrences in all of the runs together, and the expected number in one run. */
-  readonly strikes: number;
-  readonly strikesPerRun: number;
+  readonly occurrences: number;
+  readonly occurrencesPerRun: number;
   /** The outages in all of the runs together, and the expected number in one run. */
   readonly outages: number;
   readonly outagesPerRun: number;
   /** The states in which the service cannot answer. */
   readonly outageStates: readonly StateExposure[];
-  /** The time outside those states in which a fault is active whose effect only the simulation can tell. One entry per fault. */
+  /** The states whose cost only the simulation can tell, such as a slow disk. Time in an outage state is not counted. */
   readonly degradedStates: readonly StateExposure[];
 }
 

@@ -70,7 +70,7 @@ function lossEvents(
   if (sum === 0) return addIncidentSizes([]);
   const lossy = losses.filter((loss) => loss > 0).length;
   const lostRequests = measure === 'time' ? Infinity : total(runs.map((run) => run.lostRequests));
-  const most = randomFaults ? Math.max(lossy, Math.min(survey?.strikes ?? Infinity, lostRequests)) : lossy;
+  const most = randomFaults ? Math.max(lossy, Math.min(survey?.occurrences ?? Infinity, lostRequests)) : lossy;
   const seen = addIncidentSizes(runs.map(({ incidents }) => incidents));
   const downtime = total(runs.map(({ availability }) => 1 - (availability.time ?? 1)));
   if (randomFaults && seen.sum > 0 && 2 * downtime >= sum) {

@@ -29,7 +29,11 @@ export interface ScheduleCorrection {
   readonly runsWanted: number;
 }
 
-const Z_975 = normalQuantile(0.975);
+/**
+ * The error of the drawn schedules is the same for every set of seeds, so it does not average out over trials. It gets a
+ * two-sided 99.9 % bound, plus room for one more schedule like the worst, as in the gamma interval.
+ */
+const Z_DRAWS = normalQuantile(0.9995);
 
 /** `losses` is the unavailability of each run. For `unnoticedShare` see `IntervalContext`. */
 export function correctBySchedule(
@@ -51,8 +55,10 @@ export function correctBySchedule(
   const weight = noticeable > loss ? loss / noticeable : 1;
   const rest = confidenceInterval(losses.map((each, run) => each - weight * inOutage[run]));
   const corrected = Math.max(0, rest.mean + weight * expected);
-  const drawError = weight * total(outageStates.map(({ variance }) => Math.sqrt(variance / draws)));
-  const half = rest.ci95[1] - rest.mean + Z_975 * drawError;
+  const drawError = total(
+    outageStates.map(({ variance, largest }) => Z_DRAWS * Math.sqrt(variance / draws) + largest / draws),
+  );
+  const half = rest.ci95[1] - rest.mean + weight * drawError;
 
   const errorOf = (state: StateExposure): number => {
     if (state.visited === undefined) return 0;

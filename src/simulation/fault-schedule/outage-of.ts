@@ -3,7 +3,7 @@ import { getOrCreate } from '../../core/get-or-create.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { FaultEffect } from './fault-effect.ts';
 import { stateNames } from './messages.ts';
-import type { PoolNeeds, ServiceNeeds, StoreNeeds } from './service-needs.ts';
+import type { PoolNeeds, ServiceNeeds, StoreNeeds, VoteQuorum } from './service-needs.ts';
 
 /** A client machine. The weights of all callers add up to 1. */
 export interface WeightedCaller {
@@ -37,6 +37,19 @@ export function outageOf(
   return worst && { state: worst.state, share };
 }
 
+/** The names of the states in which a store serves only if its leader is among the replicas that are left. */
+export function failoverRisks(effects: readonly FaultEffect[], services: readonly ServiceNeeds[]): string[] {
+  const isRunning = (node: NodeId): boolean => !effects.some(({ down }) => down.includes(node));
+  return services.flatMap((service) =>
+    service.kind === 'store' && service.failover && !isMet(service.failover, isRunning)
+      ? stateNames.noFailover(service.name)
+      : [],
+  );
+}
+
+const isMet = ({ nodes, votes, needed }: VoteQuorum, counts: (node: NodeId) => boolean): boolean =>
+  nodes.reduce((sum, node, i) => (counts(node) ? sum + votes[i] : sum), 0) >= needed;
+
 /** Sums of shares differ from 1 by rounding. */
 const ROUNDING = 1e-9;
 
@@ -50,15 +63,19 @@ function createJudge(
     !down.has(to) && (from === to || !cuts.some((cut) => cut(from, to)));
   const known = new Map<string, { outage?: Outage }>();
 
-  const ofStore = (caller: NodeId, { name, nodes, votes, needed, isSufficient }: StoreNeeds): Outage | undefined => {
-    const hasEnough = (replica: NodeId): boolean =>
-      nodes.reduce((sum, other, i) => (reaches(replica, other) ? sum + votes[i] : sum), 0) >= needed;
-    if (nodes.some((replica) => reaches(caller, replica) && hasEnough(replica))) return undefined;
-    if (nodes.some((replica) => !down.has(replica) && hasEnough(replica)))
-      return { share: 1, state: stateNames.cutOff(name) };
-    if (needed === 1 && nodes.every((replica) => down.has(replica)))
-      return { share: 1, state: stateNames.allDown(name) };
-    return { share: 1, state: (isSufficient ? stateNames.noQuorum : stateNames.tooFewReplicas)(name) };
+  const ofStore = (caller: NodeId, { name, nodes, quorums, isSufficient }: StoreNeeds): Outage | undefined => {
+    const running = nodes.filter((replica) => !down.has(replica));
+    const isServed = (entries: readonly NodeId[]) => (quorum: VoteQuorum) =>
+      // Without cut links, every running replica reaches the same others.
+      entries
+        .slice(0, cuts.length === 0 ? 1 : undefined)
+        .some((entry) => isMet(quorum, (node) => reaches(entry, node)));
+    const served = quorums.filter(isServed(running.filter((replica) => reaches(caller, replica))));
+    const share = 1 - served.length / quorums.length;
+    if (share === 0) return undefined;
+    if (quorums.every(isServed(running))) return { share, state: stateNames.cutOff(name) };
+    if (running.length === 0 && quorums[0].needed === 1) return { share, state: stateNames.allDown(name) };
+    return { share, state: (isSufficient ? stateNames.noQuorum : stateNames.tooFewReplicas)(name) };
   };
 
   const ofPool = (caller: NodeId, { name, nodes, capacities, calls }: PoolNeeds): Outage | undefined => {

@@ -10,10 +10,15 @@ import type { Target } from '../../faults/target.ts';
 import { targetVocabularyOf } from '../../faults/target-vocabulary.ts';
 import type { ServiceView } from '../../faults/world.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { createStrikeDrawer, type DrawnStrike, type NamedStreams, type StrikeSource } from './draw-strikes.ts';
+import {
+  createOccurrenceDrawer,
+  type DrawnOccurrence,
+  type NamedStreams,
+  type OccurrenceSource,
+} from './draw-occurrences.ts';
 import { effectOf, type FaultEffect, hasKnownEffect } from './fault-effect.ts';
 import { stateNames } from './messages.ts';
-import { type Outage, outageOf, type WeightedCaller } from './outage-of.ts';
+import { failoverRisks, type Outage, outageOf, type WeightedCaller } from './outage-of.ts';
 import type { ServiceNeeds } from './service-needs.ts';
 
 /** Plain data: equal inputs have equal models. */
@@ -29,7 +34,7 @@ export interface ScheduleInput {
 }
 
 export interface PlayedSchedule {
-  readonly strikes: number;
+  readonly occurrences: number;
   readonly outages: number;
   /** Microseconds by the name of the state; states that were not visited are absent. */
   readonly outageTime: ReadonlyMap<string, number>;
@@ -41,7 +46,13 @@ export interface PlayedSchedule {
 /** A set of active faults. Sets form a tree, so that each is judged once however often it occurs. */
 interface FaultSet {
   readonly with: Map<Impact, FaultSet>;
-  verdict?: { readonly outage: Outage | undefined };
+  verdict?: SetVerdict;
+}
+
+interface SetVerdict {
+  readonly outage: Outage | undefined;
+  /** The names of its degraded states. A fault counts once for each of its active occurrences. */
+  readonly degraded: readonly string[];
 }
 
 /** A fault on particular machines. */
@@ -50,7 +61,7 @@ interface Impact extends FaultEffect {
   readonly degrades: string | undefined;
 }
 
-interface ActiveStrike {
+interface ActiveOccurrence {
   readonly impact: Impact;
   readonly end: Micros;
 }
@@ -61,39 +72,30 @@ const JUDGING_WORK = 10;
 const REMEMBERED_MAX = 5;
 
 export function createScheduleModel(input: ScheduleInput): (streams: NamedStreams) => PlayedSchedule {
-  const { duration, callers, needs, topology } = input;
-  const active: ActiveStrike[] = [];
+  const { duration, topology } = input;
+  const active: ActiveOccurrence[] = [];
   const { draw, impactOf, members } = prepareFaults(input, (node) =>
     active.some(({ impact }) => impact.down.includes(node)),
   );
-  const none: FaultSet = { with: new Map() };
-  const newSet = (): FaultSet => ({ with: new Map() });
-  const effects = (): FaultEffect[] => active.map(({ impact }) => impact);
-  const judge = (): NonNullable<FaultSet['verdict']> => ({ outage: outageOf(effects(), callers, needs) });
+  const none = newSet();
 
   return (streams) => {
-    const strikes = draw(streams);
-    const played = { strikes: strikes.length, outages: 0, work: members + strikes.length };
+    const occurrences = draw(streams);
+    const played = { occurrences: occurrences.length, outages: 0, work: members + occurrences.length };
     const outageTime = new Map<string, number>();
     const degradedTime = new Map<string, number>();
     let now = 0;
     let wasOut = false;
     const stay = (time: Micros): void => {
-      let set = active.length > REMEMBERED_MAX ? newSet() : none;
-      if (set === none) for (const { impact } of active) set = getOrCreate(set.with, impact, newSet);
-      played.work += active.length - 1;
-      if (set.verdict === undefined) {
-        set.verdict = judge();
-        played.work += JUDGING_WORK + topology.nodes.length;
-      }
-      const { outage } = set.verdict;
+      const set = setOf(none, active);
+      played.work += active.length - 1 + (set.verdict === undefined ? JUDGING_WORK + topology.nodes.length : 0);
+      set.verdict ??= judge(active, input);
+      const { outage, degraded } = set.verdict;
       if (outage !== undefined) add(outageTime, outage.state, outage.share * time);
       if (outage !== undefined && !wasOut) played.outages++;
       wasOut = outage !== undefined;
       const served = 1 - (outage?.share ?? 0);
-      if (served <= 0) return;
-      for (const { impact } of active)
-        if (impact.degrades !== undefined) add(degradedTime, impact.degrades, served * time);
+      if (served > 0) for (const state of degraded) add(degradedTime, state, served * time);
     };
     const advance = (until: Micros): void => {
       while (active.length > 0) {
@@ -109,15 +111,33 @@ export function createScheduleModel(input: ScheduleInput): (streams: NamedStream
       wasOut = false;
       now = until;
     };
-    for (const strike of strikes) {
-      advance(strike.start);
-      const impact = impactOf(strike, streams);
-      const isHeld = strike.end === Infinity && active.some((each) => each.impact === impact && each.end === Infinity);
-      if (strike.end > strike.start && !isHeld) active.push({ impact, end: strike.end });
+    for (const occurrence of occurrences) {
+      advance(occurrence.start);
+      const impact = impactOf(occurrence, streams);
+      const isHeld =
+        occurrence.end === Infinity && active.some((each) => each.impact === impact && each.end === Infinity);
+      if (occurrence.end > occurrence.start && !isHeld) active.push({ impact, end: occurrence.end });
     }
     advance(duration);
     active.length = 0;
     return { ...played, outageTime, degradedTime };
+  };
+}
+
+const newSet = (): FaultSet => ({ with: new Map() });
+
+function setOf(none: FaultSet, active: readonly ActiveOccurrence[]): FaultSet {
+  if (active.length > REMEMBERED_MAX) return newSet();
+  let set = none;
+  for (const { impact } of active) set = getOrCreate(set.with, impact, newSet);
+  return set;
+}
+
+function judge(active: readonly ActiveOccurrence[], { callers, needs }: ScheduleInput): SetVerdict {
+  const impacts = active.map(({ impact }) => impact);
+  return {
+    outage: outageOf(impacts, callers, needs),
+    degraded: [...impacts.flatMap(({ degrades }) => degrades ?? []), ...failoverRisks(impacts, needs)],
   };
 }
 
@@ -132,8 +152,8 @@ const isFixed = (target: Target): boolean =>
     : !['leader', 'followers', 'share', 'random'].includes(target.type);
 
 interface PreparedSchedule {
-  readonly draw: (streams: NamedStreams) => DrawnStrike[];
-  readonly impactOf: (strike: DrawnStrike, streams: NamedStreams) => Impact;
+  readonly draw: (streams: NamedStreams) => DrawnOccurrence[];
+  readonly impactOf: (occurrence: DrawnOccurrence, streams: NamedStreams) => Impact;
   /** The number of schedules that a run draws. */
   readonly members: number;
 }
@@ -154,11 +174,12 @@ function prepareFaults(input: ScheduleInput, isDown: (node: NodeId) => boolean):
   const isComplete = callers.every(({ target }) =>
     needs.some((service) => service.name === target && service.kind === 'store' && service.isSufficient),
   );
-  const fixed = new Map<StrikeSource, Impact>();
+  const fixed = new Map<OccurrenceSource, Impact>();
   const byMachines = new Map<string, Impact>();
-  const struckBy = ({ targets }: StrikeSource): readonly NodeId[] => resolveGroups(targets, surroundings, () => 0)[0];
+  const machinesOf = ({ targets }: OccurrenceSource): readonly NodeId[] =>
+    resolveGroups(targets, surroundings, () => 0)[0];
   return {
-    draw: createStrikeDrawer(faults, { ...input, struckBy }),
+    draw: createOccurrenceDrawer(faults, { ...input, machinesOf }),
     members: faults.reduce((sum, { members }) => sum + members.length, 0),
     impactOf({ source }, streams) {
       const known = fixed.get(source);

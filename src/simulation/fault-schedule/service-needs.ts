@@ -1,6 +1,5 @@
 /** What each service needs in order to answer, as plain data. These are necessary conditions: a service may fail although they hold. */
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
-import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
@@ -10,15 +9,23 @@ import { votesByNode } from '../../services/replicated-store.ts';
 import type { ReplicatedStoreSpec } from '../../services/service.ts';
 import { needsOf } from '../../services/store-needs.ts';
 
+/** `needed` of the votes of these machines must be running and connected. */
+export interface VoteQuorum {
+  readonly nodes: readonly NodeId[];
+  readonly votes: readonly number[];
+  readonly needed: number;
+}
+
 export interface StoreNeeds {
   readonly kind: 'store';
   readonly name: string;
-  /** Every machine that hosts a replica, and the votes of each. */
+  /** Every machine that hosts a replica. */
   readonly nodes: readonly NodeId[];
-  readonly votes: readonly number[];
-  /** The votes that must be running and connected. */
-  readonly needed: number;
-  /** Whether that is enough as well, apart from failovers. */
+  /** One for each equal part of the key space. */
+  readonly quorums: readonly VoteQuorum[];
+  /** What replacing a leader needs, if that is more than serving does. */
+  readonly failover?: VoteQuorum;
+  /** Whether the quorums are enough as well, apart from the time that failovers take. */
   readonly isSufficient: boolean;
 }
 
@@ -34,12 +41,20 @@ export interface PoolNeeds {
 
 export type ServiceNeeds = StoreNeeds | PoolNeeds;
 
-/** Clients call only stores and pools. */
-export const serviceNeeds = (scenario: Scenario): ServiceNeeds[] =>
-  scenario.services.flatMap((service): ServiceNeeds[] => {
-    if (service.kind === 'replicated-store') return [storeNeeds(service, scenario)];
-    return service.kind === 'pool' ? [poolNeeds(service, scenario)] : [];
-  });
+/** The services that clients depend on, directly or through pools. Only stores and pools can be called. */
+export function serviceNeeds(scenario: Scenario): ServiceNeeds[] {
+  const called = new Set(scenario.clients.map(({ target }) => target));
+  const needs: ServiceNeeds[] = [];
+  for (const name of called) {
+    const service = scenario.services.find((each) => each.name === name);
+    if (service?.kind === 'replicated-store') needs.push(storeNeeds(service, scenario));
+    if (service?.kind !== 'pool') continue;
+    const pool = poolNeeds(service, scenario);
+    needs.push(pool);
+    for (const { target } of pool.calls) called.add(target);
+  }
+  return needs;
+}
 
 export const replicaNodes = ({ voters, learners, spares, reserves = [] }: ReplicatedStoreSpec): NodeId[] => [
   ...voters,
@@ -48,23 +63,31 @@ export const replicaNodes = ({ voters, learners, spares, reserves = [] }: Replic
   ...reserves,
 ];
 
-export function storeNeeds(spec: ReplicatedStoreSpec, { topology }: Scenario): StoreNeeds {
+const oneVoteEach = (nodes: readonly NodeId[], needed: number): VoteQuorum => ({
+  nodes,
+  votes: nodes.map(() => 1),
+  needed,
+});
+
+function storeNeeds(spec: ReplicatedStoreSpec, { topology }: Scenario): StoreNeeds {
   const { name, voters, options, operations } = spec;
   const nodes = replicaNodes(spec);
-  const store = { kind: 'store', name, nodes, votes: nodes.map(() => 1), isSufficient: false } as const;
-  if (replicationSchemes.has(spec.consensus)) {
-    const { writeQuorums, membersNeeded } = needsOf(spec, topology.nodes);
-    return { ...store, needed: writeQuorums?.[0].count ?? membersNeeded?.(voters.length).toServe ?? 1 };
+  const store = { kind: 'store', name, nodes, isSufficient: false } as const;
+  if (operations.some(({ type }) => !KEEPS_VOTERS.has(type))) return { ...store, quorums: [oneVoteEach(nodes, 1)] };
+  const { writeQuorums, membersNeeded } = needsOf(spec, topology.nodes);
+  if (writeQuorums !== undefined)
+    return { ...store, quorums: writeQuorums.map(({ among, count }) => oneVoteEach(among, count)) };
+  if (membersNeeded !== undefined) {
+    const { toServe, toFailOver } = membersNeeded(voters.length);
+    const failover = toFailOver > toServe ? oneVoteEach(voters, toFailOver) : undefined;
+    return { ...store, quorums: [oneVoteEach(voters, toServe)], failover };
   }
-  const changesVoters = operations.some(({ type }) => !KEEPS_VOTERS.has(type));
-  if (changesVoters) return { ...store, needed: 1 };
-  const votesOf = votesByNode(spec) ?? (() => 1);
-  const votes = nodes.map((node) => (voters.includes(node) ? votesOf(node) : 0));
+  const votes = voters.map(votesByNode(spec) ?? (() => 1));
   const all = votes.reduce((sum, each) => sum + each, 0);
-  const majority = Math.floor(all / 2) + 1;
-  const needed = consensusProtocols.get(spec.consensus)?.slotRule?.(options).quorum(all) ?? majority;
-  // With a smaller quorum for writes, an election needs a larger one.
-  return { ...store, votes, needed, isSufficient: needed >= majority };
+  const needed = consensusProtocols.get(spec.consensus)?.slotRule?.(options).quorum(all) ?? Math.floor(all / 2) + 1;
+  // The quorum of an election must intersect every quorum of a write.
+  const failover = all - needed + 1 > needed ? { nodes: voters, votes, needed: all - needed + 1 } : undefined;
+  return { ...store, quorums: [{ nodes: voters, votes, needed }], failover, isSufficient: true };
 }
 
 const KEEPS_VOTERS: ReadonlySet<string> = new Set(['transfer-leadership', 'restart', 'finalize', 'add-learner']);

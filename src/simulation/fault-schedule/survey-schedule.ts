@@ -17,11 +17,14 @@ const DRAWS_PER_RUN = 10;
 interface Sums {
   sum: number;
   squares: number;
+  largest: number;
 }
+
+const noSums = (): Sums => ({ sum: 0, squares: 0, largest: 0 });
 
 interface DrawnSchedules {
   draws: number;
-  strikes: number;
+  occurrences: number;
   outages: number;
   readonly outageTime: Map<string, Sums>;
   readonly degradedTime: Map<string, Sums>;
@@ -48,10 +51,11 @@ export function createSurveyor(input: ScheduleInput): ScheduleSurveyor {
     const statesOf = (kind: 'outageTime' | 'degradedTime'): StateExposure[] => {
       const names = new Set([...drawn[kind].keys(), ...replayed.flatMap((run) => [...run[kind].keys()])]);
       return [...names].map((state) => {
-        const { sum, squares } = drawn[kind].get(state) ?? { sum: 0, squares: 0 };
+        const { sum, squares, largest } = drawn[kind].get(state) ?? noSums();
         return {
           state,
           visited: repairTime === undefined ? replayed.map((run) => (run[kind].get(state) ?? 0) / duration) : undefined,
+          largest: largest / duration,
           expected: sum / draws / duration,
           variance: Math.max(0, squares - (sum * sum) / draws) / (draws - 1) / (duration * duration),
         };
@@ -59,8 +63,8 @@ export function createSurveyor(input: ScheduleInput): ScheduleSurveyor {
     };
     const survey = {
       draws,
-      strikes: replayed.reduce((sum, { strikes }) => sum + strikes, 0),
-      strikesPerRun: drawn.strikes / draws,
+      occurrences: replayed.reduce((sum, { occurrences }) => sum + occurrences, 0),
+      occurrencesPerRun: drawn.occurrences / draws,
       outages: replayed.reduce((sum, { outages }) => sum + outages, 0),
       outagesPerRun: drawn.outages / draws,
       outageStates: statesOf('outageTime'),
@@ -74,11 +78,17 @@ export function createSurveyor(input: ScheduleInput): ScheduleSurveyor {
 function drawSchedules(play: ReturnType<typeof createScheduleModel>, work: number, drawsMin: number): DrawnSchedules {
   const random = randomStream(0, 'fault-schedule/survey');
   const streams = () => random;
-  const drawn: DrawnSchedules = { draws: 0, strikes: 0, outages: 0, outageTime: new Map(), degradedTime: new Map() };
+  const drawn: DrawnSchedules = {
+    draws: 0,
+    occurrences: 0,
+    outages: 0,
+    outageTime: new Map(),
+    degradedTime: new Map(),
+  };
   for (let done = 0; done < work || drawn.draws < drawsMin; drawn.draws++) {
     const played = play(streams);
     done += 1 + played.work;
-    drawn.strikes += played.strikes;
+    drawn.occurrences += played.occurrences;
     drawn.outages += played.outages;
     addTimes(drawn.outageTime, played.outageTime);
     addTimes(drawn.degradedTime, played.degradedTime);
@@ -89,8 +99,9 @@ function drawSchedules(play: ReturnType<typeof createScheduleModel>, work: numbe
 function addTimes(into: Map<string, Sums>, times: PlayedSchedule['outageTime']): void {
   if (times.size === 0) return;
   for (const [state, time] of times) {
-    const sums = getOrCreate(into, state, () => ({ sum: 0, squares: 0 }));
+    const sums = getOrCreate(into, state, noSums);
     sums.sum += time;
     sums.squares += time * time;
+    sums.largest = Math.max(sums.largest, time);
   }
 }

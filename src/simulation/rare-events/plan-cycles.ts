@@ -42,7 +42,8 @@ export function planCycles(scenario: Scenario, { summary, runs }: Result): Cycle
       : sum;
   }, 0);
   const eventsPerRun = runs.reduce((sum, { events }) => sum + events, 0) / runs.length;
-  const eventsPerCycle = eventsPerRun / survey.strikesPerRun + EVENTS_PER_FAILED_REQUEST * requestsPerRun * outageShare;
+  const eventsPerCycle =
+    eventsPerRun / survey.occurrencesPerRun + EVENTS_PER_FAILED_REQUEST * requestsPerRun * outageShare;
   const cycles = Math.min(CYCLES.max, EVENTS_MAX / eventsPerCycle);
   if (outageShare > OUTAGE_SHARE_MAX || !(cycles >= CYCLES.min)) return undefined;
   return {

@@ -15,7 +15,7 @@ import type { Target } from '../../faults/target.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 
 /** One member of a fault, with a schedule of its own. */
-export interface StrikeSource {
+export interface OccurrenceSource {
   /** The position of the fault in the scenario. */
   readonly fault: number;
   readonly targets: readonly Target[];
@@ -23,61 +23,61 @@ export interface StrikeSource {
   readonly path: string;
 }
 
-export interface DrawnStrike {
-  readonly source: StrikeSource;
+export interface DrawnOccurrence {
+  readonly source: OccurrenceSource;
   readonly start: Micros;
   /** Infinity if it does not end. */
   end: Micros;
 }
 
-export interface StrikeSettings {
+export interface OccurrenceSettings {
   readonly topology: Topology;
   readonly duration: Micros;
   /** Stands in for the length of faults that repair rules end. Absent: such faults do not end. */
   readonly repairTime?: DistributionSpec;
   /** The machines that a burst starts from. */
-  readonly struckBy: (source: StrikeSource) => readonly NodeId[];
+  readonly machinesOf: (source: OccurrenceSource) => readonly NodeId[];
 }
 
 export type NamedStreams = (name: string) => RandomStream;
 
 /** Returns a function that draws the occurrences of all faults in one run, ordered by their start. */
-export function createStrikeDrawer(
+export function createOccurrenceDrawer(
   faults: readonly PreparedFault[],
-  settings: StrikeSettings,
-): (streams: NamedStreams) => DrawnStrike[] {
+  settings: OccurrenceSettings,
+): (streams: NamedStreams) => DrawnOccurrence[] {
   const drawers = faults.map((fault, index) => createFaultDrawer(fault, index, settings));
   const heals = faults.map(({ kind, parameters }) => kind.subject && String(parameters[kind.subject]));
   const isHealed = heals.some((name) => name !== undefined);
   return (streams) => {
-    const strikes: DrawnStrike[] = [];
-    for (const draw of drawers) draw(streams, strikes);
-    if (strikes.length > 1) strikes.sort(byStart);
-    if (!isHealed) return strikes;
-    let open: DrawnStrike[] = [];
-    for (const strike of strikes) {
-      const healed = heals[strike.source.fault];
-      if (healed === undefined) open.push(strike);
+    const occurrences: DrawnOccurrence[] = [];
+    for (const draw of drawers) draw(streams, occurrences);
+    if (occurrences.length > 1) occurrences.sort(byStart);
+    if (!isHealed) return occurrences;
+    let open: DrawnOccurrence[] = [];
+    for (const occurrence of occurrences) {
+      const healed = heals[occurrence.source.fault];
+      if (healed === undefined) open.push(occurrence);
       else {
         for (const each of open) {
           const isMeant = healed === 'all' || healed === faults[each.source.fault].spec.name;
-          if (isMeant) each.end = Math.min(each.end, strike.start);
+          if (isMeant) each.end = Math.min(each.end, occurrence.start);
         }
-        open = open.filter(({ end }) => end > strike.start);
+        open = open.filter(({ end }) => end > occurrence.start);
       }
     }
-    return strikes;
+    return occurrences;
   };
 }
 
-const byStart = (a: DrawnStrike, b: DrawnStrike): number => a.start - b.start;
+const byStart = (a: DrawnOccurrence, b: DrawnOccurrence): number => a.start - b.start;
 
 const sample = (distribution: Distribution, random: RandomStream, min: Micros): Micros =>
   Math.max(min, Math.round(distribution.sample(random)));
 
-type FaultDrawer = (streams: NamedStreams, into: DrawnStrike[]) => void;
+type FaultDrawer = (streams: NamedStreams, into: DrawnOccurrence[]) => void;
 
-function createFaultDrawer(fault: PreparedFault, index: number, settings: StrikeSettings): FaultDrawer {
+function createFaultDrawer(fault: PreparedFault, index: number, settings: OccurrenceSettings): FaultDrawer {
   const { spec, kind, parameters, members } = fault;
   const { schedule, limit = Infinity } = spec;
   const earliest = spec.from ?? 0;
@@ -90,17 +90,17 @@ function createFaultDrawer(fault: PreparedFault, index: number, settings: Strike
   const gaps =
     schedule.type === 'at' ? undefined : createDistribution(schedule.type === 'mtbf' ? schedule.mtbf : schedule.gap);
   const times = schedule.type === 'at' ? schedule.times.filter((time) => time >= earliest && time <= latest) : [];
-  const sources = members.map(({ name, targets }): StrikeSource => {
+  const sources = members.map(({ name, targets }): OccurrenceSource => {
     return { fault: index, targets, path: name === '' ? `faults/${spec.name}` : `faults/${spec.name}/${name}` };
   });
-  const strike = (source: StrikeSource, start: Micros, length: Micros): DrawnStrike => {
+  const occurrence = (source: OccurrenceSource, start: Micros, length: Micros): DrawnOccurrence => {
     return { source, start, end: kind.lasting ? start + length : start };
   };
   const burst = kind.targets === 'nodes' ? spec.burst : undefined;
-  const takenAlong = new Map<StrikeSource, StrikeSource[]>();
-  const neighboursOf = (source: StrikeSource, within: NonNullable<typeof burst>['within']): StrikeSource[] =>
+  const takenAlong = new Map<OccurrenceSource, OccurrenceSource[]>();
+  const neighboursOf = (source: OccurrenceSource, within: NonNullable<typeof burst>['within']): OccurrenceSource[] =>
     getOrCreate(takenAlong, source, () =>
-      neighbours(settings.topology, settings.struckBy(source), within).map(({ name }): StrikeSource => {
+      neighbours(settings.topology, settings.machinesOf(source), within).map(({ name }): OccurrenceSource => {
         return { fault: index, targets: [{ type: 'node', name }], path: `${source.path}/burst/${name}` };
       }),
     );
@@ -109,11 +109,11 @@ function createFaultDrawer(fault: PreparedFault, index: number, settings: Strike
     const first = into.length;
     for (const source of sources) {
       const random = streams(source.path);
-      for (const time of times) into.push(strike(source, time, drawLength(random)));
+      for (const time of times) into.push(occurrence(source, time, drawLength(random)));
       if (gaps === undefined) continue;
       for (let time = earliest + sample(gaps, random, 1), count = 0; time <= latest && count < limit; count++) {
         const length = drawLength(random);
-        into.push(strike(source, time, length));
+        into.push(occurrence(source, time, length));
         time += (schedule.type === 'mtbf' ? length : 0) + sample(gaps, random, 1);
       }
     }
@@ -127,7 +127,7 @@ function createFaultDrawer(fault: PreparedFault, index: number, settings: Strike
         const taken = random() < burst.share;
         const time = start + Math.round(random() * burst.spread);
         const length = drawLength(random);
-        if (taken && time <= latest) into.push(strike(neighbour, time, length));
+        if (taken && time <= latest) into.push(occurrence(neighbour, time, length));
       }
     }
   };
