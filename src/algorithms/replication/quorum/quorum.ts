@@ -10,6 +10,7 @@ import type { ParameterValues } from '../../../core/parameters.ts';
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { ConsensusStatus } from '../../consensus/consensus.ts';
 import type { Environment, Message, ProcessId } from '../../environment.ts';
+import { firstId } from '../../incarnation.ts';
 import type {
   Clients,
   Dispute,
@@ -31,8 +32,6 @@ import { contentOf, reconcile, standTheSame } from './versions.ts';
 
 /** Longer than it takes to notice that a replica is back, and to hand on what was kept for it. */
 const HANDED_ON = 3 * SECOND;
-/** Tokens begin anywhere below, so that an answer to an earlier life of the process is not taken for one to this. */
-const TOKENS_MAX = 1e15;
 const TIMER = { requests: 1, handoff: 2, antiEntropy: 3, tombstones: 4 } as const;
 
 export const quorum: ReplicationScheme = {
@@ -164,7 +163,7 @@ function createQuorumReplica(
         environment.halt('its log is damaged');
         return;
       }
-      state.token = Math.floor(environment.random() * TOKENS_MAX);
+      state.token = firstId(environment);
       copies.recover(records);
       handoff.tick();
       environment.setTimer(TIMER.tombstones, sweepInterval);
