@@ -15,7 +15,14 @@ export interface Membership {
 
 export type ProtocolEvent =
   /** `term` stands for the ballot or view in other protocols. `leader` is who this process believes in, if known. */
-  | { readonly type: 'role'; readonly role: Role; readonly term: number; readonly leader?: ProcessId }
+  | {
+      readonly type: 'role';
+      readonly role: Role;
+      readonly term: number;
+      readonly leader?: ProcessId;
+      /** The leader has stepped down because it could not renew its lease with the configuration service. */
+      readonly demoted?: true;
+    }
   /** The failure detector of this process gave up on the leader (an election timeout, a lost quorum). */
   | {
       readonly type: 'suspect';

@@ -16,7 +16,8 @@ export function runMetrics(run: RunResult): Record<string, number> {
   const metrics: Record<string, number> = {};
   for (const [name, value] of all) {
     if (!Number.isFinite(value) || isLeftOut(name)) continue;
-    if (name.startsWith('failover.') && name !== 'failover.count' && run.failovers.length === 0) continue;
+    if (name.startsWith('failover.') && !name.endsWith('.count') && all.get(name.replace(/[^.]+$/, 'count')) === 0)
+      continue;
     metrics[name] = value;
   }
   return metrics;

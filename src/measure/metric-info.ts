@@ -22,7 +22,7 @@ const MEANINGS: readonly (readonly [pattern: RegExp, meaning: MetricMeaning])[] 
   [/^(availability|windowedUserUptime)\./, means('share', 'higher')],
   [/^rareEvents\..*unavailability/, means('share', 'lower')],
   [/^rareEvents\..*incidentsPerYear$/, means('number', 'lower')],
-  [/^failover\.count$/, means('count', 'lower')],
+  [/^failover\.(.*\.)?count$/, means('count', 'lower')],
   [/^latency\..*\.count$/, means('count', 'higher')],
   [/^latency\..*\.unanswered$/, means('count', 'lower')],
   [/^(failover|latency)\./, means('seconds', 'lower')],

@@ -6,7 +6,7 @@
  * |---|---|
  * | `availability.time`, `.requests`, `.userUptime` | the mean; further `.mean`, `.ci95.lo`, `.ci95.hi`, `.nines` (Infinity without downtime), `.downtimeSecondsPerYear`; requests also `.attempted`, `.ok`, `.failed`, `.unknown` |
  * | `windowedUserUptime.<seconds>` | MCR of that window |
- * | `failover.<quantile>`, `latency.<client>.<operation>.<quantile>` | `count`, `mean`, `p50`, `p90`, `p99`, `p999`, `max`; of latencies also `unanswered`, the requests that are missing from them |
+ * | `failover.<quantile>`, `failover.<store>.<quantile>`, `latency.<client>.<operation>.<quantile>` | `count`, `mean`, `p50`, `p90`, `p99`, `p999`, `max`; of latencies also `unanswered`, the requests that are missing from them |
  * | `load.<service>.<measure>` | `mean`, `stddev`, `cv`, `peakToMean`, `jain`, `gini` |
  * | `pools.<service>.<figure>` | see `pools/pool-metrics.ts`; means over runs |
  * | `batches.<service>.<figure>` | see `batches/batch-metrics.ts`; means over runs |
@@ -57,6 +57,8 @@ export function metricsOf(summary: Summary): ReadonlyMap<string, number> {
     metrics.set(`windowedUserUptime.${windowSeconds}`, mcr);
   }
   addAll(metrics, 'failover', { ...summary.failover });
+  for (const [store, times] of Object.entries(summary.failoverByStore ?? {}))
+    addAll(metrics, `failover.${store}`, { ...times });
   for (const [client, operations] of Object.entries(summary.latency)) {
     for (const [operation, quantiles] of Object.entries(operations)) {
       addLatency(metrics, `latency.${client}.${operation}`, quantiles);

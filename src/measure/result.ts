@@ -704,7 +704,9 @@ export interface Summary {
     readonly share: number;
   }[];
   readonly incidents: number;
+  /** Of all stores together, and of each. */
   readonly failover: Quantiles;
+  readonly failoverByStore?: Readonly<Record<string, Quantiles>>;
   readonly latency: Readonly<Record<string, Readonly<Record<string, Quantiles>>>>;
   readonly load: Readonly<Record<string, LoadSummary>>;
   /** Why requests had no answer: adds up to those that failed and those of unknown outcome. In all, and by service. */

@@ -11,6 +11,7 @@
  *   Servers of a pool are compared by what they served per time that they were on.
  * - pools and batch clusters: see `pools/summarize-pool.ts` and `batches/summarize-batch.ts`.
  */
+
 import { getOrCreate } from '../core/get-or-create.ts';
 import { createHistogram, type Histogram } from '../core/statistics/histogram.ts';
 import { loadBalance, lorenzCurve } from '../core/statistics/load-balance.ts';
@@ -19,6 +20,7 @@ import { summarizeBatch } from './batches/summarize-batch.ts';
 import { summarizeChanges } from './changes/change-metrics.ts';
 import { summarizeDetection } from './detection/detection-metrics.ts';
 import { summarizeElection } from './elections/election-metrics.ts';
+import { failoverByStore } from './failover.ts';
 import { estimateAvailability } from './intervals/estimate-availability.ts';
 import { type IntervalContext, NO_SCENARIO } from './intervals/fault-survey.ts';
 import { AVAILABILITY_MEASURES, runLosses } from './intervals/run-losses.ts';
@@ -41,6 +43,7 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
     downtime: downtimeByCause(runs),
     incidents: total(runs.map((run) => run.incidents.length)),
     failover: quantilesOf(failovers),
+    ...(runs.some((run) => run.stores !== undefined) ? { failoverByStore: failoverByStore(runs) } : {}),
     latency: latencyByClient(runs),
     load: loadByService(runs),
     errors: sumByName(runs.map((run) => run.errors)),

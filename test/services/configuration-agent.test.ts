@@ -1,5 +1,9 @@
 /** A store whose configuration is kept by another store of the scenario. */
 import { describe, expect, it } from 'vitest';
+import { runMetrics } from '../../src/compare/run-metrics.ts';
+import { failoverRows } from '../../src/measure/failover.ts';
+import { metricsOf } from '../../src/measure/metrics.ts';
+import { summarize } from '../../src/measure/summarize.ts';
 import { downSeconds, runText } from './run-text.ts';
 
 const scenario = (store: string, keeper: string, faults: string, rest = ''): string => `duration: 100s
@@ -59,4 +63,44 @@ faults: [{partition: [n3, n1 and n2], at: 10s, for: 15s}]
 verify: {linearizability: true}`);
   expect(violations).toEqual([]);
   expect(histories?.find(({ service }) => service === 'db')?.verdict).toBe('linearizable');
+});
+
+describe('while the keeper is down for 40 s', () => {
+  const run = (store: string) =>
+    runText(scenario(`${store}, configuration: keeper`, 'raft', '{crash: nodes of keeper, at: 20s, for: 40s}'));
+
+  it('a primary in failsafe mode goes on, and the failover is reported for the keeper alone', () => {
+    const result = run('replication: primary-backup');
+    expect(downSeconds(result)).toBe(0);
+    const summary = summarize([result]);
+    const metrics = metricsOf(summary);
+    expect([metrics.get('failover.db.count'), metrics.get('failover.keeper.count')]).toEqual([0, 1]);
+    expect(metrics.get('failover.keeper.max')).toBeGreaterThan(40);
+    expect(failoverRows(summary).map(([name]) => name)).toEqual(['keeper failover']);
+    expect(Object.keys(runMetrics(result)).filter((name) => name.startsWith('failover.db'))).toEqual([
+      'failover.db.count',
+    ]);
+  });
+
+  it.each(['replication: primary-backup, options: {failsafeMode: false}', 'replication: chain'])(
+    'writes fail from the end of the lease until the keeper is back: %s',
+    (store) => {
+      const result = run(store);
+      expect(result.violations).toEqual([]);
+      // The lease lasts 4.5 s. The keeper needs an election, and the next renewal may be a heartbeat away.
+      expect(downSeconds(result)).toBeGreaterThanOrEqual(40 - 4.5 - 1);
+      expect(downSeconds(result)).toBeLessThanOrEqual(40 + 2 + 2);
+      expect(result.failovers.map(({ service }) => service)).toEqual(['keeper']);
+    },
+  );
+});
+
+it('counts the failovers of shards for their store, in a metric that expectations can name', () => {
+  const result = runText(`duration: 20s
+topology: {nodes: 3}
+services: {db: {kind: replicated-store, consensus: raft, shards: 4}}
+faults: [{crash: leader of db, at: 5s, for: 10s}]
+expect: [failover.db.p99 < 5s]`);
+  expect(result.failovers.length).toBeGreaterThan(1);
+  expect(metricsOf(summarize([result])).get('failover.db.count')).toBe(result.failovers.length);
 });

@@ -1,4 +1,5 @@
 /** Distribution of the time from losing a leader to having the next one. */
+import { failoverRows } from '../../measure/failover.ts';
 import { type ChartMaker, ROWS, type Row } from '../chart.ts';
 import { CATEGORY_COLOURS, INK } from '../theme.ts';
 import { timeUnitFor, WIDTH } from './layout.ts';
@@ -29,6 +30,7 @@ export const failoverChart: ChartMaker = (result, runs) => {
     const value = result.summary.failover[name];
     rows.push({ kind: 'quantile', seconds: value, value: value / unit.seconds, share, label: name });
   }
+  const ofStores = failoverRows(result.summary).length > 1 ? ' of all stores' : '';
   const x = {
     field: 'value',
     type: 'quantitative' as const,
@@ -46,7 +48,7 @@ export const failoverChart: ChartMaker = (result, runs) => {
   return {
     name: 'failover',
     title: 'Failover',
-    caption: `Of ${seconds.length} failovers in all runs, the share that had a new leader within the time on the axis; dots mark the median, the 90th and the 99th percentile.`,
+    caption: `Of ${seconds.length} failovers${ofStores} in all runs, the share that had a new leader within the time on the axis; dots mark the median, the 90th and the 99th percentile.`,
     columns: ['kind', 'seconds', 'share', 'label', 'value'],
     rows,
     spec: {

@@ -1,5 +1,7 @@
 /** The tables of the page: each a function from the result to HTML, undefined when there is nothing to tell. */
+
 import { formatShare } from '../../core/units/format-quantity.ts';
+import { failoverRows } from '../../measure/failover.ts';
 import { AVAILABILITY_DEFINITIONS } from '../../measure/metric-info.ts';
 import type { Quantiles, Result, RunResult, ScenarioText } from '../../measure/result.ts';
 import { formatCount, formatOutcome, formatSeconds, holdNumbers, quantileTexts } from '../format.ts';
@@ -111,7 +113,7 @@ export function incidentsTable(runs: readonly RunResult[]): Html | undefined {
 
 export function timesTable(result: Result): Html | undefined {
   const times: [name: string, quantiles: Quantiles, isRequest: boolean][] = [
-    ['failover', result.summary.failover, false],
+    ...failoverRows(result.summary).map(([name, of]): [string, Quantiles, boolean] => [name, of, false]),
     ...Object.entries(result.summary.latency).flatMap(([client, operations]) =>
       Object.entries(operations).map(([operation, of]): [string, Quantiles, boolean] => [
         `${client} ${operation}`,

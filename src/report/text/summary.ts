@@ -4,6 +4,7 @@
  * whatever is longer says how much it left out.
  */
 import { formatShare } from '../../core/units/format-quantity.ts';
+import { failoverRows } from '../../measure/failover.ts';
 import type { RareDowntime } from '../../measure/rare-events/rare-events-summary.ts';
 import type {
   AvailabilityEstimate,
@@ -196,9 +197,8 @@ function timesSection(result: Result, paint: Paint, width: number): Section {
       .filter(([, quantiles]) => quantiles.count > 0)
       .map(([operation, quantiles]) => row(`${plain(client, 14)} ${operation}`, quantiles)),
   );
-  const { failover } = result.summary;
   const rows = [
-    ...(failover.count > 0 ? [row('failover', failover)] : []),
+    ...failoverRows(result.summary).map(([name, times]) => row(plain(name, 23), times)),
     ...latencies.slice(0, MAX_LATENCIES),
     ...left(MAX_LATENCIES, latencies.length),
   ];

@@ -97,6 +97,7 @@ export const knownMetrics = (
       addAll(`detection.${name}`, Object.keys(DETECTION_METRICS));
       for (const times of DETECTION_TIMES) addAll(`detection.${name}.${times}`, QUANTILES);
     }
+    if (kind === 'replicated-store' || kind === null) addAll(`failover.${name}`, QUANTILES);
     if (kind === 'pool' || kind === null) addAll(`pools.${name}`, Object.keys(POOL_METRICS));
     if (scheme === true || kind === null) addAll(`stores.${name}`, Object.keys(STORE_METRICS));
     else if (kind === 'replicated-store') addAll(`stores.${name}`, ['lostWrites'] satisfies StoreFigure[]);

@@ -53,6 +53,8 @@ export interface GroupOptions {
   readonly automatic: boolean;
   /** Members hold places. */
   readonly places: boolean;
+  /** False: the first member acts only while it holds a place, as a primary of Patroni does. Default: true. */
+  readonly failsafeMode?: boolean;
 }
 
 /** What a scheme brings to its group. */
@@ -190,11 +192,13 @@ const lasting = (share: number, duration: Micros): Micros => Math.floor(share * 
 export function createGroup(
   environment: Environment<Message, unknown>,
   { replicas, configurationService }: { replicas: readonly ProcessId[]; configurationService: ProcessId },
-  { heartbeatInterval, failureTimeout, automatic, places }: GroupOptions,
+  options: GroupOptions,
   timer: number,
   member: Member,
 ): ReplicaGroup {
   const { self } = environment;
+  const { heartbeatInterval, failureTimeout, automatic, failsafeMode = true } = options;
+  const places = options.places || !failsafeMode;
   const state: GroupState = {
     life: firstId(environment),
     configuration: NO_CONFIGURATION,
@@ -225,6 +229,7 @@ export function createGroup(
   const isFirst = (): boolean => first() === self;
   const leads = (): boolean => isFirst() && !state.lostDisk && state.configuration.epoch > state.idleUpTo;
   const isMember = (): boolean => state.configuration.members.includes(self);
+  const holdsPlace = (): boolean => isMember() && !state.lostDisk && environment.now() < state.placeUntil;
   const membersBut = (process: ProcessId | undefined): ProcessId[] =>
     state.configuration.members.filter((each) => each !== process);
   const others = (): ProcessId[] => [...membersBut(self), ...state.invited];
@@ -390,13 +395,20 @@ export function createGroup(
 
   /** To observers who comes first leads. */
   function tell(): void {
-    const { epoch: index, term, members } = state.configuration;
+    const { epoch: index, members } = state.configuration;
     const membership = { voters: members, outgoing: [], learners: [] };
     environment.observe({ type: 'membership', index, membership, committed: true });
-    const role = isFirst() && !leads() ? 'follower' : roleOf(self, members);
+    tellRole();
+  }
+
+  /** The first member serves nothing while its place has expired. */
+  function tellRole(): void {
+    const { term, members } = state.configuration;
+    const demoted = places && leads() && state.placeUntil > 0 && !holdsPlace();
+    const role = demoted || (isFirst() && !leads()) ? 'follower' : roleOf(self, members);
     if (role === before?.role && term === before.term) return;
     before = { role, term };
-    environment.observe({ type: 'role', role, term, leader: members[0] });
+    environment.observe({ type: 'role', role, term, leader: members[0], ...(demoted ? { demoted } : {}) });
   }
 
   let blank = false;
@@ -415,6 +427,7 @@ export function createGroup(
         }
         learn(message.configuration, blank);
         blank = false;
+        if (places && leads()) tellRole();
         if (!informed) act();
         return true;
       }
@@ -479,7 +492,8 @@ export function createGroup(
     const { informed, invited, heir, called, leaves, leavers, answers, inquirers } = state;
     const asked =
       heir !== undefined || called || leaves || leavers.size > 0 || answers !== undefined || inquirers.size > 0;
-    if (!informed || !isMember() || invited.size > 0 || asked || hasLeftOff()) return undefined;
+    // Places are renewed by requests to the configuration service, which are more than keep-alives.
+    if (places || !informed || !isMember() || invited.size > 0 || asked || hasLeftOff()) return undefined;
     if (isFirst() && !holdsLease()) return undefined;
     return {
       period: heartbeatInterval,
@@ -522,7 +536,13 @@ export function createGroup(
     timeout() {
       const left = state.beaconAt + failureTimeout - environment.now();
       const waits = isMember() && !isFirst() && !state.called && !state.leaves && left > 0;
-      environment.setTimer(timer, waits ? (places ? Math.min(left, heartbeatInterval) : left) : heartbeatInterval);
+      const delay = waits ? (places ? Math.min(left, heartbeatInterval) : left) : heartbeatInterval;
+      // The first member notices the end of its place when it comes.
+      environment.setTimer(
+        timer,
+        leads() && holdsPlace() ? Math.min(delay, state.placeUntil - environment.now()) : delay,
+      );
+      if (places && leads()) tellRole();
       // Whoever hears nothing of the others may have missed news.
       if (isPlaceDue() || !state.informed || !isMember() || (isFirst() ? !holdsLease() : state.abandonedEpoch > 0)) {
         enquire();
@@ -533,7 +553,7 @@ export function createGroup(
     isFirst,
     leads,
     holdsLease,
-    holdsPlace: () => isMember() && !state.lostDisk && environment.now() < state.placeUntil,
+    holdsPlace,
     hasLeftOff,
     obeys,
     others,
@@ -564,6 +584,7 @@ export function createGroup(
   function holdsLease(): boolean {
     return (
       leads() &&
+      (failsafeMode || holdsPlace()) &&
       environment.now() >= state.boundUntil &&
       others().every((other) => silence(other) < LEASE_SHARE * failureTimeout)
     );

@@ -37,6 +37,12 @@ export const primaryBackupOptions = {
     source: 'PacificA §2.2',
     swarm: ['primary', 'any'],
   },
+  failsafeMode: {
+    type: 'boolean',
+    doc: 'the primary goes on without its configuration store as long as it reaches all members. false: it demotes itself when it could not renew its lease there for 45 % of failureTimeout, as Patroni does by default. Simplified: a demoted primary refuses reads too, unless reads is any',
+    default: true,
+    source: 'PacificA §2.4; Patroni: failsafe_mode, which is off unless it is set',
+  },
   ...groupOptions,
   ...logOptions,
 } as const satisfies Parameters;
@@ -46,6 +52,7 @@ export interface PrimaryBackupOptions extends CommonOptions {
   readonly replicas: number;
   readonly timeout: Micros;
   readonly reads: 'primary' | 'any';
+  readonly failsafeMode: boolean;
 }
 
 export const readOptions = (values: ParameterValues): PrimaryBackupOptions => values as unknown as PrimaryBackupOptions;
