@@ -1,8 +1,8 @@
-/** Measures how often the reported interval of availability by time contains the truth. */
+/** Measures how often the reported interval of availability contains the truth. */
 import { nextLook } from '../../src/compare/sequential.ts';
 import type { AvailabilityEstimate } from '../../src/measure/result.ts';
 import { type FinishedRun, summarizeRuns } from '../../src/simulation/assemble-result.ts';
-import { precisionOf } from '../../src/simulation/precision.ts';
+import { headlineOf, precisionOf } from '../../src/simulation/precision.ts';
 import type { KnownSystem } from './systems.ts';
 
 export interface Coverage {
@@ -21,7 +21,7 @@ const SEEDS_PER_TRIAL = 10_000;
 
 function estimateFrom(system: KnownSystem, firstSeed: number, runs: FinishedRun[], count: number) {
   while (runs.length < count) runs.push({ result: system.run(firstSeed + runs.length), wallSeconds: 0 });
-  return summarizeRuns(system.scenario, runs).availability.time;
+  return headlineOf(summarizeRuns(system.scenario, runs).availability);
 }
 
 export const fixedRuns =

@@ -1,10 +1,10 @@
 /**
- * `npm run validate:intervals [synthetic|precision|simulated]`: prints the coverage of the availability intervals as Markdown
+ * `npm run validate:intervals [time|requests|precision|simulated]`: prints the coverage of the availability intervals as Markdown
  * tables. The exit code is 1 if a cell covers the truth in less than 90 % of the trials that report an interval.
  */
 import { runScenario } from '../../src/simulation/run-scenario.ts';
 import { type Coverage, coverageOf, fixedRuns, toPrecision } from './coverage.ts';
-import { grayFailure, type KnownSystem, REPAIRS, singleNode, threeReplicas } from './systems.ts';
+import { grayFailure, type KnownSystem, REPAIRS, singleNode, threeReplicas, withoutProbes } from './systems.ts';
 
 const SYSTEMS = { 'one node': singleNode, 'gray failure': grayFailure, 'three replicas': threeReplicas };
 const RATES = [0.2, 1, 3, 10, 100];
@@ -34,13 +34,17 @@ function printHead(title: string, columns: readonly string[]): void {
   printRow(columns.map(() => '---'));
 }
 
-function synthetic(): void {
+function synthetic(
+  title: string,
+  repairs: readonly (keyof typeof REPAIRS)[],
+  adapt: (system: KnownSystem) => KnownSystem,
+): void {
   const columns = [5, 30].flatMap((runs) => RATES.map((rate) => `${runs} × ${rate}`));
-  printHead('Synthetic runs × incidents per run', ['system', 'repair', ...columns]);
+  printHead(`${title}: synthetic runs × incidents per run`, ['system', 'repair', ...columns]);
   for (const [name, make] of Object.entries(SYSTEMS)) {
-    for (const [kind, repair] of Object.entries(REPAIRS)) {
+    for (const kind of repairs) {
       const byRate = RATES.map((rate) => {
-        const system = make(rate, repair);
+        const system = adapt(make(rate, REPAIRS[kind]));
         return [5, 30].map((runs) => cell(coverageOf(system, fixedRuns(runs), rate * runs > 100 ? 200 : 500)));
       });
       printRow([name, kind, ...byRate.map(([few]) => few), ...byRate.map(([, many]) => many)]);
@@ -75,7 +79,12 @@ function simulated(): void {
   }
 }
 
-const PARTS = { synthetic, precision, simulated };
+const PARTS = {
+  time: () => synthetic('By time', ['constant', 'exponential', 'lognormal', 'pareto', 'mixture'], (system) => system),
+  requests: () => synthetic('By request, without probes', ['lognormal', 'mixture'], withoutProbes),
+  precision,
+  simulated,
+};
 const chosen = process.argv.slice(2);
 console.log(
   'Coverage in % of the reported intervals (in brackets: % of the trials that report one). —: never reported.',

@@ -1,6 +1,7 @@
 /** Systems whose unavailability has a closed form, and synthetic runs of them that cost microseconds. */
 import { createDistribution } from '../../src/core/distributions/create-distribution.ts';
 import type { DistributionSpec } from '../../src/core/distributions/distribution.ts';
+import { poissonCount } from '../../src/core/random/poisson-count.ts';
 import { randomStream } from '../../src/core/random/random-stream.ts';
 import { toSeconds, YEAR } from '../../src/core/time.ts';
 import { installOccurrences } from '../../src/faults/occurrence-times.ts';
@@ -32,6 +33,10 @@ topology: {nodes: ${nodes}}
 services: {store: {kind: replicated-store, consensus: raft}}
 clients: {probes: {kind: probe, target: store, every: 1min}}
 faults: [{${fault}, mtbf: {exponential: ${Math.round(YEAR_SECONDS / rate)}s}, repair: ${repair}}]`;
+  return parse(text);
+}
+
+function parse(text: string): Scenario {
   const parsed = parseScenario({ name: 'known', text, sha256: '' }, { force: true });
   if (!parsed.ok) throw new Error(parsed.problems.map(({ message }) => message).join('\n'));
   return parsed.scenario;
@@ -139,6 +144,26 @@ export function threeReplicas(rate: number, repair: string): KnownSystem {
         if (down === 1 && step === -1) downtimes.push(time - since);
       }
       return syntheticRun(seed, downtimes);
+    },
+  };
+}
+
+/** The same system with one request a second and no probe, so that the runs have no list of incidents. */
+export function withoutProbes({ scenario, unavailability, run }: KnownSystem): KnownSystem {
+  const { clients, topology } = parse(`name: known
+duration: 1y
+topology: {nodes: ${scenario.topology.nodes.filter(({ role }) => role === 'server').length}}
+services: {store: {kind: replicated-store, consensus: raft}}
+clients: {users: {target: store, arrivals: {poisson: 1/s}}}`);
+  return {
+    scenario: { ...scenario, clients, topology },
+    unavailability,
+    run(seed) {
+      const result = run(seed);
+      const failed = poissonCount((1 - (result.availability.time ?? 1)) * YEAR_SECONDS, randomStream(seed, 'requests'));
+      const counts = { attempted: YEAR_SECONDS, ok: YEAR_SECONDS - failed, failed, unknown: 0 };
+      const availability = { ...result.availability, time: undefined, requests: counts.ok / counts.attempted, counts };
+      return { ...result, availability, incidents: [] };
     },
   };
 }

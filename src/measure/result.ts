@@ -508,9 +508,9 @@ export interface UnvisitedState {
   readonly state: string;
   /** True if the service cannot answer in this state. False if only a simulation can tell what the state costs. */
   readonly outage: boolean;
-  /** Shares of the time. */
+  /** Shares of the time. The visited share is null where repair rules decide it. */
   readonly expectedShare: number;
-  readonly visitedShare: number;
+  readonly visitedShare: number | null;
 }
 
 export interface Quantiles {

@@ -15,6 +15,10 @@ export const countOf = (count: number, noun: string): string =>
 const roughly = (count: number): number => (count < 100 ? count : Number(count.toPrecision(2)));
 
 function stateSentence({ state, outage, expectedShare, visitedShare }: UnvisitedState): string {
+  if (visitedShare === null) {
+    const share = formatRare(expectedShare);
+    return `The runs missed the state in which ${state}. With the measured time to repair it takes ${share} of the time.`;
+  }
   const seen = visitedShare === 0 ? 'never reached the state' : 'spent far too little time in the state';
   const shares = `${formatRare(expectedShare)} of the time${visitedShare === 0 ? '' : `, and the runs had ${formatRare(visitedShare)}`}`;
   const effect = outage ? '' : ' Its effect on availability is not known yet.';

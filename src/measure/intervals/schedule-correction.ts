@@ -70,7 +70,12 @@ export function correctBySchedule(
   const unknown = degradedStates.filter((_, index) => errors[index] > loss);
   const describe = (states: readonly StateExposure[], outage: boolean): UnvisitedState[] =>
     states
-      .map((each) => ({ state: each.state, outage, expectedShare: each.expected, visitedShare: visitedIn(each) }))
+      .map((each) => ({
+        state: each.state,
+        outage,
+        expectedShare: each.expected,
+        visitedShare: each.visited ? visitedIn(each) : null,
+      }))
       .sort((a, b) => b.expectedShare - a.expectedShare);
   // A minor state need not be visited for the others to be known.
   const major = [...missed.filter((state) => state.expected * missed.length >= corrected - 2 * loss), ...unknown];

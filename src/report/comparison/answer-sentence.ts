@@ -30,6 +30,9 @@ export function answerSentence(comparison: Comparison): string {
   const begin = `${text}${where}`;
   const broken = missed(comparison, first);
   if (broken !== undefined) return `${begin}, but ${broken}.`;
+  if (variants.some(({ means }) => means[first.metric]?.unvisitedStates !== undefined)) {
+    return `${begin}, but the runs missed failure states that may change the answer.`;
+  }
   if (other === undefined) return `${begin}${detail(comparison, first)}.`;
   const against = claim(comparison, other, false);
   return against.where === where
