@@ -104,6 +104,8 @@ export interface Violation {
   readonly seed: number;
   readonly atSeconds: number;
   readonly detail: string;
+  /** A run lists the first violations of a property one by one, and then one entry that stands for this many more. Default: 1. */
+  readonly count?: number;
 }
 
 /** What checking the history of a service's clients came to. */

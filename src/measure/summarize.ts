@@ -50,7 +50,7 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
     errorsByService: Object.fromEntries(
       [...groupByName(runs.map((run) => run.errorsByService))].map(([service, of]) => [service, sumByName(of)]),
     ),
-    violations: total(runs.map((run) => run.violations.length)),
+    violations: total(runs.flatMap((run) => run.violations.map(({ count = 1 }) => count))),
     ...loadedServicesOf(runs),
     ...electionsOf(runs),
     ...detectionOf(runs),

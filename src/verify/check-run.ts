@@ -98,8 +98,9 @@ export function checkRun(trace: Trace, options: RunCheckOptions): RunCheck {
     return (end) => {
       finish(end);
       if (told <= TOLD_PER_PROPERTY) return;
-      const detail = `and ${told - TOLD_PER_PROPERTY} more of these`;
-      violations.push({ property: invariant.name, seed, atSeconds: toSeconds(lastTime), detail });
+      const count = told - TOLD_PER_PROPERTY;
+      const detail = `and ${count} more of these`;
+      violations.push({ property: invariant.name, seed, atSeconds: toSeconds(lastTime), detail, count });
     };
   };
 

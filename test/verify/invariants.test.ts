@@ -229,6 +229,7 @@ describe('a checked run', () => {
       seed: 7,
       atSeconds: 13,
       detail: 'and 3 more of these',
+      count: 3,
     });
     expect(violations.map(({ atSeconds }) => atSeconds)).toEqual([1, 2, 3, 3.5, 4, 5, 6, 7, 8, 9, 10, 13]);
   });

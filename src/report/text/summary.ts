@@ -257,7 +257,7 @@ function violationSection(result: Result, paint: Paint, width: number): Section 
           width,
         ),
       ),
-    ...left(MAX_VIOLATIONS, result.violations.length).map(([text]) => `  ${text}`),
+    ...left(MAX_VIOLATIONS, Math.max(count, result.violations.length)).map(([text]) => `  ${text}`),
     ...open,
   ];
 }

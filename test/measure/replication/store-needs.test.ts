@@ -1,6 +1,7 @@
 /** Causes, warnings and metrics follow what each kind of store needs in order to serve, and count every loss. */
 import { describe, expect, it } from 'vitest';
 import type { RunResult } from '../../../src/measure/result.ts';
+import { summarize } from '../../../src/measure/summarize.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 
@@ -109,6 +110,18 @@ describe('lost writes', () => {
       }
     },
   );
+
+  it('give more violations than a run lists, and the summary counts them all', () => {
+    const result = run(
+      '{nodes: 3}',
+      'consensus: raft',
+      scripted([...writes(60, 4000), ...writes(100, 14_000)], POWER_LOSS),
+    );
+    const unlisted = result.violations.flatMap(({ detail }) => /^and (\d+) more/.exec(detail)?.[1] ?? []).map(Number);
+    expect(unlisted.length).toBeGreaterThan(0);
+    const all = unlisted.reduce((sum, more) => sum + more - 1, result.violations.length);
+    expect(summarize([result]).violations).toBe(all);
+  });
 
   it('are none when a consensus store restarts with its disks', () => {
     const rest = scripted([...writes(60, 4000), ...writes(5, 14_000)], '{crash: all nodes, at: 6s, for: 1s}');
