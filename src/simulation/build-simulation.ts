@@ -120,6 +120,7 @@ export function assembleSimulation(
     pool: (name) => named(pools, name),
     store: (name) => named(stores, name),
     balancerZones: (name) => balancerZones(scenario, name),
+    callEnded: scenario.monitoring && ((service, answered, took) => monitoring?.countCall(service, answered, took)),
   };
   // Pools may call one another in circles of any length: they find each other when their servers start.
   const pools: readonly Pool[] = servicesOfKind(scenario.services, 'pool').map((spec) =>
@@ -171,7 +172,7 @@ export function assembleSimulation(
     const pool = pools.find(({ name }) => name === spec.target);
     const firstSession = sessions;
     sessions += spec.users;
-    const keys = keySpaceOf(scenario.services, spec.target);
+    const keys = spec.kind === 'probe' ? keySpaceOf(scenario, spec.target) : undefined;
     if (pool !== undefined)
       return installPoolClient(cluster, kernel, trace, spec, nodes, pool, seed, firstSession, keys);
     return installClient(cluster, kernel, trace, spec, nodes, shardsNamed(spec.target), seed, keys);
@@ -225,8 +226,8 @@ export function assembleSimulation(
   const watching = controlPlane?.members === undefined ? memberships : [...memberships, controlPlane.members];
   const services = { stores, pools, batches, workerGroups, memberships: watching, controlPlane };
   const parts = { scenario, seed, kernel, trace, cluster, ...services, clients, faults, start, end };
-  const { monitoring } = scenario;
-  if (monitoring === undefined) return parts;
-  const targets = monitoredServices(parts);
-  return { ...parts, monitoring: installMonitoring(cluster, kernel, trace, monitoring, targets, start, seed) };
+  const monitoring: Monitoring | undefined =
+    scenario.monitoring &&
+    installMonitoring(cluster, kernel, trace, scenario.monitoring, monitoredServices(parts), start, seed);
+  return monitoring === undefined ? parts : { ...parts, monitoring };
 }

@@ -48,7 +48,7 @@ function observedProbe({ scenario, stores }: Simulation, client: ClientSpec): Ob
   if (client.kind !== 'probe') return undefined;
   const { every, timeout, target } = client;
   const shards = stores.find(({ spec }) => spec.shard?.store === target)?.spec.shard?.of;
-  return { every, timeout, shards, sweep: keySpaceOf(scenario.services, target).sweep };
+  return { every, timeout, shards, sweep: keySpaceOf(scenario, target).sweep };
 }
 
 const observedAlerts = (monitoring: MonitoringSpec): ObservedAlerts => ({

@@ -4,6 +4,7 @@
  */
 import { balancingAlgorithms } from '../algorithms/balancing/registry.ts';
 import { replicationSchemes } from '../algorithms/replication/registry.ts';
+import type { Topology } from '../cluster/topology.ts';
 import { murmur3 } from '../core/hash.ts';
 import { randomInteger, randomStream } from '../core/random/random-stream.ts';
 import type { PoolSpec } from '../services/pool/pool.ts';
@@ -30,30 +31,39 @@ const HASH_RANGE_BITS = 6;
 /** A sample misses a share of 1/n in 8n probes with a chance of e⁻⁸. */
 const SAMPLE_SWEEPS = 8;
 
-export function keySpaceOf(services: readonly ServiceSpec[], target: string): KeySpace {
-  const service = services.find(({ name }) => name === target);
-  if (service?.kind === 'pool') return keySpaceOfPool(services, service);
-  const partitions = ringSize(service);
+interface System {
+  readonly services: readonly ServiceSpec[];
+  readonly topology: Topology;
+}
+
+export function keySpaceOf(system: System, target: string): KeySpace {
+  const service = system.services.find(({ name }) => name === target);
+  if (service?.kind === 'pool') return keySpaceOfPool(system, service);
+  const partitions = ringSize(service, system.topology);
   if (partitions === 1) return ONE_PARTITION;
   return { partitions, partitionOf: (key) => murmur3(key) % partitions, keysPerPartition: 1, sweep: partitions };
 }
 
-/** The replica sets of a store that keeps each key on only some of its replicas; otherwise 1. */
-function ringSize(service: ServiceSpec | undefined): number {
+/** The partitions of a store that keeps each key on only some of its replicas; otherwise 1. A key's hash modulo this is its partition. */
+function ringSize(service: ServiceSpec | undefined, { nodes }: Topology): number {
   if (service?.kind !== 'replicated-store') return 1;
-  const copies = replicationSchemes.get(service.consensus)?.copies?.(service.options);
-  return copies !== undefined && copies < service.voters.length ? service.voters.length : 1;
+  const { consensus, options, voters } = service;
+  const scheme = replicationSchemes.get(consensus);
+  if ((scheme?.copies?.(options) ?? voters.length) >= voters.length) return 1;
+  const domains = voters.map((node) => nodes[node]);
+  return scheme?.replicaSets?.(options, domains).length ?? voters.length;
 }
 
 /** The probes of a pool always vary their key, since a plug-in balancer may hash it without declaring so. */
-function keySpaceOfPool(services: readonly ServiceSpec[], entry: PoolSpec): KeySpace {
+function keySpaceOfPool({ services, topology }: System, entry: PoolSpec): KeySpace {
   const pools = new Set([entry]);
   const rings: { readonly caller: string; readonly size: number }[] = [];
   for (const { name: caller, calls } of pools) {
     for (const { target } of calls) {
       const called = services.find(({ name }) => name === target);
       if (called?.kind === 'pool') pools.add(called);
-      else if (ringSize(called) > 1) rings.push({ caller, size: ringSize(called) });
+      const size = ringSize(called, topology);
+      if (size > 1) rings.push({ caller, size });
     }
   }
   const finest = Math.max(...[...pools].map(partsOfPool), ...rings.map(({ size }) => size));

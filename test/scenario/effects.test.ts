@@ -35,7 +35,7 @@ const calls = (call: string): Parts => ({
   services: `web: {kind: pool, serviceTime: 1ms, calls: [{target: back, ${call}}]}, back: {kind: pool, serviceTime: 1ms}`,
 });
 const jobs = (job: string, grid = 'memory: 8GiB'): Parts => ({
-  services: `${POOL}, grid: {kind: batch, scheduler: priority, ${grid}}`,
+  services: `web: {kind: pool, nodes: n1, serviceTime: 1ms}, grid: {kind: batch, nodes: n2 and n3, scheduler: priority, ${grid}}`,
   rest: `jobs: {reports: {target: grid, arrivals: {poisson: 1/min}, runtime: 1s, ${job}}}`,
 });
 const stored = (faults: string): Parts => ({

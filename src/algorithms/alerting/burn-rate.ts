@@ -29,14 +29,14 @@ export const burnRate: AlertingRule = {
     burnRate: { type: 'number', doc: 'so many times as fast as the budget allows', min: 0.001, max: 1e9 },
     longWindow: {
       type: 'duration',
-      doc: 'over so much time: that it matters',
+      doc: 'the window that shows that it matters. Before the run, the usual load is taken to have had no errors',
       default: HOUR,
       source: 'the workbook, table 5-8, first line',
       min: 1,
     },
     shortWindow: {
       type: 'duration',
-      doc: 'and over so much: that it still goes on (absent: a twelfth of the long one, as in the workbook)',
+      doc: 'and over so much: that it still goes on (absent: a twelfth of the long one, as in the workbook). It must hold two samples',
       optional: true,
       min: 1,
     },

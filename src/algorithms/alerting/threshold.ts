@@ -71,8 +71,8 @@ const NONE: readonly AlertElement[] = [];
 
 export const threshold: AlertingRule = {
   name: 'expr',
-  summary: 'a threshold on a figure of a service, or of each of its machines',
-  source: 'Prometheus 3, alerting rules: expr',
+  summary: 'a threshold on a metric of a service or of each machine; a rate needs two samples in its window',
+  source: 'Prometheus 3, alerting rules: expr; promql/functions.go: extrapolatedRate',
   example: '{expr: errors > 5%, for: 10min}',
   options: {
     expr: {
@@ -81,7 +81,7 @@ export const threshold: AlertingRule = {
     },
     window: {
       type: 'duration',
-      doc: 'the figure is taken over so much time; ready and up are as the last sample has them',
+      doc: 'the metric is taken over this time, ending at the newest sample. It must hold two samples, except for queue; ready and up use the newest sample. Unlike in Prometheus, counters are interpolated at its start, not extrapolated',
       default: 5 * MINUTE,
       source: 'Prometheus 3, documentation: the [5m] of its examples',
       min: 1,

@@ -6,10 +6,12 @@ import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
 import type { PoolSpec } from '../../services/pool/pool.ts';
 import { DISCIPLINES } from '../../services/pool/queues/disciplines.ts';
 import { type ServiceSpec, servicesOfKind } from '../../services/service.ts';
+import { offered } from '../cost-estimate.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
 import { type Idleness, sentences } from '../sentences.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
+import { checkAlertWindows } from './check-alert-windows.ts';
 import { isWatched } from './compile-control-plane.ts';
 
 export interface Idle {
@@ -173,14 +175,15 @@ const UNCALLED: MonitoredService = {
 };
 
 /** Alerts that can never fire, and monitoring for nobody. */
-const idleInAlerts = ({ monitoring, clients }: Scenario): readonly Idle[] => {
+const idleInAlerts = ({ monitoring, clients, services }: Scenario): readonly Idle[] => {
   if (monitoring === undefined) return [{ path: ['monitoring'], why: 'no-alerts' }];
   const { alerts, objective } = monitoring;
+  const called = offered(services, clients, () => 1);
   return alerts.flatMap(({ name, rule, options, service }): Idle[] => {
     const known = alertingRules.get(rule);
     if (known?.reads(options) !== 'requests') return [];
     const path = ['alerts', name];
-    if (clients.every(({ target }) => service !== undefined && target !== service)) {
+    if (service === undefined ? called.size === 0 : !called.has(service)) {
       const fires = known.create(options, objective).holds(UNCALLED).length > 0;
       return fires ? [] : [{ path, why: 'never-called' }];
     }
@@ -216,4 +219,5 @@ export const checkEffects = (scenario: Scenario, tree: TreeNode, reporter: Repor
     const node = find(tree, path);
     if (node !== undefined) reporter.warn(node.key ?? node, sentences.idle(String(path.at(-1)), why));
   }
+  checkAlertWindows(scenario, tree, reporter);
 };

@@ -11,6 +11,7 @@ import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
 import { sentences } from '../sentences.ts';
 import type { ScalarNode } from '../yaml/tree.ts';
+import { checkSharedMachines } from './check-shared-machines.ts';
 import type { Places } from './places.ts';
 
 /** To three digits. */
@@ -110,4 +111,5 @@ export const checkLoad = (
     if (service.kind === 'pool') checkPool(service, rates.get(service.name) ?? 0, key, places, reporter);
     if (service.kind === 'batch') checkBatch(service, jobs ?? [], key, places, reporter);
   }
+  checkSharedMachines({ services, jobs }, keys, places, reporter);
 };

@@ -18,6 +18,7 @@ import type { NodeId } from '../../kernel/observation.ts';
 import { ANSWERED, MADE } from '../../kernel/rows.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { isUpkeep } from '../../measure/steady-answers.ts';
+import { type IdleRanges, idleViews } from './idle-views.ts';
 import type { AlertSpec, MonitoringSpec } from './monitoring.ts';
 import { type MonitoredTarget, ServiceMonitor } from './service-monitor.ts';
 
@@ -31,6 +32,12 @@ export interface Monitoring {
    * `until` or later if none would before then.
    */
   quietUntil(until: Micros): Micros;
+  /** The name of an alert that could fire or resolve by chance while the cluster is idle, if there is one. */
+  undecided(rangesOf: (service: string) => IdleRanges): string | undefined;
+  /** Whether an alert depends on the CPU time between requests, which must then be simulated. */
+  readsCpu(): boolean;
+  /** A call from the server of a pool to `service` has ended. */
+  countCall(service: string, answered: boolean, took: Micros): void;
 }
 
 /** Prometheus 3: scrape_timeout. A machine that is paused for less answers late. */
@@ -94,7 +101,7 @@ export function installMonitoring(
       target,
       cluster,
       kernel,
-      { requests: looks('requests'), load: looks('load') },
+      { requests: looks('requests'), load: looks('load'), scrapeInterval },
       answers,
       start,
     );
@@ -102,9 +109,12 @@ export function installMonitoring(
 
   function watchOf(alert: AlertSpec, monitor: ServiceMonitor): Watch {
     const rule = ruleOf(alert);
+    const expression = rule.create(alert.options, spec.objective);
+    // Lets the monitor learn what the rule reads (`readsCpu`) before any time is skipped.
+    expression.holds(monitor);
     return {
       alert,
-      expression: rule.create(alert.options, spec.objective),
+      expression,
       window: rule.window(alert.options),
       reads: rule.reads(alert.options),
       monitor,
@@ -147,7 +157,7 @@ export function installMonitoring(
   function evaluate(watch: Watch, at: Micros, changed: (element: AlertElement, change: AlertChange) => void): void {
     const sample = lastTick(scrapes, at - delay);
     if (sample < scrapes.phase) return;
-    watch.monitor.showAt(sample);
+    watch.monitor.showAt(sample, at - delay - sample);
     followElements(watch.states, watch.expression.holds(watch.monitor), at, watch.alert, changed);
   }
 
@@ -210,6 +220,12 @@ export function installMonitoring(
   scheduleEvaluation();
 
   return {
+    countCall(service, answered, took) {
+      if (kernel.now >= start) monitors.get(service)?.count(answered, took);
+    },
+    readsCpu: () => watches.some(({ monitor }) => monitor.readsCpu),
+    undecided: (rangesOf) =>
+      watches.find((watch) => isUndecided(watch, rangesOf(watch.monitor.name), spec))?.alert.name,
     suspend() {
       for (const handle of [handles.scrape, handles.evaluation]) {
         if (handle !== undefined) kernel.cancelCalendar(handle);
@@ -257,6 +273,15 @@ export function installMonitoring(
     watch.states = states;
     return changes === 0 ? until : at - evaluationInterval;
   }
+}
+
+function isUndecided({ reads, window, expression, monitor }: Watch, ranges: IdleRanges, spec: MonitoringSpec): boolean {
+  if (reads === 'machines' || window <= spec.scrapeInterval) return false;
+  const mayBeEmpty = ranges.requests(window)[0] < 1 || window < 2 * spec.scrapeInterval;
+  const views = idleViews(monitor, ranges, mayBeEmpty);
+  // Counters are extrapolated through skipped time. Latencies and CPU use keep their present values, so these have to agree too.
+  if (reads === 'load') views.push(monitor);
+  return new Set(views.map((view) => expression.holds(view).length > 0)).size > 1;
 }
 
 const watchesService = ({ service }: AlertSpec, name: string): boolean => service === undefined || service === name;

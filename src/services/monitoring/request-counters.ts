@@ -2,7 +2,7 @@
  * Two counters of a service as a time series: requests that ended, and those of them that failed. Between two samples both
  * grow evenly: so a year of skipped calendar in which all is well takes two samples.
  */
-import { type Micros, SECOND } from '../../core/time.ts';
+import type { Micros } from '../../core/time.ts';
 
 /** Samples that are forgotten together. */
 const MANY = 4096;
@@ -11,10 +11,13 @@ export class RequestCounters {
   private readonly times: number[] = [];
   private readonly ended: number[] = [];
   private readonly failed: number[] = [];
+  private readonly start: Micros;
+  private readonly history: (span: Micros) => number;
 
-  /** Before `start` all went well, as far as `back` at least. */
-  constructor(start: Micros, back: Micros, requestsPerSecond: number) {
-    this.add(start - back, 0 - (requestsPerSecond * back) / SECOND, 0);
+  /** `history`: the requests in a span before `start`. None of them failed. */
+  constructor(start: Micros, history: (span: Micros) => number) {
+    this.start = start;
+    this.history = history;
     this.add(start, 0, 0);
   }
 
@@ -45,15 +48,18 @@ export class RequestCounters {
 
   /** Share of the requests that ended between two times which failed; NaN without any. */
   errors(from: Micros, to: Micros): number {
-    const [a, b] = [this.sampleAt(from), this.sampleAt(to)];
-    const failed = this.valueAt(this.failed, b, to) - this.valueAt(this.failed, a, from);
-    const ended = this.valueAt(this.ended, b, to) - this.valueAt(this.ended, a, from);
+    const failed = this.valueAt(this.failed, to) - this.valueAt(this.failed, from);
+    const ended = this.count(from, to);
     return ended > 0 ? failed / ended : Number.NaN;
   }
 
   /** Requests that ended between two times. */
   count(from: Micros, to: Micros): number {
-    return this.valueAt(this.ended, this.sampleAt(to), to) - this.valueAt(this.ended, this.sampleAt(from), from);
+    return this.endedBy(to) - this.endedBy(from);
+  }
+
+  private endedBy(time: Micros): number {
+    return time < this.start ? -this.history(this.start - time) : this.valueAt(this.ended, time);
   }
 
   /** The last sample that is not after `time`, or the first of all. */
@@ -69,8 +75,9 @@ export class RequestCounters {
     return low;
   }
 
-  private valueAt(column: readonly number[], sample: number, time: Micros): number {
+  private valueAt(column: readonly number[], time: Micros): number {
     const { times } = this;
+    const sample = this.sampleAt(time);
     const value = column[sample];
     const passed = time - times[sample];
     if (passed <= 0 || sample === times.length - 1) return value;

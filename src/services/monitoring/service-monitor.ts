@@ -1,6 +1,9 @@
 /**
  * What the monitoring system has collected of one service, sample by sample, as its rules may ask for it. Requests are
- * counted where the service's clients are, when they end: a call that times out has failed by then, and not before.
+ * counted at their callers (clients and the servers of pools), when they end: a call that times out has failed by then, and not before.
+ *
+ * As in Prometheus, a rate has no value unless its window holds two samples (`extrapolatedRate` in promql/functions.go), and a sample
+ * on the window's left edge is outside it. This applies to errors, requests, latencies and utilization.
  *
  * Skipped calendar is at rest. Counters go on in it as they were credited. How hard servers work and how long answers take
  * is in it as it was when nothing had befallen the cluster either: so samples of such *calm* time stand for all that was skipped
@@ -13,6 +16,7 @@ import { type Micros, SECOND } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { RequestCounters } from './request-counters.ts';
+import { type KnownHistory, RequestHistory } from './request-history.ts';
 
 export interface MonitoredTarget {
   readonly name: string;
@@ -26,14 +30,17 @@ export interface MonitoredTarget {
   ready?(): number;
   /** Request-microseconds that requests have waited so far; absent: what its machines say of their run queues. */
   waited?(): number;
-  /** What its clients send for as long as the run lasts, and have sent before; 0 where that varies. */
-  readonly requestsPerSecond: number;
+  /** Its requests before monitoring began. Absent for a canary, which has had none. */
+  readonly history?: KnownHistory;
+  /** Whether a canary has a server that takes requests. Its request rate is measured from the first scrape at which it has. */
+  isServing?(): boolean;
 }
 
 /** How far back the rules of a service look, at counts and at how hard servers work. 0: at none. */
 export interface Horizon {
   readonly requests: Micros;
   readonly load: Micros;
+  readonly scrapeInterval: Micros;
 }
 
 /** Of the time since the sample before. */
@@ -75,7 +82,13 @@ export class ServiceMonitor implements MonitoredService {
   private readonly answers: (node: NodeId) => boolean;
   private readonly start: Micros;
 
+  /** A rule has asked for utilization or queue length, which depend on the time between requests. */
+  readsCpu = false;
+
+  private readonly history: RequestHistory;
   private readonly counters: RequestCounters;
+  /** Since when it has been able to take requests; undefined while a canary has no server. */
+  private servingSince: Micros | undefined;
   private ended = 0;
   private failed = 0;
   private latencies = createHistogram();
@@ -85,6 +98,8 @@ export class ServiceMonitor implements MonitoredService {
   private skipped: Micros = 0;
   /** Of the newest sample that rules may see. */
   private newest: Micros;
+  /** How long after that sample the windows end. */
+  private age: Micros = 0;
   private calmOnly = false;
   private seen:
     | { readonly last: LoadSample; readonly window: Micros; readonly calmOnly: boolean; readonly load: LoadSample }
@@ -106,7 +121,9 @@ export class ServiceMonitor implements MonitoredService {
     this.answers = answers;
     this.start = start;
     this.newest = start;
-    this.counters = new RequestCounters(start, 2 * horizon.requests, target.requestsPerSecond);
+    this.history = new RequestHistory(target.history, start);
+    this.counters = new RequestCounters(start, (span) => this.history.requests(span));
+    if (target.history !== undefined) this.servingSince = Number.NEGATIVE_INFINITY;
     if (horizon.load > 0) this.totals = this.totalsNow();
   }
 
@@ -131,13 +148,16 @@ export class ServiceMonitor implements MonitoredService {
     const { now } = this.kernel;
     this.counters.add(now, this.ended, this.failed);
     this.counters.forget(now - 2 * this.horizon.requests);
+    this.history.observe(now, this.ended, this.failed);
+    if (this.servingSince === undefined && this.target.isServing?.() !== false) this.servingSince = now;
     this.lookAtMachines();
     if (this.horizon.load > 0) this.lookAtLoad(calm);
   }
 
-  /** Rules see the sample that was taken then, and those before. */
-  showAt(sample: Micros): void {
+  /** Rules see the sample that was taken then, and those before. They are evaluated `age` later. */
+  showAt(sample: Micros, age: Micros = 0): void {
     this.newest = sample;
+    this.age = age;
   }
 
   /**
@@ -150,30 +170,38 @@ export class ServiceMonitor implements MonitoredService {
     const { length } = counters;
     this.lookAtMachines();
     counters.add(now, ended, failed);
-    counters.add(until, ended + (this.target.requestsPerSecond * (until - now)) / SECOND, failed);
+    // Time is skipped only under a constant load, so the future is like the history.
+    counters.add(until, ended + this.history.requests(until - now), failed);
     const result = act();
     counters.truncate(length);
     return result;
   }
 
   errors(window: Micros): number {
-    return this.counters.errors(this.newest - window, this.newest);
+    return this.hasRate(window) ? this.counters.errors(this.newest - window, this.newest) : Number.NaN;
   }
 
   requests(window: Micros): number {
-    return (this.counters.count(this.newest - window, this.newest) * SECOND) / window;
+    const { newest } = this;
+    const span = Math.min(window, newest - (this.servingSince ?? newest));
+    if (span <= 0 || !this.hasRate(window) || !this.history.isKnown(this.horizon.scrapeInterval)) return Number.NaN;
+    return (this.counters.count(newest - span, newest) * SECOND) / span;
   }
 
   latency(quantile: number, window: Micros): number {
+    if (!this.hasRate(window)) return Number.NaN;
     return this.loadOver(window)?.latencies.quantile(quantile) ?? Number.NaN;
   }
 
   utilization(window: Micros): number {
+    this.readsCpu = true;
+    if (!this.hasRate(window)) return Number.NaN;
     const load = this.loadOver(window);
     return load !== undefined && load.available > 0 ? load.busy / load.available : Number.NaN;
   }
 
   queue(window: Micros): number {
+    this.readsCpu = true;
     const load = this.loadOver(window);
     return load !== undefined && load.length > 0 ? load.waited / load.length : Number.NaN;
   }
@@ -205,6 +233,11 @@ export class ServiceMonitor implements MonitoredService {
 
   nameOf(machine: NodeId): string {
     return this.cluster.topology.nodes[machine].name;
+  }
+
+  /** Whether the window holds the newest sample and the one before it. */
+  private hasRate(window: Micros): boolean {
+    return this.age + this.horizon.scrapeInterval < window;
   }
 
   private lookAtMachines(): void {

@@ -37,6 +37,16 @@ describe('a quorum ring that needs all three copies', () => {
     expect(result.incidents[0].cause).toBe('too few replicas');
   });
 
+  it('loses the right share where zones differ in size', () => {
+    const topology = '{zones: {a: {nodes: 3}, b: {nodes: 2}, c: {nodes: 2}}}';
+    // Each key has one copy in each zone, so a node of zone a holds a third of them.
+    expectOneIncident(
+      runText(scenario(`store: ${RING}}`, 'store', '{crash: n1, at: 30s, for: 2min}', topology)),
+      40,
+      2.5,
+    );
+  });
+
   it('loses them behind a pool too', () => {
     const services = `store: ${RING}, nodes: n1 and n2 and n3 and n4 and n5 and n6},
       web: {kind: pool, nodes: n7, serviceTime: 1ms, calls: [{target: store, write: true}]}`;

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { SECOND } from '../../../src/core/time.ts';
 import { RequestCounters } from '../../../src/services/monitoring/request-counters.ts';
 
 describe('counters of requests', () => {
@@ -15,7 +14,7 @@ describe('counters of requests', () => {
         fc.array(step, { minLength: 1, maxLength: 20 }),
         fc.integer({ min: 1, max: 400 }),
         (steps, window) => {
-          const [sampled, skipping] = [0, 1].map(() => new RequestCounters(0, 1000, 10 * SECOND));
+          const [sampled, skipping] = [0, 1].map(() => new RequestCounters(0, (span) => 10 * span));
           let [now, ended, failures] = [0, 0, 0];
           for (const { length, failed, skipped } of steps) {
             const isSkipped = skipped && failed === 0;
@@ -40,7 +39,7 @@ describe('counters of requests', () => {
   });
 
   it('forget only what nobody will ask for', () => {
-    const counters = new RequestCounters(0, 10, 0);
+    const counters = new RequestCounters(0, () => 0);
     for (let now = 1; now <= 20_000; now++) {
       counters.add(now, now, now > 15_000 ? now - 15_000 : 0);
       counters.forget(now - 6000);

@@ -1,5 +1,6 @@
 /** Puts the client libraries of one server onto its machine, one process for each service that it calls. */
 import type { Cluster } from '../../../cluster/cluster.ts';
+import type { Micros } from '../../../core/time.ts';
 import type { Kernel } from '../../../kernel/kernel.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
 import type { Trace } from '../../../kernel/trace.ts';
@@ -19,6 +20,8 @@ export interface CalledServices {
   store(name: string): ReplicatedStore;
   /** Where the balancers of a pool stand: the zone of each. */
   balancerZones(pool: string): readonly string[];
+  /** Told of every call that has ended. Absent without monitoring. */
+  readonly callEnded?: (service: string, answered: boolean, took: Micros) => void;
 }
 
 export interface EgressPlace {
@@ -36,7 +39,7 @@ export interface EgressPlace {
 export function installEgresses(cluster: Cluster, kernel: Kernel, trace: Trace, place: EgressPlace): Egress[] {
   const { spec, node, server, services, seed } = place;
   const service = spec.name;
-  return spec.calls.map((call, index) => {
+  const egresses = spec.calls.map((call, index) => {
     const earlier = spec.calls.slice(0, index).filter(({ target }) => target === call.target).length;
     const name = `${place.name}→${call.target}${earlier === 0 ? '' : `#${earlier + 1}`}`;
     const target = services.spec(call.target);
@@ -51,4 +54,16 @@ export function installEgresses(cluster: Cluster, kernel: Kernel, trace: Trace, 
     }
     throw new RangeError(`${service} calls ${call.target}, which is no pool and no replicated store`);
   });
+  const { callEnded } = services;
+  if (callEnded === undefined) return egresses;
+  return egresses.map((egress, index) => ({
+    ...egress,
+    call(request, done) {
+      const calledAt = kernel.now;
+      egress.call(request, (ok) => {
+        callEnded(spec.calls[index].target, ok, kernel.now - calledAt);
+        done(ok);
+      });
+    },
+  }));
 }

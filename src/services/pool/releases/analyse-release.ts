@@ -1,6 +1,7 @@
 /**
  * Looks at the new servers of a release by the rules of alerts, and says when one of them fires. Errors, requests and latencies are
  * those of requests that reached new servers; how hard machines work and how many are ready is said of the whole pool.
+ * New servers have no history: a window that is longer than their life covers their life.
  */
 import type { AlertElement } from '../../../algorithms/alerting/alerting.ts';
 import { type ElementState, followElements } from '../../../algorithms/alerting/follow-elements.ts';
@@ -17,15 +18,15 @@ export interface RunningAnalysis {
   stop(): void;
 }
 
-/** Registers its events once, before the run begins. RangeError for an unknown rule. */
+/** Registers its events once, before the run begins. RangeError for an unknown rule. `isServing`: whether a new server takes requests. */
 export function createAnalyst(
   cluster: Cluster,
   kernel: Kernel,
-  target: MonitoredTarget,
-): (analysis: ReleaseAnalysis, failed: (reason: string) => void) => RunningAnalysis {
+  target: MonitoredTarget & { readonly requestsPerSecond?: number },
+): (analysis: ReleaseAnalysis, failed: (reason: string) => void, isServing?: () => boolean) => RunningAnalysis {
   const tick = kernel.register((_a, _b, look) => (look as () => void)(), { name: 'an analysis of a release' });
 
-  return ({ every, objective, alerts }, failed) => {
+  return ({ every, objective, alerts }, failed, isServing) => {
     const rules = alerts.map((alert) => {
       const rule = alertingRules.get(alert.rule);
       if (rule === undefined) throw new RangeError(`unknown alerting rule ${alert.rule}`);
@@ -41,10 +42,10 @@ export function createAnalyst(
     const horizon = (reads: 'requests' | 'load'): Micros =>
       rules.reduce((most, rule) => (rule.reads === reads ? Math.max(most, rule.window) : most), 0);
     const monitor = new ServiceMonitor(
-      target,
+      { ...target, isServing },
       cluster,
       kernel,
-      { requests: horizon('requests'), load: horizon('load') },
+      { requests: horizon('requests'), load: horizon('load'), scrapeInterval: every },
       cluster.isUp,
       kernel.now,
     );

@@ -1,0 +1,69 @@
+/** Warns about alerts and release analyses whose window is too short to hold the two samples that a rate needs. */
+import type { MonitoredService } from '../../algorithms/alerting/alerting.ts';
+import { alertingRules } from '../../algorithms/alerting/registry.ts';
+import type { Micros } from '../../core/time.ts';
+import { formatDuration } from '../../core/units/format-quantity.ts';
+import type { AlertSpec } from '../../services/monitoring/monitoring.ts';
+import { isGuided } from '../../services/pool/releases/release.ts';
+import { servicesOfKind } from '../../services/service.ts';
+import type { Sentence } from '../problems/problem.ts';
+import type { Reporter } from '../problems/reporter.ts';
+import type { Scenario } from '../scenario.ts';
+import { entryOf, type TreeNode } from '../yaml/tree.ts';
+
+export function checkAlertWindows({ monitoring, services }: Scenario, tree: TreeNode, reporter: Reporter): void {
+  const warn = (path: readonly string[], sentence: Sentence): void => {
+    // The alerts of a preset are not in the file, so the warning goes to the nearest key that is.
+    const node = path.reduce((at, key) => (at.type === 'map' ? entryOf(at, key)?.value : undefined) ?? at, tree);
+    reporter.warn(node.key ?? node, sentence);
+  };
+  if (monitoring !== undefined) {
+    const { alerts, objective, scrapeInterval } = monitoring;
+    for (const alert of alerts) {
+      const window = shortestRateWindow(alert, objective);
+      if (window < 2 * scrapeInterval) warn(['alerts', alert.name], tooShort(alert.name, window, scrapeInterval));
+    }
+  }
+  for (const { name, releases } of servicesOfKind(services, 'pool')) {
+    for (const { alerts, objective, every } of releases.filter(isGuided).flatMap(({ analysis }) => analysis ?? [])) {
+      for (const alert of alerts) {
+        // An analysis evaluates its rules at the moment of a sample, so any longer window holds two.
+        const window = shortestRateWindow(alert, objective);
+        if (window <= every) warn(['services', name, 'releases'], tooShort(alert.name, window, every));
+      }
+    }
+  }
+}
+
+function tooShort(alert: string, window: Micros, interval: Micros): Sentence {
+  const [effect, holds] =
+    window <= interval ? ['can never fire', 'never holds'] : ['may miss incidents', 'does not always hold'];
+  return {
+    code: 'questionable',
+    message: `${alert} ${effect}: a rate needs two samples, and a window of ${formatDuration(window)} ${holds} two that are ${formatDuration(interval)} apart`,
+    expected: `a window of at least ${formatDuration(2 * interval)}`,
+  };
+}
+
+/** Found by evaluating the rule once, which works for the rules of plug-ins too. Infinity if the rule uses no rate. */
+function shortestRateWindow({ rule, options }: AlertSpec, objective: number): Micros {
+  let shortest = Number.POSITIVE_INFINITY;
+  const rate = (window: Micros): number => {
+    shortest = Math.min(shortest, window);
+    return 1;
+  };
+  const service: MonitoredService = {
+    name: '',
+    errors: rate,
+    requests: rate,
+    latency: (_, window) => rate(window),
+    utilization: rate,
+    queue: () => 0,
+    ready: () => 0,
+    silent: () => [],
+    answering: () => [],
+    nameOf: String,
+  };
+  alertingRules.get(rule)?.create(options, objective).holds(service);
+  return shortest;
+}
