@@ -95,4 +95,6 @@ export interface Cluster extends ClusterControl {
   slowNextSync(node: NodeId, limit: Micros): () => boolean;
   /** CPU figures since the boot. */
   statistics(node: NodeId): NodeStatistics;
+  /** Every core of the machine is busy, and more work is waiting. */
+  isSaturated(node: NodeId): boolean;
 }

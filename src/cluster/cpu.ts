@@ -288,6 +288,13 @@ export class Cpu {
     this.dispatch();
   }
 
+  /** Every core is busy, and more work is waiting. False while the machine is paused. */
+  isSaturated(): boolean {
+    const { at } = this;
+    const { values } = this.bank.numbers;
+    return values[at + SPEED] > 0 && values[at + WAITING] > 0 && values[at + RUNNING] >= values[at + CORES];
+  }
+
   statistics(): NodeStatistics {
     const { bank, at } = this;
     bank.account(at);

@@ -154,6 +154,7 @@ export function createCluster(
       isUp(nodeAt(from)) && isUp(nodeAt(to)) && !network.blocked(nodeAt(from).plan, nodeAt(to).plan),
     isCutOff: (from, to) => network.blocked(nodeAt(from).plan, nodeAt(to).plan),
     statistics: (id) => nodeAt(id).cpu?.statistics() ?? { busy: 0, available: 0, queueIntegral: 0, observed: 0 },
+    isSaturated: (id) => nodeAt(id).cpu?.isSaturated() ?? false,
     compute(process, work, token) {
       const life = lives[process];
       if (life !== undefined) delivery.compute(life, work, token);

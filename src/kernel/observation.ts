@@ -408,6 +408,8 @@ export interface SkipObservation {
   /** Names the steady state that the cluster was in: who leads and who runs. */
   readonly state: string;
   readonly credits: readonly RequestCredit[];
+  /** Stores whose later catch-ups lack the skipped writes and are not to be measured. Absent: none. */
+  readonly unmeasured?: readonly string[];
 }
 
 export interface RequestCredit {

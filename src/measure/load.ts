@@ -3,23 +3,33 @@ import { getOrCreate } from '../core/get-or-create.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 import { isMeasured, type Period } from './measured-requests.ts';
+import type { SteadyAnswers } from './steady-answers.ts';
 
 /** Answers how many requests a node served for a service. */
 export type RequestsServed = (service: string, node: NodeId) => number;
 
-export function watchLoad(trace: Trace, period: Period): RequestsServed {
-  const served = new Map<string, number[]>();
+type Counts = Map<NodeId, number>;
+
+/** Skipped requests are spread over the nodes like the simulated ones of the same steady state, since backups may serve reads. */
+export function watchLoad(trace: Trace, period: Period, steady?: Pick<SteadyAnswers, 'present'>): RequestsServed {
+  const served = new Map<string, Counts>();
+  /** By state and service. */
+  const whileSteady = new Map<string, Counts>();
+  const add = (to: Map<string, Counts>, key: string, node: NodeId, count: number): void => {
+    const counts = getOrCreate(to, key, (): Counts => new Map());
+    counts.set(node, (counts.get(node) ?? 0) + count);
+  };
   trace.subscribe('served', ({ time, service, node }) => {
     if (!isMeasured(period, time)) return;
-    const counts = getOrCreate(served, service, (): number[] => []);
-    counts[node] = (counts[node] ?? 0) + 1;
+    add(served, service, node, 1);
+    if (steady?.present !== undefined) add(whileSteady, `${steady.present}\n${service}`, node, 1);
   });
-  trace.subscribe('skip', ({ credits }) => {
+  trace.subscribe('skip', ({ state, credits }) => {
     for (const { service, servedBy, count } of credits) {
-      if (servedBy === undefined) continue;
-      const counts = getOrCreate(served, service, (): number[] => []);
-      counts[servedBy] = (counts[servedBy] ?? 0) + count;
+      const shares = [...(whileSteady.get(`${state}\n${service}`) ?? (servedBy === undefined ? [] : [[servedBy, 1]]))];
+      const total = shares.reduce((sum, [, share]) => sum + share, 0);
+      for (const [node, share] of shares) add(served, service, node, count * (share / total));
     }
   });
-  return (service, node) => served.get(service)?.[node] ?? 0;
+  return (service, node) => Math.round(served.get(service)?.get(node) ?? 0);
 }

@@ -28,6 +28,8 @@ export interface SteadyAnswers {
    * states. undefined if it was never answered in any.
    */
   latencies(state: string, request: CreditedRequest): HistogramData | undefined;
+  /** The latencies of all requests of these clients in this state, in seconds. */
+  latenciesOf(state: string, clients: readonly string[]): Histogram;
 }
 
 export function watchSteadyAnswers(trace: Trace): SteadyAnswers {
@@ -75,6 +77,14 @@ export function watchSteadyAnswers(trace: Trace): SteadyAnswers {
       let count = 0;
       for (const { count: some } of answers.get(keyOf(state, client, f))?.values() ?? []) count += some;
       return count;
+    },
+    latenciesOf(state, clients) {
+      const all = createHistogram();
+      for (const [key, ofZones] of answers) {
+        if (!clients.some((client) => key.startsWith(keyOf(state, client, '')))) continue;
+        for (const histogram of ofZones.values()) all.merge(histogram);
+      }
+      return all;
     },
     latencies(state, { client, zone, f }) {
       const here = answers.get(keyOf(state, client, f));

@@ -5,7 +5,7 @@ import { impairRoutes, linkRoutes, ONE_WAY } from '../routes.ts';
 
 export const bandwidth: FaultKind = {
   name: 'bandwidth',
-  summary: 'the links carry at most `rate`; messages queue for it',
+  summary: 'the links carry at most `rate`; messages queue for it, and the queue drains at full speed when it ends',
   example: '{bandwidth: leader of store, rate: 1MiB/s, at: 1h, for: 10min}',
   targets: 'groups',
   groups: { min: 1, max: 2 },

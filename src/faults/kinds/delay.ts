@@ -5,7 +5,7 @@ import { impairRoutes, linkRoutes, ONE_WAY } from '../routes.ts';
 
 export const delay: FaultKind = {
   name: 'delay',
-  summary: 'extra latency, drawn per message',
+  summary: 'extra latency, drawn per message; when it ends, streams resend what is more than 5 s from arriving',
   example: '{delay: [zone a, rest], by: {normal: {mean: 50ms, sd: 10ms}}, at: 1h, for: 5min}',
   targets: 'groups',
   groups: { min: 1, max: 2 },

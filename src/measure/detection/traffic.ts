@@ -1,68 +1,66 @@
 /**
- * What a group of members sends, also in calendar that was skipped: there it is credited with as much as the same members have
- * sent while nothing happened.
+ * The messages of a group of members. Skipped time is extrapolated from the traffic of the idle group with as many members running;
+ * `simulation/rest/traffic-sample.ts` sees to it that enough of that is simulated.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
-import { type Micros, SECOND } from '../../core/time.ts';
+import type { Micros } from '../../core/time.ts';
 import { isMeasured, type Period } from '../measured-requests.ts';
 
 export interface Traffic {
   sent(time: Micros, bytes: number): void;
-  /** Something happened; from then on the group is in `state`, which names who runs. */
-  stirred(time: Micros, state: string): void;
+  /** From now on this many members run. */
+  running(members: number): void;
   /** In the whole period, at its end. */
   total(): { readonly messages: number; readonly bytes: number };
 }
 
-/** Of one state, while nothing happened: what was simulated, and what was skipped. */
-interface Calm {
+/** What was simulated while the group was idle, and how much time was skipped. */
+interface IdleSample {
   time: Micros;
   messages: number;
   bytes: number;
   skipped: Micros;
 }
 
-/** What has happened has got round by then. */
-const SETTLING = 3 * SECOND;
-
-/** `skipped`: how much calendar was, so far. */
-export function countTraffic(period: Period, skipped: () => Micros): Traffic {
-  const calms = new Map<string, Calm>();
-  const calmOf = (state: string): Calm =>
-    getOrCreate(calms, state, () => ({ time: 0, messages: 0, bytes: 0, skipped: 0 }));
-  let calm = calmOf('');
-  /** In simulated time. */
-  let calmSince: Micros = period.start;
-  let credited: Micros = 0;
+/** `skipped`: the time skipped so far. `isIdle`: whether the cluster is in a steady state, with all gossip over. */
+export function countTraffic(period: Period, members: number, skipped: () => Micros, isIdle: () => boolean): Traffic {
+  const samples = new Map<number, IdleSample>();
+  const sampleOf = (running: number): IdleSample =>
+    getOrCreate(samples, running, () => ({ time: 0, messages: 0, bytes: 0, skipped: 0 }));
+  let sample = sampleOf(members);
+  /** Of the previous message, not counting skipped time. */
+  let lastSent: Micros = period.start;
+  let booked: Micros = 0;
   let messages = 0;
   let bytes = 0;
 
-  const settle = (time: Micros): void => {
-    calm.time += Math.max(0, time - skipped() - calmSince);
-    calm.skipped += skipped() - credited;
-    credited = skipped();
+  const bookSkipped = (): void => {
+    sample.skipped += skipped() - booked;
+    booked = skipped();
   };
   return {
     sent(time, size) {
       if (!isMeasured(period, time)) return;
       messages++;
       bytes += size;
-      if (time - skipped() < calmSince) return;
-      calm.messages++;
-      calm.bytes += size;
+      const gap = time - skipped() - lastSent;
+      lastSent += gap;
+      if (!isIdle()) return;
+      sample.time += gap;
+      sample.messages++;
+      sample.bytes += size;
     },
-    stirred(time, state) {
-      settle(time);
-      calm = calmOf(state);
-      calmSince = Math.max(period.start, time - skipped() + SETTLING);
+    running(count) {
+      bookSkipped();
+      sample = sampleOf(count);
     },
     total() {
-      settle(period.end);
+      bookSkipped();
       const total = { messages, bytes };
-      for (const { time, skipped: left, ...sent } of calms.values()) {
+      for (const { time, skipped: length, ...sent } of samples.values()) {
         if (time === 0) continue;
-        total.messages += (sent.messages / time) * left;
-        total.bytes += (sent.bytes / time) * left;
+        total.messages += (sent.messages / time) * length;
+        total.bytes += (sent.bytes / time) * length;
       }
       return total;
     },

@@ -34,6 +34,8 @@ export interface DetectionOptions {
   readonly watchTraffic: (group: string, sent: (time: Micros, bytes: number) => void) => void;
   /** How much calendar was skipped so far. */
   readonly skipped: () => Micros;
+  /** Whether the cluster is in a steady state. Needed only if time is skipped. */
+  readonly isIdle?: () => boolean;
   /** Keep who was held for what. */
   readonly timeline: boolean;
 }
@@ -80,7 +82,7 @@ interface Accused {
 function createDetectionLog(
   { name, nodes, watcher }: ObservedMembership,
   health: MachineHealth,
-  { names, period, watchTraffic, skipped, timeline }: DetectionOptions,
+  { names, period, watchTraffic, skipped, isIdle = () => true, timeline }: DetectionOptions,
 ): DetectionLog {
   const members = new Map(
     nodes.map((node): [NodeId, Accused] => [
@@ -100,10 +102,8 @@ function createDetectionLog(
   const counts = { undetected: 0, falsePositives: 0, falsePositivesByHealthy: 0, flaps: 0, wrongedSeconds: 0 };
   const watchers = watcher === undefined ? nodes : [watcher];
   const drawing = timeline ? drawSpans(names, period) : undefined;
-  const traffic = countTraffic(period, skipped);
+  const traffic = countTraffic(period, nodes.length, skipped, isIdle);
   watchTraffic(name, traffic.sent);
-  const stir = (time: Micros): void =>
-    traffic.stirred(time, nodes.filter((node) => health.condition(node) !== 'down').join());
 
   const holders = ({ opinions }: Accused): number => {
     let count = 0;
@@ -161,7 +161,7 @@ function createDetectionLog(
 
   return {
     changed(node, time, before) {
-      stir(time);
+      traffic.running(nodes.filter((each) => health.condition(each) !== 'down').length);
       const condition = health.condition(node);
       const changed = members.get(node);
       if (changed !== undefined) {
@@ -180,7 +180,6 @@ function createDetectionLog(
       const accused = members.get(node);
       const change = watcher !== undefined && said === 'suspected' ? 'failed' : said;
       if (accused === undefined || accused.opinions.get(by) === change) return;
-      stir(time);
       if (change === 'cleared') {
         forget(by, node, accused, time);
         return;

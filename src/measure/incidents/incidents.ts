@@ -19,11 +19,13 @@ import { addPhases, NO_PHASES } from '../repair/watch-repairs.ts';
 import type { Incident, RepairPhases, Segment } from '../result.ts';
 import { attributeOutage, type Piece, type PlaceContext } from './attribute-outage.ts';
 import { type Cause, compareCauses } from './causes.ts';
+import { blameCpuShortage } from './cpu-shortage.ts';
 
 export function incidentsOf(
   places: readonly ProbePlace[],
   contextOf: (place: ProbePlace) => PlaceContext,
   periodEnd: Micros,
+  cpuShortages: (service: string) => readonly Micros[] = () => [],
 ): Incident[] {
   const outages = places.flatMap((place) => {
     const stretches = outagesOfPlace(place);
@@ -31,7 +33,9 @@ export function incidentsOf(
     const zone = placeName(place, places);
     const context = contextOf(place);
     return stretches.map((stretch): Outage => {
-      const pieces = attributeOutage(stretch, context);
+      const pieces = attributeOutage(stretch, context).map((piece) =>
+        blameCpuShortage(piece, cpuShortages(place.service), context.grace),
+      );
       const reach = reachOf(stretch, place, context);
       return { zone, weight: weightOf(place), stretch, reach, pieces, waited: waitedIn(pieces, context) };
     });

@@ -1,4 +1,5 @@
 /** Follows what clients write and read, key by key: staleness, and, where there is no log, writes that are lost. */
+import { getOrCreate } from '../../core/get-or-create.ts';
 import { toSeconds } from '../../core/time.ts';
 import { isMeasured } from '../measured-requests.ts';
 import { createWrittenKeys } from './key-writes.ts';
@@ -7,9 +8,12 @@ import { stalenessOf } from './staleness.ts';
 import type { StoreFigures } from './store-metrics.ts';
 import type { StoreWatch } from './watch-stores.ts';
 
-export const watchKeys: StoreWatch = (trace, { name, period, left }) => {
+export const watchKeys: StoreWatch = (trace, { name, period, left, steady }) => {
   const written = createWrittenKeys();
   const seen = { reads: 0, stale: 0, versions: 0, time: 0 };
+  /** By steady state. Skipped reads are stale as often as the simulated reads of their state. */
+  const states = new Map<string, { reads: number; stale: number; skipped: number }>();
+  const inState = (state: string) => getOrCreate(states, state, () => ({ reads: 0, stale: 0, skipped: 0 }));
 
   trace.subscribe('operation', (operation) => {
     const { service, type, f, key, value, invokedAt } = operation;
@@ -20,17 +24,30 @@ export const watchKeys: StoreWatch = (trace, { name, period, left }) => {
     }
     if (type !== 'ok' || !isMeasured(period, invokedAt)) return;
     const { versions, time } = stalenessOf(written.of(key), value, invokedAt, written.older(key));
-    seen.reads++;
-    if (versions > 0) seen.stale++;
+    for (const counts of steady?.present === undefined ? [seen] : [seen, inState(steady.present)]) {
+      counts.reads++;
+      if (versions > 0) counts.stale++;
+    }
     seen.versions = Math.max(seen.versions, versions);
     seen.time = Math.max(seen.time, time);
   });
+  trace.subscribe('skip', ({ state, credits }) => {
+    for (const { service, f, count } of credits) if (service === name && f === 'read') inState(state).skipped += count;
+  });
 
+  const staleShare = (): number => {
+    let { reads, stale } = seen;
+    for (const state of states.values()) {
+      reads += state.skipped;
+      if (state.reads > 0) stale += (state.skipped * state.stale) / state.reads;
+    }
+    return stale / reads;
+  };
   const staleness = (): StoreFigures =>
     seen.reads === 0
       ? {}
       : {
-          staleReads: seen.stale / seen.reads,
+          staleReads: staleShare(),
           versionsBehind: seen.versions,
           secondsBehind: toSeconds(seen.time),
         };

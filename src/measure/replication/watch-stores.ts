@@ -2,6 +2,7 @@
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
+import type { SteadyAnswers } from '../steady-answers.ts';
 import { countLostWrites } from './lost-writes.ts';
 import { watchRedundancy } from './redundancy.ts';
 import type { StoreFigures } from './store-metrics.ts';
@@ -19,6 +20,8 @@ export interface WatchedStore {
   readonly replicaSets?: readonly (readonly NodeId[])[];
   /** Calendar times between which figures are taken. */
   readonly period: { readonly start: Micros; readonly end: Micros };
+  /** Tells the steady state, where time is skipped. */
+  readonly steady?: Pick<SteadyAnswers, 'present'>;
 }
 
 /** Subscribes; never drives. The answer is called once, at the end of the run; of two that have a figure, the later counts. */
@@ -31,10 +34,11 @@ export function watchStores(
   trace: Pick<Trace, 'subscribe'>,
   stores: readonly Omit<WatchedStore, 'period'>[],
   period: WatchedStore['period'],
+  steady?: WatchedStore['steady'],
 ): () => Readonly<Record<string, StoreFigures>> {
   const watched = stores.map((store) => ({
     name: store.name,
-    figures: WATCHES.map((watch) => watch(trace, { ...store, period })),
+    figures: WATCHES.map((watch) => watch(trace, { ...store, period, steady })),
   }));
   return () =>
     Object.fromEntries(watched.map(({ name, figures }) => [name, Object.assign({}, ...figures.map((of) => of()))]));

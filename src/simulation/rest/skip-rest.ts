@@ -5,6 +5,8 @@
  * that fall into it are not made but credited, with latencies of the same steady state. Until enough of those were
  * simulated (`sample-size.ts`), there are only *hushes*: from one request to shortly before the next.
  *
+ * A leap is cut short or refused where it would change an alert (`alert-guard.ts`) or a catch-up (`catch-up-guard.ts`).
+ *
  * Without a quorum there are only hushes as well (`without-quorum.ts`).
  *
  * The length is a multiple of the period after which a cluster at rest repeats itself, so that where nothing is random
@@ -18,13 +20,16 @@ import type { SteadyAnswers } from '../../measure/steady-answers.ts';
 import { whyNeverAtRest } from '../../scenario/scenario.ts';
 import type { Load } from '../../workload/load.ts';
 import type { Simulation } from '../build-simulation.ts';
+import { createAlertGuard } from './alert-guard.ts';
 import { atRest, type Rest } from './at-rest.ts';
+import { createCatchUpGuard } from './catch-up-guard.ts';
 import { watchFirstAnswers } from './first-answers.ts';
 import { commonPeriod, isPeriodic } from './is-periodic.ts';
 import { createLull } from './lull.ts';
 import { createMachineUse } from './machine-use.ts';
 import { createRiskBudget, type Offer } from './risk-budget.ts';
 import { createSampleSize } from './sample-size.ts';
+import { createTrafficSample } from './traffic-sample.ts';
 import { watchQuorums } from './without-quorum.ts';
 
 /** Chance of missing something in the whole run that is accepted, unless set. */
@@ -37,6 +42,10 @@ export interface RestSkipper {
   readonly nextLook: Micros;
   /** Bound on the chance that something happened in the skipped calendar, 0..1. */
   readonly chance: number;
+  /** The name of an alert that is too close to its threshold for a leap. */
+  readonly undecidedAlert: string | undefined;
+  /** The last leap was refused until more writes have been simulated, which takes a bounded time. */
+  readonly awaitsWrites: boolean;
   /** What a machine would have done in skipped calendar. */
   skippedUse(node: NodeId): NodeStatistics;
 }
@@ -70,14 +79,20 @@ export function createRestSkipper(
   const shares = new Map<string, number>();
   const risk = createRiskBudget(simulation, chanceMax);
   const sample = steady && createSampleSize(simulation, steady);
+  const traffic = steady && createTrafficSample(kernel);
   const answers = watchFirstAnswers(simulation);
+  const alerts = createAlertGuard(simulation, steady);
+  // Rare-event cycles, which have no `steady`, report no catch-ups.
+  const catchUps = steady && createCatchUpGuard(simulation);
   const withoutQuorum = watchQuorums(simulation);
   const use = createMachineUse(kernel, cluster, scenario.topology.nodes.length);
   let nextLook = 0;
+  let awaitsWrites = false;
   let last: Rest | undefined;
   let stirred: Micros = kernel.now;
   const stir = ({ time }: { readonly time: Micros }): void => {
     stirred = time;
+    awaitsWrites = false;
   };
   for (const kind of ['node', 'fault', 'protocol'] as const) trace.subscribe(kind, stir);
 
@@ -105,12 +120,15 @@ export function createRestSkipper(
       return passed === 0 ? [] : creditsOf(load, first, passed);
     });
     if (now === from && credits.length === 0) return;
-    trace.publish({ kind: 'skip', time: now, from, state: last?.state ?? '', credits });
+    const unmeasured = catchUps?.unmeasured() ?? [];
+    const state = last?.state ?? '';
+    trace.publish({ kind: 'skip', time: now, from, state, credits, ...(unmeasured.length > 0 ? { unmeasured } : {}) });
   };
   const lull = createLull(simulation, loads, {
     isWanted: (length) => {
       const state = steady?.present;
-      return !answers.due && (sample === undefined || state === undefined || sample.isEnoughFor(length, state));
+      if (answers.due || alerts.isWaiting() || catchUps?.allowed(length) === 0) return false;
+      return sample === undefined || state === undefined || sample.isEnoughFor(length, state);
     },
     release: (held) => resume(held, kernel.now),
   });
@@ -133,15 +151,19 @@ export function createRestSkipper(
   /** Whether enough answers were simulated in this state to credit others after their example. */
   const isSampled = (length: Micros, { state, period }: Rest): boolean =>
     sample?.isEnoughFor(length, state, periodic ? period : undefined) !== false;
-  /** The part of a leap after which no alert has begun to fire or been resolved. */
-  const untilAlerts = (leap: Offer, rest: Rest): Offer | undefined => {
-    const until = kernel.now + leap.length + lead;
-    const quiet = monitoring?.quietUntil(until) ?? until;
-    return quiet < until ? offerLeap(rest, quiet) : leap;
+  /** The part of a leap that changes no alert and no catch-up. */
+  const guarded = (leap: Offer, rest: Rest): Offer | undefined => {
+    awaitsWrites = catchUps?.allowed(leap.length) === 0;
+    if (awaitsWrites) return undefined;
+    const from = kernel.now + lead;
+    const quiet = Math.min(leap.length, alerts.quietUntil(from + leap.length, rest.state) - from);
+    const length = quiet > 0 ? (catchUps?.allowed(quiet) ?? quiet) : 0;
+    return length < leap.length ? offerLeap(rest, from + length) : leap;
   };
   /** Skips to `beat` before the next request. */
   const hush = (end: Micros, beat: Micros, state: string, offer: (wanted: Micros) => Offer): boolean => {
     nextLook = kernel.now + Math.min(beat, LOOK_EVERY);
+    if (monitoring?.readsCpu()) return false;
     const next = Math.min(kernel.nextAppointment, end);
     const { length: most, take } = offer(next - beat - kernel.now);
     const length = Math.floor(most);
@@ -169,6 +191,12 @@ export function createRestSkipper(
     get nextLook() {
       return nextLook;
     },
+    get undecidedAlert() {
+      return alerts.undecided;
+    },
+    get awaitsWrites() {
+      return awaitsWrites;
+    },
     skip(end) {
       nextLook = kernel.now + LOOK_EVERY;
       if (!skippable) return false;
@@ -182,13 +210,15 @@ export function createRestSkipper(
       }
       last = rest;
       use.found(rest.state, steady?.present === rest.state);
+      traffic?.found(rest, steady?.present === rest.state);
       sample?.found(rest.state);
       for (const load of loads) load.suspend();
       monitoring?.suspend();
       const from = kernel.now;
       const offer = offerLeap(rest, end);
-      const isWanted = offer !== undefined && !answers.due && isSampled(offer.length, rest);
-      const leap = isWanted ? untilAlerts(offer, rest) : undefined;
+      const hasTraffic = traffic?.isEnoughFor(offer?.length ?? 0) !== false;
+      const isWanted = offer !== undefined && hasTraffic && !answers.due && isSampled(offer.length, rest);
+      const leap = isWanted ? guarded(offer, rest) : undefined;
       if (leap !== undefined) {
         const { length } = leap;
         kernel.skip(length);
@@ -201,7 +231,7 @@ export function createRestSkipper(
       monitoring?.resume();
       const soon = offer !== undefined || risk.awaitsSync;
       lull.over(leap !== undefined ? 'skipped' : soon ? 'too soon' : 'refused');
-      return leap !== undefined || (soon && !periodic && hushAtRest(rest, end));
+      return leap !== undefined || (soon && hasTraffic && !periodic && hushAtRest(rest, end));
     },
     skippedUse: use.skipped,
   };

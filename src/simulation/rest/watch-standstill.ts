@@ -14,23 +14,28 @@ export interface Standstill {
   readonly until: Micros;
 }
 
-/** Calls `tell` after every hour of it. What is returned is to be told at each look whether anything was skipped. */
+/** Calls `tell` after every hour of it. What is returned is to be told at each look whether anything was skipped, and which alert
+ * prevents leaps, if any. */
 export function watchStandstill(
   simulation: Simulation,
   tell: (standstill: Standstill) => void,
-): (skipped: boolean) => void {
+): (skipped: boolean, undecidedAlert?: string) => void {
   const { kernel, faults, end } = simulation;
   // Of such a scenario people were told before it began.
   if (whyNeverAtRest(simulation.scenario) !== undefined) return () => {};
   let since = kernel.now;
   let told = since;
-  return (skipped) => {
+  return (skipped, undecidedAlert) => {
     const { now } = kernel;
-    if (skipped) since = told = now;
+    if (skipped && undecidedAlert === undefined) since = told = now;
     if (now - told < HOUR) return;
     told = now;
     const until = Math.min(end, ...faults.active().map((fault) => fault.until ?? end));
-    tell({ reason: whyNotAtRest(simulation), since, now, until });
+    const reason =
+      undecidedAlert === undefined
+        ? whyNotAtRest(simulation)
+        : `the alert ${undecidedAlert} is so close to its threshold that it can fire by chance`;
+    tell({ reason, since, now, until });
   };
 }
 

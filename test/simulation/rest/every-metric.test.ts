@@ -36,7 +36,8 @@ const scenario = fc
     copies: fc.constantFrom(
       'consensus: raft, options: {heartbeatInterval: 300ms}',
       'consensus: multi-paxos, options: {heartbeatInterval: 300ms}',
-      'replication: primary-backup',
+      // With a short log and few keys, so that a run of this length has leaps after the catch-up guard has had its writes.
+      'replication: primary-backup, options: {snapshotEvery: 20, logKept: 10}',
     ),
     detector: fc.constantFrom('swim', 'lifeguard', 'phi-accrual', 'fixed-timeout'),
     watched: fc.constantFrom('swarm', '{detector: phi-accrual, platform: swarm}', '{detector: swim, platform: swarm}'),
@@ -51,7 +52,7 @@ topology: {zones: ${nodes}}
 services: {store: {kind: replicated-store, ${copies}}, members: {kind: membership, detector: ${detector}}}
 clients:
   probes: {kind: probe, target: store, every: ${every}s, timeout: 1s}
-  web: {target: store, arrivals: {${web}}, mix: {read: 50%, write: 50%}, timeout: 2s}
+  web: {target: store, arrivals: {${web}}, mix: {read: 50%, write: 50%}, keys: {uniform: 3}, timeout: 2s}
 alerts:
   failing: {expr: errors > 10%, window: 2min}
   burning: {burnRate: 14.4, longWindow: 20min}
@@ -114,6 +115,8 @@ describe('calendar skipped at rest', () => {
     const missing = metricEntries()
       .map(({ name }) => name)
       .filter((name) => !/^(pools|batches|elections|rareEvents)\./.test(name))
+      // One run has no interval. Intervals are computed from the incidents, which are compared.
+      .filter((name) => !name.includes('.ci95.'))
       .filter((name) => !compared.some((known) => new RegExp(`^${name.replace(/<[a-z]+>/g, '.+')}$`).test(known)));
     expect(missing).toEqual([]);
   });
