@@ -20,7 +20,7 @@ import { AVAILABILITY_DEFINITIONS, metricInfo } from '../measure/metric-info.ts'
 import type { MetricMeaning } from '../measure/metric-meaning.ts';
 import { knownMetrics } from '../scenario/compile/known-metrics.ts';
 import { quantityKinds } from '../scenario/decode/quantity.ts';
-import { KNOWN_TRACES } from '../scenario/files/recording/known-traces.ts';
+import { RECORDING_FORMATS } from '../scenario/files/formats/registry.ts';
 import { type FileSection, fileKeys } from '../scenario/json-schema.ts';
 import { recordingLine } from '../scenario/print/print-arrivals.ts';
 import { platforms } from '../services/control-plane/platforms.ts';
@@ -175,11 +175,12 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
   traces: {
     summary: 'recordings of tools and public traces, with the lines that read them',
     entries: () =>
-      KNOWN_TRACES.map(({ name, summary, source, kind, reading }) => ({
+      RECORDING_FORMATS.map(({ name, summary, source, kind, reading, fixed }) => ({
         name,
         summary,
         source,
-        example: recordingLine(kind, 'FILE', reading),
+        // A format whose keys depend on the file is read correctly only without any.
+        example: recordingLine(kind, 'FILE', fixed ? reading : {}),
       })),
   },
   keys: { summary: 'which keys requests go to', entries: () => describe(KEY_KINDS) },

@@ -22,14 +22,30 @@ const OTHERS: readonly (readonly [bytes: string, what: string])[] = [
   ['53514c69', 'is an SQLite database: save its table as CSV'],
 ];
 
+const HEAD_BYTES = 256;
+
+/** Binary results of load tests, by their first bytes as Latin-1. */
+const BINARY_RESULTS: readonly (readonly [signature: RegExp, what: string])[] = [
+  [
+    // The run record: its type 0, then the length of the version and the version.
+    /^\0{4}.\d+\.\d+\.\d/s,
+    "is a binary simulation.log of Gatling, whose format is private: convert it to the text format or to CSV, or use the server's access log",
+  ],
+  [
+    // Go's gob encoding begins with a description of the type.
+    /^.{1,12}Result.*\0.*Code.*Timestamp/s,
+    'holds the binary results of vegeta: convert them with `vegeta encode --to csv`',
+  ],
+];
+
 /** Throws errors of the file system. */
 export function readRecordingFile(path: string): ReturnType<ReadFile> {
   const { size } = statSync(path);
   if (size > BYTES_MAX)
     return { ok: false, message: `has ${formatBytes(size)}; at most ${formatBytes(BYTES_MAX)} are read` };
   const file = openSync(path, 'r');
-  const head = new Uint8Array(4);
-  const length = readSync(file, head, 0, 4, 0);
+  const head = new Uint8Array(HEAD_BYTES);
+  const length = readSync(file, head, 0, HEAD_BYTES, 0);
   closeSync(file);
   if (head[0] === 0x1f && head[1] === 0x8b) return unpack(readFileSync(path));
   return textOf(head.subarray(0, length), () => bytesOf(path));
@@ -38,13 +54,13 @@ export function readRecordingFile(path: string): ReturnType<ReadFile> {
 /** The same of bytes that are there already: standard input. */
 export function recordingFrom(bytes: Uint8Array): ReturnType<ReadFile> {
   if (bytes[0] === 0x1f && bytes[1] === 0x8b) return unpack(bytes);
-  return textOf(bytes.subarray(0, 4), () => slices(bytes));
+  return textOf(bytes.subarray(0, HEAD_BYTES), () => slices(bytes));
 }
 
 function unpack(packed: Uint8Array): ReturnType<ReadFile> {
   try {
     const bytes = gunzipSync(packed, { maxOutputLength: UNPACKED_BYTES_MAX });
-    return textOf(bytes.subarray(0, 4), () => slices(bytes));
+    return textOf(bytes.subarray(0, HEAD_BYTES), () => slices(bytes));
   } catch (error) {
     const large = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE';
     const message = large
@@ -56,22 +72,21 @@ function unpack(packed: Uint8Array): ReturnType<ReadFile> {
 
 function textOf(head: Uint8Array, read: () => Iterable<Uint8Array>): FileText | { ok: false; message: string } {
   const hex = Buffer.from(head).toString('hex');
-  const other = OTHERS.find(([bytes]) => hex.startsWith(bytes));
+  const latin1 = Buffer.from(head).toString('latin1');
+  const other =
+    OTHERS.find(([bytes]) => hex.startsWith(bytes)) ?? BINARY_RESULTS.find(([signature]) => signature.test(latin1));
   if (other !== undefined) return { ok: false, message: other[1] };
   const encoding = encodingOf(head);
   return { ok: true, pieces: { [Symbol.iterator]: () => decoded(read(), encoding) } };
 }
 
+/** Access logs copy whatever bytes a client sent. A malformed byte becomes U+FFFD, which no time or number can contain. */
 function* decoded(pieces: Iterable<Uint8Array>, encoding: string): Generator<string> {
-  const decoder = new TextDecoder(encoding, { fatal: true });
+  const decoder = new TextDecoder(encoding);
   const decode = (bytes?: Uint8Array): string => {
-    try {
-      const text = decoder.decode(bytes, { stream: bytes !== undefined });
-      if (!text.includes('\0')) return text;
-    } catch {
-      // Said below.
-    }
-    throw new UnreadableRest(NOT_TEXT);
+    const text = decoder.decode(bytes, { stream: bytes !== undefined });
+    if (text.includes('\0')) throw new UnreadableRest(NOT_TEXT);
+    return text;
   };
   for (const piece of pieces) yield decode(piece);
   yield decode();

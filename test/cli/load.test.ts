@@ -15,6 +15,7 @@ const cwd = folderWith({
   'rates.csv': 'time,rate\n0,10\n60,20\n120,0\n',
   'points.csv': 'time;rate\n0;1.250\n10;2.500\n',
   'hourly.csv': 'time,rate\n2026-01-01 00:00,7200\n2026-01-01 01:00,3600\n',
+  'gap.csv': 'time,value\n2026-01-01 00:00,30\n2026-01-01 00:05,30\n2026-01-01 00:20,30\n',
   'empty.csv': 'time,rate\n0,0\n',
 });
 const load = (...args: string[]) => fivenines(['load', ...args], { cwd });
@@ -97,6 +98,15 @@ clients:
     expect(load('hourly.csv', '--per', '1h').stdout).toMatch(/^2\/s │█/m);
     expect(load('k6.csv', '--where', '{metric_name: vus}').stdout).toContain('Requests  1,');
     expect(load('k6.csv', '--where', 'status>=400').stdout).toContain('Requests  1,');
+  });
+
+  it('asks what a column means, and reports gaps', () => {
+    const asked = load('gap.csv');
+    expect(asked).toMatchObject({ status: 2, stdout: '' });
+    const answer = /= expected (.*?) \(/.exec(asked.stderr)?.[1].split(' ') ?? [];
+    const { stdout, stderr } = load('gap.csv', ...answer, '--json');
+    expect(JSON.parse(stdout)).toMatchObject({ requests: 90, seconds: 1500, gaps: { count: 1, seconds: 600 } });
+    expect(stderr).toContain('gap.csv:4:1: warning: there is a gap of 10 min before this row');
   });
 
   it('reads standard input and packed files', () => {

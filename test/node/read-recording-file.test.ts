@@ -37,9 +37,18 @@ describe('a recorded file', () => {
 
   it.each([
     ['PK\u0003\u0004', 'is a spreadsheet or a zip archive: save its table as CSV'],
+    ['\0\0\0\0\u00063.13.5\0\0\0\u0008shop.Buy', expect.stringContaining('binary simulation.log of Gatling')],
+    [
+      '\u00ff\u0094\u00ff\u0081\u0003\u0001\u0001\u0006Result\u0001\u00ff\u0082\0\u0001\f\u0001\u0006Attack\u0001\f\0\u0001\u0004Code\u0001\u0006\0\u0001\tTimestamp',
+      expect.stringContaining('vegeta encode --to csv'),
+    ],
     ['time\n\u0000\u0001', 'is not a text file in UTF-8 or UTF-16'],
     ['\u001f\u008bxx', 'is packed, and damaged'],
   ])('is refused where it is none: %j', (bytes, message) => {
-    expect(read(Buffer.from(bytes, 'latin1'))).toBe(message);
+    expect(read(Buffer.from(bytes, 'latin1'))).toEqual(message);
+  });
+
+  it('may have bytes that are not UTF-8, as old access logs do', () => {
+    expect(read(Buffer.from('GET /gr\u00fcn\n', 'latin1'))).toBe('GET /gr\ufffdn\n');
   });
 });

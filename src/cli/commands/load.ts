@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { CommandModule, Options } from 'yargs';
-import { MINUTE } from '../../core/time.ts';
+import { MINUTE, SECOND } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import { explain, STANDARD_INPUT } from '../../node/input.ts';
 import { readRecordingFile, recordingFrom } from '../../node/read-recording-file.ts';
@@ -10,20 +10,20 @@ import { renderLoad } from '../../report/recording/render-load.ts';
 import { summarizeRecording } from '../../report/recording/summarize-recording.ts';
 import { leftOut } from '../../report/recording/understood-lines.ts';
 import { readLoad } from '../../scenario/files/read-arrivals.ts';
-import { headOf, type Recording } from '../../scenario/files/recording/read-recording.ts';
-import { type Suggestion, suggestReading } from '../../scenario/files/recording/suggest-reading.ts';
-import { type FileText, isSafePath, UnreadableRest } from '../../scenario/files/scenario-source.ts';
-import { type RecordingDraft, recordingShape } from '../../scenario/format/recording-shape.ts';
+import type { Recording } from '../../scenario/files/recording/read-recording.ts';
+import { type FileText, isSafePath } from '../../scenario/files/scenario-source.ts';
+import { recordingShape } from '../../scenario/format/recording-shape.ts';
 import { recordingLines } from '../../scenario/print/print-arrivals.ts';
+import { printQuantity } from '../../scenario/print/print-quantity.ts';
 import { createReporter, type Reporter } from '../../scenario/problems/reporter.ts';
 import { sourceText } from '../../scenario/problems/source-text.ts';
 import { readYaml } from '../../scenario/yaml/read-yaml.ts';
-import type { MapEntry, MapNode, ScalarNode } from '../../scenario/yaml/tree.ts';
+import { entryOf, type MapEntry, type MapNode, type ScalarNode } from '../../scenario/yaml/tree.ts';
 import { JOB_PARAMETERS, RATE_PARAMETERS, RECORDING_PARAMETERS } from '../../workload/arrivals/reading-parameters.ts';
 import { EXIT, UsageError } from '../exit.ts';
 import { docWithChoices } from '../format-list.ts';
 import { choices, last } from '../options.ts';
-import { reportProblems } from '../report-problems.ts';
+import { reportProblems, reportWarnings } from '../report-problems.ts';
 import { colorWanted, widthOf } from '../terminal.ts';
 
 const PARAMETERS = { ...RECORDING_PARAMETERS, ...RATE_PARAMETERS, ...JOB_PARAMETERS };
@@ -55,10 +55,11 @@ export const loadCommand: CommandModule<object, LoadArguments> = {
       .positional('file', {
         type: 'string',
         demandOption: true,
-        describe: 'A table (CSV and its kin) or an access log, packed by gzip or not (- for standard input)',
+        describe:
+          'An access log, the results of a load test, a monitoring export or a table; may be gzipped (- for standard input)',
       })
       .options({
-        kind: { string: true, describe: `${KINDS.join(' or ')} [told from the columns]` },
+        kind: { string: true, describe: `${KINDS.join(' or ')} [found from the format and the columns]` },
         ...Object.fromEntries(KEYS.map((key) => [key, optionOf(key)])),
         json: {
           boolean: true,
@@ -70,7 +71,7 @@ export const loadCommand: CommandModule<object, LoadArguments> = {
       .example('$0 load k6.csv --time timestamp --where metric_name=http_reqs', 'columns and rows of choice')
       .example('$0 load views.csv --rate views --per 1h', 'counts of an hour each')
       .epilogue(
-        '`fivenines list recordings` explains the options, which are keys in scenarios; `fivenines list traces` has public ones.',
+        '`fivenines list recordings` explains the options, which are keys in scenarios; `fivenines list traces` has the known formats.',
       ) as never,
   handler(args) {
     const { file } = args;
@@ -80,22 +81,16 @@ export const loadCommand: CommandModule<object, LoadArguments> = {
     const reporter = createReporter();
     const given = optionsOf(args, file, reporter);
     const [kind] = choices('kind', last(args.kind), KINDS);
-    const outcome = reporter.problems.length > 0 ? undefined : understand(given, kind, text, reporter);
-    if (outcome === undefined) {
+    const recording = reporter.problems.length > 0 ? undefined : understand(given, kind, text, reporter);
+    if (recording === undefined) {
       reportProblems({ ok: false, problems: reporter.problems, warnings: [] });
       process.exitCode = EXIT.usage;
       return;
     }
-    if (args.json) process.stdout.write(`${JSON.stringify(plainOutcome(file, outcome), null, 2)}\n`);
+    reportWarnings(reporter.warnings);
+    if (args.json) process.stdout.write(`${JSON.stringify(plainOutcome(file, recording, reporter), null, 2)}\n`);
     else {
-      const { recording, draft } = outcome;
-      const shown = {
-        file,
-        recording,
-        reading: draft.reading,
-        written: linesOf(file, outcome),
-        hints: hintsOf(file, outcome),
-      };
+      const shown = { file, recording, written: linesOf(file, recording), hints: hintsOf(file, recording, given) };
       process.stdout.write(renderLoad(shown, { color: colorWanted(process.stdout), width: widthOf(process.stdout) }));
     }
   },
@@ -158,84 +153,71 @@ function optionsOf(args: LoadArguments, file: string, reporter: Reporter): MapNo
   return { ...name, type: 'map', path: '', entries };
 }
 
-interface Outcome {
-  readonly draft: RecordingDraft;
-  readonly suggestion: Suggestion;
-  readonly recording: Recording;
-}
-
 function understand(
   options: MapNode,
   kind: (typeof KINDS)[number] | undefined,
   text: FileText,
   reporter: Reporter,
-): Outcome | undefined {
+): Recording | undefined {
   // Which options there may be depends on the kind, which may depend on the options.
   const told = kind ?? (options.entries.some(({ key }) => key.text in RATE_PARAMETERS) ? 'rates' : undefined);
   const given = recordingShape(told ?? 'timestamps').decode(options, reporter);
   if (given === undefined || reporter.problems.length > 0) return undefined;
-  try {
-    const suggestion = suggestReading(headOf(text), given.reading, told);
-    const draft = { ...given, kind: suggestion.kind, reading: suggestion.reading };
-    const recording = readLoad(draft, text, {
-      calendar: { end: Number.POSITIVE_INFINITY },
-      help: '--time and --rate name others',
-      reporter,
-    });
-    return recording && { draft, suggestion, recording };
-  } catch (error) {
-    if (!(error instanceof UnreadableRest)) throw error;
-    throw new UsageError(`${given.file.text} ${error.message}`);
-  }
+  const { tasks, runtime, end } = given.reading;
+  const meant = told ?? ((tasks ?? runtime ?? end) === undefined ? undefined : 'timestamps');
+  const calendar = { end: Number.POSITIVE_INFINITY };
+  return readLoad(given, { kind: meant, given: given.reading, syntax: 'flags' }, text, { calendar, reporter });
 }
 
 const nameInScenario = (file: string): string =>
   file === STANDARD_INPUT ? 'load.csv' : isSafePath(file) ? file : basename(file);
 
-const linesOf = (file: string, { draft }: Outcome): string[] =>
-  recordingLines(draft.kind, nameInScenario(file), draft.reading);
+const linesOf = (file: string, { kind, reading }: Recording): string[] =>
+  recordingLines(kind, nameInScenario(file), reading);
 
-function hintsOf(file: string, { suggestion, recording, draft }: Outcome): string[] {
-  const { times, rates, understood } = recording;
+function hintsOf(file: string, { times, rates, step = 0, reading, understood }: Recording, options: MapNode): string[] {
   const hints: string[] = [];
-  if (suggestion.trace !== undefined) hints.push(`Read as ${suggestion.trace}; \`fivenines list traces\` has others.`);
-  const apart = times.length > 1 ? times[1] - times[0] : 0;
-  const counted = understood.columns.counts !== undefined || draft.reading.per !== undefined;
+  if (understood.format !== undefined)
+    hints.push(`Read as ${understood.format}; \`fivenines list traces\` has others.`);
   if (
     rates !== undefined &&
-    !counted &&
-    understood.clock?.clock !== 'start' &&
-    apart >= MINUTE &&
+    (reading.per ?? reading.values) === undefined &&
+    step >= MINUTE &&
     rates.every(Number.isInteger)
   ) {
-    const length = formatDuration(apart).replaceAll(' ', '');
+    const flag = `--per ${printQuantity('duration', step)}`;
     hints.push(
-      `Its rates are taken as requests per second. If they are the requests of ${formatDuration(apart)} each: --per ${length}`,
+      `Its rates are taken as requests per second. If they are the requests of ${formatDuration(step)} each: ${flag}`,
     );
   }
-  if (draft.reading.spread !== undefined && suggestion.reading === draft.reading) {
-    hints.push(`Its clock counts whole seconds: the requests of each are spread over it.`);
+  if (reading.spread !== undefined && entryOf(options, 'spread') === undefined) {
+    hints.push('Its clock counts whole seconds: the requests of each are spread over it.');
+    const isCoarser = times[times.length - 1] >= 2 * MINUTE && times.every((time) => time % MINUTE < SECOND);
+    if (isCoarser) hints.push('All of its times are whole minutes. If its clock counts minutes: --spread 1min');
   }
   if (nameInScenario(file) !== file) hints.push('Scenarios name files in their own folder: put this one there.');
   return hints;
 }
 
-/** Without what JSON cannot hold. */
-function plainOutcome(file: string, outcome: Outcome): object {
-  const { draft, suggestion, recording } = outcome;
-  const { stretchSeconds, perSecond, ...figures } = summarizeRecording(recording, 100, draft.reading.spread);
-  const { understood } = recording;
+/** The output of `--json`. */
+function plainOutcome(file: string, recording: Recording, { warnings }: Reporter): object {
+  const { kind, reading, understood } = recording;
+  const { stretchSeconds, perSecond, ...summary } = summarizeRecording(recording, 100);
   return {
     file,
-    kind: draft.kind,
-    ...(suggestion.trace === undefined ? {} : { trace: suggestion.trace }),
-    ...figures,
-    reading: draft.reading,
+    kind,
+    ...(understood.format === undefined ? {} : { trace: understood.format }),
+    ...summary,
+    reading,
     clock: understood.clock?.clock ?? null,
     rows: understood.rows,
     disordered: understood.disordered,
-    leftOut: leftOut(recording, draft.reading),
+    leftOut: leftOut(recording),
+    gaps: { count: understood.gaps?.count ?? 0, seconds: (understood.gaps?.length ?? 0) / SECOND },
+    emptyCells: understood.emptyCells,
+    unusedColumns: understood.unusedColumns,
+    warnings: warnings.map(({ line, message }) => ({ line, message })),
     load: { stretchSeconds, perSecond },
-    scenario: `${linesOf(file, outcome).join('\n')}\n`,
+    scenario: `${linesOf(file, recording).join('\n')}\n`,
   };
 }

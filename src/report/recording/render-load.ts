@@ -2,7 +2,6 @@
 import { SECOND } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { Recording } from '../../scenario/files/recording/read-recording.ts';
-import type { Reading } from '../../workload/arrivals/reading.ts';
 import { formatCount, formatRate } from '../format.ts';
 import { createPaint, plain } from '../text/typeset.ts';
 import { type RecordingSummary, summarizeRecording } from './summarize-recording.ts';
@@ -11,7 +10,6 @@ import { understoodLines } from './understood-lines.ts';
 export interface ShownRecording {
   readonly file: string;
   readonly recording: Recording;
-  readonly reading: Reading;
   /** Lines of a scenario. */
   readonly written: readonly string[];
   /** What else is to be known. */
@@ -21,11 +19,11 @@ export interface ShownRecording {
 const LABEL = 10;
 
 export const renderLoad = (
-  { file, recording, reading, written, hints }: ShownRecording,
+  { file, recording, written, hints }: ShownRecording,
   { color, width }: { readonly color: boolean; readonly width: number },
 ): string => {
   const paint = createPaint(color);
-  const summary = summarizeRecording(recording, Math.min(72, width - 12), reading.spread);
+  const summary = summarizeRecording(recording, Math.min(72, width - 12));
   const { seconds, requests, meanPerSecond, peakPerSecond, peakAtSeconds } = summary;
   const what = recording.jobs === undefined ? 'Requests' : 'Jobs';
   const lines: (readonly [string, string])[] = [
@@ -35,7 +33,7 @@ export const renderLoad = (
       `${formatLoad(peakPerSecond)}, ${peakAtSeconds === 0 ? 'at' : `${formatDuration(peakAtSeconds * SECOND)} after`} the start`,
     ],
     ['Span', formatDuration(seconds * SECOND)],
-    ...understoodLines(recording, reading),
+    ...understoodLines(recording),
   ];
   return [
     paint('bold', plain(file)),

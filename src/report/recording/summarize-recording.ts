@@ -3,7 +3,7 @@ import { DAY, HOUR, MILLISECOND, MINUTE, type Micros, SECOND } from '../../core/
 import type { Recording } from '../../scenario/files/recording/read-recording.ts';
 
 export interface RecordingSummary {
-  /** From the start to the last request, or to where rates end; the last rate counts as long as the one before it. */
+  /** From the start to the last request, or to where rates end; the last rate lasts one step. */
   readonly seconds: number;
   readonly requests: number;
   readonly meanPerSecond: number;
@@ -60,10 +60,15 @@ const ofTimes = (times: readonly Micros[], stretches: number, spread: Micros): R
   };
 };
 
-const ofRates = (times: readonly Micros[], rates: readonly number[], stretches: number): RecordingSummary => {
+const ofRates = (
+  times: readonly Micros[],
+  rates: readonly number[],
+  stretches: number,
+  step?: Micros,
+): RecordingSummary => {
   const last = times.length - 1;
   // Counts in columns end with a rate of 0; the last of other rates holds for ever.
-  const end = times[last] + (rates[last] === 0 ? 0 : last === 0 ? SECOND : times[last] - times[last - 1]);
+  const end = times[last] + (rates[last] === 0 ? 0 : (step ?? (last === 0 ? SECOND : times[last] - times[last - 1])));
   const stretch = stretchOf(Math.max(1, end), stretches, SECOND);
   const amounts = new Array<number>(Math.max(1, Math.ceil(end / stretch))).fill(0);
   let requests = 0;
@@ -93,7 +98,7 @@ const ofRates = (times: readonly Micros[], rates: readonly number[], stretches: 
 
 /** `stretches`: at most so many, none shorter than what the recording is spread over. It has a time at least. */
 export const summarizeRecording = (
-  { times, rates }: Recording,
+  { times, rates, step, reading: { spread = 0 } }: Recording,
   stretches: number,
-  spread: Micros = 0,
-): RecordingSummary => (rates === undefined ? ofTimes(times, stretches, spread) : ofRates(times, rates, stretches));
+): RecordingSummary =>
+  rates === undefined ? ofTimes(times, stretches, spread) : ofRates(times, rates, stretches, step);

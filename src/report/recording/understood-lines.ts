@@ -3,7 +3,6 @@ import { DAY, type Micros, SECOND } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import { dateFromDays } from '../../scenario/files/recording/parse-date.ts';
 import type { Recording, Understood } from '../../scenario/files/recording/read-recording.ts';
-import type { Reading } from '../../workload/arrivals/reading.ts';
 import { formatCount } from '../format.ts';
 
 const count = (value: number): string => formatCount(value, ' ');
@@ -21,9 +20,15 @@ const formatTimeOfDay = (time: Micros): string => {
   return [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60].map(two).join(':');
 };
 
-/** `"timestamp"`, or `the second` where there are no names. */
-const nameOf = (at: number, { layout: { header } }: Understood): string =>
-  header === undefined ? `column ${at + 1}` : `"${header.names[at]}"`;
+/** `"timestamp"`, or `column 2` where there are no names. */
+const nameOf = (at: number, { names }: Understood): string => (names?.[at] ? `"${names[at]}"` : `column ${at + 1}`);
+
+const LISTED_MAX = 6;
+
+const listed = (names: readonly string[], separator: string): string =>
+  [...names.slice(0, LISTED_MAX), ...(names.length > LISTED_MAX ? [`${names.length - LISTED_MAX} more`] : [])].join(
+    separator,
+  );
 
 const UNITS = {
   ns: 'nanoseconds',
@@ -38,7 +43,7 @@ const UNITS = {
 const timeWords = (understood: Understood): string => {
   const { columns, clock, origin } = understood;
   if (columns.counts !== undefined) return `${columns.counts.length} columns, one after the other`;
-  const name = nameOf(columns.time, understood);
+  const name = columns.time.map((at) => nameOf(at, understood)).join(' and ');
   switch (clock?.clock) {
     case 'unix':
       return `${name}, Unix time in ${UNITS[clock.unit ?? 's']}, from ${formatClock(origin)} UTC`;
@@ -52,12 +57,13 @@ const timeWords = (understood: Understood): string => {
 };
 
 /** Why rows do not count, with how many they are. */
-export const leftOut = (
-  { understood }: Recording,
-  { where = {} }: Reading,
-): readonly { readonly rows: number; readonly why: string }[] => {
-  const { columns, beforeStart, notInShare } = understood;
+export const leftOut = ({
+  understood,
+  reading: { where = {} },
+}: Recording): readonly { readonly rows: number; readonly why: string }[] => {
+  const { columns, omitted, beforeStart, notInShare } = understood;
   return [
+    ...omitted,
     ...columns.filters.map(({ column, left }) => ({
       rows: left,
       why: `${column} is not ${(where[column] ?? []).join(' or ')}`,
@@ -67,17 +73,25 @@ export const leftOut = (
   ].filter(({ rows }) => rows > 0);
 };
 
-/** Pairs of a word and what stands behind it. */
-export const understoodLines = (recording: Recording, reading: Reading): readonly (readonly [string, string])[] => {
-  const { understood, jobs, rates } = recording;
-  const { columns, rows, disordered } = understood;
-  const left = leftOut(recording, reading);
-  const rateUnit = `requests per ${reading.per === undefined ? 'second' : formatDuration(reading.per)}`;
+const rateWords = ({ understood, reading: { values, per } }: Recording): string => {
+  const names = listed(
+    understood.columns.rates.map((at) => nameOf(at, understood)),
+    ' + ',
+  );
+  if (values === 'counter' || values === 'cumulative') return `${names}, a running total of requests`;
+  if (values === 'count') return `${names}, the requests of ${formatDuration(per ?? SECOND)} each`;
+  return `${names}, requests per ${per === undefined ? 'second' : formatDuration(per)}, where no unit is given`;
+};
+
+/** Pairs of a label and its text. */
+export const understoodLines = (recording: Recording): readonly (readonly [string, string])[] => {
+  const { understood, jobs, reading } = recording;
+  const { columns, rows, disordered, gaps, emptyCells, unusedColumns } = understood;
+  const left = leftOut(recording);
+  const inGaps = reading.values === 'count' ? 'without requests' : 'at the previous rate';
   return [
     ['Time', timeWords(understood)],
-    ...(rates !== undefined && columns.rate !== -1
-      ? [['Rate', `${nameOf(columns.rate, understood)}, ${rateUnit}, where no unit is given`] as const]
-      : []),
+    ...(columns.rates.length > 0 ? [['Rate', rateWords(recording)] as const] : []),
     ...(jobs?.tasks === undefined ? [] : [['Tasks', nameOf(columns.tasks, understood)] as const]),
     ...(jobs?.runtimes === undefined
       ? []
@@ -89,5 +103,20 @@ export const understoodLines = (recording: Recording, reading: Reading): readonl
         ]),
     ['Rows', `${count(rows)}${disordered > 0 ? `, ${count(disordered)} of them out of order and sorted` : ''}`],
     ...left.map(({ rows: number, why }, index) => [index === 0 ? 'Left out' : '', `${count(number)}: ${why}`] as const),
+    ...(gaps === undefined
+      ? []
+      : [['Gaps', `${count(gaps.count)}, ${formatDuration(gaps.length)} in all, ${inGaps}`] as const]),
+    ...(emptyCells === 0 ? [] : [['Empty', `${count(emptyCells)} ${emptyCells === 1 ? 'cell' : 'cells'}`] as const]),
+    ...(unusedColumns.length === 0
+      ? []
+      : [
+          [
+            'Unused',
+            listed(
+              unusedColumns.map((name) => `"${name}"`),
+              ', ',
+            ),
+          ] as const,
+        ]),
   ];
 };

@@ -1,5 +1,33 @@
 /** Messages about the files that a scenario names and that `fivenines load` reads. */
+import type { RecordingKind } from '../../workload/arrivals/reading.ts';
 import { count, list, oneOf, quote, say } from '../problems/phrases.ts';
+import type { Omission } from './table/table.ts';
+
+export const CUT_OFF: Omission = {
+  why: 'incomplete at the end of the file',
+  warning: () => say('questionable', 'the file is cut off here; the incomplete entry is left out'),
+};
+
+/** `format` has its article: `an access log`. */
+export const foreignLine = (format: string): Omission => ({
+  why: `not an entry of ${format}`,
+  warning: (lines) =>
+    say(
+      'questionable',
+      `this line is not an entry of ${format}; ${lines === 1 ? 'it is' : `${count(lines)} such lines are`} left out`,
+    ),
+});
+
+/** What each way to read a file means. */
+export const MEANINGS = {
+  count: (step: string | 0 | undefined) => `each row counts the requests of ${step || 'one interval'}`,
+  rate: 'each row is a rate per second',
+  counter: 'the numbers are a running total',
+  requests: 'each row is one request',
+  sum: 'their sum',
+} as const;
+
+const TIME_COLUMN = 'a time in seconds or with a unit';
 
 export const messages = {
   unsafePath: (path: string) =>
@@ -10,15 +38,14 @@ export const messages = {
   csvTooManyRows: (limit: number) =>
     say('bad-csv', `more than ${count(limit)} rows that count`, { expected: 'a filter, or a part of the file' }),
   csvEmpty: (what: string) => say('bad-csv', 'the file has no rows', { expected: what }),
-  csvHeader: (
-    missing: readonly string[],
-    found: readonly string[],
-    columns: readonly { readonly name: string; readonly what: string }[],
-    help: string,
-  ) =>
-    say('bad-csv', `this header has no column ${missing.map(quote).join(' or ')}, but ${list(found.map(quote))}`, {
-      expected: `${columns.map(({ name, what }) => `${quote(name)}, ${what}`).join('; ')}. Without a header, columns are read in order; ${help}`,
-    }),
+  /** `plain`: the file is read without any keys. */
+  expectedColumns: (kind: RecordingKind, { needed, width }: { needed: number; width: number }, plain: boolean) => {
+    if (plain && width === needed && needed === (kind === 'rates' ? 2 : 1))
+      return kind === 'rates'
+        ? `2 columns: ${TIME_COLUMN}; a rate per second or with a unit`
+        : `one column: ${TIME_COLUMN}`;
+    return `${width === Number.POSITIVE_INFINITY || width === needed ? needed : `${needed} to ${width}`} columns`;
+  },
   csvColumns: (found: number, expected: string) =>
     say('bad-csv', `this row has ${found === 1 ? 'one column' : `${found} columns`}`, { expected }),
   csvValue: (message: string) => say('bad-csv', message),
@@ -29,18 +56,19 @@ export const messages = {
         ? `this row lies after the end of the run (${end}): it never happens`
         : `this row and all below lie after the end of the run (${end}): they never happen`,
     ),
+  longerThanRun: (file: string, end: string) =>
+    say('questionable', `${file} continues after the end of the run (${end}): the rest of it never happens`),
   csvOrder: (line: number, clock: boolean) =>
     say('bad-csv', `this time lies before the one on line ${line}`, {
       expected: clock ? 'times that ascend, or dates with them where they go past midnight' : 'times that ascend',
     }),
-  badRow: (problem: 'not-closed' | 'within' | 'not-json') =>
-    problem === 'not-json'
-      ? say('bad-csv', 'this line holds no JSON object', { expected: 'one object on each line' })
-      : say(
-          'bad-csv',
-          problem === 'not-closed' ? 'a quote in this row is never closed' : 'a quote ends within a field here',
-          { expected: 'quotes around whole fields, and "" for a quote within them' },
-        ),
+  badQuote: (unclosed: boolean) =>
+    say('bad-csv', unclosed ? 'a quote in this row is never closed' : 'a quote ends within a field here', {
+      expected: 'quotes around whole fields, and "" for a quote within them',
+    }),
+  notJsonLine: () => say('bad-csv', 'this line holds no JSON object', { expected: 'one object on each line' }),
+  lineTooLong: () => say('bad-csv', 'this line has more than 8 million characters'),
+  tooLarge: (text: string) => say('bad-csv', `${quote(text)} is too large`),
   noColumn: (file: string, name: string, nearest: string | undefined, names: readonly string[]) =>
     say('bad-csv', `${file} has no column ${quote(name)}`, oneOf(names.map(quote), nearest)),
   noHeader: (file: string, name: string) =>
@@ -93,4 +121,113 @@ export const messages = {
     }),
   noLoad: (file: string, why: string, expected: string) =>
     say('bad-csv', `${file} gives no load: ${why}`, { expected }),
+  perOfCounter: () => say('conflict', 'per does not apply to a counter', { expected: 'no per' }),
+  rateAmongCounts: (text: string, values: string) =>
+    say('bad-csv', `${quote(text)} is a rate, but values is ${values}`, { expected: 'a number without a unit' }),
+
+  // What the rows mean.
+  noTimeColumn: (names: readonly string[] | undefined) =>
+    say(
+      'bad-csv',
+      names === undefined
+        ? 'no column of this file holds dates or times'
+        : `none of the columns ${list(names.map(quote))} holds dates or is named like a time`,
+      {
+        expected: 'a column of times; the key time (--time) selects one by its name or number',
+      },
+    ),
+  whichTime: () => say('bad-csv', 'several columns of this file look like Unix times'),
+  splitTime: (date: string, part: string) =>
+    say('bad-csv', `the time is split into a date in ${quote(date)} and a number in ${quote(part)}`, {
+      expected: 'one column with date and time, or a second column with a time of day such as 09:00',
+    }),
+  noRateColumn: (names: readonly string[] | undefined) =>
+    say(
+      'bad-csv',
+      `no column beside the time holds numbers${names === undefined ? '' : `: the columns are ${list(names.map(quote))}`}`,
+      {
+        expected: 'a column of rates or counts, or the kind timestamps if each row is one request',
+      },
+    ),
+  unclearValues: (name: string) => say('bad-csv', `the file does not say what the numbers in ${quote(name)} mean`),
+  whichColumn: (names: readonly string[]) =>
+    say(
+      'bad-csv',
+      names.length === 1
+        ? `${quote(names[0])} is not named like a rate or a count of requests`
+        : `the file does not say which of ${list(names.map(quote))} is the load`,
+    ),
+  whichSeries: (names: readonly string[]) =>
+    say('bad-csv', `the file does not say which of the series ${list(names.map(quote))} is the load`),
+  countsWithoutStep: () =>
+    say('bad-csv', 'the rows have no regular step that says how long each count lasts', {
+      expected: 'the key per (--per) with that interval, such as 1min',
+    }),
+  onlyEmptyCells: () => say('bad-csv', 'every cell of the load is empty', { expected: 'at least one value' }),
+  otherKind: (format: string, kind: RecordingKind) =>
+    say(
+      'conflict',
+      `this file has the format ${format}, which records ${kind === 'rates' ? 'rates' : 'single requests'}`,
+      {
+        expected: `${kind} instead of ${kind === 'rates' ? 'timestamps' : 'rates'}`,
+      },
+    ),
+
+  // Known formats.
+  unknownJson: () =>
+    say('bad-csv', 'this JSON document has no known format', {
+      expected: 'a list of objects with a time each, or one of the formats in `fivenines list traces`',
+    }),
+  unknownXml: () =>
+    say('bad-csv', 'this is XML or HTML, but not a JMeter result file', { expected: 'a <testResults> element' }),
+  documentTooLarge: () =>
+    say('too-large', 'this JSON document is larger than 256 MiB', {
+      expected: 'a part of it, or its records as JSON Lines or CSV',
+    }),
+  jsonCutOff: () =>
+    say('bad-csv', 'the file is cut off: it ends within its JSON document', { expected: 'the complete file' }),
+  badJson: () => say('bad-csv', 'this is not valid JSON', { expected: 'one complete JSON document' }),
+  badXml: (reason: string) => say('bad-csv', `this is not valid XML: ${reason}`),
+  noGatlingRequest: () => say('bad-csv', 'this Gatling log has no complete REQUEST record'),
+  aggregatedSamples: () =>
+    say('bad-csv', 'this JMeter sample sums up several requests', {
+      expected: 'results of a mode other than Statistical',
+    }),
+  failedQuery: (error: string) => say('bad-csv', `this is the response to a query that failed: ${quote(error)}`),
+  notARangeQuery: () =>
+    say('bad-csv', 'this Prometheus response has no values over time', {
+      expected: 'the response of /api/v1/query_range',
+    }),
+  unpairedValues: (timestamps: number, values: number) =>
+    say('bad-csv', `this result has ${count(timestamps)} Timestamps but ${count(values)} Values`),
+  notRequestSums: (label: string, unit: string) =>
+    say('bad-csv', `these statistics of ${quote(label)}${unit === '' ? '' : ` in ${unit}`} do not count requests`, {
+      expected: 'the statistic Sum of a metric such as RequestCount, or the key rate (--rate) to select a statistic',
+    }),
+
+  // Warnings.
+  gaps: (gaps: number, length: string, counts: boolean) =>
+    say(
+      'questionable',
+      `there is a gap ${gaps === 1 ? `of ${length} before this row` : `before this row; ${count(gaps)} gaps last ${length} in all`}: ${counts ? 'no requests arrive' : 'the previous rate holds'} in a gap`,
+      counts ? {} : { expected: 'a row for each step, or values: count (--values count) if the numbers are counts' },
+    ),
+  emptyCells: (cells: number) =>
+    say(
+      'questionable',
+      `this cell is empty; ${cells === 1 ? 'it adds' : `${count(cells)} empty cells add`} nothing to the load`,
+    ),
+  morePages: () => say('questionable', 'this response has a NextToken, so it holds only a part of the data points'),
+  unfiltered: (format: string, filter: string) =>
+    say('questionable', `every row counts as a request, although ${format} writes several rows for each`, {
+      expected: filter,
+    }),
+  countsAsRates: (column: string, interval: string, key: string) =>
+    say('questionable', `${quote(column)} is read as requests per second`, {
+      expected: `${key} if it holds the requests of ${interval}, or values: rate if it does not`,
+    }),
+  ignoredCounts: (column: string) =>
+    say('questionable', `each row counts as one request, and the column ${quote(column)} is not used`, {
+      expected: 'rates instead of timestamps if that column holds the load',
+    }),
 };

@@ -8,9 +8,11 @@ import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';
 import { entryOf } from '../yaml/tree.ts';
 import { messages } from './messages.ts';
-import { lineAt, type Recording, readRecording } from './recording/read-recording.ts';
+import { type Recording, readRecording } from './recording/read-recording.ts';
+import type { ReadingRequest } from './recording/resolve-reading.ts';
 import { type FileText, isSafePath, type ReadFile, type ScenarioSource, UnreadableRest } from './scenario-source.ts';
-import { lineSource } from './table/read-rows.ts';
+import { lineAt } from './table/recorded-file.ts';
+import { lineSource } from './table/table.ts';
 
 export interface ArrivalsContext {
   readonly readFile: ReadFile | undefined;
@@ -20,7 +22,7 @@ export interface ArrivalsContext {
   readonly reporter: Reporter;
 }
 
-type LoadContext = Pick<ArrivalsContext, 'calendar' | 'reporter'> & { readonly help: string };
+type LoadContext = Pick<ArrivalsContext, 'calendar' | 'reporter'>;
 
 /** Where the draft has `where.status` or `time`; its file where it has not. */
 const placeIn = ({ file, node }: RecordingDraft, key: string): Span => {
@@ -59,16 +61,20 @@ const reportNoLoad = (recording: Recording, draft: RecordingDraft, { calendar, r
 
 /** Rows ascend: the first one that is too late is followed by others. */
 const warnIfBeyondEnd = (
-  { times, lines }: Recording,
-  name: string,
+  { times, lines, understood }: Recording,
+  { file }: RecordingDraft,
   text: FileText,
   { calendar: { end }, reporter }: ArrivalsContext,
 ) => {
   const late = times.findIndex((time) => time > end);
-  if (late === -1 || lines[late] === 0) return;
+  if (late === -1 || understood.columns.counts !== undefined) return;
+  if (lines.length === 0) {
+    reporter.warn(file, messages.longerThanRun(file.text, formatDuration(end)));
+    return;
+  }
   const line = lineAt(text, lines[late]);
   const field = /^\s*[^,;\t|]*/.exec(line)?.[0] ?? '';
-  const source = lineSource(name, line, lines[late]);
+  const source = lineSource(file.text, line, lines[late]);
   const start = field.length - field.trimStart().length;
   reporter.warn(
     { source, start, end: Math.max(start + 1, field.trimEnd().length) },
@@ -77,12 +83,17 @@ const warnIfBeyondEnd = (
 };
 
 /** The load of a file in a run that ends with the calendar; undefined after reporting what is wrong with it, or that there is none. */
-export const readLoad = (draft: RecordingDraft, text: FileText, context: LoadContext): Recording | undefined => {
-  const { kind, file, reading } = draft;
-  const { calendar, help, reporter } = context;
+export const readLoad = (
+  draft: RecordingDraft,
+  request: ReadingRequest,
+  text: FileText,
+  context: LoadContext,
+): Recording | undefined => {
+  const { file } = draft;
+  const { calendar, reporter } = context;
   try {
     const at = (key: string) => placeIn(draft, key);
-    const recording = readRecording(kind, reading, { file: file.text, text, at, help, reporter });
+    const recording = readRecording(request, { file: file.text, text, at, reporter });
     if (recording === undefined || givesLoad(recording, calendar.end)) return recording;
     reportNoLoad(recording, draft, context);
   } catch (error) {
@@ -106,8 +117,7 @@ const readOnce = (draft: RecordingDraft, text: FileText, context: ArrivalsContex
   const key = JSON.stringify([draft.kind, draft.file.text, draft.reading]);
   const before = recordings.get(key);
   if (before !== undefined && givesLoad(before, calendar.end)) return before;
-  const help = `\`fivenines load ${draft.file.text}\` finds others`;
-  const recording = readLoad(draft, text, { ...context, help });
+  const recording = readLoad(draft, { kind: draft.kind, given: draft.reading, syntax: 'keys' }, text, context);
   if (recording !== undefined) recordings.set(key, recording);
   return recording;
 };
@@ -129,7 +139,7 @@ export const readArrivals = (draft: RecordingDraft, context: ArrivalsContext): A
   const recording = readOnce(draft, text, context);
   if (recording === undefined) return undefined;
   // Whoever says where in the recording the run begins knows that it is a part of it.
-  if (reading.start === undefined) warnIfBeyondEnd(recording, path, text, context);
+  if (reading.start === undefined) warnIfBeyondEnd(recording, draft, text, context);
   const { times, rates, jobs } = recording;
   const common = { source: path, ...(Object.keys(reading).length === 0 ? {} : { reading }) };
   if (kind === 'timestamps') return { kind, times, ...common, ...(jobs === undefined ? {} : { jobs }) };

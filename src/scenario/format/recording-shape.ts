@@ -1,13 +1,12 @@
 /** A load from a file: its name, or a mapping that also says how to read it. */
 import type { Parameters } from '../../core/parameters.ts';
-import type { Reading } from '../../workload/arrivals/reading.ts';
+import type { Reading, RecordingKind } from '../../workload/arrivals/reading.ts';
 import { JOB_PARAMETERS, RATE_PARAMETERS, RECORDING_PARAMETERS } from '../../workload/arrivals/reading-parameters.ts';
 import { parameterFields } from '../decode/algorithm-shape.ts';
 import { optional, record, required } from '../decode/record.ts';
 import { text } from '../decode/scalars.ts';
 import { expectMap, expectScalar, reportWrongType, type Shape } from '../decode/shape.ts';
 import { messages } from '../files/messages.ts';
-import type { RecordingKind } from '../files/recording/columns.ts';
 import { isCondition } from '../files/recording/row-filter.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf, isNothing, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
@@ -63,11 +62,13 @@ const fieldsOf = (kind: RecordingKind, what: string) => {
 const checkKeys = (reading: Reading, node: TreeNode, reporter: Reporter) => {
   const keyOf = (key: string) => (node.type === 'map' ? entryOf(node, key)?.key : undefined) ?? node;
   if (reading.counts !== undefined) {
-    for (const key of ['time', 'unit', 'dates', 'rate', 'sum'] as const) {
+    for (const key of ['time', 'unit', 'dates', 'rate', 'values', 'sum'] as const) {
       if (reading[key] !== undefined) reporter.report(keyOf(key), messages.notForCounts(key));
     }
     if (reading.per === undefined) reporter.report(keyOf('counts'), messages.countsWithoutPer());
   }
+  if (reading.per !== undefined && (reading.values === 'counter' || reading.values === 'cumulative'))
+    reporter.report(keyOf('per'), messages.perOfCounter());
   if (reading.end !== undefined && reading.runtime !== undefined)
     reporter.report(keyOf('end'), messages.endAndRuntime());
 };

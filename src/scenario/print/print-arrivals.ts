@@ -1,9 +1,8 @@
 /** When requests or jobs arrive. Arrivals that were recorded in a file refer to that file. */
 import type { Parameters } from '../../core/parameters.ts';
-import type { Reading } from '../../workload/arrivals/reading.ts';
+import type { Reading, RecordingKind } from '../../workload/arrivals/reading.ts';
 import { JOB_PARAMETERS, RATE_PARAMETERS, RECORDING_PARAMETERS } from '../../workload/arrivals/reading-parameters.ts';
 import type { ArrivalSpec } from '../../workload/client.ts';
-import type { RecordingKind } from '../files/recording/columns.ts';
 import { inBrackets, layOut, type Mapping, mapping, oneOrMore, type WrittenField } from './lay-out.ts';
 import { printParameters } from './print-algorithm.ts';
 import { printDistribution } from './print-distribution.ts';

@@ -1,12 +1,12 @@
 /** How recorded files are read, described once: for the scenario schema, `fivenines list recordings` and `fivenines load`. */
 import type { Parameters } from '../../core/parameters.ts';
-import { DATE_ORDERS, DECIMAL_MARKS, SEPARATORS, TIME_UNITS } from './reading.ts';
+import { DATE_ORDERS, DECIMAL_MARKS, SEPARATORS, TIME_UNITS, VALUE_MEANINGS } from './reading.ts';
 
 /** Of any recording. `arrivals: {timestamps: FILE}` is short for a file that needs none of them. */
 export const RECORDING_PARAMETERS = {
   time: {
     type: 'text',
-    doc: 'column of the times, by its name or number (default "time", or the first where there is no header). Dates and Unix times count from the first row, other times from the end of the warm-up',
+    doc: 'column of the times, by its name or number (default: found from the format, the header and the values); date+time joins two columns. Dates and Unix times count from the first row, other times from the end of the warm-up',
     optional: true,
   },
   unit: {
@@ -32,9 +32,9 @@ export const RECORDING_PARAMETERS = {
   },
   spread: {
     type: 'duration',
-    doc: 'what the clock of the file can tell apart, such as 1s: requests of that long are spread over it (default: each arrives at its very time)',
+    doc: 'resolution of the clock of the file: the requests of each such interval are spread over it (default 1s if the clock counts whole seconds and several requests share one; 0s turns it off)',
     optional: true,
-    min: 1,
+    min: 0,
   },
   share: { type: 'share', doc: 'how much of the load is taken (default all)', optional: true, min: 0, max: 1 },
   separator: {
@@ -53,12 +53,17 @@ export const RECORDING_PARAMETERS = {
 export const RATE_PARAMETERS = {
   rate: {
     type: 'text',
-    doc: 'column of the rates, by its name or number (default "rate", or the second where there is no header)',
+    doc: 'column of the rates or counts, by its name or number; a+b and 2..5 add columns up (default: found from the format, the header and the values)',
+    optional: true,
+  },
+  values: {
+    type: { oneOf: VALUE_MEANINGS },
+    doc: 'what the numbers are: a rate holds until the next row; a count is the requests of one interval, and a missing row had none; a counter grows by the requests between two rows; cumulative is a counter that began at 0 with the recording (default: found from the format and the header)',
     optional: true,
   },
   per: {
     type: 'duration',
-    doc: 'what rates without a unit and counts are counted over (default 1s)',
+    doc: 'what rates without a unit and counts are counted over (default 1s for rates, and the step between the rows for counts)',
     optional: true,
     min: 1,
   },

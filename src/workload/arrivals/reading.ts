@@ -13,6 +13,12 @@ export type Separator = (typeof SEPARATORS)[number];
 export const DECIMAL_MARKS = ['point', 'comma'] as const;
 export type DecimalMark = (typeof DECIMAL_MARKS)[number];
 
+export const VALUE_MEANINGS = ['rate', 'count', 'counter', 'cumulative'] as const;
+export type ValueMeaning = (typeof VALUE_MEANINGS)[number];
+
+/** A row for each request or job, or a row for each interval. */
+export type RecordingKind = 'timestamps' | 'rates';
+
 export interface Reading {
   /** Columns are named as in the header, or by their number, from 1. */
   readonly time?: string;
@@ -27,6 +33,7 @@ export interface Reading {
   readonly spread?: Micros;
   /** Of `rates`. */
   readonly rate?: string;
+  readonly values?: ValueMeaning;
   readonly per?: Micros;
   readonly counts?: string;
   readonly sum?: boolean;

@@ -1,219 +1,188 @@
-/** The numbers of the rows that count, in the order of the file, with every problem at its place. */
-import { type Micros, SECOND } from '../../../core/time.ts';
-import { parseRate } from '../../../core/units/parse-quantity.ts';
-import type { Reading } from '../../../workload/arrivals/reading.ts';
-import type { Sentence } from '../../problems/problem.ts';
+/** One pass over a table that keeps only the numbers of the rows that count, so memory grows with the load and not with the file. */
+import { DAY, type Micros } from '../../../core/time.ts';
+import type { Reading, RecordingKind } from '../../../workload/arrivals/reading.ts';
 import type { Reporter } from '../../problems/reporter.ts';
-import type { Span } from '../../problems/source-text.ts';
-import { messages } from '../messages.ts';
-import type { TableLayout } from '../table/layout.ts';
-import { readRows, type TableRow } from '../table/read-rows.ts';
-import type { Columns, RecordingKind } from './columns.ts';
-import { createDecimalMarks, type DecimalMarks } from './decimal-marks.ts';
-import { isUnclear, type TimeColumn, timeColumn } from './time-column.ts';
+import { CUT_OFF, messages } from '../messages.ts';
+import { type Omission, spanOfRow, type Table, type TableRow } from '../table/table.ts';
+import { CellReader } from './cell-reader.ts';
+import { isMissing } from './cell-value.ts';
+import type { Columns } from './columns.ts';
+import { timeText } from './sample.ts';
+import type { TimeColumn } from './time-column.ts';
 
-const RECORDING_LIMITS = {
-  /** Requests, jobs or rates that are kept. */
-  rows: 10_000_000,
-  /** Problems reported: a wrong file is usually wrong all over. */
-  problems: 10,
-} as const;
+/** Requests, jobs or values that are kept. */
+const ENTRIES_MAX = 10_000_000;
 
-/** Columns of numbers, alike in length, but for those that the file does not have. */
+/** An entry is a request, a job, or one value of a row. The lists have one element for each entry, or are empty. */
 export interface CollectedRows {
-  /** By the clock of the file; absent for counts in columns. */
-  readonly clock: TimeColumn | undefined;
-  /** The earliest time of all rows, those that do not count included: so that parts of a file keep step. */
-  readonly earliest: Micros;
+  /** Undefined for counts in columns. */
+  clock: TimeColumn | undefined;
+  /** The earliest time of all rows, including those that a filter leaves out, so that the parts of a file stay aligned. */
+  earliest: Micros;
   readonly lines: number[];
   readonly times: Micros[];
-  readonly rates: number[];
+  readonly values: number[];
+  /** For counters: a number that identifies the series. */
+  readonly series: number[];
   readonly runtimes: Micros[];
   readonly tasks: number[];
-  /** Requests in each column of counts, over all rows. */
+  /** The requests in each column of counts, over all rows. */
   readonly counts: Float64Array;
-  /** Rows of data, whether they count or not. */
-  readonly rows: number;
-}
-
-/** Values that may be a thousand times as large, until the file says which mark it has before decimals. */
-interface Open {
-  readonly values: number[];
-  readonly index: number;
+  /** Rows of data, whether they pass the filters or not. */
+  rows: number;
+  emptyCells: number;
+  /** The lines without data, by reason. */
+  readonly omitted: Map<Omission, { readonly first: TableRow; rows: number }>;
 }
 
 export interface CollectContext {
   readonly kind: RecordingKind;
   readonly file: string;
-  readonly pieces: Iterable<string>;
-  readonly layout: TableLayout;
+  readonly table: Table;
   readonly columns: Columns;
   readonly reading: Reading;
   readonly reporter: Reporter;
-  /** Times that count from the start have to ascend: the file was written for this. */
-  readonly ascending: boolean;
-  /** `2 columns: a time …`, for rows that have others. */
-  readonly expected: string;
+  /** The file has the plain form and needs no keys. Its times from the start have to ascend. */
+  readonly plain: boolean;
+  /** The user named the time column, and so accepts times of day in any order. */
+  readonly anyOrder: boolean;
 }
 
-const PLAIN = /^\d+(?:\.\d+)?$/;
-const WITHOUT_UNIT = /^[+-]?[\d._]+(?:[eE][+-]?\d+)?$/;
+class RowCollector {
+  readonly found: CollectedRows;
+  readonly cells: CellReader;
+  firstEmpty: { readonly row: TableRow; readonly field: number } | undefined;
+  private readonly context: CollectContext;
+  private readonly seriesIds = new Map<string, number>();
+  private previous: TableRow | undefined;
 
-/** Undefined after reporting what is wrong. */
-export const collectRows = (context: CollectContext): CollectedRows | undefined => {
-  const { kind, file, pieces, layout, columns, reading, reporter, ascending, expected } = context;
-  const marks: DecimalMarks = createDecimalMarks(layout.separator, reading.decimal);
-  const { counts: countColumns, filters } = columns;
-  const perSecond = SECOND / (reading.per ?? SECOND);
-  const lines: number[] = [];
-  const times: Micros[] = [];
-  const rates: number[] = [];
-  const runtimes: Micros[] = [];
-  const tasks: number[] = [];
-  const counts = new Float64Array(countColumns?.length ?? 0);
-  const open: Open[] = [];
-  let openMark: '.' | ',' | undefined;
-  let question: { readonly span: Span; readonly text: string } | undefined;
-  let clock: TimeColumn | undefined;
-  let earliest = Number.POSITIVE_INFINITY;
-  let rows = 0;
-  let problems = 0;
+  constructor(context: CollectContext) {
+    this.context = context;
+    this.cells = new CellReader(context.table.separator, context.reading, context.reporter);
+    this.found = {
+      ...{ clock: undefined, earliest: Number.POSITIVE_INFINITY, rows: 0, emptyCells: 0, omitted: new Map() },
+      ...{ lines: [], times: [], values: [], series: [], runtimes: [], tasks: [] },
+      counts: new Float64Array(context.columns.counts?.length ?? 0),
+    };
+  }
 
-  const report = (row: TableRow, field: number | undefined, sentence: Sentence) => {
-    problems++;
-    reporter.report(row.span(field), sentence);
-  };
-
-  /** The text of a number with its marks read; `values` is where it is about to be put. */
-  const plainText = (row: TableRow, field: number, values: number[]): string | undefined => {
-    const text = row.fields[field].trim();
-    if (PLAIN.test(text) && (marks.known() === '.' || !text.includes('.'))) return text;
-    const read = marks.read(text);
-    if (read.contradicts || (read.open !== undefined && openMark !== undefined && read.open !== openMark)) {
-      report(row, field, messages.mixedMarks(text));
-      return undefined;
-    }
-    if (read.open !== undefined) {
-      openMark = read.open;
-      question ??= { span: row.span(field), text };
-      open.push({ values, index: values.length });
-    }
-    return read.text;
-  };
-
-  const readTime = (row: TableRow, field: number, values: Micros[], silent = false): Micros => {
-    const written = row.fields[field].trim();
-    if (clock === undefined) {
-      const found = timeColumn(marks.read(written).text, reading.unit, reading.dates);
-      // A row that does not count, and has no time, says nothing of the others.
-      if (silent && Number.isNaN(found.read(written))) return Number.NaN;
-      clock = found;
-    }
-    const text =
-      clock.clock === 'start' || clock.clock === 'unix' ? (silent ? written : plainText(row, field, values)) : written;
-    if (text === undefined) return Number.NaN;
-    const time = clock.read(text);
-    if (Number.isNaN(time) && !silent) {
-      report(row, field, clock.why(text));
-      // One answer settles all of them.
-      if (isUnclear(text, reading)) problems = RECORDING_LIMITS.problems;
-    }
-    return time;
-  };
-
-  const readRate = (row: TableRow, field: number): number => {
-    const text = plainText(row, field, rates);
-    if (text === undefined) return Number.NaN;
-    if (PLAIN.test(text)) return Number(text) * perSecond;
-    const bare = WITHOUT_UNIT.test(text);
-    const parsed = parseRate(bare ? `${text}/s` : text);
-    if (parsed.ok) return bare ? parsed.value * perSecond : parsed.value;
-    report(row, field, messages.csvValue(parsed.message));
-    return Number.NaN;
-  };
-
-  /** A whole number ≥ 0, in which any mark parts thousands. */
-  const readCount = (row: TableRow, field: number): number => {
-    const written = row.fields[field].trim();
-    if (written === '') return 0;
-    const text = /^\d+$/.test(written)
-      ? written
-      : written.replace(/(?<=\d)[.,'\u2019 \u00a0\u202f](?=\d{3}(?!\d))/g, '');
-    const value = /^\d+(?:\.0*)?$/.test(text) ? Number(text) : Number.NaN;
-    if (Number.isNaN(value)) report(row, field, messages.notACount(written));
-    return value;
-  };
-
-  const readTasks = (row: TableRow): number => {
-    const count = readCount(row, columns.tasks);
-    if (count === 0) report(row, columns.tasks, messages.noTasks());
-    return count;
-  };
-
-  const readRuntime = (row: TableRow, started: Micros): Micros => {
-    if (columns.end !== -1) {
-      const ended = readTime(row, columns.end, runtimes);
-      if (ended < started) report(row, columns.end, messages.endsBeforeStart());
-      return ended - started;
-    }
-    const text = plainText(row, columns.runtime, runtimes);
-    if (text === undefined) return Number.NaN;
-    const column = timeColumn('0', reading.runtimeUnit ?? reading.unit, undefined);
-    const length = column.read(text);
-    if (Number.isNaN(length)) report(row, columns.runtime, column.why(text));
-    return length;
-  };
-
-  const take = (row: TableRow) => {
-    if (countColumns !== undefined) {
-      for (let index = 0; index < countColumns.length; index++)
-        counts[index] += readCount(row, countColumns.first + index);
+  visit(row: TableRow, isLast: boolean): void {
+    const { found, cells } = this;
+    const { columns, kind, plain } = this.context;
+    const { fields } = row;
+    const omission = row.omitted ?? (isLast && this.hasCutTime(row) ? CUT_OFF : undefined);
+    if (omission !== undefined) {
+      const entry = found.omitted.get(omission) ?? { first: row, rows: 0 };
+      found.omitted.set(omission, entry);
+      entry.rows++;
       return;
     }
-    const time = readTime(row, columns.time, times);
-    if (time < earliest) earliest = time;
-    if (ascending && clock?.clock !== 'unix' && clock?.clock !== 'date' && time < times[times.length - 1]) {
-      report(row, columns.time, messages.csvOrder(lines[lines.length - 1], clock?.clock === 'day'));
+    found.rows++;
+    const overlong = fields.length > columns.width && fields.slice(columns.width).some((field) => field.trim() !== '');
+    if (fields.length < columns.needed || overlong) {
+      cells.report(row, undefined, messages.csvColumns(fields.length, messages.expectedColumns(kind, columns, plain)));
+      return;
     }
-    if (columns.rate !== -1) rates.push(readRate(row, columns.rate));
-    if (columns.runtime !== -1 || columns.end !== -1) runtimes.push(readRuntime(row, time));
-    if (columns.tasks !== -1) tasks.push(readTasks(row));
-    times.push(time);
-    lines.push(row.line);
-  };
-
-  const visit = (row: TableRow): boolean => {
-    const { fields } = row;
-    rows++;
-    if (
-      fields.length < columns.needed ||
-      (fields.length > columns.width && fields.slice(columns.width).some((field) => field.trim() !== ''))
-    ) {
-      report(row, undefined, messages.csvColumns(fields.length, expected));
-      return problems < RECORDING_LIMITS.problems;
-    }
-    const against = filters.find(({ at, passes }) => !passes(fields[at]));
-    if (against === undefined) take(row);
-    else {
+    const against = columns.filters.find(({ at, passes }) => !passes(fields[at]));
+    if (against !== undefined) {
       against.left++;
-      // Where it counts from the first row, that is one of the whole file.
-      if (columns.time !== -1 && (clock === undefined || clock.clock !== 'start')) {
-        const time = readTime(row, columns.time, times, true);
-        if (time < earliest) earliest = time;
-      }
-    }
-    if (times.length <= RECORDING_LIMITS.rows) return problems < RECORDING_LIMITS.problems;
-    report(row, undefined, messages.csvTooManyRows(RECORDING_LIMITS.rows));
-    return false;
-  };
-
-  readRows(file, pieces, layout, visit, (row, problem) => report(row, undefined, messages.badRow(problem)));
-  if (problems > 0) return undefined;
-  if (question !== undefined && marks.known() === undefined) {
-    reporter.report(question.span, messages.thousandsOrDecimals(question.text, ascending ? { kind, file } : undefined));
-    return undefined;
+      const time = columns.time.length === 0 ? Number.NaN : cells.optionalTime(row, columns.time);
+      if (time < found.earliest) found.earliest = time;
+    } else if (columns.counts === undefined) this.take(row);
+    else
+      for (let at = 0; at < found.counts.length; at++) found.counts[at] += cells.count(row, columns.counts.first + at);
   }
-  // A mark that is not the decimal one parted thousands.
-  if (marks.known() !== openMark) for (const { values, index } of open) values[index] *= 1000;
-  return { clock, earliest, lines, times, rates, runtimes, tasks, counts, rows };
+
+  /** A date that lost its end may still be a date: `2026-03-02 09:30:15` becomes midnight. */
+  private hasCutTime({ fields }: TableRow): boolean {
+    const { time } = this.context.columns;
+    if (
+      this.previous === undefined ||
+      this.cells.clock?.clock !== 'date' ||
+      fields.length !== time[time.length - 1] + 1
+    )
+      return false;
+    const [text, before] = [timeText(fields, time), timeText(this.previous.fields, time)];
+    const { times } = this.found;
+    return (
+      text.length < before.length &&
+      times[0] <= times[times.length - 1] &&
+      this.cells.clock.read(text) < times[times.length - 1]
+    );
+  }
+
+  private take(row: TableRow): void {
+    const { found, cells } = this;
+    const { columns } = this.context;
+    const time = cells.time(row, columns.time, found.times);
+    if (time < found.earliest) found.earliest = time;
+    this.checkOrder(row, time);
+    this.previous = row;
+    if (columns.rates.length > 0) {
+      for (const field of columns.rates) this.takeValue(row, field, time);
+      return;
+    }
+    if (columns.end !== -1) {
+      const ended = cells.time(row, [columns.end], found.runtimes);
+      found.runtimes.push(ended < time ? cells.report(row, columns.end, messages.endsBeforeStart()) : ended - time);
+    } else if (columns.runtime !== -1) found.runtimes.push(cells.runtime(row, columns.runtime, found.runtimes));
+    if (columns.tasks !== -1) {
+      const tasks = cells.count(row, columns.tasks);
+      found.tasks.push(tasks === 0 ? cells.report(row, columns.tasks, messages.noTasks()) : tasks);
+    }
+    found.times.push(time);
+    found.lines.push(row.line);
+  }
+
+  private checkOrder(row: TableRow, time: Micros): void {
+    const { times, lines } = this.found;
+    const { plain, anyOrder, columns } = this.context;
+    const back = times[times.length - 1] - time;
+    const clock = this.cells.clock?.clock;
+    if (!(back > 0) || clock === 'unix' || clock === 'date') return;
+    if (plain || (clock === 'day' && !anyOrder && back > DAY / 2))
+      this.cells.report(row, columns.time[0], messages.csvOrder(lines[lines.length - 1], clock === 'day'));
+  }
+
+  private takeValue(row: TableRow, field: number, time: Micros): void {
+    const { found } = this;
+    const { table, columns, reading } = this.context;
+    if ((table.sparse || columns.rates.length > 1) && isMissing(row.fields[field].trim())) {
+      found.emptyCells++;
+      this.firstEmpty ??= { row, field };
+      return;
+    }
+    found.values.push(this.cells.value(row, field, found.values));
+    found.times.push(time);
+    found.lines.push(row.line);
+    if (reading.values !== 'counter' && reading.values !== 'cumulative') return;
+    const key = [field, ...(table.series ?? []).map((at) => row.fields[at])].join('\n');
+    if (!this.seriesIds.has(key)) this.seriesIds.set(key, this.seriesIds.size);
+    found.series.push(this.seriesIds.get(key) ?? 0);
+  }
+}
+
+/** Undefined after reporting what is wrong. Warns of lines that may have been requests, and of empty cells. */
+export const collectRows = (context: CollectContext): CollectedRows | undefined => {
+  const { kind, file, table, plain, reporter } = context;
+  const collector = new RowCollector(context);
+  const { found, cells } = collector;
+  let pending: TableRow | undefined;
+  for (const row of table.rows()) {
+    if (pending !== undefined) collector.visit(pending, false);
+    pending = row;
+    if (found.times.length > ENTRIES_MAX || cells.exhausted) break;
+  }
+  if (pending !== undefined) collector.visit(pending, !table.document);
+  if (pending !== undefined && found.times.length > ENTRIES_MAX)
+    cells.report(pending, undefined, messages.csvTooManyRows(ENTRIES_MAX));
+  cells.settleMarks(plain ? { kind, file } : undefined);
+  if (cells.problems > 0) return undefined;
+  for (const [{ warning }, { first, rows }] of found.omitted) {
+    if (warning !== undefined) reporter.warn(spanOfRow(first), warning(rows));
+  }
+  const empty = collector.firstEmpty;
+  if (empty !== undefined) reporter.warn(spanOfRow(empty.row, empty.field), messages.emptyCells(found.emptyCells));
+  found.clock = cells.clock;
+  return found;
 };

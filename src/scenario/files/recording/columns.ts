@@ -1,32 +1,25 @@
-/** Which columns of a table a recording uses, and where they stand. */
+/** Which columns of a table a reading uses, and where they are. */
 import { nearestName } from '../../../core/nearest-name.ts';
-import type { Reading } from '../../../workload/arrivals/reading.ts';
+import type { Reading, RecordingKind } from '../../../workload/arrivals/reading.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import type { Span } from '../../problems/source-text.ts';
 import { messages } from '../messages.ts';
-import { columnOf, type TableLayout, type WantedNames } from '../table/layout.ts';
-import { lineSource } from '../table/read-rows.ts';
+import { columnOf, type Table } from '../table/table.ts';
 import { type ColumnFilter, columnFilter } from './row-filter.ts';
 
-export type RecordingKind = 'timestamps' | 'rates';
-
-/** What columns are called unless the scenario says otherwise, and what they hold. */
-export const USUAL = {
-  time: { name: 'time', what: 'a time in seconds or with a unit' },
-  rate: { name: 'rate', what: 'a rate per second or with a unit' },
-} as const;
-
+/** Indexes count from 0; -1 marks a column that is not used. */
 export interface Columns {
-  /** From 0; -1 where it is not used. */
-  readonly time: number;
-  readonly rate: number;
+  /** One column, or a date and a time of day. Empty for counts in columns. */
+  readonly time: readonly number[];
+  /** The columns whose values add up to the load. */
+  readonly rates: readonly number[];
   readonly runtime: number;
   readonly end: number;
   readonly tasks: number;
-  /** The first of the columns with counts, and how many they are. */
+  /** The first of the columns with counts, and their number. */
   readonly counts?: { readonly first: number; readonly length: number };
   readonly filters: readonly ColumnFilter[];
-  /** Fields that a row needs at least, and may have at most. */
+  /** The least and the most fields that a row may have. */
   readonly needed: number;
   readonly width: number;
 }
@@ -34,117 +27,79 @@ export interface Columns {
 const RANGE = /^(.+?)\s*\.\.\s*(.+)$/;
 
 /** `1..1440` → its ends. */
-const endsOfCounts = (counts: string): readonly [string, string] => {
-  const [, first = counts, last = counts] = RANGE.exec(counts) ?? [];
+const endsOf = (range: string): readonly [string, string] => {
+  const [, first = range, last = range] = RANGE.exec(range) ?? [];
   return [first, last];
 };
 
-const isPosition = (name: string): boolean => /^[1-9]\d{0,5}$/.test(name);
-
-/** The columns that the kind has by itself, as far as the scenario does not name others. */
-const usualOf = (kind: RecordingKind, reading: Reading) => {
-  if (reading.counts !== undefined) return [];
-  const names = kind === 'rates' ? (['time', 'rate'] as const) : (['time'] as const);
-  return names.filter((name) => reading[name] === undefined).map((name) => USUAL[name]);
-};
-
-/** What tells the header from the first row. */
-export const wantedNames = (kind: RecordingKind, reading: Reading, isTime: (text: string) => boolean): WantedNames => {
-  const { time, rate, runtime, end, tasks, counts, where = {} } = reading;
-  const named = [time, rate, runtime, end, tasks, ...Object.keys(where)].filter((name) => name !== undefined);
-  const words = named.filter((name) => !isPosition(name));
-  const usual = usualOf(kind, reading).map(({ name }) => name);
-  // Numbers name columns of counts, and elsewhere positions: only words tell that a row holds names.
-  const names = [
-    ...words,
-    ...(words.length === named.length ? usual : []),
-    ...(counts === undefined ? [] : endsOfCounts(counts)),
+/** The columns of `name`, of `a+b` or of `2..5`; undefined if one of them does not exist. */
+export const columnsIn = (key: string, names: readonly string[] | undefined): number[] | undefined => {
+  const single = columnOf(key, names);
+  if (single !== undefined) return [single];
+  const parts = key.split('+').map((part) => endsOf(part.trim()).map((name) => columnOf(name, names) ?? Number.NaN));
+  if (!parts.every(([first, last]) => first <= last)) return undefined;
+  return [
+    ...new Set(parts.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, at) => first + at))),
   ];
-  const at = time !== undefined && isPosition(time) ? Number(time) - 1 : 0;
-  return {
-    names,
-    isRow(fields) {
-      if (counts !== undefined) return false;
-      if (isTime(fields[at] ?? '')) return true;
-      // A header has no digits to start with, unless one of its names is known.
-      const known = fields.some((field) => names.some((name) => name.toLowerCase() === field.toLowerCase()));
-      return !known && fields.some((field) => /^[\d+#.-]/.test(field));
-    },
-    isValue: isTime,
-  };
 };
 
-const headerSpan = (file: string, { header }: TableLayout, line: string): Span => {
-  const source = lineSource(file, line, header?.line || 1);
-  return { source, start: line.length - line.trimStart().length, end: Math.max(1, line.trimEnd().length) };
+/** The inverse of `columnsIn`: by names where they identify the columns, and by numbers otherwise. */
+export const columnKey = (columns: readonly number[], names: readonly string[] | undefined): string => {
+  const numbers = columns.map((at) => String(at + 1));
+  const adjacent = columns.length > 3 && columns.every((at, index) => at === columns[0] + index);
+  const spell = (words: readonly string[]): string => (adjacent ? `${words[0]}..${words.at(-1)}` : words.join('+'));
+  const named = spell(columns.map((at, index) => names?.[at] || numbers[index]));
+  const fits = (columns.length === 1 || named.length <= 60) && columnsIn(named, names)?.join() === columns.join();
+  return fits ? named : spell(numbers);
 };
 
 export interface ColumnsContext {
   readonly file: string;
-  readonly layout: TableLayout;
-  /** Text of the header. */
-  readonly headerLine: string;
-  /** Where the scenario names a column: `time`, `where.status`. */
+  readonly table: Table;
+  /** Where the user names a column: `time`, `where.status`. */
   at(key: string): Span;
-  /** What to do where a file has other columns. */
-  readonly help: string;
   readonly reporter: Reporter;
 }
 
-/** Undefined after reporting the columns that there are not. */
-export const findColumns = (
-  kind: RecordingKind,
-  reading: Reading,
-  { file, layout, headerLine, at, help, reporter }: ColumnsContext,
-): Columns | undefined => {
-  const names = layout.header?.names;
+/** Undefined after reporting the columns that do not exist. */
+export const findColumns = (kind: RecordingKind, reading: Reading, context: ColumnsContext): Columns | undefined => {
+  const { file, table, at, reporter } = context;
+  const { names } = table;
   let complete = true;
-  const find = (name: string | undefined, key: string): number => {
-    if (name === undefined) return -1;
-    const found = columnOf(name, names);
-    if (found !== undefined) return found;
+  const missing = (name: string, key: string): number => {
     complete = false;
-    const nearest = names && nearestName(name, names);
-    reporter.report(
-      at(key),
-      names === undefined ? messages.noHeader(file, name) : messages.noColumn(file, name, nearest, names),
-    );
+    const sentence =
+      names === undefined
+        ? messages.noHeader(file, name)
+        : messages.noColumn(file, name, nearestName(name, names), names);
+    reporter.report(at(key), sentence);
     return -1;
   };
-  const usual = usualOf(kind, reading);
-  const missing = names === undefined ? [] : usual.filter(({ name }) => columnOf(name, names) === undefined);
-  if (missing.length > 0 && names !== undefined) {
-    const sentence = messages.csvHeader(
-      missing.map(({ name }) => name),
-      names,
-      usual,
-      help,
-    );
-    reporter.report(headerSpan(file, layout, headerLine), sentence);
-    return undefined;
-  }
-  const place = (key: 'time' | 'rate', position: number): number => {
-    if (reading[key] !== undefined) return find(reading[key], key);
-    return names === undefined ? position : (columnOf(USUAL[key].name, names) ?? -1);
+  const find = (name: string | undefined, key: string): number =>
+    name === undefined ? -1 : (columnOf(name, names) ?? missing(name, key));
+  const findAll = (key: 'time' | 'rate', position: string): number[] => {
+    const name = reading[key] ?? (names === undefined ? position : key);
+    return columnsIn(name, names) ?? [missing(name, key)];
   };
   const counted = reading.counts !== undefined;
-  const time = counted ? -1 : place('time', 0);
-  const rate = counted || kind !== 'rates' ? -1 : place('rate', 1);
+  const time = counted ? [] : findAll('time', '1');
+  const rates = counted || kind !== 'rates' ? [] : findAll('rate', '2');
   const [runtime, end, tasks] = (['runtime', 'end', 'tasks'] as const).map((key) => find(reading[key], key));
   const filters = Object.entries(reading.where ?? {}).map(([name, values]) =>
     columnFilter(name, find(name, `where.${name}`), values),
   );
-  const ends = reading.counts === undefined ? [] : endsOfCounts(reading.counts).map((name) => find(name, 'counts'));
+  const ends = reading.counts === undefined ? [] : endsOf(reading.counts).map((name) => find(name, 'counts'));
   if (!complete) return undefined;
   if (ends.length > 0 && ends[1] < ends[0]) {
     reporter.report(at('counts'), messages.countsBackwards(reading.counts ?? ''));
     return undefined;
   }
   const counts = ends.length === 0 ? undefined : { first: ends[0], length: ends[1] - ends[0] + 1 };
-  const needed = 1 + Math.max(time, rate, runtime, end, tasks, ...ends, ...filters.map(({ at: column }) => column));
+  const used = [...time, ...rates, runtime, end, tasks, ...ends, ...filters.map((filter) => filter.at)];
+  const needed = 1 + used.reduce((most, column) => Math.max(most, column));
   // Without any names, a row that has more than its columns is likely to have decimal commas.
-  const plain = usual.length === (kind === 'rates' ? 2 : 1) && filters.length === 0;
-  const open = layout.log || layout.separator === ' ' || (names === undefined && !plain);
-  const width = open ? Number.POSITIVE_INFINITY : (names?.length ?? usual.length);
-  return { time, rate, runtime, end, tasks, counts, filters, needed, width };
+  const plain = (reading.time ?? reading.rate ?? reading.counts) === undefined && filters.length === 0;
+  const open = table.ragged || (names === undefined && !plain);
+  const width = open ? Number.POSITIVE_INFINITY : (names?.length ?? needed);
+  return { time, rates, runtime, end, tasks, counts, filters, needed, width };
 };

@@ -20,9 +20,9 @@ const YEAR_FIRST = new RegExp(`^(\\d{4})([-/.])(\\d\\d?)\\2(\\d\\d?)(?:[T ] ?${C
 const COMPACT = /^((?:19|20)\d\d)(\d\d)(\d\d)(?:T?(\d\d)(?:(\d\d)(\d\d)?)?)?(Z)?$/;
 /** 02/Mar/2026:09:30:00 +0000, Mon, 02 Mar 2026 09:30:00 GMT, 2-Mar-2026 09:30. */
 const DAY_AND_NAME = new RegExp(`^(?:[A-Z][a-z]+, )?(\\d\\d?)[/ -]${NAMED}[/ -](\\d{4})(?:[: ]+${CLOCK}${ZONE})?$`);
-/** Mon Mar  2 09:30:00 2026, Mar  2 09:30:00 (syslog, which has no year). */
+/** Mon Mar  2 09:30:00 2026, Mar  2 09:30:00 (syslog, which has no year), Mar 2, 2026 @ 09:30:00.125 (Kibana). */
 const NAME_FIRST = new RegExp(
-  `^(?:[A-Z][a-z]{2} )?${NAMED} +(\\d\\d?),? +(?:(\\d{4}) +)?${CLOCK}(?: ${ZONE.slice(2)})?(?: (\\d{4}))?$`,
+  `^(?:[A-Z][a-z]{2} )?${NAMED} +(\\d\\d?),? +(?:(\\d{4}),? +(?:@ )?)?${CLOCK}(?: ${ZONE.slice(2)})?(?: (\\d{4}))?$`,
 );
 /** 02.03.2026 09:30, 3/2/2026 9:30 AM. */
 const YEAR_LAST = new RegExp(
@@ -79,12 +79,12 @@ const yearLast = (match: RegExpExecArray, order: DateOrder | undefined): ParsedD
 
 /** Microseconds since 1970; undefined if it is no date. */
 export const parseDate = (text: string, order?: DateOrder): ParsedDate => {
-  const iso = YEAR_FIRST.exec(text);
+  const bare = text.startsWith('[') && text.endsWith(']') ? text.slice(1, -1) : text;
+  const iso = YEAR_FIRST.exec(bare);
   if (iso !== null) {
     const [, year, , month, day, hour, minute, second, fraction, zone] = iso;
     return pointIn(Number(year), Number(month), Number(day), timeOfDay(hour, minute, second, fraction), zone);
   }
-  const bare = text.startsWith('[') && text.endsWith(']') ? text.slice(1, -1) : text;
   const named = DAY_AND_NAME.exec(bare);
   if (named !== null) {
     const [, day, month, year, hour, minute, second, fraction, zone] = named;

@@ -39,10 +39,13 @@ const UNIX_TO = 4_102_444_800 * SECOND;
 const LIKE_DATES = 1_990_000_000;
 
 const PLAIN = /^\d+(?:\.\d+)?$/;
+/** NumPy writes Unix times so. A spreadsheet's `1.74108E+12` has lost the seconds. */
+const PRECISE_EXPONENT = /^\d\.\d{9,}[eE]\+?\d\d?$/;
+const EXPONENT = /^\d\.\d+[eE]\+?\d\d?$/;
 const DATE_DIGITS = /^\d{8}(?:\d\d){0,3}$/;
 const BARE = /^[\d._eE+-]+$/;
 const LIKE_DATE = /^\[?(?:\w{3},? )?\d{1,4}[-/.][\w]{1,3}[-/.]\d|\d:\d\d/;
-const TIME_OF_DAY = /^(\d{1,4}):(\d\d)(?::(\d\d(?:\.\d+)?))?$/;
+const TIME_OF_DAY = /^(\d{1,4}):(\d\d)(?::(\d\d(?:\.\d+)?))?(?: ?([AP])M)?$/i;
 
 /** Whole microseconds. A double does not hold nanoseconds since 1970, so their last digits go first. */
 const scaled = (text: string, unit: TimeUnit): Micros =>
@@ -55,7 +58,11 @@ const isUnix = (time: Micros): boolean => time >= UNIX_FROM && time < UNIX_TO;
 const unixColumn = (unit: TimeUnit): TimeColumn => ({
   clock: 'unix',
   unit,
-  read: (text) => (PLAIN.test(text) ? scaled(text, unit) : Number.NaN),
+  read(text) {
+    const time = PLAIN.test(text) || PRECISE_EXPONENT.test(text) ? scaled(text, unit) : Number.NaN;
+    // A number that lost digits would move the start by decades.
+    return isUnix(time) ? time : Number.NaN;
+  },
   why: (text) => messages.notSuchTime(text, 'a Unix time such as 1772443800, as in the rows above'),
 });
 
@@ -99,8 +106,9 @@ const dayColumn: TimeColumn = {
   clock: 'day',
   unit: undefined,
   read(text) {
-    const [, hours, minutes, seconds = '0'] = TIME_OF_DAY.exec(text) ?? [];
-    return Number(hours) * HOUR + Number(minutes) * MINUTE + Math.round(Number(seconds) * SECOND);
+    const [, hour, minutes, seconds = '0', half] = TIME_OF_DAY.exec(text) ?? [];
+    const hours = half === undefined ? Number(hour) : (Number(hour) % 12) + (half.toUpperCase() === 'P' ? 12 : 0);
+    return hours * HOUR + Number(minutes) * MINUTE + Math.round(Number(seconds) * SECOND);
   },
   why: (text) => messages.notSuchTime(text, 'a time such as 09:30:00, as in the rows above'),
 };
@@ -109,19 +117,19 @@ const startColumn = (unit: TimeUnit): TimeColumn => ({
   clock: 'start',
   unit,
   read(text) {
-    if (PLAIN.test(text)) return scaled(text, unit);
+    if (PLAIN.test(text)) return scaled(text, unit) <= Number.MAX_SAFE_INTEGER ? scaled(text, unit) : Number.NaN;
     const parsed = parseDuration(BARE.test(text) ? `${text}s` : text);
     return parsed.ok ? (BARE.test(text) ? parsed.value * (MICROS[unit] / SECOND) : parsed.value) : Number.NaN;
   },
   why(text) {
     const parsed = parseDuration(BARE.test(text) ? `${text}s` : text);
-    return messages.csvValue(parsed.ok ? '' : parsed.message);
+    return parsed.ok ? messages.tooLarge(text) : messages.csvValue(parsed.message);
   },
 });
 
 /** As the first time is written; `unit` and `order` where the scenario gives them. */
 export const timeColumn = (first: string, unit: TimeUnit | undefined, order: DateOrder | undefined): TimeColumn => {
-  if (PLAIN.test(first)) {
+  if (PLAIN.test(first) || EXPONENT.test(first)) {
     if (unit === 'd' && isSerial(first)) return serialColumn;
     const units = unit === undefined ? (['s', 'ms', 'us', 'ns'] as const) : [unit];
     const found = units.find((each) => isUnix(scaled(first, each)));
@@ -134,9 +142,20 @@ export const timeColumn = (first: string, unit: TimeUnit | undefined, order: Dat
   return parseDate(first, order) !== undefined || LIKE_DATE.test(first) ? dateColumn(order) : startColumn(unit ?? 's');
 };
 
+export const clockOf = (text: string, { unit, dates }: Pick<Reading, 'unit' | 'dates'>): Clock =>
+  timeColumn(text, unit, dates).clock;
+
+/** Whether a text is a date, a time of day or a Unix time, as opposed to a time from the start. */
+export const isWallClock = (text: string, reading: Pick<Reading, 'unit' | 'dates'>): boolean =>
+  isTime(text, reading) && clockOf(text, reading) !== 'start';
+
+/** Whether a number can be seconds as well as a date of a spreadsheet. */
+export const isUnclearNumber = (text: string, { unit }: Pick<Reading, 'unit'>): boolean =>
+  unit === undefined && PLAIN.test(text) && looksSerial(text);
+
 /** Whether a time can be meant in two ways. */
 export const isUnclear = (text: string, { unit, dates }: Pick<Reading, 'unit' | 'dates'>): boolean =>
-  parseDate(text, dates) === 'unclear' || (unit === undefined && PLAIN.test(text) && looksSerial(text));
+  parseDate(text, dates) === 'unclear' || isUnclearNumber(text, { unit });
 
 /** Whether a text is a time, although it may be unclear which. */
 export const isTime = (text: string, reading: Pick<Reading, 'unit' | 'dates'>): boolean =>

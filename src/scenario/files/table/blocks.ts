@@ -3,6 +3,8 @@
  * a file bit by bit. Line breaks become LF; a byte order mark is left out.
  */
 
+import { type TableRow, wholeLine } from './table.ts';
+
 export interface Block {
   readonly text: string;
   /** Of its first line, from 1. */
@@ -74,3 +76,27 @@ function* smaller(pieces: Iterable<string>): Generator<string> {
     for (let from = 0; from < piece.length; from += BLOCK) yield piece.slice(from, from + BLOCK);
   }
 }
+
+/** The range of a field within its line; the whole line if the field spans several lines or is escaped. */
+const rangeOf = (line: string, fields: readonly string[], index: number): readonly [number, number] | undefined => {
+  let from = 0;
+  for (let each = 0; each <= index && each < fields.length; each++) {
+    const start = line.indexOf(fields[each], from);
+    if (start === -1) return undefined;
+    const text = fields[each].trim();
+    const leading = text === '' ? 0 : fields[each].indexOf(text);
+    if (each === index) return [start + leading, start + leading + Math.max(1, text.length)];
+    from = start + fields[each].length + 1;
+  }
+  return undefined;
+};
+
+/** `TableRow.locate` for the rows of a block of the file `name`. */
+export const locatorIn =
+  (name: string, block: Block): TableRow['locate'] =>
+  (row, field) => {
+    const text = block.text.split('\n', row.line - block.line + 1)[row.line - block.line] ?? '';
+    const whole = wholeLine(name, text, row.line);
+    const range = field === undefined ? undefined : rangeOf(text, row.fields, field);
+    return range === undefined ? whole : { ...whole, start: range[0], end: range[1] };
+  };

@@ -1,12 +1,15 @@
 /**
- * How the rows of a table are written, told from its first lines: what parts the columns, whether there is a header and where.
- * Files come as people, spreadsheets, loggers and databases save them: with titles above the header, `sep=;`, or as the
- * access log of a web server.
+ * Finds the separator and the header of delimited text. Files come as people, spreadsheets and databases save them: with
+ * titles above the header, with a `sep=;` line, or without a header.
  */
 import Papa from 'papaparse';
-import type { Separator } from '../../../workload/arrivals/reading.ts';
+import type { Reading, Separator } from '../../../workload/arrivals/reading.ts';
+import { isTimeName } from '../recording/column-names.ts';
+import { isTime, isWallClock } from '../recording/time-column.ts';
+import type { NumberedLine, RecordedFile } from './recorded-file.ts';
+import { isPosition, plainName } from './table.ts';
 
-export const SEPARATOR_MARKS: Readonly<Record<Separator, string>> = {
+const SEPARATOR_MARKS: Readonly<Record<Separator, string>> = {
   tab: '\t',
   semicolon: ';',
   comma: ',',
@@ -16,78 +19,22 @@ export const SEPARATOR_MARKS: Readonly<Record<Separator, string>> = {
 
 export interface TableLayout {
   readonly separator: string;
-  /** Line of the first row, from 1. */
+  readonly names?: readonly string[];
+  /** The header line; the first row if there is no header. */
+  readonly top: NumberedLine;
+  /** The line on which the rows begin, from 1. */
   readonly firstLine: number;
-  /** Names of the columns, and the line on which they stand; 0 for an access log, whose columns are known. */
-  readonly header?: { readonly names: readonly string[]; readonly line: number };
-  /** An access log: the time stands in brackets, with a space in it, and quotes are escaped by a backslash. */
-  readonly log: boolean;
-  /** JSON Lines: an object a line. Columns are paths into it, such as `data.time`. */
-  readonly json?: true;
 }
 
-/** The columns that somebody wants, as far as they decide what is a header. */
-export interface WantedNames {
-  /** All of them stand in the header, if there is one. Numbers may be positions as well. */
-  readonly names: readonly string[];
-  /** Whether a row with these fields holds data, as far as its fields show. */
-  isRow(fields: readonly string[]): boolean;
-  /** Whether a whole line is one value, spaces and all. */
-  isValue(line: string): boolean;
-}
-
-type Json = string | number | boolean | null | readonly Json[] | { readonly [key: string]: Json };
-
-/** The object on a line of JSON Lines; undefined if there is none. */
-export const readObject = (line: string): { readonly [key: string]: Json } | undefined => {
-  if (!/^\s*\{/.test(line)) return undefined;
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
-  }
-};
-
-/** Paths of all that is neither object nor list. */
-const pathsOf = (object: { readonly [key: string]: Json }, above = ''): string[] =>
-  Object.entries(object).flatMap(([key, value]) => {
-    if (Array.isArray(value)) return [];
-    return typeof value === 'object' && value !== null
-      ? pathsOf(value as { readonly [key: string]: Json }, `${above}${key}.`)
-      : [above + key];
-  });
-
-/** Fields of a line, for the paths that `names` are. */
-export const fieldsOfObject = (object: { readonly [key: string]: Json }, names: readonly string[]): string[] =>
-  names.map((name) => {
-    const value = name in object ? object[name] : name.split('.').reduce<Json | undefined>(below, object);
-    return value === undefined || value === null || typeof value === 'object' ? '' : String(value);
-  });
-
-const below = (value: Json | undefined, key: string): Json | undefined =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-    ? (value as { readonly [key: string]: Json })[key]
-    : undefined;
-
-/** Combined log format of Apache and nginx. */
-const LOG_COLUMNS = ['address', 'identity', 'user', 'time', 'request', 'status', 'bytes', 'referer', 'agent'] as const;
-const LOG_LINE = /^\S+ \S+ .*?\[\d\d?\/[A-Z][a-z]{2}\/\d{4}:\d\d:\d\d:\d\d [+-]\d{4}\] "/;
-
-/** `#REF!,5` is a row with an error in it. */
-const COMMENT = /^[ \t]*"?#(?!REF|VALUE|NUM|NULL|N\/A|DIV\/0|NAME).*$/gm;
-const HAS_COMMENT = /^[ \t]*"?#/m;
 const SEPARATOR_LINE = /^"?sep=(.)"?$/i;
-/** A header is looked for so far down. */
+/** The header is among this many first lines. */
 const TITLE_LINES = 20;
+/** This many lines below the titles show the separator and the types of the columns. */
+const BODY_LINES = 9;
 
-/** Their lines stay, so that the others keep their numbers. */
-export const withoutComments = (text: string): string => (HAS_COMMENT.test(text) ? text.replace(COMMENT, '') : text);
-
-export const isBlank = (fields: readonly string[]): boolean => fields.every((field) => field.trim() === '');
-
-/** Columns that are lined up have several spaces between them, and others spaces before their quotes. */
+/** Removes the padding of aligned columns, and spaces before opening quotes. */
 export const tidy = (text: string, separator: string): string => {
-  if (separator === ' ') return text.replace(/^ +| +(?= |$)/gm, '');
+  if (separator === ' ') return text.replace(/ {2,}/g, ' ').replace(/^ | $/gm, '');
   return text.includes(' "') ? text.replace(/(^|[,;|\t]) +"/gm, '$1"') : text;
 };
 
@@ -96,69 +43,114 @@ export const splitLine = (line: string, separator: string): string[] =>
     field.trim(),
   );
 
-/** So many lines tell what parts the columns. */
-const SAMPLE = 5;
+/** The lines without a leading `sep=`, and the separator if that line or the user states it. */
+const statedSeparator = ({ lines }: RecordedFile, given: Reading) => {
+  const inFile = SEPARATOR_LINE.exec(lines[0]?.text.trim() ?? '')?.[1];
+  return {
+    lines: inFile === undefined ? lines : lines.slice(1),
+    stated: given.separator === undefined ? inFile : SEPARATOR_MARKS[given.separator],
+  };
+};
 
-/** What parts the fields: it stands in most of the lines, outside quotes. A comma in an address does not count for much. */
-const separatorOf = (lines: readonly string[], wanted: WantedNames): string => {
-  const bare = lines.slice(0, SAMPLE).map((line) => line.replace(/"[^"]*"/g, ''));
-  const found = ['\t', ';', ',', '|'].find(
-    (mark) => 2 * bare.filter((line) => line.includes(mark)).length > bare.length,
-  );
+/** The separator occurs outside quotes in most lines. */
+const separatorOf = (body: readonly NumberedLine[], given: Reading): string => {
+  const bare = body.map(({ text }) => text.replace(/"[^"]*"/g, ''));
+  const most = (count: number): boolean => 2 * count > bare.length;
+  const found = ['\t', ';', ',', '|'].find((mark) => most(bare.filter((line) => line.includes(mark)).length));
   if (found !== undefined) return found;
-  return /\S\s+\S/.test(bare[0] ?? '') && !wanted.isValue(lines[0].trim()) ? ' ' : ',';
+  return most(bare.filter((line) => /\S\s+\S/.test(line) && !isTime(line.trim(), given)).length) ? ' ' : ',';
 };
 
-const has = (fields: readonly string[], name: string): boolean => {
-  const lower = name.toLowerCase();
-  return fields.some((field) => field.toLowerCase() === lower);
-};
+const withHeader = (top: NumberedLine, separator: string): TableLayout => ({
+  separator,
+  names: splitLine(top.text, separator),
+  top,
+  firstLine: top.number + 1,
+});
 
-/** `text`: the beginning of the file. */
-export const layoutOf = (text: string, wanted: WantedNames, separator?: Separator): TableLayout => {
-  const lines = withoutComments(text).split('\n', 1_000);
-  const told = SEPARATOR_LINE.exec(lines[0].trim())?.[1];
-  if (told !== undefined) lines[0] = '';
-  const filled = lines.flatMap((line, index) => (/[^\s,;|"]/.test(line) ? [{ line, number: index + 1 }] : []));
-  const [first = { line: '', number: 1 }] = filled;
-  if (separator === undefined && LOG_LINE.test(first.line)) {
-    return { separator: ' ', firstLine: first.number, header: { names: LOG_COLUMNS, line: 0 }, log: true };
-  }
-  if (separator === undefined && readObject(first.line) !== undefined) {
-    // Lines of one log need not have the same keys.
-    const names = new Set(filled.flatMap(({ line }) => pathsOf(readObject(line) ?? {})));
-    return { separator: ',', firstLine: first.number, header: { names: [...names], line: 0 }, log: false, json: true };
-  }
-  const fixed = separator === undefined ? told : SEPARATOR_MARKS[separator];
-  const marks = fixed === undefined ? Object.values(SEPARATOR_MARKS) : [fixed];
-  for (const { line, number } of wanted.names.length === 0 ? [] : filled.slice(0, TITLE_LINES)) {
-    for (const mark of marks) {
-      if (mark !== ',' && !line.includes(mark)) continue;
-      const names = splitLine(line, mark);
-      if (wanted.names.every((name) => has(names, name)) && !wanted.isRow(names)) {
-        return { separator: mark, firstLine: number + 1, header: { names, line: number }, log: false };
-      }
+/** The layout whose header has all of `names`, however they are spelled; undefined if no line has them. */
+export const layoutWith = (file: RecordedFile, names: readonly string[], given: Reading): TableLayout | undefined => {
+  const { lines, stated } = statedSeparator(file, given);
+  const wanted = names.map(plainName);
+  const words = wanted.flatMap((name) => name.split(/[" _]/));
+  for (const [index, line] of lines.slice(0, TITLE_LINES).entries()) {
+    const lower = line.text.toLowerCase();
+    const letters = lower.replace(/[ _]/g, '');
+    if (!words.every((word) => letters.includes(word))) continue;
+    for (const mark of stated === undefined ? Object.values(SEPARATOR_MARKS) : [stated]) {
+      if (mark !== ',' && !lower.includes(mark)) continue;
+      const fields = splitLine(lower, mark).map(plainName);
+      // The words of a title are no header: the rows below are not separated by spaces.
+      const isTitle = mark === ' ' && (stated ?? separatorOf(lines.slice(index, index + BODY_LINES), given)) !== ' ';
+      if (!isTitle && wanted.every((name) => fields.includes(name)) && !fields.some((f) => isWallClock(f, given)))
+        return withHeader(line, mark);
     }
   }
-  const mark =
-    fixed ??
-    separatorOf(
-      filled.map(({ line }) => line),
-      wanted,
-    );
-  const names = splitLine(first.line, mark);
-  if (wanted.isRow(names) || isBlank(names)) return { separator: mark, firstLine: first.number, log: false };
-  return { separator: mark, firstLine: first.number + 1, header: { names, line: first.number }, log: false };
+  return undefined;
 };
 
-/** Where the column stands, from 0: by its name, or by its number, from 1, where none has that name. */
-export const columnOf = (name: string, header: readonly string[] | undefined): number | undefined => {
-  const exact = header?.indexOf(name) ?? -1;
-  if (exact !== -1) return exact;
-  const lower = name.toLowerCase();
-  const alike = header?.findIndex((field) => field.toLowerCase() === lower) ?? -1;
-  if (alike !== -1) return alike;
-  return /^[1-9]\d{0,5}$/.test(name) && (header === undefined || Number(name) <= header.length)
-    ? Number(name) - 1
-    : undefined;
+/** The column that tells rows from a header: the one with times, or else the first with numbers. */
+const keyColumn = (body: readonly (readonly string[])[], given: Reading): number => {
+  if (given.time !== undefined && isPosition(given.time)) return Number(given.time) - 1;
+  const columns = body.reduce((widest, fields) => (fields.length > widest.length ? fields : widest), []);
+  const firstWith = (test: (text: string) => boolean): number =>
+    columns.findIndex((_, at) => 2 * body.filter((fields) => test(fields[at] ?? '')).length >= body.length);
+  const wall = firstWith((text) => isWallClock(text, given));
+  return wall !== -1
+    ? wall
+    : Math.max(
+        0,
+        firstWith((text) => isTime(text, given)),
+      );
 };
+
+/** Which of the lines above the first row is the header; -1 if none is. The others are titles or units. */
+const headerAmong = (above: readonly (readonly string[])[], given: Reading): number => {
+  const filled = above.map((fields) => fields.filter((field) => field !== ''));
+  const sizes = filled.map((fields) => (fields.some((field) => isWallClock(field, given)) ? 0 : fields.length));
+  const widest = Math.max(1, ...sizes);
+  const isNamed = (at: number): boolean => sizes[at] >= Math.min(2, widest) && filled[at].some(isTimeName);
+  const named = filled.findLastIndex((_, at) => isNamed(at));
+  // Units such as `UTC, per minute` can look like a header, but follow one.
+  const areUnits =
+    isNamed(named - 1) && sizes[named - 1] >= sizes[named] && !filled[named - 1].some((field) => /^\d/.test(field));
+  if (named !== -1) return areUnits ? named - 1 : named;
+  // A line without a known name that has a number in it is a damaged row.
+  return filled.findIndex((fields, at) => sizes[at] === widest && !fields.some((field) => /^[\d+#.-]/.test(field)));
+};
+
+/** The layout of a table in no known format. */
+export const layoutOf = (file: RecordedFile, given: Reading): TableLayout => {
+  const { time, rate, runtime, end, tasks, counts, where = {} } = given;
+  const named = [time, rate, runtime, end, tasks, ...Object.keys(where)].filter((name) => name !== undefined);
+  // Numbers are names in a range of counts, and positions elsewhere.
+  const names = [...named.filter((name) => !isPosition(name)), ...(counts?.split(/\s*\.\.\s*/) ?? [])];
+  const byNames = names.length === 0 ? undefined : layoutWith(file, names, given);
+  if (byNames !== undefined) return byNames;
+  const { lines, stated } = statedSeparator(file, given);
+  const [first = { text: '', number: 1 }] = lines;
+  const top = lines.slice(0, TITLE_LINES + BODY_LINES);
+  const numeric = top.filter(({ text }) => /\d/.test(text));
+  const body = (numeric.length > 0 ? numeric : top).slice(-BODY_LINES);
+  // In a short file, the header helps: `time;rate` above `0;1,5`.
+  const separator = stated ?? separatorOf(body.length < 3 ? top.slice(-body.length - 1) : body, given);
+  if (counts !== undefined) return withHeader(first, separator);
+  const split = ({ text }: NumberedLine): string[] => splitLine(text, separator);
+  const rows = body.map(split);
+  const key = keyColumn(rows, given);
+  const width = Math.min(...rows.slice(-2).map((fields) => fields.length));
+  const hasTime = (fields: readonly string[]): boolean => isTime(fields[key] ?? '', given);
+  const candidates = top.slice(0, TITLE_LINES).map(split);
+  const complete = candidates.findIndex((fields) => hasTime(fields) && fields.length >= width);
+  const above = complete === -1 ? candidates : candidates.slice(0, complete);
+  const header = headerAmong(above, given);
+  return header === -1 ? { separator, top: first, firstLine: first.number } : withHeader(top[header], separator);
+};
+
+/** The layout of a known format without a header line. */
+export const layoutWithoutHeader = (file: RecordedFile, separator: string, names?: readonly string[]): TableLayout => ({
+  separator,
+  names,
+  top: file.lines[0],
+  firstLine: file.lines[0].number,
+});
