@@ -159,6 +159,13 @@ export const messages = {
     ),
   whichSeries: (names: readonly string[]) =>
     say('bad-csv', `the file does not say which of the series ${list(names.map(quote))} is the load`),
+  staggeredSeries: (names: readonly string[]) =>
+    say(
+      'bad-csv',
+      `the series ${list(names.map(quote))} have their rates at different times, so they cannot be added up`,
+    ),
+  onlyASummary: () =>
+    say('bad-csv', 'this file has a single row, like a summary', { expected: 'a row for each request or interval' }),
   countsWithoutStep: () =>
     say('bad-csv', 'the rows have no regular step that says how long each count lasts', {
       expected: 'the key per (--per) with that interval, such as 1min',

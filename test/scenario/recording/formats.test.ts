@@ -281,6 +281,9 @@ describe('monitoring exports', () => {
     ['a total beside its parts', '"a","b","Total"', '1.5,2,3.5', 3.5],
     ['status classes', '"200","404","500"', '10.5,1,0.25', 11.75],
     ['a latency beside the rate', '"api","p99"', '12 req/s,250 ms', 12],
+    ['services with any names', '"orders","user-id-service","queue"', '60 req/s,40 req/s,20 req/s', 120],
+    ['errors beside the requests', '"Requests","Errors"', '60 req/s,2 req/s', 60],
+    ['successes and errors', '"success","errors"', '60 req/s,2 req/s', 62],
     ['series of the same name', '"Value","Value"', '1.5,2', 3.5],
   ])('Grafana with %s', (_, header, cells, rate) => {
     const text = lines('sep=,', `"Time",${header}`, `1772443800000,${cells}`, `1772443815000,${cells}`);

@@ -105,6 +105,8 @@ describe('a table in no known format', () => {
     ['timestamp\n1.77244E+12\n1.77244E+12\n', '2: cannot read "1.77244E+12" as a time'],
     ['day,hits\n46083,5\n46083.0416666667,6\n', '3: "46083.0416666667" can be seconds, or a date'],
     ['minute,visits\n', '1: the file has no rows'],
+    [table('time,host,rps', ['a,5', 'b,5', 'a,5', 'b,5', 'a,5', 'b,5'], [0, 1, 3, 4, 6, 7]), '--where host=a'],
+    ['{"earliest":"2026-03-02T09:00:00Z","duration":1e10,"requests":500,"rate":50,"success":1}', 'like a summary'],
     ['', '1: the file has no rows'],
   ])('%j is refused with %j', (text, message) => {
     expect(loadText(text).problems[0]).toContain(message);

@@ -57,7 +57,7 @@ export const grafana: RecordingFormat = {
     const isPanel =
       rows.some(({ fields }) => isWallClock(fields[0].trim(), given)) &&
       series.every(({ content }) => content !== 'text' && content !== 'clock') &&
-      series.some(({ content, role }) => content !== 'empty' && role.type !== 'request') &&
+      series.some(({ content, role, unit }) => content !== 'empty' && (role.type !== 'request' || unit === 'rate')) &&
       stepOf(timesOf(rows, [0], given)) !== undefined &&
       new Set(rows.map(({ fields }) => fields[0])).size > 0.9 * rows.length;
     return isPanel ? { table, dashboard: true } : undefined;

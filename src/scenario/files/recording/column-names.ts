@@ -96,6 +96,24 @@ const isTotalName = (name: string): boolean =>
 const isStatusName = (name: string): boolean =>
   /^(?:(?:http|status|code)[ _=:-]*)?[1-5](?:\d\d|xx)$/i.test(name.trim());
 
+const DERIVED = /\b(?:avg|average|mean|max|min|limit|threshold|offset|ago|last|previous|yesterday)\b/i;
+const FAILURES = /error|fail|[45]xx|retr(?:y|ies)|timeout|reject|drop|throttl/i;
+
+/** `seriesToAdd` for series whose unit shows that all of them are rates, whatever services they are named after. */
+export const ratesToAdd = (names: readonly string[]): number[] | undefined => {
+  const all = names.map((_, at) => at);
+  const isGeneral = (name: string): boolean =>
+    /^(?:(?:http |all |total )?requests?(?: rate)?|rps|qps|throughput)$/i.test(name);
+  if (names.some(isTotalName) || names.every(isStatusName)) return seriesToAdd(names);
+  const general = all.filter((at) => isGeneral(names[at]));
+  const partial = all.filter((at) => FAILURES.test(names[at]) || DERIVED.test(names[at]));
+  if (general.length === 1) return partial.length === names.length - 1 ? general : undefined;
+  // Successes and failures partition the requests; the failures of a series that is also shown are a part of it.
+  const isOutcome = (name: string): boolean => /^(?:ok|success\w*|errors?|fail\w*)$/i.test(name);
+  const byLabels = names.every((name) => name.endsWith('}') && name.split('{')[0] === names[0].split('{')[0]);
+  return partial.length === 0 || byLabels || names.every(isOutcome) ? all : undefined;
+};
+
 /**
  * The indexes of the series of one chart whose sum is the load: the total if there is one, or else all series of the same
  * role. Undefined if the names do not tell.
@@ -107,10 +125,7 @@ export const seriesToAdd = (names: readonly string[]): number[] | undefined => {
   // Status classes and paths partition the requests.
   if (names.every((name) => isStatusName(name) || /^(?:[A-Z]+ )?\//.test(name))) return all;
   const roles = names.map(roleOf);
-  if (roles.every(({ type }) => type === 'unknown'))
-    return names.some((name) => /\b(?:avg|average|mean|offset|ago|last|previous|yesterday)\b/i.test(name))
-      ? undefined
-      : all;
+  if (roles.every(({ type }) => type === 'unknown')) return names.some((name) => DERIVED.test(name)) ? undefined : all;
   const loads = all.filter((at) => isLoadRole(roles[at]));
   const [first] = loads;
   const alike = loads.every((at) => roles[at].type === roles[first].type && roles[at].per === roles[first].per);
@@ -155,7 +170,7 @@ export const arrivalScore = (name: string): number => {
   if (words.some((word) => /^(?:end|ended|finish|finished|completed|stop|updated|expires|ingest\w*)$/.test(word)))
     return 0;
   if (/^@?(?:time|timestamp)$/i.test(name)) return 4;
-  return words.some((word) => START_WORDS.has(word)) ? 3 : isTimeName(name) ? 2 : 1;
+  return words.some((word) => START_WORDS.has(word)) ? 3 : isTimeName(name) || name === 'offset' ? 2 : 1;
 };
 
 const UNIT_WORDS: Readonly<Record<string, TimeUnit>> = {

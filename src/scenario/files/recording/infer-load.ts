@@ -7,10 +7,10 @@ import type { Reading } from '../../../workload/arrivals/reading.ts';
 import { MEANINGS, messages } from '../messages.ts';
 import { RecordingError, type Table } from '../table/table.ts';
 import { AmbiguousReading, askValues, way } from './ambiguous-reading.ts';
-import { isLoadRole, isValueName, seriesToAdd } from './column-names.ts';
+import { isLoadRole, isValueName, ratesToAdd, seriesToAdd } from './column-names.ts';
 import { columnKey } from './columns.ts';
 import { type ColumnProfile, looksCumulative } from './sample.ts';
-import { GAP_STEPS, intervalsOf } from './step.ts';
+import { GAP_STEPS, intervalsOf, stepOf } from './step.ts';
 
 export interface LoadEvidence {
   readonly table: Table;
@@ -84,11 +84,33 @@ const askColumn = (evidence: LoadEvidence, columns: readonly ColumnProfile[]): A
     ],
   );
 
-/** Whether one of three or more series equals the sum of the others. */
+/** Whether a series with a name such as `requests` equals the sum of two or more others. */
 const includesTotal = (columns: readonly ColumnProfile[]): boolean => {
   const sums = columns.map(({ numbers }) => numbers.reduce((sum, number) => sum + number, 0));
   const all = sums.reduce((sum, each) => sum + each, 0);
-  return sums.filter((sum) => sum > 0).length > 2 && sums.some((sum) => Math.abs(2 * sum - all) <= 0.001 * all);
+  const isTotal = ({ name }: ColumnProfile, at: number): boolean =>
+    (/request|total/i.test(name) || isValueName(name)) && Math.abs(2 * sums[at] - all) <= 0.001 * all;
+  return sums.filter((sum) => sum > 0).length > 2 && columns.some(isTotal);
+};
+
+/**
+ * Throws if the rows belong to several series that were sampled in turn, such as hosts that report a few seconds apart. Read
+ * as one series, each rate would replace the other hosts' rates instead of adding to them.
+ */
+export const checkOneSeries = (
+  { table, times = [], step = 0 }: LoadEvidence,
+  columns: readonly ColumnProfile[],
+): void => {
+  // Rows of the same time get their own error, unless the reading adds them up.
+  if (new Set(times).size < times.length) return;
+  for (const { content, cells, at, name } of columns) {
+    const labels = content === 'text' && cells.length === times.length ? [...new Set(cells)] : [];
+    if (labels.length < 2 || labels.length > Math.min(50, times.length / 3)) continue;
+    const ownSteps = labels.map((label) => stepOf(times.filter((_, row) => cells[row] === label)) ?? 0);
+    if (!ownSteps.every((own) => own > step && own === ownSteps[0])) continue;
+    const ways = labels.slice(0, 3).map((label) => way({ where: { [name || at + 1]: [label] } }));
+    throw new AmbiguousReading(table.header, messages.staggeredSeries(labels), ways);
+  }
 };
 
 /** The columns whose sum is the load. `columns` are all but the time. */
@@ -104,7 +126,10 @@ export const inferColumns = (evidence: LoadEvidence, columns: readonly ColumnPro
       withUnit.length > 0
         ? measures.filter(({ unit, numbers }) => unit === 'rate' || !numbers.some(Boolean))
         : measures;
-    const added = series.length === 1 ? series : seriesToAdd(series.map(({ name }) => name))?.map((at) => series[at]);
+    const added =
+      series.length === 1
+        ? series
+        : (withUnit.length > 0 ? ratesToAdd : seriesToAdd)(series.map(({ name }) => name))?.map((at) => series[at]);
     if (added === undefined || includesTotal(added)) throw askColumn(evidence, series);
     return added;
   }

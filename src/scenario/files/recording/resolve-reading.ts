@@ -18,7 +18,14 @@ import { columnOf, RecordingError, type Table } from '../table/table.ts';
 import { askValues, type ReadingSyntax, spellKeys } from './ambiguous-reading.ts';
 import { isLoadRole } from './column-names.ts';
 import { columnKey, columnsIn } from './columns.ts';
-import { holdsRequests, inferColumns, inferValues, type LoadEvidence, valuesByPer } from './infer-load.ts';
+import {
+  checkOneSeries,
+  holdsRequests,
+  inferColumns,
+  inferValues,
+  type LoadEvidence,
+  valuesByPer,
+} from './infer-load.ts';
 import { inferTime, isIndex } from './infer-time.ts';
 import { type ColumnProfile, profileColumns, sampleRows, timesOf } from './sample.ts';
 import { stepOf } from './step.ts';
@@ -138,6 +145,13 @@ const inferLoad = (evidence: LoadEvidence, others: readonly ColumnProfile[], req
   const used =
     given.rate === undefined ? inferColumns(evidence, others) : among(columnsIn(given.rate, table.names) ?? []);
   if (used.length === 0) return { kind: 'rates', used, keys: {} };
+  const values = inferValues(evidence, used);
+  if (given.rate === undefined && (values.values ?? given.values) !== 'count') {
+    // The summary of a load test has one row, with a date and a mean rate.
+    if (wallClock && evidence.times?.length === 1 && others.length > 3)
+      throw new RecordingError(table.header, messages.onlyASummary());
+    checkOneSeries(evidence, others);
+  }
   const rate = columnKey(
     used.map(({ at }) => at),
     table.names,
@@ -145,7 +159,7 @@ const inferLoad = (evidence: LoadEvidence, others: readonly ColumnProfile[], req
   return {
     kind: 'rates',
     used,
-    keys: { ...(rate.toLowerCase() === 'rate' ? {} : { rate }), ...inferValues(evidence, used) },
+    keys: { ...(rate.toLowerCase() === 'rate' ? {} : { rate }), ...values },
   };
 };
 
