@@ -137,6 +137,12 @@ describe('access logs', () => {
     ).toEqual([0, 2]);
   });
 
+  it('in W3C format are not sorted by the time of day across midnight', () => {
+    expect(loadText(sample('w3c'), { time: 'time' }).problems[0]).toContain(
+      '5: this time lies before the one on line 4',
+    );
+  });
+
   it('of a Classic Load Balancer have no type', () => {
     const rows = ['00.5', '02.0'].map(
       (second) =>

@@ -138,6 +138,15 @@ describe('a table in no known format', () => {
     );
   });
 
+  it('takes rates at uneven times as changes of the rate', () => {
+    expect(loadText(table('time,rate', '1', [0, 30, 35, 55]))).toMatchObject({ requests: 75 * 60, warnings: [] });
+    expect(loadText('t,c\n0,6\n60,2\n300,0\n', { rate: 'c' }).requests).toBe(840);
+  });
+
+  it('takes text and numbers without a header as a log if the time is named', () => {
+    expect(loadText('a 1772443800.5 17\nb 1772443801.5 23\n', { time: '2' }).load).toEqual([0, 1]);
+  });
+
   it('names the numeric columns that it does not use', () => {
     expect(loadText(table('time,requests,errors,host,p99', '60,1,a,250')).recording?.understood.unusedColumns).toEqual([
       'errors',

@@ -140,14 +140,11 @@ export const arrangeRates = (rows: CollectedRows, context: RatesContext): Arrang
   }
   const sums = sumByTime(rows, context);
   const even = sums.times.every((time, index) => index === 0 || time - sums.times[index - 1] === step);
-  // Rates at times from the start are written where they change, and have no gaps.
-  const isSampled = step !== undefined && (values === 'count' || rows.clock?.clock !== 'start');
-  const series = {
-    step: isSampled ? step : undefined,
-    gaps: isSampled ? gapsOf(sums, step) : undefined,
-    even,
-    lead: 0,
-  };
+  const gaps = step === undefined ? undefined : gapsOf(sums, step);
+  // Rates at times from the start, or at mostly uneven times, are written where they change and have no gaps.
+  const isSampled =
+    values === 'count' || (rows.clock?.clock !== 'start' && 2 * (gaps?.count ?? 0) < sums.times.length - 1);
+  const series = { ...(isSampled ? { step, gaps } : {}), even, lead: 0 };
   if (values === 'rate') return { ...sums, ...series };
   if (step === undefined) throw new RecordingError(table.header, messages.countsWithoutStep());
   return { ...ratesOfCounts(sums, step), ...series };

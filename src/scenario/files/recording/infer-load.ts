@@ -26,6 +26,8 @@ export interface LoadEvidence {
   readonly mayBeRequests?: boolean;
 }
 
+const STATUS = /^(?:20[0-46]|30[12478]|40[0-59]|429|499|50[0-4])$/;
+
 const isMeasure = ({ content, role }: ColumnProfile): boolean =>
   content === 'number' || (content !== 'text' && isLoadRole(role));
 
@@ -48,7 +50,7 @@ const isTimeSeries = ({ step, times = [] }: LoadEvidence): boolean => {
 
 /** Whether each row is certainly one request. `columns` are all but the time. */
 export const holdsRequests = (evidence: LoadEvidence, columns: readonly ColumnProfile[]): boolean => {
-  const { step = 0, times = [], dashboard } = evidence;
+  const { table, given, step = 0, times = [], dashboard } = evidence;
   const series = isTimeSeries(evidence);
   const properties = columns.filter(({ role }) => role.type === 'request');
   const labels = columns.filter(({ content }) => content === 'text');
@@ -62,6 +64,10 @@ export const holdsRequests = (evidence: LoadEvidence, columns: readonly ColumnPr
     const isChart = series && step >= 5 * SECOND && times.length > 3 && labels.length === 0 && numbers.length > 0;
     return !isChart || numbers.some(({ name }) => /status|code|id$/i.test(name));
   }
+  // Without a header, text beside the time marks a log if the user names the time column or a column holds status codes.
+  const isLog =
+    given.time !== undefined || numbers.some((column) => column.numbers.every((code) => STATUS.test(String(code))));
+  if (table.names === undefined && labels.length > 0 && isLog) return true;
   if (series) return step <= SECOND && properties.length >= 2;
   if (unexplained.some(({ name }) => isValueName(name)) && properties.length < 2) return false;
   return properties.length > 0 || (step < SECOND && labels.length > 0);
@@ -193,7 +199,8 @@ export const inferValues = (evidence: LoadEvidence, columns: readonly ColumnProf
   if (counts) return { values: 'count', ...decimalOfCounts(evidence, columns) };
   const named = given.rate !== undefined;
   const fractions = !whole && ((dashboard && role.type !== 'other') || (named && role.type !== 'count'));
-  if (fractions || (!counter && ((named && step === undefined) || (step === SECOND && !mayBeRequests)))) return {};
+  if (fractions || (!counter && ((named && (step === undefined || !even)) || (step === SECOND && !mayBeRequests))))
+    return {};
   throw askValues(table, name || String(at + 1), {
     column: keyOf(evidence, columns),
     step,

@@ -94,7 +94,7 @@ const collect = (
     reading,
     reporter,
     plain,
-    anyOrder: given.time !== undefined,
+    anyOrder: given.time !== undefined && resolved.format === undefined,
   });
   if (rows === undefined) return undefined;
   if (rows.rows === 0) {
