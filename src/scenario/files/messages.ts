@@ -224,6 +224,11 @@ export const messages = {
       'questionable',
       `this cell is empty; ${cells === 1 ? 'it adds' : `${count(cells)} empty cells add`} nothing to the load`,
     ),
+  movingAverage: (column: string) =>
+    say(
+      'questionable',
+      `this Locust history has no column ${quote(column)}, so the load is its moving average "Requests/s"`,
+    ),
   morePages: () => say('questionable', 'this response has a NextToken, so it holds only a part of the data points'),
   unfiltered: (format: string, filter: string) =>
     say('questionable', `every row counts as a request, although ${format} writes several rows for each`, {

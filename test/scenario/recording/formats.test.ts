@@ -180,6 +180,12 @@ describe('load tests', () => {
     expect(loadText(sample('jmeter-xml'), { where: { kind: ['transaction'] } }).requests).toBe(1);
   });
 
+  it('Locust without its cumulative count falls back to Requests/s, with a warning', () => {
+    const { load, warnings } = loadText(sample('locust').replace('Total Request Count', 'Other'));
+    expect(load?.at(-1)).toEqual([3, 12.5]);
+    expect(warnings[0]).toContain('moving average');
+  });
+
   it('JMeter XML may lack its end, but not a quote', () => {
     expect(loadText(sample('jmeter-xml').replace('</testResults>\n', ''))).toMatchObject({
       requests: 3,

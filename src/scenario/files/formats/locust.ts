@@ -2,6 +2,7 @@
  * Locust's statistics history. `Requests/s` is a moving average that lags by several seconds, so the load is taken from the
  * cumulative request count, which is exact.
  */
+import { messages } from '../messages.ts';
 import { columnOf } from '../table/table.ts';
 import { openByHeader, type RecordingFormat } from './format.ts';
 
@@ -21,6 +22,7 @@ export const locust: RecordingFormat = {
     return {
       table: { ...table, series: ['Type', 'Name'].map((name) => columnOf(name, table.names) ?? 0) },
       keys: () => (rate === undefined ? { rate: 'Requests/s', values: undefined } : { rate }),
+      warning: rate === undefined && given.rate === undefined ? messages.movingAverage(CUMULATIVE[0]) : undefined,
     };
   },
 };
