@@ -3,21 +3,14 @@
  * happens by itself but what a script has given a duration. A small world of its own, so that it shows a protocol without
  * the simulator around it.
  */
-import type { Consensus, ConsensusProtocol, StateMachine } from '../../algorithms/consensus/consensus.ts';
-import type {
-  Environment,
-  Message,
-  ProcessId,
-  Recovered,
-  StorageError,
-  TimerId,
-} from '../../algorithms/environment.ts';
+import type { Consensus, ConsensusProtocol } from '../../algorithms/consensus/consensus.ts';
+import type { Message, ProcessId, Recovered, StorageError, TimerId } from '../../algorithms/environment.ts';
 import { defaultValues, type ParameterValues } from '../../core/parameters.ts';
-import { randomStream } from '../../core/random/random-stream.ts';
 import { MILLISECOND, type Micros } from '../../core/time.ts';
 import { type BenchDisk, createBenchDisk } from './bench-disk.ts';
 import { type BenchNetwork, createBenchNetwork, type MessageInFlight } from './bench-network.ts';
-import { describeCommand, describeEvent, describeMessage, describePosition, replicaName } from './describe.ts';
+import { type BootContext, bootReplica, report } from './boot-replica.ts';
+import { describeEvent, describeMessage, replicaName } from './describe.ts';
 import type { TranscriptOptions } from './transcript-options.ts';
 
 /** `hand`: it waits for the script. A number: it takes so many microseconds. */
@@ -94,173 +87,15 @@ export function createBench(
   describe: TranscriptOptions,
   print: (line: string) => void,
 ): Bench {
-  const members = setup.voters + setup.learners;
-  const voters = Array.from({ length: setup.voters }, (_, id) => id);
-  const learners = Array.from({ length: setup.learners }, (_, i) => setup.voters + i);
-  const options = defaultValues(protocol.options, setup.options);
   const network = createBenchNetwork();
+  const replicas = Array.from({ length: setup.voters + setup.learners + setup.spares }, (_, id) => createReplica(id));
+  const incarnations = new Map<BenchReplica, number>();
   const messageText = describe.describeMessage ?? describeMessage;
-  const eventText = describe.describeEvent ?? describeEvent;
   let now: Micros = 0;
   let order = 0;
   let tokens = 0;
   let said = 0;
-
-  const link = (from: ProcessId, mark: string, to: ProcessId): string =>
-    `${replicaName(from)} ${mark} ${replicaName(to)}`;
-  const tell = (replica: BenchReplica, text: string): void => bench.say(`${replicaName(replica.id)}  ${text}`);
-
-  function environmentOf(replica: BenchReplica, incarnation: number, alive: () => boolean): Environment {
-    const { id, disk } = replica;
-    return {
-      self: id,
-      incarnation,
-      now: () => now,
-      wallClock: () => now,
-      random: randomStream(setup.seed, `transcript/${replicaName(id)}/${incarnation}`),
-      setTimer: (timer, delay) => void replica.timers.set(timer, { due: now + Math.max(0, delay), order: order++ }),
-      cancelTimer: (timer) => void replica.timers.delete(timer),
-      send(to, message) {
-        if (alive()) post(id, to, message);
-      },
-      storage: {
-        append: (record) => disk.append(record),
-        rewrite: (records) => disk.rewrite(records),
-        sync(token) {
-          const { fsync } = bench;
-          disk.sync(token, fsync === 'hand' || fsync === 0 ? undefined : now + fsync, order++);
-        },
-      },
-      observe(event) {
-        const text = eventText(event);
-        if (text !== undefined) tell(replica, text);
-      },
-      halt(reason) {
-        replica.up = false;
-        tell(replica, `halts: ${reason}`);
-      },
-    };
-  }
-
-  function post(from: ProcessId, to: ProcessId, message: Message): void {
-    if (network.isCut(from, to)) {
-      bench.say(`${link(from, '✗', to)}  ${messageText(message)}`);
-      return;
-    }
-    const { latency } = bench;
-    if (latency === 'hand') {
-      bench.say(`${link(from, '⇢', to)}  ${messageText(message)}`);
-      network.send({ from, to, message, due: undefined, order: order++ });
-      return;
-    }
-    network.send({ from, to, message, due: now + latency, order: order++ });
-  }
-
-  function machineOf(replica: BenchReplica): StateMachine {
-    const answer = (token: number, text: (key: string) => string): void => {
-      const key = replica.reads.get(token);
-      if (key === undefined) return;
-      replica.reads.delete(token);
-      tell(replica, text(key));
-    };
-    return {
-      apply(index, term, command) {
-        const text = describeCommand(command?.data);
-        const [, key, value] = /^([^=]+)=(.*)$/.exec(text) ?? [];
-        if (key !== undefined) replica.cells.set(key, value);
-        tell(replica, `applies ${describePosition(index, term)} ${text}`);
-      },
-      snapshot: () => ({ data: [...replica.cells], bytes: 32 * replica.cells.size }),
-      restore(data, { index }) {
-        replica.cells = new Map(data as [string, string][]);
-        for (const known of [...replica.log.keys()]) if (known <= index) replica.log.delete(known);
-      },
-      readReady: (token) => answer(token, (key) => `reads ${key} = ${replica.cells.get(key) ?? 'nothing'}`),
-      readFailed: (token) => answer(token, (key) => `cannot read ${key}`),
-      leaderChanged() {},
-      leadershipLost() {},
-    };
-  }
-
-  function boot(replica: BenchReplica, life: number, integrity: Recovered['integrity']): void {
-    replica.up = true;
-    replica.timers.clear();
-    replica.reads.clear();
-    replica.log.clear();
-    replica.cells = new Map();
-    replica.committed = 0;
-    const consensus = protocol.create(
-      environmentOf(replica, life, () => replica.consensus === consensus && replica.up),
-      machineOf(replica),
-      {
-        ...{ voters, learners, options },
-        log: {
-          appended: (index, term, command) =>
-            void replica.log.set(index, { term, command: describeCommand(command?.data) }),
-          truncated(from) {
-            for (const index of [...replica.log.keys()]) if (index >= from) replica.log.delete(index);
-          },
-          committed(index) {
-            replica.committed = index;
-          },
-        },
-      },
-    );
-    replica.consensus = consensus;
-    bench.act(replica, () => consensus.start({ records: replica.disk.records, integrity }));
-  }
-
-  /** Disks that take no time are done before anything else happens. */
-  function settle(): void {
-    if (bench.fsync !== 0) return;
-    for (let busy = true; busy; ) {
-      busy = false;
-      for (const replica of replicas) {
-        if (!replica.up || replica.disk.syncs.length === 0) continue;
-        busy = true;
-        answerSync(replica);
-      }
-    }
-  }
-
-  function answerSync(replica: BenchReplica): void {
-    const token = replica.disk.complete();
-    if (token !== undefined) guarded(replica, (consensus) => consensus.synced(token));
-  }
-
-  function guarded(replica: BenchReplica, handler: (consensus: Consensus) => void): void {
-    try {
-      handler(replica.consensus);
-    } catch (error) {
-      replica.up = false;
-      tell(replica, `throws ${error instanceof Error ? `${error.name}: ${error.message}` : String(error)}`);
-    }
-  }
-
-  function nextDue(end: Micros): Due | undefined {
-    const all: Due[] = [];
-    for (const flight of network.flights) {
-      if (flight.due !== undefined)
-        all.push({ time: flight.due, order: flight.order, happen: () => bench.deliver(flight) });
-    }
-    for (const replica of replicas) {
-      if (!replica.up) continue;
-      const [sync] = replica.disk.syncs;
-      if (sync?.due !== undefined) {
-        all.push({ time: sync.due, order: sync.order, happen: () => bench.completeSync(replica) });
-      }
-      for (const [timer, { due, order: set }] of replica.timers) {
-        all.push({ time: due, order: set, happen: () => bench.fire(replica, timer) });
-      }
-    }
-    return all.filter(({ time }) => time <= end).sort((a, b) => a.time - b.time || a.order - b.order)[0];
-  }
-
-  const lives = new Map<BenchReplica, number>();
-  const replicas: BenchReplica[] = Array.from({ length: members + setup.spares }, (_, id) => ({
-    ...{ id, disk: createBenchDisk(), up: false, consensus: undefined as unknown as Consensus, committed: 0 },
-    ...{ timers: new Map(), cells: new Map(), log: new Map(), reads: new Map() },
-  }));
+  const nextOrder = (): number => order++;
 
   const bench: Bench = {
     replicas,
@@ -279,27 +114,18 @@ export function createBench(
       print(timed ? `${(now / MILLISECOND).toFixed(3).padStart(10)}  ${text}` : text);
     },
     act(replica, handler) {
-      guarded(replica, handler);
-      settle();
+      guarded(bench, replica, handler);
+      settle(bench);
     },
-    deliver(flight) {
-      const { from, to, message } = flight;
-      const target = replicas[to];
-      if (network.isCut(from, to)) return bench.drop(flight, '');
-      if (!target.up) return bench.drop(flight, ' (down)');
-      network.remove(flight);
-      bench.say(`${link(from, '→', to)}  ${messageText(message)}`);
-      bench.act(target, (consensus) => consensus.receive(from, message));
-    },
+    deliver: (flight) => deliver(bench, flight, messageText),
     drop(flight, reason) {
-      const { from, to, message } = flight;
       network.remove(flight);
-      bench.say(`${link(from, '✗', to)}  ${messageText(message)}${reason}`);
+      bench.say(`${link(flight.from, '✗', flight.to)}  ${messageText(flight.message)}${reason}`);
     },
-    repeat: (flight) => network.repeat(flight, order++),
+    repeat: (flight) => network.repeat(flight, nextOrder()),
     completeSync(replica) {
-      answerSync(replica);
-      settle();
+      answerSync(bench, replica);
+      settle(bench);
     },
     failSync(replica, error) {
       const token = replica.disk.fail();
@@ -312,7 +138,7 @@ export function createBench(
     },
     advance(duration, until) {
       const end = now + duration;
-      for (let due = nextDue(end); due !== undefined && !until?.(); due = nextDue(end)) {
+      for (let due = nextDue(bench, end); due !== undefined && !until?.(); due = nextDue(bench, end)) {
         now = Math.max(now, due.time);
         due.happen();
       }
@@ -324,20 +150,115 @@ export function createBench(
       replica.timers.clear();
     },
     restart(replica, integrity) {
-      const life = (lives.get(replica) ?? 0) + 1;
-      lives.set(replica, life);
-      boot(replica, life, integrity);
+      const incarnation = (incarnations.get(replica) ?? 0) + 1;
+      incarnations.set(replica, incarnation);
+      bootReplica(context, replica, incarnation, integrity);
     },
     read(replica, key) {
       const token = tokens++;
       replica.reads.set(token, key);
       bench.act(replica, (consensus) => consensus.read(token));
     },
-    leader() {
-      const leaders = replicas.filter(({ up, consensus }) => up && consensus.status().role === 'leader');
-      return leaders.sort((a, b) => b.consensus.status().term - a.consensus.status().term)[0];
-    },
+    leader: () => leaderOf(replicas),
   };
-  for (const replica of replicas) boot(replica, 0, 'clean');
+  const context: BootContext = {
+    ...{ bench, protocol, setup, nextOrder },
+    voters: Array.from({ length: setup.voters }, (_, id) => id),
+    learners: Array.from({ length: setup.learners }, (_, i) => setup.voters + i),
+    options: defaultValues(protocol.options, setup.options),
+    eventText: describe.describeEvent ?? describeEvent,
+    send: (from, to, message) => post(bench, { from, to, message }, messageText, nextOrder),
+  };
+  for (const replica of replicas) bootReplica(context, replica, 0, 'clean');
   return bench;
+}
+
+const createReplica = (id: ProcessId): BenchReplica => ({
+  ...{ id, disk: createBenchDisk(), up: false, consensus: undefined as unknown as Consensus, committed: 0 },
+  ...{ timers: new Map(), cells: new Map(), log: new Map(), reads: new Map() },
+});
+
+/** The running leader with the highest term. */
+function leaderOf(replicas: readonly BenchReplica[]): BenchReplica | undefined {
+  const leaders = replicas.filter(({ up, consensus }) => up && consensus.status().role === 'leader');
+  return leaders.sort((a, b) => b.consensus.status().term - a.consensus.status().term)[0];
+}
+
+type MessageText = (message: Message) => string;
+
+const link = (from: ProcessId, mark: string, to: ProcessId): string =>
+  `${replicaName(from)} ${mark} ${replicaName(to)}`;
+
+/** Puts a message in flight, or drops it if its link is cut. */
+function post(
+  bench: Bench,
+  { from, to, message }: Pick<MessageInFlight, 'from' | 'to' | 'message'>,
+  messageText: MessageText,
+  nextOrder: () => number,
+): void {
+  const { network, latency, now } = bench;
+  if (network.isCut(from, to)) {
+    bench.say(`${link(from, '✗', to)}  ${messageText(message)}`);
+    return;
+  }
+  if (latency === 'hand') bench.say(`${link(from, '⇢', to)}  ${messageText(message)}`);
+  network.send({ from, to, message, due: latency === 'hand' ? undefined : now + latency, order: nextOrder() });
+}
+
+function deliver(bench: Bench, flight: MessageInFlight, messageText: MessageText): void {
+  const { from, to, message } = flight;
+  const target = bench.replicas[to];
+  if (bench.network.isCut(from, to)) bench.drop(flight, '');
+  else if (!target.up) bench.drop(flight, ' (down)');
+  else {
+    bench.network.remove(flight);
+    bench.say(`${link(from, '→', to)}  ${messageText(message)}`);
+    bench.act(target, (consensus) => consensus.receive(from, message));
+  }
+}
+
+/** Disks that take no time are done before anything else happens. */
+function settle(bench: Bench): void {
+  if (bench.fsync !== 0) return;
+  for (let busy = true; busy; ) {
+    busy = false;
+    for (const replica of bench.replicas) {
+      if (!replica.up || replica.disk.syncs.length === 0) continue;
+      busy = true;
+      answerSync(bench, replica);
+    }
+  }
+}
+
+function answerSync(bench: Bench, replica: BenchReplica): void {
+  const token = replica.disk.complete();
+  if (token !== undefined) guarded(bench, replica, (consensus) => consensus.synced(token));
+}
+
+function guarded(bench: Bench, replica: BenchReplica, handler: (consensus: Consensus) => void): void {
+  try {
+    handler(replica.consensus);
+  } catch (error) {
+    replica.up = false;
+    report(bench, replica, `throws ${error instanceof Error ? `${error.name}: ${error.message}` : String(error)}`);
+  }
+}
+
+function nextDue(bench: Bench, end: Micros): Due | undefined {
+  const all: Due[] = [];
+  for (const flight of bench.network.flights) {
+    if (flight.due !== undefined)
+      all.push({ time: flight.due, order: flight.order, happen: () => bench.deliver(flight) });
+  }
+  for (const replica of bench.replicas) {
+    if (!replica.up) continue;
+    const [sync] = replica.disk.syncs;
+    if (sync?.due !== undefined) {
+      all.push({ time: sync.due, order: sync.order, happen: () => bench.completeSync(replica) });
+    }
+    for (const [timer, { due, order: set }] of replica.timers) {
+      all.push({ time: due, order: set, happen: () => bench.fire(replica, timer) });
+    }
+  }
+  return all.filter(({ time }) => time <= end).sort((a, b) => a.time - b.time || a.order - b.order)[0];
 }
