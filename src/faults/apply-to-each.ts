@@ -1,4 +1,4 @@
-/** The same change to every item, and one heal that undoes them all, in order. */
+/** Applies a change to every item and returns one function that undoes all the changes, in the same order. */
 import type { Heal } from './fault-kind.ts';
 
 export function applyToEach<T>(items: readonly T[], change: (item: T) => () => void): Heal {

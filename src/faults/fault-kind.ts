@@ -1,4 +1,4 @@
-/** The contract of a kind of fault: what it is called, what it takes, what it does to a cluster and how it is undone. */
+/** The contract of a fault kind: its name, its parameters, its effect on a cluster and how that effect is undone. */
 import type { ClusterControl, Cure } from '../cluster/control.ts';
 import type { Parameters, ParameterValues } from '../core/parameters.ts';
 import type { RandomStream } from '../core/random/random-stream.ts';
@@ -7,24 +7,24 @@ import type { NodeId } from '../kernel/observation.ts';
 import type { Cause } from '../measure/incidents/causes.ts';
 import type { OutageHolds } from './overlapping-outages.ts';
 
-/** Undoes a strike. Called once; the strike's pending `after` actions are dropped before it. */
+/** Undoes an injection. It is called once, after the injection's pending `after` actions have been cancelled. */
 export type Heal = () => void;
 
-/** One occurrence of a fault, as its kind sees it. */
+/** One injection of a fault: the context that `FaultKind.strike` receives. */
 export interface FaultInjection {
   readonly cluster: ClusterControl;
   readonly holds: OutageHolds;
-  /** Machines by group, disjoint, client machines included where the target has them (see `target.ts`). */
+  /** The targeted machines, in disjoint groups. Includes client machines if the target names them (see `target.ts`). */
   readonly groups: readonly (readonly NodeId[])[];
-  /** The servers among them, in order. */
+  /** The servers in `groups`, in order. */
   readonly servers: readonly NodeId[];
-  /** Defaults filled in. */
+  /** The fault's parameters, with defaults filled in. */
   readonly parameters: ParameterValues;
-  /** For the kind's own choices. */
+  /** The random stream for the fault kind's own choices. */
   readonly random: RandomStream;
-  /** Calls `action` after `delay` on the calendar, unless the fault is healed before. */
+  /** Calls `action` after `delay` microseconds of simulated time, unless the fault heals first. */
   after(delay: Micros, action: () => void): void;
-  /** Ends every occurrence of the fault of that name, or of all faults if `name` is absent. */
+  /** Ends every injection of the named fault, or of all faults if `name` is absent. */
   healNamed(name?: string): void;
 }
 
@@ -32,61 +32,73 @@ export interface FaultInjection {
 export type Strike = FaultInjection;
 
 export interface FaultKind {
-  /** As written in scenario files: `slow-disk`. */
+  /** The key in scenario files, such as `slow-disk`. */
   readonly name: string;
-  /** One line. */
+  /** A one-line description. */
   readonly summary: string;
-  /** One line of a scenario file. */
+  /** An example, as one line of a scenario file. */
   readonly example: string;
-  /** `nodes`: one target, of which the servers are struck. `groups`: sides of a network fault. */
+  /** `nodes`: one target, whose servers are affected. `groups`: the sides of a network fault. */
   readonly targets: 'nodes' | 'groups' | 'none';
-  /** How many targets it takes: {1, 1} for `nodes`, {0, 0} for `none`. */
+  /** The number of targets: {1, 1} for `nodes`, {0, 0} for `none`. */
   readonly groups: { readonly min: number; readonly max: number };
   /**
-   * Of kinds that end a fault: the parameter that names it, which the value of the kind's key stands for, as in
-   * `{heal: split, at: 50s}`.
+   * For kinds that end another fault: the parameter that names that fault. It takes the value of the kind's own key, as
+   * in `{heal: split, at: 50s}`.
    */
   readonly subject?: string;
-  /** False: over as soon as it has struck, a length means nothing. */
+  /** False for an instantaneous fault, for which a duration has no meaning. */
   readonly lasting: boolean;
   readonly parameters: Parameters;
-  /** What it does to a service whose leader stays in office. Absent on kinds that take nodes down: that shows by itself. */
+  /**
+   * The cause that is reported when the fault degrades a service whose leader stays in office. Absent for kinds that
+   * take nodes down, which is detected directly.
+   */
   readonly degradation?: Cause;
-  /** What was durable is gone or wrong afterwards, which no protocol bears. */
+  /** The fault loses or corrupts durable data, which no protocol tolerates. */
   readonly losesData?: true;
-  /** A process may give up over it, even once it is over. */
+  /** The fault may make a process halt, even after it has ended. */
   readonly mayHalt?: true;
-  /** Of what protocols bear only so much, clocks that drift or disks that are late, and the parameter that says how much. */
+  /**
+   * For faults that protocols tolerate only up to a bound (clock drift, slow disks): the resource, and the parameter
+   * that sets the amount.
+   */
   readonly strains?: { readonly what: 'clock' | 'disk'; readonly parameter: string };
-  /** Machines that it strikes can be heard all the same: for its sake no control plane has to watch over them. */
+  /** Affected machines remain reachable, so this fault does not require a control plane to monitor them. */
   readonly audible?: true;
   /**
-   * Of what is wrong with a machine itself: the least that ends it there, where it has no end of its own. Absent: somebody has to
-   * look into it.
+   * For a fault of the machine itself: the smallest repair that ends it there if it has no end of its own. Absent: an
+   * operator must investigate.
    */
   readonly endedBy?: Exclude<Cure, 'people'>;
-  /** It acts by chance, message by message. */
+  /** The fault affects each message at random. */
   readonly byChance?: true;
-  /** Stories tell what it does to a machine, or the faults that it ends, and not the fault. */
+  /** Annotated traces show the fault's effect on a machine, or the faults that it ends, instead of the fault itself. */
   readonly toldByEffect?: true;
   /**
-   * A kind that does something simpler of the same sort to the same targets, for counterexamples. Never one that a protocol bears
-   * less: power failures instead of orderly stops, but no lying disks instead of slow ones.
+   * A simpler, similar kind that the shrinker may substitute on the same targets. It must never leave the fault model:
+   * a power failure may replace an orderly stop, but lost fsyncs may not replace a slow disk.
    */
   readonly simpler?: string;
-  /** How much a counterexample has to explain of it, from 0, which everybody knows. Default: more than of any other kind. */
+  /**
+   * How hard the fault makes a counterexample to understand, from 0 for the most familiar. Default: higher than every
+   * other kind.
+   */
   readonly obscurity?: number;
-  /** What there must be for it to make a difference: somebody who writes to disks, messages that may get lost. */
+  /** What the fault needs in order to have an effect: a process that writes to disk, or messages that may be lost. */
   readonly needs?: 'disk' | 'datagrams';
   /**
-   * Present on kinds that, given these parameters, change nothing by themselves between their strike and their end: a
-   * machine that is down stays down. A cluster may be at rest around it.
+   * Whether, with these parameters, the fault changes nothing between its injection and its end; for example, a crashed
+   * machine stays down. The cluster may be quiescent while such a fault is active.
    */
   inert?(parameters: ParameterValues): boolean;
-  /** Changes the world. Never called without servers (`nodes`) or with an empty first group (`groups`). */
+  /**
+   * Injects the fault and returns the function that undoes it, if any. Never called without servers (`nodes`) or with
+   * an empty first group (`groups`).
+   */
   strike(strike: FaultInjection): Heal | undefined;
-  /** As a person would say it, given the text of each group: `crash of n3`, `partition: zone a | rest`. */
+  /** A readable description, given the text of each group: `crash of n3`, `partition: zone a | rest`. */
   describe(groups: readonly string[], parameters: ParameterValues): string;
-  /** When it ends by itself, if the scenario gives no length, microseconds after it struck. */
+  /** Microseconds after the injection at which the fault ends by itself, if the scenario gives no duration. */
   naturalLength?(parameters: ParameterValues, servers: number): Micros;
 }

@@ -1,4 +1,7 @@
-/** Actions at calendar times: the one kernel handler that all faults share. Faults are rare, so closures are cheap here. */
+/**
+ * Schedules fault actions in simulated time, through one kernel handler that all faults share. Faults are rare, so
+ * closures are cheap here.
+ */
 import type { Micros } from '../core/time.ts';
 import type { EventHandle } from '../kernel/event-queue.ts';
 import { type Kernel, PRIORITY } from '../kernel/kernel.ts';

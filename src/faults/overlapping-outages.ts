@@ -1,8 +1,9 @@
 /**
- * Who keeps a node down or paused. Faults overlap: a node that two of them took down comes back when both have ended,
- * and one that was paused before it crashed is paused again after the restart, as long as the pause lasts. So a node is
- * down while anybody holds it down, else paused while anybody holds it paused, else left to run. To take down a
- * node that is held down already only holds it there: it has nothing unsynced left to lose.
+ * Reference-counts crashes and pauses, so that faults can overlap. Each fault takes a *hold* on a node and releases it
+ * when it ends. A node is down while any hold keeps it down, otherwise paused while any hold keeps it paused, and
+ * otherwise running. So a node that two faults took down restarts when both have ended, and a node that crashed during
+ * a pause is paused again after its restart until the pause ends. Taking down a node that is already held down only
+ * adds a hold: it has no unsynced data left to lose.
  */
 import type { ClusterControl } from '../cluster/control.ts';
 import type { NodeId } from '../kernel/observation.ts';
@@ -16,7 +17,7 @@ export type Release = () => void;
 export interface OutageHolds {
   down(node: NodeId, way: ShutdownMode): Release;
   pause(node: NodeId): Release;
-  /** Starts again what gave up by itself on the node, unless somebody holds it down. No effect if all is running. */
+  /** Restarts processes that halted on the node, unless a fault holds it down. Has no effect if all are running. */
   revive(node: NodeId): void;
 }
 

@@ -1,6 +1,6 @@
 /**
- * What one strike does to machines, kept machine by machine: so that whoever repairs one of them ends it there and nowhere else.
- * Everything is undone once, by the repair or by the end of the fault, whichever comes first.
+ * Records the effects of one fault injection node by node, so that repairing a node ends the fault on that node only.
+ * Each effect is undone once, by the repair or by the end of the fault, whichever comes first.
  */
 import type { ClusterControl } from '../cluster/control.ts';
 import { getOrCreate } from '../core/get-or-create.ts';
@@ -9,10 +9,10 @@ import type { OutageHolds } from './overlapping-outages.ts';
 import { createUndoSet, type UndoSet } from './undo-set.ts';
 
 export interface PerNodeUndo {
-  /** As the cluster's own, for the strike. */
+  /** The cluster's controls, wrapped to record this injection's effects. */
   readonly cluster: ClusterControl;
   readonly holds: OutageHolds;
-  /** Undoes what the strike has done to that machine alone. What it does to the network stays. */
+  /** Undoes the injection's effects on this node. Its effects on the network remain. */
   undoOn(node: NodeId): void;
 }
 

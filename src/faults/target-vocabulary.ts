@@ -1,4 +1,4 @@
-/** The names that targets may use in a given cluster. */
+/** Collects the names that fault targets may use in a given cluster. */
 import type { Surroundings } from './resolve-target.ts';
 import type { TargetVocabulary } from './target.ts';
 

@@ -69,7 +69,7 @@ const BATCH = 64;
 const STAGE = 512 * BATCH;
 /** A batch is proposed when all those more than so many before it are known. */
 const AHEAD = 3;
-/** The others vary what reached new states, and find a bug half as often: they are for what no motif has thought of. */
+/** The others vary what reached new states, and find a bug half as often: they are for what no fault pattern has thought of. */
 const FRESH = 0.8;
 
 /** Of a run of the past: which one it was, an earlier call has told. */
@@ -78,7 +78,7 @@ const KNOWN_VIOLATION = { property: '', seed: 0, atSeconds: 0, detail: '' };
 export function createCampaign(space: HuntSpace, options: CampaignOptions): Campaign {
   const { seed, firstRun = 0, past = [], guided = true } = options;
   /** Of the runs that are proposed. */
-  let builder = firstRun;
+  let stage = firstRun;
   let corpus = createCorpus();
   let draw = createDraw(randomStream(seed, `hunt/campaign/${firstRun}`));
   let completedStage = { firstRun, met: [] as MetStates[] };
@@ -99,10 +99,10 @@ export function createCampaign(space: HuntSpace, options: CampaignOptions): Camp
   };
   const beginStage = (): void => {
     for (; learned < completed; learned++) known.delete(learned);
-    builder = proposed;
+    stage = proposed;
     learned = proposed;
     corpus = createCorpus();
-    draw = createDraw(randomStream(seed, `hunt/campaign/${builder}`));
+    draw = createDraw(randomStream(seed, `hunt/campaign/${stage}`));
   };
   const nextSource = (): PlanSource => {
     const own = draw.integer(2 ** 32);
@@ -122,9 +122,9 @@ export function createCampaign(space: HuntSpace, options: CampaignOptions): Camp
   };
 
   const next = (): Trial | undefined => {
-    if (proposed === builder + STAGE) beginStage();
-    const batch = Math.floor((proposed - builder) / BATCH);
-    const needed = builder + (batch - AHEAD + 1) * BATCH;
+    if (proposed === stage + STAGE) beginStage();
+    const batch = Math.floor((proposed - stage) / BATCH);
+    const needed = stage + (batch - AHEAD + 1) * BATCH;
     if (completed < needed) return undefined;
     // Not of more, though more may be known by now: that would depend on who was faster.
     learnUpTo(needed);

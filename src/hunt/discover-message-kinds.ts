@@ -1,4 +1,4 @@
-/** Which kinds of messages a protocol sends, from what it sends in a few runs with some trouble in them. */
+/** Discovers the message kinds of a protocol by observing a few runs with faults. */
 
 import { getOrCreate } from '../core/get-or-create.ts';
 import { drawPlan } from './draw-plan.ts';

@@ -1,5 +1,5 @@
 /**
- * Draws a run: a configuration, the motifs that are on in it, the load, the healing. A pure function of (space, seed).
+ * Draws a run: a configuration, the fault patterns that are on in it, the load, the healing. A pure function of (space, seed).
  * Swarm testing: a run with few features goes deeper into them than one that has a little of everything.
  * Source: Groce et al., Swarm Testing (ISSTA 2012).
  */
@@ -21,9 +21,9 @@ import { huntedAlgorithm, isDetector, isElection, takesMembershipOrders } from '
 import type { Plan, PlannedOperation } from './plan.ts';
 import { machineName, partsOf } from './shrink/machine-names.ts';
 
-/** Of the motifs, and of the kinds of messages, how many are on in a run. */
+/** Of the fault patterns, and of the kinds of messages, how many are on in a run. */
 const ON = 0.25;
-/** How often the motif that sets the scene has its wishes, has the run to itself, is played where another could be. */
+/** How often the fault pattern that sets the scene has its hints, has the run to itself, is played where another could be. */
 const GRANTED = 0.7;
 const ALONE = 0.35;
 const ON_THEME = 0.5;
@@ -31,7 +31,7 @@ const ON_THEME = 0.5;
 const PATTERN_COUNTS = [1, 1, 1, 2, 2, 3, 4, 6];
 /** Of the runs that are about an upgrade, how many have it set the scene. */
 const UPGRADING = 0.8;
-/** How many runs strike a second time while a motif is being played. */
+/** How many runs strike a second time while a fault pattern is being played. */
 const PAIRED = 0.3;
 /** How many have an aftermath. */
 const FOLLOWED_UP = 0.3;

@@ -1,15 +1,15 @@
 /**
- * The nearest plan that asks of a correct protocol no more than it promises, where it can be told from the plan. What
- * generating and mutating leave to chance is put right here:
- * - some voter is left by every change of membership;
- * - nobody goes back to a version that is older than one which was finalized;
- * - everything strikes before the healing, or before the end;
- * - what a slow disk has begun is over soon after the fault is;
- * - clocks drift no further than the protocol bears, each under one fault at a time;
- * - liveness is owed where a leader can last, within a bound that follows from the timeouts. Not where servers were removed
- *   that may depose every leader. Those who stay cut off are a minority of every membership that there may be, and are heard by
- *   others only where a leader checks its quorum and nobody changes who has a vote;
- * - operations are few enough for their history to be checked in no time.
+ * Adjusts a generated or mutated plan to the nearest plan that a correct protocol must survive, as far as the plan
+ * alone can tell:
+ * - every membership change leaves at least one voter;
+ * - no node is downgraded below a finalized version;
+ * - all faults are injected before the healing, or before the end of the run;
+ * - operations on a slow disk complete soon after the fault ends;
+ * - clock drift stays within the protocol's bound, with one drift fault per clock at a time;
+ * - liveness is required where a leader can be stable, within a bound derived from the timeouts, unless removed servers
+ *   could depose every leader. The nodes that stay partitioned are a minority of every possible membership. They may
+ *   keep sending to the others only if the leader checks its quorum and the voter set never changes;
+ * - there are few enough operations for the history to be checked quickly.
  */
 
 import { defaultValues, type Range } from '../core/parameters.ts';
@@ -45,7 +45,7 @@ const BACKLOG = 300;
 /** Room for the last fault to have an effect where there is no healing. */
 const TAIL = 500 * MILLISECOND;
 
-/** Whether the contract has nothing to put right: what a shrinker's candidates are held against. */
+/** Whether `enforceFaultModel` would leave the plan as it is. The shrinker's candidates are checked against this. */
 export function satisfiesFaultModel(plan: Plan, space: HuntSpace, protocol: HuntedAlgorithm): boolean {
   const kept = enforceFaultModel(plan, endOfFaults(plan), space, protocol);
   const isLivenessRequired =
@@ -59,11 +59,11 @@ export function satisfiesFaultModel(plan: Plan, space: HuntSpace, protocol: Hunt
   );
 }
 
-/** When they were meant to end. */
+/** The time at which the plan's faults were meant to end. */
 export const endOfFaults = ({ healing, faults, duration }: Plan): number =>
   healing?.at ?? faults.find(({ kind }) => kind === 'heal')?.at ?? duration;
 
-/** `end`: when the cluster is healed, or if liveness is not owed, when all faults end. */
+/** `end` is the time of the healing or, if liveness is not required, the time at which all faults end. */
 export function enforceFaultModel(plan: Plan, end: number, space: HuntSpace, protocol: HuntedAlgorithm): Plan {
   if (isDetector(protocol.name)) return enforceForDetector(plan, end, space, protocol);
   if (isElection(protocol.name)) return enforceForElection(plan, end, protocol);

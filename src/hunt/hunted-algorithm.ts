@@ -10,7 +10,7 @@ import type { ReplicationScheme } from '../algorithms/replication/replication.ts
 export type HuntedAlgorithm = Pick<ConsensusProtocol, 'name' | 'options' | 'check'> &
   Partial<Pick<ReplicationScheme, 'refuses' | 'configured' | 'writesNeed'>>;
 
-/** A whole one, registered or not. */
+/** A consensus protocol or replication scheme, which need not be registered. */
 export type StoreAlgorithm = ConsensusProtocol | ReplicationScheme;
 
 /** Calls `act` while it is known by its name, in place of one that may have it. What `act` leaves to later does not count. */

@@ -1,10 +1,10 @@
-/** What became of a hunted run. */
+/** The outcome of running a plan. */
 import type { Violation } from '../measure/result.ts';
 
 export interface PlanOutcome {
-  /** In order of time; the first names the property that the run broke. Empty for a correct protocol. */
+  /** The violations in time order; the first names the property that the run violated. Empty for a correct protocol. */
   readonly violations: readonly Violation[];
-  /** Marks of the abstract states that were seen and of the branches that were taken, each once, in order of appearance. */
+  /** Coverage marks of the abstract states reached and the branches taken, each once, in order of first appearance. */
   readonly states: readonly number[];
   readonly fingerprint: string;
   readonly events: number;

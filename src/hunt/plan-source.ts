@@ -1,4 +1,7 @@
-/** How a plan came about: enough to make it again, small enough to be handed around. */
+/**
+ * The source of a plan: a seed and, for a mutation, the plans that it derives from. It reproduces the plan and is cheap
+ * to pass around.
+ */
 import type { Micros } from '../core/time.ts';
 import { drawPlan } from './draw-plan.ts';
 import type { HuntSpace } from './hunt-space.ts';

@@ -1,9 +1,9 @@
 /**
- * One hunted run: everything that was drawn for it, as plain data. A run is a pure function of its plan; a
- * counterexample is a plan, shrunk, and is written as a scenario file.
+ * A plan holds every choice made for one run of a hunt, as plain data. A run is a pure function of its plan. A
+ * counterexample is a shrunk plan, and is written as a scenario file.
  *
- * Machines are numbered from 0 and named `n1`, `n2`, …: first the voters, then the spares. Times count from the start of
- * the run, at which the cluster boots: there is no warm-up.
+ * Machines are numbered from 0 and named `n1`, `n2`, …, voters first and then spares. Times count from the start of the
+ * run, when the cluster boots; there is no warm-up.
  */
 
 import type { OperationName } from '../algorithms/client-library/client-library.ts';
@@ -12,24 +12,24 @@ import type { AlgorithmChoice, ParameterValues, Range } from '../core/parameters
 import type { Micros } from '../core/time.ts';
 import type { ScriptedOperation } from '../workload/client.ts';
 
-/** What the service of a run is called: a store, or where a failure detector is hunted a group of members. */
+/** The name of the run's service: a store or, in hunts of a failure detector, a group of members. */
 export const STORE = 'store';
 export const MEMBERS = 'members';
-/** Where an election recipe is hunted the voters are these, and the store that has their lock is on machines after them. */
+/** In hunts of an election recipe the voters are workers, and the lock store runs on the machines after them. */
 export const WORKERS = 'workers';
 
 export interface Plan {
-  /** Of the run's random streams: latencies, timeouts. */
+  /** The seed of the run's random streams, which decide latencies and timeouts. */
   readonly seed: number;
   /** Name of the protocol, replication scheme, failure detector or election recipe in its registry. */
   readonly protocol: string;
-  /** Those that differ from the protocol's defaults. */
+  /** The options that differ from the protocol's defaults. */
   readonly options: ParameterValues;
-  /** Of the store; absent: the usual one. */
+  /** The store's state machine. Absent: the default. */
   readonly stateMachine?: AlgorithmChoice;
-  /** Those of its options that were drawn, in place of their defaults. */
+  /** The state machine's options that were drawn in place of their defaults. */
   readonly machineOptions?: ParameterValues;
-  /** Of whoever calls; absent: the usual one. */
+  /** The library that clients use. Absent: the default. */
   readonly clientLibrary?: AlgorithmChoice;
   readonly voters: number;
   /** Replicas outside the first membership. */
@@ -42,16 +42,16 @@ export interface Plan {
   readonly duration: Micros;
   /** Ascending in time. */
   readonly operations: readonly PlannedOperation[];
-  /** Orders of the operator, ascending in time. */
+  /** Admin operations, ascending in time. */
   readonly orders: readonly PlannedAdminOperation[];
   /** Ascending in time. */
   readonly faults: readonly PlannedFault[];
-  /** Absent where liveness is not owed: the faults went beyond what the protocol bears. */
+  /** Absent if liveness is not required, because the faults exceed the protocol's fault model. */
   readonly healing: Healing | undefined;
 }
 
 export interface PlannedOperation extends Pick<ScriptedOperation, 'at' | 'f' | 'key'> {
-  /** From 0 on: which of the clients calls. Each has a machine and a belief of its own about who leads. */
+  /** The calling client, from 0. Each client has its own machine and its own guess at the leader. */
   readonly client: number;
   /** The replica asked first. */
   readonly via?: number;
@@ -59,36 +59,39 @@ export interface PlannedOperation extends Pick<ScriptedOperation, 'at' | 'f' | '
 
 export interface PlannedAdminOperation {
   readonly at: Micros;
-  /** How long the operator insists; absent: until it is carried out. */
+  /** How long the operator retries. Absent: until the operation succeeds. */
   readonly for?: Micros;
   readonly type: 'add-voter' | 'add-learner' | 'remove' | 'transfer-leadership' | 'replace' | 'restart' | 'finalize';
-  /** One machine; of a `replace`, the voters; none of a `finalize`. */
+  /** One machine; for `replace`, the new voters; for `finalize`, none. */
   readonly nodes: readonly number[];
-  /** Of the protocol: what is finalized, or runs after a `restart`; absent: what ran before. */
+  /** The protocol version to finalize, or to run after a `restart`. Absent: the version that ran before. */
   readonly version?: string;
 }
 
-/** A fault as scenario files have it, at one time. */
+/** A fault as written in scenario files, injected once. */
 export interface PlannedFault {
   readonly kind: string;
   /** Targets as in scenario files: `n1`, `leader of store`, `n1 and n2`, `rest`. */
   readonly groups: readonly string[];
   readonly at: Micros;
-  /** Absent for kinds that are over at once. */
+  /** The duration. Absent for instantaneous kinds. */
   readonly for?: Micros;
-  /** Without defaults. */
+  /** The parameters, without defaults filled in. */
   readonly parameters: ParameterValues;
 }
 
-/** All faults end; then only a majority is connected, and must get going again. */
+/** The point at which all faults end. Only a majority may be connected afterwards, and it must make progress again. */
 export interface Healing {
   readonly at: Micros;
   /** Machines that stay cut off (their processes go on). */
   readonly without: readonly number[];
-  /** What they send arrives all the same; they only hear nothing. */
+  /** The cut-off machines can still send, but receive nothing. */
   readonly deaf?: boolean;
-  /** What is called first then. Default: a write. Nothing but reads comes after a read, which a write might help along. */
+  /**
+   * The first call after the healing. Default: a write. A read is followed only by reads, because a write could help it
+   * to complete.
+   */
   readonly first?: OperationName;
-  /** Calls must be answered so long after `at`, and all replicas that are not cut off have caught up with what was written. */
+  /** Within this time after `at`, calls must be answered and all connected replicas must have caught up. */
   readonly within: Micros;
 }

@@ -31,11 +31,17 @@ import type { PlanOutcome } from './plan-outcome.ts';
 import { HEALED_CLIENT, planToScenario } from './plan-to-scenario.ts';
 
 export interface RunPlanOptions {
-  /** Further observers; they cannot change the run. */
+  /** Attaches further observers, which cannot change the run. */
   readonly watch?: (trace: Trace, kernel: Kernel) => void;
-  /** Whether violations of a property count; by default all do. Others neither end the run nor are told; `UNFINISHED` is. */
+  /**
+   * Whether violations of a property count. Default: all do. Ignored violations neither end the run nor are reported.
+   * `UNFINISHED` is always reported.
+   */
   readonly counts?: (property: string) => boolean;
-  /** Events after which a run is cut off. Default: what no drawn run of a protocol that gets on comes near. */
+  /**
+   * The number of events after which a run is aborted. The default is far above any generated run of a protocol that
+   * makes progress.
+   */
   readonly storm?: number;
 }
 

@@ -1,9 +1,11 @@
-/** Orders that upgrades may come with: once a version is to be finalized, nobody goes back to an earlier one. */
+/**
+ * Restricts the admin operations of an upgrade: once a version is being finalized, no node returns to an earlier one.
+ */
 import { consensusProtocols } from '../algorithms/consensus/registry.ts';
 import { lineageOf } from '../algorithms/consensus/versions/lineage.ts';
 import type { Plan, PlannedAdminOperation } from './plan.ts';
 
-/** Those of the plan, in order of time, without the ones that break this rule. */
+/** Returns the plan's admin operations in time order, without those that break this rule. */
 export function withoutDowngrades({
   protocol,
   orders,

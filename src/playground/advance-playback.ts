@@ -1,4 +1,4 @@
-/** How time passes for whoever watches. It follows the run's and never drives it. */
+/** Advances the playback position. Playback follows the recorded simulated time and never drives the simulation. */
 import type { Micros } from '../core/time.ts';
 import type { TraceSegment } from './engine/trace-segment.ts';
 import type { Moment } from './frame-at.ts';
@@ -13,13 +13,13 @@ export interface PlayOptions {
   readonly shorten: boolean;
 }
 
-/** The calendar time after so many events; undefined where no reel has it. */
+/** The calendar time after so many events; undefined where no segment has it. */
 export function timeAfter(event: number, segmentOf: (event: number) => TraceSegment | undefined): Micros | undefined {
   const segment = segmentOf(event);
   return segment?.times[event - segment.first];
 }
 
-/** Where `seconds` later one is. Stands still where the reels end. */
+/** Where `seconds` later one is. Stands still where the segments end. */
 export function advancePlayback(
   moment: Moment,
   seconds: number,
@@ -42,7 +42,7 @@ export function advancePlayback(
   }
 }
 
-/** The last event at or before `time`, among those of a reel. */
+/** The last event at or before `time`, among those of a segment. */
 export function eventAt({ times, first }: TraceSegment, time: Micros): number {
   let low = 0;
   let high = times.length - 1;

@@ -1,4 +1,4 @@
-/** What a playground carries with it, as JSON: the engine, and scenarios to open. */
+/** The JSON that is embedded in a playground page: the engine's code and the scenarios to open. */
 import type { Micros } from '../core/time.ts';
 import type { PlayedScenario } from './engine/worker.ts';
 

@@ -1,4 +1,4 @@
-/** What there is to see at one moment of a reel. */
+/** Computes the frame to draw at one moment of a trace segment. */
 import type { Micros } from '../core/time.ts';
 import type { FaultState, MachineView, SentMessage, ShownCall, Since, TraceSegment } from './engine/trace-segment.ts';
 
@@ -20,7 +20,7 @@ export interface VisibleMessage {
 }
 
 export interface Frame {
-  /** By machine of the cast. */
+  /** By machine of the layout. */
   readonly views: readonly MachineView[];
   readonly faultState: FaultState;
   readonly flights: readonly VisibleMessage[];

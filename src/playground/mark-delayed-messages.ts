@@ -1,6 +1,6 @@
 /**
- * Messages that something held up on their way: a partition, a lost packet, somebody. They wait where they were sent, and fly when
- * they get through, instead of creeping.
+ * Marks messages that were delayed by a partition, a lost packet or a user's action. They are drawn waiting at the
+ * sender and then moving at normal speed, rather than creeping along the link.
  */
 import { getOrCreate } from '../core/get-or-create.ts';
 import type { Micros } from '../core/time.ts';

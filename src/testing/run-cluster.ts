@@ -1,4 +1,4 @@
-/** Runs a plan with a protocol that need not be registered, and tells what came of it. */
+/** Runs a plan with a protocol that need not be registered, and returns the outcome. */
 
 import { MILLISECOND, SECOND } from '../core/time.ts';
 import { narrate } from '../hunt/explain/narrate.ts';
@@ -11,7 +11,10 @@ import { type RunPlanOptions, runPlan, UNFINISHED } from '../hunt/run-plan.ts';
 import type { HistoryEvent } from '../verify/history/history-event.ts';
 import { recordHistory } from '../verify/history/record-history.ts';
 
-/** A pure function of its arguments. RangeError for a plan that is no run: an unknown fault or target. */
+/**
+ * Runs a plan. The outcome is a pure function of the arguments. Throws a RangeError if the plan has an unknown fault or
+ * target.
+ */
 export const runCluster = (protocol: StoreAlgorithm, plan: Plan, options: RunPlanOptions = {}): PlanOutcome =>
   withAlgorithm(protocol, () => runPlan({ ...plan, protocol: protocol.name }, options));
 
@@ -31,9 +34,9 @@ const PLAIN: Omit<Plan, 'protocol'> = {
 };
 
 /**
- * A plan from its parts: what is not given is plain. Three voters on streams, 1 ms for a message and for an fsync, 8 s,
- * nothing happens: but for what `parts` says. The drawn times of `faultSchedules` and `workloads` end at 6 s, so that
- * something is left for what comes of them.
+ * Builds a plan from `parts`. The defaults are three voters on the stream transport, 1 ms per message and per fsync, a
+ * duration of 8 s, and no faults or calls. `faultSchedules` and `workloads` generate times up to 6 s, which leaves time
+ * for their effects.
  */
 export const planOf = (protocol: StoreAlgorithm, parts: Partial<Omit<Plan, 'protocol'>> = {}): Plan => ({
   ...PLAIN,
@@ -42,8 +45,8 @@ export const planOf = (protocol: StoreAlgorithm, parts: Partial<Omit<Plan, 'prot
 });
 
 /**
- * What the clients of a run did, for `toBeLinearizable` and `fivenines linearizable`. In order of time. The run goes on
- * past violations; throws if it had to be cut off.
+ * Returns the clients' history in time order, for `toBeLinearizable` and `fivenines linearizable`. The run continues
+ * after violations. Throws if it had to be aborted.
  */
 export function historyOf(protocol: StoreAlgorithm, plan: Plan): readonly HistoryEvent[] {
   let recorded: () => readonly HistoryEvent[] = () => [];

@@ -1,25 +1,25 @@
-/** What is known beforehand of a service whose runs are checked. */
+/** The static description of a service whose runs are checked. */
 import type { LogStructure, SlotRule } from '../algorithms/consensus/consensus.ts';
 import type { NodeId } from '../kernel/observation.ts';
 
 export interface CheckedService {
   readonly name: string;
-  /** Absent: it has no log that invariants could look at. */
+  /** Absent if the service has no log for invariants to inspect. */
   readonly logs?: LogStructure;
-  /** False: it does not promise that, so nobody looks. */
+  /** False if the service does not promise linearizability, which is then not checked. */
   readonly linearizable?: boolean;
-  /** True: acknowledged writes may not be lost by a takeover. */
+  /** True if a failover must not lose acknowledged writes. */
   readonly durable?: boolean;
   /** See `Guarantees.copiesKept`. */
   readonly copiesKept?: number;
-  /** Where logs are slots, as far as it is known. */
+  /** The slot rule of a slot-based log, if known. */
   readonly slotRule?: SlotRule;
-  /** True: every replica takes up what clients ask of it. */
+  /** True if every replica handles client requests. */
   readonly leaderless?: boolean;
-  /** Where copies are kept by key: what is left of one, whenever it is asked for. See `ReplicationScheme.left`. */
+  /** For schemes that store copies by key: returns what currently remains of a key. See `ReplicationScheme.left`. */
   readonly left?: (key: string) => unknown;
-  /** Of the first membership. */
+  /** The voters of the initial membership. */
   readonly voters?: readonly NodeId[];
-  /** How many votes the replica on a node has; absent: one each. */
+  /** The number of votes of the replica on a node. Default: one each. */
   readonly votes?: (node: NodeId) => number;
 }

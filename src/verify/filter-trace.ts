@@ -1,7 +1,10 @@
 import type { Observation, ObservationKind, ObservationOf } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 
-/** The trace without what concerns other services. `services` undefined: all of it; none: undefined. */
+/**
+ * Filters out the observations of other services. Returns the whole trace if `services` is undefined, and undefined if
+ * it is empty.
+ */
 export function filterTrace(
   trace: Trace,
   services: readonly string[] | undefined,

@@ -1,4 +1,4 @@
-/** What an invariant is: a sentence about every run, its source, and a watcher that reports where it does not hold. */
+/** The contract of an invariant: a statement about every run, its source, and an observer that reports violations. */
 import type { LogStructure } from '../algorithms/consensus/consensus.ts';
 import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
@@ -10,32 +10,46 @@ import type { ServerFlow } from './server-flow.ts';
 
 export interface InvariantContext {
   nodeName(node: NodeId): string;
-  /** What the replicas have told of themselves so far, the observation under way included. Shared; made when asked for. */
+  /**
+   * The state that replicas have reported so far, including the current observation. Created on first use and shared by
+   * all invariants.
+   */
   replicas(): Replicas;
-  /** What is known beforehand of a service. */
+  /** The static description of a service. */
   service(name: string): CheckedService | undefined;
-  /** The books of the servers of all pools, as they are now. */
+  /** The current counters of every pool server. */
   flows(): readonly ServerFlow[];
-  /** What has ended at the servers of pools, as it was observed. Shared; to be asked for before the run. */
+  /** The observed completions at pool servers. Shared by all invariants; call it before the run starts. */
   ends(): (service: string, node: NodeId) => ServerCompletions;
-  /** Says that the invariant was broken at `time` (calendar). May be called any number of times. */
+  /** Reports a violation at the simulated time `time`. May be called any number of times. */
   report(time: Micros, detail: string): void;
 }
 
-/** Consensus protocols, by what a log is to them, `logs`: whatever it is; `schemes`: replication schemes. */
+/**
+ * The algorithms that an invariant applies to: consensus protocols with the given log structure, `logs` for all
+ * consensus protocols, or `schemes` for replication schemes.
+ */
 export type InvariantScope = LogStructure | 'logs' | 'schemes';
 
 export interface Invariant {
-  /** Kebab-case; becomes `Violation.property`. Two share one if they say the same of different structures of logs. */
+  /**
+   * A kebab-case name, which becomes `Violation.property`. Two invariants share a name if they state the same property
+   * for different log structures.
+   */
   readonly name: string;
-  /** One sentence that holds in every correct run, whatever faults there are. */
+  /** One sentence that is true of every correct run, under any faults. */
   readonly statement: string;
-  /** Paper and section. */
+  /** The paper and section that state the invariant. */
   readonly source: string;
-  /** `always`: cheap enough for every run. `logs`: it looks at every entry of every log, so only where that is asked for. */
+  /**
+   * `always`: cheap enough for every run. `logs`: inspects every entry of every log, so it is checked only on request.
+   */
   readonly cost: 'always' | 'logs';
-  /** Those that owe it; absent: all. */
+  /** The algorithms that must satisfy the invariant. Default: all. */
   readonly of?: InvariantScope | readonly InvariantScope[];
-  /** Subscribes; never drives. The answer is called once, with the calendar time at which the run ended. */
+  /**
+   * Subscribes to the trace and must not influence the run. The returned function is called once, with the simulated
+   * time at which the run ended.
+   */
   watch(trace: Pick<Trace, 'subscribe' | 'attempts'>, context: InvariantContext): (end: Micros) => void;
 }

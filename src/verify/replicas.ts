@@ -1,9 +1,10 @@
 /**
- * What is known of each replica from what it told: its role and term, the configurations that count for it, its log.
- * Shared by the invariants that need it, and up to date, the observation under way included, when they look. It looks at
- * every entry of every log: only for invariants that cost as much.
+ * The state that each replica has reported: its role and term, the configurations that apply to it, and its log.
+ * Invariants share it, and it already includes the current observation when they read it. It processes every entry of
+ * every log, so only invariants with that cost should use it.
  *
- * What was told in a former life stands until the next one tells it anew: a replica that is down still has its disk.
+ * State reported by an earlier incarnation remains until the next one replaces it, because a replica that is down still
+ * has its disk.
  */
 import type { ProcessId } from '../algorithms/environment.ts';
 import type { Membership, ProtocolEvent, Role } from '../algorithms/protocol-event.ts';
@@ -17,18 +18,20 @@ export interface Replica {
   readonly service: string;
   readonly process: ProcessId;
   readonly node: NodeId;
-  /** undefined while it is down, and until it said. */
+  /** Undefined while the replica is down and until it reports a role. */
   role: Role | undefined;
   term: number;
-  /** The last committed configuration and those after it in its log; the last of all is in force. */
+  /** The last committed configuration and the later ones in the log. The last one is in force. */
   configurations: KnownConfiguration[];
   readonly log: ReplicaLog;
-  /** Its log is told from its base on next: it began a life, or installed a snapshot. */
+  /** The replica will next report its log from the base, because it restarted or installed a snapshot. */
   tellsAnew: boolean;
   installed: { readonly index: number; readonly term: number } | undefined;
-  /** It said something of its log. */
+  /** The replica has reported something about its log. */
   toldLog: boolean;
-  /** Its disk was replaced when its log ended here: what it held before, it owes no more. */
+  /**
+   * The index at which the log ended when the disk was wiped. The replica is no longer required to hold those entries.
+   */
   wipedUpTo: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * What the observations of attempts at servers of pools add up to: how many have ended at each server, and how long they
- * were there and waited. The sums of a server stand together: one cache line of a large pool.
+ * Totals the observed attempts at each pool server: how many completed, their sojourn time and their queueing time. A
+ * server's totals are adjacent in memory, so an update touches one cache line even in a large pool.
  */
 import { alignedNumbers, enlarged } from '../core/aligned-numbers.ts';
 import { getOrCreate } from '../core/get-or-create.ts';

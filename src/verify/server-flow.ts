@@ -1,20 +1,20 @@
-/** The books of one server of a pool, as they are when somebody looks at them. */
+/** A snapshot of the counters of one pool server. */
 import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 
 export interface ServerFlow {
   readonly service: string;
   readonly node: NodeId;
-  /** Attempts that have reached it since the run began. */
+  /** The number of attempts that have reached the server since the run began. */
   readonly arrived: number;
-  /** What the server itself says it has: 0 while it is down. */
+  /** The counts that the server itself reports, which are 0 while it is down. */
   readonly waiting: number;
   readonly inProgress: number;
-  /** When those arrived that have not ended. */
+  /** The arrival times of the attempts that have not ended. */
   readonly arrivals: readonly Micros[];
-  /** How long these have waited so far, together. */
+  /** The total time that these attempts have waited so far. */
   readonly waited: Micros;
-  /** Now, and request-microseconds up to now: of those that waited, and of all that were there. */
+  /** The current time, followed by the request-microseconds so far of waiting requests and of all requests present. */
   readonly until: Micros;
   readonly waitingIntegral: number;
   readonly presentIntegral: number;

@@ -1,6 +1,7 @@
 /**
- * Who decides on a slot: the voters of the last configuration that is chosen α slots before it or earlier (Lamport, Malkhi &
- * Zhou, Reconfiguring a State Machine, 2010, §2), from what replicas tell of configurations. An observer's own count.
+ * Determines the voters of a slot: those of the last configuration chosen at least α slots earlier (Lamport, Malkhi &
+ * Zhou, Reconfiguring a State Machine, 2010, §2). The checker computes this independently, from the configurations that
+ * replicas report.
  */
 import type { ProcessId } from '../algorithms/environment.ts';
 import { getOrCreate } from '../core/get-or-create.ts';

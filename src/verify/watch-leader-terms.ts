@@ -1,4 +1,4 @@
-/** The term or ballot in which each replica leads at the moment, from what it tells. */
+/** Tracks the term or ballot in which each replica currently leads, from the role changes that it reports. */
 import type { ProcessId } from '../algorithms/environment.ts';
 import { concerns } from '../kernel/concerns.ts';
 import type { NodeId } from '../kernel/observation.ts';

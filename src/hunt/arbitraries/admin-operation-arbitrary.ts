@@ -1,4 +1,4 @@
-/** Orders of the operator at random times; shrinks towards changes of one machine at round times. */
+/** Generates admin operations at random times. They shrink towards single-machine changes at round times. */
 import * as fc from 'fast-check';
 import type { PlannedAdminOperation } from '../plan.ts';
 import { rounderTimes } from '../shrink/round-numbers.ts';

@@ -1,4 +1,4 @@
-/** What plans are drawn from: every list and bound of the arbitraries, with defaults that suit any protocol. */
+/** The lists and bounds from which plans are generated, with defaults that suit any protocol. */
 
 import type { OperationName } from '../../algorithms/client-library/client-library.ts';
 import type { Parameters, Range } from '../../core/parameters.ts';
@@ -8,18 +8,21 @@ import type { PlannedAdminOperation } from '../plan.ts';
 export interface PlanLimits {
   /** Name of the protocol in the registry. */
   readonly protocol: string;
-  /** The protocol's own, for those that are worth a try (`swarm`). */
+  /** The protocol's option descriptors, whose `swarm` values are tried. */
   readonly parameters: Parameters;
   readonly voters: Range;
-  /** At most. */
+  /** The maximum number of spares. */
   readonly spares: number;
   readonly duration: Micros;
   readonly latency: Range;
   readonly fsync: Range;
-  /** Kinds that may be drawn. The default leaves out what no protocol bears: lying disks, lost disks, bad clocks. */
+  /**
+   * Fault kinds that may be generated. The default omits those outside every fault model: lost fsyncs, lost disks and
+   * bad clocks.
+   */
   readonly faultKinds: readonly string[];
   readonly faults: number;
-  /** Kinds of messages to meddle with singly, as traces name them; none: any message. */
+  /** Message kinds to tamper with individually, named as in traces. Empty: any message. */
   readonly messages: readonly string[];
   readonly orderTypes: readonly PlannedAdminOperation['type'][];
   readonly orders: number;

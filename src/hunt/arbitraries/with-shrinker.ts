@@ -1,11 +1,12 @@
 /**
- * An arbitrary whose values shrink by rules of the domain instead of by how they were drawn. It can therefore shrink
- * values that it did not draw: counterexamples read from a file, plans found by a hunt.
+ * Wraps an arbitrary so that its values shrink by domain rules, independently of how they were generated. It can
+ * therefore also shrink values that it did not generate, such as counterexamples read from a file and plans found by a
+ * hunt.
  */
 import * as fc from 'fast-check';
 
 export interface Shrinker<T> {
-  /** Simpler values, the boldest first. Must come to an end when followed greedily. */
+  /** Yields simpler values, the largest simplification first. Following it greedily must terminate. */
   readonly simpler: (value: T) => Iterable<T>;
   readonly accepts: (value: unknown) => value is T;
 }

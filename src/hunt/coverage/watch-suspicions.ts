@@ -1,6 +1,7 @@
 /**
- * Which abstract states a group of members goes through that watch over each other, as `watch-states.ts` has them for replicas. A state
- * is the set of what its members are: up, paused or down, suspected or held for failed by nobody, by some or by many.
+ * Coverage for failure detectors: reports the abstract states of a group of members, as `watch-states.ts` does for
+ * replicas. A state is the set of member states. A member is up, paused or down, and is suspected or marked failed by
+ * none, some or many of the others.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { mixIn } from '../../core/hash.ts';
@@ -14,10 +15,10 @@ interface Member {
 }
 
 const HASH_SEED = 0x51f15eed;
-/** More than that are many. */
+/** Counts are capped here: this number stands for "many". */
 const SOME = 2;
 
-/** `met`: told the state that the group is in whenever that may have changed. */
+/** Calls `met` with the group's state whenever the state may have changed. */
 export function watchSuspicions(trace: Pick<Trace, 'subscribe'>, met: (state: number) => void): void {
   const members = new Map<NodeId, Member>();
   const memberOn = (node: NodeId): Member =>

@@ -1,4 +1,4 @@
-/** Calls that motifs make beside the steady load. */
+/** Calls that fault patterns make beside the steady load. */
 import type { Micros } from '../../core/time.ts';
 import type { PlanBuilder } from './plan-builder.ts';
 

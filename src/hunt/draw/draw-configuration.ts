@@ -66,7 +66,7 @@ const QUICK = { latency: { min: 0, max: 2 * MILLISECOND }, fsync: { min: 0, max:
 /** Uniform otherwise. */
 const CONSTANT = 0.3;
 
-/** `wishes` are granted, where the fixed options let them. RangeError if these work with no number of voters. */
+/** `hints` are granted, where the fixed options let them. RangeError if these work with no number of voters. */
 export function drawConfiguration(
   space: HuntSpace,
   protocol: HuntedAlgorithm,

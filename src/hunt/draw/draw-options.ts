@@ -17,12 +17,12 @@ import type { Draw } from './draw.ts';
 
 /** Of the options that may vary, how many do: in some runs few, in some most, since bugs may need several at once. */
 const VARIED = [0.15, 0.4, 0.8];
-/** The same where a motif has chosen some: what others add would come in its way. */
+/** The same where a fault pattern has chosen some: what others add would come in its way. */
 const VARIED_BESIDE = [0.05, 0.15, 0.4];
 /** A slow protocol goes through few terms in a run: durations seldom keep their defaults. */
 const VARIED_DURATIONS = 0.95;
 
-/** Of the options of a state machine: what they bring about gets in the way of most motifs. */
+/** Of the options of a state machine: what they bring about gets in the way of most fault patterns. */
 const VARIED_IN_MACHINE = 0.15;
 
 export const USUAL_MACHINE: AlgorithmChoice = { name: keyValue.name, options: defaultValues(keyValue.options) };

@@ -1,4 +1,4 @@
-/** Everything that one group says to the other is heard a second time, much later. */
+/** Delivers every message from one group to the other a second time, after a long delay. */
 import type { Micros } from '../../core/time.ts';
 import type { PlanBuilder } from './plan-builder.ts';
 

@@ -1,34 +1,43 @@
-/** A pattern of trouble that has broken protocols before, with its amounts left open. Runs are made of a few of them. */
+/**
+ * The contract of a fault pattern: a sequence of faults that has broken protocols before, with randomly drawn times and
+ * amounts. A plan combines a few patterns.
+ */
 import type { Transport } from '../../cluster/topology.ts';
 import type { ParameterValue } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { PlanBuilder } from './plan-builder.ts';
 
-/** Of a configuration: where a motif has most to play with. */
+/** The cluster configuration in which a pattern is most effective. */
 export interface ConfigurationHints {
-  /** One of these sizes. */
+  /** The number of voters is drawn from these. */
   readonly voters?: readonly number[];
-  /** At least so many replicas outside the first membership. */
+  /** Minimum number of replicas outside the initial membership. */
   readonly spares?: number;
   readonly transport?: Transport;
-  /** Messages and disks that take little of the patience: what is timed by it comes about, and not by chance. */
+  /** Network and disk latencies are small against the timeout, so the pattern's timing is not left to chance. */
   readonly quick?: boolean;
-  /** Each message takes as long as the others: what is sent at once arrives at once. */
+  /** Network latency is constant: messages that are sent together arrive together. */
   readonly steadyLinks?: boolean;
-  /** Each sync takes as long as the others, and some time: what is timed by a disk comes about. */
+  /** Fsync latency is constant and positive, so steps that depend on disk timing happen as planned. */
   readonly steadyDisk?: boolean;
-  /** One of these values each, by the names that protocols share; the others keep their defaults more often. */
+  /**
+   * Candidate values by option name, using the names that protocols share. Other options keep their defaults more
+   * often.
+   */
   readonly options?: Readonly<Record<string, readonly ParameterValue[]>>;
 }
 
 export interface FaultPattern {
   readonly name: string;
-  /** How often it is drawn, among those that a run has on. */
+  /** Relative probability of being drawn among the patterns that are enabled in a run. */
   readonly weight: number;
-  /** Many runs that have it on grant them; it must not need them. */
+  /** Many runs that enable the pattern follow these hints, but the pattern must also work without them. */
   readonly hints?: ConfigurationHints;
-  /** Default: everywhere. */
+  /** Whether the pattern applies to this configuration. Default: always. */
   fits?(builder: PlanBuilder): boolean;
-  /** Puts it onto the stage from `at` on, and answers when the next may begin: often before it is over. */
+  /**
+   * Adds the pattern to the plan, starting at `at`. Returns when the next pattern may start, which is often before this
+   * one ends.
+   */
   inject(builder: PlanBuilder, at: Micros): Micros;
 }

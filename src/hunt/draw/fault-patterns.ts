@@ -1,4 +1,4 @@
-/** All motifs that runs are made of. */
+/** The registry of the fault patterns that plans are built from. */
 
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import { addedFaults } from '../../faults/registry.ts';
@@ -53,7 +53,7 @@ import { staleLease } from './fault-patterns/stale-lease.ts';
 import { staleRound } from './fault-patterns/stale-round.ts';
 import { unequalQuorums } from './fault-patterns/unequal-quorums.ts';
 
-/** Within what protocols bear. */
+/** Patterns that stay within the fault model. */
 export const FAULT_PATTERNS: readonly FaultPattern[] = [
   ...[
     deposedLeader,
@@ -81,17 +81,17 @@ export const FAULT_PATTERNS: readonly FaultPattern[] = [
 ];
 
 const OUTSIDE_FAULT_MODEL: readonly FaultPattern[] = [diskDataLoss];
-/** Of replication schemes: where one replica comes first, and where none does. */
+/** Patterns for replication schemes, with and without a primary. */
 const OF_SCHEMES: readonly FaultPattern[] = [failoverToStaleReplica];
 const OF_CONFIGURED: readonly FaultPattern[] = [staleConfiguration];
 const OF_LEADERLESS: readonly FaultPattern[] = [concurrentWrites, forgottenWrite, lostHintedHandoff];
 
-/** What failure detectors have to do with: nobody leads, nothing is written, and nothing is on disks. */
+/** Patterns for failure detectors, which have no leader, no writes and no disk state. */
 const OF_DETECTORS: readonly FaultPattern[] = [
   ...[deposedLeader, restarts, powerFailure, split, partialMesh, lostMessages, flakyNetwork, faultFreePeriod],
 ];
 
-/** What befalls workers, which are the machines that motifs name, and the store of their lock, which they name by its roles. */
+/** Patterns for election recipes. They target workers by machine name, and the lock store by role. */
 const OF_ELECTIONS: readonly FaultPattern[] = [
   ...[
     lostLease,
@@ -111,7 +111,7 @@ function defaultPatterns(protocol: string): readonly FaultPattern[] {
   return isDetector(protocol) ? OF_DETECTORS : FAULT_PATTERNS;
 }
 
-/** With those of plug-ins' faults. `beyond`: what no protocol bears as well. */
+/** Includes a pattern for each plug-in fault. `beyond` adds the patterns outside the fault model. */
 export const faultPatternsFor = ({
   beyond,
   protocol,

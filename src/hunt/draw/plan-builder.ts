@@ -1,6 +1,6 @@
 /**
- * Where motifs play: what a run is made of, and a list to write decisions into. Lengths are drawn in the units that
- * matter to a protocol: the trip of a message, and its patience.
+ * The builder to which fault patterns add faults, client calls and admin operations. It holds the run's configuration
+ * and draws durations in the protocol's own time scales: the round trip and the timeout.
  */
 import type { ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
@@ -12,17 +12,17 @@ import type { Draw } from './draw.ts';
 import type { DrawnConfiguration } from './draw-configuration.ts';
 
 export const LEADER = 'leader of store';
-/** Of the lock, where an election recipe is hunted. */
+/** The lock holder, in hunts of an election recipe. */
 export const HOLDER = 'leader of workers';
 
-/** What clients of this run do. */
+/** The keys, number of clients and write operations of this run. */
 export interface ClientProfile {
   readonly keys: readonly string[];
   readonly clients: number;
   readonly writes: readonly PlannedOperation['f'][];
 }
 
-/** Drawn where absent, but for `via`. */
+/** Absent fields are drawn at random, except `via`. */
 export interface CallOptions {
   readonly client?: number;
   /** The replica asked first; absent: whoever the client believes to lead. */
@@ -35,9 +35,9 @@ export type Decisions = Pick<Plan, 'faults' | 'operations' | 'orders'>;
 export interface PlanBuilder extends DrawnConfiguration {
   readonly draw: Draw;
   readonly clientProfile: ClientProfile;
-  /** Kinds of messages that this run meddles with. */
+  /** Message kinds that this run may tamper with. */
   readonly messageKinds: readonly string[];
-  /** All that there are. */
+  /** All message kinds of the protocol. */
   readonly knownKinds: readonly string[];
   /** Kinds of messages that carry commands. */
   readonly carriers: readonly string[];
@@ -48,7 +48,10 @@ export interface PlanBuilder extends DrawnConfiguration {
   drift(at: Micros, rate: number, length: Micros, machine?: number): void;
   /** From which version of the protocol to which, where there is one. */
   readonly upgrade: Upgrade | undefined;
-  /** `insists`: gives up after that; without it, not before it is carried out. `version`: see `PlannedAdminOperation`. */
+  /**
+   * Adds an admin operation. The operator retries it for `retryFor`, or by default until it succeeds. For `version`,
+   * see `PlannedAdminOperation`.
+   */
   admin(
     at: Micros,
     type: PlannedAdminOperation['type'],
@@ -56,22 +59,22 @@ export interface PlanBuilder extends DrawnConfiguration {
     retryFor?: Micros,
     version?: string,
   ): void;
-  /** Faults end then at the latest, and those that were to come later do not. */
+  /** Ends all faults by `at` and removes those that would start later. */
   clear(at: Micros): void;
-  /** Nobody calls then by chance: logs stay as they are, but for what the motif does. */
+  /** Suppresses background calls in this interval, so only the pattern's own calls change the logs. */
   suppressLoad(from: Micros, to: Micros): void;
   isLoadSuppressed(at: Micros): boolean;
   /** A voter of the first membership, or a spare. */
   machine(): number;
-  /** Its name. */
+  /** The name of a random `machine()`. */
   node(): string;
-  /** The leader, somebody else, or a machine by name. */
+  /** A random fault target: the leader, a follower, or a machine by name. */
   target(): string;
-  /** About as long as messages and syncs take. */
+  /** A random duration of about a round trip. */
   shortDelay(): Micros;
-  /** Up to the shortest patience. */
+  /** A random duration up to the minimum timeout. */
   mediumDelay(): Micros;
-  /** Long enough for others to act, and more. */
+  /** A random duration from the minimum timeout to five times the maximum, long enough for other nodes to act. */
   longDelay(): Micros;
   readonly decisions: () => Decisions;
 }

@@ -1,6 +1,7 @@
 /**
- * How fast a protocol lives, read off its options: what the times of drawn faults are measured in, and what liveness is
- * owed by. By the names that protocols here share; one with other names is judged by the longest duration among them.
+ * Derives a protocol's time scales from its options. They scale the times of generated faults and the liveness bound.
+ * Options are recognised by the names that the built-in protocols share; a protocol with other names is scaled by its
+ * longest duration range.
  */
 
 import type { ParameterValue, ParameterValues, Range } from '../../core/parameters.ts';
@@ -10,13 +11,13 @@ import { isElection } from '../hunted-algorithm.ts';
 import type { Plan, PlannedAdminOperation } from '../plan.ts';
 
 export interface ProtocolTiming {
-  /** Silence of a leader after which others act. */
+  /** How long a leader may be silent before other nodes act. */
   readonly timeout: Range;
-  /** Between two signs of life of a leader. */
+  /** The interval between a leader's heartbeats. */
   readonly heartbeat: Micros;
-  /** Where patience is counted in ticks: so much later than its minimum it may run out at the earliest. */
+  /** Where the timeout is counted in ticks: how much later than its minimum it may first expire. */
   readonly tick: Micros;
-  /** A message there, synced, and its answer back, at worst. */
+  /** Worst-case time for a request, an fsync and the reply. */
   readonly roundTrip: Micros;
 }
 
@@ -60,7 +61,7 @@ export function timeoutOf(options: ParameterValues): Range {
   return { min: Math.max(1, min - tick), max: max + tick };
 }
 
-/** Of failure detectors: the silence after which a member is held for failed, more or less. */
+/** For failure detectors: the approximate silence after which a member is marked failed. */
 function detectionTimeout(options: ParameterValues): Micros | undefined {
   const [probe, heartbeat] = [numberOf(options.probeInterval), numberOf(options.heartbeatInterval)];
   if (probe !== undefined) return Math.round(probe * (1 + (numberOf(options.suspicionMultiplier) ?? 0)));
@@ -68,19 +69,19 @@ function detectionTimeout(options: ParameterValues): Micros | undefined {
   return heartbeat !== undefined && pause !== undefined ? heartbeat + pause : numberOf(options.timeout);
 }
 
-/** Whether a leader that nothing disturbs stays one: signs of life arrive, and are answered, well within the patience. */
+/** Whether an undisturbed leader stays in office: heartbeats arrive and are acknowledged well within the timeout. */
 export const keepsItsLeader = ({ timeout, heartbeat, roundTrip }: ProtocolTiming): boolean =>
   heartbeat + roundTrip < 0.7 * timeout.min && 2 * roundTrip < 0.5 * timeout.min;
 
-/** Whether followers of a leader that nothing disturbs never lose patience, where the options say what that is. */
+/** Whether the followers of an undisturbed leader never time out. False if the options do not state the timeout. */
 export const requiresSteadyLeader = (options: ParameterValues, delays: Pick<Plan, 'latency' | 'fsync'>): boolean =>
   isRange(options.electionTimeout) &&
   numberOf(options.heartbeatInterval) !== undefined &&
   keepsItsLeader(timingOf(options, delays));
 
 /**
- * Whether a machine that sends and does not hear can hold up nobody: a leader notices that it has no quorum, and
- * others ask before they raise the term.
+ * Whether a node that can send but not receive is unable to block progress: a leader notices that it has lost its
+ * quorum, and candidates pre-vote before they raise the term.
  */
 export const toleratesSendOnlyNodes = ({ checkQuorum, preVote }: ParameterValues): boolean =>
   checkQuorum === true && preVote === true;
@@ -104,7 +105,10 @@ export function messagesOfCopy({ snapshotChunk, copyChunk }: ParameterValues): n
 export const changesVoters = ({ type }: Pick<PlannedAdminOperation, 'type'>): boolean =>
   type !== 'transfer-leadership' && type !== 'restart' && type !== 'finalize';
 
-/** What a healed cluster is given to acknowledge a write: many elections, and streams that back off after long silence. */
+/**
+ * The time within which a healed cluster must acknowledge a write. It allows for many elections and for streams that
+ * have backed off.
+ */
 export const livenessBound = ({ timeout, roundTrip }: ProtocolTiming): Micros =>
   25 * timeout.max + 60 * roundTrip + 6 * SECOND;
 

@@ -1,16 +1,15 @@
 /**
- * What comes when the troubles of a run are over, to bring to light what they have left behind. Many a mistake does nothing but
- * leave something wrong where nobody looks: on a disk that is not read, in the memory of one who leads no more, in a copy that
- * nobody asks.
+ * Recovery probes: steps that run after the faults have ended and expose latent damage. Many bugs only corrupt state
+ * that is not being used: a disk that is not read, the memory of a former leader, or a replica that no client queries.
  */
 import type { Micros } from '../../core/time.ts';
 import { machineName } from '../shrink/machine-names.ts';
 import type { PlanBuilder } from './plan-builder.ts';
 
-/** Answers when it is over. */
+/** Adds the probe at `at` and returns the time at which it ends. */
 type RecoveryProbe = (builder: PlanBuilder, at: Micros) => Micros;
 
-/** `machine` is to lead, and is asked for all there is. */
+/** Transfers leadership to `machine` and reads every key through it. */
 function leadAndRead(builder: PlanBuilder, at: Micros, machine: number): Micros {
   const { draw, clientProfile, timing } = builder;
   const { timeout, heartbeat, roundTrip } = timing;
@@ -21,7 +20,7 @@ function leadAndRead(builder: PlanBuilder, at: Micros, machine: number): Micros 
   return leads + 6 * roundTrip;
 }
 
-/** One who has led before, as far as the plan tells, leads again. */
+/** A machine that the plan made leader earlier becomes leader again. */
 const reelectFormerLeader: RecoveryProbe = (builder, at) => {
   const { draw, timing } = builder;
   const former = builder.decisions().orders.flatMap(({ type, nodes }) => (type === 'transfer-leadership' ? nodes : []));
@@ -32,7 +31,7 @@ const reelectFormerLeader: RecoveryProbe = (builder, at) => {
   );
 };
 
-/** Everybody leads once. */
+/** Each voter (up to four) leads once. */
 const rotateLeadership: RecoveryProbe = (builder, at) => {
   const { draw, voters, timing } = builder;
   const first = draw.integer(voters);
@@ -41,7 +40,10 @@ const rotateLeadership: RecoveryProbe = (builder, at) => {
   return time;
 };
 
-/** Nothing is left but what is on the disks: at once, or when all have caught up. Twice, for what a recovery has written. */
+/**
+ * Restarts all nodes, immediately or after they have caught up, so that only disk state survives. A second restart
+ * tests what the first recovery wrote.
+ */
 const restartAll: RecoveryProbe = (builder, at) => {
   const { draw, timing, clientProfile } = builder;
   let time = at + (draw.chance(0.4) ? 1 : timing.heartbeat + builder.mediumDelay());
@@ -55,7 +57,7 @@ const restartAll: RecoveryProbe = (builder, at) => {
   return time;
 };
 
-/** One leads by what its own disk has kept. */
+/** A machine restarts and then leads with the state that it recovered from its disk. */
 const restartAndLead: RecoveryProbe = (builder, at) => {
   const machine = builder.machine();
   const [crashAt, away] = [at + builder.timing.heartbeat + builder.mediumDelay(), builder.shortDelay()];
@@ -73,7 +75,7 @@ const RECOVERY_PROBES: readonly RecoveryProbe[] = [
   restartAndLead,
 ];
 
-/** Ends all troubles at `at`, plays one, and answers when that is over. */
+/** Ends all faults at `at`, adds a random probe, and returns the time at which the probe ends. */
 export function addRecoveryProbe(builder: PlanBuilder, at: Micros): Micros {
   builder.clear(at);
   return Math.round(builder.draw.pick(RECOVERY_PROBES)(builder, at));

@@ -1,7 +1,7 @@
 /**
- * The second ingredient: one small trouble at the right moment, while another one lasts. Most mistakes need two: a wrong
- * branch is taken, and then something happens that it was not made for. Wherever it strikes, somebody calls, since what
- * nobody asks for does not show.
+ * Secondary faults: one small, well-timed fault that is injected while another is active. Most bugs need two faults:
+ * the first takes the code into a wrong branch, and the second is something that the branch does not handle. Client
+ * calls accompany each injection, because a bug is visible only if a call observes it.
  */
 import type { Micros } from '../../core/time.ts';
 import { machineName, machineNames } from '../shrink/machine-names.ts';
@@ -88,7 +88,9 @@ export function injectSecondaryFault(builder: PlanBuilder, at: Micros): void {
   if (draw.chance(0.5)) reads(builder, at + builder.shortDelay(), timing.timeout.max);
 }
 
-/** Strikes while something of `from` is going on: right after it began, or shortly before or after it ends. */
+/**
+ * Injects a fault near a fault or admin operation of `from`: right after its start, or shortly before or after its end.
+ */
 export function injectDuring(builder: PlanBuilder, from: Decisions): void {
   const { draw } = builder;
   const moments = [

@@ -1,4 +1,4 @@
-/** One sentence of a narrative: when, where, what. */
+/** One line of an annotated trace: when, where and what happened. */
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { NodeId, Observation } from '../../kernel/observation.ts';
 

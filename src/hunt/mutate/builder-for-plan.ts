@@ -1,10 +1,10 @@
-/** A stage like the one that a plan was played on, with nothing on it yet. */
+/** Creates an empty plan builder with the configuration of an existing plan. */
 import { configurationOf } from '../draw/draw-configuration.ts';
 import { createPlanBuilder, type PlanBuilder } from '../draw/plan-builder.ts';
 import type { Plan } from '../plan.ts';
 import type { MutationContext } from './mutation.ts';
 
-/** Of the kinds of messages, how many a motif may meddle with. */
+/** Of the kinds of messages, how many a fault pattern may meddle with. */
 const KINDS = 0.3;
 
 export function builderForPlan(plan: Plan, { draw, space, protocol }: MutationContext): PlanBuilder {

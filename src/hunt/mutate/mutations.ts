@@ -14,7 +14,7 @@ import { joinParts, machineName, machineOf, partsOf } from '../shrink/machine-na
 import { builderForPlan } from './builder-for-plan.ts';
 import { at, type Mutation } from './mutation.ts';
 
-/** More trouble: a motif at the end of those that are there, or in the middle of them. */
+/** More trouble: a fault pattern at the end of those that are there, or in the middle of them. */
 export const addFaultPattern: Mutation = {
   name: 'add-motif',
   weight: 5,

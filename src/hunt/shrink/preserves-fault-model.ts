@@ -1,6 +1,6 @@
 /**
- * What a protocol is owed in return for its promises. A candidate that breaks a rule which the plan it came from kept is
- * no counterexample: a correct protocol might fail there as well.
+ * The assumptions under which a protocol's guarantees hold. A shrink candidate that breaks a rule which the original
+ * plan satisfied is not a counterexample, because a correct protocol might fail on it too.
  */
 import { defaultValues } from '../../core/parameters.ts';
 import { faultKinds } from '../../faults/registry.ts';

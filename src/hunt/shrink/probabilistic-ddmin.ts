@@ -1,10 +1,12 @@
 /**
- * Delta debugging where a failure needs luck as well: without something that does not matter it may still fail to show.
- * Each item has a probability of being needed, which rises with every attempt without it that shows no failure. Left out
- * next are those that promise most: few that are hardly needed, or many that are unlikely to be.
+ * Delta debugging for failures that do not reproduce reliably: removing an irrelevant item may still hide the failure.
+ * Each item has a probability of being needed, which rises whenever an attempt without it passes. The next attempt
+ * removes the set with the highest expected gain: a few items that are almost surely unneeded, or many that are
+ * probably unneeded.
  *
- * Source: Wang, Shen, Chen, Xiong & Zhang, Probabilistic Delta Debugging (ESEC/FSE 2021), Algorithm 2, which takes a
- * failure to show whenever everything needed is there; here it does so with probability `REPRODUCTION_RATE`.
+ * Source: Wang, Shen, Chen, Xiong & Zhang, Probabilistic Delta Debugging (ESEC/FSE 2021), Algorithm 2. The paper
+ * assumes that the failure occurs whenever all needed items are present; here it occurs with probability
+ * `REPRODUCTION_RATE`.
  */
 interface Item<T> {
   readonly item: T;

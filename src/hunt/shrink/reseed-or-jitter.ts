@@ -1,6 +1,6 @@
 /**
- * The same decisions with other luck. What is left out or made steady shifts what a run does by a little; something that
- * strikes a few messages' time earlier or later may put that right again, and else another seed.
+ * Varies a plan's seed and timing but keeps its decisions. Removing a decision or fixing a latency shifts a run
+ * slightly. Moving a fault by a few message latencies may bring the failure back, and otherwise another seed may.
  */
 import { randomStream } from '../../core/random/random-stream.ts';
 import { createDraw } from '../draw/draw.ts';

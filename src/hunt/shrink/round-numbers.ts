@@ -1,6 +1,6 @@
 /**
- * Rounder numbers: how the shrinker simplifies times, lengths and amounts. A number is as rough as it has significant
- * decimal digits; of two equally rough ones the smaller is simpler.
+ * Rounds times, durations and amounts for the shrinker. A number is simpler if it has fewer significant decimal digits
+ * or, with equally many, if it is smaller.
  */
 import { MILLISECOND, SECOND } from '../../core/time.ts';
 

@@ -1,4 +1,4 @@
-/** Simpler orders of the operator in place of one: fewer machines, and one machine instead of a whole new set. */
+/** Shrinks an admin operation: fewer machines, or a single-machine change in place of a new voter set. */
 import type { PlannedAdminOperation } from '../plan.ts';
 
 export function* simplerAdminOperations(order: PlannedAdminOperation): Generator<PlannedAdminOperation> {

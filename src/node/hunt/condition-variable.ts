@@ -1,4 +1,7 @@
-/** Lets those through that wait for somebody else's runs, all at once. */
+/**
+ * An asynchronous condition variable. Tasks use it to wait for runs that other tasks are executing, and all of them
+ * wake together.
+ */
 export interface ConditionVariable {
   wait(): Promise<void>;
   notifyAll(): void;

@@ -1,9 +1,12 @@
-/** A thread takes as long to load its modules as the program does: one that will probably be needed does so meanwhile. */
+/**
+ * Starts a worker thread early. A worker takes as long to load its modules as the main program, so one that will
+ * probably be needed loads in parallel.
+ */
 import { Worker } from 'node:worker_threads';
 
 const started = new Map<string, Worker>();
 
-/** If nobody takes it, it keeps no program from ending. */
+/** An unused worker does not keep the process alive. */
 export function prestartWorker(module: URL): void {
   const worker = new Worker(module);
   // What is wrong will be wrong with the one that is started in its place, and is told then.
@@ -12,7 +15,7 @@ export function prestartWorker(module: URL): void {
   started.set(module.href, worker);
 }
 
-/** The one that was started ahead, or a new one. */
+/** Returns the prestarted worker, or starts a new one. */
 export function takeThread(module: URL): Worker {
   const worker = started.get(module.href) ?? new Worker(module);
   started.delete(module.href);

@@ -1,6 +1,7 @@
 /**
- * Has threads do what is to be done, each one thing after the other, until all is done or `signal` stops it. What is under way
- * then ends early by itself; but an endless loop in an algorithm looks at nothing, and is given up after a while.
+ * Runs tasks on worker threads, one at a time per thread, until none is left or `signal` aborts. On abort, in-flight
+ * tasks stop cooperatively. A task that does not, such as an algorithm in an endless loop, is abandoned after a grace
+ * period.
  */
 import { openWorkerPool, type TaskInFlight } from './worker-pool.ts';
 

@@ -1,6 +1,6 @@
 /**
- * When was it lost? The run is repeated up to an event, and from there on every draw is another one: the share of such futures in
- * which the same property breaks says how much was decided by then.
+ * Estimates when a violation became inevitable. The run is replayed up to an event and reseeded there. The share of
+ * such branches that violate the same property shows how much was already decided at that event.
  */
 
 import { withLuck } from '../../core/random/luck.ts';
@@ -23,7 +23,7 @@ export interface ViolationCount {
   readonly time: Micros;
 }
 
-/** Of the futures `from` up to `from + runs` that begin after `event`, in how many `property` breaks. */
+/** Of the branches `from` up to `from + runs` that begin after `event`, in how many `property` breaks. */
 export function countViolations(
   run: PlayedRun,
   property: string,

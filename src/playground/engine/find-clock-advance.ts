@@ -1,6 +1,6 @@
 /**
- * How far a machine's clocks have to run ahead so that one of its timers makes a replica there act now: an election timeout, in most
- * protocols. Found by trying, so that it is known of plug-ins, too.
+ * Finds how far a machine's clocks must advance for one of its timers to make a replica act now. In most protocols that
+ * timer is the election timeout. The amount is found by trial, so this also works for plug-ins.
  */
 import { MILLISECOND, type Micros } from '../../core/time.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -12,7 +12,7 @@ const STEPS: readonly Micros[] = [10, 100, 1000, 10_000, 100_000].flatMap((decad
   [1, 2, 5].map((step) => step * decade * MILLISECOND),
 );
 
-/** At the calendar time `time`; `place`: in the cast. undefined where no timer does anything. */
+/** At the calendar time `time`; `place`: in the layout. undefined where no timer does anything. */
 export function findClockAdvance(scenario: Scenario, seed: number, time: Micros, place: number): Micros | undefined {
   const node = layoutOf(scenario).nodes[place];
   let acts = false;

@@ -1,4 +1,4 @@
-/** Everything that a replica knows at some event, as text: its whole state, for whoever wants to see behind the picture. */
+/** Prints the complete state of a replica at a given event, including what the diagram does not show. */
 import type { Scenario } from '../../scenario/scenario.ts';
 import { buildSimulation, type Simulation } from '../../simulation/build-simulation.ts';
 import { layoutOf } from './run-layout.ts';
@@ -8,7 +8,7 @@ const LISTED = 8;
 const DEEPEST = 5;
 
 export interface ReplicaInspector {
-  /** `place`: in the cast. Empty for who has no replica there, or is down. */
+  /** `place`: in the layout. Empty for who has no replica there, or is down. */
   inspect(event: number, place: number): string;
 }
 

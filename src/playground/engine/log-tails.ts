@@ -1,4 +1,4 @@
-/** The ends of all logs of a run, as replicas tell them, with what their entries hold. */
+/** Tracks the tail of every replica's log from log observations, with the command that each entry holds. */
 import { isStoreRequest } from '../../algorithms/client-library/store-messages.ts';
 import type { Message, ProcessId } from '../../algorithms/environment.ts';
 import { commandDigest } from '../../algorithms/state-machine/command-digest.ts';

@@ -1,4 +1,7 @@
-/** One view of every machine, whatever runs on it: replicas of any protocol or scheme, servers, executors, workers. */
+/**
+ * Builds a uniform view of a machine, whatever runs on it: replicas of any protocol or scheme, servers, executors or
+ * workers.
+ */
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { NodeId } from '../../kernel/observation.ts';

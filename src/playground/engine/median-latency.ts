@@ -1,4 +1,4 @@
-/** How long messages take, so that whoever watches can choose a pace. */
+/** Measures the typical message latency, from which the page chooses a playback speed. */
 import { MILLISECOND, type Micros } from '../../core/time.ts';
 import type { TraceSegment } from './trace-segment.ts';
 

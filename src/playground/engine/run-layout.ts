@@ -1,4 +1,4 @@
-/** Which machines of a scenario are shown, and in which order. */
+/** Selects the machines of a scenario that are shown, and their order. */
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { servicesOfKind } from '../../services/service.ts';
@@ -10,9 +10,9 @@ const OTHERS_MAX = 10;
 
 export interface IndexedLayout {
   readonly layout: RunLayout;
-  /** Node ids, in the order of `cast.machines`. */
+  /** Node ids, in the order of `layout.machines`. */
   readonly nodes: readonly NodeId[];
-  /** Place of a node in the cast; undefined for whoever is not shown. */
+  /** Place of a node in the layout; undefined for whoever is not shown. */
   placeOf(node: NodeId): number | undefined;
 }
 

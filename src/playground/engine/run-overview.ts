@@ -1,6 +1,6 @@
 /**
- * A run from above: its story, who led when, and what it broke. Made ahead of whoever watches the run, in steps, so that the
- * time axis has something to show and a next event of interest is known.
+ * An overview of a run: its annotated trace, its leaders over time, and its violations. It is computed in steps ahead
+ * of playback, to fill the time axis and to locate the next event of interest.
  */
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { describeSignedRecords } from '../../algorithms/consensus/versions/describe-signed-records.ts';
@@ -27,7 +27,7 @@ export interface OverviewLine extends Pick<TraceLine, 'time' | 'text' | 'routine
   /** `broken`: an invariant, from here on. */
   readonly subject: TraceLine['subject'] | 'broken';
   readonly event: number;
-  /** Place in the cast; absent for what happened to several, or to nobody who is shown. */
+  /** Place in the layout; absent for what happened to several, or to nobody who is shown. */
   readonly at?: number;
 }
 
@@ -46,13 +46,13 @@ export interface RunOverview {
   readonly fingerprint: string;
   /** `run`: the run is over; `patience`: it goes on, but nobody looks any further. */
   readonly end: 'run' | 'patience' | undefined;
-  /** By reel, the calendar time at which it opens. */
+  /** By segment, the calendar time at which it opens. */
   readonly openings: readonly Micros[];
   readonly lines: readonly OverviewLine[];
   readonly violations: readonly ViolatedInvariant[];
   /** What the run is held against. */
   readonly rules: readonly Pick<Invariant, 'name' | 'statement'>[];
-  /** By machine of the cast. */
+  /** By machine of the layout. */
   readonly lives: readonly (readonly Lifespan[])[];
   /** Absent where no service counts requests. */
   readonly loads?: LoadCurves;

@@ -8,7 +8,7 @@ const LOOKS_MAX = 800;
 
 export interface LoadCurves {
   readonly times: readonly Micros[];
-  /** By machine of the cast, as long as `times`. */
+  /** By machine of the layout, as long as `times`. */
   readonly loads: readonly (readonly number[])[];
 }
 
@@ -19,7 +19,7 @@ export interface LoadSampler {
   curves(): LoadCurves;
 }
 
-/** undefined where no service counts requests. `nodes`: by machine of the cast. */
+/** undefined where no service counts requests. `nodes`: by machine of the layout. */
 export function sampleLoads({ pools, kernel }: Simulation, nodes: readonly NodeId[]): LoadSampler | undefined {
   if (pools.length === 0) return undefined;
   const servers = nodes.map((node) =>

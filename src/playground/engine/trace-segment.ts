@@ -1,13 +1,14 @@
 /**
- * What a run shows, as plain data. A *reel* is a span of its events, complete in itself: how everything stands when it opens,
- * and each change after that with the number of its event. Whoever shows a run holds a few reels and can stand at any event of
- * them, go back as well as on; further ones are filmed again from the start, the same each time.
+ * The displayed content of a run, as plain data. A *trace segment* is a self-contained range of events: the state at
+ * its start, and every later change with its event number. The page caches a few segments and can seek forwards or
+ * backwards to any event in them. Other segments are recorded again from the start of the run, with the same result
+ * each time.
  */
 
 import type { Role } from '../../algorithms/protocol-event.ts';
 import type { Micros } from '../../core/time.ts';
 
-/** Events of a reel; the last of a run may have fewer. Few, since the first picture waits for the first reel. */
+/** Events of a segment; the last of a run may have fewer. Few, since the first picture waits for the first segment. */
 export const SEGMENT_EVENTS = 2000;
 
 /** Who is there, the same all through a run. */
@@ -22,7 +23,7 @@ export interface RunLayout {
   readonly end: Micros;
 }
 
-/** A machine. Its place in `Cast.machines` names it everywhere else. */
+/** A machine. Its place in `RunLayout.machines` names it everywhere else. */
 export interface ShownMachine {
   readonly name: string;
   readonly zone: string;
@@ -80,7 +81,7 @@ export interface SentMessage {
   readonly sentBy: number;
   /** Messages of its kind that its link had taken in the same microsecond, before it. */
   readonly before: number;
-  /** Absent while it is under way at the end of the reel; the next one knows. */
+  /** Absent while it is under way at the end of the segment; the next one knows. */
   ended?: Micros;
   endedBy?: number;
   /** When it gets on, if something holds it up where it was sent; see `markDelayedMessages`. */
@@ -129,7 +130,7 @@ export interface TraceSegment {
   readonly times: Float64Array;
   /** `fingerprints[i]`: of the run up to there. */
   readonly fingerprints: readonly string[];
-  /** By machine, ascending; the first holds when the reel opens. */
+  /** By machine, ascending; the first holds when the segment opens. */
   readonly views: readonly (readonly Since<MachineView>[])[];
   readonly faultState: readonly Since<FaultState>[];
   /** By `sentBy`; those under way when it opens come first. */

@@ -1,4 +1,4 @@
-/** What somebody does to a run, as a line of its scenario: whoever runs the file sees the same. */
+/** Turns a user's action in the playground into a line of the scenario, so that running the file reproduces it. */
 
 import { parseDocument } from 'yaml';
 import { type Micros, SECOND } from '../../core/time.ts';
@@ -124,7 +124,7 @@ function aroundAction({ from, to, kind, before, at }: MessageAction): readonly [
 
 const isOfMessage = (action: UserAction): action is MessageAction => ['drop', 'hold', 'deliver'].includes(action.do);
 
-/** The scenario with the deed in it. */
+/** The scenario with the action in it. */
 export function addAction(text: string, action: UserAction): Edited {
   if (action.at < (isOfMessage(action) ? 1 : 0))
     return { ok: false, message: 'the cluster warms up until 0 s: nothing can be done to it before' };

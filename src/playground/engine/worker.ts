@@ -1,4 +1,7 @@
-/** The engine in a worker of the page: opens a scenario, films it, looks ahead, and writes deeds into its text. */
+/**
+ * The engine, which runs in a web worker of the page. It opens a scenario, records it, computes its overview, and
+ * writes user actions into its text.
+ */
 import type { Micros } from '../../core/time.ts';
 import type { FileText } from '../../scenario/files/scenario-source.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';

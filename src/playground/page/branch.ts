@@ -1,6 +1,6 @@
 /**
- * One course that a run takes: a scenario, with whatever was done to it, and a seed. Acting in the past begins another future and
- * keeps this one.
+ * One branch of a run: a scenario with the user's actions applied, and a seed. An action at an earlier time starts a
+ * new branch and keeps this one.
  */
 import type { Micros } from '../../core/time.ts';
 import { eventAt } from '../advance-playback.ts';
@@ -13,14 +13,14 @@ import { markDelayedMessages } from '../mark-delayed-messages.ts';
 import { Closed, type Engine, startEngine } from './engine-client.ts';
 import { estimateViolationProbability, type ViolationProbability } from './violation-probability.ts';
 
-/** Reels that are kept: back and forth over two hundred thousand events. */
+/** Segments that are kept: back and forth over two hundred thousand events. */
 const SEGMENTS_KEPT = 100;
 /** The first look ahead is short, so that there soon is something to see. */
 const FIRST_LOOK = 10_000;
 
 export type OpenedScenario = Extract<Opened, { readonly ok: true }>;
 
-/** A deed in words, and the line of the scenario that it is. */
+/** An action in words, and the line of the scenario that it is. */
 export interface AppliedAction {
   readonly words: string;
   readonly line?: string;
@@ -49,7 +49,7 @@ export class Branch {
   private isLooking = false;
   private probabilityEngine: Engine | undefined;
 
-  /** `camera` has the scenario open. */
+  /** `recorder` has the scenario open. */
   constructor(
     parts: Pick<Branch, 'script' | 'opened' | 'action' | 'parent'>,
     recorder: Engine,
@@ -65,7 +65,7 @@ export class Branch {
     this.changed = changed;
   }
 
-  /** The reel that shows how things stand after so many events; asks for it, and for the two behind it, if need be. */
+  /** The segment that shows how things stand after so many events; asks for it, and for the two behind it, if need be. */
   segmentOf(event: number): TraceSegment | undefined {
     const number = Math.floor(event / SEGMENT_EVENTS);
     const segment = this.segments.get(number) ?? this.endingWith(event);
@@ -77,20 +77,20 @@ export class Branch {
     return segment;
   }
 
-  /** That very reel; asks for it if need be. */
+  /** That very segment; asks for it if need be. */
   segmentNumber(number: number): TraceSegment | undefined {
     const segment = this.segments.get(number);
     if (segment === undefined) this.fetch(number);
     return segment;
   }
 
-  /** At the seam of two reels the earlier one will do. */
+  /** At the seam of two segments the earlier one will do. */
   private endingWith(event: number): TraceSegment | undefined {
     const before = this.segments.get(event / SEGMENT_EVENTS - 1);
     return before !== undefined && before.first + before.times.length - 1 === event ? before : undefined;
   }
 
-  /** Where one stands at a time of the calendar; undefined while its reel is on its way. */
+  /** Where one stands at a time of the calendar; undefined while its segment is on its way. */
   momentAt(time: Micros): Moment | undefined {
     const { layout } = this.opened;
     const openings = this.overview?.openings ?? [layout.start];
@@ -162,7 +162,7 @@ export class Branch {
   private keep(segment: TraceSegment): void {
     this.segments.set(segment.number, segment);
     if (segment.number === 0) this.latency = Math.max(medianLatency(segment), 1);
-    // What was under way at the end of a reel, the next one knows the end of.
+    // What was under way at the end of a segment, the next one knows the end of.
     for (const number of [segment.number, segment.number + 1]) {
       const [earlier, later] = [this.segments.get(number - 1), this.segments.get(number)];
       if (earlier === undefined || later === undefined) continue;
@@ -198,7 +198,7 @@ export class Branch {
     this.changed();
   }
 
-  /** A short run is over at once: who films it can look ahead, too. */
+  /** A short run is over at once: who records it can look ahead, too. */
   private async openOverviewEngine(): Promise<Engine> {
     if (this.segments.get(0)?.isLast === true) return this.openRecorder();
     const engine = startEngine(this.url);
@@ -243,7 +243,7 @@ export class Branch {
   }
 }
 
-/** Where two futures begin to differ, by what is told of them; undefined if they do not, as far as is known. */
+/** Where two branches begin to differ, by what is told of them; undefined if they do not, as far as is known. */
 export function divergenceOf(
   a: Branch,
   b: Branch,

@@ -1,4 +1,4 @@
-/** Machines and calls in words. */
+/** Describes machines and client calls as text. */
 import type { MachineView, ServiceStatus, ShownCall } from '../engine/trace-segment.ts';
 import type { Frame } from '../frame-at.ts';
 import type { Branch } from './branch.ts';
@@ -58,7 +58,7 @@ const viewsDiffer = (a: MachineView, b: MachineView): boolean =>
     );
   });
 
-/** Machines of one future that are not as in the other, by place. */
+/** Machines of one branch that are not as in the other, by place. */
 export function differingFrom(one: Branch, frame: Frame, other: Branch, beside: Frame): ReadonlySet<number> {
   const places = new Map(other.opened.layout.machines.map(({ name }, place) => [name, place]));
   const differing = one.opened.layout.machines.flatMap(({ name, isServer }, place) => {

@@ -1,4 +1,4 @@
-/** The curve of "when was it lost?", on the time axis of the run, with a sentence that says what it shows. */
+/** Draws the violation probability ("when was it lost?") on the run's time axis, with a caption that explains it. */
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { drawn, windowOf } from './draw-time.ts';
 import { formatTime } from './format-time.ts';

@@ -1,4 +1,4 @@
-/** The engine as the page knows it: a worker that answers questions, one after the other. */
+/** The page's client for the engine, a web worker that answers requests one at a time. */
 import type { EngineReply, Question, Questions } from '../engine/worker.ts';
 
 export interface Engine {

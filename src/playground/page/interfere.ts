@@ -1,4 +1,4 @@
-/** What can be done to a machine, a message or the cluster. Each deed begins another future. */
+/** What can be done to a machine, a message or the cluster. Each action begins another branch. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { FaultState, SentMessage, ServiceStatus } from '../engine/trace-segment.ts';
 import type { MessageAction, UserAction } from '../engine/user-action.ts';

@@ -10,7 +10,7 @@ const kindsOf = new WeakMap<TraceSegment, readonly string[]>();
 export const swatch = (colour: string, hollow = false): TemplateResult =>
   html`<svg class="swatch" viewBox="0 0 10 10" aria-hidden="true"><circle cx="5" cy="5" r="3.9" fill=${hollow ? 'none' : colour} stroke=${colour} stroke-width="1.6"></circle></svg>`;
 
-/** Of those that are seen in a reel. */
+/** Of those that are seen in a segment. */
 export function legend(segment: TraceSegment): TemplateResult {
   const kinds = kindsOf.get(segment) ?? [...new Set(segment.flights.map(({ kind }) => kind))];
   kindsOf.set(segment, kinds);

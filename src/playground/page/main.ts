@@ -14,7 +14,7 @@ import { formatCount } from './format-time.ts';
 import { chosen } from './interfere.ts';
 import { legend } from './legend.ts';
 import { machineList } from './machine-list.ts';
-import { futures, scenario } from './scenario-text.ts';
+import { branchList, scenario } from './scenario-text.ts';
 import { Show, type StartAt } from './show.ts';
 import { story } from './story.ts';
 
@@ -37,7 +37,7 @@ let said = '';
 let address = '';
 /** The line of the story that was scrolled to. */
 let inSight: HTMLElement | undefined;
-/** The text whose last deed was scrolled to. */
+/** The text whose last action was scrolled to. */
 let inView: string | undefined;
 
 const show = new Show(url, still, redraw);
@@ -87,7 +87,7 @@ function page(): TemplateResult {
       ${show.beside().map((branch) => drawTime(show, branch, zoom))}
       ${drawViolationProbability(show, zoom)}
       ${settings(show, zoom, zoomBy)}
-      ${futures(show)}
+      ${branchList(show)}
       <p class="quiet moment">seed ${seed} <button @click=${() => show.otherSeed()}>another</button>, event ${formatCount(show.moment.event)}, fingerprint <code id="fingerprint">${show.fingerprint()}</code>${layout.unseen > 0 ? html`; ${formatCount(layout.unseen)} more machines are not shown` : nothing}</p>
       ${keyList()}
     </div>
@@ -96,7 +96,7 @@ function page(): TemplateResult {
   <p class="aloud" role="status">${said}</p>`;
 }
 
-/** The picture, and beside it the other future at the same time, with what is not the same there marked in both. */
+/** The picture, and beside it the other branch at the same time, with what is not the same there marked in both. */
 function pictures(current: Branch, frame: Frame | undefined): TemplateResult {
   const { layout } = current.opened;
   const other = show.against();

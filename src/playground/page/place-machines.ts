@@ -1,4 +1,4 @@
-/** Where the machines of a cast stand: servers on a circle, side by side with those of their zone, and who calls them below. */
+/** Where the machines of a layout stand: servers on a circle, side by side with those of their zone, and who calls them below. */
 import type { RunLayout } from '../engine/trace-segment.ts';
 
 export const WIDTH = 420;
@@ -25,7 +25,7 @@ export interface Arc {
 }
 
 export interface MachinePlaces {
-  /** By place in the cast. */
+  /** By place in the layout. */
   readonly spots: readonly Spot[];
   /** Empty where there is only one zone. */
   readonly arcs: readonly Arc[];

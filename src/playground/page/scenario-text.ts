@@ -1,4 +1,4 @@
-/** The futures that there are, and the text of the one that is shown: what was done is in it. */
+/** The branches that there are, and the text of the one that is shown: what was done is in it. */
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { type Branch, divergenceOf, titleOf } from './branch.ts';
@@ -8,8 +8,8 @@ import type { Show } from './show.ts';
 /** Pixels of a line of the text, as the style has it. */
 const LINE = 20;
 
-/** The futures there are, and where each parts from the one that it began in. */
-export function futures(show: Show): TemplateResult | typeof nothing {
+/** The branches there are, and where each parts from the one that it began in. */
+export function branchList(show: Show): TemplateResult | typeof nothing {
   if (show.branches.length < 2) return nothing;
   const part = (branch: Branch): string => {
     const parting = branch.parent && divergenceOf(branch, branch.parent);

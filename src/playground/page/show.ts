@@ -52,7 +52,7 @@ export class Show {
   private waited = 0;
   /** Counts what was opened and closed. */
   private turn = 0;
-  /** To be shown once its reel is there. */
+  /** To be shown once its segment is there. */
   private wanted: { readonly event?: number; readonly time?: Micros } | undefined;
 
   /** `changed`: called when there is something new to draw. `still`: no motion. */
@@ -103,7 +103,7 @@ export class Show {
     return new Branch({ script, opened, action, parent }, recorder, this.url, () => this.arrived());
   }
 
-  /** Changes to another future, at the same time unless told otherwise. */
+  /** Changes to another branch, at the same time unless told otherwise. */
   turnTo(branch: Branch, at: { readonly event?: number; readonly time?: Micros } = { time: this.moment.time }): void {
     if (this.current !== branch) this.current?.leave();
     this.current = branch;
@@ -222,7 +222,7 @@ export class Show {
     return segment && frameAt(segment, this.moment, this.current!.latency);
   }
 
-  /** The future to hold this one against: the one that it began in, or the latest that began in it. */
+  /** The branch to hold this one against: the one that it began in, or the latest that began in it. */
   against(): Branch | undefined {
     const { current, branches } = this;
     return current?.parent ?? branches.findLast(({ parent }) => parent === current);
@@ -259,7 +259,7 @@ export class Show {
     this.changed();
   }
 
-  /** Does something to the run, here and now: another future begins, and this one is kept. */
+  /** Does something to the run, here and now: another branch begins, and this one is kept. */
   async interfere(action: UserAction): Promise<void> {
     const { current } = this;
     if (current === undefined) return;
@@ -303,7 +303,7 @@ export class Show {
     return true;
   }
 
-  /** What is selected, in another future: a machine has its name, a message its number. */
+  /** What is selected, in another branch: a machine has its name, a message its number. */
   private sameIn(branch: Branch, from: Branch): Selection | undefined {
     const { selection } = this;
     if (selection?.of !== 'machine') return selection;
@@ -323,13 +323,13 @@ export class Show {
     this.turnTo(branch);
   }
 
-  /** The futures whose time axes are shown: this one, the one it began in, and the latest others. */
+  /** The branches whose time axes are shown: this one, the one it began in, and the latest others. */
   beside(): readonly Branch[] {
     const near = new Set([this.current, this.current?.parent, ...this.branches.toReversed()].slice(0, AXES + 1));
     return this.branches.filter((branch) => near.has(branch)).slice(-AXES);
   }
 
-  /** The time that a deed has which is done now: whole microseconds. */
+  /** The time that an action has which is done now: whole microseconds. */
   now(): Micros {
     return Math.ceil(this.moment.time);
   }

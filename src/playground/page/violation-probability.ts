@@ -1,4 +1,7 @@
-/** When was it lost? A curve over the time of the run: in how many futures that begin there the same property breaks. */
+/**
+ * The curve behind "when was it lost?": for points in time, the share of branches reseeded there that violate the same
+ * property.
+ */
 import type { Micros } from '../../core/time.ts';
 import type { ViolatedInvariant } from '../engine/run-overview.ts';
 import type { Engine } from './engine-client.ts';
@@ -19,7 +22,7 @@ export interface ViolationProbability {
 
 /** Moments that are asked about at first, by the number of events. */
 const POINTS = 24;
-/** Futures of each moment: a first look, then more until the curve stands still. */
+/** Branches of each moment: a first look, then more until the curve stands still. */
 const RUNS = [4, 10, 20, 40, 60];
 /** After each look, so many moments more where the curve is steepest: in the end the event is found that decided the most. */
 const REFINEMENTS = 3;
@@ -33,7 +36,7 @@ export async function estimateViolationProbability(
   tell: (probability: ViolationProbability) => void,
 ): Promise<void> {
   const points = new Map<number, ProbabilityPoint>();
-  /** So that `runs` futures of the moment are known. */
+  /** So that `runs` branches of the moment are known. */
   const look = async (event: number, runs: number): Promise<void> => {
     const known = points.get(event);
     const from = known?.runs ?? 0;

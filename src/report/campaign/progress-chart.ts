@@ -1,4 +1,7 @@
-/** States or runs over the time of a campaign: where it flattens, more of the same finds little. */
+/**
+ * Charts the states reached or the runs completed during a campaign. Where the curve flattens, further runs of the same
+ * kind find little.
+ */
 import { type Chart, ROWS } from '../chart.ts';
 import { onAxis, timeUnitFor } from '../charts/layout.ts';
 import { CATEGORY_COLOURS } from '../theme.ts';

@@ -1,4 +1,4 @@
-/** Faults at random times, for tests that make everything else themselves. */
+/** Generates faults at random times, for tests that supply the rest of the plan themselves. */
 import * as fc from 'fast-check';
 import { faultArbitrary } from '../../hunt/arbitraries/fault-arbitrary.ts';
 import type { PlanLimits } from '../../hunt/arbitraries/plan-limits.ts';
@@ -6,20 +6,23 @@ import type { PlannedFault } from '../../hunt/plan.ts';
 import { limitsOf } from './plans.ts';
 
 export interface FaultScheduleOptions {
-  /** Faults at most. Default 12. */
+  /** The maximum number of faults. Default 12. */
   readonly faults?: number;
-  /** Machines that faults may name, `n1` to `n<machines>`. Default 3. */
+  /** The number of machines that faults may target, `n1` to `n<machines>`. Default 3. */
   readonly machines?: number;
-  /** Names from `fivenines list faults`. Default: what consensus protocols bear. */
+  /** Names from `fivenines list faults`. Default: the kinds that consensus protocols tolerate. */
   readonly kinds?: readonly string[];
-  /** Faults strike within this, in microseconds. Default 6 s. */
+  /** Faults are injected within this many microseconds. Default 6 s. */
   readonly duration?: number;
-  /** Kinds of messages that are lost, held up or doubled singly, such as `raft/append`. Default: any message. */
+  /**
+   * Message kinds that are dropped, delayed or duplicated individually, such as `raft/append`. Default: any message.
+   */
   readonly messages?: readonly string[];
 }
 
 /**
- * Shrinks to fewer faults, and each to a plain kind that strikes one machine by name at a round time.
+ * Generates fault schedules. They shrink to fewer faults, and each fault to a simple kind on one named machine at a
+ * round time.
  *
  * @example
  * fc.property(faultSchedules({ machines: 3 }), (faults) => {

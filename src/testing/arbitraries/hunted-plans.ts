@@ -1,4 +1,7 @@
-/** Runs as `fivenines hunt` draws them: swarms of features, motifs of trouble, healing, all within what a protocol bears. */
+/**
+ * Generates plans as `fivenines hunt` does: swarm-tested features, fault patterns and a healing phase, all within the
+ * fault model.
+ */
 
 import * as fc from 'fast-check';
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
@@ -19,29 +22,32 @@ import { whileKnown } from './plans.ts';
 
 export interface HuntedPlanOptions {
   /**
-   * `within` (default): no more trouble than a consensus protocol bears, and it must get going again once that is over.
-   * `beyond`: disks that lie, rot or are replaced as well; a correct protocol may break its promises then.
+   * `within` (default): faults stay within the fault model of consensus, and the protocol must make progress after they
+   * end. `beyond`: also inject lost fsyncs, bit rot and disk wipes, under which a correct protocol may violate its
+   * guarantees.
    */
   readonly budget?: 'within' | 'beyond';
-  /** How many replicas vote at the start. Default 1 to 7. */
+  /** The initial number of voters. Default 1 to 7. */
   readonly voters?: Range;
-  /** Replicas outside the first membership, at most. Default 2. */
+  /** The maximum number of replicas outside the initial membership. Default 2. */
   readonly spares?: number;
-  /** Whether the operator changes the membership and hands over leadership. Default true. */
+  /** Whether plans include admin operations: membership changes and leadership transfers. Default true. */
   readonly orders?: boolean;
   /**
-   * Name of the next version of the protocol: machines are brought to it and back in every run. Both must be registered, see
-   * `registerConsensus`. Default: there is no upgrade.
+   * The name of the protocol's next version. Every run upgrades machines to it and rolls them back. Both versions must
+   * be registered (see `registerConsensus`). Default: no upgrade.
    */
   readonly upgrade?: string;
   /**
-   * Of faults, those that may occur; names from `fivenines list faults`. Default all, but `clock-drift` only up to the bound
-   * that an option of type `ppm` says. Named here, clocks drift by up to 10 % where there is no such option.
+   * The fault kinds that may occur, from `fivenines list faults`. Default: all, with `clock-drift` limited to the bound
+   * given by an option of type `ppm`. If `clock-drift` is named here and there is no such option, clocks drift by up to
+   * 10 %.
    */
   readonly faults?: readonly string[];
   /**
-   * Options of the protocol that every run has, durations in microseconds. Others are drawn where their descriptors say
-   * `swarm`. When a write is due after the healing follows from `electionTimeout`, or else from the longest `duration-range`.
+   * Protocol options that are fixed in every run, with durations in microseconds. Other options are drawn if their
+   * descriptors have `swarm` values. The deadline for a write after the healing is derived from `electionTimeout`, or
+   * else from the longest `duration-range`.
    */
   readonly configuration?: ParameterValues;
 }
@@ -54,8 +60,8 @@ const ASKED_DRIFT = 100_000;
 const ATTEMPTS = 2000;
 
 /**
- * RangeError for options that name nothing, and, when it draws, if there is no plan of the wanted size. Shrinks as `plans`
- * do, within what is borne.
+ * Generates plans as `fivenines hunt` does. They shrink like those of `plans`, within the fault model. Throws a
+ * RangeError for unknown names in the options and, during generation, if no plan has the requested size.
  */
 export function huntedPlans(protocol: StoreAlgorithm, options: HuntedPlanOptions = {}): fc.Arbitrary<Plan> {
   const { voters = ANY_SIZE, spares = Number.POSITIVE_INFINITY, faults = [], configuration = {} } = options;

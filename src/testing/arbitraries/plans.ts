@@ -1,4 +1,4 @@
-/** Whole runs with every choice uniform within given bounds. For finding bugs, `huntedPlans` is the better source. */
+/** Generates complete plans with every choice uniform within given bounds. `huntedPlans` is better at finding bugs. */
 
 import * as fc from 'fast-check';
 import { defaultValues, type ParameterValues } from '../../core/parameters.ts';
@@ -9,8 +9,8 @@ import { type StoreAlgorithm, withAlgorithm } from '../../hunt/hunted-algorithm.
 import type { Plan } from '../../hunt/plan.ts';
 
 /**
- * Without healing, so that safety alone is at stake. Shrinks to fewer decisions, fewer machines, defaults and round
- * numbers.
+ * Generates plans without a healing phase, so only safety is checked. They shrink to fewer decisions, fewer machines,
+ * default options and round numbers.
  *
  * @example
  * fc.property(plans(raft, { faultKinds: ['crash', 'pause'], faults: 5 }), (plan) => {
@@ -21,8 +21,8 @@ export const plans = (protocol: StoreAlgorithm, bounds: PlanBounds = {}): fc.Arb
   whileKnown(protocol, planArbitrary(limitsOf(protocol, bounds)));
 
 /**
- * Options of a protocol, out of the values that its descriptors say are worth a try (`Parameter.swarm`). Those that differ
- * from their defaults, and work together by the protocol's own `check`. Shrinks towards defaults.
+ * Generates protocol options from the `Parameter.swarm` values of its descriptors. A result holds only options that
+ * differ from their defaults, and passes the protocol's own `check`. It shrinks towards the defaults.
  *
  * @example
  * fc.property(configurations(raft), (options) => {
@@ -34,7 +34,7 @@ export const configurations = (protocol: StoreAlgorithm): fc.Arbitrary<Parameter
     (options) => protocol.check?.(defaultValues(protocol.options, options)) === undefined,
   );
 
-/** Every bound of `plans` can be set; what is not set has a default that suits any protocol. */
+/** The bounds of `plans`. Each has a default that suits any protocol. */
 export type PlanBounds = Partial<Omit<PlanLimits, 'protocol' | 'parameters'>>;
 
 /** The bounds of drawn plans as one protocol has them: its options, and the defaults for everything else. */

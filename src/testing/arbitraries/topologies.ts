@@ -1,4 +1,4 @@
-/** Sizes, networks and disks of clusters, for tests that make everything else themselves. */
+/** Generates cluster sizes, networks and disks, for tests that supply the rest of the plan themselves. */
 import * as fc from 'fast-check';
 import type { Range } from '../../core/parameters.ts';
 import { DEFAULT_LIMITS } from '../../hunt/arbitraries/plan-limits.ts';
@@ -6,24 +6,27 @@ import { withShrinker } from '../../hunt/arbitraries/with-shrinker.ts';
 import type { Plan } from '../../hunt/plan.ts';
 import { rounderTimes } from '../../hunt/shrink/round-numbers.ts';
 
-/** What a cluster is made of. Latencies and fsyncs are uniform within their range, constant where both ends are equal. */
+/**
+ * The size, network and disks of a cluster. Latencies and fsync times are uniform within their range, and constant if
+ * both ends are equal.
+ */
 export type ClusterTopology = Pick<Plan, 'voters' | 'spares' | 'transport' | 'latency' | 'fsync'>;
 
 export interface TopologyOptions {
-  /** Default 3 to 5. */
+  /** The number of voters. Default 3 to 5. */
   readonly voters?: Range;
-  /** Replicas outside the first membership, at most. Default 0. */
+  /** The maximum number of replicas outside the initial membership. Default 0. */
   readonly spares?: number;
-  /** Both, by default. */
+  /** The transports to choose from. Default: both. */
   readonly transports?: readonly Plan['transport'][];
-  /** One way, microseconds. Default 100 µs to 20 ms. */
+  /** One-way network latency in microseconds. Default 100 µs to 20 ms. */
   readonly latency?: Range;
-  /** Microseconds. Default 0 to 20 ms. */
+  /** Fsync time in microseconds. Default 0 to 20 ms. */
   readonly fsync?: Range;
 }
 
 /**
- * Shrinks to fewer machines, streams, and constant, round delays.
+ * Generates topologies. They shrink to fewer machines, the stream transport, and constant, round delays.
  *
  * @example
  * fc.property(topologies({ voters: { min: 3, max: 3 } }), faultSchedules(), (topology, faults) => {

@@ -1,4 +1,4 @@
-/** Calls of clients at random times, for tests that make everything else themselves. */
+/** Generates client calls at random times, for tests that supply the rest of the plan themselves. */
 import type * as fc from 'fast-check';
 import { operationArbitrary } from '../../hunt/arbitraries/operation-arbitrary.ts';
 import type { PlanLimits } from '../../hunt/arbitraries/plan-limits.ts';
@@ -7,23 +7,23 @@ import { inOrderOfTime } from './fault-schedules.ts';
 import { limitsOf } from './plans.ts';
 
 export interface WorkloadOptions {
-  /** Calls at most. Default 30. */
+  /** The maximum number of calls. Default 30. */
   readonly operations?: number;
-  /** What is called. Default `write`, `read`, `append` and `cas`. */
+  /** The operations to call. Default `write`, `read`, `append` and `cas`. */
   readonly names?: readonly PlannedOperation['f'][];
-  /** Default `k1` and `k2`. */
+  /** The keys to use. Default `k1` and `k2`. */
   readonly keys?: readonly string[];
-  /** Clients that call. Default 2. */
+  /** The number of clients. Default 2. */
   readonly clients?: number;
-  /** Machines that may be asked first. Default 3. */
+  /** The number of machines that a call may contact first. Default 3. */
   readonly machines?: number;
-  /** Calls are made within this, in microseconds. Default 6 s. */
+  /** Calls are made within this many microseconds. Default 6 s. */
   readonly duration?: number;
 }
 
 /**
- * Values are not drawn: each write writes another one, so that histories can be told apart. Shrinks to fewer calls, and
- * these to plain writes and reads of one key by one client at round times.
+ * Generates workloads. Values are not random: every write has a unique value, so that histories are unambiguous. A
+ * workload shrinks to fewer calls, and the calls to plain writes and reads of one key by one client at round times.
  *
  * @example
  * fc.property(workloads({ keys: ['x'] }), (operations) => {

@@ -1,6 +1,6 @@
 /**
- * Whole-cluster property test of a consensus protocol: draws configurations, fault schedules and workloads, runs them on
- * the simulator, and holds every run against the invariants of consensus, linearizability and, once the faults are over,
+ * Whole-cluster property test of a consensus protocol. It generates configurations, fault schedules and workloads,
+ * simulates them, and checks every run against the consensus invariants, linearizability and, after the faults end,
  * liveness.
  *
  * In the line of: Claessen & Hughes, QuickCheck (ICFP 2000); FoundationDB's simulation tests (SIGMOD 2021, §4).
@@ -11,9 +11,9 @@ import { type Counterexample, describeCounterexample, writeCounterexample } from
 import { findCounterexample } from './find-counterexample.ts';
 
 /**
- * Throws a `BrokenCluster` whose message tells the story of a small counterexample and how to replay it. Synchronous and
- * deterministic: the same options try the same runs. `protocol` is registered under its name meanwhile, in place of
- * another of that name.
+ * Property-tests a protocol. Throws a `BrokenCluster` whose message has the annotated trace of a small counterexample
+ * and says how to replay it. It is synchronous and deterministic: the same options try the same runs. During the check,
+ * `protocol` is registered under its name, replacing any protocol of that name.
  *
  * @example
  * it('keeps its promises', () => checkCluster(myProtocol, { numRuns: 2000, plugin: './my-protocol.js' }));
@@ -25,10 +25,10 @@ export function checkCluster(protocol: StoreAlgorithm, options: ClusterCheckOpti
   throw new BrokenCluster(describeCounterexample(found, options, file), found, file);
 }
 
-/** What `checkCluster` throws. */
+/** The error that `checkCluster` throws when it finds a counterexample. */
 export class BrokenCluster extends Error {
   readonly counterexample: Counterexample;
-  /** The scenario that replays it, if it was written. */
+  /** The scenario file that replays the counterexample, if one was written. */
   readonly file: string | undefined;
 
   constructor(message: string, counterexample: Counterexample, file: string | undefined) {

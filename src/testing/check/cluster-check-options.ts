@@ -1,4 +1,4 @@
-/** What `checkCluster` does, and how hard it tries. */
+/** The options of `checkCluster`: what it checks and how long it searches. */
 import { EXCEPTION } from '../../hunt/run-plan.ts';
 import { LINEARIZABILITY } from '../../verify/check-history.ts';
 import { steadyLeader } from '../../verify/invariants/steady-leader.ts';
@@ -7,24 +7,30 @@ import type { HuntedPlanOptions } from '../arbitraries/hunted-plans.ts';
 import { requireKnown } from '../require-known.ts';
 
 export interface ClusterCheckOptions extends HuntedPlanOptions {
-  /** Runs. Default 500. */
+  /** The number of runs. Default 500. */
   readonly numRuns?: number;
-  /** Of the drawing of runs. Default 0: every call tries the same runs. */
+  /** The seed from which runs are generated. Default 0, so every call tries the same runs. */
   readonly seed?: number;
-  /** Where in the search to begin: what a failure said, to see it again. */
+  /** The position at which the search starts. Pass the path from a failure message to reproduce that failure. */
   readonly path?: string;
   /**
-   * Whether invariants of the protocol count (election safety, log matching, …). Without them only what clients can see
-   * does: linearizability, liveness, and exceptions. Default true.
+   * Whether to check the protocol's invariants (election safety, log matching, …). If false, only client-visible
+   * behaviour is checked: linearizability, liveness and exceptions. Default true.
    */
   readonly invariants?: boolean;
-  /** Names of properties that do not count. Default none. A run that had to be cut off is `unfinished` and always counts. */
+  /**
+   * Names of properties to ignore. Default none. `unfinished`, reported for a run that had to be aborted, cannot be
+   * ignored.
+   */
   readonly ignore?: readonly string[];
-  /** Runs at most to make a counterexample smaller. Default: as many as it takes, some thousands. */
+  /** The maximum number of runs spent on shrinking. Default: as many as needed, usually a few thousand. */
   readonly shrinkRuns?: number;
-  /** A folder for the counterexample: the scenario that replays it, and its story. Default: nothing is written. */
+  /** A folder for the counterexample's scenario file and annotated trace. Default: nothing is written. */
   readonly writeTo?: string;
-  /** The module that registers the protocol, for the command that replays a counterexample: `./my-protocol.js`. */
+  /**
+   * The module that registers the protocol, such as `./my-protocol.js`. It appears in the command that replays a
+   * counterexample.
+   */
   readonly plugin?: string;
 }
 

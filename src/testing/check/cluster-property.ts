@@ -1,4 +1,7 @@
-/** The same check as a property, for those who call `fc.assert` themselves, with other arbitraries, reporters and limits. */
+/**
+ * The cluster check as a fast-check property, for tests that call `fc.assert` with their own arbitraries, reporters and
+ * limits.
+ */
 
 import * as fc from 'fast-check';
 import type { StoreAlgorithm } from '../../hunt/hunted-algorithm.ts';
@@ -8,8 +11,9 @@ import { explainRun, runCluster } from '../run-cluster.ts';
 import { type ClusterCheckOptions, countsIn } from './cluster-check-options.ts';
 
 /**
- * Fails with the story of the run. fast-check shrinks greedily and does not mind if a smaller plan breaks another property;
- * `checkCluster` does, and usually ends with less.
+ * Returns a property that fails with the run's annotated trace. fast-check shrinks greedily and accepts a smaller plan
+ * that violates a different property. `checkCluster` keeps the same property and usually finds a smaller
+ * counterexample.
  *
  * @example
  * fc.assert(clusterProperty(myProtocol, { voters: { min: 3, max: 3 } }), { seed: 42, numRuns: 1000 });

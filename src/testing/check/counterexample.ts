@@ -1,4 +1,4 @@
-/** A run that breaks a property, made small: plain data. */
+/** A shrunk run that violates a property, as plain data. */
 import type { Plan } from '../../hunt/plan.ts';
 import { replayCommand } from '../../node/command-text.ts';
 import { writeFileWhole } from '../../node/write-file.ts';
@@ -6,22 +6,22 @@ import type { ClusterCheckOptions } from './cluster-check-options.ts';
 
 export interface Counterexample {
   readonly protocol: string;
-  /** The first property that is broken, by the original and by the small plan. */
+  /** The first property violated by both the original plan and the shrunk plan. */
   readonly property: string;
-  /** What was seen, in the small one. */
+  /** The details of the violation in the shrunk plan. */
   readonly detail: string;
-  /** With `path`, what finds it again. */
+  /** Together with `path`, reproduces the search. */
   readonly seed: number;
   readonly path: string;
-  /** Runs up to and including the first that failed. */
+  /** The number of runs up to and including the first failure. */
   readonly runs: number;
   readonly original: Plan;
   readonly plan: Plan;
-  /** Runs that it took to make the plan small. */
+  /** The number of runs spent on shrinking. */
   readonly shrinkRuns: number;
-  /** Sentences in order of time, each with its instant. */
+  /** The annotated trace: timestamped sentences in time order. */
   readonly narrative: readonly string[];
-  /** The scenario file that `fivenines run` replays. */
+  /** The text of a scenario file that `fivenines run` replays. */
   readonly scenario: string;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Looks for a run that breaks a property, and makes it small. fast-check draws and numbers the runs, so that seed and path
- * lead back to one; the hunter's shrinker does the rest, since it also leaves out what shifts every later random draw.
+ * Searches for a run that violates a property, and shrinks it. fast-check generates and numbers the runs, so that a
+ * seed and path identify one. The hunter's shrinker does the shrinking, because it can also remove decisions that shift
+ * every later random draw.
  */
 
 import * as fc from 'fast-check';
@@ -32,7 +33,10 @@ interface Found extends Pick<Counterexample, 'seed' | 'path' | 'runs'> {
   readonly original: Plan;
 }
 
-/** undefined if all runs keep every property. RangeError for options that mean nothing or that no plan fits. */
+/**
+ * Returns a shrunk counterexample, or undefined if every run satisfies every property. Throws a RangeError if the
+ * options are invalid or no plan fits them.
+ */
 export function findCounterexample(
   protocol: StoreAlgorithm,
   options: ClusterCheckOptions = {},

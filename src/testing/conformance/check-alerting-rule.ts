@@ -1,4 +1,4 @@
-/** What holds for every alerting rule, tried on services as a monitoring system may find them. */
+/** Conformance tests for alerting rules, on generated service metrics as a monitoring system would see them. */
 import * as fc from 'fast-check';
 import { type AlertingRule, type MonitoredService, WHOLE_SERVICE } from '../../algorithms/alerting/alerting.ts';
 import { optionValues } from './option-values.ts';
@@ -35,12 +35,12 @@ const services = fc
   });
 
 /**
- * Throws an Error that names the law that is broken, with a small case:
+ * Checks an alerting rule. Throws an Error that names the failed test and shows a small case:
  *
- * - `window`: it looks back for a time, however its options are;
- * - `elements`: it fires for machines that the service has, or for the service as a whole, and for each once;
- * - `explanation`: what it fires for it explains in one line;
- * - `repeatability`: the same figures, the same answer.
+ * - `window`: the rule has a look-back window for all option values;
+ * - `elements`: it fires only for the service's machines or for the whole service, and once for each;
+ * - `explanation`: it explains each alert in one line;
+ * - `repeatability`: the same metrics give the same result.
  *
  * @example
  * it('keeps the laws of alerting rules', () => checkAlertingRule(fewServers, { options: { fewServers: [1, 3] } }));

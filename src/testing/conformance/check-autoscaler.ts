@@ -1,4 +1,4 @@
-/** What holds for every autoscaler, whatever it is told: the laws of the built-in ones. */
+/** Conformance tests for autoscalers, on arbitrary observations. The built-in autoscalers pass the same tests. */
 import * as fc from 'fast-check';
 import type {
   AutoscalingAlgorithm,
@@ -48,11 +48,11 @@ const looks = fc.array(
 type Looks = typeof looks extends fc.Arbitrary<infer T> ? T : never;
 
 /**
- * Throws an Error that names the law that is broken, with a small case:
+ * Checks an autoscaler. Throws an Error that names the failed test and shows a small case:
  *
- * - `bounds`: whole numbers of instances within the bounds, for a reason that can be read; sizes above 0;
- * - `repeatability`: the same observations, the same decisions; and they are left as they are;
- * - `caution`: while no metric arrives, the number stays.
+ * - `bounds`: instance counts are integers within the bounds and come with a readable reason; sizes are above 0;
+ * - `repeatability`: the same observations give the same decisions, and are not modified;
+ * - `caution`: the instance count does not change while no metric arrives.
  *
  * @example
  * it('keeps the laws of autoscalers', () => checkAutoscaler(squareRootStaffing));

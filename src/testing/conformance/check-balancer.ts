@@ -1,4 +1,4 @@
-/** What holds for every balancer, whatever happens around it: the laws of the built-in ones. */
+/** Conformance tests for load balancers, under arbitrary events. The built-in balancers pass the same tests. */
 import * as fc from 'fast-check';
 import type { Backend, BalancingAlgorithm } from '../../algorithms/balancing/balancer.ts';
 import { backendsOf, type FakeProxy, fakeProxy } from './fake-proxy.ts';
@@ -46,11 +46,11 @@ const steps = fc.array(
 );
 
 /**
- * Throws an Error that names the law that is broken, with a small case:
+ * Checks a load balancer. Throws an Error that names the failed test and shows a small case:
  *
- * - `availability`: a pick is a backend that may get requests, and −1 if and only if there is none;
- * - `repeatability`: the same random numbers, the same picks;
- * - `reachability`: whichever backend is the only one left is found, and among equals nobody is left out.
+ * - `availability`: a pick is an available backend, or −1 if and only if there is none;
+ * - `repeatability`: the same random numbers give the same picks;
+ * - `reachability`: the only remaining backend is always found, and no backend is starved among equal ones.
  *
  * @example
  * it('keeps the laws of balancers', () => checkBalancer(withMemory));

@@ -1,4 +1,4 @@
-/** What holds for every client library of replicated stores, whatever becomes of its requests. */
+/** Conformance tests for client libraries of replicated stores, under arbitrary request outcomes. */
 import * as fc from 'fast-check';
 import type {
   ClientLibrary,
@@ -65,12 +65,14 @@ interface Told {
 }
 
 /**
- * Throws an Error that names the law that is broken, with a small case:
+ * Checks a client library. Throws an Error that names the failed test and shows a small case:
  *
- * - `calls`: each is told once when it begins, at once, and once when it is over, in time; `pending` counts those between;
- * - `outcomes`: what ended `ok` was carried out or read, and what ended `fail` never takes effect, however late a request comes;
- * - `sessions`: nothing is carried out twice, however often it is asked for;
- * - `repeatability`: the same calls and answers, the same requests.
+ * - `calls`: each call is reported once, immediately, when it starts and once, in time, when it ends; `pending` counts
+ *   the calls in between;
+ * - `outcomes`: a call that ended `ok` was executed or read, and one that ended `fail` never takes effect, however late
+ *   its request arrives;
+ * - `sessions`: no command is executed twice, however often it is retried;
+ * - `repeatability`: the same calls and responses give the same requests.
  *
  * @example
  * it('keeps the laws of client libraries', () => checkClientLibrary(anyReplica));

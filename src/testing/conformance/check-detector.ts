@@ -1,4 +1,4 @@
-/** What holds for every failure detector, tried by five members on a network that loses nothing. */
+/** Conformance tests for failure detectors, with five members on a lossless network. */
 import * as fc from 'fast-check';
 import type { DetectionAlgorithm } from '../../algorithms/detection/detector.ts';
 import { withDetection } from '../../algorithms/detection/registry.ts';
@@ -47,12 +47,13 @@ const troubles = fc.array(
 );
 
 /**
- * Throws an Error that names the law that is broken, with a small case. 20 are tried of each unless `numRuns` says more:
+ * Checks a failure detector. Throws an Error that names the failed test and shows a small case. Each test tries 20
+ * cases unless `numRuns` asks for more:
  *
- * - `completeness`: who crashes and stays away is held for failed by all others, four minutes later at the latest;
- * - `accuracy`: while nothing happens, nobody is held for failed;
- * - `recovery`: four minutes after the last fault nobody is held for failed any more;
- * - `repeatability`: the same seed, the same run.
+ * - `completeness`: all other members mark a permanently crashed member as failed within four minutes;
+ * - `accuracy`: without faults, no member is marked as failed;
+ * - `recovery`: four minutes after the last fault, no member is still marked as failed;
+ * - `repeatability`: the same seed gives the same run.
  *
  * @example
  * it('keeps the laws of failure detectors', () => checkDetector(heartbeatsInARing));

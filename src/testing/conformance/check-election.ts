@@ -1,4 +1,4 @@
-/** What holds for every election recipe, tried by three workers whose lock is in a store that runs Raft. */
+/** Conformance tests for election recipes, with three workers whose lock is in a Raft store. */
 import * as fc from 'fast-check';
 import type { ElectionRecipe } from '../../algorithms/election/election.ts';
 import { withElection } from '../../algorithms/election/registry.ts';
@@ -53,12 +53,14 @@ const troubles = (...kinds: readonly string[]): fc.Arbitrary<readonly Trouble[]>
   );
 
 /**
- * Throws an Error that names the law that is broken, with a small case. 20 are tried of each unless `numRuns` says more:
+ * Checks an election recipe. Throws an Error that names the failed test and shows a small case. Each test tries 20
+ * cases unless `numRuns` asks for more:
  *
- * - `fencing`: whatever is paused, cut off or crashes, a later leader has a greater token;
- * - `one leader`: nobody begins to act before the one before has stopped, as long as nobody is paused and clocks run well;
- * - `progress`: long after the last fault somebody leads, and only one;
- * - `repeatability`: the same seed, the same run.
+ * - `fencing`: a later leader has a greater token, under any pauses, partitions and crashes;
+ * - `one leader`: no leader starts to act before the previous one has stopped, provided that no worker is paused and
+ *   clocks are accurate;
+ * - `progress`: long after the last fault there is exactly one leader;
+ * - `repeatability`: the same seed gives the same run.
  *
  * @example
  * it('keeps the laws of election recipes', () => checkElection(bully));

@@ -1,4 +1,4 @@
-/** What holds for every kind of fault, tried on a store that runs Raft. */
+/** Conformance tests for fault kinds, on a Raft store. */
 import * as fc from 'fast-check';
 import { raft } from '../../algorithms/consensus/raft/raft.ts';
 import { constantSpec } from '../../core/distributions/distribution.ts';
@@ -27,12 +27,14 @@ const DURATION = 4 * SECOND;
 const RUNS = 20;
 
 /**
- * Throws an Error that names the law that is broken, with a small case. 20 are tried of each unless `numRuns` says more:
+ * Checks a fault kind. Throws an Error that names the failed test and shows a small case. Each test tries 20 cases
+ * unless `numRuns` asks for more:
  *
- * - `example`: a scenario may say what the kind gives as its example;
- * - `repeatability`: the same seed, the same run;
- * - `undoing`: once it is over, a store gets going again, and has kept every promise. Not of kinds that lose data;
- * - `cause`: the downtime that it brings is not of unknown cause.
+ * - `example`: the kind's example is valid in a scenario;
+ * - `repeatability`: the same seed gives the same run;
+ * - `undoing`: after the fault ends, the store recovers and has violated no guarantee (skipped for kinds that lose
+ *   data);
+ * - `cause`: the downtime that the fault causes is attributed to a known cause.
  *
  * @example
  * it('keeps the laws of faults', () => checkFault(raidRebuild));

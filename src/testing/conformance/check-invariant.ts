@@ -1,4 +1,4 @@
-/** What holds for every invariant: it watches, and correct protocols do not break it. */
+/** Conformance tests for invariants: an invariant only observes, and correct protocols satisfy it. */
 import * as fc from 'fast-check';
 import { multiPaxos } from '../../algorithms/consensus/multi-paxos/multi-paxos.ts';
 import { raft } from '../../algorithms/consensus/raft/raft.ts';
@@ -12,10 +12,11 @@ import { type ConformanceOptions, demand, runConformanceTests } from './run-conf
 const RUNS = 50;
 
 /**
- * Throws an Error that names the law that is broken, with the seed of a run. 50 are tried unless `numRuns` says more:
+ * Checks an invariant. Throws an Error that names the failed test and the seed of a run. It tries 50 runs unless
+ * `numRuns` asks for more:
  *
- * - `truth`: runs of Raft and of Multi-Paxos, with whatever trouble `fivenines hunt` draws for them, keep it;
- * - `restraint`: a run goes the same way whether it is watched or not.
+ * - `truth`: Raft and Multi-Paxos satisfy the invariant under the faults that `fivenines hunt` generates;
+ * - `restraint`: a run is the same with and without the invariant.
  *
  * @example
  * it('keeps the laws of invariants', () => checkInvariant(realTimeOrder));

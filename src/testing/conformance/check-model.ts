@@ -1,4 +1,6 @@
-/** What holds for every model of histories: it accepts what objects that keep to it have done, however calls overlapped. */
+/**
+ * Conformance tests for models: a model accepts every history of an object that follows it, however the calls overlap.
+ */
 import * as fc from 'fast-check';
 import type { HistoryValue } from '../../verify/history/history-value.ts';
 import type { Operation } from '../../verify/history/operation.ts';
@@ -23,12 +25,12 @@ interface Call {
 }
 
 /**
- * Throws an Error that names the law that is broken, with a small case:
+ * Checks a model. Throws an Error that names the failed test and shows a small case:
  *
- * - `repeatability`: an operation does the same whenever it is done in the same state;
- * - `acceptance`: the model accepts every history of an object that does what it says.
+ * - `repeatability`: an operation always has the same effect in the same state;
+ * - `acceptance`: the model accepts every history of an object that follows the specification.
  *
- * States that are changed in place, or are no plain data, break both.
+ * States that are mutated in place, or are not plain data, fail both tests.
  *
  * @example
  * it('keeps the laws of models', () => checkModel(stack));

@@ -1,4 +1,4 @@
-/** What holds for every repair action, tried on the machines of a store that break and do not get well by themselves. */
+/** Conformance tests for repair actions, on store machines that fail and do not recover by themselves. */
 import * as fc from 'fast-check';
 import type { ParameterValues } from '../../core/parameters.ts';
 import { SECOND } from '../../core/time.ts';
@@ -48,12 +48,12 @@ interface Repaired {
 }
 
 /**
- * Throws an Error that names the law that is broken, with a small case. 20 are tried of each unless `numRuns` says more. What takes
- * longer than a quarter of an hour needs shorter times in `options`.
+ * Checks a repair action. Throws an Error that names the failed test and shows a small case. Each test tries 20 cases
+ * unless `numRuns` asks for more. An action that takes longer than 15 minutes needs shorter times in `options`.
  *
- * - `completion`: what is begun is done some time, once;
- * - `no harm`: a machine that nothing ails runs when all is done;
- * - `repeatability`: the same seed, the same run.
+ * - `completion`: every repair that starts finishes exactly once;
+ * - `no harm`: a machine without a fault is running when all repairs have finished;
+ * - `repeatability`: the same seed gives the same run.
  *
  * @example
  * it('keeps the laws of repair actions', () => checkRepairAction(reimage, { options: { takes: [constantSpec(60e6)] } }));

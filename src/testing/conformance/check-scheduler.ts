@@ -1,4 +1,4 @@
-/** What holds for every scheduler, whatever comes: the laws of the built-in ones. */
+/** Conformance tests for schedulers, under arbitrary workloads. The built-in schedulers pass the same tests. */
 import * as fc from 'fast-check';
 import type { SchedulingAlgorithm, WaitingTask } from '../../algorithms/scheduling/scheduler.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
@@ -44,13 +44,13 @@ const steps = fc.array(
 );
 
 /**
- * Throws an Error that names the law that is broken, with a small case:
+ * Checks a scheduler. Throws an Error that names the failed test and shows a small case:
  *
- * - `capacity`: what starts fits, on machines that are there, gangs as a whole; what is stopped for it has a lower priority,
- *   and was in its way;
- * - `progress`: what would fit if nothing ran is run at some time;
- * - `work-conservation`: nothing waits that would fit. Only where the algorithm has an option `backfill` and it is `any`;
- * - `repeatability`: the same random numbers, the same steps.
+ * - `capacity`: started tasks fit on available machines and gangs start as a whole; a preempted task has a lower
+ *   priority and was blocking the new one;
+ * - `progress`: a task that would fit on an empty cluster eventually runs;
+ * - `work-conservation`: no task waits that would fit (only if the algorithm has an option `backfill` set to `any`);
+ * - `repeatability`: the same random numbers give the same steps.
  *
  * @example
  * it('keeps the laws of schedulers', () => checkScheduler(alignment));

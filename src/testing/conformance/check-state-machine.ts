@@ -1,4 +1,4 @@
-/** What holds for every state machine of a replicated store, whatever is called, repeated and restored. */
+/** Conformance tests for the state machines of replicated stores, under arbitrary commands, retries and restores. */
 import * as fc from 'fast-check';
 import { applyKeyValue, createKeyValueState, readKeyValue } from '../../algorithms/state-machine/key-value.ts';
 import type { KeyValueCommand, KeyValueResponse } from '../../algorithms/state-machine/key-value-command.ts';
@@ -31,12 +31,15 @@ const calls = fc.array(
 );
 
 /**
- * Throws an Error that names the law that is broken, with a small case:
+ * Checks a state machine. Throws an Error that names the failed test and shows a small case:
  *
- * - `sessions`: a command that is repeated is answered as it was at first, unless its session is over, and does nothing more;
- * - `meaning`: a command does to the keys what its name says, one that is refused does nothing, and `carriedOut` counts;
- * - `snapshots`: whoever is restored from one goes on as the original did, which meanwhile changed nothing in it;
- * - `repeatability`: the same commands, the same responses.
+ * - `sessions`: a retried command gets its original response, unless its session has expired, and has no further
+ *   effect;
+ * - `meaning`: a command changes the keys as its name says, a rejected command changes nothing, and `carriedOut` counts
+ *   executions;
+ * - `snapshots`: a machine restored from a snapshot behaves like the original, and the original does not modify the
+ *   snapshot;
+ * - `repeatability`: the same commands give the same responses.
  *
  * @example
  * it('keeps the laws of state machines', () => checkStateMachine(sortedRows));

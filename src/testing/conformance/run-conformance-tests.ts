@@ -1,14 +1,14 @@
-/** Holds an algorithm against the laws of its kind, one after the other. */
+/** Runs the conformance tests of an algorithm's kind, one after another. Failure messages call each test a "law". */
 import * as fc from 'fast-check';
 import type { ParameterValue } from '../../core/parameters.ts';
 
-/** By name: a property over cases, or a single case. Each fails by an exception whose message says what is wrong. */
+/** Tests by name: a fast-check property or a single case. A test fails by throwing an error that says what is wrong. */
 // biome-ignore lint/suspicious/noExplicitAny: each law draws other cases.
 export type ConformanceTests = Readonly<Record<string, fc.IProperty<any> | (() => void)>>;
 
 const RUNS = 100;
 
-/** Throws an Error that names the law, what happened, and the smallest case that was found for it. */
+/** Throws an Error that names the failed test, what happened, and the smallest failing case found. */
 export function runConformanceTests(
   name: string,
   laws: ConformanceTests,
@@ -36,22 +36,22 @@ const linesOf = (parts: readonly unknown[]): readonly string[] =>
       : [`  ${fc.stringify(part)}`],
   );
 
-/** Ends a case that breaks the law. `what`: one sentence without a full stop. */
+/** Fails the current case unless `holds`. `what` is one sentence without a full stop. */
 export function demand(holds: boolean, what: string): asserts holds {
   if (!holds) throw new Error(what);
 }
 
-/** What the checks of laws have in common. */
+/** Options that all conformance checks share. */
 export interface ConformanceOptions {
-  /** Cases for each law. Default 100. */
+  /** The number of cases per test. Default 100. */
   readonly numRuns?: number;
-  /** Of the drawing of cases. Default 0: every call tries the same ones. */
+  /** The seed from which cases are generated. Default 0, so every call tries the same cases. */
   readonly seed?: number;
-  /** Names of laws that are broken on purpose. Default none. */
+  /** Names of tests to skip because the algorithm fails them by design. Default none. */
   readonly ignore?: readonly string[];
   /**
-   * Values to try, by option of the algorithm. Default: every word that it may be, its `swarm`, or its default; an option
-   * without any of these must be here.
+   * Values to try for each option of the algorithm. Default: all of the option's allowed words, its `swarm` values, or
+   * its default. An option that has none of these must be listed here.
    */
   readonly options?: Readonly<Record<string, readonly ParameterValue[]>>;
 }

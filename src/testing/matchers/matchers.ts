@@ -1,4 +1,4 @@
-/** The matchers of this folder for `expect.extend`, in vitest and jest; neither is needed to load them. */
+/** Matchers for `expect.extend` in vitest and jest. Loading them requires neither. */
 import type { StoreAlgorithm } from '../../hunt/hunted-algorithm.ts';
 import type { HistoryValue } from '../../verify/history/history-value.ts';
 import type { CheckOptions } from '../../verify/linearizability/check-linearizability.ts';
@@ -8,23 +8,30 @@ import { toBeLinearizable } from './to-be-linearizable.ts';
 import { toHoldInvariants } from './to-hold-invariants.ts';
 import { toReplay } from './to-replay.ts';
 
-/** @example expect.extend(matchers); */
+/**
+ * The matchers to pass to `expect.extend`.
+ *
+ * @example expect.extend(matchers);
+ */
 export const matchers = { toBeLinearizable, toHoldInvariants, toReplay };
 
 /**
- * As `expect` has them. For TypeScript, say once:
+ * The matchers' types on `expect`. In TypeScript, declare them once:
  *
  * @example
  * declare module 'vitest' { interface Matchers<T> extends ClusterMatchers<T> {} }
  */
 export interface ClusterMatchers<R = void> {
-  /** Of a history: its text, events or operations. `model` by name, or the specification of an object; default `kv`. */
+  /**
+   * Checks a history, given as text, events or operations. `model` is a name or a sequential specification. Default
+   * `kv`.
+   */
   toBeLinearizable<State extends HistoryValue>(
     model?: string | Model | SequentialSpecification<State>,
     options?: CheckOptions,
   ): R;
-  /** Of a plan, which is run, or of the result of a run. */
+  /** Runs and checks a plan, or checks the result of a run. */
   toHoldInvariants(protocol?: StoreAlgorithm): R;
-  /** Of a plan or a scenario: two runs have the same fingerprint. */
+  /** Checks that two runs of a plan or scenario have the same fingerprint. */
   toReplay(protocol?: StoreAlgorithm): R;
 }

@@ -8,8 +8,8 @@ import type { SequentialSpecification } from '../../verify/linearizability/seque
 import type { MatcherResult } from './matcher.ts';
 
 /**
- * As `checkLinearizable`. Throws, with `not` as well, if the history is none, or if the search runs out of its budget: then
- * nobody knows.
+ * Checks as `checkLinearizable` does. Throws, even under `not`, if the history is malformed or the search budget runs
+ * out, because the verdict is then unknown.
  */
 export function toBeLinearizable<State extends HistoryValue>(
   received: unknown,

@@ -1,4 +1,4 @@
-/** `expect(plan).toHoldInvariants(protocol)`, or of what a run came to: `expect(runScenario(…)).toHoldInvariants()`. */
+/** `expect(plan).toHoldInvariants(protocol)`, or on a result: `expect(runScenario(…)).toHoldInvariants()`. */
 import type { StoreAlgorithm } from '../../hunt/hunted-algorithm.ts';
 import type { Violation } from '../../measure/result.ts';
 import { explainRun, runCluster } from '../run-cluster.ts';
@@ -6,7 +6,10 @@ import { isPlan, type MatcherResult, protocolOf } from './matcher.ts';
 
 const TOLD = 5;
 
-/** A plan is run, with `protocol` or the registered one that it names; a failure tells its story. */
+/**
+ * Runs a plan with `protocol`, or with the registered protocol that the plan names. A failure message includes the
+ * annotated trace.
+ */
 export function toHoldInvariants(received: unknown, protocol?: StoreAlgorithm): MatcherResult {
   if (isPlan(received)) {
     const runs = protocolOf(received, protocol);

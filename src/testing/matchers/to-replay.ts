@@ -1,4 +1,7 @@
-/** `expect(plan).toReplay(protocol)`, `expect(scenario).toReplay()`: two runs of it are the same, event by event. */
+/**
+ * `expect(plan).toReplay(protocol)` and `expect(scenario).toReplay()` check that two runs are identical, event by
+ * event.
+ */
 
 import { formatInstant } from '../../hunt/explain/trace-line.ts';
 import { type StoreAlgorithm, withAlgorithm } from '../../hunt/hunted-algorithm.ts';
@@ -19,8 +22,8 @@ type Run = (watch?: Watch) => string;
 const COMPARED = 200_000;
 
 /**
- * `protocol`: default the registered one that the plan names. A scenario is run with its first seed. Throws, with `not` as
- * well, if a run had to be cut off.
+ * `protocol` defaults to the registered protocol that the plan names. A scenario runs with its first seed. Throws, even
+ * under `not`, if a run had to be aborted.
  */
 export function toReplay(received: unknown, protocol?: StoreAlgorithm): MatcherResult {
   const run = runOf(received, protocol);

@@ -1,4 +1,4 @@
-/** A golden transcript in a file, as a test. */
+/** Tests a protocol against a golden transcript file. */
 import type { ConsensusProtocol } from '../../algorithms/consensus/consensus.ts';
 import { compareWithFile } from '../../node/golden-file.ts';
 import { runTranscript } from './run-transcript.ts';
@@ -8,9 +8,9 @@ import type { TranscriptOptions } from './transcript-options.ts';
 const UPDATE = 'UPDATE_TRANSCRIPTS';
 
 /**
- * Runs the script in `file` and compares what came of it with what stands there; with `UPDATE_TRANSCRIPTS=1` in the
- * environment, writes it there instead. Throws at a difference, with `expected` and `actual`, of which test runners show
- * what differs.
+ * Runs the script in `file` and compares its output with the output recorded there. With `UPDATE_TRANSCRIPTS=1` in the
+ * environment, it updates the file instead. On a difference it throws an error with `expected` and `actual`, which test
+ * runners show as a diff.
  *
  * @example
  * it('elects a leader', () => checkTranscript(new URL('./election.txt', import.meta.url), myProtocol));

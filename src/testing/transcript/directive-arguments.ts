@@ -1,4 +1,7 @@
-/** The words of a directive, read one after the other; whatever does not fit is an error that says what would. */
+/**
+ * Reads the arguments of a transcript directive in order. An invalid argument raises an error that says what was
+ * expected.
+ */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Parameters, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';

@@ -24,8 +24,8 @@ import { createScript, type Script } from './script.ts';
 import { TranscriptError, type TranscriptOptions } from './transcript-options.ts';
 
 /**
- * The same script with its outputs made anew: equal to `text` if nothing changed. Deterministic. TranscriptError for a line
- * that cannot be carried out. `TRANSCRIPT_HELP` lists what a line can say.
+ * Returns the script with its outputs regenerated, which equals `text` if nothing changed. It is deterministic. Throws
+ * a TranscriptError for a line that cannot be executed. `TRANSCRIPT_HELP` lists the directives.
  */
 export function runTranscript(text: string, protocol: ConsensusProtocol, options: TranscriptOptions = {}): string {
   let output: string[] = [];
@@ -44,7 +44,7 @@ export function runTranscript(text: string, protocol: ConsensusProtocol, options
   return `${parts.join('').trimEnd()}\n`;
 }
 
-/** One line for each directive. */
+/** Help text with one line for each transcript directive. */
 export const TRANSCRIPT_HELP: string = Object.entries(DIRECTIVES)
   .map(([name, { usage, doc }]) => `${`${name} ${usage}`.trim()}: ${doc}`)
   .join('\n');

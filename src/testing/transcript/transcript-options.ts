@@ -1,19 +1,19 @@
-/** How a transcript shows what a protocol does. */
+/** Options that control how a transcript shows a protocol's behaviour. */
 import type { Message, TimerId } from '../../algorithms/environment.ts';
 import type { ProtocolEvent } from '../../algorithms/protocol-event.ts';
 
 export interface TranscriptOptions {
-  /** Names of timers, for `tick n1 election`. Without a name, a timer goes by its number. */
+  /** Timer names for directives such as `tick n1 election`. An unnamed timer is referred to by its number. */
   readonly timers?: Readonly<Record<string, TimerId>>;
-  /** A message in a few words. Default: its kind and all of its fields. */
+  /** Formats a message briefly. Default: its kind and all its fields. */
   readonly describeMessage?: (message: Message) => string;
-  /** An event in a few words; undefined leaves it out. Default: its type and all of its fields. */
+  /** Formats an event briefly, or returns undefined to omit it. Default: its type and all its fields. */
   readonly describeEvent?: (event: ProtocolEvent) => string | undefined;
 }
 
-/** What is wrong with a script, and in which line. */
+/** An error in a transcript script, with its line number. */
 export class TranscriptError extends Error {
-  /** From 1. */
+  /** The line number, from 1. */
   readonly line: number;
 
   constructor(line: number, source: string, reason: string) {

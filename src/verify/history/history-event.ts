@@ -1,8 +1,9 @@
 /**
- * One line of a history, Jepsen-shaped: an operation begins (`invoke`) or ends.
+ * One line of a history in Jepsen's form: an operation starts (`invoke`) or ends.
  *
- * A process has one operation at a time. `ok`: it took effect; `fail`: it did not, and never will; `info`: nobody knows,
- * it may take effect at any later time or never, and its process is not heard of again.
+ * A process runs one operation at a time. `ok`: the operation took effect. `fail`: it did not and never will. `info`:
+ * the outcome is unknown, so it may take effect at any later time or never, and its process issues no further
+ * operations.
  */
 import type { HistoryValue } from './history-value.ts';
 
@@ -12,17 +13,20 @@ export type EventType = (typeof EVENT_TYPES)[number];
 export interface HistoryEvent {
   readonly process: number;
   readonly type: EventType;
-  /** `read`, `write`, `cas`, `append`, `enqueue`, … The model knows which. */
+  /** The operation's name, as defined by the model: `read`, `write`, `cas`, `append`, `enqueue`, … */
   readonly f: string;
-  /** The object that it is about. Absent where there is only one. */
+  /** The object that the operation acts on. Absent if there is only one. */
   readonly key?: string;
-  /** Arguments; in the `ok` of a read, what it found. `[expected, new]` for a `cas`. */
+  /** The arguments or, in the `ok` event of a read, the value read. `[expected, new]` for a `cas`. */
   readonly value: HistoryValue;
-  /** Microseconds in our histories, nanoseconds in Jepsen's. For display: the order of the lines is what counts, and JSON Lines that contradict it are refused. */
+  /**
+   * Microseconds in fivenines histories, nanoseconds in Jepsen's. Used for display only: line order defines the
+   * history, and JSON Lines whose times contradict it are rejected.
+   */
   readonly time?: number;
-  /** Why it failed or is unknown. `cas-mismatch`: it found something other than what it expected. */
+  /** Why the operation failed or has an unknown outcome. `cas-mismatch`: the value differed from the expected one. */
   readonly reason?: string;
-  /** Where it stands in its file, from 1. */
+  /** The line number in the history file, from 1. */
   readonly line?: number;
 }
 

@@ -1,4 +1,4 @@
-/** What a history can say: JSON. Two values are the same if their texts are (the keys of objects are sorted). */
+/** A JSON value in a history. Two values are equal if their JSON texts, with object keys sorted, are equal. */
 export type HistoryValue =
   | null
   | boolean

@@ -1,22 +1,28 @@
-/** What is taken for granted about a history, since it does not say it itself. */
+/** Assumptions about a history that the history itself does not state. */
 import type { HistoryValue } from '../history/history-value.ts';
 
-/** Any value, at each object another one. It stands where a value stands, so that the text `unknown` is none. */
+/**
+ * Any initial value, possibly different for each object. It is passed in place of a value, so the string `unknown`
+ * cannot be an initial value.
+ */
 export const UNKNOWN = 'unknown';
 
 /**
- * What a read says that is `ok` and found null: that nothing was there (`absent`), or what Knossos takes it for. There,
- * registers may hold anything when nil is read (nobody knows what it was), and sets are never nil.
+ * The meaning of a successful read that returned null. `absent`: no value was present. `knossos`: as in Knossos, where
+ * a register may hold any value when nil is read (the result is unknown) and a set is never nil.
  */
 export const NIL_READS = ['absent', 'knossos'] as const;
 export type NilReads = (typeof NIL_READS)[number];
 
 export interface Assumptions {
-  /** What every object holds at first, or `unknown`. By default nothing: null, an empty set, 0, a lock that is free. */
+  /** The initial value of every object, or `unknown`. Default: empty, that is null, an empty set, 0 or a free lock. */
   readonly initial?: HistoryValue;
-  /** Default `absent`. */
+  /** The meaning of a read that returned null. Default `absent`. */
   readonly nil?: NilReads;
 }
 
-/** What one object holds at first. `unseen`: a value that nobody sees; `open`: any, to be told by the first read. */
+/**
+ * The initial state of one object. `unseen`: a value that no operation observes. `open`: any value, determined by the
+ * first read.
+ */
 export type Start = { readonly value: HistoryValue } | 'unseen' | 'open';

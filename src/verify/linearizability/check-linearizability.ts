@@ -18,12 +18,15 @@ import type { LinearizabilityVerdict } from './verdict.ts';
 
 export interface CheckOptions extends Assumptions {
   readonly budget?: {
-    /** Looks at an operation, over the whole history. Default 10⁹. */
+    /** The maximum number of times that the search examines an operation, over the whole history. Default 10⁹. */
     readonly steps?: number;
-    /** Configurations remembered, for each object. Default 4 · 10⁶; at most half a gibibyte of them is kept anyway. */
+    /**
+     * The maximum number of memoised configurations per object. Default 4 · 10⁶. They never take more than half a
+     * gibibyte.
+     */
     readonly entries?: number;
   };
-  /** Asked now and then; true ends the search with `unknown`. */
+  /** Polled periodically. Returning true ends the search with the verdict `unknown`. */
   readonly shouldStop?: () => boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Whether a history is linearizable, for programs: takes it as a text, as events or as operations. */
+/** The library's entry point for linearizability checks. It accepts a history as text, events or operations. */
 import { nearestName } from '../../core/nearest-name.ts';
 import type { HistoryEvent } from '../history/history-event.ts';
 import { detectFormat, type HistoryFormat, parseHistory } from '../history/history-formats.ts';
@@ -14,7 +14,7 @@ import { MODELS } from './models.ts';
 import { operationFaults } from './operation-faults.ts';
 import type { SequentialSpecification } from './sequential-specification.ts';
 
-/** The text of a history in any format that `fivenines linearizable` reads, its events, or its operations. */
+/** A history: text in any format that `fivenines linearizable` reads, a list of events, or a list of operations. */
 export type History = string | readonly HistoryEvent[] | readonly Operation[];
 
 export interface CheckedLinearizability extends Judgement {
@@ -23,8 +23,9 @@ export interface CheckedLinearizability extends Judgement {
 }
 
 /**
- * `model`: a name from `fivenines linearizable --help`, or the specification of an object of one's own. `options.initial` says what every object holds at first,
- * `unknown` that it may be anything. Throws a RangeError if the history is none, or not one of that model.
+ * Checks whether a history is linearizable. `model` is a name from `fivenines linearizable --help`, or a custom
+ * sequential specification. `options.initial` sets the initial value of every object; `unknown` allows any value.
+ * Throws a RangeError if the history is malformed or does not match the model.
  *
  * @example checkLinearizable(readFileSync('history.edn', 'utf8'), 'cas-register', { initial: 0 }).verdict.verdict
  */

@@ -1,4 +1,4 @@
-/** What objects of a model may hold at first, where `initial` says something about it. */
+/** Resolves the `initial` assumption to the possible initial states of a model's objects. */
 import type { Operation } from '../history/operation.ts';
 import { type Assumptions, type Start, UNKNOWN } from './assumptions.ts';
 import type { Model } from './model.ts';

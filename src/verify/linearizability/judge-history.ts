@@ -1,6 +1,6 @@
 /**
- * The verdict on a history from elsewhere, and what it hangs on that the history itself does not say. Many begin with
- * registers at 0, and say so nowhere; and what a read of nil means, only its client knows.
+ * Checks an external history and finds the unstated assumptions on which the verdict depends. Many histories start with
+ * registers at 0 without saying so, and the meaning of a nil read depends on the client.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { HistoryFormat } from '../history/history-formats.ts';
@@ -15,10 +15,10 @@ import type { LinearizabilityVerdict } from './verdict.ts';
 
 export interface Judgement {
   readonly verdict: LinearizabilityVerdict;
-  /** What was taken for granted. */
+  /** The assumed initial value. */
   readonly initial?: HistoryValue;
   readonly nil: NilReads;
-  /** Assumptions of which each, in place of the one that was made, turns the verdict. */
+  /** Alternative assumptions, each of which would reverse the verdict. */
   readonly hinges: readonly Assumptions[];
 }
 

@@ -1,94 +1,98 @@
 /**
- * What a model is: the sequential specification of an object, made to be searched. Before a search, `prepare` turns the
- * operations into transitions between states that are whole numbers, one number per distinct state, so that comparing
- * two states is comparing two numbers. Values that nobody ever observes may share a state: the fewer states there are,
- * the sooner the search has seen them all.
+ * The contract of a model: the sequential specification of an object, in a form suited to search. Before a search,
+ * `prepare` turns the operations into transitions between integer states, one integer per distinct state, so that
+ * states compare as numbers. Values that no operation observes may share a state, which shrinks the search space.
  */
 import type { HistoryValue } from '../history/history-value.ts';
 import type { Operation } from '../history/operation.ts';
 import type { NilReads, Start } from './assumptions.ts';
 
-/** What `step` answers where the operation cannot happen. States are ≥ 0. */
+/** Returned by `step` when the operation is not legal in the state. States are ≥ 0. */
 export const ILLEGAL = -1;
 
-/** What an operation can do, whatever the state. Flags. */
+/** Flags that describe an operation independently of the state. */
 export const KIND = {
-  /** It never changes the state. */
+  /** The operation never changes the state. */
   readOnly: 1,
-  /** If its outcome is unknown, assuming that it never happened loses nothing. */
+  /** If the operation's outcome is unknown, the search may safely assume that it never happened. */
   idle: 2,
-  /** Legal in the trap. */
+  /** The operation is legal in the trap state. */
   escape: 4,
-  /** Illegal in the trap. */
+  /** The operation is illegal in the trap state. */
   trapped: 8,
 } as const;
 
 export interface PreparedModel {
   readonly initial: number;
-  /** The state after `operation` (its place in what was prepared) in `state`, or ILLEGAL. Deterministic. */
+  /**
+   * Returns the state after applying `operation` (an index into the prepared operations) to `state`, or ILLEGAL. Must
+   * be deterministic.
+   */
   step(state: number, operation: number): number;
-  /** Flags of `KIND`. */
+  /** The `KIND` flags of each operation. */
   readonly kinds: Uint8Array;
-  /** Operations with equal labels do the same in every state. */
+  /** Operations with equal labels have the same effect in every state. */
   readonly labels: Int32Array;
-  /** A state that only operations of the kind `escape` leave, and in which those of the kind `trapped` are illegal. */
+  /** A state that only `escape` operations leave and in which `trapped` operations are illegal. */
   readonly trap?: number;
-  /** Decides by other means than search, where it can: whether there is a linearization. */
+  /** Decides without a search whether a linearization exists. Returns undefined if it cannot. */
   decide?(spans: Spans): boolean | undefined;
   describeState(state: number): string;
-  /** Numbers kept for states so far: what bounds the memory of models whose states are large. */
+  /** How many numbers are stored for states so far. Used to bound the memory of models with large states. */
   size?(): number;
 }
 
-/** Positions of calls and returns, by operation. */
+/** The positions of each operation's call and return in the history. */
 export interface Spans {
   readonly calls: Float64Array;
   /** Infinity where the outcome is unknown. */
   readonly returns: Float64Array;
 }
 
-/** What `prepare` may be told; without, objects hold nothing at first, and a read of null found nothing. */
+/** Assumptions for `prepare`. By default objects start empty, and a read of null means that no value was present. */
 export interface Given {
   readonly start?: Start;
   readonly nil?: NilReads;
 }
 
-/** What objects may hold at first. */
+/** Describes the initial values that a model's objects may have. */
 export interface StartRule {
-  /** What is wrong with a value to begin with; undefined if nothing is. */
+  /** Returns why `value` is not a valid initial value, or undefined if it is valid. */
   fault(value: HistoryValue): string | undefined;
-  /** Every start that makes a difference to these operations, which are of one object. Absent: there are too many. */
+  /** Returns every initial state that matters to these operations on one object. Absent if there are too many. */
   all?(operations: readonly Operation[]): readonly Start[];
-  /** Values that would explain what was seen first. */
+  /** Returns initial values that would explain the first observations. */
   likely(operations: readonly Operation[]): readonly HistoryValue[];
 }
 
 export interface Model {
   readonly name: string;
-  /** One line: the object and its operations. */
+  /** A one-line description of the object and its operations. */
   readonly summary: string;
   readonly source?: string;
-  /** A line of a history. */
+  /** An example line of a history. */
   readonly example?: string;
-  /** The operations that it knows. */
+  /** The names of the supported operations. */
   readonly operations: readonly string[];
-  /** What is wrong with an operation in the eyes of this model; undefined if nothing is. Its `f` is known already. */
+  /**
+   * Returns why the operation is invalid for this model, or undefined if it is valid. Its `f` has already been checked.
+   */
   fault(operation: Operation): string | undefined;
-  /** Whether an operation that failed says something about the state all the same. */
+  /** Whether a failed operation still constrains the state. */
   speaks?(failed: Operation): boolean;
-  /** Whether an operation says nothing where nil is read as Knossos reads it. */
+  /** Whether the operation carries no information when nil reads are interpreted as in Knossos. */
   silentInKnossos?(operation: Operation): boolean;
-  /** Whether Jepsen's own histories are judged as Knossos judges them: reads of nil are read its way. */
+  /** Whether nil reads in Jepsen's own history formats are interpreted as in Knossos. */
   readonly isKnossos?: boolean;
-  /** Absent: objects always begin alike. */
+  /** Absent if objects always have the same initial state. */
   readonly start?: StartRule;
-  /** The variant of this model that these operations, a whole history, are of. */
+  /** Selects the variant of this model that matches a complete history. */
   forHistory?(operations: readonly Operation[]): Model;
-  /** Groups that have nothing to do with each other, named; by key unless given. */
+  /** Splits the operations into independent, named groups. Default: by key. */
   partition?(operations: readonly Operation[]): ReadonlyMap<string, readonly Operation[]>;
   prepare(operations: readonly Operation[], given?: Given): PreparedModel;
-  /** As a person would say it: `write 3`, `read → 3`. */
+  /** A readable description, such as `write 3` or `read → 3`. */
   describe(operation: Operation): string;
-  /** What a legal order leaves, where states of the search do not tell it. */
+  /** Describes the state after a legal order, for models whose search states do not determine it. */
   stateAfter?(order: readonly Operation[], given?: Given): string;
 }

@@ -1,4 +1,4 @@
-/** The models by name. Plug-ins add theirs before a history is read. */
+/** The registry of models, by name. Plug-ins register theirs before a history is read. */
 import { addToRegistry, checkMembers } from '../../core/add-to-registry.ts';
 import type { HistoryValue } from '../history/history-value.ts';
 import type { Model } from './model.ts';
@@ -23,7 +23,7 @@ const models = new Map<string, Model>(
 
 export const MODELS: ReadonlyMap<string, Model> = models;
 
-/** Makes a model known by its name. Throws if the name is taken, or if something is missing in it. */
+/** Registers a model under its name. Throws if the name is taken or a required member is missing. */
 export function registerModel<State extends HistoryValue>(specification: SequentialSpecification<State>): void {
   const kind = { called: 'a model', needs: ['operations'] };
   checkMembers(specification, kind);

@@ -1,4 +1,4 @@
-/** Labels for operations from what they do: the same number for the same text. */
+/** Assigns an integer label to each operation's description. Equal descriptions get the same label. */
 export function operationLabels(actions: readonly string[]): Int32Array {
   const ids = new Map<string, number>();
   return Int32Array.from(actions, (action) => {

@@ -1,4 +1,7 @@
-/** Calls and returns of operations as typed arrays. What failed returned, but what is unknown did not. */
+/**
+ * The call and return positions of operations, as typed arrays. A failed operation has returned; one with an unknown
+ * outcome has not.
+ */
 import type { Operation } from '../history/operation.ts';
 import type { Spans } from './model.ts';
 

@@ -1,32 +1,38 @@
 /**
- * A model as one writes it for an object of one's own: what each operation makes of the object and answers, if one comes
- * after the other (the sequential specification of Herlihy & Wing, 1990). Objects whose answers are a matter of chance, such
- * as a bag that hands out anything, cannot be said so.
+ * A user-defined model: the new state and the response of each operation when operations run one at a time (the
+ * sequential specification of Herlihy & Wing, 1990). It cannot express nondeterministic objects, such as a bag that
+ * returns an arbitrary element.
  */
 import type { HistoryValue } from '../history/history-value.ts';
 import type { Operation } from '../history/operation.ts';
 
-/** What an operation does. Without `answer`, it says nothing: whatever stands in the history is right. */
+/** The effect of an operation. Without `answer`, any response in the history is accepted. */
 export interface Effect<State> {
   readonly state: State;
-  /** As histories have it, where undefined is null. */
+  /** The response as it appears in histories, where undefined is written as null. */
   readonly answer?: HistoryValue | undefined;
 }
 
-/** `State`: plain data, as JSON has it. It is frozen: operations answer a new one. */
+/**
+ * The sequential specification of an object. `State` must be JSON data. States are frozen, so operations return a new
+ * one.
+ */
 export interface SequentialSpecification<State extends HistoryValue = HistoryValue> {
   readonly name: string;
-  /** One line for `fivenines list`: the object and its operations. */
+  /** A one-line description of the object and its operations, for `fivenines list`. */
   readonly summary: string;
   readonly source?: string;
-  /** A line of a history. */
+  /** An example line of a history. */
   readonly example?: string;
-  /** What an object holds at first. There is one for every `key` of a history. */
+  /** The initial state. A history has one object for each `key`. */
   readonly initial: State;
-  /** By the name that histories have for it, `f`. `value`: its argument. Answers undefined where it cannot happen. */
+  /**
+   * The operations, by their name `f` in histories. `value` is the argument. Return undefined if the operation is not
+   * legal in `state`.
+   */
   readonly operations: Readonly<Record<string, (state: State, value: HistoryValue) => Effect<State> | undefined>>;
-  /** Operations that change nothing: what they answer. A search gets past many of them quickly. */
+  /** Read-only operations, which return their response. The search handles large numbers of them quickly. */
   readonly queries?: Readonly<Record<string, (state: State, value: HistoryValue) => HistoryValue | undefined>>;
-  /** What is wrong with an operation of a history, such as an argument that is no number; undefined if nothing is. */
+  /** Returns why an operation in a history is invalid, such as a non-numeric argument, or undefined if it is valid. */
   readonly fault?: (operation: Operation) => string | undefined;
 }

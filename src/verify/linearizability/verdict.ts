@@ -1,37 +1,41 @@
-/** What checking a history answers. */
+/** The result of a linearizability check. */
 import type { Operation } from '../history/operation.ts';
 import type { StopReason } from './search.ts';
 
 export type LinearizabilityVerdict =
   | { readonly verdict: 'linearizable'; readonly steps: number }
   | { readonly verdict: 'not-linearizable'; readonly steps: number; readonly counterexample: Refutation }
-  /** Neither was found within the budget. `partition`: the first group of operations that was left undecided. */
+  /** The budget ran out before a verdict was reached. `partition` is the first group of operations left undecided. */
   | { readonly verdict: 'unknown'; readonly steps: number; readonly reason: StopReason; readonly partition: string };
 
 /**
- * The shortest beginning of a history, cut after a completion, that no order explains, knowing what those operations
- * that are still under way at the cut are going to return (they may be left out of the order).
+ * The shortest prefix of a history, ending at a completion, that has no linearization. Operations still in flight at
+ * that point are taken with their eventual results, and may be left out of the order.
  */
 export interface Refutation {
-  /** The key, or what the model makes of it; empty where there is one object. */
+  /** The key, or the model's name for the partition. Empty if there is only one object. */
   readonly partition: string;
-  /** Operations of the partition called before the end, in order of their calls. */
+  /** The partition's operations that were called before `end`, in call order. */
   readonly operations: readonly Operation[];
-  /** The completion after which no order was left: a position in the history. */
+  /** The position in the history of the completion after which no linearization remained. */
   readonly end: number;
   /** The operation that completed there. */
   readonly last: Operation;
-  /** The longest linearizable prefixes, with different states at their ends; the first is as good as any. */
+  /** The longest linearizable prefixes, each ending in a different state. They are all equally long. */
   readonly prefixes: readonly LinearizablePrefix[];
-  /** Whether `end` is the earliest, and the prefixes the longest, that there are: false if the budget ran out over them. */
+  /**
+   * False if the budget ran out, in which case `end` may not be the earliest and the prefixes may not be the longest.
+   */
   readonly exact: boolean;
 }
 
 export interface LinearizablePrefix {
   /** Operations in an order that the model accepts. */
   readonly order: readonly Operation[];
-  /** After them. */
+  /** The state after these operations. */
   readonly state: string;
-  /** Operations that may come next, all of which the model refuses; first those that must. */
+  /**
+   * The operations that could come next, all of which the model rejects. Those that must come next are listed first.
+   */
   readonly stuck: readonly Operation[];
 }

@@ -1,6 +1,6 @@
 /**
- * Several clients write the same key in the same instant, each at another replica: clocks do not tell which write was the later
- * one. Nobody writes it again, so that what replicas have made of it stays.
+ * Several clients write the same key at the same instant through different replicas, so timestamps cannot order the
+ * writes. The key is not written again, which preserves the outcome of conflict resolution.
  */
 import { SECOND } from '../../../core/time.ts';
 import type { FaultPattern } from '../fault-pattern.ts';

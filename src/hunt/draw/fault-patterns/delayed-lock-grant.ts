@@ -1,6 +1,6 @@
 /**
- * The lock falls free while the store's answers to a worker are late, and then the worker loses the store: what it hears last
- * may be that it has a lock which it can no longer keep.
+ * The lock becomes free while the store's responses to a worker are delayed, and then the worker is cut off from the
+ * store. The last response that it receives may grant a lock that it can no longer renew.
  */
 import type { FaultPattern } from '../fault-pattern.ts';
 import { HOLDER } from '../plan-builder.ts';

@@ -1,7 +1,7 @@
 /**
- * A machine has asked the others for something, their votes, their acknowledgements, or that it still leads, and gets the answers
- * when they have long gone on without it: the answers were held up, or it has stood still. Whatever it concludes from them is
- * out of date, and just then it is called.
+ * A machine requests votes, acknowledgements or confirmation of its leadership, and processes the replies long after
+ * the others have moved on, because the replies were delayed or the machine was paused. Clients call it just then, when
+ * everything that it concludes from the replies is stale.
  */
 import type { Micros } from '../../../core/time.ts';
 import { machineName, machineNames } from '../../shrink/machine-names.ts';
@@ -11,7 +11,7 @@ import type { PlanBuilder } from '../plan-builder.ts';
 /** Messages of a link: all of them, for as long as it takes. */
 const ALL = 1000;
 
-/** Has `machine` begin something at `at`, and answers within how many trips its first answers are sent. */
+/** Makes `machine` send requests at `at`. Returns the number of round trips within which the first replies are sent. */
 type Trigger = (builder: PlanBuilder, at: Micros, machine: number) => number;
 
 const startElection: Trigger = (builder, at, machine) => {

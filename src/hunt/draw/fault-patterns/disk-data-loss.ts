@@ -1,4 +1,4 @@
-/** Disks that lie, rot or are replaced by empty ones: beyond what any consensus protocol bears. */
+/** Lost fsyncs, bit rot and disk wipes, which are outside the fault model of every consensus protocol. */
 import { writes } from '../calls.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 

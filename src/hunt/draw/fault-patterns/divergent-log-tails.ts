@@ -1,7 +1,7 @@
 /**
- * Leaders that are elected and not heard: what they append reaches nobody, until it does. Each one is away while the next
- * one leads, and is back when that one goes: tails of several terms that contradict each other, as in Figure 8 of the
- * Raft paper.
+ * Successive leaders are elected, but their appends are dropped at first. Each leader is unavailable during the next
+ * leader's term and returns when that leader fails. This produces conflicting log tails from several terms, as in
+ * Figure 8 of the Raft paper.
  */
 import type { FaultPattern } from '../fault-pattern.ts';
 import { LEADER } from '../plan-builder.ts';

@@ -1,7 +1,7 @@
 /**
- * One machine belongs to two majorities: it helps to elect the first leader, loses its power before its slow disk has the
- * term and the vote, and comes back to the others, who have heard nothing of that election and begin the same term. It may
- * be asked twice, and remember the second time what it will have forgotten soon.
+ * One machine takes part in two majorities of the same term. It helps to elect a leader, loses power before its slow
+ * disk has synced the term and vote, and rejoins the other nodes, which missed that election and start the same term.
+ * The vote request may be duplicated, so that the second reply relies on state that is not yet durable.
  */
 import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import { duplicateMessages } from '../duplicate-messages.ts';

@@ -1,13 +1,13 @@
 /**
- * Whatever is done goes wrong the first time: of most kinds of messages one on each link is lost, late or doubled. Every step of
- * a procedure has to be repeated then, the rare ones too, which chance hardly ever hits.
+ * Wraps a pattern so that first attempts fail: for most message kinds, one message on each link is dropped, delayed or
+ * duplicated. Every step of a procedure must then be retried, including rare steps that random faults hardly ever hit.
  */
 import type { ParameterValues } from '../../../core/parameters.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 import type { PlanBuilder } from '../plan-builder.ts';
 
-/** Of the kinds of messages, how many are struck. */
+/** Share of the message kinds that are affected. */
 const AFFECTED_SHARES = [0.5, 1];
 /** Messages of a kind that pass before. */
 const PASSING = [0, 1, 1, 2, 3, 4];

@@ -1,6 +1,7 @@
 /**
- * For replication schemes, in which one copy is not as good as another: one misses the last writes, or is just being taken in,
- * when the first replica goes. Whoever goes on has to be the right one, and whoever was first has to know that it is over.
+ * For replication schemes whose replicas are not interchangeable. The primary fails while one replica lacks the latest
+ * writes or is still rejoining. The right replica must take over, and the old primary must learn that it has been
+ * replaced.
  */
 import type { Micros } from '../../../core/time.ts';
 import { reads, writeElsewhere, writes } from '../calls.ts';

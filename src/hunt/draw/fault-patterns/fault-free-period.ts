@@ -1,4 +1,4 @@
-/** Nothing goes wrong for a while: replicas catch up, logs are compacted. */
+/** A period without faults, in which replicas catch up and logs are compacted. */
 import { writes } from '../calls.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 

@@ -1,4 +1,4 @@
-/** A bad network for a while: loss, duplicates, reordering, delays, a link that comes and goes. */
+/** A period of packet loss, duplication, reordering, delay or link flapping. */
 import type { ParameterValues } from '../../../core/parameters.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 import type { PlanBuilder } from '../plan-builder.ts';

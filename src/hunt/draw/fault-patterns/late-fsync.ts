@@ -1,7 +1,8 @@
 /**
- * A disk so slow that what it writes is overtaken: the replica follows a leader that is cut off with it, then another one
- * that replaces what is still being written, and loses its power when the disk has answered. Meanwhile it is needed for
- * the majority; then the others are on their own. A leader that does not look for its quorum goes on longest. (The ABA problem of storage that answers late.)
+ * An fsync completes after the entries that it covers have been replaced (the ABA problem of slow storage). A replica
+ * with a slow disk follows a leader that is partitioned with it, then a new leader that overwrites the entries still
+ * being synced, and loses power once the fsync completes. Until then the majority depends on this replica; afterwards
+ * the others continue alone. The window is longest when the leader does not check its quorum.
  */
 import { MILLISECOND } from '../../../core/time.ts';
 import { machineName, machineNames } from '../../shrink/machine-names.ts';

@@ -1,4 +1,6 @@
-/** The lead changes hands again and again, each leader appending a little before it falls: Figure 8 of the Raft paper. */
+/**
+ * Leadership changes repeatedly, and each leader appends a few entries before it fails (Figure 8 of the Raft paper).
+ */
 import type { ParameterValues } from '../../../core/parameters.ts';
 import { writes } from '../calls.ts';
 import type { FaultPattern } from '../fault-pattern.ts';

@@ -1,6 +1,6 @@
 /**
- * Two machines are on their own, find out that nobody else answers, and take writes for all the others. Once these are back, what
- * they are told first gets lost: whoever kept something for them has to go on keeping it until it has arrived.
+ * Two machines are partitioned from the rest, detect it, and accept writes on behalf of the others. After the partition
+ * heals, the first handoff messages are dropped. A replica must keep its hints until they have been delivered.
  */
 import { SECOND } from '../../../core/time.ts';
 import { machineNames } from '../../shrink/machine-names.ts';

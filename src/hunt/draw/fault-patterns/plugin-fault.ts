@@ -1,4 +1,7 @@
-/** A fault that a plug-in has brought, which no other motif knows: anywhere, for any while, with calls around it. */
+/**
+ * A generic pattern for a fault kind from a plug-in, which no other pattern uses: a random target and duration, with
+ * client calls around it.
+ */
 import type { FaultKind } from '../../../faults/fault-kind.ts';
 import { faultValues } from '../../fault-values.ts';
 import { machineName } from '../../shrink/machine-names.ts';

@@ -1,4 +1,7 @@
-/** Somebody leads who is not meant to, so that the cluster hands over of its own accord, while clients call and a machine may be away. */
+/**
+ * Leadership moves to a node that is not the preferred leader, so the cluster starts a transfer by itself. Meanwhile
+ * clients make calls and one machine may be unavailable.
+ */
 import { MILLISECOND } from '../../../core/time.ts';
 import { reads, writes } from '../calls.ts';
 import type { FaultPattern } from '../fault-pattern.ts';

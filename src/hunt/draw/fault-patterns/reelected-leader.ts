@@ -1,7 +1,7 @@
 /**
- * A leader leads a second time, and hears once more what it was answered the first time. Meanwhile another leader has
- * replaced what those answers spoke of, and who gave them is out of reach. (The ABA problem of leadership: a term is there
- * to tell the two apart.)
+ * A leader is elected a second time and receives duplicates of the replies from its first term. In between, another
+ * leader has overwritten the entries that those replies acknowledge, and their senders are now unreachable. This is the
+ * ABA problem of leadership, which terms exist to prevent.
  */
 import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import { reads } from '../calls.ts';

@@ -1,7 +1,7 @@
 /**
- * The last that most voters hear of their leader is that others take their place. As long as their votes count they go on, under
- * another leader and far from each other, so that clients find it before it has come to that change. Those who take their place are
- * with the old one, and confirm whatever it asks.
+ * The last message that a majority of voters receives from the leader is the membership change that replaces them.
+ * While their votes still count, they elect another leader and continue over slow links, so clients find that leader
+ * before it reaches the change. The replacement voters stay with the old leader and acknowledge all of its requests.
  */
 import { MILLISECOND } from '../../../core/time.ts';
 import { machineName, machineNames } from '../../shrink/machine-names.ts';

@@ -1,6 +1,6 @@
 /**
- * All that was said during one trouble is heard once more when the same trouble comes again: votes in the next
- * election, acknowledgements in the next reign, pieces of the snapshot before. They fit in everything but their term.
+ * Runs a pattern twice and replays the messages of the first pass during the second: votes in the next election,
+ * acknowledgements under the next leader, chunks of the previous snapshot. Only their term marks them as stale.
  */
 
 import { duplicateMessages } from '../duplicate-messages.ts';

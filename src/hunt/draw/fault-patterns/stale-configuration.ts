@@ -1,6 +1,7 @@
 /**
- * For replication schemes with a configuration: one replica is left alone with the store and takes in the others again, but hears
- * everything late, though it is heard at once. What was its affair is theirs already, and clients go on asking it.
+ * For replication schemes with a configuration store. One replica is left as the only member and then readmits the
+ * others. Its outgoing messages arrive promptly but its incoming messages are delayed, so clients keep querying it
+ * after its responsibilities have moved to the others.
  */
 import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import type { FaultPattern } from '../fault-pattern.ts';

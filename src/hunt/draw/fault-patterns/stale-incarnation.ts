@@ -1,6 +1,6 @@
 /**
- * A replica that catches up on a slow disk loses its power, and with that what it had learned and not written yet. It is
- * back before the answers to what it asked in its former life are.
+ * A replica that is catching up on a slow disk loses power, and with it the entries that it has received but not
+ * synced. It restarts before the replies to its previous incarnation's requests arrive.
  */
 import { writes } from '../calls.ts';
 import type { FaultPattern } from '../fault-pattern.ts';

@@ -2,7 +2,10 @@ import { gradualIsolation } from './gradual-isolation.ts';
 import { partitionedLeader } from './partitioned-leader.ts';
 import type { LeaderIsolation } from './read-from-old-leader.ts';
 
-/** Who has a vote changes just before, or meanwhile: those on whom it counts are not those who elect. */
+/**
+ * The voter set changes just before or during the isolation, so the old leader relies on different nodes from those
+ * that elect its successor.
+ */
 export const changedVoters: LeaderIsolation = (builder, at, old, other) => {
   const { draw, voters, spares, timing } = builder;
   const { timeout, roundTrip } = timing;

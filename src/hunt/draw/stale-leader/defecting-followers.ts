@@ -2,8 +2,9 @@ import { machineNames } from '../../shrink/machine-names.ts';
 import { type LeaderIsolation, uniform } from './read-from-old-leader.ts';
 
 /**
- * Some keep it company until others have elected, and change sides then: they confirmed that it leads a moment ago, and now
- * help to decide without it. Where quorums are of unequal size, fewer are enough for the one than for the other.
+ * Some followers stay with the old leader until the others have elected a new one, and then change sides. They have
+ * just confirmed the old leadership and now help to commit without it. With unequal quorum sizes, one of these steps
+ * needs fewer nodes than the other.
  */
 export const defectingFollowers: LeaderIsolation = (builder, at, old, other) => {
   const { draw, voters, timing } = builder;

@@ -2,8 +2,9 @@ import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import { type LeaderIsolation, machinesOf, othersThan, uniform } from './read-from-old-leader.ts';
 
 /**
- * Somebody stands for election at the very moment at which the patience of the others runs out: a lease that lasts only a
- * little too long is still running. Who has stood still until then need not wait for its own timer.
+ * A candidate starts an election exactly when the other followers' election timeout expires, so a lease that is
+ * slightly too long is still valid. The candidate is paused until then, which makes its own timer fire as soon as it
+ * resumes.
  */
 export const electionAtTimeout: LeaderIsolation = (builder, at, old, other) => {
   const { draw, timing } = builder;

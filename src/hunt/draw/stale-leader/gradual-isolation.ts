@@ -1,7 +1,7 @@
 import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import { type LeaderIsolation, machinesOf, uniform } from './read-from-old-leader.ts';
 
-/** One follower hears nothing of it and stands for election; then nobody does. */
+/** One follower loses contact with the leader and starts an election. Then the leader is cut off from all followers. */
 export const gradualIsolation: LeaderIsolation = (builder, at, old, other) => {
   const { draw, timing } = builder;
   const { timeout } = timing;

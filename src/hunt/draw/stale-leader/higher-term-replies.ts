@@ -5,8 +5,8 @@ import { partitionedLeader } from './partitioned-leader.ts';
 import { type LeaderIsolation, machinesOf, othersThan, uniform } from './read-from-old-leader.ts';
 
 /**
- * Those who keep faith with it learn of a higher term by the way, from answers to what they said long ago, and are asked for
- * their votes once more.
+ * The followers that still support the old leader learn of a higher term indirectly, from duplicated replies to their
+ * old messages, and then receive the vote request again.
  */
 export const higherTermReplies: LeaderIsolation = (builder, at, old, other) => {
   if (builder.voters < 3) return partitionedLeader(builder, at, old, other);

@@ -1,7 +1,7 @@
 import { machineNames } from '../../shrink/machine-names.ts';
 import { type LeaderIsolation, othersThan } from './read-from-old-leader.ts';
 
-/** It may keep the company of learners, who have no say in who leads. */
+/** Partitions the leader from the other voters. It may stay connected to learners, which do not vote. */
 export const partitionedLeader: LeaderIsolation = (builder, at, old) => {
   const { draw, voters, spares, timing } = builder;
   const { timeout, roundTrip } = timing;

@@ -1,18 +1,19 @@
 /**
- * A leader that cannot know yet that it is none any more, while others elect and write, and it is asked to read: what leases
- * and rounds of heartbeats are for. The machine is since "the leader" is soon another one; an order makes it lead.
+ * Reads from a leader that cannot yet know that it has been deposed, while the other nodes elect a leader and accept
+ * writes. Leases and heartbeat rounds must prevent stale reads here. The target is a fixed machine, made leader by an
+ * admin operation, because the target "the leader" soon resolves to another node.
  */
 import type { Micros } from '../../../core/time.ts';
 import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import type { PlanBuilder } from '../plan-builder.ts';
 
-/** When others may lead already, and the old leader may not know it. */
+/** The interval in which a new leader may exist without the old leader knowing. */
 export interface Window {
   readonly from: Micros;
   readonly to: Micros;
 }
 
-/** Puts `old` out of touch from about `at` on; `other` is another voter. */
+/** Isolates the leader `old` from about `at` on. `other` is another voter. */
 export type LeaderIsolation = (builder: PlanBuilder, at: Micros, old: number, other: number) => Window;
 
 /** How often the other one has led before, or was asked to. */
@@ -38,7 +39,7 @@ function setClocks(builder: PlanBuilder, at: Micros, old: number): void {
   });
 }
 
-/** Plays one of `cuts`, and answers when it is over. */
+/** Injects one of `cuts` and returns the time at which it ends. */
 export function readFromOldLeader(builder: PlanBuilder, at: Micros, cuts: readonly LeaderIsolation[]): Micros {
   const { draw, clientProfile, voters, timing } = builder;
   const old = draw.integer(voters);

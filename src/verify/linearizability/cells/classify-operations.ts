@@ -1,4 +1,4 @@
-/** What operations on one key are called, here and by others (`get` and `put`: Porcupine, MIT's labs). */
+/** Classifies operations on one key by name, including the names `get` and `put` that Porcupine and MIT's labs use. */
 import type { HistoryValue } from '../../history/history-value.ts';
 import type { Operation } from '../../history/operation.ts';
 

@@ -1,6 +1,6 @@
 /**
- * What a key may have held at first. A start makes a difference only if somebody saw it, before the first change that
- * returned, or saw what appends made of it, before the first that returned of those changes that leave nothing of it.
+ * Finds the possible initial values of a key. An initial value matters only if an operation observed it before the
+ * first update returned, or observed it with appended data before the first overwriting update returned.
  */
 import { type HistoryValue, isList, valueText } from '../../history/history-value.ts';
 import type { Operation } from '../../history/operation.ts';
