@@ -1,7 +1,7 @@
 /**
  * Puts a client of a pool onto its machines: one machine per zone, with `routing.instances` balancers on each, to which
  * requests are dealt at random (stream `deal/<client>/<zone>`). Publishes an `operation` observation, `f: 'call'`, for every
- * invocation and completion. A request ends `ok`; `fail` when it was certainly not carried out (refused, or never sent);
+ * invocation and completion. A request ends `ok`; `fail` when each of its attempts got an error reply, was refused or was never sent;
  * else `info`.
  */
 import type { ProcessId } from '../algorithms/environment.ts';
@@ -199,8 +199,8 @@ function installMachine(
   return { processes, pending: () => callers.reduce((sum, caller) => sum + (caller.living()?.pending() ?? 0), 0) };
 }
 
-/** Somebody worked on the request: what the services that it calls have done stays done. */
-const MAY_HAVE_HAPPENED: ReadonlySet<PoolOutcome> = new Set<PoolOutcome>(['timeout', 'failed', 'disconnected']);
+/** No reply came, so the caller cannot tell what became of the request. */
+const MAY_HAVE_HAPPENED: ReadonlySet<PoolOutcome> = new Set<PoolOutcome>(['timeout', 'disconnected']);
 
 function changeOf(outcome: PoolOutcome, lost: boolean): Change {
   if (outcome === 'ok') return ANSWERED;

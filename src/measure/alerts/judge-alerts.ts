@@ -3,8 +3,10 @@
  * recall, detection time, reset time).
  *
  * Incidents less than `TOGETHER` apart are one here: nobody is woken anew for the next failure of the same trouble. One is
- * *significant* if it spends enough of the error budget; an alert that fires for less was not worth it. An alert belongs to the
- * incident that it begins to fire in, or so soon after that figures and `for` explain the delay (`lateness`).
+ * *significant* if it spends enough of the error budget; an alert that fires for less was not worth it. An alert belongs to an
+ * incident if it fires during it, or begins so soon after it that late metrics and `for` explain the delay (`lateness`). Precision and
+ * recall use this one rule. Probes retry and so can miss a partial failure; a firing is therefore also justified if failed requests
+ * spent enough of the budget (`isCostly`).
  */
 import { firstIndex } from '../../core/first-index.ts';
 import type { HistogramData } from '../../core/statistics/histogram.ts';
@@ -65,14 +67,15 @@ export function judgeAlert(
   firings: readonly Firing[],
   troubles: readonly Trouble[] | undefined,
   lateness: number,
+  isCostly: (firing: Firing) => boolean = () => false,
 ): RunAlert {
   const begun = firings.filter(({ start }) => start >= 0);
   if (troubles === undefined) return { firings: begun.length };
-  const belongs = ({ start }: Firing): Trouble | undefined => {
-    const trouble = troubles[firstIndex(troubles, (each) => each.start > start) - 1];
-    return trouble !== undefined && start <= trouble.end + lateness ? trouble : undefined;
-  };
   const significant = troubles.filter((trouble) => trouble.significant);
+  const belongs = ({ start, end }: Firing): boolean => {
+    const trouble = significant[firstIndex(significant, (each) => each.end + lateness >= start)];
+    return trouble !== undefined && trouble.start < end;
+  };
   const detections: number[] = [];
   const resets: number[] = [];
   let noticed = 0;
@@ -89,7 +92,7 @@ export function judgeAlert(
   return {
     firings: begun.length,
     judged: {
-      justified: begun.filter((firing) => belongs(firing)?.significant === true).length,
+      justified: begun.filter((firing) => belongs(firing) || isCostly(firing)).length,
       incidents: significant.length,
       noticed,
       timeToDetect: histogramOf(detections),

@@ -1,8 +1,9 @@
 /** Watches the alerts of a run: when each fired, whichever machine or service it was about, and what that was worth. */
 import { toSeconds } from '../../core/time.ts';
 import type { Trace } from '../../kernel/trace.ts';
-import type { Incident, RunAlerts, Timeline } from '../result.ts';
-import { type Firing, judgeAlert, troublesOf, unionOf, withAlerts } from './judge-alerts.ts';
+import type { Incident, RunAlert, RunAlerts, Timeline } from '../result.ts';
+import { type Firing, judgeAlert, type Trouble, troublesOf, unionOf, withAlerts } from './judge-alerts.ts';
+import { watchRequestLosses } from './request-losses.ts';
 
 export interface ObservedAlert {
   readonly name: string;
@@ -19,6 +20,8 @@ export interface ObservedAlerts {
 
 /** What is drawn. */
 const LIMIT = 500;
+/** Seconds before a firing whose failed requests count for it: the long window of the SRE workbook's first alert. */
+const LOOK_BACK = 3600;
 
 interface AlertLog extends ObservedAlert {
   /** Elements that fire now. */
@@ -46,15 +49,23 @@ export function watchAlerts(trace: Trace, { alerts, significantSeconds }: Observ
     } else if (log.elements === 0) log.firings[log.firings.length - 1].end = toSeconds(time);
   });
   const latest = (of: readonly AlertLog[]): number => Math.max(0, ...of.map(({ lateness }) => lateness));
+  const lost = watchRequestLosses(trace);
+  const judge = (firings: readonly Firing[], troubles: readonly Trouble[] | undefined, lateness: number): RunAlert =>
+    judgeAlert(
+      firings,
+      troubles,
+      lateness,
+      ({ start, end }) => lost(start - lateness, end) > 0 && lost(start - LOOK_BACK, end) >= significantSeconds,
+    );
   return {
     finish(incidents, judged) {
       const troubles = judged ? troublesOf(incidents, significantSeconds) : undefined;
       const paging = [...logs.values()].filter(({ severity }) => severity === 'page');
       const pages: Firing[] = unionOf(paging.flatMap(({ firings }) => firings));
       return {
-        pages: judgeAlert(pages, troubles, latest(paging)),
+        pages: judge(pages, troubles, latest(paging)),
         byName: Object.fromEntries(
-          [...logs].map(([name, { firings, lateness }]) => [name, judgeAlert(firings, troubles, lateness)]),
+          [...logs].map(([name, { firings, lateness }]) => [name, judge(firings, troubles, lateness)]),
         ),
       };
     },

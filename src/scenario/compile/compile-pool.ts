@@ -1,9 +1,11 @@
 /** Pools with their servers placed, their calls checked and every default filled in. */
+import { shareOf } from '../../core/maths/share-of.ts';
 import type { CallSpec, PoolSpec, RoutingSpec } from '../../services/pool/pool.ts';
 import type { CallDraft } from '../format/call-policy-shape.ts';
 import type { PoolDraft } from '../format/pool-shape.ts';
 import { sentences } from '../sentences.ts';
 import { warnIfOutside } from './calendar.ts';
+import { checkReleases } from './check-releases.ts';
 import { compileCallPolicy } from './compile-call-policy.ts';
 import { compileRelease } from './compile-release.ts';
 import { compileScaling } from './compile-scaling.ts';
@@ -66,11 +68,12 @@ export const compilePool = ({ name, key, draft }: DraftOf<PoolDraft>, context: S
   }
   const { outlierEjection } = draft;
   const share = outlierEjection && 'maxShare' in outlierEjection.value ? outlierEjection.value.maxShare : undefined;
-  const ejectable = share === undefined ? 1 : share * most;
+  const ejectable = share === undefined ? 1 : shareOf(share, most);
   if (outlierEjection !== undefined && ejectable > 0 && ejectable < 1) {
     reporter.warn(outlierEjection.node, sentences.ejectsNobody(name, most));
   }
   warnOfWeights(draft, context);
+  checkReleases(draft, initial, reporter);
   for (const { at } of draft.releases) warnIfOutside(at.value, at.node, calendar, reporter);
   const { hiccup, shedding } = draft;
   return {

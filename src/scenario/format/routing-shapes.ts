@@ -3,6 +3,7 @@ import type { Micros } from '../../core/time.ts';
 import type { HealthCheckSpec, MaxFailsSpec, OutlierEjectionSpec } from '../../services/pool/pool.ts';
 import { quantity, unlimitedOr } from '../decode/quantity.ts';
 import { decodeDefault, inherited, optional, record, required, withDefault } from '../decode/record.ts';
+import { truth } from '../decode/scalars.ts';
 import { refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { entryOf } from '../yaml/tree.ts';
@@ -76,10 +77,31 @@ const envoyEjectionShape = refine(
   (written): OutlierEjectionSpec => ({ ...written, maxTime: written.maxTime ?? maxEjectionTimeFor(written.baseTime) }),
 );
 
-const maxFailsShape: Shape<MaxFailsSpec> = record('rules of nginx such as {maxFails: 3, failTimeout: 30s}', {
-  maxFails: withDefault(inARow, DEFAULTS.maxFails, 'failures within failTimeout that leave a server out'),
-  failTimeout: withDefault(positive, DEFAULTS.failTimeout, 'for so long; then one request is let through to try it'),
-});
+const maxFailsShape: Shape<MaxFailsSpec> = refine(
+  record('rules of nginx such as {maxFails: 3, failTimeout: 30s}', {
+    maxFails: withDefault(
+      inARow,
+      DEFAULTS.maxFails,
+      'failures, each within failTimeout of the last, that leave a server out; timeouts and connection errors always count',
+    ),
+    failTimeout: withDefault(
+      positive,
+      DEFAULTS.failTimeout,
+      'for so long; then one trial request is let through. Simplified: nginx counts whole seconds, so it waits up to 1s longer',
+    ),
+    http500: withDefault(
+      truth,
+      DEFAULTS.no,
+      'error replies count as failures (proxy_next_upstream http_500). Simplified: retries follow the retry policy of the caller alone',
+    ),
+    http503: withDefault(
+      truth,
+      DEFAULTS.no,
+      'refusals by an overloaded server count as failures (proxy_next_upstream http_503)',
+    ),
+  }),
+  ({ http500, http503, ...rules }) => ({ ...rules, ...(http500 ? { http500 } : {}), ...(http503 ? { http503 } : {}) }),
+);
 
 const standardMaxFails = decodeDefault(maxFailsShape, '{}');
 const NGINX = 'nginx';

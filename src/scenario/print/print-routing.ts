@@ -28,8 +28,16 @@ const printEjection = (
   standard: RoutingSpec['outlierEjection'],
 ): Written => {
   if ('maxFails' in ejection) {
-    const { maxFails, failTimeout } = ejection;
-    return mapping(['nginx', mapping(['maxFails', count(maxFails)], ['failTimeout', duration(failTimeout)])]);
+    const { maxFails, failTimeout, http500, http503 } = ejection;
+    return mapping([
+      'nginx',
+      mapping(
+        ['maxFails', count(maxFails)],
+        ['failTimeout', duration(failTimeout)],
+        ['http500', http500 && 'true'],
+        ['http503', http503 && 'true'],
+      ),
+    ]);
   }
   return figures(
     ejection,

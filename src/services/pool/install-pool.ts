@@ -383,7 +383,7 @@ export function installPool(
       const version = releases.versionToStart();
       if (isWanted(firstOf(machine))) return;
       if (firstOf(machine).intent === 'off' && places[machine].intent === 'off') first[machine] = machine;
-      firstOf(machine).version = version;
+      Object.assign(firstOf(machine), { version, hidden: false });
       startAgain(first[machine]);
     },
     drainAndStop(machine) {

@@ -129,6 +129,10 @@ export interface OutlierEjectionSpec {
 export interface MaxFailsSpec {
   readonly maxFails: number;
   readonly failTimeout: Micros;
+  /** Error replies count as failures. */
+  readonly http500?: true;
+  /** Refusals by an overloaded server count as failures. */
+  readonly http503?: true;
 }
 
 /** Per instance, over the whole pool (Nygard, "Release It!", 2007, §5.2): closed → open → half-open. */

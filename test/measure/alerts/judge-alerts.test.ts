@@ -39,7 +39,7 @@ describe('alerts against incidents', () => {
   it('credits what fired already, but not for its speed', () => {
     const troubles = troublesOf([incident(1000, 1100)], 50);
     const { judged } = judgeAlert([{ start: 10, end: Number.POSITIVE_INFINITY }], troubles, 60);
-    expect(judged).toMatchObject({ justified: 0, noticed: 1 });
+    expect(judged).toMatchObject({ justified: 1, noticed: 1 });
     expect([judged?.timeToDetect.count, judged?.timeToReset.count]).toEqual([0, 0]);
   });
 

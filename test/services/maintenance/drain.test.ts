@@ -36,6 +36,12 @@ describe.each(CONTROL_PLANES)('a drain (%s)', (controlPlane) => {
 });
 
 describe('a drained server', () => {
+  it('gets requests on a machine that stood by in a blue-green release', () => {
+    const run = drained(3, 'initial: 2, releases: [{at: 0s, strategy: {blue-green: {keep: 10s}}}]', 'takes: 10s');
+    const [pool] = run.pools;
+    expect(pool.servers.filter((_, server) => pool.listed(server))).toHaveLength(2);
+  });
+
   it('moves as soon as a machine becomes free', () => {
     const run = drained(2, 'initial: 1', 'nodes: n1, takes: 8min', 'faults: [{crash: n2, at: 0s, for: 2min}]');
     expect(run.answered(140)).toBe(1);

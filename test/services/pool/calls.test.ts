@@ -84,7 +84,7 @@ describe('a server that calls other services', () => {
           .map(({ type, reason }) => `${type} ${reason}`),
       );
     const broken = { a: { initial: 0 } };
-    expect(outcomes(run([call('a')], broken))).toEqual(new Set(['info failed']));
+    expect(outcomes(run([call('a')], broken))).toEqual(new Set(['fail failed']));
     expect(outcomes(run([call('a', { required: false })], broken))).toEqual(new Set(['ok undefined']));
     // What comes after a failed required call is not made.
     expect(arrivals(run([call('a'), call('b')], broken), 'b')).toEqual([]);
@@ -191,6 +191,6 @@ describe('a pool in front of a store', () => {
     simulation.cluster.crash(2);
     simulation.kernel.run(4 * SECOND);
     const after = simulation.of('operation').filter(({ time, type }) => time > 2 * SECOND && type !== 'invoke');
-    expect(new Set(after.map(({ type, reason }) => `${type} ${reason}`))).toEqual(new Set(['info failed']));
+    expect(new Set(after.map(({ type, reason }) => `${type} ${reason}`))).toEqual(new Set(['fail failed']));
   });
 });

@@ -25,11 +25,12 @@ import { createEjector, type Ejector } from './ejector.ts';
 import { countCheck, createHealthChecks, forgetChecks, type HealthChecks, takeAnswer } from './health-checks.ts';
 import { awaken, createLoadView, isAwake, type LoadView, loadOf, poll, takeReports } from './load-view.ts';
 import { numberByProcess } from './number-by-process.ts';
+import type { PoolOutcome } from './pool-call.ts';
 import { createSlowStart, type SlowStart } from './slow-start.ts';
 import { createSplitBalancer } from './split-balancer.ts';
 
 /** How a request ended. Cancelled, it says nothing about the server but the time that it had taken so far. */
-export type Verdict = 'ok' | 'failed' | 'cancelled';
+export type Verdict = PoolOutcome | 'cancelled';
 
 const POLL = 0;
 const CHECK = 1;
@@ -113,8 +114,8 @@ export class BalancerInstance {
   ended(server: number, departures: number, sentAt: Micros, verdict: Verdict, now: Micros): void {
     if (this.expectsNews) this.refresh(now);
     if (departures !== this.list.departures[server]) return;
-    this.balancer.ended(this.list.positions[server], now - sentAt, verdict !== 'failed');
-    if (this.ejector !== undefined && verdict !== 'cancelled') this.judge(server, verdict === 'ok', now);
+    this.balancer.ended(this.list.positions[server], now - sentAt, verdict === 'ok' || verdict === 'cancelled');
+    if (this.ejector !== undefined && verdict !== 'cancelled') this.judge(server, verdict, now);
   }
 
   /** Reads what `ended` will need, see `Prefetch`. */
@@ -272,7 +273,8 @@ export class BalancerInstance {
     if (this.ejector?.sent?.(server, now)) this.eject(server, now);
   }
 
-  private judge(server: number, ok: boolean, now: Micros): void {
+  private judge(server: number, outcome: PoolOutcome, now: Micros): void {
+    const ok = outcome === 'ok' || this.ejector?.tolerates?.(outcome) === true;
     const judgement = this.ejector?.judge(server, ok, this.availability.listed, now);
     if (judgement === 'ejected') this.eject(server, now);
     else if (judgement === 'returns') this.takeBack(now);

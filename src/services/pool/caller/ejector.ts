@@ -3,8 +3,11 @@ import type { Micros } from '../../../core/time.ts';
 import type { MaxFailsSpec, OutlierEjectionSpec } from '../pool.ts';
 import { createMaxFails } from './max-fails.ts';
 import { createOutlierEjection, forgetOutlier, judge, nextReturn, takeReturning } from './outlier-ejection.ts';
+import type { PoolOutcome } from './pool-call.ts';
 
 export interface Ejector {
+  /** Whether a request that failed in this way counts as a success. Absent: none does. */
+  tolerates?(failure: PoolOutcome): boolean;
   /** A request to `server`, one of `listed`, has ended. `ejected`: it gets nothing from now on; `returns`: it is due to return. */
   judge(server: number, ok: boolean, listed: number, now: Micros): 'ejected' | 'returns' | undefined;
   /** A request goes there; whether that is the last one until it has ended. Absent: it never is. */

@@ -1,43 +1,53 @@
 /**
- * Passive health checking as in nginx (`max_fails`, `fail_timeout`; ngx_http_upstream_round_robin.c): a server that has failed
- * `maxFails` times within `failTimeout` gets nothing for `failTimeout`. Then a single request is let through: if it succeeds the
- * server is back, if it fails, or as long as it is under way, the others go elsewhere for as long again. An only server is never
- * left out.
+ * Passive health checking as in nginx (`max_fails`, `fail_timeout`). A server with `maxFails` failures gets no requests for
+ * `failTimeout`; then one trial request is let through. Failures are cleared only by a success after a request was sent at least
+ * `failTimeout` after the last failure, so a request that was already in flight does not bring the server back. A pool's only
+ * server is never left out.
+ *
+ * Timeouts and connection errors always count as failures. An HTTP 500 or 503 counts only if `proxy_next_upstream` names it.
+ *
+ * Source: nginx, src/http/ngx_http_upstream_round_robin.c (`ngx_http_upstream_get_peer`, `ngx_http_upstream_free_round_robin_peer`),
+ * whose field names are used here. Simplified: nginx counts whole seconds, so it leaves a server out for up to a second longer.
  */
 import type { Micros } from '../../../core/time.ts';
 import type { MaxFailsSpec } from '../pool.ts';
 import type { Ejector } from './ejector.ts';
 
-export function createMaxFails({ maxFails, failTimeout }: MaxFailsSpec, servers: number): Ejector {
+const NEVER_YET: Micros = Number.NEGATIVE_INFINITY;
+
+export function createMaxFails({ maxFails, failTimeout, http500, http503 }: MaxFailsSpec, servers: number): Ejector {
   const fails = new Int32Array(servers);
-  /** By server: since when its failures are counted, or it is left out. */
-  const since = new Float64Array(servers);
+  /** By server: the time of its last failure. */
+  const accessed = new Float64Array(servers).fill(NEVER_YET);
+  /** By server: the time of its last failure or trial request. */
+  const checked = new Float64Array(servers).fill(NEVER_YET);
   let out: number[] = [];
 
-  const leaveOut = (server: number): boolean => {
-    if (out.includes(server)) return false;
+  const leaveOutIfFailed = (server: number): boolean => {
+    if (fails[server] < maxFails || out.includes(server)) return false;
     out.push(server);
     return true;
   };
+  const returnOf = (server: number): Micros => (fails[server] < maxFails ? NEVER_YET : checked[server] + failTimeout);
 
   return {
+    tolerates: (failure) => (failure === 'failed' && http500 !== true) || (failure === 'overload' && http503 !== true),
     judge(server, ok, listed, now) {
       if (ok) {
-        if (fails[server] < maxFails) return undefined;
+        if (accessed[server] >= checked[server]) return undefined;
         fails[server] = 0;
-        since[server] = Number.NEGATIVE_INFINITY;
         return out.includes(server) ? 'returns' : undefined;
       }
       if (listed === 1) return undefined;
-      if (fails[server] < maxFails && now - since[server] > failTimeout) fails[server] = 0;
       fails[server]++;
-      since[server] = now;
-      return fails[server] >= maxFails && leaveOut(server) ? 'ejected' : undefined;
+      accessed[server] = now;
+      checked[server] = now;
+      return leaveOutIfFailed(server) ? 'ejected' : undefined;
     },
     sent(server, now) {
-      if (fails[server] < maxFails || out.includes(server)) return false;
-      since[server] = now;
-      return leaveOut(server);
+      if (now - checked[server] < failTimeout) return false;
+      checked[server] = now;
+      return leaveOutIfFailed(server);
     },
     nextReturn: () => out.reduce((soonest, server) => Math.min(soonest, returnOf(server)), Number.POSITIVE_INFINITY),
     takeReturning(now) {
@@ -50,8 +60,4 @@ export function createMaxFails({ maxFails, failTimeout }: MaxFailsSpec, servers:
       out = out.filter((other) => other !== server);
     },
   };
-
-  function returnOf(server: number): Micros {
-    return since[server] + failTimeout;
-  }
 }

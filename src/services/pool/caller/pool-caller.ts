@@ -285,7 +285,7 @@ export class PoolCaller implements Process {
   private fail(flight: Flight, failed: Attempt, failure: PoolOutcome, now: Micros): void {
     const { failedServer, server } = this.flights.fields;
     failedServer[flight] = server[failed];
-    this.end(failed, 'failed', now);
+    this.end(failed, failure, now);
     if (!this.isUnderWay(flight) && !this.isUnderWay(hedgeOf(flight))) this.tryAgain(flight, failure, now);
   }
 

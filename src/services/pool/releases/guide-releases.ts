@@ -262,6 +262,13 @@ export function guideReleases(
   }
 
   return {
+    supersede() {
+      if (running === undefined) return;
+      for (const machine of wanted())
+        if (pool.second(machine) !== undefined) pool.stopSecond(machine, running.release.preStop);
+      route(running, undefined);
+      finish(running, 'superseded');
+    },
     changed() {
       if (running !== undefined) lookAt(kernel.now);
     },

@@ -25,12 +25,15 @@ export interface RestartedPool {
 export interface RunningReleases {
   /** To be told whenever a server is wanted, or ready, that was not so, or the other way round. */
   changed(): void;
+  /** A release of the other kind, with or without batches, takes over. */
+  supersede(): void;
 }
 
-/** `begun`, `done`: for whoever follows releases. */
+/** Reports the progress of releases. */
 export interface ReleaseNews {
   begun(version: number): void;
   done(version: number): void;
+  superseded(version: number): void;
 }
 
 interface RollingRelease {
@@ -58,6 +61,7 @@ export function restartInBatches(
   }
 
   function goOn(release: RollingRelease): void {
+    if (!running.includes(release)) return;
     release.pausing = false;
     const room = Math.min(release.batch, pool.mayMiss() - missing());
     if (release.left.length > 0 && room <= 0) {
@@ -99,6 +103,9 @@ export function restartInBatches(
   });
 
   return {
+    supersede() {
+      for (const { version } of running.splice(0)) news.superseded(version);
+    },
     changed() {
       for (const release of running) {
         if (release.pausing || !release.current.every((server) => pool.ready(server) || !pool.wanted(server))) continue;

@@ -7,7 +7,7 @@ import { isGuided, type ReleaseSpec } from './release.ts';
 import type { ReplaceablePool } from './replace-servers.ts';
 import { type RestartedPool, type RunningReleases, restartInBatches } from './restart-in-batches.ts';
 
-export interface ReleasesOfPool extends RunningReleases {
+export interface ReleasesOfPool extends Pick<RunningReleases, 'changed'> {
   versionToStart(): number;
 }
 
@@ -32,30 +32,35 @@ export function scheduleReleases(
     pool,
     {
       begun(version) {
+        guide?.supersede();
         newest = version;
         publish({ release: version, change: 'begun', detail: 'batches' });
       },
       done: (version) => publish({ release: version, change: 'done' }),
+      superseded: (version) => publish({ release: version, change: 'superseded' }),
     },
   );
   const guided = numbered.flatMap(({ version, release }) => (isGuided(release) ? [{ version, release }] : []));
-  if (guided.length === 0) return { changed: inBatches.changed, versionToStart: () => newest };
-  const guide = guideReleases(
-    kernel,
-    guided,
-    pool,
-    () => newest,
-    (change) => {
-      if (change.change === 'done') newest = change.release;
-      publish(change);
-    },
-    analyse,
-  );
+  const guide =
+    guided.length === 0
+      ? undefined
+      : guideReleases(
+          kernel,
+          guided,
+          pool,
+          () => newest,
+          (change) => {
+            if (change.change === 'begun') inBatches.supersede();
+            if (change.change === 'done') newest = change.release;
+            publish(change);
+          },
+          analyse,
+        );
   return {
     changed() {
       inBatches.changed();
-      guide.changed();
+      guide?.changed();
     },
-    versionToStart: () => guide.versionToStart() ?? newest,
+    versionToStart: () => guide?.versionToStart() ?? newest,
   };
 }

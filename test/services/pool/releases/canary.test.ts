@@ -85,3 +85,21 @@ describe('a canary with traffic routing', () => {
     expect(printed.ok && printed.scenario.services).toEqual(scenario.services);
   });
 });
+
+it.each([
+  ['batch: 1, pause: 20s, bad: {errors: 100%}', 'strategy: rolling'],
+  ['strategy: {canary: {steps: [{share: 50%, for: 20s}]}}, bad: {errors: 100%}', 'batch: 1'],
+])('lets a release replace one of the other kind (%s, then %s)', (first, second) => {
+  const run = runOf(`
+duration: 2min
+topology: {nodes: 4}
+services: {web: {kind: pool, serviceTime: 5ms, releases: [{at: 0s, ${first}}, {at: 10s, ${second}}]}}
+clients: {users: {target: web, arrivals: {constant: 10/s}, retry: none}}`);
+  expect(
+    run
+      .of('release')
+      .filter(({ release }) => release === 1)
+      .at(-1)?.change,
+  ).toBe('superseded');
+  expect(run.answered(30)).toBe(1);
+});
