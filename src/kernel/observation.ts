@@ -256,6 +256,16 @@ export interface ReleaseObservation {
   readonly detail?: string;
 }
 
+/** A server of a pool has failed a request because the version of this release is bad. */
+export interface DefectObservation {
+  readonly kind: 'defect';
+  readonly time: Micros;
+  readonly service: string;
+  readonly release: number;
+  /** `PoolRequest.session`. */
+  readonly session: number;
+}
+
 /** A task of a batch cluster starts or ends on a machine. */
 export interface TaskObservation {
   readonly kind: 'task';
@@ -443,6 +453,7 @@ export type Observation =
   | ScalingDecisionObservation
   | InstanceObservation
   | ReleaseObservation
+  | DefectObservation
   | TaskObservation
   | JobObservation
   | StorageWriteObservation

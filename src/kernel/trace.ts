@@ -38,6 +38,7 @@ export function createTrace(): Trace {
     scaling: [],
     instance: [],
     release: [],
+    defect: [],
     task: [],
     job: [],
     'storage-write': [],

@@ -26,6 +26,9 @@ import { type RequestsServed, watchLoad } from './load.ts';
 import { observeUntil } from './measured-requests.ts';
 import type { ObservedClient } from './observed-client.ts';
 import type { CallWatcher } from './pools/call-log.ts';
+import { watchDefects } from './pools/defect-log.ts';
+import { watchPoolCauses } from './pools/pool-causes.ts';
+import { watchPoolConditions } from './pools/pool-conditions.ts';
 import type { ServerUse } from './pools/server-use-log.ts';
 import { type ObservedPool, type PoolWatch, watchPools } from './pools/watch-pools.ts';
 import { NO_PHASES, type ObservedRepairs, watchRepairs } from './repair/watch-repairs.ts';
@@ -138,13 +141,13 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
   const isProbed = clients.some(({ probe }) => probe !== undefined);
   const refusals = isProbed ? watchRefusals(within) : () => [];
   const { machines } = probes;
-  // Whichever server is asked does the work: one is enough.
-  const pooled: readonly ObservedStore[] = (isProbed ? (options.pools ?? []) : []).map(({ name, nodes: voters }) => ({
-    name,
-    voters,
-    writesNeed: 1,
-  }));
-  const leaderships = [...services, ...pooled].map(
+  const conditionsOf = new Map(
+    (isProbed ? (options.pools ?? []) : []).map(({ name: service, nodes: voters }) => [
+      service,
+      watchPoolConditions(within, { service, voters, connected, machines }),
+    ]),
+  );
+  const ofStores = services.map(
     ({ name: service, store: name = service, voters, votes, scheme: waitsForEach, writesNeed: needed, ...needs }) => ({
       service,
       name,
@@ -154,6 +157,23 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
           : watchLeaderless(within, { service, voters, needed, connected, machines, ...needs }),
     }),
   );
+  const leaderships = [
+    ...ofStores,
+    ...[...conditionsOf].map(([name, leadership]) => ({ service: name, name, leadership })),
+  ];
+  const blame = watchDefects(trace, options.pools ?? [], clients);
+  const poolCauses =
+    conditionsOf.size === 0
+      ? undefined
+      : watchPoolCauses(trace, {
+          pools: options.pools ?? [],
+          clients,
+          period,
+          faults,
+          blame,
+          conditionsOf,
+          leaderships,
+        });
   const pools = watchPools(trace, {
     pools: options.pools ?? [],
     names: nodes,
@@ -199,7 +219,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
     ? watchTimeline(within, { service: chosen?.name ?? '', names: nodes, nodes: chosen?.voters ?? [], start, end })
     : undefined;
 
-  const costs = options.changes === true ? watchCosts(trace, clients, period) : undefined;
+  const costs = options.changes === true ? watchCosts(trace, clients, period, blame) : undefined;
   const changes = options.timeline ? watchChanges(within, nodes, end) : () => [];
 
   /** What a service waited for in a part of its downtime, if not for itself. */
@@ -213,7 +233,8 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
     return repairs.waited(machines, start, end);
   };
 
-  const contextOf = ({ service, node, every, timeout }: ProbePlace): PlaceContext => {
+  const contextOf = (place: ProbePlace): PlaceContext => {
+    const { service, node, every, timeout } = place;
     const leadership = leaderships.find((candidate) => candidate.service === service)?.leadership;
     return {
       conditions: leadership?.conditions ?? [],
@@ -222,6 +243,8 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
       nodes: new Set([...(leadership?.voters ?? []), node]),
       grace: every + timeout,
       refusals: refusals(service),
+      known: poolCauses?.known(place),
+      explain: poolCauses && ((stretch) => poolCauses.explain(place, stretch)),
       waited: repairs && ((piece) => waitedBy(service, piece)),
     };
   };
@@ -281,7 +304,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
         ...(Object.keys(elected).length === 0 ? {} : { elections: elected }),
         ...(Object.keys(detected).length === 0 ? {} : { detection: detected }),
         ...(alerts === undefined ? {} : { alerts: alerts.finish(incidents, places.length > 0) }),
-        ...(costs === undefined ? {} : { changes: costs(places) }),
+        ...(costs === undefined ? {} : { changes: costs(places, poolCauses?.known) }),
         ...(repairs === undefined ? {} : { repair: repairs.finish(places.length === 0 ? undefined : incidents) }),
         ...(drawn === undefined
           ? {}

@@ -31,4 +31,7 @@ export function undoneSentences({ summary: { changes = {} }, runs }: Result): st
 const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 export const CHANGE_NOTE =
-  'Means of a run. Lost requests and downtime are all those of the time that it took, whatever they came from. Machine hours: of servers and replicas in addition, or of machines out of service.';
+  'Means per run. Lost requests and downtime are those during the change, whatever their cause. Failures of a bad version count for its release, also after it. Machine hours: of extra servers and replicas, or of machines out of service.';
+
+/** The summary's tables of downtime and lost requests add up all runs, so it says that this one does not. */
+export const CHANGE_MEANS = 'Means per run; the other tables add up all runs.';

@@ -78,7 +78,9 @@ describe('the cost of a change', () => {
   it('counts second servers of a release, and replicas beyond those that there are to be', () => {
     const { trace, costs } = world();
     const release = { kind: 'release', service: 'web', release: 1 } as const;
-    const instance = { kind: 'instance', service: 'web', price: 1, second: true } as const;
+    const first = { kind: 'instance', service: 'web', price: 1 } as const;
+    const instance = { ...first, second: true } as const;
+    for (const node of [0, 1]) trace.publish({ ...first, time: 0, node, change: 'ready' });
     trace.publish({ ...release, time: 0, change: 'begun' });
     trace.publish({ ...instance, time: MINUTE, node: 0, change: 'started' });
     trace.publish({ ...instance, time: MINUTE, node: 1, change: 'started' });

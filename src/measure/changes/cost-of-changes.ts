@@ -1,16 +1,20 @@
 /**
  * What planned changes cost: how long each took, and what happened meanwhile: requests that had no answer, downtime that
  * probes saw, and machine hours, of servers and replicas that ran in addition, or of machines that were out of service. What
- * else went wrong in that time, such as a fault, is counted as well: nobody could tell it apart.
+ * else went wrong in that time, such as a fault, is counted as well.
+ *
+ * Failures of a bad version are the exception: they are charged to its release alone, also after that release is over.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { HOUR, type Micros, toSeconds } from '../../core/time.ts';
 import { ANSWERED, type Caller, MADE } from '../../kernel/rows.ts';
 import type { Trace } from '../../kernel/trace.ts';
-import { outagesOfPlace, totalWeight, weightOf } from '../availability/by-time.ts';
+import { outagesOfPlace, type Stretch, totalWeight, weightOf } from '../availability/by-time.ts';
 import type { ProbePlace } from '../availability/probe-log.ts';
 import { isMeasured, observeUntil, type Period } from '../measured-requests.ts';
 import { countsProbes, type ObservedClient } from '../observed-client.ts';
+import type { BlameRelease } from '../pools/defect-log.ts';
+import type { PoolCauses } from '../pools/pool-causes.ts';
 import type { ChangeOutcome, RunChange } from '../result.ts';
 
 interface Entry {
@@ -29,6 +33,11 @@ interface Entry {
   answered: number;
 }
 
+/** The machines of a pool with a first server, with a second one, and with both. Only the last have a server in addition. */
+type Surplus = Readonly<Record<'first' | 'second' | 'doubled', Set<number>>>;
+
+const isDuring = ({ start, end }: Entry, time: Micros): boolean => time >= start && (end === undefined || time < end);
+
 const OVER: Readonly<Record<string, ChangeOutcome>> = {
   done: 'done',
   over: 'done',
@@ -42,10 +51,11 @@ export function watchCosts(
   trace: Trace,
   clients: readonly ObservedClient[],
   period: Period,
-): (places: readonly ProbePlace[]) => Readonly<Record<string, RunChange>> {
+  blame: BlameRelease = () => undefined,
+): (places: readonly ProbePlace[], known?: PoolCauses['known']) => Readonly<Record<string, RunChange>> {
   const entries = new Map<string, Entry>();
-  /** Second servers that run, by pool and machine; and machines that are out, by maintenance. */
-  const seconds = new Map<string, Set<number>>();
+  const surplus = new Map<string, Surplus>();
+  /** Machines that are out, by maintenance. */
   const out = new Map<string, Set<number>>();
 
   function begin(id: string, what: string, time: Micros, part: string): void {
@@ -97,37 +107,50 @@ export function watchCosts(
     const id = `${service}.release-${release}`;
     if (change === 'begun') {
       begin(id, `release ${release} of ${service}`, time, service);
-      count(id, time, service, seconds.get(service)?.size ?? 0);
+      count(id, time, service, surplus.get(service)?.doubled.size ?? 0);
     }
     step(id, time, service, change, change === 'stalled' ? detail : undefined);
   });
   within.subscribe('instance', ({ time, service, node, second, change }) => {
-    if (second !== true) return;
-    const machines = getOrCreate(seconds, service, () => new Set<number>());
-    if (change === 'stopped') machines.delete(node);
-    else machines.add(node);
+    const pool = getOrCreate(
+      surplus,
+      service,
+      (): Surplus => ({ first: new Set(), second: new Set(), doubled: new Set() }),
+    );
+    const slots = second === true ? pool.second : pool.first;
+    if (change === 'stopped') slots.delete(node);
+    else slots.add(node);
+    if (pool.first.has(node) && pool.second.has(node)) pool.doubled.add(node);
+    else pool.doubled.delete(node);
     for (const [id, { end }] of entries) {
-      if (end === undefined && id.startsWith(`${service}.release-`)) count(id, time, service, machines.size);
+      if (end === undefined && id.startsWith(`${service}.release-`)) count(id, time, service, pool.doubled.size);
     }
   });
-  within.subscribe('reconfiguration', ({ time, service, order, change, detail, surplus }) => {
+  within.subscribe('reconfiguration', ({ time, service, order, change, detail, surplus: replicas }) => {
     const [store] = service.split('/');
     const id = `${store}.run-on-${order}`;
     if (change === 'begun') begin(id, `order ${order} to ${store}`, time, service);
-    count(id, time, service, surplus);
+    count(id, time, service, replicas);
     step(id, time, service, change, change === 'waiting' ? detail : undefined);
   });
 
   const probesToo = countsProbes(clients);
-  const counts = trace.operations.bySubject(({ probe }: Caller) => !probe || probesToo);
-  trace.operations.take(({ count: rows, subjects, changes, madeAt }) => {
+  const callers = trace.operations.bySubject((caller: Caller) => (!caller.probe || probesToo ? caller : undefined));
+  trace.operations.take(({ count: rows, subjects, changes, madeAt, users, reasons }) => {
     if (entries.size === 0) return;
     for (let i = 0; i < rows; i++) {
-      if (changes[i] > ANSWERED || !counts.get(subjects[i]) || !isMeasured(period, madeAt[i])) continue;
+      const caller = callers.get(subjects[i]);
+      if (caller === undefined || !isMeasured(period, madeAt[i])) continue;
+      const culprit =
+        changes[i] > ANSWERED
+          ? entries.get(blame({ ...caller, user: users[i], reason: reasons[i], invokedAt: madeAt[i] }) ?? '')
+          : undefined;
+      if (culprit !== undefined && !isDuring(culprit, madeAt[i])) culprit.made++;
       for (const entry of entries.values()) {
-        if (madeAt[i] < entry.start || (entry.end !== undefined && madeAt[i] >= entry.end)) continue;
+        if (!isDuring(entry, madeAt[i])) continue;
         if (changes[i] === MADE) entry.made++;
-        else entry.answered++;
+        else if (changes[i] === ANSWERED) entry.answered++;
+        else if (culprit !== undefined && culprit !== entry) entry.made--;
       }
     }
   });
@@ -142,7 +165,7 @@ export function watchCosts(
     }
   });
 
-  return (places) => {
+  return (places, known) => {
     trace.operations.flush();
     const changes: Record<string, RunChange> = {};
     for (const [id, entry] of entries) {
@@ -153,7 +176,7 @@ export function watchCosts(
         ...{ what, outcome, startSeconds: toSeconds(start), seconds: toSeconds(end - start) },
         ...(waitsFor === undefined ? {} : { waitsFor }),
         ...{ requests: made, lostRequests: made - answered, machineHours: entry.machineTime / HOUR },
-        ...(places.length === 0 ? {} : { downSeconds: toSeconds(downtimeWithin(places, start, end)) }),
+        ...(places.length === 0 ? {} : { downSeconds: toSeconds(downtimeOf(id, { start, end }, places, known)) }),
       };
     }
     return changes;
@@ -161,12 +184,23 @@ export function watchCosts(
 }
 
 /** The mean over the places that writes are probed from. */
-function downtimeWithin(places: readonly ProbePlace[], start: Micros, end: Micros): Micros {
+function downtimeOf(
+  change: string,
+  during: Stretch,
+  places: readonly ProbePlace[],
+  known?: PoolCauses['known'],
+): Micros {
+  const overlap = ({ start, end }: Stretch): Micros =>
+    Math.max(0, Math.min(end, during.end) - Math.max(start, during.start));
   let down = 0;
   for (const place of places) {
-    for (const outage of outagesOfPlace(place)) {
-      down += weightOf(place) * Math.max(0, Math.min(end, outage.end) - Math.max(start, outage.start));
+    let here = 0;
+    for (const outage of outagesOfPlace(place)) here += overlap(outage);
+    for (const stretch of known?.(place) ?? []) {
+      if (stretch.release !== undefined) here -= overlap(stretch);
+      if (stretch.release === change) here += stretch.end - stretch.start;
     }
+    down += weightOf(place) * here;
   }
   return down / totalWeight(places);
 }

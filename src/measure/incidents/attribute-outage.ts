@@ -9,7 +9,9 @@
  *   way when it struck;
  * - else to a degrading fault active then (ties: `causes.ts`);
  * - else to the condition before it in this outage, however long ago;
- * - else `overload` if requests were refused, or `unknown`.
+ * - else `overload` if requests were refused, or what `explain` finds, or `unknown`.
+ *
+ * Stretches whose cause is `known` from the probes themselves go before all of this.
  */
 import { firstIndex } from '../../core/first-index.ts';
 import type { Micros } from '../../core/time.ts';
@@ -38,9 +40,25 @@ export interface PlaceContext {
   readonly refusals: readonly { readonly time: Micros }[];
   /** What the machines of the service waited for meanwhile, where somebody repairs. */
   readonly waited?: (piece: Piece) => RepairPhases;
+  /** Disjoint and in order. Absent: none. */
+  readonly known?: readonly Piece[];
+  readonly explain?: (stretch: Stretch) => Cause | undefined;
 }
 
 export function attributeOutage({ start, end }: Stretch, context: PlaceContext): Piece[] {
+  const { known = [] } = context;
+  const pieces: Piece[] = [];
+  let at = start;
+  for (let i = firstIndex(known, (piece) => piece.end > start); i < known.length && known[i].start < end; i++) {
+    if (known[i].start > at) pieces.push(...byConditions({ start: at, end: known[i].start }, context));
+    const piece = { cause: known[i].cause, start: Math.max(known[i].start, at), end: Math.min(known[i].end, end) };
+    pieces.push(piece);
+    at = piece.end;
+  }
+  return at < end ? [...pieces, ...byConditions({ start: at, end }, context)] : pieces;
+}
+
+function byConditions({ start, end }: Stretch, context: PlaceContext): Piece[] {
   const { grace } = context;
   const blocked = blockedPieces(start - grace, end + grace, context);
   const pieces: Piece[] = [];
@@ -79,7 +97,8 @@ function fillGap(gap: Stretch, before: Piece | undefined, next: Piece | undefine
   const degradation = faults.degradation(start, gap.end, nodes);
   if (degradation !== undefined) pieces.push({ ...rest, ...degradation });
   else if (before !== undefined) pieces.push({ ...before, ...rest });
-  else pieces.push({ ...rest, cause: refusedWithin(rest, context) ? 'overload' : 'unknown' });
+  else
+    pieces.push({ ...rest, cause: refusedWithin(rest, context) ? 'overload' : (context.explain?.(rest) ?? 'unknown') });
   return pieces;
 }
 

@@ -18,6 +18,9 @@ export const CAUSES = {
     'a leader worked, but the caller could not reach it, or it not all copies that it had to wait for; where nobody leads, some replicas were cut off',
   'replica down':
     'a replica or server did not run: callers had still to turn away from it, or writes that need every copy waited until it was left out',
+  release: 'a bad version of a pool failed requests, or a release had taken its servers out of service',
+  maintenance: 'planned maintenance had drained or switched off servers of a pool',
+  dependency: 'a service that the pool calls failed or was too slow',
   'disk stall': 'a disk was slow while a leader stood or elections went on',
   'network degradation': 'loss, delay or lack of bandwidth on the network',
   overload: 'CPUs were short of time or requests were refused',

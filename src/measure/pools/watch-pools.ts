@@ -24,6 +24,8 @@ export interface ObservedPool {
   readonly nodes: readonly NodeId[];
   /** Servers wanted at first. */
   readonly initial: number;
+  /** The services that its servers call. Absent: none. */
+  readonly calls?: readonly { readonly target: string; readonly required: boolean }[];
 }
 
 export interface WatchPoolsOptions {

@@ -40,6 +40,7 @@ const EVERYTHING: Readonly<Record<ObservationKind, true>> = {
   alert: true,
   repair: true,
   release: true,
+  defect: true,
   maintenance: true,
   reconfiguration: true,
   upgrade: true,

@@ -1,6 +1,6 @@
 /** Planned changes in the summary: what each cost, then those that came to nothing. */
 import type { Result } from '../../measure/result.ts';
-import { CHANGE_COLUMNS, changeRows, undoneSentences } from '../change-figures.ts';
+import { CHANGE_COLUMNS, CHANGE_MEANS, changeRows, undoneSentences } from '../change-figures.ts';
 import { type Paint, plain, type Section, tableSection, wrap } from './typeset.ts';
 
 const MAX_CHANGES = 6;
@@ -14,9 +14,9 @@ export function changesSection(result: Result, paint: Paint, width: number): Sec
     [...rows.slice(0, MAX_CHANGES), ...(rows.length > MAX_CHANGES ? [[`… ${rows.length - MAX_CHANGES} more`]] : [])],
     ['left', ...CHANGE_COLUMNS.map(() => 'right' as const)],
   );
-  const undone = undoneSentences(result).slice(0, MAX_CHANGES);
+  const notes = [...(result.runs.length > 1 ? [CHANGE_MEANS] : []), ...undoneSentences(result).slice(0, MAX_CHANGES)];
   return [
     ...table,
-    ...undone.flatMap((text) => wrap(plain(text, 400), width - 2).map((line) => paint('dim', `  ${line}`))),
+    ...notes.flatMap((text) => wrap(plain(text, 400), width - 2).map((line) => paint('dim', `  ${line}`))),
   ];
 }

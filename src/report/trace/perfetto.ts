@@ -214,6 +214,7 @@ export function createPerfetto({ nodes, window = {} }: TraceOptions): TraceForma
       case 'grounds':
       case 'proposal':
       case 'served':
+      case 'defect':
         return [];
       case 'storage-write': {
         const { node, service, token, taken } = observation;

@@ -17,7 +17,7 @@ import type { ServerFlow } from '../../verify/server-flow.ts';
 import { createDiscoveryNews, type DiscoveryNews, type NewsChannel } from './discovery-news.ts';
 import { type CalledServices, installEgresses } from './egress/install-egresses.ts';
 import { fillUp, moveServers } from './keep-size.ts';
-import { createPlacement, type Placement } from './placement.ts';
+import { createPlacement, type ServerPlacement } from './placement.ts';
 import type { PoolSpec } from './pool.ts';
 import { PoolLedger } from './pool-ledger.ts';
 import type { PoolView } from './pool-view.ts';
@@ -42,7 +42,7 @@ import { BEFORE_THE_RUN, initialState, isWanted, type ServerSlot } from './serve
  * of the first. To everybody else a server is that of a machine, whichever of the two it is, by its number in `spec.nodes`.
  */
 export interface Pool extends PoolView {
-  readonly placement: Placement;
+  readonly placement: ServerPlacement;
   /** Its machines: `spec.nodes`. */
   replicas(): readonly NodeId[];
   /** RangeError: servers of a pool are equals. */
@@ -272,11 +272,14 @@ export function installPool(
             : (finish: CallsOver) =>
                 createServerCalls(environment, { jobs, calls: spec.calls, egresses, seed, service }, finish);
         const plan = { server, readiness, hiccup, calls, established: place.readySince === BEFORE_THE_RUN };
-        const defect = spec.releases[place.version - 1]?.bad;
+        const { version: release } = place;
+        const defect = spec.releases[release - 1]?.bad;
+        const spoiled = (session: number): void =>
+          trace.publish({ kind: 'defect', time: kernel.now, service, release, session });
         place.living =
           defect === undefined
             ? new PoolServer(environment, serverParts, plan)
-            : new DefectiveServer(environment, serverParts, plan, defect, luck);
+            : new DefectiveServer(environment, serverParts, plan, defect, luck, spoiled);
         prefetch?.started(server, place.living);
         return place.living;
       },

@@ -5,7 +5,7 @@
 import type { PoolSpec } from './pool.ts';
 import { type Location, spread } from './spread.ts';
 
-export interface Placement {
+export interface ServerPlacement {
   /** All machines of the pool. */
   readonly machines: readonly number[];
   /** Up to `count` of the `free` machines, best first. `occupied`: the machines that have a server. */
@@ -17,7 +17,7 @@ export interface Placement {
 }
 
 /** `topology`: all nodes, by id. */
-export function createPlacement({ nodes, scaling }: PoolSpec, topology: readonly Location[]): Placement {
+export function createPlacement({ nodes, scaling }: PoolSpec, topology: readonly Location[]): ServerPlacement {
   const locations = nodes.map((node) => topology[node]);
   const nodePools = (scaling?.nodePools ?? [{ nodes }]).map((nodePool) => new Set(nodePool.nodes));
 

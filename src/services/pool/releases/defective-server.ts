@@ -10,26 +10,31 @@ const TWO_TO_32 = 4_294_967_296;
 export class DefectiveServer extends PoolServer {
   private readonly defect: DefectSpec;
   private readonly random: () => number;
+  private readonly spoiled: (session: number) => void;
   private readonly now: () => number;
   private readonly startedAt: number;
 
-  /** `random`: one draw for each request concerned. */
+  /** `random`: one draw for each request concerned. `spoiled` is called for each request that the defect fails. */
   constructor(
     environment: Environment<Message, unknown>,
     parts: ServerParts,
     plan: ServerPlan,
     defect: DefectSpec,
     random: () => number,
+    spoiled: (session: number) => void,
   ) {
     super(environment, parts, plan);
     this.defect = defect;
     this.random = random;
+    this.spoiled = spoiled;
     this.now = () => environment.now();
     this.startedAt = environment.now();
   }
 
   protected override finish(job: ServerJob, failed: boolean): void {
-    super.finish(job, this.spoils(this.parts.jobs.key(job)) || failed);
+    const isSpoiled = this.spoils(this.parts.jobs.key(job));
+    if (isSpoiled) this.spoiled(this.parts.jobs.session(job));
+    super.finish(job, isSpoiled || failed);
   }
 
   private spoils(key: number): boolean {

@@ -20,7 +20,7 @@ export interface ReplaceablePool {
   wanted(machine: number): boolean;
   /** The machine is down or under maintenance. */
   down(machine: number): boolean;
-  /** See `Placement.toUpdate`. */
+  /** See `ServerPlacement.toUpdate`. */
   toUpdate(outdated: readonly number[], updated: readonly number[]): number[];
   first(machine: number): VersionedServer;
   second(machine: number): VersionedServer | undefined;

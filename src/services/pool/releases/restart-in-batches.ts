@@ -14,7 +14,7 @@ export interface RestartedPool {
   /** Drains, ends and starts it again. Not called while it is down: it comes back with the release. */
   restart(server: number): void;
   down(server: number): boolean;
-  /** See `Placement.toUpdate`. */
+  /** See `ServerPlacement.toUpdate`. */
   toUpdate(outdated: readonly number[], updated: readonly number[]): number[];
   /**
    * How many servers may be missing for the sake of machines that are worked on meanwhile; Infinity while there are none.
