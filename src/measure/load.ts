@@ -3,7 +3,7 @@ import { getOrCreate } from '../core/get-or-create.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 import { isMeasured, type Period } from './measured-requests.ts';
-import type { SteadyAnswers } from './steady-answers.ts';
+import { isUpkeep } from './steady-answers.ts';
 
 /** Answers how many requests a node served for a service. */
 export type RequestsServed = (service: string, node: NodeId) => number;
@@ -11,10 +11,12 @@ export type RequestsServed = (service: string, node: NodeId) => number;
 type Counts = Map<NodeId, number>;
 
 /** Skipped requests are spread over the nodes like the simulated ones of the same steady state, since backups may serve reads. */
-export function watchLoad(trace: Trace, period: Period, steady?: Pick<SteadyAnswers, 'present'>): RequestsServed {
+export function watchLoad(trace: Trace, period: Period): RequestsServed {
   const served = new Map<string, Counts>();
   /** By state and service. */
   const whileSteady = new Map<string, Counts>();
+  /** By service, since the last skip or change of state. */
+  const recent = new Map<string, Counts>();
   const add = (to: Map<string, Counts>, key: string, node: NodeId, count: number): void => {
     const counts = getOrCreate(to, key, (): Counts => new Map());
     counts.set(node, (counts.get(node) ?? 0) + count);
@@ -22,9 +24,18 @@ export function watchLoad(trace: Trace, period: Period, steady?: Pick<SteadyAnsw
   trace.subscribe('served', ({ time, service, node }) => {
     if (!isMeasured(period, time)) return;
     add(served, service, node, 1);
-    if (steady?.present !== undefined) add(whileSteady, `${steady.present}\n${service}`, node, 1);
+    add(recent, service, node, 1);
+  });
+  trace.subscribe('node', () => recent.clear());
+  trace.subscribe('fault', () => recent.clear());
+  trace.subscribe('protocol', (observation) => {
+    if (!isUpkeep(observation)) recent.clear();
   });
   trace.subscribe('skip', ({ state, credits }) => {
+    for (const [service, counts] of recent) {
+      for (const [node, count] of counts) add(whileSteady, `${state}\n${service}`, node, count);
+    }
+    recent.clear();
     for (const { service, servedBy, count } of credits) {
       const shares = [...(whileSteady.get(`${state}\n${service}`) ?? (servedBy === undefined ? [] : [[servedBy, 1]]))];
       const total = shares.reduce((sum, [, share]) => sum + share, 0);

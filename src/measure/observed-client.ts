@@ -17,6 +17,8 @@ export interface ObservedProbe {
   readonly shards?: number;
   /** Ticks in which the probe covers the key space. Failures this close together belong to one incident. Default 1. */
   readonly sweep?: number;
+  /** Whether a machine of the probed service has no free core now. Asked only when a probe fails. */
+  readonly lacksCores?: () => boolean;
 }
 
 /**

@@ -44,11 +44,18 @@ function observedStore(store: ReplicatedStore, { cluster }: Simulation): Observe
   };
 }
 
-function observedProbe({ scenario, stores }: Simulation, client: ClientSpec): ObservedProbe | undefined {
+function observedProbe(
+  { scenario, stores, pools, cluster }: Simulation,
+  client: ClientSpec,
+): ObservedProbe | undefined {
   if (client.kind !== 'probe') return undefined;
   const { every, timeout, target } = client;
   const shards = stores.find(({ spec }) => spec.shard?.store === target)?.spec.shard?.of;
-  return { every, timeout, shards, sweep: keySpaceOf(scenario, target).sweep };
+  const service =
+    stores.find(({ name, spec }) => (spec.shard?.store ?? name) === target) ??
+    pools.find(({ name }) => name === target);
+  const lacksCores = (): boolean => service?.replicas().some(cluster.isSaturated) === true;
+  return { every, timeout, shards, sweep: keySpaceOf(scenario, target).sweep, lacksCores };
 }
 
 const observedAlerts = (monitoring: MonitoringSpec): ObservedAlerts => ({
@@ -72,7 +79,7 @@ export function observeSimulation(
   return observeRun({
     trace,
     nodes: scenario.topology.nodes.map(({ name }) => name),
-    services: stores.map((store) => observedStore(store, simulation)),
+    services: stores.map((store) => observedStore(store, simulation)).map((store) => ({ ...store, steady })),
     pools: servicesOfKind(scenario.services, 'pool'),
     batches: servicesOfKind(scenario.services, 'batch').map(({ name, nodes, memory }) => ({
       name,
@@ -86,7 +93,7 @@ export function observeSimulation(
       ...(controlPlane?.members === undefined
         ? []
         : [{ name: CONTROL_PLANE, nodes: controlPlane.machines, watcher: controlPlane.node }]),
-    ],
+    ].map((group) => ({ ...group, isIdle: () => steady?.present !== undefined })),
     alerts: scenario.monitoring && observedAlerts(scenario.monitoring),
     clients: scenario.clients.map((client) => ({
       name: client.name,

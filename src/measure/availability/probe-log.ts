@@ -29,6 +29,8 @@ export interface ProbePlace extends ObservedProbe {
   /** The machine that the probes come from. */
   readonly node: NodeId;
   readonly runs: readonly ProbeRun[];
+  /** When probes failed while a machine of the service had no free core, ascending. Absent: never. */
+  readonly cpuShortages?: readonly Micros[];
 }
 
 export interface ProbeLog {
@@ -41,6 +43,7 @@ export interface ProbeLog {
 interface Recorder {
   readonly number: number;
   readonly place: Omit<ProbePlace, 'runs'>;
+  cpuShortages?: Micros[];
   readonly runs: { outcome: ProbeOutcome; start: Micros; end: Micros }[];
 }
 
@@ -53,7 +56,7 @@ export function watchProbes(trace: Trace, clients: readonly ObservedClient[], pe
   const machines = new Set<NodeId>();
   const inOrder = new InOrder((tick, number, outcome) => record(byNumber[number], tick, OUTCOMES[outcome], period));
 
-  const watch = ({ type, probe, client, service, zone, node, invokedAt }: OperationObservation): void => {
+  const watch = ({ type, probe, client, service, zone, node, invokedAt, time }: OperationObservation): void => {
     const plan = probe && isMeasured(period, invokedAt) ? plans.get(client) : undefined;
     if (plan === undefined) return;
     const { number } = getOrCreate(recorders, `${client}\n${zone}\n${service}`, () => {
@@ -62,6 +65,10 @@ export function watchProbes(trace: Trace, clients: readonly ObservedClient[], pe
       return recorder;
     });
     if (type !== 'invoke') {
+      if (type !== 'ok' && plan.lacksCores?.()) {
+        byNumber[number].cpuShortages ??= [];
+        byNumber[number].cpuShortages.push(time);
+      }
       inOrder.ended(invokedAt, number, OUTCOMES.indexOf(type));
       return;
     }
@@ -76,7 +83,7 @@ export function watchProbes(trace: Trace, clients: readonly ObservedClient[], pe
       inOrder.endAll(OUTCOMES.indexOf('info'));
       return byNumber.map((recorder) => {
         fillUpTo(recorder, period.start, period.end);
-        return { ...recorder.place, runs: recorder.runs };
+        return { ...recorder.place, runs: recorder.runs, cpuShortages: recorder.cpuShortages };
       });
     },
   };

@@ -17,6 +17,8 @@ import { type MachineCondition, type MachineHealth, watchHealth } from './machin
 import { countTraffic } from './traffic.ts';
 
 export interface ObservedMembership {
+  /** Whether the cluster is in a steady state. Needed only if time is skipped. */
+  readonly isIdle?: () => boolean;
   readonly name: string;
   /** One member on each. */
   readonly nodes: readonly NodeId[];
@@ -34,8 +36,6 @@ export interface DetectionOptions {
   readonly watchTraffic: (group: string, sent: (time: Micros, bytes: number) => void) => void;
   /** How much calendar was skipped so far. */
   readonly skipped: () => Micros;
-  /** Whether the cluster is in a steady state. Needed only if time is skipped. */
-  readonly isIdle?: () => boolean;
   /** Keep who was held for what. */
   readonly timeline: boolean;
 }
@@ -80,9 +80,9 @@ interface Accused {
 }
 
 function createDetectionLog(
-  { name, nodes, watcher }: ObservedMembership,
+  { name, nodes, watcher, isIdle = () => true }: ObservedMembership,
   health: MachineHealth,
-  { names, period, watchTraffic, skipped, isIdle = () => true, timeline }: DetectionOptions,
+  { names, period, watchTraffic, skipped, timeline }: DetectionOptions,
 ): DetectionLog {
   const members = new Map(
     nodes.map((node): [NodeId, Accused] => [

@@ -25,7 +25,6 @@ export function incidentsOf(
   places: readonly ProbePlace[],
   contextOf: (place: ProbePlace) => PlaceContext,
   periodEnd: Micros,
-  cpuShortages: (service: string) => readonly Micros[] = () => [],
 ): Incident[] {
   const outages = places.flatMap((place) => {
     const stretches = outagesOfPlace(place);
@@ -34,7 +33,7 @@ export function incidentsOf(
     const context = contextOf(place);
     return stretches.map((stretch): Outage => {
       const pieces = attributeOutage(stretch, context).map((piece) =>
-        blameCpuShortage(piece, cpuShortages(place.service), context.grace),
+        blameCpuShortage(piece, place.cpuShortages ?? [], context.grace),
       );
       const reach = reachOf(stretch, place, context);
       return { zone, weight: weightOf(place), stretch, reach, pieces, waited: waitedIn(pieces, context) };

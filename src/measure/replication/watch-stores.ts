@@ -34,11 +34,10 @@ export function watchStores(
   trace: Pick<Trace, 'subscribe'>,
   stores: readonly Omit<WatchedStore, 'period'>[],
   period: WatchedStore['period'],
-  steady?: WatchedStore['steady'],
 ): () => Readonly<Record<string, StoreFigures>> {
   const watched = stores.map((store) => ({
     name: store.name,
-    figures: WATCHES.map((watch) => watch(trace, { ...store, period, steady })),
+    figures: WATCHES.map((watch) => watch(trace, { ...store, period })),
   }));
   return () =>
     Object.fromEntries(watched.map(({ name, figures }) => [name, Object.assign({}, ...figures.map((of) => of()))]));

@@ -86,6 +86,10 @@ clients: {users: {target: shop, arrivals: {constant: 20/s}}}
     expect(outcome(scenario('expr: requests < 8/s, window: 1h'))).toBe('rolled back');
   });
 
+  it('has no request rate while it starts', () => {
+    expect(outcome(scenario('expr: requests < 3/s, window: 1min', '\n    startUp: {readiness: 40s}'))).toBe('done');
+  });
+
   it('is not rolled back by a window of one sample, which gets a warning', () => {
     const text = scenario('expr: requests < 8/s, window: 15s');
     expect(outcome(text)).toBe('done');

@@ -18,7 +18,10 @@ export interface RunningAnalysis {
   stop(): void;
 }
 
-/** Registers its events once, before the run begins. RangeError for an unknown rule. `isServing`: whether a new server takes requests. */
+/**
+ * Registers its events once, before the run begins. RangeError for an unknown rule. `isServing`: whether a new server takes requests;
+ * by default, once one has had a request or the longest window has passed.
+ */
 export function createAnalyst(
   cluster: Cluster,
   kernel: Kernel,
@@ -41,13 +44,15 @@ export function createAnalyst(
     });
     const horizon = (reads: 'requests' | 'load'): Micros =>
       rules.reduce((most, rule) => (rule.reads === reads ? Math.max(most, rule.window) : most), 0);
+    const start = kernel.now;
+    let hasRequests = false;
     const monitor = new ServiceMonitor(
-      { ...target, isServing },
+      { ...target, isServing: isServing ?? (() => hasRequests || kernel.now >= start + horizon('requests')) },
       cluster,
       kernel,
       { requests: horizon('requests'), load: horizon('load'), scrapeInterval: every },
       cluster.isUp,
-      kernel.now,
+      start,
     );
     let isOver = false;
 
@@ -68,7 +73,10 @@ export function createAnalyst(
     kernel.at(kernel.now + every, PRIORITY.measure, tick, 0, 0, look);
 
     return {
-      count: (answered, took) => monitor.count(answered, took),
+      count(answered, took) {
+        hasRequests = true;
+        monitor.count(answered, took);
+      },
       stop() {
         isOver = true;
       },
