@@ -464,7 +464,6 @@ export function installPool(
         machines: () => spec.nodes.filter((_, machine) => pool.wanted(machine)),
         ready: () => places.filter(({ listed }) => listed).length,
         waited: () => spec.nodes.reduce((sum, _, machine) => sum + pool.waited(machine), 0),
-        requestsPerSecond: 0,
       })
     : undefined;
   const releases = scheduleReleases(
@@ -478,7 +477,8 @@ export function installPool(
     }),
     ({ analysis }, version, failed) => {
       if (analysis === undefined || analyst === undefined) return undefined;
-      analysed = { ...analyst(analysis, failed), version };
+      const isServing = (): boolean => places.some((place) => place.listed && place.version === version);
+      analysed = { ...analyst(analysis, failed, isServing), version };
       return analysed;
     },
   );

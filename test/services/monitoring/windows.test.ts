@@ -87,7 +87,7 @@ clients: {users: {target: shop, arrivals: {constant: 20/s}}}
   });
 
   it('has no request rate while it starts', () => {
-    expect(outcome(scenario('expr: requests < 3/s, window: 1min', '\n    startUp: {readiness: 40s}'))).toBe('done');
+    expect(outcome(scenario('expr: requests < 3/s, window: 20s', '\n    startUp: {readiness: 40s}'))).toBe('done');
   });
 
   it('is not rolled back by a window of one sample, which gets a warning', () => {

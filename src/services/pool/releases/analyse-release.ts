@@ -19,14 +19,13 @@ export interface RunningAnalysis {
 }
 
 /**
- * Registers its events once, before the run begins. RangeError for an unknown rule. `isServing`: whether a new server takes requests;
- * by default, once one has had a request or the longest window has passed.
+ * Registers its events once, before the run begins. RangeError for an unknown rule. `isServing`: whether a new server takes requests.
  */
 export function createAnalyst(
   cluster: Cluster,
   kernel: Kernel,
-  target: MonitoredTarget & { readonly requestsPerSecond?: number },
-): (analysis: ReleaseAnalysis, failed: (reason: string) => void, isServing?: () => boolean) => RunningAnalysis {
+  target: MonitoredTarget,
+): (analysis: ReleaseAnalysis, failed: (reason: string) => void, isServing: () => boolean) => RunningAnalysis {
   const tick = kernel.register((_a, _b, look) => (look as () => void)(), { name: 'an analysis of a release' });
 
   return ({ every, objective, alerts }, failed, isServing) => {
@@ -44,15 +43,13 @@ export function createAnalyst(
     });
     const horizon = (reads: 'requests' | 'load'): Micros =>
       rules.reduce((most, rule) => (rule.reads === reads ? Math.max(most, rule.window) : most), 0);
-    const start = kernel.now;
-    let hasRequests = false;
     const monitor = new ServiceMonitor(
-      { ...target, isServing: isServing ?? (() => hasRequests || kernel.now >= start + horizon('requests')) },
+      { ...target, isServing },
       cluster,
       kernel,
       { requests: horizon('requests'), load: horizon('load'), scrapeInterval: every },
       cluster.isUp,
-      start,
+      kernel.now,
     );
     let isOver = false;
 
@@ -73,10 +70,7 @@ export function createAnalyst(
     kernel.at(kernel.now + every, PRIORITY.measure, tick, 0, 0, look);
 
     return {
-      count(answered, took) {
-        hasRequests = true;
-        monitor.count(answered, took);
-      },
+      count: (answered, took) => monitor.count(answered, took),
       stop() {
         isOver = true;
       },
