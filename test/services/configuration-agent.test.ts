@@ -90,6 +90,8 @@ describe('while the keeper is down for 40 s', () => {
       // The lease lasts 4.5 s. The keeper needs an election, and the next renewal may be a heartbeat away.
       expect(downSeconds(result)).toBeGreaterThanOrEqual(40 - 4.5 - 1);
       expect(downSeconds(result)).toBeLessThanOrEqual(40 + 2 + 2);
+      const causes = result.incidents.flatMap(({ segments }) => segments.map(({ cause }) => cause));
+      expect(new Set(causes)).toEqual(new Set(['configuration down']));
       expect(result.failovers.map(({ service }) => service)).toEqual(['keeper']);
     },
   );

@@ -21,6 +21,8 @@ export const CAUSES = {
   release: 'a bad version of a pool failed requests, or a release had taken its servers out of service',
   maintenance: 'planned maintenance had drained or switched off servers of a pool',
   dependency: 'a service that the pool calls failed or was too slow',
+  'configuration down':
+    'the primary or the head of a chain could not renew its lease with the configuration store, and stopped serving',
   'disk stall': 'a disk was slow while a leader stood or elections went on',
   'network degradation': 'loss, delay or lack of bandwidth on the network',
   overload: 'CPUs were short of time or requests were refused',

@@ -99,6 +99,7 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
   const claims = new Map<NodeId, number>();
   const suspicions = new Map<NodeId, Suspicion>();
   let transferring = false;
+  const demoted = new Set<NodeId>();
   const diskFull = new Set<NodeId>();
 
   /** The leader that worked last. */
@@ -129,6 +130,7 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
     if (standstill === 'halt' && diskFull.has(node)) return { cause: 'disk full', fault };
     if (standstill !== undefined) return { cause: STANDSTILL_CAUSES[standstill], fault };
     if (claims.has(node) && !voters.canLead(node)) return { cause: 'leader isolated', fault };
+    if (demoted.has(node)) return { cause: 'configuration down', fault };
     if (transferring) return { cause: 'leadership transfer' };
     if (voters.changing(node)) return { cause: 'membership change' };
     const degradation = faults.degradation(since, time, new Set([...voters.nodes(), node]));
@@ -232,6 +234,8 @@ export function watchLeadership(trace: Trace, options: LeadershipOptions): Leade
     if (voters.heard(process, node)) dirty = time;
     switch (event.type) {
       case 'role':
+        if (event.demoted) demoted.add(node);
+        else demoted.delete(node);
         // It has heard of a leader, so what it suspected is over.
         if (event.leader !== undefined && event.role !== 'leader') suspicions.delete(node);
         if (event.role === 'leader') claims.set(node, event.term);
