@@ -19,7 +19,11 @@ export interface StoreCaller {
 }
 
 /** Creates the caller for one incarnation of a process. */
-export function createStoreCaller(createClient: ClientFactory, environment: Environment, plan: ClientPlan): StoreCaller {
+export function createStoreCaller(
+  createClient: ClientFactory,
+  environment: Environment,
+  plan: ClientPlan,
+): StoreCaller {
   const inFlight = new Map<number, CallEnd>();
   let starting: CallEnd;
   const client = createClient(environment, plan, {

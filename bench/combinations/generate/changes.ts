@@ -36,6 +36,7 @@ function drawRelease(draw: Draw, careless: boolean): Mapping {
     { rolling: { surge: 0, unavailable: 1 } },
     { 'blue-green': { keep: '15s' } },
     { canary: { steps } },
+    { canary: { steps, trafficRouting: true } },
   ]);
   if (careless && draw.chance(0.3)) return { batch: draw.pick([1, '100%']), pause: '2s' };
   return {

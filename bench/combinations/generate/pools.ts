@@ -56,7 +56,9 @@ const drawRouting = (draw: Draw): Mapping => ({
   balancer: draw.maybe(0.7, () => drawAlgorithm(draw, balancingAlgorithms, { maglev: { tableSize: 1009 } })),
   balancers: draw.maybe(0.2, () => ({ instances: 2, poll: '1s', propagation: '100ms' })),
   healthChecks: draw.maybe(0.3, () => ({ every: '3s' })),
-  outlierEjection: draw.maybe(0.25, () => draw.pick([{ baseTime: '10s', maxShare: '50%' }, { nginx: {} }])),
+  outlierEjection: draw.maybe(0.25, () =>
+    draw.pick([{ baseTime: '10s', maxShare: '50%' }, { nginx: { http500: draw.chance(0.5) } }]),
+  ),
   slowStart: draw.maybe(0.15, () => ({ window: '20s' })),
   circuitBreaker: draw.maybe(0.15, () => ({ minimum: 5 })),
 });

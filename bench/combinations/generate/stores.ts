@@ -52,6 +52,7 @@ function addSchemeStore(draw: Draw, system: System, name: string, constraints: C
   const options = {
     ...drawSwitches(draw, scheme.options),
     ...draw.maybe('logKept' in scheme.options ? 0.3 : 0, () => ({ snapshotEvery: 50, logKept: 10 })),
+    hintWindow: draw.maybe('hintWindow' in scheme.options ? 0.3 : 0, () => '10s'),
   };
   const keeper = scheme.configured && draw.chance(0.35) ? keeperOf(draw, system, constraints) : undefined;
   const size = draw.pick(hasLeader ? (constraints.redundant ? [3, 3, 4] : [2, 3, 3, 4]) : [3, 4, 6]);

@@ -75,7 +75,7 @@ export function releaseIsBlamed(outcome: Outcome): Finding[] {
       () =>
         `it cost ${release.lostRequests} of ${unanswered.length} requests and ${release.downSeconds} of ${downtime} s`,
     ),
-    ...allZero(outcome, /^downtime\.(?!bad-release)[a-z-]+\.seconds$/, 'a bad release is the cause of its downtime'),
+    ...allZero(outcome, /^downtime\.(?!release)[a-z-]+\.seconds$/, 'a bad release is the cause of its downtime'),
     ...allZero(outcome, /^availability\.requests\.unknown$/, 'an error reply counts as failed'),
     ...unless(
       pages?.judged === undefined || pages.judged.incidents === 0 || pages.judged.justified === pages.firings,

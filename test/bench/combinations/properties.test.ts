@@ -18,7 +18,7 @@ ${more}`;
   return simulate(parsed.scenario, seed);
 }
 
-const failing = (findings) => findings.map(({ property }) => property);
+const failing = (findings: readonly { property: string }[]) => findings.map(({ property }) => property);
 
 describe('the properties of whole scenarios', () => {
   const outage = run('faults: [{crash: all nodes, at: 10s}]\nalerts: {failing: {expr: errors > 10%}}');

@@ -50,7 +50,9 @@ export function createStoreEgress(plan: StoreEgressPlan): Egress {
     process,
     call(request, done) {
       const operation = call.write ? 'write' : 'read';
-      caller?.call(operation, `${service}/${request.key}`, { timeout: request.timeout }, ({ type }) => done(type === 'ok'));
+      caller?.call(operation, `${service}/${request.key}`, { timeout: request.timeout }, ({ type }) =>
+        done(type === 'ok'),
+      );
     },
   };
 }
