@@ -22,8 +22,8 @@ export function watchLoad(trace: Trace, period: Period): RequestsServed {
     counts.set(node, (counts.get(node) ?? 0) + count);
   };
   trace.subscribe('served', ({ time, service, node }) => {
-    if (!isMeasured(period, time)) return;
-    add(served, service, node, 1);
+    if (isMeasured(period, time)) add(served, service, node, 1);
+    // The warm-up may be the only sample of the first steady state.
     add(recent, service, node, 1);
   });
   trace.subscribe('node', () => recent.clear());

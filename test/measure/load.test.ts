@@ -10,3 +10,20 @@ it('counts requests served per node within the measured period', () => {
   expect([0, 1, 2].map((node) => served('store', node))).toEqual([0, 2, 1]);
   expect(served('other', 1)).toBe(0);
 });
+
+it('spreads skipped requests like those of the warm-up, if no others were simulated', () => {
+  const script = createScript();
+  const served = watchLoad(script.trace, { start: micros(10), end: micros(20) });
+  for (const node of [0, 0, 0, 1]) script.served(9, node);
+  const credit = {
+    service: 'store',
+    client: 'users',
+    zone: 'a',
+    probe: false,
+    f: 'read',
+    count: 100,
+    servedBy: 0,
+  } as const;
+  script.trace.publish({ kind: 'skip', from: micros(10), time: micros(19), state: 'all up', credits: [credit] });
+  expect([0, 1].map((node) => served('store', node))).toEqual([75, 25]);
+});
