@@ -21,8 +21,13 @@ import type { Trace } from '../kernel/trace.ts';
 import { createConfigurationAgent } from './configuration-agent.ts';
 import { medianRoundTrips } from './expected-latency.ts';
 import { hostReplicas, messageCost, refuseRequest, type StoreMembers } from './host-replica.ts';
-import { type ReconfigurationOperation, scheduleReconfigurations } from './reconfiguration/reconfigure.ts';
+import {
+  type ReconfigurationOperation,
+  type ReplicaControl,
+  scheduleReconfigurations,
+} from './reconfiguration/reconfigure.ts';
 import { type SingleOperation, type StoreOperator, scheduleOperations } from './schedule-operations.ts';
+import type { HostedSchemeReplica } from './scheme-replica.ts';
 import type { ReplicatedStoreSpec, ServiceOperation } from './service.ts';
 import type { StoreReplica } from './store-replica.ts';
 import { createStoreVersions, type StoreVersions } from './store-versions.ts';
@@ -50,6 +55,8 @@ export interface ReplicatedStore {
   readonly versions?: StoreVersions;
   /** Has the operator give an order besides those of the scenario. */
   readonly order: StoreOperator['order'];
+  /** The steps of an orderly stop of a running replica. Absent for a consensus protocol, whose majority goes on without it. */
+  readonly shutdown?: Pick<ReplicaControl, 'dismiss' | 'announce'>;
   /** What the running replica on that node waits for, see `Consensus.awaiting`. */
   awaiting(node: NodeId, name: (process: ProcessId) => string): string | undefined;
   /** One life of its client library on some machine. */
@@ -243,6 +250,11 @@ export function installReplicatedStore(
       (node, i) => replicaAt(i) !== undefined && cluster.connected(leader, node) && cluster.connected(node, leader),
     );
   };
+  const schemeReplicaOn = (node: NodeId) => replicaAt(nodes.indexOf(node)) as HostedSchemeReplica | undefined;
+  const shutdown: ReplicatedStore['shutdown'] = scheme && {
+    dismiss: (node) => schemeReplicaOn(node)?.leave?.(),
+    announce: (node) => schemeReplicaOn(node)?.announceShutdown(),
+  };
   const store: ReplicatedStore = {
     name: spec.name,
     ...(left === undefined ? {} : { left: (key: string) => left([...latest.values()], key) }),
@@ -257,12 +269,14 @@ export function installReplicatedStore(
     isStarted: (node) => started.has(node),
     ...(versions === undefined ? {} : { versions }),
     order: operator.order,
+    shutdown,
     createClient(environment, plan, observer) {
       if (entryPoints === undefined) return createLibrary(environment, plan, observer);
       const places = cluster.topology.nodes;
       const { zone } = places[cluster.nodeOf(environment.self)];
       const near = plan.replicas.filter((replica) => places[cluster.nodeOf(replica)].zone === zone);
-      return createLibrary(environment, { ...plan, entryPoints, near }, observer);
+      const standby = plan.replicas.filter((replica) => !started.has(cluster.nodeOf(replica)));
+      return createLibrary(environment, { ...plan, entryPoints, near, standby }, observer);
     },
     awaiting: (node, name) => replicaAt(nodes.indexOf(node))?.awaiting?.(name),
     pending: () => nodes.reduce((sum, _, i) => sum + (replicaAt(i)?.pending() ?? 0), 0),
@@ -308,9 +322,7 @@ export function installReplicatedStore(
       started.delete(node);
       cluster.switchOff(runsOn(node));
     },
-    ...(scheme === undefined
-      ? {}
-      : { dismiss: (node) => (replicaAt(nodes.indexOf(node)) as SchemeReplica | undefined)?.leave?.() }),
+    ...shutdown,
   });
   return store;
 }

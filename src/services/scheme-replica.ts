@@ -1,12 +1,14 @@
 /** Hosts a replica of a replication scheme: brings it the requests of clients, and them its answers. */
 
 import {
+  HEALTH_CHECK,
   isStoreRequest,
   requestBytes,
   responseBytes,
+  SHUTDOWN_NOTICE,
   type StoreResponse,
 } from '../algorithms/client-library/store-messages.ts';
-import type { Environment, Message } from '../algorithms/environment.ts';
+import type { Environment, Message, ProcessId } from '../algorithms/environment.ts';
 import type {
   Clients,
   ReplicationConfig,
@@ -15,16 +17,25 @@ import type {
 } from '../algorithms/replication/replication.ts';
 import { requireSynchronous } from '../cluster/require-synchronous.ts';
 
-/** `served`: called at each answer that is no refusal. */
+export interface HostedSchemeReplica extends SchemeReplica {
+  /** Tells its clients to go elsewhere, and answers no more health checks. It still serves the requests that arrive. */
+  announceShutdown(): void;
+}
+
+/** `served`: called at each answer that is no refusal, except for health checks. */
 export function createSchemeReplica(
   environment: Environment<Message, unknown>,
   scheme: ReplicationScheme,
   config: ReplicationConfig,
   served: () => void,
-): SchemeReplica {
+): HostedSchemeReplica {
+  const callers = new Set<ProcessId>();
+  let isShuttingDown = false;
   const clients: Clients = {
     answer({ from, operation, attempt }, answer, valueBytes = 0) {
-      if ('value' in answer) served();
+      if (operation === HEALTH_CHECK.operation) {
+        if (isShuttingDown) return;
+      } else if ('value' in answer) served();
       const response: StoreResponse = { kind: 'store/response', operation, attempt, answer };
       environment.send(from, response, responseBytes(valueBytes));
     },
@@ -36,6 +47,7 @@ export function createSchemeReplica(
     receive(from, message) {
       if (isStoreRequest(message)) {
         const { operation, attempt, command } = message;
+        callers.add(from);
         replica.request({ from, operation, attempt, command, bytes: requestBytes(command) });
       } else {
         replica.receive(from, message);
@@ -50,6 +62,11 @@ export function createSchemeReplica(
     pending: () => replica.pending(),
     takeOver: () => replica.takeOver?.(),
     leave: () => replica.leave?.(),
+    announceShutdown() {
+      if (isShuttingDown) return;
+      isShuttingDown = true;
+      for (const caller of callers) environment.send(caller, SHUTDOWN_NOTICE, responseBytes(0));
+    },
     status: () => replica.status(),
     quiescence: (alive) => replica.quiescence(alive),
     awaiting: (name) => replica.awaiting?.(name),

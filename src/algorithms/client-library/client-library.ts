@@ -56,6 +56,8 @@ export interface ClientPlan {
   readonly entryPoints?: EntryPoints;
   /** Replicas in the zone of the client machine, where there is a choice. */
   readonly near?: readonly ProcessId[];
+  /** Replicas that are switched off when the client starts, because a reconfiguration has yet to add them or has removed them. */
+  readonly standby?: readonly ProcessId[];
   readonly timeout: Micros;
   readonly attemptTimeout: Micros;
   readonly retry: RetrySpec;

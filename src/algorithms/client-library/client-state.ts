@@ -54,25 +54,30 @@ export function renewSession(pool: SessionPool, slot: number): void {
 
 export interface Belief {
   replica: ProcessId;
+  /** Any replica may serve the operation, so this belief is the operation's own. */
+  readonly isFreeChoice: boolean;
+}
+
+export interface Beliefs {
+  of(operation: OperationName): Belief;
+  /** The beliefs that operations share. */
+  readonly shared: readonly Belief[];
 }
 
 /**
  * Whom a machine asks. Where one replica is to be asked, all operations share what the machine has last heard of it: of one for
- * everything, or of one for writes and one for reads. Where each replica will do, every operation chooses for itself, in its own
- * zone if there are any.
+ * everything, or of one for writes and one for reads. Where each replica will do, every operation gets its own from `choose`.
  */
-export function createBeliefs(plan: ClientPlan): (operation: OperationName) => Belief {
-  const { replicas, first, entryPoints = 'one', near = [], random } = plan;
-  const choices = near.length > 0 ? near : replicas;
-  const anyone = (): Belief => ({ replica: choices[Math.floor(random() * choices.length)] });
-  if (entryPoints === 'all') return anyone;
-  const writing: Belief = { replica: replicas[first] };
-  if (entryPoints === 'one') return () => writing;
-  const reading: Belief = { replica: replicas[first] };
-  return (operation) => {
-    if (operation !== 'read') return writing;
-    return entryPoints === 'any-read' ? anyone() : reading;
-  };
+export function createBeliefs({ replicas, first, entryPoints = 'one' }: ClientPlan, choose: () => ProcessId): Beliefs {
+  const anyone = (): Belief => ({ replica: choose(), isFreeChoice: true });
+  if (entryPoints === 'all') return { of: anyone, shared: [] };
+  const writing: Belief = { replica: replicas[first], isFreeChoice: false };
+  if (entryPoints === 'one') return { of: () => writing, shared: [writing] };
+  if (entryPoints === 'any-read') {
+    return { of: (operation) => (operation === 'read' ? anyone() : writing), shared: [writing] };
+  }
+  const reading = { ...writing };
+  return { of: (operation) => (operation === 'read' ? reading : writing), shared: [writing, reading] };
 }
 
 export interface LastSeen {

@@ -1,7 +1,7 @@
 /**
  * The usual client library of replicated stores, with all the operations that one client machine has in flight.
  *
- * It keeps a believed leader for the machine (for stores with others to ask see `createBeliefs`). An operation is a series of
+ * It keeps a believed leader for the machine (for stores with others to ask see `replica-choice.ts`). An operation is a series of
  * *attempts*; an attempt goes to the believed leader and follows hints from replica to replica until one takes it up. It ends
  * - answered: the operation is over;
  * - refused (`not-leader` without a new hint, `overload`, `session-expired`): certainly no effect;
@@ -40,7 +40,9 @@ import {
   renewSession,
   takeSlot,
 } from './client-state.ts';
+import { createReplicaChoice } from './replica-choice.ts';
 import {
+  HEALTH_CHECK,
   isStoreResponse,
   requestBytes,
   type StoreRefusal,
@@ -85,7 +87,8 @@ function createSessionClient(
   /** The same, by slot. */
   const slots: (Flight | undefined)[] = [];
   const lastSeen = createLastSeen();
-  const beliefs = createBeliefs(plan);
+  const choice = createReplicaChoice(environment, plan);
+  const beliefs = createBeliefs(plan, choice.any);
   /** Who answered last. */
   let trusted: ProcessId | undefined;
   let serial = 0;
@@ -95,7 +98,7 @@ function createSessionClient(
     const id = ++serial * SERIAL_UNIT + environment.self;
     const slot = takeSlot(pool);
     const command = commandFor(f, key, id, slot, demand);
-    const belief = beliefs(f);
+    const belief = beliefs.of(f);
     if (demand.via !== undefined) belief.replica = demand.via;
     const flight: Flight = {
       id,
@@ -165,6 +168,9 @@ function createSessionClient(
    */
   function turnFrom({ belief, target, origin }: Flight): void {
     if (belief.replica === target) belief.replica = replicas[(replicas.indexOf(origin) + 1) % replicas.length];
+    if (!belief.isFreeChoice) return;
+    choice.markDown(target);
+    belief.replica = choice.after(origin);
   }
 
   function lose(flight: Flight, reason: FailureReason): void {
@@ -224,6 +230,7 @@ function createSessionClient(
         tryAgain(flight, 'overload');
         break;
       case 'not-leader':
+        if (flight.belief.isFreeChoice) choice.markDown(flight.target);
         if (follow(flight, refusal.leader)) {
           transmit(flight, flight.belief.replica);
         } else {
@@ -256,11 +263,24 @@ function createSessionClient(
     return true;
   }
 
+  /** The replica has failed a health check or is about to be stopped. If it still leads, the next one will say so. */
+  function avoid(replica: ProcessId): void {
+    choice.markDown(replica);
+    for (const belief of beliefs.shared) if (belief.replica === replica) belief.replica = choice.after(replica);
+  }
+
   function receive(from: ProcessId, { operation, attempt: number, answer }: StoreResponse): void {
+    if (operation === HEALTH_CHECK.operation) {
+      if ('value' in answer) choice.markUp(from);
+      else avoid(from);
+      return;
+    }
     const flight = flights.get(operation);
     if (flight === undefined) return;
     if ('value' in answer) {
       if (flight.phase !== 'waiting') noteWait(flight);
+      // A freely chosen replica may be completing its last requests after a shutdown notice.
+      if (!flight.belief.isFreeChoice) choice.markUp(from);
       // Elsewhere another replica may answer than is to be asked.
       const leads = plan.entryPoints === undefined || plan.entryPoints === 'one';
       if (leads) flight.belief.replica = from;
@@ -304,6 +324,7 @@ function createSessionClient(
     synced() {},
     storageFailed() {},
     disconnected(peer) {
+      choice.markDown(peer);
       for (const flight of [...flights.values()]) {
         if (flight.target === peer && flight.phase !== 'waiting') lose(flight, 'disconnected');
       }

@@ -28,3 +28,19 @@ export const requestBytes = ({ key, valueBytes = 0 }: KeyValueCommand): number =
 
 /** Bytes on the wire of an answer that carries `valueBytes` of data. */
 export const responseBytes = (valueBytes: number): number => ENVELOPE_BYTES + valueBytes;
+
+/** A client asks whether a replica serves reads again. No user's operation has this number. */
+export const HEALTH_CHECK: StoreRequest = {
+  kind: 'store/request',
+  operation: 0,
+  attempt: 1,
+  command: { op: 'read', key: 'health-check' },
+};
+
+/** A replica that is about to be stopped sends this to its clients unasked. It has the form of a failed health check. */
+export const SHUTDOWN_NOTICE: StoreResponse = {
+  kind: 'store/response',
+  operation: HEALTH_CHECK.operation,
+  attempt: HEALTH_CHECK.attempt,
+  answer: { status: 'not-leader', leader: undefined },
+};

@@ -30,6 +30,7 @@ import {
   storeAsDisrupted,
 } from './disruption-budget.ts';
 import type { MaintenanceSpec } from './maintenance.ts';
+import { createStoreDrain } from './store-drain.ts';
 
 export interface MaintainedWorld {
   readonly machines: MachineRepairs;
@@ -107,7 +108,10 @@ export function installMaintenance(
   const tell = (change: 'begun' | 'waiting' | 'over', detail?: string): void =>
     trace.publish({ kind: 'maintenance', time: kernel.now, name: spec.name, change, detail });
 
-  const ledFrom = (node: NodeId): readonly ReplicatedStore[] => stores.filter((store) => store.leader() === node);
+  const { ledFrom, handOver, release } = createStoreDrain(cluster, kernel, stores, {
+    isOut,
+    isDone: (node) => !left.includes(node),
+  });
 
   /** Undefined while none may. */
   function nextMachine(): NodeId | undefined {
@@ -115,15 +119,6 @@ export function installMaintenance(
     return (others.length > 0 ? others : left).find(
       (node) => !works.has(node) && cluster.isRunning(node) && budget.obstacle(node, isOut) === undefined,
     );
-  }
-
-  function handOver(node: NodeId): void {
-    for (const store of ledFrom(node)) {
-      const heirs = votersOf(store).filter((voter) => voter !== node && cluster.isRunning(voter));
-      const heir = heirs.find((voter) => !left.includes(voter)) ?? heirs[0];
-      if (heir === undefined) continue;
-      store.order({ type: 'transfer-leadership', node: heir, at: kernel.now, for: INSISTS });
-    }
   }
 
   /** From now on nothing new goes there. */
@@ -206,8 +201,11 @@ export function installMaintenance(
   }
 
   function goOn(node: NodeId, work: Work): void {
-    if (work.phase === 'handing-over' && ledFrom(node).length === 0) drain(node, work);
-    if (work.phase === 'draining' && isEmpty(node)) switchOff(node, work);
+    // A transfer may fail, and a leader preference or another order may bring the leadership back.
+    const leads = isCareful && (work.phase === 'handing-over' || work.phase === 'draining') && ledFrom(node).length > 0;
+    if (leads) handOver(node);
+    if (work.phase === 'handing-over' && !leads) drain(node, work);
+    if (work.phase === 'draining' && !leads && isEmpty(node) && (!isCareful || release(node))) switchOff(node, work);
     else if (work.phase === 'draining' && kernel.now >= work.since + spec.grace) {
       for (const batch of batchesOn(node)) if (!batch.isEmpty(node)) batch.evict(node);
     }
@@ -230,8 +228,9 @@ export function installMaintenance(
   function obstacle(): string {
     for (const [node, { phase }] of works) {
       const name = nameOf(node);
-      if (phase === 'handing-over') return `${ledFrom(node)[0]?.name} is still led from ${name}`;
-      if (phase === 'draining') return `${name} still has something to do`;
+      const [led] = ledFrom(node);
+      if (led !== undefined && phase !== 'back') return `${led.name} is still led from ${name}`;
+      if (phase !== 'back') return `${name} still has something to do`;
       return cluster.isRunning(node) ? `${budget.ailing(node)} does not work on ${name} yet` : `${name} is down`;
     }
     for (const node of left) {
@@ -307,12 +306,3 @@ export function installMaintenance(
 }
 
 const serversOf = (pool: Pool): number => Math.max(1, pool.placement.machines.filter(pool.wanted).length);
-
-/** Those that have a vote now; at first, those of the scenario. */
-function votersOf(store: ReplicatedStore): readonly NodeId[] {
-  const leader = store.leader();
-  const voters = leader === undefined ? undefined : store.status(leader)?.membership.voters;
-  return voters === undefined
-    ? store.spec.voters
-    : store.replicas().filter((node) => voters.includes(store.processOn(node)));
-}

@@ -199,6 +199,9 @@ export function createChainReplica(
       clients.answer(request, { status: 'not-leader', leader: undefined });
     } else if (isTail && state.resigns) {
       held.push(request);
+    } else if (group.state.leaves && group.isMember() && !group.holdsPlace()) {
+      // Its lease ends shortly before the configuration without it comes into force, which names the replica to ask.
+      held.push(request);
     } else if (isTail && group.holdsPlace()) {
       reads.atTail(request);
     } else if (!group.isMember() || !reads.elsewhere(request, group.holdsPlace())) {

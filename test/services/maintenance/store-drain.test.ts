@@ -1,0 +1,62 @@
+import { describe, expect, it } from 'vitest';
+import { answered } from '../../../src/kernel/answered.ts';
+import { runText } from '../run-text.ts';
+
+/** Runs a store for users who never retry. `lost` has the start times, in seconds, of their unanswered requests. */
+function run(store: string, rest = '', mix = '{read: 50%, write: 50%}') {
+  const lost: number[] = [];
+  const result = runText(
+    `duration: 100s
+warmup: 10s
+topology: {regions: {eu: {zones: {a: {nodes: 5}}}}}
+services:
+  db: {kind: replicated-store, nodes: [n1, n2, n3], ${store}}
+clients:
+  users: {target: db, timeout: 3s, arrivals: {constant: 5/s}, mix: ${mix}, keys: {uniform: 100}, retry: none}
+${rest}`,
+    1,
+    {
+      watch: (trace) =>
+        trace.subscribe('operation', (operation) => {
+          const { type, invokedAt } = operation;
+          if (type !== 'invoke' && invokedAt >= 0 && !answered(operation)) lost.push(invokedAt / 1e6);
+        }),
+    },
+  );
+  return { lost, outcomes: Object.values(result.changes ?? {}).map(({ outcome }) => outcome) };
+}
+
+const MAINTENANCE = 'maintenance: {kernel: {at: 5s, nodes: [n1, n2, n3], takes: 10s}}';
+const ANY_REPLICA = ['replication: craq', 'replication: primary-backup, options: {reads: any}'];
+
+describe('careful maintenance of a store', () => {
+  it.each([...ANY_REPLICA, 'replication: chain', 'replication: quorum', 'replication: quorum, transport: datagram'])(
+    'loses no request (%s)',
+    (store) => {
+      expect(run(store, MAINTENANCE)).toEqual({ lost: [], outcomes: ['done'] });
+    },
+  );
+
+  it('ends although a leader preference moves the leadership back', () => {
+    const store = 'consensus: multi-paxos, shards: 2, options: {leaderPreferenceDelay: 3s}';
+    expect(run(store, 'maintenance: {kernel: {at: 6s, nodes: [n1, n2], takes: 2s}}').outcomes).toEqual(['done']);
+  });
+
+  it('ends while the store moves to other nodes', () => {
+    const store = 'replication: craq, operations: [{at: 3s, run-on: [n3, n4, n5]}]';
+    expect(run(store, MAINTENANCE).outcomes).toEqual(['done', 'done']);
+  });
+});
+
+describe('a client that may ask any replica', () => {
+  it.each(ANY_REPLICA)('asks no replica that has yet to join or has left (%s)', (store) => {
+    expect(run(`${store}, operations: [{at: 10s, run-on: [n3, n4, n5]}]`).lost).toEqual([]);
+  });
+
+  it('avoids a crashed replica', () => {
+    const faults = 'faults: [{crash: n2, at: 10s, for: 20s}, {crash: n3, at: 50s, for: 50s}]';
+    const { lost } = run('replication: quorum, transport: datagram', faults, '{read: 100%}');
+    // Without a connection to break, a crash shows only when an attempt times out.
+    expect(lost.filter((at) => (at > 14 && at < 50) || at > 54)).toEqual([]);
+  });
+});
