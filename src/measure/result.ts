@@ -555,7 +555,7 @@ export interface PoolSummary {
   readonly unanswered: MeanOverRuns;
   /** Attempts that came to nothing (also for want of a server), per second. */
   readonly failures: MeanOverRuns;
-  /** Retries per attempt that arrived. */
+  /** The share of retries among the attempts that callers made. */
   readonly retryShare: MeanOverRuns;
   /** Attempts answered too late, of those answered ok. */
   readonly lateShare: MeanOverRuns;

@@ -31,6 +31,30 @@ function world() {
 }
 
 describe('the cost of a change', () => {
+  it('includes a request made at the instant at which it begins, and none made at the instant at which it ends', () => {
+    const { trace, costs } = world();
+    const operation = { kind: 'operation', service: 'store', client: 'web', probe: false, node: 9, zone: 'a' } as const;
+    for (const [time, change] of [
+      [10 * SECOND, 'begun'],
+      [20 * SECOND, 'over'],
+    ] as const) {
+      const made = {
+        ...operation,
+        id: time,
+        user: 0,
+        f: 'write',
+        key: 'k',
+        value: 1,
+        invokedAt: time,
+        attempts: 1,
+      } as const;
+      trace.publish({ ...made, time, type: 'invoke' });
+      trace.publish({ kind: 'maintenance', name: 'kernel', time, change });
+      trace.publish({ ...made, time: time + SECOND, type: change === 'begun' ? 'fail' : 'ok' });
+    }
+    expect(costs([]).kernel).toMatchObject({ requests: 1, lostRequests: 1 });
+  });
+
   it('is what happened between its beginning and its end', () => {
     const { trace, costs, request } = world();
     const kernel = { kind: 'maintenance', name: 'kernel' } as const;

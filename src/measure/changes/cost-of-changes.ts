@@ -136,11 +136,22 @@ export function watchCosts(
 
   const probesToo = countsProbes(clients);
   const callers = trace.operations.bySubject((caller: Caller) => (!caller.probe || probesToo ? caller : undefined));
+  /** The requests made at the latest instant. They are counted when it has passed, since a change may yet begin or end at it. */
+  const latest = { time: 0, made: 0 };
+  function countLatest(): void {
+    for (const entry of entries.values()) if (isDuring(entry, latest.time)) entry.made += latest.made;
+    latest.made = 0;
+  }
   trace.operations.take(({ count: rows, subjects, changes, madeAt, users, reasons }) => {
-    if (entries.size === 0) return;
     for (let i = 0; i < rows; i++) {
       const caller = callers.get(subjects[i]);
       if (caller === undefined || !isMeasured(period, madeAt[i])) continue;
+      if (changes[i] === MADE) {
+        if (madeAt[i] !== latest.time) countLatest();
+        latest.time = madeAt[i];
+        latest.made++;
+        continue;
+      }
       const culprit =
         changes[i] > ANSWERED
           ? entries.get(blame({ ...caller, user: users[i], reason: reasons[i], invokedAt: madeAt[i] }) ?? '')
@@ -148,8 +159,7 @@ export function watchCosts(
       if (culprit !== undefined && !isDuring(culprit, madeAt[i])) culprit.made++;
       for (const entry of entries.values()) {
         if (!isDuring(entry, madeAt[i])) continue;
-        if (changes[i] === MADE) entry.made++;
-        else if (changes[i] === ANSWERED) entry.answered++;
+        if (changes[i] === ANSWERED) entry.answered++;
         else if (culprit !== undefined && culprit !== entry) entry.made--;
       }
     }
@@ -167,6 +177,7 @@ export function watchCosts(
 
   return (places, known) => {
     trace.operations.flush();
+    countLatest();
     const changes: Record<string, RunChange> = {};
     for (const [id, entry] of entries) {
       const { what, start, outcome, waitsFor, made, answered } = entry;

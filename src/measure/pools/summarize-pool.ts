@@ -20,7 +20,7 @@ export function summarizePool(found: readonly RunPool[], seconds: readonly numbe
     goodput: over(({ counts }, i) => rate(counts.answered, i)),
     unanswered: over(({ counts }, i) => rate(Math.max(0, counts.calls - counts.answered), i)),
     failures: over(({ counts }, i) => rate(failuresOf(counts), i)),
-    retryShare: over(({ counts }) => share(counts.retries, counts.arrived)),
+    retryShare: over(({ counts }) => share(counts.retries, attemptsOf(counts))),
     lateShare: over(({ counts }) => share(counts.late, counts.ok), 1),
     utilization: over(({ utilization }) => utilization, 1),
     readyMean: over(({ readyMean }) => readyMean),
@@ -34,6 +34,10 @@ export function summarizePool(found: readonly RunPool[], seconds: readonly numbe
     sojourn: quantilesOf(merged(runs.map(({ sojourn }) => sojourn))),
   };
 }
+
+/** The attempts that callers made. A retry counts also if it never arrived, so those that arrived may be far fewer. */
+const attemptsOf = ({ calls, retries, hedges, arrived }: PoolCounts): number =>
+  Math.max(arrived, calls + retries + hedges);
 
 /** A run that an earlier version left in a journal lacks what has been counted since. */
 const complete = (counts: PoolCounts): PoolCounts => ({

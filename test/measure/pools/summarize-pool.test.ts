@@ -69,6 +69,10 @@ describe('summarizePool', () => {
     expect(pool.retryShare.ci95?.[1]).toBeCloseTo(0.125 + 1.5883, 3);
   });
 
+  it('counts retries that never arrived among the attempts', () => {
+    expect(summarizePool([run({ calls: 100, retries: 300, arrived: 10 })], [10]).retryShare.mean).toBe(0.75);
+  });
+
   it('has no interval from one run, and no shares of keys where nothing can be told', () => {
     const pool = summarizePool([run({})], [10]);
     expect(pool.goodput).toEqual({ mean: 0, ci95: null });
