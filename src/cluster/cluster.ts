@@ -10,6 +10,11 @@ import type { Transport } from './topology.ts';
 
 /** CPU time that handling a message takes before the process sees it. 0 bypasses the CPU. */
 export interface MessageCost {
+  /**
+   * The message does not wait for long jobs, such as batch tasks: while they hold every core, it is handled at once. This stands in
+   * for the time slices of an operating system, which the CPU model lacks.
+   */
+  readonly preempts?: boolean;
   readonly time: Micros;
   /** `serial`: one at a time per process and in order (a protocol's single thread). `parallel`: on any free core. */
   readonly thread: 'serial' | 'parallel';
@@ -56,8 +61,8 @@ export interface Cluster extends ClusterControl {
   boot(): void;
   /**
    * Ends processes in order, as an operator does: they stay off whatever happens to their machine, until `switchOn`. A
-   * machine all of whose processes are off has no power, and faults leave it alone; with a daemon it stands by, and its cores
-   * do not count. Before `boot`: not even started.
+   * machine all of whose processes are off has no power, and a crash or stop only keeps it from starting until it is repaired;
+   * with a daemon it stands by, and its cores do not count. Before `boot`: not even started.
    */
   switchOff(processes: readonly ProcessId[]): void;
   /** Starts those that are off; on a machine that has crashed, when it is repaired. */

@@ -80,6 +80,15 @@ export class CpuBank {
     return this.queues[lane]?.length ?? 0;
   }
 
+  /** Whether every core runs a job that had at least `work` to do when it began, or when the speed last changed. */
+  isHeldByJobsOf(cpu: number, work: Micros): boolean {
+    const { values } = this.numbers;
+    const at = this.places[cpu];
+    if (values[at + RUNNING] < values[at + CORES]) return false;
+    for (let i = 0; i < values[at + CORES]; i++) if (values[coreOf(at, i) + LEFT] < work) return false;
+    return true;
+  }
+
   /** Submits `work` microseconds at nominal speed, on a lane of an owner that the CPU knows. */
   run(cpu: number, lane: Lane, work: Micros, a: number, payload: unknown): void {
     const at = this.places[cpu];

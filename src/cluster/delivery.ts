@@ -4,7 +4,7 @@
  * only a break stays behind the messages of its process that wait in the serial lane.
  */
 import type { ProcessId, StorageError } from '../algorithms/environment.ts';
-import type { Micros } from '../core/time.ts';
+import { MILLISECOND, type Micros } from '../core/time.ts';
 import { type CpuBank, parallelLane, serialLane } from './cpu.ts';
 import type { Life } from './life.ts';
 import type { MessageObserver } from './network/message-observer.ts';
@@ -15,6 +15,8 @@ import { HELD, type Timers } from './timers.ts';
 const DISCONNECTED = Symbol('disconnected');
 /** Stands for what a process computes; its number is the process' token. */
 const COMPUTING = Symbol('computing');
+/** Work at nominal speed from which a job is long, see `MessageCost.preempts`. An own value: many time slices of any scheduler. */
+const LONG_JOB = 100 * MILLISECOND;
 
 export class Delivery {
   private readonly observer: MessageObserver;
@@ -42,9 +44,10 @@ export class Delivery {
     const { process } = life.host;
     // The door knows that it is there; the compiler does not.
     if (process.cost === undefined) return;
-    const { time, thread } = process.cost(this.observer.peek(payload));
+    const { time, thread, preempts } = process.cost(this.observer.peek(payload));
     const lane = thread === 'serial' ? serialLane(life.self) : parallelLane(life.self);
     if (time <= 0 && (thread === 'parallel' || this.cpus.isFree(lane))) this.handOver(life, from, payload);
+    else if (preempts === true && this.cpus.isHeldByJobsOf(life.cpu, LONG_JOB)) this.handOver(life, from, payload);
     else if (this.cpus.waitingIn(lane) < (process.queueLimit ?? Number.POSITIVE_INFINITY)) {
       this.cpus.run(life.cpu, lane, time, from, payload);
     } else {

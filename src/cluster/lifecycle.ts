@@ -167,12 +167,18 @@ export function createLifecycle(parts: LifecycleParts): Lifecycle {
       );
     },
     crash(node, torn) {
-      if (node.plan.role === 'client' || node.state === 'crashed' || switchedOff(node)) return;
+      if (node.plan.role === 'client' || node.state === 'crashed') return;
+      if (switchedOff(node)) {
+        // Nothing runs there that could notice, but it cannot be switched on until it is repaired.
+        node.state = 'crashed';
+        return;
+      }
       publish(node, 'crash');
       powerDown(node, 'crashed');
       node.disk.crash(torn);
     },
     stop(node) {
+      if (node.plan.role !== 'client' && node.state === 'down' && switchedOff(node)) node.state = 'stopped';
       if (node.plan.role === 'client' || !isUp(node)) return;
       publish(node, 'stop');
       powerDown(node, 'stopped');

@@ -123,7 +123,6 @@ export function createDetectorController(
         environment.setTimer(LOOK, rules.look);
         if (environment.now() - lastNews > cutOffAfter) evictions.spareAll();
         else evictions.advance(environment.now());
-        parts.looked();
       }
     },
     synced() {},

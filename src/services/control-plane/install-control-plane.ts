@@ -134,9 +134,6 @@ export function installControlPlane(
           decide(machine, status);
           if (status === 'gone') replace();
         },
-        looked() {
-          for (const tenant of tenants) tenant.looked?.();
-        },
       };
       if (members === undefined || detection === undefined) {
         return createNodeController(environment, {

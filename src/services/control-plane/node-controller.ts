@@ -20,8 +20,6 @@ export interface NodeControllerParts extends EvictionParts {
   decide(machine: number, status: MachineStatus): void;
   /** Puts so much work on its CPU; `computed` tells when it is done. */
   compute(work: Micros): void;
-  /** A look is over. */
-  looked(): void;
 }
 
 const LOOK = 0;
@@ -109,7 +107,6 @@ export function createNodeController(environment: Environment<Message, unknown>,
       const due = looking ?? environment.now();
       looking = undefined;
       look(due);
-      parts.looked();
     },
     synced() {},
     storageFailed() {},

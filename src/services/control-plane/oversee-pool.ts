@@ -8,7 +8,7 @@ import type { Tenant } from './tenant.ts';
 export function overseePool(cluster: Cluster, node: NodeId, pool: Pool): Tenant {
   const numbers = new Map(pool.replicas().map((machine, server) => [machine, server]));
   const serverOn = (machine: NodeId): number => numbers.get(machine) as number;
-  const news = pool.followControlPlane({
+  pool.followControlPlane({
     works: () => cluster.isRunning(node),
     reaches: (caller) => cluster.isRunning(node) && cluster.connected(node, cluster.nodeOf(caller)),
   });
@@ -24,6 +24,5 @@ export function overseePool(cluster: Cluster, node: NodeId, pool: Pool): Tenant 
       // Its place has been taken.
       if (pool.abandoned(server)) pool.drainAndStop(server);
     },
-    looked: news.catchUp,
   };
 }

@@ -14,8 +14,6 @@ export interface Tenant {
   replace(): void;
   /** It is heard again. */
   back(node: NodeId): void;
-  /** The control plane has looked around: who could not be told something may be told now. */
-  looked?(): void;
 }
 
 /** Machines that are watched over for the sake of whoever repairs them: what runs there runs nowhere else. */

@@ -107,7 +107,7 @@ export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: Member
     costOf(process) {
       const distribution = createDistribution(spec.messageCost);
       const random = randomStream(seed, `cpu/${process}`);
-      return () => ({ time: Math.round(distribution.sample(random)), thread: 'serial' });
+      return () => ({ time: Math.round(distribution.sample(random)), thread: 'serial', preempts: true });
     },
   };
 }

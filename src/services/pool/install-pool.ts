@@ -14,7 +14,7 @@ import type { InstanceObservation, NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { CallWatcher } from '../../measure/pools/call-log.ts';
 import type { ServerFlow } from '../../verify/server-flow.ts';
-import { createDiscoveryNews, type DiscoveryNews, type NewsChannel } from './discovery-news.ts';
+import { createDiscoveryNews, type NewsChannel } from './discovery-news.ts';
 import { type CalledServices, installEgresses } from './egress/install-egresses.ts';
 import { fillUp, moveServers } from './keep-size.ts';
 import { createPlacement, type ServerPlacement } from './placement.ts';
@@ -53,9 +53,9 @@ export interface Pool extends PoolView {
   wanted(server: number): boolean;
   /**
    * From now on a control plane learns of deaths instead of knowing them, and callers hear of changes through it. Once, before
-   * the boot. To be told to `catchUp` now and then.
+   * the boot.
    */
-  followControlPlane(channel: NewsChannel): Pick<DiscoveryNews, 'catchUp'>;
+  followControlPlane(channel: NewsChannel): void;
   /** Whether somebody is there who could scale it. */
   steered(): boolean;
   /**
@@ -71,10 +71,15 @@ export interface Pool extends PoolView {
   replace(): void;
   /** Starts a server that is off; one that is draining or abandoned is started again when it has ended. Otherwise no effect. */
   start(server: number): void;
-  /** No new requests; ends when it has nothing left, after `spec.drain` at the latest. */
-  drainAndStop(server: number): void;
-  /** Drains it, ends it and starts it again. */
-  restart(server: number): void;
+  /**
+   * The server leaves service discovery, serves on for `preStop` (default 0) and then takes no new requests. It ends when it has
+   * nothing left, after `spec.drain` at the latest.
+   */
+  drainAndStop(server: number, preStop?: Micros): void;
+  /** Drains it in the same way, ends it and starts it again. */
+  restart(server: number, preStop?: Micros): void;
+  /** The `preStop` after which callers have heard that a server has left service discovery. */
+  readonly preStop: Micros;
   /**
    * Drains a machine for maintenance: its server moves to a free machine, and nothing starts there until the returned function
    * is called. That function also restarts a server that has found no other machine.
@@ -116,7 +121,7 @@ export function installPool(
   const callers: ProcessId[] = [];
   const known = new Set<ProcessId>();
   let controlPlane: NewsChannel | undefined;
-  const news = createDiscoveryNews(() => controlPlane);
+  const news = createDiscoveryNews(kernel, () => controlPlane);
   const balancerShare = sharesOf(services.balancerZones(service));
   let watcher: ServerWatcher | undefined;
   let calls: CallWatcher | undefined;
@@ -353,7 +358,6 @@ export function installPool(
     wanted: (machine) => isWanted(firstOf(machine)),
     followControlPlane(channel) {
       controlPlane = channel;
-      return news;
     },
     steered: () => controlPlane?.works() !== false,
     heard: (machine) => places[machine].heard && !workedOn.has(machine),
@@ -389,18 +393,17 @@ export function installPool(
       Object.assign(firstOf(machine), { version, hidden: false });
       startAgain(first[machine]);
     },
-    drainAndStop(machine) {
-      stop(first[machine]);
-      if (doubled) stop(secondOf(machine));
+    preStop: 2 * spec.routing.discovery,
+    drainAndStop(machine, preStop) {
+      stop(first[machine], preStop);
+      if (doubled) stop(secondOf(machine), preStop);
     },
-    restart(machine) {
-      if (firstOf(machine).intent === 'on') drain(first[machine], 'restarting');
+    restart(machine, preStop) {
+      if (firstOf(machine).intent === 'on') drain(first[machine], 'restarting', preStop);
     },
     vacate(machine) {
-      // Callers hear of it before it refuses anything.
-      const preStop = 2 * spec.routing.discovery;
       workedOn.add(machine);
-      for (const server of numbersOf(machine)) if (isWanted(places[server])) drain(server, 'vacating', preStop);
+      for (const server of numbersOf(machine)) if (isWanted(places[server])) drain(server, 'vacating', pool.preStop);
       pool.moveDrained();
       return () => {
         workedOn.delete(machine);

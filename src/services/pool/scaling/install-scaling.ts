@@ -2,7 +2,7 @@
  * The control loop of a pool that scales: every `every` the autoscaler decides from what the metric pipeline has
  * delivered, and the pool is made to follow. More servers: machines are provisioned, and paid for from the decision on.
  * Fewer: what is not started yet is given up, then servers are drained. `placement.ts` chooses the machines. Servers of
- * another size: they are restarted with it, one at a time.
+ * another size: they are restarted with it, one at a time. A server that is to go serves on until callers have heard of it.
  *
  * A server that was abandoned with its machine is missing, and another is started on a machine that is heard. While the
  * control plane is down nothing changes. The loop itself lives on the calendar.
@@ -88,7 +88,7 @@ export function installScaling(
     const pending = provisioning.get(server);
     if (pending === undefined) {
       book.setPhase(server, 'terminating');
-      pool.drainAndStop(server);
+      pool.drainAndStop(server, pool.preStop);
       return;
     }
     kernel.cancelCalendar(pending);
@@ -124,7 +124,7 @@ export function installScaling(
       ({ server }) =>
         book.ready(server) && pool.wanted(server) && quotas.cores(server) !== quotas.possible(server, request),
     )?.server;
-    if (resizing !== undefined) pool.restart(resizing);
+    if (resizing !== undefined) pool.restart(resizing, pool.preStop);
   }
 
   function decide(): void {
