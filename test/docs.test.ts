@@ -7,9 +7,13 @@ import { describe, expect, it } from 'vitest';
 import { COMMAND_AND_OUTPUT, formatPage, withOutputs } from '../docs/write-docs.mjs';
 import { fivenines, PROJECT, temporaryFolder } from './cli/fivenines.ts';
 
-const PAGES = ['README.md', ...readdirSync(join(PROJECT, 'docs')).map((name) => `docs/${name}`)].filter((name) =>
-  name.endsWith('.md'),
-);
+const pagesIn = (folder: string): string[] =>
+  readdirSync(join(PROJECT, folder))
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => `${folder}/${name}`);
+const MANUAL_PAGES = pagesIn('docs');
+const DESIGN_PAGES = pagesIn('docs/design');
+const PAGES = ['README.md', 'ARCHITECTURE.md', ...MANUAL_PAGES, ...DESIGN_PAGES];
 const textOf = (page: string): string => readFileSync(join(PROJECT, page), 'utf8');
 
 const blocks = (page: string, language: string): string[] =>
@@ -117,7 +121,12 @@ describe('the docs', () => {
   });
 
   it('are all named in the README', () => {
-    for (const page of PAGES.slice(1)) expect(textOf('README.md')).toContain(`(${page})`);
+    for (const page of MANUAL_PAGES) expect(textOf('README.md')).toContain(`(${page})`);
+  });
+
+  it('list every design page in ARCHITECTURE.md', () => {
+    expect(DESIGN_PAGES).not.toEqual([]);
+    for (const page of DESIGN_PAGES) expect(textOf('ARCHITECTURE.md')).toContain(`(${page})`);
   });
 
   it('lead to a bug that was planted in Raft, and replay it', () => {

@@ -1,7 +1,7 @@
 /**
- * `npm run bench:shares`: profiles some of the cases of `npm run bench`, and writes into ARCHITECTURE.md which part of the
- * simulator has which share of the CPU time that the run loop takes. Takes some minutes; another process on the same machine
- * changes the speed and hardly the shares.
+ * `npm run bench:shares`: profiles some of the cases of `npm run bench`, and writes into docs/design/performance.md which part
+ * of the simulator has which share of the CPU time that the run loop takes. Takes some minutes; another process on the same
+ * machine changes the speed and hardly the shares.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const HERE = new URL('.', import.meta.url);
-const ARCHITECTURE = new URL('../../ARCHITECTURE.md', HERE);
+const PAGE = new URL('../../docs/design/performance.md', HERE);
 const BEGIN = '<!-- shares:begin -->';
 const END = '<!-- shares:end -->';
 
@@ -84,7 +84,7 @@ const lines = CASES.map(([label, name, parameters]) => {
   return line;
 });
 const table = [`| | ${COLUMNS.join(' | ')} |`, `|${' --- |'.repeat(COLUMNS.length + 1)}`, ...lines].join('\n');
-const text = readFileSync(ARCHITECTURE, 'utf8');
+const text = readFileSync(PAGE, 'utf8');
 const [from, to] = [text.indexOf(BEGIN), text.indexOf(END)];
-if (from < 0 || to < from) throw new Error(`ARCHITECTURE.md lacks ${BEGIN} or ${END}`);
-writeFileSync(ARCHITECTURE, `${text.slice(0, from)}${BEGIN}\n${table}\n${text.slice(to)}`);
+if (from < 0 || to < from) throw new Error(`docs/design/performance.md lacks ${BEGIN} or ${END}`);
+writeFileSync(PAGE, `${text.slice(0, from)}${BEGIN}\n${table}\n${text.slice(to)}`);
