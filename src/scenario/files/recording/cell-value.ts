@@ -10,7 +10,7 @@ export interface DisplayedNumber {
 const MISSING = /^(?:|-|null|nan|n\/a|na|none|undefined|no data)$/i;
 const CELL = /^\+?(\d+\.?\d*(?:[eE][+-]?\d+)?|\.\d+)\s*(.*)$/s;
 const PREFIXES: Readonly<Record<string, number>> = { '': 1, k: 1e3, K: 1e3, M: 1e6, Mil: 1e6, Bil: 1e9 };
-const THINGS = 'req|reqs|requests|ops|op|c|rd|wr|io|evt|msg|rec|rows|calls|hits|r|q|t';
+const THINGS = 'req|reqs|requests|ops|op|c|rd|wr|io|evts?|msgs?|rec|rows|calls|hits|r|q|t';
 const UNIT = new RegExp(
   `^(Mil|Bil|[kKM]|) ?(?:(?:${THINGS})?/ ?(s|sec|m|min|h|d)|(?:req|[rqtcowem]|io)p([sm])|req|reqs|requests)?$`,
 );
