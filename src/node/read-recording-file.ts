@@ -27,12 +27,12 @@ const HEAD_BYTES = 256;
 /** Binary results of load tests, by their first bytes as Latin-1. */
 const BINARY_RESULTS: readonly (readonly [signature: RegExp, what: string])[] = [
   [
-    // The run record: its type 0, then the length of the version and the version.
+    // The run record of Gatling's LogFileDataWriter.scala: type 0, the version's length in four bytes, and the version.
     /^\0{4}.\d+\.\d+\.\d/s,
     "is a binary simulation.log of Gatling, whose format is private: convert it to the text format or to CSV, or use the server's access log",
   ],
   [
-    // Go's gob encoding begins with a description of the type.
+    // Go's gob encoding begins with the names of the type and its fields: `Result` in vegeta's lib/results.go.
     /^.{1,12}Result.*\0.*Code.*Timestamp/s,
     'holds the binary results of vegeta: convert them with `vegeta encode --to csv`',
   ],

@@ -5,7 +5,8 @@
  *
  * Source: M. Burrows, "The Chubby lock service for loosely-coupled distributed systems" (OSDI 2006), §2.4 and §2.8. The fencing
  * token is the number with which the lock was taken, its sequencer. Others wait for the lock by a watch. A lock that is
- * released in the normal way is free at once (§2.4), so a worker that is stopped closes its session.
+ * released in the normal way is free at once, so a worker that is stopped closes its session. That rule of §2.4 was checked
+ * against quotations of the paper, not against the paper itself.
  */
 import type { Parameters } from '../../core/parameters.ts';
 import { MINUTE, SECOND } from '../../core/time.ts';
@@ -107,7 +108,8 @@ function createCandidate(environment: CandidateEnvironment, { lease, grace, lock
 
 export const chubby: ElectionRecipe = {
   name: 'chubby',
-  summary: 'a lock held by a session: free at once after an orderly stop, taken for the lock-delay after a crash',
+  summary:
+    "a lock held by a session: free at once after an orderly stop, taken for the lock-delay after a crash. Simplified: a simulated stop takes no time, so the group's storage machine sends the release",
   source: 'Burrows, Chubby (OSDI 2006), §2.4 and §2.8',
   options,
   sessions: true,

@@ -5,7 +5,7 @@
  * Source: the recipe "Leader Election" of ZooKeeper's documentation; Hunt et al., "ZooKeeper" (USENIX ATC 2010), §2.4. As in its
  * client, a session is renewed after a third of its timeout and doubted after two. The leader stops while it is in doubt, as
  * Curator's leader latch does. The fencing token is the number of its node. A worker that is stopped closes its session,
- * which removes its node at once (Javadoc of `ZooKeeper.close`).
+ * which removes its node at once (apache/zookeeper, ZooKeeper.java: the Javadoc of `close`).
  */
 import type { Parameters } from '../../core/parameters.ts';
 import { SECOND } from '../../core/time.ts';
@@ -87,7 +87,8 @@ function createCandidate(environment: CandidateEnvironment, sessionTimeout: numb
 
 export const zookeeper: ElectionRecipe = {
   name: 'zookeeper',
-  summary: 'a line of nodes that vanish with their sessions: the first leads, each watches the one before it',
+  summary:
+    "a line of nodes that vanish with their sessions: the first leads, each watches the one before it. Simplified: a simulated stop takes no time, so the group's storage machine closes the session of a stopped worker",
   source: 'Apache ZooKeeper, recipes: Leader Election',
   options,
   sessions: true,

@@ -74,7 +74,7 @@ const options = {
     type: 'duration',
     doc: 'exponential: a member that was paused for longer convicts no peer for this long; 0 turns that off. Simplified: heartbeats go from all to all, where Cassandra gossips them',
     default: 5 * SECOND,
-    source: 'Cassandra: FailureDetector, DEFAULT_MAX_PAUSE',
+    source: 'Cassandra: FailureDetector.java, cassandra.max_local_pause_in_ms',
     min: 0,
   },
 } satisfies Parameters;

@@ -30,7 +30,7 @@ export const accessLog: RecordingFormat = {
   name: 'access-log',
   summary:
     'requests in an access log of nginx or Apache; its columns are address, user, time, request, status, bytes, …',
-  source: 'nginx, ngx_http_log_module: the predefined format "combined"; Apache, mod_log_config',
+  source: 'nginx, ngx_http_log_module.c: the format "combined"; Apache httpd manual, mod_log_config',
   kind: 'timestamps',
   reading: {},
   open: (file, given) =>

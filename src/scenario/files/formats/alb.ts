@@ -36,7 +36,7 @@ const parseClassic = (line: string): string[] | undefined =>
 export const alb: RecordingFormat = {
   name: 'alb',
   summary: 'requests in an access log of an AWS Application or Classic Load Balancer',
-  source: 'AWS, Elastic Load Balancing: Access log entries',
+  source: 'AWS user guides of the Application and Classic Load Balancers: Access Log Entries',
   kind: 'timestamps',
   reading: {},
   open(file, given) {

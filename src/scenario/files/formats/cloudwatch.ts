@@ -60,7 +60,7 @@ const dataKeys = (results: readonly MetricResult[], given: Reading, table: Table
 export const cloudWatchData: RecordingFormat = {
   name: 'cloudwatch',
   summary: 'requests in each period: aws cloudwatch get-metric-data with the statistic Sum; Id and Label are columns',
-  source: 'Amazon CloudWatch API Reference, GetMetricData',
+  source: 'aws/aws-cli, examples/cloudwatch/get-metric-data.rst',
   kind: 'rates',
   reading: { time: 'Timestamp', rate: 'Value' },
   open(file, given) {
@@ -99,7 +99,7 @@ const statisticsKeys = (label: string, unit: string, table: Table): Reading => {
 export const cloudWatchStatistics: RecordingFormat = {
   name: 'cloudwatch-statistics',
   summary: 'the same from aws cloudwatch get-metric-statistics --statistics Sum',
-  source: 'Amazon CloudWatch API Reference, GetMetricStatistics',
+  source: 'aws/aws-cli, examples/cloudwatch/get-metric-statistics.rst',
   kind: 'rates',
   reading: { time: 'Timestamp' },
   open(file, given) {

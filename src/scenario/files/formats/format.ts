@@ -10,7 +10,7 @@ export interface RecordingFormat {
   readonly name: string;
   /** One line, for `fivenines list traces`. */
   readonly summary: string;
-  /** Where the format is specified. */
+  /** The document or source code that the layout was checked against. It also names any variant that was not checked. */
   readonly source: string;
   readonly kind: RecordingKind;
   /** The keys that read every file of this format. Keys that the user gives take precedence. */

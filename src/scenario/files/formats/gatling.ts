@@ -41,7 +41,7 @@ const columnsOf = (file: RecordedFile): readonly string[] => {
 export const gatling: RecordingFormat = {
   name: 'gatling',
   summary: 'requests of a load test: simulation.log of the Gatling versions that write it as text',
-  source: 'the simulation.log files of Gatling 2 and 3; the format has no specification',
+  source: 'gatling/gatling, LogFileDataWriter.scala; the layouts of Gatling 2 were not checked against a source',
   kind: 'timestamps',
   reading: {},
   open(file, given) {

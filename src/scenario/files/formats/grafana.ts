@@ -42,7 +42,7 @@ const keysOfRows = (table: Table, given: Reading): Reading => {
 export const grafana: RecordingFormat = {
   name: 'grafana',
   summary: 'the series of a panel, which add up: Inspect, Data, Download CSV',
-  source: 'Grafana documentation, The panel inspect view; the units of throughput in grafana-data',
+  source: 'grafana/grafana, csv.ts and valueFormats/categories.ts; Series,Time,Value was not checked against a source',
   kind: 'rates',
   reading: {},
   open(file, given) {

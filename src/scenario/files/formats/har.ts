@@ -7,7 +7,7 @@ const NAMES = ['startedDateTime', 'request.method', 'request.url', 'response.sta
 export const har: RecordingFormat = {
   name: 'har',
   summary: 'requests in an HTTP Archive; its columns are request.method, request.url, response.status, …',
-  source: 'HTTP Archive (HAR) format 1.2',
+  source: 'HTTP Archive (HAR) 1.2, in ahmadnassri/har-spec',
   kind: 'timestamps',
   reading: { time: 'startedDateTime' },
   open(file) {

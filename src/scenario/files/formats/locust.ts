@@ -12,7 +12,7 @@ const CUMULATIVE = ['Total Request Count', '# requests'];
 export const locust: RecordingFormat = {
   name: 'locust',
   summary: 'rates of a load test: FILE_stats_history.csv of locust --csv FILE',
-  source: 'Locust documentation, Retrieve test statistics in CSV format',
+  source: 'Locust, stats.py; the columns before version 1.0 were not checked against a source',
   kind: 'rates',
   reading: { time: 'Timestamp', rate: CUMULATIVE[0], values: 'cumulative', where: { Name: ['Aggregated'] } },
   open(file, given) {

@@ -1,4 +1,4 @@
-/** Public traces, each read as its own documentation describes the columns. */
+/** Public traces, each read by the columns that its `source` describes. */
 import { MINUTE, SECOND } from '../../../core/time.ts';
 import { delimitedTable } from '../table/delimited-table.ts';
 import { layoutWithoutHeader } from '../table/layout.ts';
@@ -20,7 +20,7 @@ export const PUBLIC_TRACES: readonly RecordingFormat[] = [
   {
     name: 'azure-functions-2019',
     summary: 'calls of serverless functions in each minute of a day, a row for each function',
-    source: 'Azure/AzurePublicDataset, AzureFunctionsDataset2019.md; Shahrad et al., USENIX ATC 2020',
+    source: 'Azure/AzurePublicDataset, AzureFunctionsDataset2019.md',
     kind: 'rates',
     reading: { counts: '1..1440', per: MINUTE, where: { Trigger: ['http'] } },
     fixed: true,
@@ -32,7 +32,7 @@ export const PUBLIC_TRACES: readonly RecordingFormat[] = [
   {
     name: 'azure-functions-2021',
     summary: 'calls of serverless functions, by the time at which they ended',
-    source: 'Azure/AzurePublicDataset, AzureFunctionsInvocationTrace2021.md; Zhang et al., SOSP 2021',
+    source: 'Azure/AzurePublicDataset, AzureFunctionsInvocationTrace2021.md',
     kind: 'timestamps',
     reading: { time: 'end_timestamp' },
     fixed: true,
@@ -41,7 +41,7 @@ export const PUBLIC_TRACES: readonly RecordingFormat[] = [
   {
     name: 'azure-llm',
     summary: 'requests to large language models',
-    source: 'Azure/AzurePublicDataset, AzureLLMInferenceDataset2023.md; Patel et al., ISCA 2024',
+    source: 'Azure/AzurePublicDataset, AzureLLMInferenceDataset2023.md',
     kind: 'timestamps',
     reading: { time: 'TIMESTAMP' },
     fixed: true,
@@ -50,7 +50,7 @@ export const PUBLIC_TRACES: readonly RecordingFormat[] = [
   {
     name: 'google-2011',
     summary: 'jobs submitted to a Borg cell: job_events of clusterdata-2011-2, which begin at 600 s',
-    source: 'Reiss, Wilkes, Hellerstein, Google cluster-usage traces: format + schema; schema.csv of the trace',
+    source: 'google/cluster-data, ClusterData2011_2.md; the columns as its Convert.scala reads them',
     kind: 'timestamps',
     reading: { time: '1', unit: 'us', where: { 4: ['0'] }, start: 600 * SECOND },
     fixed: true,
@@ -83,7 +83,7 @@ export const PUBLIC_TRACES: readonly RecordingFormat[] = [
   {
     name: 'wikipedia-2007',
     summary: 'a tenth of the requests to Wikipedia, separated by spaces',
-    source: 'Urdaneta, Pierre, van Steen, Wikipedia workload analysis, Computer Networks 2009; WikiBench',
+    source: "the WikiBench trace, as Caffeine's WikipediaTraceReader.java describes it",
     kind: 'timestamps',
     reading: { time: '2', separator: 'space' },
     fixed: true,
@@ -92,7 +92,7 @@ export const PUBLIC_TRACES: readonly RecordingFormat[] = [
   {
     name: 'wikimedia-2019',
     summary: 'requests for images to a cache of Wikimedia',
-    source: 'Wikitech, Analytics/Data Lake/Traffic/Caching',
+    source: "Wikimedia's caching data set of 2019; the columns are taken from third-party readers of it",
     kind: 'timestamps',
     reading: { time: 'relative_unix' },
     fixed: true,

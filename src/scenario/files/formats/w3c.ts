@@ -50,7 +50,8 @@ const parserFor = (names: readonly string[]): LineParser => {
 export const w3c: RecordingFormat = {
   name: 'w3c',
   summary: 'requests in a W3C extended log of IIS or CloudFront; its #Fields line names the columns',
-  source: 'W3C WD-logfile-960323, Extended Log File Format',
+  source:
+    'W3C WD-logfile-960323, read in excerpts; the variants of IIS and CloudFront were not checked against a source',
   kind: 'timestamps',
   reading: {},
   open(file, given) {
