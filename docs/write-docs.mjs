@@ -27,10 +27,13 @@ const CHAPTERS = {
     'schedulers',
     'worker-group',
     'election-recipes',
+    'membership',
+    'detection',
   ],
+  Operations: ['control-planes', 'alerts', 'repair-actions'],
   'Who calls': ['clients', 'arrivals', 'recordings', 'traces', 'keys', 'jobs'],
   'What breaks': ['timing', 'targets', 'faults'],
-  'What is checked and measured': ['invariants', 'metrics', 'causes'],
+  'What is checked and measured': ['invariants', 'models', 'metrics', 'causes'],
 };
 
 const INTRO = `# The scenario format

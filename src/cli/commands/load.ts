@@ -187,7 +187,7 @@ function hintsOf(file: string, { times, rates, step = 0, reading, understood }: 
   ) {
     const flag = `--per ${printQuantity('duration', step)}`;
     hints.push(
-      `Its rates are taken as requests per second. If they are the requests of ${formatDuration(step)} each: ${flag}`,
+      `Values without a unit are taken as requests per second. If they are the requests of ${formatDuration(step)} each: ${flag}`,
     );
   }
   if (reading.spread !== undefined && entryOf(options, 'spread') === undefined) {
