@@ -39,7 +39,8 @@ export function addClients(draw: Draw, system: System, constraints: Constraints)
       target: service.name,
       timeout: TIMEOUT,
       from: draw.maybe(0.15, () => `zone ${draw.pick(usedDomains(system.machines)).zone}`),
-      users: draw.maybe(0.1, () => 5),
+      // Users are dealt to the zones in the order of the file. Six divide evenly, so that order does not decide who meets a fault.
+      users: draw.maybe(0.1, () => 6),
       ...drawLoad(draw, system, constraints),
       ...(service.kind === 'pool' ? drawPoolCalls(draw) : drawStoreCalls(draw, service)),
       retry: draw.maybe(0.4, () => draw.pick(['none', { attempts: 6 }])),
