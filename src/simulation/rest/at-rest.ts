@@ -43,6 +43,11 @@ export interface Rest {
   readonly state: string;
   /** Everything that happens repeats itself after this long; undefined if that is no useful length. */
   readonly period: Micros | undefined;
+  /**
+   * The beacons of a replication scheme keep the same phase for every seed, and the time of a failover depends on it. A skip
+   * preserves that phase if its length is a multiple of this. 1 without such a store.
+   */
+  readonly beaconPeriod: Micros;
 }
 
 export function atRest({ faults, clients, stores, memberships, cluster, controlPlane }: Simulation): Rest | undefined {
@@ -50,6 +55,7 @@ export function atRest({ faults, clients, stores, memberships, cluster, controlP
   for (const client of clients) if (client.pending() > 0) return undefined;
   const services: ServiceAtRest[] = [];
   let period: Micros | undefined = 1;
+  let beaconPeriod: Micros = 1;
   for (const store of stores) {
     if (store.pending() > 0) return undefined;
     const leader = store.leader();
@@ -68,6 +74,7 @@ export function atRest({ faults, clients, stores, memberships, cluster, controlP
       period = commonPeriod(period, quiescence.period);
       if (node !== leader) continue;
       const { keepAliveInterval, toleratedSilence, readsAppend, waitsForEach } = quiescence;
+      if (waitsForEach) beaconPeriod = commonPeriod(beaconPeriod, quiescence.period) ?? beaconPeriod;
       const runningVoters = members.map(store.processOn).filter((process) => membership.voters.includes(process));
       services.push({
         name: store.name,
@@ -95,7 +102,7 @@ export function atRest({ faults, clients, stores, memberships, cluster, controlP
     ...services.map(({ leader, running }) => `${leader} of ${running.join()}`),
     ...groups.map(({ running }) => running.join()),
   ].join('; ');
-  return { services, groups, state, period };
+  return { services, groups, state, period, beaconPeriod };
 }
 
 /** As watchful as the one of them that waits for most, and as impatient as the least patient. */

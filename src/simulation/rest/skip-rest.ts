@@ -134,8 +134,8 @@ export function createRestSkipper(
   });
 
   /** Of which the length has to be a multiple; undefined while the run does not repeat itself exactly and would have to. */
-  const periodOf = ({ period }: Rest): Micros | undefined => {
-    if (!periodic) return period ?? 1;
+  const periodOf = ({ period, beaconPeriod }: Rest): Micros | undefined => {
+    if (!periodic) return period ?? beaconPeriod;
     if (servers.every(({ id }) => cluster.isRunning(id))) return period;
     return kernel.now - stirred < SETTLING ? undefined : commonPeriod(period, KNOCKING);
   };
@@ -177,7 +177,10 @@ export function createRestSkipper(
   const hushAtRest = (rest: Rest, end: Micros): boolean => {
     const beats = rest.services.map(({ keepAliveInterval }) => keepAliveInterval);
     const beat = beats.length === 0 ? LOOK_EVERY : Math.max(...beats);
-    return hush(end, beat, rest.state, (wanted) => risk.hush(wanted, rest));
+    return hush(end, beat, rest.state, (wanted) => {
+      const { length, take } = risk.hush(wanted, rest);
+      return { length: Math.floor(length / rest.beaconPeriod) * rest.beaconPeriod, take };
+    });
   };
   const hushWithoutQuorum = (end: Micros): boolean => {
     const state = withoutQuorum();
