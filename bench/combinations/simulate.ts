@@ -22,6 +22,8 @@ export interface Outcome {
   readonly metrics: ReadonlyMap<string, number>;
   /** Simulated requests of the measured period that failed or timed out, in the order in which they ended. */
   readonly unanswered: readonly Unanswered[];
+  /** The pools of which a server was ejected during the warm-up. */
+  readonly ejectedEarly: ReadonlySet<string>;
 }
 
 export const unansweredOfUsers = ({ unanswered }: Outcome): Unanswered[] =>
@@ -31,12 +33,16 @@ export const unansweredOfUsers = ({ unanswered }: Outcome): Unanswered[] =>
 export function simulate(scenario: Scenario, seed: number, skip = true): Outcome {
   const unanswered: Unanswered[] = [];
   const clients = new Set(scenario.clients.map(({ name }) => name));
+  const ejectedEarly = new Set<string>();
   let events = (): number => 0;
   const run = runScenario(scenario, seed, {
     skip,
     timeline: true,
     watch(trace, kernel) {
       events = () => kernel.events;
+      trace.subscribe('routing', ({ time, service, event }) => {
+        if (time < 0 && event === 'ejected') ejectedEarly.add(service);
+      });
       trace.subscribe('operation', (operation) => {
         const { type, client, invokedAt, reason = type } = operation;
         if (type === 'invoke' || answered(operation) || invokedAt < 0 || invokedAt >= scenario.duration) return;
@@ -49,5 +55,5 @@ export function simulate(scenario: Scenario, seed: number, skip = true): Outcome
   if (run === undefined) throw new Error(`the run has not ended after ${EVENTS_MAX} events`);
   const context = { version: '', interrupted: false, text: '', overrides: [] };
   const result = assembleResult(scenario, [{ result: run, wallSeconds: 0 }], context);
-  return { scenario, run, result, metrics: metricsOf(result.summary), unanswered };
+  return { scenario, run, result, metrics: metricsOf(result.summary), unanswered, ejectedEarly };
 }

@@ -161,7 +161,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
     ...ofStores,
     ...[...conditionsOf].map(([name, leadership]) => ({ service: name, name, leadership })),
   ];
-  const blame = watchDefects(trace, options.pools ?? [], clients);
+  const blame = watchDefects(trace, options.pools ?? [], clients, conditionsOf);
   const poolCauses =
     conditionsOf.size === 0
       ? undefined

@@ -23,6 +23,23 @@ export const noViolation = ({ run }: Outcome): Finding[] =>
     detail: `at ${atSeconds} s: ${detail}`,
   }));
 
+/**
+ * A store fails calls in the warm-up until it has a leader. nginx remembers that of a server until a trial request succeeds, and keeps
+ * the server out during each trial, which may come long after the warm-up.
+ */
+function noEjections(outcome: Outcome): Finding[] {
+  return outcome.scenario.services.flatMap((service) => {
+    if (service.kind !== 'pool') return [];
+    const isNginx = 'maxFails' in (service.routing.outlierEjection ?? {});
+    if (isNginx && service.calls.length > 0 && outcome.ejectedEarly.has(service.name)) return [];
+    return allZero(
+      outcome,
+      new RegExp(`^pools\\.${service.name}\\.ejections$`),
+      'nothing goes wrong in a healthy system',
+    );
+  });
+}
+
 export const fullyAvailable = (outcome: Outcome): Finding[] => [
   ...unless(outcome.unanswered.length === 0, 'a healthy system answers every request', () =>
     describe(outcome.unanswered),
@@ -31,9 +48,10 @@ export const fullyAvailable = (outcome: Outcome): Finding[] => [
   ...allZero(outcome, /^alerts\..*perWeek$/, 'a healthy system fires no alert'),
   ...allZero(
     outcome,
-    /^(repair\.need(ed|less)|.*\.(lostWrites|falsePositives|leaderless|twoLeaders|taskFailures|ejections))$/,
+    /^(repair\.need(ed|less)|.*\.(lostWrites|falsePositives|leaderless|twoLeaders|taskFailures))$/,
     'nothing goes wrong in a healthy system',
   ),
+  ...noEjections(outcome),
 ];
 
 export function recovers({ unanswered, run }: Outcome): Finding[] {

@@ -1,9 +1,13 @@
-/** Traces a failed request to the release whose bad version failed it, in the called pool or in any pool behind it. */
+/**
+ * Traces a failed request to a release: its bad version failed the request, in the called pool or in any pool behind it, or it left
+ * the caller without a server.
+ */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { MINUTE, type Micros } from '../../core/time.ts';
 import type { DefectObservation } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { ObservedClient } from '../observed-client.ts';
+import type { PoolConditions } from './pool-conditions.ts';
 import type { ObservedPool } from './watch-pools.ts';
 
 export interface FailedRequest {
@@ -17,7 +21,8 @@ export interface FailedRequest {
 /**
  * To be asked when a request ends. Returns the name of the release as `plannedChanges` has it, or undefined if no release is to
  * blame. An error reply is blamed on a release if its version failed any request while this one was in flight. A timeout is blamed
- * only if the version failed a request of the same user: the caller then ran out of time while it retried.
+ * only if the version failed a request of the same user: the caller then ran out of time while it retried. A request that
+ * found no server is blamed on the version that got servers ejected, or else on the release that has just replaced them.
  */
 export type BlameRelease = (request: FailedRequest) => string | undefined;
 
@@ -39,10 +44,35 @@ export function dependenciesOf(pools: readonly ObservedPool[], service: string):
   return [...reached].slice(1);
 }
 
+/** A pool's ejections that have not ended, and the bad version that preceded the latest one. */
+interface Ejections {
+  open: number;
+  defect: DefectObservation | undefined;
+}
+
+/** Envoy's default `max_ejection_time`. An older ejection was left open by a caller that has crashed. */
+const LONGEST_EJECTION: Micros = 5 * MINUTE;
+
+const nameOf = ({ service, release }: Pick<DefectObservation, 'service' | 'release'>): string =>
+  `${service}.release-${release}`;
+
+function blameMissingServer(
+  { service, invokedAt }: FailedRequest,
+  pool: PoolConditions | undefined,
+  ejections: Ejections | undefined,
+): string | undefined {
+  const cause = pool?.conditions.at(-1)?.cause;
+  if (pool === undefined || (cause !== undefined && cause !== 'release')) return undefined;
+  const defect = ejections !== undefined && ejections.open > 0 ? ejections.defect : undefined;
+  if (defect !== undefined && defect.time >= invokedAt - LONGEST_EJECTION) return nameOf(defect);
+  return pool.planned(invokedAt) === 'release' ? nameOf({ service, release: pool.latestRelease() }) : undefined;
+}
+
 export function watchDefects(
   trace: Trace,
   pools: readonly ObservedPool[],
   clients: readonly ObservedClient[],
+  conditionsOf: ReadonlyMap<string, PoolConditions>,
 ): BlameRelease {
   const byService = new Map<string, DefectObservation>();
   const bySession = new Map<number, DefectObservation>();
@@ -58,15 +88,27 @@ export function watchDefects(
     byService.set(defect.service, defect);
     bySession.set(defect.session, defect);
   });
-  return ({ service, client, user, reason, invokedAt }) => {
+  const defectsBehind = (service: string): (DefectObservation | undefined)[] =>
+    getOrCreate(reached, service, () => [service, ...dependenciesOf(pools, service)]).map((name) =>
+      byService.get(name),
+    );
+  const ejected = new Map<string, Ejections>();
+  trace.subscribe('routing', ({ time, service, event }) => {
+    if (event !== 'ejected' && event !== 'returned') return;
+    const ejections = getOrCreate(ejected, service, (): Ejections => ({ open: 0, defect: undefined }));
+    ejections.open += event === 'ejected' ? 1 : -1;
+    if (event === 'returned') return;
+    ejections.defect = defectsBehind(service).find((each) => each !== undefined && each.time >= time - MINUTE);
+  });
+  return (request) => {
+    const { service, client, user, reason, invokedAt } = request;
+    if (reason === 'no-backend') return blameMissingServer(request, conditionsOf.get(service), ejected.get(service));
     const lookBack = LOOK_BACK.get(reason);
     if (lookBack === undefined || byService.size === 0) return undefined;
     const own = bySession.get((firstSessions.get(client) ?? 0) + user);
-    const services =
-      reason === 'timeout' ? [] : getOrCreate(reached, service, () => [service, ...dependenciesOf(pools, service)]);
-    const defect = [own, ...services.map((name) => byService.get(name))].find(
+    const defect = [own, ...(reason === 'timeout' ? [] : defectsBehind(service))].find(
       (each) => each !== undefined && each.time >= invokedAt - lookBack,
     );
-    return defect && `${defect.service}.release-${defect.release}`;
+    return defect && nameOf(defect);
   };
 }

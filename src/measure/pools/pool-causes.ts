@@ -24,7 +24,7 @@ import type { ObservedPool } from './watch-pools.ts';
 /** Failed probes whose cause is known. */
 export interface KnownStretch extends Stretch {
   readonly cause: Cause;
-  /** The release whose bad version failed them. */
+  /** The release that is to blame for them. */
   readonly release: string | undefined;
 }
 

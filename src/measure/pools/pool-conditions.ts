@@ -21,6 +21,8 @@ export interface PoolConditionsOptions extends VotersOptions {
 export interface PoolConditions extends LeadershipLog {
   /** The planned change that is working on the pool at `now`, or has just been. */
   planned(now: Micros): 'maintenance' | 'release' | undefined;
+  /** The number of the latest release that has begun; 0 before the first. */
+  latestRelease(): number;
 }
 
 const ENDS_OF_RELEASES: ReadonlySet<string> = new Set(['done', 'rolled-back', 'superseded']);
@@ -31,6 +33,7 @@ const AFTERMATH: Micros = 5 * SECOND;
 function watchPlans(trace: Trace, service: string, nodes: ReadonlySet<NodeId>) {
   const maintained = new Set<NodeId>();
   const releases = new Set<number>();
+  let latestRelease = 0;
   let last: { readonly cause: 'maintenance' | 'release'; readonly time: Micros } | undefined;
   trace.subscribe('maintenance', ({ time, node, change }) => {
     if (node === undefined || !nodes.has(node)) return;
@@ -41,6 +44,7 @@ function watchPlans(trace: Trace, service: string, nodes: ReadonlySet<NodeId>) {
   trace.subscribe('release', ({ time, service: of, release, change }) => {
     if (of !== service) return;
     last = { cause: 'release', time };
+    if (change === 'begun') latestRelease = release;
     if (ENDS_OF_RELEASES.has(change)) releases.delete(release);
     else releases.add(release);
   });
@@ -49,7 +53,7 @@ function watchPlans(trace: Trace, service: string, nodes: ReadonlySet<NodeId>) {
     if (releases.size > 0) return 'release';
     return last !== undefined && now - last.time <= AFTERMATH ? last.cause : undefined;
   };
-  return { maintained, planned };
+  return { maintained, planned, latestRelease: () => latestRelease };
 }
 
 function note(list: Condition[], time: Micros, cause: Cause | undefined): void {
@@ -60,7 +64,7 @@ export function watchPoolConditions(trace: Trace, options: PoolConditionsOptions
   const { service, machines } = options;
   const nodes = new Set(options.voters);
   const voters = createVoters(options);
-  const { maintained, planned } = watchPlans(trace, service, nodes);
+  const { maintained, planned, latestRelease } = watchPlans(trace, service, nodes);
   /** Servers that have started and not stopped, by 2 × node, plus 1 for the second server of a machine. */
   const servers = new Map<number, { readonly node: NodeId; readonly ready: boolean }>();
   const conditions: Condition[] = [];
@@ -109,5 +113,13 @@ export function watchPoolConditions(trace: Trace, options: PoolConditionsOptions
   for (const kind of ['operation', 'maintenance', 'release'] as const)
     trace.subscribe(kind, ({ time }) => settle(time));
 
-  return { episodes: [], conditions, cuts, voters: nodes, planned, finish: () => settle(Number.POSITIVE_INFINITY) };
+  return {
+    episodes: [],
+    conditions,
+    cuts,
+    voters: nodes,
+    planned,
+    latestRelease,
+    finish: () => settle(Number.POSITIVE_INFINITY),
+  };
 }

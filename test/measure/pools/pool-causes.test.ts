@@ -140,3 +140,20 @@ it('counts machine hours only for servers in addition', () => {
   for (const { machineHours } of Object.values(changes ?? {})) expect(machineHours * 3600).toBeCloseTo(4, 1);
   expect(Object.keys(changes ?? {})).toHaveLength(2);
 });
+
+describe('a release that leaves callers without a server', () => {
+  it.each([
+    ['its bad version gets every server ejected', `outlierEjection: {nginx: {http500: true}}, ${BAD}`],
+    [
+      'it is over before callers know its server',
+      'initial: 1, releases: [{at: 30.5s, strategy: {rolling: {surge: 0}}}]',
+    ],
+  ])('is charged with all that was lost when %s', (_, web) => {
+    const result = run({ web, minutes: 2 });
+    const { lostRequests, downSeconds } = result.changes?.['web.release-1'] ?? {};
+    expect(lostRequests).toBeGreaterThan(0);
+    expect(lostRequests).toBe(result.availability.counts.failed);
+    expect(downSeconds).toBeCloseTo(downtimeOf(result), 3);
+    expect(causesOf(result)).toEqual(['release']);
+  });
+});
