@@ -24,7 +24,7 @@ import { createArrivals } from './arrivals/create-arrivals.ts';
 import { startClosedLoop, startOpenLoop, startProbe, startScript } from './call-loops.ts';
 import type { ClientSpec } from './client.ts';
 import type { Load, LoadRhythm } from './load.ts';
-import type { MachineShare } from './machine-share.ts';
+import { type MachineShare, machineShare } from './machine-share.ts';
 import { createOperationSource } from './operation-source.ts';
 import { type KeySpace, ONE_PARTITION, probeKeyOfShard, probeKeys } from './probe-keys.ts';
 
@@ -72,7 +72,7 @@ export function installClient(
     throw new RangeError(`client ${name} has ${zones.length} zones, but ${nodes.length} machines`);
   }
   const machines = zones.map((zone, index) => {
-    const share: MachineShare = { seed, client: name, zone, index, count: zones.length };
+    const share = machineShare(seed, name, zones, zone);
     return installMachine(cluster, kernel, trace, spec, nodes[index], shards, share, keySpace);
   });
   return {

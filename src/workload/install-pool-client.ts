@@ -21,7 +21,7 @@ import { createArrivals } from './arrivals/create-arrivals.ts';
 import { startClosedLoop, startProbe, startUnbrokenLoop } from './call-loops.ts';
 import type { ClientSpec } from './client.ts';
 import type { Client } from './install-client.ts';
-import type { MachineShare } from './machine-share.ts';
+import { type MachineShare, machineShare } from './machine-share.ts';
 import { type KeySpace, ONE_PARTITION, probeKeys } from './probe-keys.ts';
 import { keyName, RequestSource } from './request-source.ts';
 
@@ -45,7 +45,7 @@ export function installPoolClient(
     throw new RangeError(`client ${name} has ${zones.length} zones, but ${nodes.length} machines`);
   }
   const machines = zones.map((zone, index) => {
-    const share: MachineShare = { seed, client: name, zone, index, count: zones.length };
+    const share = machineShare(seed, name, zones, zone);
     return installMachine(cluster, kernel, trace, spec, nodes[index], pool, share, firstSession, keySpace);
   });
   return {

@@ -8,3 +8,15 @@ export interface MachineShare {
   readonly index: number;
   readonly count: number;
 }
+
+/**
+ * The share of the client's machine in `zone`. Machines are numbered by the names of their zones, so that the order of the file does
+ * not decide which zones get one user more when the users cannot be divided evenly.
+ */
+export const machineShare = (seed: number, client: string, zones: readonly string[], zone: string): MachineShare => ({
+  seed,
+  client,
+  zone,
+  index: zones.filter((other) => other < zone).length,
+  count: zones.length,
+});

@@ -1,6 +1,6 @@
 /**
  * Spreads servers over failure domains: first over regions, then over the zones of a region, then over the racks of a zone.
- * Ties go by the name of the domain and then by node id, so the order in which a scenario lists things has no effect.
+ * Ties go by the name of the domain, so the order of the topology has no effect, and within a rack by the order of the pool's `nodes`.
  *
  * Only servers are counted; weights, cores and other services on the same machines are not.
  */
@@ -8,7 +8,7 @@
 import type { NodePlan } from '../../cluster/topology.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 
-export type Location = Pick<NodePlan, 'id' | 'region' | 'zone' | 'rack'>;
+export type Location = Pick<NodePlan, 'region' | 'zone' | 'rack'>;
 
 /** A region, zone or rack, or the whole pool. */
 interface Domain {
@@ -44,7 +44,7 @@ export function spread(
     return path;
   };
   for (const machine of occupied) for (const domain of domainsOf(machine)) domain.servers++;
-  for (const machine of [...candidates].sort((a, b) => change * (locations[b].id - locations[a].id))) {
+  for (const machine of [...candidates].sort((a, b) => change * (b - a))) {
     const path = domainsOf(machine);
     for (const domain of path) domain.left++;
     path[path.length - 1].machines.push(machine);

@@ -39,6 +39,11 @@ describe('placement', () => {
     }
   });
 
+  it('takes the machines of one rack in the order of `nodes`, whatever their names', () => {
+    const [pool] = poolOn('topology: {nodes: 3}', 'initial: 1, nodes: [n3, n1, n2]').pools;
+    expect(pool.replicas().filter((_, machine) => pool.wanted(machine))).toEqual([2]);
+  });
+
   it.each([
     [3, 12],
     [18, 6],
