@@ -544,7 +544,7 @@ export function createGroup(
       );
       if (places && leads()) tellRole();
       // Whoever hears nothing of the others may have missed news.
-      if (isPlaceDue() || !state.informed || !isMember() || (isFirst() ? !holdsLease() : state.abandonedEpoch > 0)) {
+      if (isPlaceDue() || !state.informed || !isMember() || (isFirst() ? !holdsLease() : hasLeftOff())) {
         enquire();
       }
       act();
