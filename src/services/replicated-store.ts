@@ -4,11 +4,11 @@
  * cluster.
  */
 import { type ClientFactory, clientFactory } from '../algorithms/client-library/registry.ts';
-import type { StoreRequest } from '../algorithms/client-library/store-messages.ts';
+import { responseBytes, SHUTDOWN_NOTICE, type StoreRequest } from '../algorithms/client-library/store-messages.ts';
 import type { Consensus, ConsensusStatus, LogPosition, Quiescence } from '../algorithms/consensus/consensus.ts';
 import { finalization } from '../algorithms/consensus/versions/among-versions.ts';
 import { readNumbers } from '../algorithms/consensus/votes.ts';
-import type { ProcessId } from '../algorithms/environment.ts';
+import type { Environment, Message, ProcessId } from '../algorithms/environment.ts';
 import { createConfigurationService } from '../algorithms/replication/configuration/configuration.ts';
 import { replicationSchemes } from '../algorithms/replication/registry.ts';
 import type { SchemeReplica } from '../algorithms/replication/replication.ts';
@@ -55,8 +55,8 @@ export interface ReplicatedStore {
   readonly versions?: StoreVersions;
   /** Has the operator give an order besides those of the scenario. */
   readonly order: StoreOperator['order'];
-  /** The steps of an orderly stop of a running replica. Absent for a consensus protocol, whose majority goes on without it. */
-  readonly shutdown?: Pick<ReplicaControl, 'dismiss' | 'announce'>;
+  /** The steps of an orderly stop of a running replica. */
+  readonly shutdown: Pick<ReplicaControl, 'dismiss' | 'announce'>;
   /** What the running replica on that node waits for, see `Consensus.awaiting`. */
   awaiting(node: NodeId, name: (process: ProcessId) => string): string | undefined;
   /** One life of its client library on some machine. */
@@ -113,10 +113,16 @@ export function installReplicatedStore(
   const replicaOn = hostReplicas(kernel, trace, spec, () => placement, versions);
   /** Of a scheme, the last replica of each node, running or not: its disk is still there. */
   const latest = new Map<NodeId, SchemeReplica>();
+  /** The store's client processes, and the nodes whose replica has announced a shutdown and not started again. */
+  const callers = new Set<ProcessId>();
+  const shutDown = new Set<NodeId>();
+  const environments = new Map<NodeId, Environment<Message, unknown>>();
   const createOn = (node: NodeId): ReturnType<typeof replicaOn> => {
     const create = replicaOn(node);
     return (environment) => {
       const replica = create(environment);
+      shutDown.delete(node);
+      environments.set(node, environment);
       if ('request' in replica) latest.set(node, replica);
       return replica;
     };
@@ -251,9 +257,14 @@ export function installReplicatedStore(
     );
   };
   const schemeReplicaOn = (node: NodeId) => replicaAt(nodes.indexOf(node)) as HostedSchemeReplica | undefined;
-  const shutdown: ReplicatedStore['shutdown'] = scheme && {
-    dismiss: (node) => schemeReplicaOn(node)?.leave?.(),
-    announce: (node) => schemeReplicaOn(node)?.announceShutdown(),
+  const shutdown: ReplicatedStore['shutdown'] = {
+    dismiss: scheme && ((node) => schemeReplicaOn(node)?.leave?.()),
+    announce(node) {
+      if (shutDown.has(node) || replicaAt(nodes.indexOf(node)) === undefined) return;
+      shutDown.add(node);
+      if (scheme !== undefined) schemeReplicaOn(node)?.beginShutdown();
+      for (const caller of callers) environments.get(node)?.send(caller, SHUTDOWN_NOTICE, responseBytes(0));
+    },
   };
   const store: ReplicatedStore = {
     name: spec.name,
@@ -271,11 +282,13 @@ export function installReplicatedStore(
     order: operator.order,
     shutdown,
     createClient(environment, plan, observer) {
-      if (entryPoints === undefined) return createLibrary(environment, plan, observer);
+      const isOff = (node: NodeId): boolean => !started.has(node) || shutDown.has(node);
+      const standby = plan.replicas.filter((replica) => isOff(cluster.nodeOf(replica)));
+      callers.add(environment.self);
+      if (entryPoints === undefined) return createLibrary(environment, { ...plan, standby }, observer);
       const places = cluster.topology.nodes;
       const { zone } = places[cluster.nodeOf(environment.self)];
       const near = plan.replicas.filter((replica) => places[cluster.nodeOf(replica)].zone === zone);
-      const standby = plan.replicas.filter((replica) => !started.has(cluster.nodeOf(replica)));
       return createLibrary(environment, { ...plan, entryPoints, near, standby }, observer);
     },
     awaiting: (node, name) => replicaAt(nodes.indexOf(node))?.awaiting?.(name),

@@ -5,10 +5,9 @@ import {
   isStoreRequest,
   requestBytes,
   responseBytes,
-  SHUTDOWN_NOTICE,
   type StoreResponse,
 } from '../algorithms/client-library/store-messages.ts';
-import type { Environment, Message, ProcessId } from '../algorithms/environment.ts';
+import type { Environment, Message } from '../algorithms/environment.ts';
 import type {
   Clients,
   ReplicationConfig,
@@ -18,8 +17,8 @@ import type {
 import { requireSynchronous } from '../cluster/require-synchronous.ts';
 
 export interface HostedSchemeReplica extends SchemeReplica {
-  /** Tells its clients to go elsewhere, and answers no more health checks. It still serves the requests that arrive. */
-  announceShutdown(): void;
+  /** Answers no more health checks. It still serves the requests that arrive. */
+  beginShutdown(): void;
 }
 
 /** `served`: called at each answer that is no refusal, except for health checks. */
@@ -29,7 +28,6 @@ export function createSchemeReplica(
   config: ReplicationConfig,
   served: () => void,
 ): HostedSchemeReplica {
-  const callers = new Set<ProcessId>();
   let isShuttingDown = false;
   const clients: Clients = {
     answer({ from, operation, attempt }, answer, valueBytes = 0) {
@@ -47,7 +45,6 @@ export function createSchemeReplica(
     receive(from, message) {
       if (isStoreRequest(message)) {
         const { operation, attempt, command } = message;
-        callers.add(from);
         replica.request({ from, operation, attempt, command, bytes: requestBytes(command) });
       } else {
         replica.receive(from, message);
@@ -62,10 +59,8 @@ export function createSchemeReplica(
     pending: () => replica.pending(),
     takeOver: () => replica.takeOver?.(),
     leave: () => replica.leave?.(),
-    announceShutdown() {
-      if (isShuttingDown) return;
+    beginShutdown() {
       isShuttingDown = true;
-      for (const caller of callers) environment.send(caller, SHUTDOWN_NOTICE, responseBytes(0));
     },
     status: () => replica.status(),
     quiescence: (alive) => replica.quiescence(alive),

@@ -56,7 +56,7 @@ export interface ClientPlan {
   readonly entryPoints?: EntryPoints;
   /** Replicas in the zone of the client machine, where there is a choice. */
   readonly near?: readonly ProcessId[];
-  /** Replicas that are switched off when the client starts, because a reconfiguration has yet to add them or has removed them. */
+  /** Replicas that an operator has switched off, or has yet to start, when the client starts. */
   readonly standby?: readonly ProcessId[];
   readonly timeout: Micros;
   readonly attemptTimeout: Micros;

@@ -92,6 +92,7 @@ function createSessionClient(
   /** Who answered last. */
   let trusted: ProcessId | undefined;
   let serial = 0;
+  for (const replica of plan.standby ?? []) avoid(replica);
 
   function invoke(f: OperationName, key: string, user: number, demand: Demand = NO_DEMAND): void {
     const now = environment.now();

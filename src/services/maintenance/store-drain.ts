@@ -52,19 +52,21 @@ export function createStoreDrain(
   }
 
   function release(node: NodeId): boolean {
-    const schemes = stores.filter((store) => store.shutdown !== undefined && store.status(node) !== undefined);
+    const schemes = stores.filter((store) => store.shutdown.dismiss !== undefined && store.status(node) !== undefined);
     if (schemes.length === 0 || announced.has(node)) {
+      // A follower of a consensus protocol has no requests to complete, so it stops right after its notice.
+      for (const { shutdown } of stores) shutdown.announce(node);
       announced.delete(node);
       leavingSince.delete(node);
       return true;
     }
     const since = leavingSince.get(node) ?? kernel.now;
     leavingSince.set(node, since);
-    for (const { shutdown } of schemes) shutdown?.dismiss?.(node);
+    for (const { shutdown } of schemes) shutdown.dismiss?.(node);
     const isMember = schemes.some((store) => store.leader() !== undefined && votersOf(store).includes(node));
     if (isMember && kernel.now < since + LEAVE_TIMEOUT) return false;
     // Requests in flight have until the next call to complete.
-    for (const { shutdown } of schemes) shutdown?.announce?.(node);
+    for (const { shutdown } of schemes) shutdown.announce?.(node);
     announced.add(node);
     return false;
   }

@@ -22,8 +22,8 @@ export interface ReplicaControl {
   stop(node: NodeId): void;
   /** Of a replication scheme, whose replicas join by themselves: this one is to leave, and not to come back. */
   readonly dismiss?: (node: NodeId) => void;
-  /** Of a replication scheme: the replica tells its clients that it is about to be stopped. */
-  readonly announce?: (node: NodeId) => void;
+  /** The replica tells its clients that it is about to be stopped. */
+  readonly announce: (node: NodeId) => void;
 }
 
 const LOOK_AGAIN = SECOND;
@@ -134,7 +134,7 @@ export function scheduleReconfigurations(
     { order, nodes }: ReconfigurationOperation,
   ): boolean {
     if (leader === undefined) return false;
-    const gracePeriod = replicas.announce === undefined ? LINGERS : LOOK_AGAIN;
+    const gracePeriod = replicas.dismiss === undefined ? LINGERS : LOOK_AGAIN;
     const lingers = order === 'learner-first' ? gracePeriod : 0;
     const stays = (node: NodeId): boolean =>
       voters.includes(node) || (!dismissed.has(node) && (learners.includes(node) || nodes.includes(node)));
@@ -142,7 +142,7 @@ export function scheduleReconfigurations(
     for (const node of left) {
       const until = lingering.get(node) ?? kernel.now + lingers;
       lingering.set(node, until);
-      if (lingers > 0) replicas.announce?.(node);
+      if (lingers > 0) replicas.announce(node);
       if (kernel.now < until) continue;
       lingering.delete(node);
       dismissed.delete(node);

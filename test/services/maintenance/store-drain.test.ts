@@ -37,6 +37,22 @@ describe('careful maintenance of a store', () => {
     },
   );
 
+  it.each(['replication: quorum', 'consensus: raft'])(
+    'loses no call of servers that start while a replica is off (%s)',
+    (store) => {
+      const { incidents, changes } = runText(`duration: 60s
+topology: {regions: {eu: {zones: {a: {nodes: 9}}}}}
+services:
+  db: {kind: replicated-store, nodes: n1..n3, ${store}, transport: datagram}
+  api: {kind: pool, nodes: n4..n9, initial: 3, serviceTime: 5ms, calls: [{target: db}], releases: [{at: 10s, strategy: rolling}]}
+clients:
+  probes: {kind: probe, target: api, every: 200ms, timeout: 1s}
+maintenance: {kernel: {at: 5s, nodes: [n1], takes: 50s}}`);
+      expect(changes?.kernel.outcome).toBe('done');
+      expect(incidents).toEqual([]);
+    },
+  );
+
   it('ends although a leader preference moves the leadership back', () => {
     const store = 'consensus: multi-paxos, shards: 2, options: {leaderPreferenceDelay: 3s}';
     expect(run(store, 'maintenance: {kernel: {at: 6s, nodes: [n1, n2], takes: 2s}}').outcomes).toEqual(['done']);
