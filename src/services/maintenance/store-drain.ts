@@ -1,6 +1,7 @@
 /**
  * Prepares the store replicas of a node for an orderly stop. Leaders hand over. A member of a replication scheme then leaves its
- * group, since writes would otherwise wait for it until it times out, and tells its clients. It joins again after the restart.
+ * group, since writes would otherwise wait for it until it times out; it joins again after the restart. Last, every
+ * replica tells its clients.
  */
 import type { Cluster } from '../../cluster/cluster.ts';
 import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
@@ -52,21 +53,20 @@ export function createStoreDrain(
   }
 
   function release(node: NodeId): boolean {
-    const schemes = stores.filter((store) => store.shutdown.dismiss !== undefined && store.status(node) !== undefined);
-    if (schemes.length === 0 || announced.has(node)) {
-      // A follower of a consensus protocol has no requests to complete, so it stops right after its notice.
-      for (const { shutdown } of stores) shutdown.announce(node);
+    const hosted = stores.filter((store) => store.status(node) !== undefined);
+    if (hosted.length === 0 || announced.has(node)) {
       announced.delete(node);
       leavingSince.delete(node);
       return true;
     }
     const since = leavingSince.get(node) ?? kernel.now;
     leavingSince.set(node, since);
+    const schemes = hosted.filter(({ shutdown }) => shutdown.dismiss !== undefined);
     for (const { shutdown } of schemes) shutdown.dismiss?.(node);
     const isMember = schemes.some((store) => store.leader() !== undefined && votersOf(store).includes(node));
     if (isMember && kernel.now < since + LEAVE_TIMEOUT) return false;
-    // Requests in flight have until the next call to complete.
-    for (const { shutdown } of schemes) shutdown.announce?.(node);
+    // The notices have until the next call to arrive, and requests in flight to complete.
+    for (const { shutdown } of hosted) shutdown.announce?.(node);
     announced.add(node);
     return false;
   }
