@@ -50,7 +50,7 @@ describe('fivenines play', () => {
     runInContext(engine, context);
     const ask = worker.onmessage as (event: object) => void;
     ask({ data: { id: 1, ask: 'open', with: [scenes[0]] } });
-    ask({ data: { id: 2, ask: 'film', with: [0] } });
+    ask({ data: { id: 2, ask: 'record', with: [0] } });
     expect(replies[0].answer?.ok).toBe(true);
     expect(replies[1].answer?.fingerprints?.length).toBeGreaterThan(100);
   });

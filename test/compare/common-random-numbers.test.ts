@@ -73,7 +73,10 @@ describe('the figures of a run', () => {
     const [[calm]] = figures(STORE.replace(/faults:\n.*\n/, ''), 'duration', ['5s'], 1);
     expect(Object.values(calm).every(Number.isFinite)).toBe(true);
     expect(Object.keys(calm).filter((name) => /ci95|nines/.test(name))).toEqual([]);
-    expect(Object.keys(calm).filter((name) => name.startsWith('failover.'))).toEqual(['failover.count']);
+    expect(Object.keys(calm).filter((name) => name.startsWith('failover.'))).toEqual([
+      'failover.count',
+      'failover.store.count',
+    ]);
     expect(calm).not.toHaveProperty(['availability.requests.mean']);
     expect(calm['availability.requests']).toBe(1);
     expect(calm['latency.web.read.p99']).toBeGreaterThan(0);
