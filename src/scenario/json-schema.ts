@@ -3,16 +3,16 @@
  * decode the format. It is looser where the decoder knows more: units, references between parts, expectations.
  */
 import type { JsonSchema, Shape } from './decode/shape.ts';
-import { batchShape } from './format/batch-shape.ts';
 import { clientShape } from './format/client-shape.ts';
 import { faultTimingShape } from './format/fault-shape.ts';
 import { jobShape } from './format/job-shape.ts';
-import { membershipShape } from './format/membership-shape.ts';
-import { poolShape } from './format/pool-shape.ts';
 import { scenarioShape } from './format/scenario-shape.ts';
-import { storeRecord } from './format/store-shape.ts';
 import { topologyShape } from './format/topology-shape.ts';
-import { workerGroupShape } from './format/worker-group-shape.ts';
+import { batchShape } from './kinds/batch/batch-shape.ts';
+import { membershipShape } from './kinds/membership/membership-shape.ts';
+import { poolShape } from './kinds/pool/pool-shape.ts';
+import { storeRecord } from './kinds/replicated-store/store-shape.ts';
+import { workerGroupShape } from './kinds/worker-group/worker-group-shape.ts';
 import { builtInVocabulary, type Vocabulary } from './vocabulary.ts';
 
 /** Plain data, the same at each call for the same vocabulary. */

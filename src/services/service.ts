@@ -7,7 +7,7 @@ import type { NodeId } from '../kernel/observation.ts';
 import type { BatchSpec } from './batch/batch.ts';
 import type { MembershipSpec } from './membership/membership.ts';
 import type { PoolSpec } from './pool/pool.ts';
-import type { ReconfigurationOrder } from './reconfiguration/reconfiguration.ts';
+import type { ReconfigurationOrder } from './replicated-store/reconfiguration/reconfiguration.ts';
 import type { WorkerGroupSpec } from './worker-group/worker-group.ts';
 
 /** A key-value store with several copies. */
@@ -56,7 +56,7 @@ export type ServiceOperation = OperationBase &
   (
     | { readonly type: 'add-voter' | 'add-learner' | 'remove' | 'transfer-leadership'; readonly node: NodeId }
     | { readonly type: 'replace'; readonly voters: readonly NodeId[]; readonly learners: readonly NodeId[] }
-    /** Not one step but all that it takes until these vote and nobody else does, see `reconfiguration/`. */
+    /** Not one step but all that it takes until these vote and nobody else does, see `replicated-store/reconfiguration/`. */
     | { readonly type: 'run-on'; readonly nodes: readonly NodeId[]; readonly order: ReconfigurationOrder }
     /** In order, and at once. `version`: of the protocol, which it runs from then on; absent: the one that is installed. */
     | { readonly type: 'restart'; readonly node: NodeId; readonly version?: string }

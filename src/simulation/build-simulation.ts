@@ -7,9 +7,9 @@ import type { NodeId } from '../kernel/observation.ts';
 import { createTrace, type Trace } from '../kernel/trace.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { type Batch, installBatch } from '../services/batch/install-batch.ts';
+import { overseeBatch } from '../services/batch/oversee-batch.ts';
+import { submitJobs } from '../services/batch/submit-jobs.ts';
 import { type ControlPlane, installControlPlane } from '../services/control-plane/install-control-plane.ts';
-import { overseeBatch } from '../services/control-plane/oversee-batch.ts';
-import { overseePool } from '../services/control-plane/oversee-pool.ts';
 import { watchedOnly } from '../services/control-plane/tenant.ts';
 import { installMaintenance } from '../services/maintenance/install-maintenance.ts';
 import { installMembership } from '../services/membership/install-membership.ts';
@@ -18,17 +18,17 @@ import { installMonitoring, type Monitoring } from '../services/monitoring/insta
 import { overseerNode } from '../services/overseers.ts';
 import type { CalledServices } from '../services/pool/egress/install-egresses.ts';
 import { installPool, type Pool } from '../services/pool/install-pool.ts';
+import { installPoolClient } from '../services/pool/install-pool-client.ts';
+import { overseePool } from '../services/pool/oversee-pool.ts';
 import type { PoolSpec } from '../services/pool/pool.ts';
 import { installScaling } from '../services/pool/scaling/install-scaling.ts';
 import { installRepair } from '../services/repair/install-repair.ts';
-import { installReplicatedStore, type ReplicatedStore } from '../services/replicated-store.ts';
+import { type Client, installClient } from '../services/replicated-store/install-client.ts';
+import { installReplicatedStore, type ReplicatedStore } from '../services/replicated-store/replicated-store.ts';
+import { shardsOf, viewOfShards } from '../services/replicated-store/shards.ts';
 import { servicesOfKind } from '../services/service.ts';
-import { shardsOf, viewOfShards } from '../services/shards.ts';
 import { installWorkerGroup, type WorkerGroup } from '../services/worker-group/install-worker-group.ts';
-import { type Client, installClient } from '../workload/install-client.ts';
-import { installPoolClient } from '../workload/install-pool-client.ts';
 import { keySpaceOf } from '../workload/probe-keys.ts';
-import { submitJobs } from '../workload/submit-jobs.ts';
 import { monitoredServices } from './monitored-services.ts';
 
 export interface Simulation {

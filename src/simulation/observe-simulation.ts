@@ -11,9 +11,9 @@ import { latenessOf, type MonitoringSpec } from '../services/monitoring/monitori
 import { plannedChanges } from '../services/planned-changes.ts';
 import type { Pool } from '../services/pool/install-pool.ts';
 import { repairActions } from '../services/repair/actions.ts';
-import type { ReplicatedStore } from '../services/replicated-store.ts';
+import type { ReplicatedStore } from '../services/replicated-store/replicated-store.ts';
+import { needsOf } from '../services/replicated-store/store-needs.ts';
 import { servicesOfKind } from '../services/service.ts';
-import { needsOf } from '../services/store-needs.ts';
 import type { ClientSpec } from '../workload/client.ts';
 import { keySpaceOf } from '../workload/probe-keys.ts';
 import type { Simulation } from './build-simulation.ts';

@@ -13,7 +13,7 @@ import type { ParameterValue, ParameterValues } from '../core/parameters.ts';
 import { type Micros, SECOND } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import { exchangedSpeeds } from '../scenario/scenario.ts';
-import type { ReplicatedStore } from '../services/replicated-store.ts';
+import type { ReplicatedStore } from '../services/replicated-store/replicated-store.ts';
 import type { Pace } from '../verify/invariants/bounded-response.ts';
 import type { Simulation } from './build-simulation.ts';
 import { isTooBusy } from './rest/chance.ts';

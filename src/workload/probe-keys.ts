@@ -8,8 +8,8 @@ import type { Topology } from '../cluster/topology.ts';
 import { murmur3 } from '../core/hash.ts';
 import { randomInteger, randomStream } from '../core/random/random-stream.ts';
 import type { PoolSpec } from '../services/pool/pool.ts';
+import { shardOfKey } from '../services/replicated-store/shards.ts';
 import type { ServiceSpec } from '../services/service.ts';
-import { shardOfKey } from '../services/shards.ts';
 import type { MachineShare } from './machine-share.ts';
 
 /** The key space of a service, as equally large partitions. */
@@ -71,7 +71,7 @@ function keySpaceOfPool({ services, topology }: System, entry: PoolSpec): KeySpa
   const partitions = ring?.size ?? 1 << HASH_RANGE_BITS;
   return {
     partitions,
-    // A server passes a request on to a store under this key, see `store-egress.ts`.
+    // A server passes a request on to a store under this key, see ``.
     partitionOf: (key) =>
       ring === undefined
         ? murmur3(key) >>> (32 - HASH_RANGE_BITS)

@@ -7,10 +7,10 @@ import { MILLISECOND, SECOND } from '../../src/core/time.ts';
 import { Kernel } from '../../src/kernel/kernel.ts';
 import type { ApplyObservation, OperationObservation } from '../../src/kernel/observation.ts';
 import { createTrace } from '../../src/kernel/trace.ts';
-import { installReplicatedStore } from '../../src/services/replicated-store.ts';
+import { installClient } from '../../src/services/replicated-store/install-client.ts';
+import { installReplicatedStore } from '../../src/services/replicated-store/replicated-store.ts';
 import type { ReplicatedStoreSpec } from '../../src/services/service.ts';
 import type { ClientSpec } from '../../src/workload/client.ts';
-import { installClient } from '../../src/workload/install-client.ts';
 
 export const CLIENT_BASE = {
   target: 'store',

@@ -7,11 +7,11 @@ import type { PoolSpec } from '../../services/pool/pool.ts';
 import type { ArrivalSpec, ClientSpec } from '../../workload/client.ts';
 import type { JobClassSpec } from '../../workload/job-class.ts';
 import { offered } from '../cost-estimate.ts';
+import { checkSharedMachines } from '../kinds/batch/check-shared-machines.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
 import { sentences } from '../sentences.ts';
 import type { ScalarNode } from '../yaml/tree.ts';
-import { checkSharedMachines } from './check-shared-machines.ts';
 import type { Places } from './places.ts';
 
 /** To three digits. */

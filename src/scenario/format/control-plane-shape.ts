@@ -8,9 +8,9 @@ import { algorithmShape } from '../decode/algorithm-shape.ts';
 import { record, withDefault } from '../decode/record.ts';
 import type { Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
+import { detectorFields } from '../kinds/membership/membership-shape.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { entryOf } from '../yaml/tree.ts';
-import { detectorFields } from './membership-shape.ts';
 
 const platform = algorithmShape('control plane', platforms, { pluggable: false });
 

@@ -1,12 +1,12 @@
 /** `services.<name>`: what the cluster runs. Which keys it has depends on its kind. */
 import { byKind } from '../decode/alternatives.ts';
 import type { Shape } from '../decode/shape.ts';
+import { type BatchDraft, batchShape } from '../kinds/batch/batch-shape.ts';
+import { type MembershipDraft, membershipShape } from '../kinds/membership/membership-shape.ts';
+import { type PoolDraft, poolShape } from '../kinds/pool/pool-shape.ts';
+import { type StoreDraft, storeShape } from '../kinds/replicated-store/store-shape.ts';
+import { type WorkerGroupDraft, workerGroupShape } from '../kinds/worker-group/worker-group-shape.ts';
 import type { Vocabulary } from '../vocabulary.ts';
-import { type BatchDraft, batchShape } from './batch-shape.ts';
-import { type MembershipDraft, membershipShape } from './membership-shape.ts';
-import { type PoolDraft, poolShape } from './pool-shape.ts';
-import { type StoreDraft, storeShape } from './store-shape.ts';
-import { type WorkerGroupDraft, workerGroupShape } from './worker-group-shape.ts';
 
 export type ServiceDraft = StoreDraft | PoolDraft | BatchDraft | WorkerGroupDraft | MembershipDraft;
 

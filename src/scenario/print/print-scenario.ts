@@ -9,6 +9,11 @@ import type { ServiceSpec } from '../../services/service.ts';
 import type { VerifySpec } from '../../verify/verify-spec.ts';
 import type { CompareAxis, CompareSpec, CompareUntil } from '../compare-spec.ts';
 import { isWatched } from '../compile/compile-control-plane.ts';
+import { printBatch, printJob } from '../kinds/batch/print-batch.ts';
+import { printControlPlane, printMembership } from '../kinds/membership/print-membership.ts';
+import { printPool } from '../kinds/pool/print-pool.ts';
+import { printStore } from '../kinds/replicated-store/print-store.ts';
+import { printWorkerGroup } from '../kinds/worker-group/print-worker-group.ts';
 import type { RareEventsSpec, Scenario } from '../scenario.ts';
 import { builtInVocabulary, type Vocabulary } from '../vocabulary.ts';
 import {
@@ -22,19 +27,14 @@ import {
   type WrittenField,
 } from './lay-out.ts';
 import { printAlerts, printMonitoring } from './print-alerts.ts';
-import { printBatch, printJob } from './print-batch.ts';
 import type { ServiceKinds } from './print-call-policy.ts';
 import { printClient } from './print-clients.ts';
 import { printFault } from './print-fault.ts';
 import { printMaintenance } from './print-maintenance.ts';
-import { printControlPlane, printMembership } from './print-membership.ts';
-import { printPool } from './print-pool.ts';
 import { printQuantity } from './print-quantity.ts';
 import { printRepair } from './print-repair.ts';
-import { printStore } from './print-store.ts';
 import { printProse, printText } from './print-text.ts';
 import { printTopology } from './print-topology.ts';
-import { printWorkerGroup } from './print-worker-group.ts';
 
 /** What is compared. */
 const printAxis = ({ label, values, names }: CompareAxis): Written =>

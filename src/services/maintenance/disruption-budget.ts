@@ -12,7 +12,7 @@ import { MINUTE, type Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Pool } from '../pool/install-pool.ts';
 import type { ServerAmount } from '../pool/releases/release.ts';
-import type { ReplicatedStore } from '../replicated-store.ts';
+import type { ReplicatedStore } from '../replicated-store/replicated-store.ts';
 
 /** A service as a disruption budget sees it. */
 export interface Disrupted {

@@ -21,7 +21,7 @@ import type { MaintenanceObservation, NodeId } from '../../kernel/observation.ts
 import type { Trace } from '../../kernel/trace.ts';
 import type { Batch } from '../batch/install-batch.ts';
 import type { Pool } from '../pool/install-pool.ts';
-import type { ReplicatedStore } from '../replicated-store.ts';
+import type { ReplicatedStore } from '../replicated-store/replicated-store.ts';
 import {
   allowedOut,
   createDisruptionBudget,

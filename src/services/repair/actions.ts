@@ -7,7 +7,7 @@ import { HOUR, MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { ControlPlane } from '../control-plane/install-control-plane.ts';
 import type { MembershipGroup } from '../membership/member-group.ts';
-import type { ReplicatedStore } from '../replicated-store.ts';
+import type { ReplicatedStore } from '../replicated-store/replicated-store.ts';
 
 export interface RepairWorld {
   readonly machines: MachineRepairs;

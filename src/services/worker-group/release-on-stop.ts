@@ -10,8 +10,8 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
-import type { ReplicatedStore } from '../replicated-store.ts';
-import { createStoreCaller, type StoreCaller } from '../store-caller.ts';
+import type { ReplicatedStore } from '../replicated-store/replicated-store.ts';
+import { createStoreCaller, type StoreCaller } from '../replicated-store/store-caller.ts';
 
 /** A choice: long enough for the store to elect a leader when the stopped node hosted the last one. */
 const RELEASE_TIMEOUT: Micros = 10 * SECOND;

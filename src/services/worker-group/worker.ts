@@ -5,7 +5,7 @@
 import type { Candidate, CandidateEnvironment, LockAnswer, LockRequest } from '../../algorithms/election/election.ts';
 import type { Environment, Message, Process, ProcessId } from '../../algorithms/environment.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
-import { isGone, WATCH_BYTES, type WatchMessage } from '../watches.ts';
+import { isGone, WATCH_BYTES, type WatchMessage } from '../replicated-store/watches.ts';
 import { STORAGE_WRITE_BYTES, type StorageWrite } from './worker-group.ts';
 
 export interface Worker extends Process {

@@ -5,9 +5,9 @@ import { SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { PoolSpec } from '../../services/pool/pool.ts';
-import { votesByNode } from '../../services/replicated-store.ts';
+import { votesByNode } from '../../services/replicated-store/replicated-store.ts';
+import { needsOf } from '../../services/replicated-store/store-needs.ts';
 import type { ReplicatedStoreSpec } from '../../services/service.ts';
-import { needsOf } from '../../services/store-needs.ts';
 
 /** `needed` of the votes of these machines must be running and connected. */
 export interface VoteQuorum {

@@ -16,8 +16,8 @@ import {
 } from '../../measure/rare-events/cycle-moments.ts';
 import type { Incident, Violation } from '../../measure/result.ts';
 import type { RareEventsSpec, Scenario } from '../../scenario/scenario.ts';
+import { enoughRunning } from '../../services/replicated-store/store-needs.ts';
 import { servicesOfKind } from '../../services/service.ts';
-import { enoughRunning } from '../../services/store-needs.ts';
 import { checkRun, type RunCheck } from '../../verify/check-run.ts';
 import { buildSimulation, type Simulation } from '../build-simulation.ts';
 import { observeSimulation } from '../observe-simulation.ts';

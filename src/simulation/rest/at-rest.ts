@@ -12,7 +12,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { MembershipGroup } from '../../services/membership/member-group.ts';
-import type { ReplicatedStore } from '../../services/replicated-store.ts';
+import type { ReplicatedStore } from '../../services/replicated-store/replicated-store.ts';
 import { votesAmong } from '../../verify/quorums.ts';
 import type { Simulation } from '../build-simulation.ts';
 import { commonPeriod } from './is-periodic.ts';

@@ -12,7 +12,7 @@ import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { FaultSpec } from '../../faults/fault.ts';
-import type { ReplicatedStore } from '../../services/replicated-store.ts';
+import type { ReplicatedStore } from '../../services/replicated-store/replicated-store.ts';
 import type { Simulation } from '../build-simulation.ts';
 
 export interface CatchUpGuard {

@@ -5,7 +5,7 @@
 import type { Membership } from '../../algorithms/protocol-event.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { Micros } from '../../core/time.ts';
-import type { ReplicatedStore } from '../../services/replicated-store.ts';
+import type { ReplicatedStore } from '../../services/replicated-store/replicated-store.ts';
 import { votesAmong } from '../../verify/quorums.ts';
 import type { Simulation } from '../build-simulation.ts';
 

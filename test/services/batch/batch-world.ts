@@ -11,8 +11,8 @@ import type { JobObservation, TaskObservation } from '../../../src/kernel/observ
 import { createTrace } from '../../../src/kernel/trace.ts';
 import type { BatchSpec, SubmittedJob } from '../../../src/services/batch/batch.ts';
 import { installBatch } from '../../../src/services/batch/install-batch.ts';
+import { submitJobs } from '../../../src/services/batch/submit-jobs.ts';
 import type { JobClassSpec } from '../../../src/workload/job-class.ts';
-import { submitJobs } from '../../../src/workload/submit-jobs.ts';
 import { linkPlan, linkSpec, machineSpec, nodePlan } from '../../cluster/small-world.ts';
 
 export const job = (runtimes: readonly number[], changes: Partial<SubmittedJob> = {}): SubmittedJob => ({

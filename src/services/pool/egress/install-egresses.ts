@@ -4,14 +4,14 @@ import type { Micros } from '../../../core/time.ts';
 import type { Kernel } from '../../../kernel/kernel.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
 import type { Trace } from '../../../kernel/trace.ts';
-import type { ReplicatedStore } from '../../replicated-store.ts';
+import type { Egress } from '../../egress.ts';
+import type { ReplicatedStore } from '../../replicated-store/replicated-store.ts';
+import { createStoreEgress } from '../../replicated-store/store-egress.ts';
 import type { ServiceSpec } from '../../service.ts';
 import { installCaller } from '../install-caller.ts';
 import type { PoolSpec } from '../pool.ts';
 import type { PoolView } from '../pool-view.ts';
-import type { Egress } from './egress.ts';
 import { createPoolEgress } from './pool-egress.ts';
-import { createStoreEgress } from './store-egress.ts';
 
 /** The other services. They may be installed later: `pool` and `store` are asked when servers start. */
 export interface CalledServices {

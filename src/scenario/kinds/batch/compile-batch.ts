@@ -1,0 +1,26 @@
+/** Batch clusters with their machines found and every default filled in. */
+import type { BatchSpec } from '../../../services/batch/batch.ts';
+import { type DraftOf, type ServiceContext, serviceNodes, valuesForNodes } from '../../compile/service-context.ts';
+import { quantity } from '../../decode/quantity.ts';
+import { decodeDefault } from '../../decode/record.ts';
+import { DEFAULTS } from '../../defaults.ts';
+import type { BatchDraft } from './batch-shape.ts';
+
+const standardMemory = decodeDefault(quantity('size'), DEFAULTS.memory.text);
+
+export const compileBatch = (
+  { name, key, draft }: DraftOf<BatchDraft>,
+  { places, reporter }: ServiceContext,
+): BatchSpec => {
+  const { memory, scheduler, speculation } = draft;
+  const nodes = serviceNodes(name, key, draft.nodes, places, reporter);
+  return {
+    kind: 'batch',
+    name,
+    nodes,
+    memory: valuesForNodes(memory, 'memory', nodes, standardMemory().value, places, reporter),
+    scheduler: scheduler.name,
+    options: scheduler.options,
+    ...(speculation === undefined ? {} : { speculation }),
+  };
+};

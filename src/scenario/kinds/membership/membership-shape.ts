@@ -1,0 +1,34 @@
+/** A `services.<name>` of kind membership: members that watch over each other, by a failure detector. */
+import { algorithmShape } from '../../decode/algorithm-shape.ts';
+import { kindField } from '../../decode/alternatives.ts';
+import { randomDuration } from '../../decode/random-quantity.ts';
+import { optional, record, required, withDefault } from '../../decode/record.ts';
+import { choice } from '../../decode/scalars.ts';
+import type { Decoded } from '../../decode/shape.ts';
+import { DEFAULTS } from '../../defaults.ts';
+import { nodesShape, SERVICE_KINDS } from '../../format/service-fields.ts';
+import type { Vocabulary } from '../../vocabulary.ts';
+
+/** A failure detector, and how its messages travel. */
+export const detectorFields = (vocabulary: Vocabulary) => ({
+  detector: required(algorithmShape('failure detector', vocabulary.detection), 'how they find out'),
+  transport: withDefault(
+    choice('transport', ['stream', 'datagram']),
+    DEFAULTS.memberTransport,
+    'datagram: may be lost, duplicated, reordered. stream: in order, like TCP, and late instead of lost',
+  ),
+  messageCost: withDefault(
+    randomDuration,
+    DEFAULTS.memberMessageCost,
+    'CPU time for a message, one at a time for each member: on a slow machine they wait',
+  ),
+});
+
+export const membershipShape = (vocabulary: Vocabulary) =>
+  record('a group of members such as {kind: membership, detector: swim}', {
+    kind: kindField('membership', SERVICE_KINDS, 'members that find out which of them have failed'),
+    nodes: optional(nodesShape, 'one member on each; all nodes by default'),
+    ...detectorFields(vocabulary),
+  });
+
+export type MembershipDraft = Decoded<ReturnType<typeof membershipShape>>;

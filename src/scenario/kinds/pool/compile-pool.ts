@@ -1,0 +1,107 @@
+/** Pools with their servers placed, their calls checked and every default filled in. */
+import { shareOf } from '../../../core/maths/share-of.ts';
+import type { CallSpec, PoolSpec, RoutingSpec } from '../../../services/pool/pool.ts';
+import { warnIfOutside } from '../../compile/calendar.ts';
+import { compileCallPolicy } from '../../compile/compile-call-policy.ts';
+import {
+  type DraftOf,
+  findService,
+  mostCores,
+  type ServiceContext,
+  serviceNodes,
+  valuesForNodes,
+} from '../../compile/service-context.ts';
+import type { CallDraft } from '../../format/call-policy-shape.ts';
+import { sentences } from '../../sentences.ts';
+import { checkReleases } from './check-releases.ts';
+import { compileRelease } from './compile-release.ts';
+import { compileScaling } from './compile-scaling.ts';
+import type { PoolDraft } from './pool-shape.ts';
+
+const compileCall = ({ value: draft, node }: CallDraft, context: ServiceContext): CallSpec | undefined => {
+  const { kinds, reporter } = context;
+  const target = findService(draft.target, [...kinds.keys()], reporter);
+  const kind = (target === undefined ? undefined : kinds.get(target)) ?? null;
+  const policy = compileCallPolicy(draft, 'call', kind, node, reporter);
+  if (target === undefined) return undefined;
+  if (kind === 'batch') reporter.report(draft.target[0], sentences.callOfBatch(target));
+  if (kind === 'worker-group') reporter.report(draft.target[0], sentences.callOfWorkers(target));
+  if (kind === 'membership') reporter.report(draft.target[0], sentences.callOfMembers(target));
+  const { share, write, parallel, required } = draft;
+  if (kind === 'pool' && write.value) reporter.report(write.node.key ?? write.node, sentences.writeOnPool(target));
+  return { target, share, write: write.value, parallel, required, ...policy };
+};
+
+const compileRouting = (draft: PoolDraft, { vocabulary }: ServiceContext): RoutingSpec => {
+  const { balancer, balancers, healthChecks, outlierEjection, slowStart, circuitBreaker } = draft;
+  const { instances, poll, propagation, discovery } = balancers;
+  const panicThreshold = balancers.panicThreshold ?? vocabulary.balancing.get(balancer.name)?.panicThreshold ?? 0;
+  return {
+    balancer: balancer.name,
+    options: balancer.options,
+    instances,
+    view: { poll, propagation },
+    discovery,
+    ...(healthChecks === undefined ? {} : { healthChecks }),
+    ...(outlierEjection === undefined ? {} : { outlierEjection: outlierEjection.value }),
+    ...(circuitBreaker === undefined ? {} : { circuitBreaker }),
+    ...(panicThreshold === 0 ? {} : { panicThreshold }),
+    ...(slowStart === undefined ? {} : { slowStart }),
+  };
+};
+
+const warnOfWeights = ({ weights, balancer }: PoolDraft, { vocabulary, reporter }: ServiceContext) => {
+  if (weights === undefined || 'all' in weights.value) return;
+  if (vocabulary.balancing.get(balancer.name)?.ignoresWeights?.(balancer.options)) {
+    reporter.warn(weights.node.key ?? weights.node, sentences.weightsUncounted(balancer.name));
+  }
+};
+
+export const compilePool = ({ name, key, draft }: DraftOf<PoolDraft>, context: ServiceContext): PoolSpec => {
+  const { places, calendar, reporter } = context;
+  const nodes = serviceNodes(name, key, draft.nodes, places, reporter);
+  const scaling = compileScaling(draft, key, nodes, places, reporter);
+  const initial = draft.initial?.value ?? (scaling === undefined ? nodes.length : Math.min(scaling.min, nodes.length));
+  const [least, most] = scaling === undefined ? [1, nodes.length] : [scaling.min, scaling.max];
+  if (draft.initial !== undefined && nodes.length > 0 && (initial > most || initial < least)) {
+    reporter.report(draft.initial.node, sentences.initialOutside(initial, least, most, scaling !== undefined));
+  }
+  const { outlierEjection } = draft;
+  const share = outlierEjection && 'maxShare' in outlierEjection.value ? outlierEjection.value.maxShare : undefined;
+  const ejectable = share === undefined ? 1 : shareOf(share, most);
+  if (outlierEjection !== undefined && ejectable > 0 && ejectable < 1) {
+    reporter.warn(outlierEjection.node, sentences.ejectsNobody(name, most));
+  }
+  warnOfWeights(draft, context);
+  checkReleases(draft, initial, reporter);
+  for (const { at } of draft.releases) warnIfOutside(at.value, at.node, calendar, reporter);
+  const { hiccup, shedding } = draft;
+  return {
+    kind: 'pool',
+    name,
+    nodes,
+    weights:
+      draft.weights === undefined
+        ? nodes.map(() => 1)
+        : valuesForNodes(draft.weights, 'weights', nodes, 1, places, reporter),
+    initial,
+    transport: draft.transport,
+    serviceTime: draft.serviceTime,
+    ...(hiccup === undefined ? {} : { hiccup }),
+    concurrency: draft.concurrency ?? mostCores(nodes, places),
+    queue: draft.queue,
+    ...(shedding === undefined ? {} : { shedding }),
+    dropExpired: draft.dropExpired,
+    startUp: draft.startUp,
+    drain: draft.drain,
+    calls: draft.calls.flatMap((call) => compileCall(call, context) ?? []),
+    routing: compileRouting(draft, context),
+    ...(scaling === undefined ? {} : { scaling }),
+    releases: draft.releases.map((release) =>
+      compileRelease(release, { name, initial, discovery: draft.balancers.discovery }, reporter),
+    ),
+    pricePerHour: draft.price,
+    requestBytes: draft.requestSize,
+    responseBytes: draft.responseSize,
+  };
+};

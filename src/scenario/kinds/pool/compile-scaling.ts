@@ -1,0 +1,93 @@
+/** The autoscaler of a pool: its bounds within the nodes that there are, and its node pools, which share them out. */
+import type { NodeId } from '../../../kernel/observation.ts';
+import type { NodePoolSpec, ScalingSpec } from '../../../services/pool/pool.ts';
+import { type Places, selectNodes } from '../../compile/places.ts';
+import { mostCores } from '../../compile/service-context.ts';
+import { decodeDefault } from '../../decode/record.ts';
+import { isName } from '../../decode/scalars.ts';
+import type { Located } from '../../decode/shape.ts';
+import { DEFAULTS } from '../../defaults.ts';
+import type { Reporter } from '../../problems/reporter.ts';
+import { sentences } from '../../sentences.ts';
+import type { ScalarNode } from '../../yaml/tree.ts';
+import type { PoolDraft } from './pool-shape.ts';
+import { type ScalingDraft, scalingShape } from './scaling-shape.ts';
+
+/** The one node pool of a service that names none. */
+const ONLY_POOL = 'default';
+
+const standard = decodeDefault(
+  scalingShape,
+  `{pools: [{name: ${ONLY_POOL}, nodes: n1, provisioning: ${DEFAULTS.provisioning.text}}]}`,
+);
+
+const compileNodePools = (
+  { value: written, node }: NonNullable<ScalingDraft['pools']>,
+  nodes: readonly NodeId[],
+  price: number,
+  places: Places,
+  reporter: Reporter,
+): NodePoolSpec[] => {
+  const own = new Set(nodes);
+  const owners = new Map<NodeId, string>();
+  const names = new Set<string>();
+  const pools = written.map(({ value }): NodePoolSpec => {
+    const name = value.name.value;
+    if (!isName(name)) reporter.report(value.name.node, sentences.badName(name));
+    else if (names.has(name)) reporter.report(value.name.node, sentences.nameTaken('node pool', name));
+    names.add(name);
+    const ids = selectNodes(value.nodes.value, places, reporter);
+    const at = value.nodes.node;
+    const stranger = ids.find((id) => !own.has(id));
+    if (stranger !== undefined) reporter.report(at, sentences.notANodeOfIt(places.nodes[stranger].name));
+    const taken = ids.find((id) => owners.has(id));
+    if (taken !== undefined) {
+      reporter.report(at, sentences.twoRoles(places.nodes[taken].name, owners.get(taken) ?? '', name));
+    }
+    for (const id of ids) owners.set(id, name);
+    return { name, nodes: ids, pricePerHour: value.price ?? price, provisioning: value.provisioning };
+  });
+  const left = nodes.filter((id) => !owners.has(id)).map((id) => places.nodes[id].name);
+  if (left.length > 0) reporter.report(node.key ?? node, sentences.inNoNodePool(left));
+  return pools;
+};
+
+const checkBounds = ({ min, max }: ScalingDraft, highest: number, nodes: number, reporter: Reporter) => {
+  if (max !== undefined && max.value > nodes) reporter.report(max.node, sentences.moreThanNodes(max.value, nodes));
+  if (min.value > highest) reporter.report(min.node, sentences.minAboveMax(min.value, highest, max !== undefined));
+  if (highest === 0) reporter.report(max?.node ?? min.node, sentences.noServers());
+};
+
+/** Undefined without an autoscaler. One that is said to be none leaves `scaling` without meaning, but not without sense. */
+export const compileScaling = (
+  draft: PoolDraft,
+  key: ScalarNode,
+  nodes: readonly NodeId[],
+  places: Places,
+  reporter: Reporter,
+): ScalingSpec | undefined => {
+  const { autoscaler, scaling, price } = draft;
+  if (autoscaler === undefined || autoscaler.value === 'none') {
+    if (scaling !== undefined && autoscaler === undefined)
+      reporter.report(scaling.node.key ?? key, sentences.scalingWithoutAutoscaler());
+    return undefined;
+  }
+  const bounds: Located<ScalingDraft> = scaling ?? { value: { ...standard().value, pools: undefined }, node: key };
+  const { min, max, every, metrics, request, pools } = bounds.value;
+  const highest = max?.value ?? nodes.length;
+  if (nodes.length > 0) checkBounds(bounds.value, highest, nodes.length, reporter);
+  const [only] = standard().value.pools?.value ?? [];
+  return {
+    algorithm: autoscaler.value.name,
+    options: autoscaler.value.options,
+    min: min.value,
+    max: highest,
+    every,
+    metrics,
+    request: request ?? mostCores(nodes, places),
+    nodePools:
+      pools === undefined
+        ? [{ name: ONLY_POOL, nodes, pricePerHour: price, provisioning: only.value.provisioning }]
+        : compileNodePools(pools, nodes, price, places, reporter),
+  };
+};

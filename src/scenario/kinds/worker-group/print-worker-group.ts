@@ -1,0 +1,26 @@
+/** A group of workers that elect one of them. */
+import type { NodePlan } from '../../../cluster/topology.ts';
+import type { WorkerGroupSpec } from '../../../services/worker-group/worker-group.ts';
+import { differing, type Mapping, mapping, unspokenService } from '../../print/lay-out.ts';
+import { unlessEverywhere } from '../../print/node-list.ts';
+import { printAlgorithm } from '../../print/print-algorithm.ts';
+import { printDistribution } from '../../print/print-distribution.ts';
+import { printText } from '../../print/print-text.ts';
+import type { Vocabulary } from '../../vocabulary.ts';
+
+/** RangeError if the vocabulary does not know its recipe. */
+export const printWorkerGroup = (
+  { kind, nodes, store, election, options, writeEvery, fence }: WorkerGroupSpec,
+  servers: readonly NodePlan[],
+  { elections }: Vocabulary,
+): Mapping => {
+  const standard = unspokenService('worker-group');
+  return mapping(
+    ['kind', kind],
+    ['nodes', unlessEverywhere(nodes, servers)],
+    ['store', printText(store)],
+    ['election', printAlgorithm('election recipe', election, options, elections)],
+    ['writeEvery', differing(writeEvery, standard.writeEvery, printDistribution)],
+    ['fence', differing(fence, standard.fence, String)],
+  );
+};

@@ -1,0 +1,105 @@
+/**
+ * How long clients would wait for an answer if another replica led: there and back, and from there to the nearest quorum and
+ * back. By where the requests of late came from, and by the median latencies of the links, as an operator knows them: what
+ * faults do to the network does not count.
+ */
+
+import { isStoreRequest } from '../../algorithms/client-library/store-messages.ts';
+import type { ConsensusStatus } from '../../algorithms/consensus/consensus.ts';
+import { votesOf, votesOfAll } from '../../algorithms/consensus/votes.ts';
+import type { ProcessId } from '../../algorithms/environment.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { linkBetween } from '../../cluster/network/link.ts';
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { getOrCreate } from '../../core/get-or-create.ts';
+import type { ParameterValues } from '../../core/parameters.ts';
+import type { Micros } from '../../core/time.ts';
+import type { StoreReplica } from './store-replica.ts';
+
+/** Requests that say where the load is: the last so many, and up to as many before them. Counted, not timed: at rest time is skipped. */
+const REQUESTS = 500;
+
+export interface LoadOfLate {
+  /** A request of `client`, taken up by the leader of `term`. */
+  note(client: ProcessId, asksQuorum: boolean, term: number): void;
+  /** undefined until enough requests came in this term. */
+  expectedLatency(leader: ProcessId, membership: ConsensusStatus['membership']): Micros | undefined;
+}
+
+interface Requests {
+  readonly byClient: Map<ProcessId, number>;
+  total: number;
+  /** That wait for a quorum. */
+  asking: number;
+}
+
+const noRequests = (): Requests => ({ byClient: new Map(), total: 0, asking: 0 });
+
+/** `roundTrip`: the median between two processes. */
+export function watchLoadOfLate(roundTrip: (a: ProcessId, b: ProcessId) => Micros): LoadOfLate {
+  let term = -1;
+  let before: Requests | undefined;
+  let latest = noRequests();
+
+  /** The longest of the round trips that the nearest quorum takes. */
+  const toQuorum = (leader: ProcessId, membership: ConsensusStatus['membership']): Micros => {
+    const { voters } = membership;
+    const nearest = [...voters].sort((a, b) => roundTrip(leader, a) - roundTrip(leader, b));
+    const all = votesOfAll(membership, voters);
+    let votes = 0;
+    const last = nearest.find((voter) => {
+      votes += votesOf(membership, voter);
+      return 2 * votes > all;
+    });
+    return last === undefined ? 0 : roundTrip(leader, last);
+  };
+
+  return {
+    note(client, asksQuorum, now) {
+      if (now !== term) {
+        term = now;
+        before = undefined;
+        latest = noRequests();
+      } else if (latest.total >= REQUESTS) {
+        before = latest;
+        latest = noRequests();
+      }
+      latest.total++;
+      if (asksQuorum) latest.asking++;
+      latest.byClient.set(client, (latest.byClient.get(client) ?? 0) + 1);
+    },
+    expectedLatency(leader, membership) {
+      if (before === undefined) return undefined;
+      let sum = (before.asking + latest.asking) * toQuorum(leader, membership);
+      for (const { byClient } of [before, latest]) {
+        for (const [client, count] of byClient) sum += count * roundTrip(client, leader);
+      }
+      return sum / (before.total + latest.total);
+    },
+  };
+}
+
+/** Median times there and back between the machines of two processes. */
+export function medianRoundTrips({ topology, nodeOf }: Cluster): (a: ProcessId, b: ProcessId) => Micros {
+  const known = new Map<string, Micros>();
+  const median = (from: ProcessId, to: ProcessId): Micros => {
+    const link = linkBetween(topology.links, topology.nodes[nodeOf(from)], topology.nodes[nodeOf(to)]);
+    return createDistribution(link.latency).quantile(0.5);
+  };
+  return (a, b) => (a === b ? 0 : getOrCreate(known, `${a} ${b}`, () => median(a, b) + median(b, a)));
+}
+
+/** Tells `load` what the replica is asked for as a leader, and by whom. */
+export function noteLoad(replica: StoreReplica, load: LoadOfLate, { readMode }: ParameterValues): StoreReplica {
+  const readsAsk = readMode !== 'lease' && readMode !== 'stale';
+  return {
+    ...replica,
+    receive(from, message) {
+      if (isStoreRequest(message)) {
+        const { role, term } = replica.consensus.status();
+        if (role === 'leader') load.note(from, readsAsk || message.command.op !== 'read', term);
+      }
+      replica.receive(from, message);
+    },
+  };
+}

@@ -1,0 +1,169 @@
+/**
+ * What runs on the nodes of a replicated store: replicas of its consensus protocol with a state machine on top, or of its
+ * replication scheme.
+ *
+ * They publish, in calendar time: `proposal` for every command that a protocol is handed, `log` for every change of a log,
+ * `apply` for every entry that is applied, `grounds` for what decisions rest on, and `served` for every answered request.
+ */
+import { isStoreRequest, responseBytes, type StoreResponse } from '../../algorithms/client-library/store-messages.ts';
+import type { ConsensusConfig, Grounds, LogObserver } from '../../algorithms/consensus/consensus.ts';
+import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
+import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
+import { replicationSchemes } from '../../algorithms/replication/registry.ts';
+import type { FailureDomains, SchemeReplica } from '../../algorithms/replication/replication.ts';
+import { commandDigest } from '../../algorithms/state-machine/command-digest.ts';
+import { keyValue } from '../../algorithms/state-machine/key-value.ts';
+import type { KeyValueCommand } from '../../algorithms/state-machine/key-value-command.ts';
+import { stateMachines } from '../../algorithms/state-machine/registry.ts';
+import type { MessageCost } from '../../cluster/cluster.ts';
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import type { DistributionSpec } from '../../core/distributions/distribution.ts';
+import { defaultValues } from '../../core/parameters.ts';
+import { randomStream } from '../../core/random/random-stream.ts';
+import type { Micros } from '../../core/time.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import type { LogObservation, NodeId } from '../../kernel/observation.ts';
+import type { Trace } from '../../kernel/trace.ts';
+import type { ReplicatedStoreSpec } from '../service.ts';
+import { noteLoad, watchLoadOfLate } from './expected-latency.ts';
+import { createSchemeReplica } from './scheme-replica.ts';
+import { createCheckpoints, createStoreReplica, type StoreReplica } from './store-replica.ts';
+import type { StoreVersions } from './store-versions.ts';
+
+/** Who belongs to the store, known once all its processes are placed. */
+export interface StoreMembers extends Pick<ConsensusConfig, 'voters' | 'learners'> {
+  /** Of the voters, in their order. */
+  readonly domains: readonly FailureDomains[];
+  /** Of the replica on that node. */
+  configurationService(node: NodeId): ProcessId | undefined;
+  /** The median between two processes. */
+  readonly roundTrip: (a: ProcessId, b: ProcessId) => Micros;
+}
+
+/**
+ * Answers what creates the replica of a node, once for each of its lives. `versions`: absent where it always runs the same one.
+ * RangeError for an unknown protocol, scheme or state machine.
+ */
+export function hostReplicas(
+  kernel: Kernel,
+  trace: Trace,
+  spec: ReplicatedStoreSpec,
+  placement: () => StoreMembers,
+  versions: StoreVersions | undefined,
+): (node: NodeId) => (environment: Environment<Message, unknown>) => StoreReplica | SchemeReplica {
+  const protocol = consensusProtocols.get(spec.consensus);
+  const scheme = replicationSchemes.get(spec.consensus);
+  const { name: chosen, options: machineOptions } = spec.stateMachine ?? {
+    name: keyValue.name,
+    options: defaultValues(keyValue.options),
+  };
+  const machine = stateMachines.get(chosen);
+  if (machine === undefined) throw new RangeError(`unknown state machine: ${chosen}`);
+  const { name: service, options, shard } = spec;
+
+  /** undefined where nobody looks. */
+  const observeLog = (process: ProcessId, node: NodeId): LogObserver | undefined => {
+    if (!trace.wants('log')) return undefined;
+    const publish = (change: LogObservation['change'], index: number, term: number, digest: number): void =>
+      trace.publish({ kind: 'log', time: kernel.now, service, process, node, change, index, term, digest });
+    return {
+      appended(index, term, command) {
+        publish('append', index, term, digestOf(command?.data as KeyValueCommand | undefined));
+      },
+      truncated(from) {
+        publish('truncate', from, 0, 0);
+      },
+      committed(index) {
+        publish('commit', index, 0, 0);
+      },
+    };
+  };
+  const tellServed = (node: NodeId): void => {
+    if (trace.wants('served')) {
+      trace.publish({ kind: 'served', time: kernel.now, service: shard?.store ?? service, node });
+    }
+  };
+
+  if (protocol !== undefined) {
+    return (node) => {
+      const checkpoints = createCheckpoints(machine);
+      return (environment) => {
+        const process = environment.self;
+        const publishGrounds = (grounds: Grounds): void =>
+          trace.publish({ kind: 'grounds', time: kernel.now, service, process, node, grounds });
+        const { voters, learners, roundTrip } = placement();
+        const log = observeLog(process, node);
+        const why = trace.wants('grounds') ? publishGrounds : undefined;
+        const load = options.leaderPreference === 'nearest' ? watchLoadOfLate(roundTrip) : undefined;
+        const expectedLatency = (leader: ProcessId) =>
+          load?.expectedLatency(leader, replica.consensus.status().membership);
+        const replica = createStoreReplica(
+          environment,
+          versions?.begin(node) ?? protocol,
+          { voters, learners, options, shard, expectedLatency, log, why },
+          {
+            proposed(command) {
+              if (!trace.wants('proposal')) return;
+              trace.publish({ kind: 'proposal', time: kernel.now, service, node, digest: digestOf(command) });
+            },
+            applied(index, term, data, effect) {
+              if (!trace.wants('apply')) return;
+              const digest = digestOf(data);
+              const command = data === undefined ? undefined : commandName(data);
+              const time = kernel.now;
+              trace.publish({ kind: 'apply', time, service, process, node, index, term, digest, effect, command });
+            },
+            served: () => tellServed(node),
+          },
+          { machine, options: machineOptions, checkpoints },
+        );
+        return load === undefined ? replica : noteLoad(replica, load, options);
+      };
+    };
+  }
+  if (scheme === undefined) {
+    throw new RangeError(`unknown consensus protocol or replication scheme: ${spec.consensus}`);
+  }
+  return (node) => (environment) => {
+    const { voters: replicas, domains, configurationService: serviceOf } = placement();
+    const configurationService = serviceOf(node) ?? environment.self;
+    const log = observeLog(environment.self, node);
+    const config = { replicas, domains, configurationService, options, machine, machineOptions, log };
+    return createSchemeReplica(environment, scheme, config, () => tellServed(node));
+  };
+}
+
+const digestOf = (command: KeyValueCommand | undefined): number => (command === undefined ? 0 : commandDigest(command));
+
+/** The same in every attempt. */
+const commandName = ({ session }: KeyValueCommand): string | undefined =>
+  session === undefined ? undefined : `${session.client}/${session.session}/${session.sequence}`;
+
+/** CPU time: requests on any core, messages between replicas one at a time. Streams `cpu/<process>/…`. */
+export function messageCost(
+  spec: ReplicatedStoreSpec,
+  seed: number,
+  process: string,
+): (message: Message) => MessageCost {
+  const request = costOf(spec.requestCost, 'parallel', seed, `cpu/${process}/request`);
+  const message = costOf(spec.messageCost, 'serial', seed, `cpu/${process}/message`);
+  return (received) => (isStoreRequest(received) ? request() : message());
+}
+
+function costOf(spec: DistributionSpec, thread: MessageCost['thread'], seed: number, name: string): () => MessageCost {
+  const distribution = createDistribution(spec);
+  if (spec.kind === 'constant') {
+    const cost: MessageCost = { time: Math.round(spec.value), thread };
+    return () => cost;
+  }
+  const random = randomStream(seed, name);
+  return () => ({ time: Math.round(distribution.sample(random)), thread });
+}
+
+/** A full CPU queue: clients are told, messages of the protocol are dropped, which it takes for a slow network. */
+export function refuseRequest(from: ProcessId, message: Message, environment: Environment<Message, unknown>): void {
+  if (!isStoreRequest(message)) return;
+  const { operation, attempt } = message;
+  const response: StoreResponse = { kind: 'store/response', operation, attempt, answer: { status: 'overload' } };
+  environment.send(from, response, responseBytes(0));
+}

@@ -1,0 +1,164 @@
+/**
+ * The operator of a store: gives orders at calendar times to whoever leads, one after the other.
+ *
+ * A membership change is repeated until the leader's configuration shows it and the entry that made it is committed, since a
+ * leader may crash or be deposed after it accepted the order. An order that cannot be carried out (no quorum) holds up those
+ * after it, unless the operator insists on it for so long only: it may then still be carried out, by a leader that has
+ * accepted it, while others give other orders to another. A transfer of leadership is ordered once, as soon as there is a
+ * leader: whether it comes off is the protocol's affair. Restarts take effect at once, whoever leads; an upgrade is
+ * finalized when all replicas run the new version.
+ */
+import type { Consensus, ConsensusStatus, MembershipChange } from '../../algorithms/consensus/consensus.ts';
+import type { ProcessId } from '../../algorithms/environment.ts';
+import { MILLISECOND, type Micros } from '../../core/time.ts';
+import type { EventHandle } from '../../kernel/event-queue.ts';
+import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { ServiceOperation } from '../service.ts';
+
+/** One order to whoever leads. */
+export type SingleOperation = Exclude<ServiceOperation, { readonly type: 'run-on' }>;
+
+export interface OperatedStore {
+  /** For changes of the membership. */
+  leader(): Consensus | undefined;
+  /** Asks for another leader. False if nobody is there who could take the order. */
+  transferLeadership(to: ProcessId): boolean;
+  /** RangeError if no replica is placed there. */
+  processOn(node: NodeId): ProcessId;
+  /** With that version of its protocol; one that is down starts with it when it comes back. */
+  restart(node: NodeId, version: string | undefined): void;
+  /** Answers whether it is done; asks for it again where that is needed. */
+  finalize(version: string): boolean;
+}
+
+/** How long the operator waits before looking again. */
+const LOOK_AGAIN = 100 * MILLISECOND;
+
+export interface StoreOperator {
+  /** One more order, behind those that are due. `over` is called when it has been carried out, or been given up. */
+  order(operation: SingleOperation, over?: () => void): void;
+  /**
+   * The change of the membership that it insists on, if that was due by `dueBy` and could be done: the store has taken an order
+   * before, as one that knows of none never does, and some voter would be left.
+   */
+  outstanding(dueBy: Micros): MembershipChange | undefined;
+}
+
+type Order = { readonly at: Micros; readonly until: Micros; readonly over?: () => void } & (
+  | { readonly change: MembershipChange }
+  | { readonly transferTo: ProcessId }
+  | { readonly restart: NodeId; readonly version: string | undefined }
+  | { readonly finalize: string }
+);
+
+export function scheduleOperations(
+  kernel: Kernel,
+  operations: readonly SingleOperation[],
+  store: OperatedStore,
+): StoreOperator {
+  const orders = operations.map((operation) => toOrder(operation, store)).sort((a, b) => a.at - b.at);
+  let current = 0;
+  /** The log index at which the current order was last accepted; 0 if it was not. */
+  let acceptedAt = 0;
+  let next: EventHandle | undefined;
+  let looking = false;
+  let hasAccepted = false;
+
+  const carriedOut = (order: Order): boolean => {
+    if ('transferTo' in order) return store.transferLeadership(order.transferTo);
+    if ('finalize' in order) return store.finalize(order.finalize);
+    if ('restart' in order) {
+      store.restart(order.restart, order.version);
+      return true;
+    }
+    const leader = store.leader();
+    if (leader === undefined) return false;
+    const status = leader.status();
+    if (!shows(status, order.change)) {
+      const proposal = leader.changeMembership(order.change);
+      if (proposal.status !== 'accepted') return false;
+      acceptedAt = proposal.position.index;
+      hasAccepted = true;
+      return false;
+    }
+    // Who accepted it last may have been deposed, with a longer log.
+    return status.commitIndex >= Math.min(acceptedAt, status.lastIndex);
+  };
+
+  /** When to look again; undefined where there is nothing left to do. */
+  function proceed(): Micros | undefined {
+    while (current < orders.length && orders[current].at <= kernel.now) {
+      const { until, over } = orders[current];
+      if (!carriedOut(orders[current]) && kernel.now < until) return Math.min(kernel.now + LOOK_AGAIN, until);
+      current++;
+      acceptedAt = 0;
+      over?.();
+    }
+    return orders[current]?.at;
+  }
+  const lookAt = (time: Micros | undefined): void => {
+    next = time === undefined ? undefined : kernel.at(time, PRIORITY.workload, look);
+  };
+  const look = kernel.register(
+    () => {
+      looking = true;
+      const time = proceed();
+      looking = false;
+      lookAt(time);
+    },
+    { name: 'order of the operator' },
+  );
+  lookAt(orders[0]?.at);
+
+  return {
+    order(operation, over) {
+      const order = { ...toOrder(operation, store), over };
+      const behind = orders.findIndex(({ at }, place) => place >= current && at > order.at);
+      orders.splice(behind < 0 ? orders.length : behind, 0, order);
+      if (looking) return;
+      if (next !== undefined) kernel.cancelCalendar(next);
+      lookAt(orders[current].at);
+    },
+    outstanding(dueBy) {
+      const order: Order | undefined = orders[current];
+      if (!hasAccepted || order === undefined || !('change' in order)) return undefined;
+      if (order.at > dueBy || order.until < Number.POSITIVE_INFINITY) return undefined;
+      const voters = store.leader()?.status().membership.voters ?? [];
+      return leavesVoters(voters, order.change) ? order.change : undefined;
+    },
+  };
+}
+
+function toOrder(operation: SingleOperation, store: OperatedStore): Order {
+  const { at, type } = operation;
+  const until = operation.for === undefined ? Number.POSITIVE_INFINITY : at + operation.for;
+  if (type === 'transfer-leadership') return { at, until, transferTo: store.processOn(operation.node) };
+  if (type === 'restart') return { at, until, restart: operation.node, version: operation.version };
+  if (type === 'finalize') return { at, until, finalize: operation.version };
+  if (type === 'replace') {
+    const voters = operation.voters.map((node) => store.processOn(node));
+    const learners = operation.learners.map((node) => store.processOn(node));
+    return { at, until, change: { type, voters, learners } };
+  }
+  return { at, until, change: { type, process: store.processOn(operation.node) } };
+}
+
+/** Whether the configuration in force is what the change asks for. */
+function shows({ membership }: ConsensusStatus, change: MembershipChange): boolean {
+  const { voters, outgoing, learners } = membership;
+  if (outgoing.length > 0) return false;
+  if (change.type === 'replace') return sameMembers(voters, change.voters) && sameMembers(learners, change.learners);
+  const { process } = change;
+  if (change.type === 'add-voter') return voters.includes(process);
+  if (change.type === 'add-learner') return learners.includes(process);
+  return !voters.includes(process) && !learners.includes(process);
+}
+
+function leavesVoters(voters: readonly ProcessId[], change: MembershipChange): boolean {
+  if (change.type === 'replace') return change.voters.length > 0;
+  return change.type === 'add-voter' || voters.some((voter) => voter !== change.process);
+}
+
+const sameMembers = (a: readonly ProcessId[], b: readonly ProcessId[]): boolean =>
+  a.length === b.length && a.every((process) => b.includes(process));

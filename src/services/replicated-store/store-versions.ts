@@ -1,0 +1,76 @@
+/**
+ * Which version of its protocol each replica of a store runs: the one that was on its machine when it last started. Another
+ * one may have been installed since.
+ *
+ * Publishes `upgrade` whenever a replica starts as another version than before.
+ */
+import type { ConsensusProtocol } from '../../algorithms/consensus/consensus.ts';
+import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
+import { amongVersions } from '../../algorithms/consensus/versions/among-versions.ts';
+import { lineageOf } from '../../algorithms/consensus/versions/lineage.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { Trace } from '../../kernel/trace.ts';
+import type { ReplicatedStoreSpec } from '../service.ts';
+
+export interface StoreVersions {
+  /** Whether it is one that the replicas of this store can run. */
+  has(version: string): boolean;
+  /** Puts it onto that machine, for the next life of the replica there. RangeError for one that this store does not have. */
+  install(node: NodeId, version: string): void;
+  installed(node: NodeId): string;
+  /** A life begins there: what it runs. */
+  begin(node: NodeId): ConsensusProtocol;
+  /** The version of the last life there. */
+  runs(node: NodeId): string;
+  isAtLeast(version: string, other: string): boolean;
+}
+
+/**
+ * `brought`: versions that others than the operator of the store may install, of any protocol. Undefined where it never runs
+ * another version than `spec.consensus`. RangeError for orders of versions that are none of that protocol.
+ */
+export function createStoreVersions(
+  kernel: Kernel,
+  trace: Trace,
+  spec: ReplicatedStoreSpec,
+  brought: readonly string[],
+): StoreVersions | undefined {
+  const { name: service, consensus: first, operations } = spec;
+  const ordered = operations.flatMap((operation) => ('version' in operation ? (operation.version ?? []) : []));
+  const fitting = brought.filter((version) => lineageOf([first, version], consensusProtocols) !== undefined);
+  const names = [first, ...ordered, ...fitting];
+  if (names.every((name) => name === first)) return undefined;
+  const lineage = lineageOf(names, consensusProtocols);
+  if (lineage === undefined) throw new RangeError(`${service}: ${names.join(', ')} are not versions of one protocol`);
+
+  const protocols = new Map(lineage.map((version) => [version.name, amongVersions(version, lineage, first)]));
+  const places = new Map(lineage.map(({ name }, place) => [name, place]));
+  const placeOf = (version: string): number => {
+    const place = places.get(version);
+    if (place === undefined) throw new RangeError(`${service} has no version ${version}`);
+    return place;
+  };
+  const installed = new Map<NodeId, string>();
+  const running = new Map<NodeId, string>();
+  const versions: StoreVersions = {
+    has: (version) => places.has(version),
+    install(node, version) {
+      placeOf(version);
+      installed.set(node, version);
+    },
+    installed: (node) => installed.get(node) ?? first,
+    begin(node) {
+      const version = versions.installed(node);
+      const before = versions.runs(node);
+      if (version !== before) {
+        trace.publish({ kind: 'upgrade', time: kernel.now, service, node, before, version, change: 'started' });
+      }
+      running.set(node, version);
+      return protocols.get(version)!;
+    },
+    runs: (node) => running.get(node) ?? first,
+    isAtLeast: (version, other) => placeOf(version) >= placeOf(other),
+  };
+  return versions;
+}
