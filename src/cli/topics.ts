@@ -1,4 +1,5 @@
 /** What `fivenines list` and the reference of the format show: every name of a scenario file, described by the registries themselves. */
+
 import { ALERT_OPTIONS } from '../algorithms/alerting/alerting.ts';
 import { alertPresets } from '../algorithms/alerting/presets.ts';
 import { alertingRules } from '../algorithms/alerting/registry.ts';
@@ -22,6 +23,7 @@ import { knownMetrics } from '../scenario/compile/known-metrics.ts';
 import { quantityKinds } from '../scenario/decode/quantity.ts';
 import { RECORDING_FORMATS } from '../scenario/files/formats/registry.ts';
 import { type FileSection, fileKeys } from '../scenario/json-schema.ts';
+import { serviceFormats } from '../scenario/kinds/registry.ts';
 import { recordingLine } from '../scenario/print/print-arrivals.ts';
 import { platforms } from '../services/control-plane/platforms.ts';
 import { repairActions } from '../services/repair/actions.ts';
@@ -71,11 +73,9 @@ const describeKeys = (section: FileSection, summary: string): Topic => ({
 export const TOPICS: Readonly<Record<string, Topic>> = {
   file: describeKeys('file', 'the keys of a scenario file'),
   topology: describeKeys('topology', 'the keys of the topology'),
-  'replicated-store': describeKeys('replicated-store', 'the keys of a service of kind replicated-store'),
-  pool: describeKeys('pool', 'the keys of a service of kind pool'),
-  batch: describeKeys('batch', 'the keys of a service of kind batch'),
-  'worker-group': describeKeys('worker-group', 'the keys of a service of kind worker-group'),
-  membership: describeKeys('membership', 'the keys of a service of kind membership'),
+  ...Object.fromEntries(
+    [...serviceFormats.keys()].map((kind) => [kind, describeKeys(kind, `the keys of a service of kind ${kind}`)]),
+  ),
   clients: describeKeys('clients', 'the keys of each client'),
   jobs: describeKeys('jobs', 'the keys of each class of jobs'),
   faults: {
@@ -226,13 +226,14 @@ const DEFINITIONS = new Map(
 export function metricEntries(): ListEntry[] {
   const names = knownMetrics(
     [{ name: '<client>', operations: ['<operation>' as 'call'] }],
-    [
-      { name: '<pool>', kind: 'pool', jobs: [] },
-      { name: '<batch>', kind: 'batch', jobs: [{ name: '<class>', user: '<user>' }] },
-      { name: '<group>', kind: 'worker-group', jobs: [] },
-      { name: '<members>', kind: 'membership', jobs: [] },
-      { name: '<store>', kind: 'replicated-store', scheme: true, jobs: [] },
-    ],
+    // Kinds that hold data are listed last.
+    [...serviceFormats.values()]
+      .sort((a, b) => Number(a.kind.holdsData === true) - Number(b.kind.holdsData === true))
+      .map(({ kind, placeholder }) => ({
+        name: placeholder,
+        kind: kind.name,
+        jobs: [{ name: '<class>', user: '<user>' }],
+      })),
     ['<alert>'],
     ['<action>'],
   ).keys();

@@ -13,11 +13,13 @@ import type { FaultSpec } from '../faults/fault.ts';
 import { withDefaults } from '../faults/parameter-values.ts';
 import { faultKinds } from '../faults/registry.ts';
 import { mixOfScript } from '../scenario/compile/compile-script.ts';
-import { unspoken, unspokenService } from '../scenario/print/lay-out.ts';
+import { unspoken, unspokenService } from '../scenario/print/default-values.ts';
 import type { Scenario } from '../scenario/scenario.ts';
+import { membershipKind } from '../services/membership/kind.ts';
 import type { MembershipSpec } from '../services/membership/membership.ts';
-import { overseerOf } from '../services/overseers.ts';
-import type { ReplicatedStoreSpec, ServiceOperation } from '../services/service.ts';
+import { overseerOf } from '../services/registry.ts';
+import { storeKind } from '../services/replicated-store/kind.ts';
+import type { ReplicatedStoreSpec, ServiceOperation } from '../services/replicated-store/store-spec.ts';
 import type { VerifySpec } from '../verify/verify-spec.ts';
 import type { ClientSpec, ScriptedOperation } from '../workload/client.ts';
 import { USUAL_MACHINE } from './draw/draw-options.ts';
@@ -91,7 +93,7 @@ function membersOf(plan: Plan): Cast {
     return { ...node, machine: { ...node.machine, disk } };
   });
   const members: MembershipSpec = {
-    ...unspokenService('membership'),
+    ...unspokenService<MembershipSpec>(membershipKind),
     name: MEMBERS,
     nodes: nodes.map(({ id }) => id),
     detector: plan.protocol,
@@ -112,7 +114,7 @@ function storeOf(plan: Plan): Cast {
   const clients = clientsOf(plan);
   const machines = (from: number, to: number): number[] => Array.from({ length: to - from }, (_, i) => from + i);
   const store: ReplicatedStoreSpec = {
-    kind: 'replicated-store',
+    kind: storeKind.name,
     name: STORE,
     consensus: plan.protocol,
     options,

@@ -12,7 +12,9 @@ import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 import type { Violation } from '../measure/result.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { servicesOfKind } from '../services/service.ts';
+import { isMembership } from '../services/membership/membership.ts';
+import { isStore } from '../services/replicated-store/store-spec.ts';
+import { isWorkerGroup } from '../services/worker-group/worker-group.ts';
 import { assembleSimulation, type Simulation } from '../simulation/build-simulation.ts';
 import { checkScenario } from '../simulation/check-scenario.ts';
 import { misjudgedMembers } from '../simulation/misjudged-members.ts';
@@ -201,9 +203,9 @@ const ledSince = (simulation: Simulation, earliest: Micros): number =>
 
 function stormOf(plan: Plan, { services }: Scenario): number {
   const [{ options }] = [
-    ...servicesOfKind(services, 'worker-group'),
-    ...servicesOfKind(services, 'replicated-store'),
-    ...servicesOfKind(services, 'membership'),
+    ...services.filter(isWorkerGroup),
+    ...services.filter(isStore),
+    ...services.filter(isMembership),
   ];
   return Math.max(STORM, (EVENTS_A_BEAT * plan.duration) / timingOf(options, plan).heartbeat);
 }

@@ -1,14 +1,11 @@
 /** What the figures of a summary are measured in and which way is better, by name: see `metrics.ts` for the names. */
+
 import { nearestName } from '../core/nearest-name.ts';
 import { ALERT_METRICS } from './alerts/alert-metrics.ts';
-import { BATCH_METRICS } from './batches/batch-metrics.ts';
 import { CHANGE_METRICS } from './changes/change-metrics.ts';
-import { DETECTION_METRICS } from './detection/detection-metrics.ts';
-import { ELECTION_METRICS } from './elections/election-metrics.ts';
-import { type MetricMeaning, means, QUANTILE_METRICS } from './metric-meaning.ts';
-import { POOL_METRICS } from './pools/pool-metrics.ts';
+import { metricFamilies } from './metric-families.ts';
+import { type MetricMeaning, means } from './metric-meaning.ts';
 import { REPAIR_METRICS } from './repair/repair-metrics.ts';
-import { STORE_METRICS } from './replication/store-metrics.ts';
 
 const NUMBER = means('number', 'neither');
 
@@ -49,26 +46,11 @@ const figureOf = (name: string, known: Readonly<Record<string, MetricMeaning>>):
 
 /** Of an unknown name: a number that is neither better nor worse. */
 export function metricInfo(name: string): MetricMeaning {
-  if (name.startsWith('pools.')) return figureOf(name, POOL_METRICS) ?? NUMBER;
-  if (name.startsWith('stores.')) return figureOf(name, STORE_METRICS) ?? NUMBER;
+  const family = metricFamilies.get(name.split('.')[0]);
+  if (family !== undefined) return family.meaning?.(name) ?? figureOf(name, family.metrics) ?? NUMBER;
   if (name.startsWith('alerts.')) return figureOf(name, ALERT_METRICS) ?? NUMBER;
   if (name.startsWith('changes.')) return figureOf(name, CHANGE_METRICS) ?? NUMBER;
   if (name.startsWith('repair.')) return figureOf(name, REPAIR_METRICS) ?? NUMBER;
-  if (name.startsWith('elections.')) {
-    const quantile = /\.takeover\.(\w+)$/.exec(name)?.[1];
-    if (quantile !== undefined) return figureOf(`times.${quantile}`, QUANTILE_METRICS) ?? NUMBER;
-    return figureOf(name, ELECTION_METRICS) ?? NUMBER;
-  }
-  if (name.startsWith('detection.')) {
-    const quantile = /\.(?:firstSuspicion|everybodyKnows)\.(\w+)$/.exec(name)?.[1];
-    if (quantile !== undefined) return figureOf(`times.${quantile}`, QUANTILE_METRICS) ?? NUMBER;
-    return figureOf(name, DETECTION_METRICS) ?? NUMBER;
-  }
-  if (name.startsWith('batches.')) {
-    const quantile = /\.(?:wait|response)\..+\.(\w+)$/.exec(name)?.[1];
-    if (quantile !== undefined) return figureOf(`times.${quantile}`, QUANTILE_METRICS) ?? NUMBER;
-    return name.includes('.dominantShare.') ? means('share', 'neither') : (figureOf(name, BATCH_METRICS) ?? NUMBER);
-  }
   return MEANINGS.find(([pattern]) => pattern.test(name))?.[1] ?? NUMBER;
 }
 

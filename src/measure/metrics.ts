@@ -22,13 +22,12 @@
  *
  * What each is measured in and which way is better: `metricInfo`. Latency without a single answer has no quantile; a run without failovers has failovers of 0 s.
  */
+
 import { alertMetrics } from './alerts/alert-metrics.ts';
-import { batchMetrics } from './batches/batch-metrics.ts';
 import { changeMetrics } from './changes/change-metrics.ts';
-import { detectionMetrics } from './detection/detection-metrics.ts';
-import { electionMetrics } from './elections/election-metrics.ts';
 import { CAUSES } from './incidents/causes.ts';
-import { poolMetrics } from './pools/pool-metrics.ts';
+import { metricFamilies } from './metric-families.ts';
+import { sectionOf } from './metric-family.ts';
 import type { RareDowntime } from './rare-events/rare-events-summary.ts';
 import { repairMetrics } from './repair/repair-metrics.ts';
 import type { AvailabilityEstimate, Quantiles, Summary } from './result.ts';
@@ -67,20 +66,10 @@ export function metricsOf(summary: Summary): ReadonlyMap<string, number> {
   for (const [service, { mean, stddev, cv, peakToMean, jain, gini }] of Object.entries(summary.load)) {
     addAll(metrics, `load.${service}`, { mean, stddev, cv, peakToMean, jain, gini });
   }
-  for (const [service, pool] of Object.entries(summary.pools ?? {})) {
-    for (const [name, value] of poolMetrics(pool)) metrics.set(`pools.${service}.${name}`, value);
-  }
-  for (const [service, batch] of Object.entries(summary.batches ?? {})) {
-    for (const [name, value] of batchMetrics(batch)) metrics.set(`batches.${service}.${name}`, value);
-  }
-  for (const [service, store] of Object.entries(summary.stores ?? {})) {
-    for (const [name, { mean }] of Object.entries(store)) metrics.set(`stores.${service}.${name}`, mean);
-  }
-  for (const [service, election] of Object.entries(summary.elections ?? {})) {
-    for (const [name, value] of electionMetrics(election)) metrics.set(`elections.${service}.${name}`, value);
-  }
-  for (const [service, detection] of Object.entries(summary.detection ?? {})) {
-    for (const [name, value] of detectionMetrics(detection)) metrics.set(`detection.${service}.${name}`, value);
+  for (const family of metricFamilies.values()) {
+    for (const [service, summarized] of Object.entries(sectionOf(summary, family) ?? {})) {
+      for (const [name, value] of family.values(summarized)) metrics.set(`${family.section}.${service}.${name}`, value);
+    }
   }
   if (summary.alerts !== undefined) {
     for (const [name, value] of alertMetrics(summary.alerts)) metrics.set(`alerts.${name}`, value);

@@ -11,8 +11,6 @@ import { userUptime, windowedUptime } from './availability/uptime-curve.ts';
 import { type BatchWatch, type ObservedBatch, watchBatches } from './batches/watch-batches.ts';
 import { watchCosts } from './changes/cost-of-changes.ts';
 import { watchChanges } from './changes/draw-changes.ts';
-import { type ObservedMembership, watchDetection } from './detection/watch-detection.ts';
-import { type ObservedGroup, watchElections } from './elections/watch-elections.ts';
 import { failoversOf } from './failover.ts';
 import type { Piece, PlaceContext } from './incidents/attribute-outage.ts';
 import { OVERCOME } from './incidents/causes.ts';
@@ -61,8 +59,8 @@ export interface ObserveRunOptions {
   /** Absent: none. */
   readonly pools?: readonly ObservedPool[];
   readonly batches?: readonly ObservedBatch[];
-  readonly workerGroups?: readonly ObservedGroup[];
-  readonly memberships?: readonly ObservedMembership[];
+  /** Starts further observers of services. The returned function gives their sections of the result. */
+  readonly observeServices?: (run: MeasuredRun) => () => Readonly<Record<string, unknown>>;
   /** Absent where nobody watches. */
   readonly alerts?: ObservedAlerts;
   readonly clients: readonly ObservedClient[];
@@ -87,12 +85,20 @@ export interface ObserveRunOptions {
   readonly use?: (pool: string, server: number) => ServerUse;
   /** Has a watcher told of the calls to a pool. Without it pools have no goodput. */
   readonly watchCalls?: (pool: string, watcher: CallWatcher) => void;
-  /** Has a watcher told of the messages of a group of members, each with its size. Without it they have no traffic. */
-  readonly watchTraffic?: (group: string, sent: (time: Micros, bytes: number) => void) => void;
-  /** How much calendar was skipped so far. Without it none is. */
-  readonly skipped?: () => Micros;
   /** When the requests that are at a server of a pool have arrived. Without it none are. */
   readonly arrivals?: (pool: string, server: number) => readonly Micros[];
+}
+
+/** What an observer of a kind of service is given. */
+export interface MeasuredRun {
+  /** The observations until the end of the measured period. */
+  readonly trace: ReturnType<typeof observeUntil>;
+  /** Node names by id. */
+  readonly names: readonly string[];
+  readonly period: { readonly start: Micros; readonly end: Micros };
+  /** Whether this run keeps a timeline for the charts. */
+  readonly timeline: boolean;
+  readonly degradationOf: DegradationOf;
 }
 
 /** What observers cannot see. */
@@ -196,20 +202,13 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
     services.filter(({ scheme }) => !scheme),
     start,
   );
-  const elections = watchElections(within, {
-    groups: options.workerGroups ?? [],
+  const { timeline: keepsTimeline, degradationOf } = options;
+  const ofServices = options.observeServices?.({
+    trace: within,
     names: nodes,
     period,
-    timeline: options.timeline,
-  });
-  const detection = watchDetection(within, {
-    groups: options.memberships ?? [],
-    names: nodes,
-    period,
-    degradationOf: options.degradationOf,
-    watchTraffic: options.watchTraffic ?? (() => {}),
-    skipped: options.skipped ?? (() => 0),
-    timeline: options.timeline,
+    timeline: keepsTimeline,
+    degradationOf,
   });
   const alerts = options.alerts && watchAlerts(within, options.alerts);
   const repairs = options.repairs && watchRepairs(within, options.repairs, period);
@@ -266,8 +265,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
       const { histograms, simulated, overTime } = latency();
       // Before the load: it also counts what is still at a server.
       const loaded = loadedServicesOf(pools, batches);
-      const elected = elections();
-      const detected = detection();
+      const sections = ofServices?.();
       const incidents = incidentsOf(places, contextOf, end);
       const changed = changes();
       const spans = timeline?.(places, faults.faults);
@@ -301,8 +299,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
         errorsByService: byRequest.errorsByService,
         ...loaded,
         ...(services.length === 0 ? {} : { stores: { ...consensusLosses(), ...stores() } }),
-        ...(Object.keys(elected).length === 0 ? {} : { elections: elected }),
-        ...(Object.keys(detected).length === 0 ? {} : { detection: detected }),
+        ...sections,
         ...(alerts === undefined ? {} : { alerts: alerts.finish(incidents, places.length > 0) }),
         ...(costs === undefined ? {} : { changes: costs(places, poolCauses?.known) }),
         ...(repairs === undefined ? {} : { repair: repairs.finish(places.length === 0 ? undefined : incidents) }),

@@ -2,10 +2,15 @@
  * What a run yields (`RunResult`, plain data that crosses threads) and what a set of runs yields (`Result`, the
  * contents of result.json). Times in seconds, shares in 0..1.
  */
+
 import type { HistogramData } from '../core/statistics/histogram.ts';
+import type { BatchSummary, RunBatch } from './batches/batch-result.ts';
+import type { DetectionSummary, RunDetection } from './detection/detection-result.ts';
+import type { ElectionSummary, RunElection } from './elections/election-result.ts';
+import type { PoolSummary, RunPool } from './pools/pool-result.ts';
 import type { CycleMoments } from './rare-events/cycle-moments.ts';
 import type { RareEventsSummary } from './rare-events/rare-events-summary.ts';
-import type { StoreFigure, StoreFigures } from './replication/store-metrics.ts';
+import type { StoreFigures, StoreSummary } from './replication/store-metrics.ts';
 
 export interface Segment {
   readonly cause: string;
@@ -147,208 +152,6 @@ export interface WindowLatency {
   readonly p90: number;
   readonly p99: number;
   readonly max: number;
-}
-
-/** What became of the calls to a pool and of the attempts that reached its servers in the measured period, and what callers did. */
-export interface PoolCounts {
-  /** Calls that were made, and those of them that their caller had an answer to in time, however many attempts it took. */
-  readonly calls: number;
-  readonly answered: number;
-  /** The sum of those that follow up to `unfinished`, but for `late`, which is part of `ok`. */
-  readonly arrived: number;
-  readonly ok: number;
-  /** Answered ok when the caller had given up: work for nothing. */
-  readonly late: number;
-  readonly refused: number;
-  readonly dropped: number;
-  readonly expired: number;
-  /** Overtaken by the other of a hedged pair. */
-  readonly cancelled: number;
-  readonly failed: number;
-  readonly lost: number;
-  /** Still at a server when all calls were over: their callers had given up. */
-  readonly unfinished: number;
-  readonly retries: number;
-  readonly hedges: number;
-  readonly noBackend: number;
-  readonly breakerRefused: number;
-  readonly breakerOpened: number;
-  readonly ejections: number;
-}
-
-/** One of at most `POOL_WINDOWS` stretches of the measured period. */
-export interface PoolWindow {
-  readonly startSeconds: number;
-  readonly seconds: number;
-  /** Calls answered in time, attempts that came to nothing (also for want of a server), and retries, per second. */
-  readonly goodput: number;
-  readonly failures: number;
-  readonly retries: number;
-  /** Means over the window: servers that are ready, servers that the autoscaler wants, requests in all queues. */
-  readonly ready: number;
-  readonly wanted: number;
-  readonly queued: number;
-  /** Core time in use over core time of the servers that were on; 0 if none was. */
-  readonly utilization: number;
-  /** Seconds at the server of attempts answered ok; 0 without any. */
-  readonly p50: number;
-  readonly p99: number;
-  readonly max: number;
-}
-
-/** What a heat map shows, kept for the run with the timeline: a row for each of `RunPool.nodes`, a column for each window. */
-export interface PoolHeat {
-  /** Busy share of the cores; −1 while all of them are off. */
-  readonly busy: readonly (readonly number[])[];
-  /** Mean number of requests that wait, a server. */
-  readonly queued: readonly (readonly number[])[];
-}
-
-export interface ScalingStep {
-  readonly atSeconds: number;
-  readonly from: number;
-  readonly to: number;
-  readonly request?: number;
-  readonly reason: string;
-}
-
-/** How keys moved between servers, of up to some thousand keys: see `pools/key-moves.ts`. */
-export interface KeyMoves {
-  /** Keys looked at after changes of the list of servers, and those that another server answered from then on. */
-  readonly followed: number;
-  readonly moved: number;
-  /** Answers to keys that had been answered before under the same list, and those by the same server. */
-  readonly repeated: number;
-  readonly same: number;
-}
-
-/** A pool of servers in one run. */
-export interface RunPool {
-  /** Rows of the heat map: a machine each, or `n1 … n12` where there are too many. */
-  readonly nodes: readonly string[];
-  readonly counts: PoolCounts;
-  /** Seconds at the server of attempts answered ok: waiting, and waiting and in progress. */
-  readonly wait: HistogramData;
-  readonly sojourn: HistogramData;
-  readonly windows: readonly PoolWindow[];
-  readonly heat?: PoolHeat;
-  /** Σ load / Σ capacity: core time used over core time of servers that were on. */
-  readonly utilization: number;
-  /** Means over the measured period. */
-  readonly readyMean: number;
-  readonly queueMean: number;
-  /** US dollars, for servers that were on or being provisioned; and for how many hours that was. */
-  readonly cost: number;
-  readonly serverHours: number;
-  /** The first `POOL_DECISIONS`. */
-  readonly decisions: readonly ScalingStep[];
-  /** More decisions may have been taken than are kept here. */
-  readonly decisionCount: number;
-  readonly keys: KeyMoves;
-  /** Answers to sessions that had been answered before, and those by the same server as the last time. */
-  readonly sessions: Pick<KeyMoves, 'repeated' | 'same'>;
-}
-
-/** One of at most `BATCH_WINDOWS` stretches of the measured period; means over it. */
-export interface BatchWindow {
-  readonly startSeconds: number;
-  readonly seconds: number;
-  /** Shares held by tasks. */
-  readonly cores: number;
-  readonly memory: number;
-  /** Jobs of which no task has started. */
-  readonly waiting: number;
-  /** Seconds that jobs had waited whose first task started in it; 0 without any. */
-  readonly p50: number;
-  readonly p99: number;
-  readonly max: number;
-}
-
-/** A batch cluster in one run. */
-export interface RunBatch {
-  /** Rows of the heat map, as in `RunPool`. */
-  readonly nodes: readonly string[];
-  /** Share of each row's cores that tasks hold, by window; kept for the run with the timeline. */
-  readonly heat?: readonly (readonly number[])[];
-  /** Jobs submitted in the measured period, and what became of them by its end. */
-  readonly submitted: number;
-  readonly finished: number;
-  readonly failed: number;
-  readonly late: number;
-  readonly preemptions: number;
-  readonly copies: number;
-  readonly taskFailures: number;
-  /** Seconds by class of job: from submission to the first task, and to the end. */
-  readonly wait: Readonly<Record<string, HistogramData>>;
-  readonly response: Readonly<Record<string, HistogramData>>;
-  readonly windows: readonly BatchWindow[];
-  /** Mean shares of cores and memory held by tasks, and of core time that went into tasks which were thrown away. */
-  readonly cores: number;
-  readonly memory: number;
-  readonly wasted: number;
-  /** Mean over time of each user's dominant share. */
-  readonly dominantShare: Readonly<Record<string, number>>;
-}
-
-/** A stretch of a worker's time. `waits`: it does not lead, `leads`: it believes so. */
-export interface LeaderSpan {
-  readonly node: string;
-  readonly state: 'waits' | 'leads' | 'paused' | 'down';
-  readonly startSeconds: number;
-  readonly endSeconds: number;
-}
-
-/** A group of workers in one run: see `elections/watch-elections.ts`. */
-export interface RunElection {
-  /** Leaders elected in the measured period. */
-  readonly elections: number;
-  /** Of the period, without an acting leader and with more than one. */
-  readonly leaderlessSeconds: number;
-  readonly twoLeadersSeconds: number;
-  /** Writes of acting leaders that reached the storage; of them, those that it refused, and those that took effect though a later leader had written. */
-  readonly writes: number;
-  readonly refusedWrites: number;
-  readonly staleWrites: number;
-  /** Seconds from the crash of the acting leader to the next leader. */
-  readonly takeover: HistogramData;
-  /** Kept for the run with the timeline. */
-  readonly timeline?: {
-    readonly spans: readonly LeaderSpan[];
-    readonly writes: readonly {
-      readonly node: string;
-      readonly atSeconds: number;
-      readonly effect: 'stale' | 'refused';
-    }[];
-  };
-}
-
-/** A stretch in which a member was `well`, `impaired` (paused, slow, cut off) or `down`, or was held for something by others. */
-export interface DetectionSpan {
-  readonly node: string;
-  readonly state: 'well' | 'impaired' | 'down' | 'suspected' | 'failed for some' | 'failed for most';
-  readonly startSeconds: number;
-  readonly endSeconds: number;
-}
-
-/** A group of members that watch over each other in one run: see `detection/watch-detection.ts`. */
-export interface RunDetection {
-  /** Seconds from a crash in the measured period until somebody suspected it, and until every member that was well held it for failed. */
-  readonly firstSuspicion: HistogramData;
-  readonly everybodyKnows: HistogramData;
-  /** Crashes that were over before everybody knew, or not known at the end of the run. */
-  readonly undetected: number;
-  /** Members held for failed though they were well, once for each who believed it; and those of them who were well themselves. */
-  readonly falsePositives: number;
-  readonly falsePositivesByHealthy: number;
-  /** How often a member that had been up all the time was held for failed by some, and then by nobody any more. */
-  readonly flaps: number;
-  /** Seconds that members were held for failed by somebody though they were well, added up: what false alarms cost. */
-  readonly wrongedSeconds: number;
-  /** Sent, for each member and second. */
-  readonly messages: number;
-  readonly bytes: number;
-  /** Kept for the run with the timeline: what members were, and what they were held for. */
-  readonly timeline?: { readonly truth: readonly DetectionSpan[]; readonly beliefs: readonly DetectionSpan[] };
 }
 
 /** An alert in one run, or all that page: see `alerts/judge-alerts.ts`. */
@@ -548,92 +351,11 @@ export interface MeanOverRuns {
   readonly ci95: readonly [number, number] | null;
 }
 
-/** A pool over all runs. Rates are per second of the measured period. */
-export interface PoolSummary {
-  /** Calls answered in time, and calls that were not, per second: together, all that were made. */
-  readonly goodput: MeanOverRuns;
-  readonly unanswered: MeanOverRuns;
-  /** Attempts that came to nothing (also for want of a server), per second. */
-  readonly failures: MeanOverRuns;
-  /** The share of retries among the attempts that callers made. */
-  readonly retryShare: MeanOverRuns;
-  /** Attempts answered too late, of those answered ok. */
-  readonly lateShare: MeanOverRuns;
-  readonly utilization: MeanOverRuns;
-  /** Servers that are ready, and requests in all queues. */
-  readonly readyMean: MeanOverRuns;
-  readonly queueMean: MeanOverRuns;
-  /** US dollars for the servers of a run, and their hours. */
-  readonly cost: MeanOverRuns;
-  readonly serverHours: MeanOverRuns;
-  readonly scalingDecisions: MeanOverRuns;
-  /** Share of the keys that moved to another server when the list of servers changed; absent if it never did. */
-  readonly keysMoved?: MeanOverRuns;
-  /** Share of answers by the server that answered the same key before, the list being unchanged; absent without any. */
-  readonly affinity?: MeanOverRuns;
-  /** Share of answers by the server that answered the same session before, whatever has happened since; absent without any. */
-  readonly sessionAffinity?: MeanOverRuns;
-  /** A run, on average. */
-  readonly counts: PoolCounts;
-  /** Of all runs together, in seconds. */
-  readonly wait: Quantiles;
-  readonly sojourn: Quantiles;
-}
-
-/** A batch cluster over all runs. */
-export interface BatchSummary {
-  /** A run, on average. */
-  readonly submitted: MeanOverRuns;
-  readonly finished: MeanOverRuns;
-  readonly failed: MeanOverRuns;
-  /** Neither by the end of the run, which does not wait for jobs: with the two above, all that were submitted. */
-  readonly unfinished: MeanOverRuns;
-  readonly late: MeanOverRuns;
-  readonly preemptions: MeanOverRuns;
-  readonly copies: MeanOverRuns;
-  readonly taskFailures: MeanOverRuns;
-  readonly cores: MeanOverRuns;
-  readonly memory: MeanOverRuns;
-  readonly wasted: MeanOverRuns;
-  /** Jain's index of the users' dominant shares: 1 is even. */
-  readonly fairness: MeanOverRuns;
-  /** By user. */
-  readonly dominantShare: Readonly<Record<string, number>>;
-  /** By class of job, of all runs together, in seconds. */
-  readonly wait: Readonly<Record<string, Quantiles>>;
-  readonly response: Readonly<Record<string, Quantiles>>;
-}
-
 /**
  * Requests count if they were made in the measured period, each from when it was made and with the outcome that it has in the
  * end: the run goes on after the period until the last of them is over. The same holds for every figure of them. It does not wait
  * for jobs, which have the outcome that they have by then; and what machines did is counted when they did it.
  */
-/** A group of workers over all runs: the figures of `RunElection` for a run, on average. */
-export interface ElectionSummary {
-  readonly elections: MeanOverRuns;
-  /** Seconds. */
-  readonly leaderless: MeanOverRuns;
-  readonly twoLeaders: MeanOverRuns;
-  readonly writes: MeanOverRuns;
-  readonly refusedWrites: MeanOverRuns;
-  readonly staleWrites: MeanOverRuns;
-  /** Of all runs together. */
-  readonly takeover: Quantiles;
-}
-
-/** A group of members over all runs: the figures of `RunDetection` for a run, on average, and times of all runs together. */
-export interface DetectionSummary {
-  readonly firstSuspicion: Quantiles;
-  readonly everybodyKnows: Quantiles;
-  readonly undetected: MeanOverRuns;
-  readonly falsePositives: MeanOverRuns;
-  readonly falsePositivesByHealthy: MeanOverRuns;
-  readonly flaps: MeanOverRuns;
-  readonly wrongedSeconds: MeanOverRuns;
-  readonly messages: MeanOverRuns;
-  readonly bytes: MeanOverRuns;
-}
 
 /** An alert over all runs. */
 export interface AlertSummary {
@@ -729,9 +451,6 @@ export interface Summary {
   /** Only where rare events were looked for. */
   readonly rareEvents?: RareEventsSummary;
 }
-
-/** Means over the runs that have the figure. */
-export type StoreSummary = Readonly<Partial<Record<StoreFigure, MeanOverRuns>>>;
 
 export interface ExpectationOutcome {
   readonly expression: string;

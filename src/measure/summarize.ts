@@ -16,16 +16,14 @@ import { getOrCreate } from '../core/get-or-create.ts';
 import { createHistogram, type Histogram } from '../core/statistics/histogram.ts';
 import { loadBalance, lorenzCurve } from '../core/statistics/load-balance.ts';
 import { summarizeAlerts } from './alerts/alert-metrics.ts';
-import { summarizeBatch } from './batches/summarize-batch.ts';
 import { summarizeChanges } from './changes/change-metrics.ts';
-import { summarizeDetection } from './detection/detection-metrics.ts';
-import { summarizeElection } from './elections/election-metrics.ts';
 import { failoverByStore } from './failover.ts';
 import { estimateAvailability } from './intervals/estimate-availability.ts';
 import { type IntervalContext, NO_SCENARIO } from './intervals/fault-survey.ts';
 import { AVAILABILITY_MEASURES, runLosses } from './intervals/run-losses.ts';
-import { groupByName, meanOverRuns, quantilesOf } from './over-runs.ts';
-import { summarizePool } from './pools/summarize-pool.ts';
+import { metricFamilies } from './metric-families.ts';
+import { sectionOf } from './metric-family.ts';
+import { groupByName, quantilesOf } from './over-runs.ts';
 import { addMoments } from './rare-events/cycle-moments.ts';
 import { estimateRareEvents } from './rare-events/estimate-rare-events.ts';
 import { summarizeRepairs } from './repair/repair-metrics.ts';
@@ -51,9 +49,7 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
       [...groupByName(runs.map((run) => run.errorsByService))].map(([service, of]) => [service, sumByName(of)]),
     ),
     violations: total(runs.flatMap((run) => run.violations.map(({ count = 1 }) => count))),
-    ...loadedServicesOf(runs),
-    ...electionsOf(runs),
-    ...detectionOf(runs),
+    ...serviceSections(runs),
     ...(alerts === undefined ? {} : { alerts }),
     ...repairOf(runs),
     ...changesOf(runs),
@@ -61,31 +57,17 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
   };
 }
 
-function loadedServicesOf(runs: readonly RunResult[]): Pick<Summary, 'pools' | 'batches' | 'stores'> {
-  const seconds = runs.filter(({ pools }) => pools !== undefined).map(({ virtualSeconds }) => virtualSeconds);
-  const pools = [...groupByName(runs.map((run) => run.pools))].map(([name, of]) => [name, summarizePool(of, seconds)]);
-  const batches = [...groupByName(runs.map((run) => run.batches))].map(([name, of]) => [name, summarizeBatch(of)]);
-  const stores = [...groupByName(runs.map((run) => run.stores))].map(([name, of]) => {
-    const figures = [...groupByName(of)].map(([figure, values]) => [figure, meanOverRuns(values)]);
-    return [name, Object.fromEntries(figures)];
-  });
-  return {
-    ...(pools.length === 0 ? {} : { pools: Object.fromEntries(pools) }),
-    ...(batches.length === 0 ? {} : { batches: Object.fromEntries(batches) }),
-    ...(stores.length === 0 ? {} : { stores: Object.fromEntries(stores) }),
-  };
-}
-
-function electionsOf(runs: readonly RunResult[]): Pick<Summary, 'elections'> {
-  const groups = [...groupByName(runs.map(({ elections }) => elections))];
-  if (groups.length === 0) return {};
-  return { elections: Object.fromEntries(groups.map(([name, of]) => [name, summarizeElection(of)])) };
-}
-
-function detectionOf(runs: readonly RunResult[]): Pick<Summary, 'detection'> {
-  const groups = [...groupByName(runs.map(({ detection }) => detection))];
-  if (groups.length === 0) return {};
-  return { detection: Object.fromEntries(groups.map(([name, of]) => [name, summarizeDetection(of)])) };
+/** One section for each metric family that the runs have. */
+function serviceSections(runs: readonly RunResult[]): Record<string, unknown> {
+  const sections: Record<string, unknown> = {};
+  for (const family of metricFamilies.values()) {
+    const measured = runs.filter((run) => sectionOf(run, family) !== undefined);
+    const seconds = measured.map(({ virtualSeconds }) => virtualSeconds);
+    const services = [...groupByName(measured.map((run) => sectionOf(run, family)))];
+    if (services.length === 0) continue;
+    sections[family.section] = Object.fromEntries(services.map(([name, of]) => [name, family.summarize(of, seconds)]));
+  }
+  return sections;
 }
 
 function repairOf(runs: readonly RunResult[]): Pick<Summary, 'repair'> {

@@ -1,8 +1,9 @@
 /** What there is to say about a result beside its figures, for the page and the terminal. */
 import { formatShare } from '../core/units/format-quantity.ts';
+import type { PoolSummary } from '../measure/pools/pool-result.ts';
 import { EFFECTIVE_CYCLES_MIN } from '../measure/rare-events/estimate-rare-events.ts';
 import type { RareEventsSummary, RareEventsWarning } from '../measure/rare-events/rare-events-summary.ts';
-import type { LoadSummary, PoolSummary, RepairPhases, Result, Summary } from '../measure/result.ts';
+import type { LoadSummary, RepairPhases, Result, Summary } from '../measure/result.ts';
 import { formatCount, formatRate, formatSeconds } from './format.ts';
 
 /** How much calendar a result stands on, and how much of it was skipped: one honest sentence. */

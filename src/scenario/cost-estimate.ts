@@ -5,16 +5,17 @@
  */
 
 import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
-import { replicationSchemes } from '../algorithms/replication/registry.ts';
 import { createDistribution } from '../core/distributions/create-distribution.ts';
 import { SECOND } from '../core/time.ts';
 import { formatBytes, formatCount } from '../core/units/format-quantity.ts';
 import { rulesOf } from '../services/control-plane/platform.ts';
-import type { MembershipSpec } from '../services/membership/membership.ts';
-import type { PoolSpec } from '../services/pool/pool.ts';
-import { type ReplicatedStoreSpec, type ServiceSpec, servicesOfKind } from '../services/service.ts';
+import { dependenciesOf, isMovable, nodesOf } from '../services/registry.ts';
+import type { ServiceSpec } from '../services/service.ts';
 import type { ArrivalSpec, ClientSpec } from '../workload/client.ts';
 import type { JobClassSpec } from '../workload/job-class.ts';
+import { watchRate } from './kinds/membership.ts';
+import { formatOf } from './kinds/registry.ts';
+import { EVENTS_PER_MESSAGE } from './kinds/service-format.ts';
 import type { Scenario } from './scenario.ts';
 
 export interface CostEstimate {
@@ -39,64 +40,23 @@ export const COST_LIMIT = { events: 1e15, bytesAtStart: 4 * GIB, bytes: 64 * GIB
 export const BYTES_PER_NODE = 20_000;
 const BYTES_PER_KEY = 200;
 const BYTES_PER_ARRIVAL = 16;
-/** A message is delivered, goes through the CPU and is answered. */
-const EVENTS_PER_MESSAGE = 3;
-/** A request arrives, is sent, handled and answered, with its timers. */
-const EVENTS_PER_REQUEST = 8;
-/** Where a protocol does not say: one heartbeat every 100 ms, as etcd has it. */
-const HEARTBEAT = 100_000;
+/** Measured with a pool: 2.7 where nothing is refused or repeated. */
+const EVENTS_PER_REQUEST = 3;
 
 type Costed = Pick<
   Scenario,
   'duration' | 'warmup' | 'runs' | 'services' | 'clients' | 'jobs' | 'topology' | 'controlPlane' | 'repair'
 >;
 
-const backgroundRate = ({ voters, learners, options }: ReplicatedStoreSpec): number => {
-  const { heartbeatInterval } = options;
-  const interval = typeof heartbeatInterval === 'number' && heartbeatInterval > 0 ? heartbeatInterval : HEARTBEAT;
-  return (2 * (voters.length + learners.length) * EVENTS_PER_MESSAGE * SECOND) / interval;
-};
-
 /** Of a control plane, a second: every machine that it watches over reports to it. */
 const heartbeatRate = ({ controlPlane, topology, services, repair = [] }: Costed): number => {
   if (controlPlane === undefined || !topology.nodes.some(({ role }) => role === 'control-plane')) return 0;
-  const watched = [
-    ...services.flatMap((service) => (service.kind === 'pool' || service.kind === 'batch' ? service.nodes : [])),
-    ...repair.flatMap(({ nodes }) => nodes),
-  ];
+  const watched = [...services.filter(isMovable).flatMap(nodesOf), ...repair.flatMap(({ nodes }) => nodes)];
   const nodes = [...new Set(watched)];
   const { detection, options } = controlPlane;
   if (detection === undefined) return (nodes.length * EVENTS_PER_MESSAGE * SECOND) / rulesOf(options).heartbeat;
   const everybody = watchRate({ ...detection, nodes });
   return detectionAlgorithms.get(detection.detector)?.pairwise ? (2 * everybody) / nodes.length : everybody;
-};
-
-/** What a member knows of another. */
-const BYTES_PER_PEER = 150;
-
-/** Heartbeats go to everybody, probes to one and back. */
-const watchRate = ({ nodes, detector, options }: Pick<MembershipSpec, 'nodes' | 'detector' | 'options'>): number => {
-  const algorithm = detectionAlgorithms.get(detector);
-  const messages = algorithm?.pairwise ? nodes.length - 1 : 2;
-  return (nodes.length * messages * EVENTS_PER_MESSAGE * SECOND) / (algorithm?.rhythm?.(options) ?? SECOND);
-};
-
-/** Of one request to a service. */
-const eventsPerRequest = (service: ServiceSpec): number => {
-  if (service.kind !== 'replicated-store') return EVENTS_PER_POOL_REQUEST;
-  const copies = replicationSchemes.get(service.consensus)?.copies?.(service.options) ?? service.voters.length;
-  return EVENTS_PER_REQUEST + 2 * Math.max(0, copies - 1) * EVENTS_PER_MESSAGE;
-};
-
-/** Balancers of a pool: so many on every machine of its clients, and one on every server that calls it. */
-const balancersOf = (pool: PoolSpec, services: readonly ServiceSpec[], clients: readonly ClientSpec[]): number => {
-  const machines = clients
-    .filter(({ target }) => target === pool.name)
-    .reduce((sum, { zones }) => sum + zones.length, 0);
-  const callers = servicesOfKind(services, 'pool').filter(({ calls }) =>
-    calls.some(({ target }) => target === pool.name),
-  );
-  return machines * pool.routing.instances + callers.reduce((sum, { nodes }) => sum + nodes.length, 0);
 };
 
 const clientBytes = (client: ClientSpec): number => {
@@ -121,17 +81,11 @@ export const estimateCost = (scenario: Costed): CostEstimate => {
   let waiting = 0;
   for (const service of services) {
     const count = requests.get(service.name) ?? 0;
-    events += count * eventsPerRequest(service);
-    if (service.kind === 'replicated-store') events += backgroundRate(service) * seconds;
-    if (service.kind === 'membership') {
-      events += watchRate(service) * seconds;
-      bytesAtStart += service.nodes.length * service.nodes.length * BYTES_PER_PEER;
-    }
-    if (service.kind !== 'pool') continue;
-    const balancers = balancersOf(service, services, clients);
-    events += poolBackground(service, balancers) * seconds;
-    bytesAtStart += viewBytes(service, balancers);
-    waiting += queueBytes(service, count);
+    const cost = formatOf(service).cost?.(service, { services, clients, requests: count }) ?? {};
+    events += count * (cost.eventsPerRequest ?? EVENTS_PER_REQUEST);
+    events += (cost.eventsPerSecond ?? 0) * seconds;
+    bytesAtStart += cost.bytesAtStart ?? 0;
+    waiting += cost.bytesQueued ?? 0;
   }
   for (const client of clients) bytesAtStart += clientBytes(client);
   const bytes = bytesAtStart + waiting;
@@ -183,35 +137,6 @@ const listedRequests = (client: ClientSpec): number => {
   return client.kind === 'open' && client.arrivals.kind === 'timestamps' ? client.arrivals.times.length : 0;
 };
 
-/** Measured: 2.7 where nothing is refused or repeated. */
-const EVENTS_PER_POOL_REQUEST = 3;
-/** Measured: the check and its answer. */
-const EVENTS_PER_HEALTH_CHECK = 2;
-/** What a balancer knows of a server. */
-const BYTES_PER_VIEW = 100;
-/** A request that waits. */
-const BYTES_PER_REQUEST = 300;
-
-/**
- * What a pool costs to simulate, besides its machines. Events a second that happen whether or not there are requests.
- * `balancers`: all instances of all callers.
- */
-const poolBackground = ({ nodes, routing, scaling }: PoolSpec, balancers: number): number => {
-  const { healthChecks, view } = routing;
-  const checks =
-    healthChecks === undefined ? 0 : (balancers * nodes.length * EVENTS_PER_HEALTH_CHECK * SECOND) / healthChecks.every;
-  const polls = view.poll === 0 ? 0 : (balancers * SECOND) / view.poll;
-  const metrics = scaling === undefined ? 0 : (nodes.length * SECOND) / scaling.metrics.every + SECOND / scaling.every;
-  return checks + polls + metrics;
-};
-
-/** What balancers know of its servers. */
-const viewBytes = ({ nodes }: PoolSpec, balancers: number): number => balancers * nodes.length * BYTES_PER_VIEW;
-
-/** All queues full. `requests`: in a whole run, of which no more than all can wait. */
-const queueBytes = ({ nodes, queue }: PoolSpec, requests: number): number =>
-  Math.min(nodes.length * queue.limit, requests) * BYTES_PER_REQUEST;
-
 /** A task waits, starts and ends, and the scheduler looks at the cluster. */
 const EVENTS_PER_TASK = 3;
 
@@ -236,8 +161,8 @@ export const offered = (
   const add = (name: string, amount: number, above: readonly string[]) => {
     amounts.set(name, (amounts.get(name) ?? 0) + amount);
     const service = byName.get(name);
-    if (service?.kind !== 'pool' || above.includes(name)) return;
-    for (const { target, share } of service.calls) add(target, amount * share, [...above, name]);
+    if (service === undefined || above.includes(name)) return;
+    for (const { target, share } of dependenciesOf(service)) add(target, amount * share, [...above, name]);
   };
   const direct = new Map<string, number>();
   for (const client of clients) direct.set(client.target, (direct.get(client.target) ?? 0) + of(client));

@@ -2,17 +2,14 @@
  * The JSON Schema (draft 7) of the file format, for completion and checks in editors. Built from the same shapes that
  * decode the format. It is looser where the decoder knows more: units, references between parts, expectations.
  */
+
 import type { JsonSchema, Shape } from './decode/shape.ts';
 import { clientShape } from './format/client-shape.ts';
 import { faultTimingShape } from './format/fault-shape.ts';
 import { jobShape } from './format/job-shape.ts';
 import { scenarioShape } from './format/scenario-shape.ts';
 import { topologyShape } from './format/topology-shape.ts';
-import { batchShape } from './kinds/batch/batch-shape.ts';
-import { membershipShape } from './kinds/membership/membership-shape.ts';
-import { poolShape } from './kinds/pool/pool-shape.ts';
-import { storeRecord } from './kinds/replicated-store/store-shape.ts';
-import { workerGroupShape } from './kinds/worker-group/worker-group-shape.ts';
+import { formatOf } from './kinds/registry.ts';
 import { builtInVocabulary, type Vocabulary } from './vocabulary.ts';
 
 /** Plain data, the same at each call for the same vocabulary. */
@@ -38,17 +35,20 @@ export interface FileKey {
 const SECTIONS = {
   file: scenarioShape,
   topology: () => topologyShape,
-  'replicated-store': storeRecord,
-  pool: poolShape,
-  batch: batchShape,
-  'worker-group': workerGroupShape,
-  membership: membershipShape,
   clients: () => clientShape,
   jobs: () => jobShape,
   timing: () => faultTimingShape,
 } satisfies Readonly<Record<string, (vocabulary: Vocabulary) => Shape<unknown>>>;
 
-export type FileSection = keyof typeof SECTIONS;
+/** A part of the file, or a kind of service. */
+export type FileSection = keyof typeof SECTIONS | (string & {});
+
+/** RangeError for an unknown section. */
+const shapeOf = (section: FileSection, vocabulary: Vocabulary): Shape<unknown> => {
+  if (Object.hasOwn(SECTIONS, section)) return SECTIONS[section as keyof typeof SECTIONS](vocabulary);
+  const { shape, listedShape = shape } = formatOf({ kind: section });
+  return listedShape(vocabulary);
+};
 
 /** Parts of the file that have a section of their own, or are in a registry. */
 const ELSEWHERE = ['topology', 'services', 'clients', 'jobs', 'faults', 'alerts'];
@@ -83,6 +83,6 @@ const keysIn = (schema: JsonSchema, path: string): FileKey[] => {
  * have in common is told once.
  */
 export const fileKeys = (section: FileSection, vocabulary: Vocabulary = builtInVocabulary): readonly FileKey[] => {
-  const keys = keysIn(SECTIONS[section](vocabulary).schema(new Map()), '');
+  const keys = keysIn(shapeOf(section, vocabulary).schema(new Map()), '');
   return keys.filter(({ path, doc }, i) => keys.findIndex((other) => other.path === path && other.doc === doc) === i);
 };

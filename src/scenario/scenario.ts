@@ -1,10 +1,12 @@
 /** A validated scenario: plain data, every default filled in, every quantity in base units. */
+
 import type { Topology } from '../cluster/topology.ts';
 import type { Micros } from '../core/time.ts';
 import type { FaultSpec } from '../faults/fault.ts';
 import type { ControlPlaneSpec } from '../services/control-plane/platform.ts';
 import type { MaintenanceSpec } from '../services/maintenance/maintenance.ts';
 import type { MonitoringSpec } from '../services/monitoring/monitoring.ts';
+import { kindOf } from '../services/registry.ts';
 import type { RepairRule } from '../services/repair/repair.ts';
 import type { ServiceSpec } from '../services/service.ts';
 import type { VerifySpec } from '../verify/verify-spec.ts';
@@ -73,19 +75,16 @@ export interface RareEventsSpec {
 export const exchangedSpeeds = ({ maintenance = [] }: Pick<Scenario, 'maintenance'>): readonly number[] =>
   maintenance.flatMap(({ speed }) => speed ?? []);
 
-/** Services that may be at rest. */
-const RESTFUL: ReadonlySet<string> = new Set(['replicated-store', 'membership'] satisfies ServiceSpec['kind'][]);
-
 /** Arrivals that can be credited: as many are expected in any minute as in any other. */
 const STEADY: ReadonlySet<string> = new Set(['poisson', 'constant']);
 
 /** Why no calendar of a scenario can be skipped, as the end of a sentence; undefined if some may be. */
 export function whyNeverAtRest({ services, clients }: Pick<Scenario, 'services' | 'clients'>): string | undefined {
-  const busy = services.find(({ kind }) => !RESTFUL.has(kind));
+  const busy = services.find((service) => kindOf(service).idle === undefined);
   if (busy !== undefined)
     return `${busy.name} is a ${busy.kind}, and only replicated stores and members are known to rest`;
-  const sharded = services.find((service) => service.kind === 'replicated-store' && (service.shards ?? 1) > 1);
-  if (sharded !== undefined) return `${sharded.name} has several shards, and how many requests each gets is not known`;
+  const [obstacle] = services.flatMap((service) => kindOf(service).idle?.obstacle?.(service) ?? []);
+  if (obstacle !== undefined) return obstacle;
   for (const client of clients) {
     if (client.kind === 'closed') return `${client.name} sends whenever it has an answer`;
     if (client.kind === 'scripted') return `${client.name} makes calls one by one`;

@@ -156,45 +156,13 @@ export const sentences = {
     say('missing-key', `no ${what} is given`, { expected: `one of ${list(names)}` }),
   onlyOneOf: (what: string, first: string) =>
     say('conflict', `only one ${what} can be given, and "${first}" is there already`),
-  canarySteps: () =>
-    say('conflict', 'each step of a canary has more new servers than the one before', {
-      expected: 'shares that grow, such as [{share: 5%, for: 5min}, {share: 50%, for: 5min}]',
-    }),
-  batchesAndMore: () =>
-    say('conflict', 'servers that are restarted in batches have no new ones beside them', {
-      expected: 'either batch and pause, or a strategy and what belongs to it',
-    }),
-  needsNoConfiguration: (scheme: string) =>
-    say('conflict', `${scheme} needs nobody to keep track of who belongs to the store`),
-  keepsNoConfiguration: (name: string, stores: readonly string[]) =>
-    say('unknown-name', `${quote(name)} cannot keep track of who belongs to the store`, {
-      expected:
-        stores.length === 0
-          ? 'a store with a consensus protocol'
-          : `a store with a consensus protocol: ${stores.join(', ')}`,
-    }),
-  onlyWithConsensus: (key: string, scheme: string) =>
-    say('conflict', `${key}: only with a consensus protocol, not with ${scheme}`),
-  staysWhereItIs: (scheme: string) =>
-    say('conflict', `${scheme} cannot be taken to other nodes: which replicas have a key is fixed`, {
-      expected: 'no run-on, or a store with consensus, primary-backup, chain or craq',
-    }),
-  onlyBeside: (key: string, other: string) => say('conflict', `${key} belongs to ${other}, which is not there`),
-  notAVersion: (version: string, protocol: string, known: readonly string[]) =>
-    say('unknown-name', `${quote(version)} is no version of ${protocol}`, { expected: anyOf(known) }),
   versionOfNothing: (version: string, known: readonly string[]) =>
     say('unknown-name', `no store on these machines has a protocol with a version ${quote(version)}`, {
       expected: known.length === 0 ? 'a replicated store with a consensus protocol' : anyOf(known),
     }),
-  versionWithoutRestart: () =>
-    say('conflict', 'a version is installed by a restart', { expected: 'restart: n1 beside it, or finalize' }),
   rollbackOfNothing: () =>
     say('conflict', 'there is nothing to roll back', { expected: 'version: what the machines get, such as raft-2' }),
   rollbackTooEarly: () => say('out-of-range', 'the rollback comes before the upgrade', { expected: 'a time after at' }),
-  refusedByScheme: (operation: string, service: string, scheme: string, known: readonly string[]) =>
-    say('conflict', `${service} knows no ${operation}: ${scheme} replication with these options cannot carry it out`, {
-      expected: list(known),
-    }),
 
   // Quantities.
   badQuantity: (message: string) => say('bad-quantity', message),
@@ -296,28 +264,11 @@ export const sentences = {
   oneNodeOnly: (key: string) =>
     say('wrong-type', `${key} takes one node`, { expected: 'the name of a node such as n3' }),
   oneServiceOnly: () => say('wrong-type', 'a client calls one service', { expected: 'the name of a service' }),
-  nodesAndVoters: () =>
-    say('conflict', 'both nodes and voters are given', {
-      expected: 'voters (who votes), or nodes (where it runs, all but learners and spares vote)',
-    }),
-  manyVoters: (count: number, service: string) =>
-    say(
-      'questionable',
-      `${count} nodes vote in ${service}: every write waits for ${Math.floor(count / 2) + 1} of them`,
-      {
-        expected: 'voters: with 3 to 9 nodes, the others as learners or not at all',
-      },
-    ),
   neverHappens: (time: string, end: string) =>
     say('questionable', `${time} lies after the end of the run (${end}): it never happens`),
 
   idle: (key: string, why: Idleness) =>
     say('no-effect', `${key} has no effect: ${IDLENESS[why][0]}`, { expected: IDLENESS[why][1] }),
-
-  weightsUncounted: (balancer: string) =>
-    say('questionable', `${balancer} counts no weights`, {
-      expected: 'a balancer that does, such as round-robin or least-connections',
-    }),
 
   /** `unwritten`: the option that is to change, where the file does not have it. */
   optionConflict: (message: string, expected: string, unwritten?: string) =>
@@ -325,31 +276,8 @@ export const sentences = {
       expected: unwritten === undefined || expected.includes(unwritten) ? expected : `${unwritten}: ${expected}`,
     }),
 
-  // Pools and batch clusters.
-  callCycle: (services: readonly string[]) =>
-    say('conflict', `services call each other in a circle: ${list(services)}`, {
-      expected: 'calls that end somewhere',
-    }),
-  callOfBatch: (service: string) =>
-    say('conflict', `${service} is a batch cluster: it runs jobs and answers no calls`, {
-      expected: 'a pool or a replicated store',
-    }),
-  callOfWorkers: (service: string) =>
-    say('conflict', `${service} is a group of workers: it answers no calls`, {
-      expected: 'a pool or a replicated store',
-    }),
-  callOfMembers: (service: string) =>
-    say('conflict', `${service} is a group of members that watch over each other: it answers no calls`, {
-      expected: 'a pool or a replicated store',
-    }),
-  noSessions: (recipe: string, store: string) =>
-    say('conflict', `${recipe} needs sessions, and ${store} ends none`, {
-      expected: `stateMachine: lock-service in ${store}, or an election recipe without sessions: client-go`,
-    }),
-  locksElsewhere: (service: string, kind: string) =>
-    say('conflict', `${service} is a ${kind}: it holds no locks`, { expected: 'a service of kind replicated-store' }),
-  writeOnPool: (service: string) =>
-    say('conflict', `${service} is a pool: there is nothing to write`, { expected: 'no write, or a replicated store' }),
+  answersNoCalls: (service: string, kind: string) =>
+    say('conflict', `${service} is a ${kind}: it answers no calls`, { expected: 'a pool or a replicated store' }),
   hedgeOnStore: () =>
     say('conflict', 'a replicated store has one leader: a second attempt beside the first would go to it too', {
       expected: 'no hedge, or a pool as target',
@@ -364,64 +292,7 @@ export const sentences = {
     ),
   notANodeOfIt: (node: string) =>
     say('unknown-reference', `${node} is none of its nodes`, { expected: 'a node that the service runs on' }),
-  initialOutside: (initial: number, least: number, most: number, scaled: boolean) =>
-    say(
-      'out-of-range',
-      `${initial === 1 ? 'one server at the start is' : `${count(initial)} servers at the start are`} too ${initial < least ? 'few' : 'many'}`,
-      {
-        expected: `${least === most ? count(least) : `${count(least)} to ${count(most)}`}, ${scaled ? 'as scaling has it' : 'one on each of its nodes at most'}`,
-      },
-    ),
-  scalingWithoutAutoscaler: () =>
-    say('conflict', 'scaling means nothing without an autoscaler', {
-      expected: 'autoscaler: its name, see fivenines list autoscalers, or none',
-    }),
-  moreThanNodes: (servers: number, nodes: number) =>
-    say(
-      'out-of-range',
-      `${count(servers)} servers have no place on ${nodes === 1 ? 'one node' : `${count(nodes)} nodes`}`,
-      {
-        expected: `at most ${count(nodes)}, one on each node`,
-      },
-    ),
-  minAboveMax: (min: number, max: number, written: boolean) =>
-    say('out-of-range', `min (${count(min)}) lies above ${written ? 'max' : 'the number of nodes'} (${count(max)})`, {
-      expected: 'min at or below max',
-    }),
-  noServers: () => say('out-of-range', 'there could never be a server', { expected: 'max: 1 or more' }),
-  inNoNodePool: (nodes: readonly string[]) =>
-    say('missing-key', `${nodes.length === 1 ? `${nodes[0]} is` : `${list(nodes)} are`} in no node pool`, {
-      expected: 'every node of the service in one of them',
-    }),
 
-  scaledTwice: (node: string, service: string) =>
-    say('conflict', `the autoscaler of ${service} turns ${node} on and off already`, {
-      expected: 'nodes of its own for every service with an autoscaler',
-    }),
-  scaledBesideOthers: (node: string, other: string, service: string) =>
-    say(
-      'questionable',
-      `${node} runs ${other} as well: the autoscaler of ${service} takes its use for that of ${service}`,
-      {
-        expected: 'nodes of its own for a service with an autoscaler',
-      },
-    ),
-  ejectsNobody: (service: string, servers: number) =>
-    say('questionable', `of the ${servers} servers of ${service} outlier ejection may eject less than one, so none`, {
-      expected: `a maxShare of ${Math.ceil(100 / servers)}% or more`,
-    }),
-  overloaded: (service: string, rate: string, work: string, capacity: string) =>
-    say(
-      'questionable',
-      `${service} is offered ${rate} requests a second, work for ${work} cores, and can use ${capacity}`,
-      {
-        expected: 'less load, a shorter serviceTime or more machines, unless overload is what it is about',
-      },
-    ),
-  tooManyJobs: (service: string, work: string, capacity: string) =>
-    say('questionable', `${service} is offered jobs that keep ${work} busy, and has ${capacity}`, {
-      expected: 'fewer or shorter jobs or more machines, unless overload is what it is about',
-    }),
   roleOfNoStore: (service: string) =>
     say('bad-target', `${service} is no replicated store: it has no leader, followers or majority`, {
       expected: `nodes of ${service}, or each node of ${service}`,
@@ -444,23 +315,14 @@ export const sentences = {
       expected: `at most ${room} tasks, or gang: false`,
     }),
 
-  // Clients.
-  clientOfBatch: (service: string) =>
-    say('conflict', `${service} is a batch cluster: it runs jobs and answers no clients`, {
-      expected: 'a pool or a replicated store here, or a class of jobs under jobs',
-    }),
   forPoolsOnly: (key: string) =>
     say('conflict', `${key} mean nothing to a replicated store`, { expected: 'a pool as target' }),
-  scriptOnPool: (service: string) =>
-    say('conflict', `${service} is a pool: there is nothing to read or write`, {
+  nothingToScript: (service: string, kind: string) =>
+    say('conflict', `${service} is a ${kind}: there is nothing to read or write`, {
       expected: 'arrivals or concurrency, or a replicated store as target',
     }),
-  callOfShards: (store: string) =>
-    say('conflict', `${store} has several shards, and only clients can call those`, {
-      expected: 'a store without shards',
-    }),
-  ignoredByPool: (key: string, service: string) =>
-    say('no-effect', `${key} means nothing to ${service}, which is a pool: requests to it are all alike`),
+  ignoredByTarget: (key: string, service: string, kind: string) =>
+    say('no-effect', `${key} means nothing to ${service}, which is a ${kind}: requests to it are all alike`),
   clientKindUnclear: () =>
     say('missing-key', 'nothing says what this client does', {
       expected: 'arrivals (open), concurrency (closed), every (probe) or operations (scripted)',

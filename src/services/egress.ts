@@ -1,6 +1,9 @@
 /** The way from a server to a service that it calls: a client library in a process of its own, on the same machine. */
+
 import type { ProcessId } from '../algorithms/environment.ts';
+import type { CallPolicy } from '../algorithms/retry/call-policy.ts';
 import type { Micros } from '../core/time.ts';
+import type { NodeId } from '../kernel/observation.ts';
 
 export interface EgressCall {
   readonly key: number;
@@ -15,4 +18,29 @@ export interface Egress {
   readonly process: ProcessId;
   /** `done` may be called at once. Not at all if the machine ends first. */
   call(request: EgressCall, done: (ok: boolean) => void): void;
+}
+
+export interface CallSpec extends CallPolicy {
+  /** A pool or a replicated store. */
+  readonly target: string;
+  /** Of the requests, in 0..1, that make this call. */
+  readonly share: number;
+  /** On a store: a write instead of a read. */
+  readonly write: boolean;
+  /** Goes on together with the call before it instead of after it. */
+  readonly parallel: boolean;
+  /** A failure of this call fails the request. */
+  readonly required: boolean;
+}
+
+/** A process that calls a service. */
+export interface CallerSite {
+  /** The name of the process, which also names its random streams. */
+  readonly name: string;
+  /** The service or client to which the process belongs. */
+  readonly service: string;
+  readonly node: NodeId;
+  /** The position of the node among the caller's nodes. It spreads first attempts over the replicas. */
+  readonly index: number;
+  readonly call: CallPolicy & Pick<CallSpec, 'target' | 'write'>;
 }

@@ -1,5 +1,7 @@
 /** What a scenario plans to change while it runs, each by the name that its figures have. */
+
 import type { MaintenanceSpec } from './maintenance/maintenance.ts';
+import { kindOf } from './registry.ts';
 import type { ServiceSpec } from './service.ts';
 
 /** `kernel` for maintenance, `web.release-1`, `store.run-on-1`: counted in the order of their times. */
@@ -7,15 +9,12 @@ export function plannedChanges(
   services: readonly ServiceSpec[],
   maintenance: readonly Pick<MaintenanceSpec, 'name'>[] = [],
 ): readonly string[] {
-  const count = (name: string, kind: string, changes: readonly unknown[]): string[] =>
-    changes.map((_, index) => `${name}.${kind}-${index + 1}`);
   return [
     ...maintenance.map(({ name }) => name),
-    ...services.flatMap((service) => {
-      if (service.kind === 'pool') return count(service.name, 'release', service.releases);
-      if (service.kind !== 'replicated-store') return [];
-      const orders = service.operations.filter(({ type }) => type === 'run-on');
-      return count(service.name, 'run-on', orders);
-    }),
+    ...services.flatMap((service) =>
+      Object.entries(kindOf(service).plannedChanges?.(service) ?? {}).flatMap(([type, count]) =>
+        Array.from({ length: count }, (_, index) => `${service.name}.${type}-${index + 1}`),
+      ),
+    ),
   ];
 }

@@ -1,73 +1,58 @@
-/** What a cluster runs: plain data. */
-import type { Transport } from '../cluster/topology.ts';
-import type { DistributionSpec } from '../core/distributions/distribution.ts';
-import type { AlgorithmChoice, ParameterValues } from '../core/parameters.ts';
-import type { Micros } from '../core/time.ts';
+/** A service, as a scenario specifies it and as it runs. `service-kind.ts` has the contract that leads from one to the other. */
+
 import type { NodeId } from '../kernel/observation.ts';
-import type { BatchSpec } from './batch/batch.ts';
-import type { MembershipSpec } from './membership/membership.ts';
-import type { PoolSpec } from './pool/pool.ts';
-import type { ReconfigurationOrder } from './replicated-store/reconfiguration/reconfiguration.ts';
-import type { WorkerGroupSpec } from './worker-group/worker-group.ts';
+import type { Tenant } from './control-plane/tenant.ts';
+import type { MonitoredTarget } from './monitoring/service-monitor.ts';
+import type { BUILT_IN_KINDS } from './registry.ts';
+import type { ServiceKind } from './service-kind.ts';
+import type { ObservedState, ServiceStatus } from './service-status.ts';
 
-/** A key-value store with several copies. */
-export interface ReplicatedStoreSpec {
-  readonly kind: 'replicated-store';
+/** What the specification of every kind has. A specification is plain data. */
+export interface BaseSpec {
+  readonly kind: string;
   readonly name: string;
-  /** Name of what keeps its copies in step: a consensus protocol or, beside those, a replication scheme. */
-  readonly consensus: string;
-  readonly options: ParameterValues;
-  /** With a scheme that needs one: the store that keeps its configuration; absent: a service that does not fail. */
-  readonly configuration?: string;
-  /** What applies its log; absent: `key-value`. */
-  readonly stateMachine?: AlgorithmChoice;
-  /** How its clients ask it; absent: `session-client`. */
-  readonly clientLibrary?: AlgorithmChoice;
-  /** Groups of replicas that share the machines and the keys; absent: one. */
-  readonly shards?: number;
-  /** Of a shard: which one it is, and of what store. */
-  readonly shard?: { readonly index: number; readonly of: number; readonly store: string };
-  /** One replica on each. All of them, with a replication scheme. */
-  readonly voters: readonly NodeId[];
-  readonly learners: readonly NodeId[];
-  /** Nodes that run a replica outside the initial membership, waiting to be added. */
-  readonly spares: readonly NodeId[];
-  /** Nodes on which a replica is started when an order needs it; absent: none. */
-  readonly reserves?: readonly NodeId[];
-  readonly transport: Transport;
-  /** CPU time for a client request, on any core. */
-  readonly requestCost: DistributionSpec;
-  /** CPU time for a message between replicas, one at a time per replica. */
-  readonly messageCost: DistributionSpec;
-  /** Requests that may wait for the CPU before more are refused. */
-  readonly queueLimit: number;
-  /** Orders from an operator: membership changes, leadership transfers, restarts and upgrades, at calendar times. */
-  readonly operations: readonly ServiceOperation[];
 }
 
-interface OperationBase {
-  /** Calendar time. */
-  readonly at: Micros;
-  /** How long the operator insists on it before it turns to the next; absent: until it is carried out. */
-  readonly for?: Micros;
+/** The union of the specifications of all kinds in the registry. */
+export type ServiceSpec = Parameters<(typeof BUILT_IN_KINDS)[number]['nodes']>[0];
+
+/** An installed service. `Group` is the kind's own run-time object, such as `Pool`. */
+export interface Service<Group = unknown> {
+  readonly spec: BaseSpec;
+  /** One for each shard; a single one if the service has no shards. Code outside the kind reads them through `groupsOf`. */
+  readonly groups: readonly Group[];
+  /** The nodes and roles that fault targets select from. */
+  readonly view: {
+    readonly name: string;
+    replicas(): readonly NodeId[];
+    leader(): NodeId | undefined;
+    votes?(node: NodeId): number;
+  };
+  /** Called once all services of its kind are installed, before the cluster boots. */
+  start?(): void;
+  /** How the control plane on `node` manages the service. Required for a kind that is `movable`. */
+  tenant?(node: NodeId): Tenant;
+  /** Overrides the defaults of monitoring, which scrapes every node and counts the calls made under the service's name. */
+  readonly monitored?: Partial<Pick<MonitoredTarget, 'calledAs' | 'machines' | 'ready' | 'waited'>>;
+  /** What the playground shows of the service on one of its nodes. Absent: nothing. */
+  statusOn?(node: NodeId, observed: ObservedState): readonly ServiceStatus[];
 }
 
-export type ServiceOperation = OperationBase &
-  (
-    | { readonly type: 'add-voter' | 'add-learner' | 'remove' | 'transfer-leadership'; readonly node: NodeId }
-    | { readonly type: 'replace'; readonly voters: readonly NodeId[]; readonly learners: readonly NodeId[] }
-    /** Not one step but all that it takes until these vote and nobody else does, see `replicated-store/reconfiguration/`. */
-    | { readonly type: 'run-on'; readonly nodes: readonly NodeId[]; readonly order: ReconfigurationOrder }
-    /** In order, and at once. `version`: of the protocol, which it runs from then on; absent: the one that is installed. */
-    | { readonly type: 'restart'; readonly node: NodeId; readonly version?: string }
-    /** As soon as all replicas run it. From then on nobody may go back. */
-    | { readonly type: 'finalize'; readonly version: string }
-  );
+/** By name, in the order of installation. */
+export type Services = ReadonlyMap<string, Service>;
 
-export type ServiceSpec = ReplicatedStoreSpec | PoolSpec | BatchSpec | WorkerGroupSpec | MembershipSpec;
+/** The run-time objects of the services of one kind. */
+export const groupsOf = <Spec extends BaseSpec, Group>(
+  kind: ServiceKind<Spec, Group>,
+  services: Iterable<Service>,
+): Group[] =>
+  [...services].flatMap(({ spec, groups }) => (spec.kind === kind.name ? (groups as readonly Group[]) : []));
 
-type OfKind<K extends ServiceSpec['kind']> = Extract<ServiceSpec, { readonly kind: K }>;
-
-/** Those of one kind, in their order. */
-export const servicesOfKind = <K extends ServiceSpec['kind']>(services: readonly ServiceSpec[], kind: K): OfKind<K>[] =>
-  services.filter((service): service is OfKind<K> => service.kind === kind);
+/** The run-time object of a service without shards. RangeError if the service is of another kind. */
+export function groupOf<Spec extends BaseSpec, Group>(
+  kind: ServiceKind<Spec, Group>,
+  { spec, groups }: Service,
+): Group {
+  if (spec.kind !== kind.name) throw new RangeError(`${spec.name} is a ${spec.kind}, not a ${kind.name}`);
+  return groups[0] as Group;
+}

@@ -9,7 +9,7 @@ import type { Violation } from '../measure/result.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { type ReplicatedStore, votesByNode } from '../services/replicated-store/replicated-store.ts';
 import { shardsOf } from '../services/replicated-store/shards.ts';
-import { servicesOfKind } from '../services/service.ts';
+import { isStore } from '../services/replicated-store/store-spec.ts';
 import { checkRun, type RunCheck } from '../verify/check-run.ts';
 import type { Simulation } from './build-simulation.ts';
 import { misjudgedMembers } from './misjudged-members.ts';
@@ -28,12 +28,13 @@ export interface ScenarioCheckOptions {
 export function checkScenario(scenario: Scenario, seed: number, trace: Trace, options: ScenarioCheckOptions): RunCheck {
   const nodes = scenario.topology.nodes.map(({ name }) => name);
   const stores = (): readonly ReplicatedStore[] => options.simulation()?.stores ?? [];
-  const stored = scenario.services.every(({ kind }) => kind === 'replicated-store');
+  const stored = scenario.services.every(isStore);
   return checkRun(trace, {
     seed,
     nodes,
     verify: scenario.verify,
-    services: servicesOfKind(scenario.services, 'replicated-store')
+    services: scenario.services
+      .filter(isStore)
       .flatMap(shardsOf)
       .map((shard) => {
         const { name, consensus, options, voters } = shard;

@@ -1,4 +1,5 @@
 /** The observers of availability on a simulation that was built and has not run yet. */
+
 import { replicationSchemes } from '../algorithms/replication/registry.ts';
 import { toSeconds } from '../core/time.ts';
 import { faultKinds } from '../faults/registry.ts';
@@ -6,16 +7,22 @@ import type { NodeId } from '../kernel/observation.ts';
 import type { ObservedAlerts } from '../measure/alerts/watch-alerts.ts';
 import { type ObservedStore, type ObserveRunOptions, observeRun, type RunObserver } from '../measure/observe-run.ts';
 import type { ObservedProbe } from '../measure/observed-client.ts';
-import { CONTROL_PLANE } from '../services/control-plane/install-control-plane.ts';
+import { isBatch } from '../services/batch/batch.ts';
+import { keySpaceOf } from '../services/install-services.ts';
 import { latenessOf, type MonitoringSpec } from '../services/monitoring/monitoring.ts';
 import { plannedChanges } from '../services/planned-changes.ts';
 import type { Pool } from '../services/pool/install-pool.ts';
+import { poolKind } from '../services/pool/kind.ts';
+import { isPool } from '../services/pool/pool.ts';
+import { isMovable, kindOf, nodesOf, serviceKinds } from '../services/registry.ts';
 import { repairActions } from '../services/repair/actions.ts';
+import { storeKind } from '../services/replicated-store/kind.ts';
 import type { ReplicatedStore } from '../services/replicated-store/replicated-store.ts';
 import { needsOf } from '../services/replicated-store/store-needs.ts';
-import { servicesOfKind } from '../services/service.ts';
+import type { Service, Services } from '../services/service.ts';
+import { groupsOf } from '../services/service.ts';
+import type { ObserveContext } from '../services/service-kind.ts';
 import type { ClientSpec } from '../workload/client.ts';
-import { keySpaceOf } from '../workload/probe-keys.ts';
 import type { Simulation } from './build-simulation.ts';
 
 /** The last index of the longest log, if every replica runs and so can tell. */
@@ -44,17 +51,13 @@ function observedStore(store: ReplicatedStore, { cluster }: Simulation): Observe
   };
 }
 
-function observedProbe(
-  { scenario, stores, pools, cluster }: Simulation,
-  client: ClientSpec,
-): ObservedProbe | undefined {
+function observedProbe({ scenario, services, cluster }: Simulation, client: ClientSpec): ObservedProbe | undefined {
   if (client.kind !== 'probe') return undefined;
   const { every, timeout, target } = client;
-  const shards = stores.find(({ spec }) => spec.shard?.store === target)?.spec.shard?.of;
-  const service =
-    stores.find(({ name, spec }) => (spec.shard?.store ?? name) === target) ??
-    pools.find(({ name }) => name === target);
-  const lacksCores = (): boolean => service?.replicas().some(cluster.isSaturated) === true;
+  const { spec, view } = services.get(target) as Service;
+  const count = kindOf(spec).callable?.shards?.(spec) ?? 1;
+  const shards = count > 1 ? count : undefined;
+  const lacksCores = (): boolean => view.replicas().some(cluster.isSaturated);
   return { every, timeout, shards, sweep: keySpaceOf(scenario, target).sweep, lacksCores };
 }
 
@@ -67,33 +70,49 @@ const observedAlerts = (monitoring: MonitoringSpec): ObservedAlerts => ({
   significantSeconds: monitoring.significant * (1 - monitoring.objective) * toSeconds(monitoring.period),
 });
 
+/** Starts the observers that the kinds declare. The returned function gives their sections of the run's result. */
+function observeKinds(services: Services, context: ObserveContext): () => Record<string, unknown> {
+  const observers = [...serviceKinds.values()].flatMap((kind) => {
+    const finish = kind.observe?.(groupsOf(kind, services.values()), context);
+    return finish === undefined || kind.metrics === undefined ? [] : [{ section: kind.metrics.section, finish }];
+  });
+  return () =>
+    Object.fromEntries(
+      observers
+        .map(({ section, finish }) => [section, finish()] as const)
+        .filter(([, byService]) => Object.keys(byService).length > 0),
+    );
+}
+
 /** `timeline`, `steady`: see `ObserveRunOptions`. */
 export function observeSimulation(
   simulation: Simulation,
   { timeline, steady }: Pick<ObserveRunOptions, 'timeline' | 'steady'>,
 ): RunObserver {
-  const { scenario, kernel, trace, cluster, stores, pools, memberships, controlPlane, start, end } = simulation;
-  const poolOf = new Map(pools.map((pool) => [pool.name, pool]));
+  const { scenario, kernel, trace, cluster, services, controlPlane, start, end } = simulation;
+  const poolOf = new Map(groupsOf(poolKind, services.values()).map((pool) => [pool.name, pool]));
   const coresOf = (node: NodeId): number => scenario.topology.nodes[node].machine.cores;
   const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
   return observeRun({
     trace,
     nodes: scenario.topology.nodes.map(({ name }) => name),
-    services: stores.map((store) => observedStore(store, simulation)).map((store) => ({ ...store, steady })),
-    pools: servicesOfKind(scenario.services, 'pool'),
-    batches: servicesOfKind(scenario.services, 'batch').map(({ name, nodes, memory }) => ({
+    services: groupsOf(storeKind, services.values())
+      .map((store) => observedStore(store, simulation))
+      .map((store) => ({ ...store, steady })),
+    pools: scenario.services.filter(isPool),
+    batches: scenario.services.filter(isBatch).map(({ name, nodes, memory }) => ({
       name,
       nodes,
       cores: nodes.map(coresOf),
       memory: sum(memory),
     })),
-    workerGroups: servicesOfKind(scenario.services, 'worker-group'),
-    memberships: [
-      ...servicesOfKind(scenario.services, 'membership'),
-      ...(controlPlane?.members === undefined
-        ? []
-        : [{ name: CONTROL_PLANE, nodes: controlPlane.machines, watcher: controlPlane.node }]),
-    ].map((group) => ({ ...group, isIdle: () => steady?.present !== undefined })),
+    observeServices: (run) =>
+      observeKinds(services, {
+        ...run,
+        controlPlane,
+        skipped: () => kernel.skipped,
+        isIdle: () => steady?.present !== undefined,
+      }),
     alerts: scenario.monitoring && observedAlerts(scenario.monitoring),
     clients: scenario.clients.map((client) => ({
       name: client.name,
@@ -106,9 +125,7 @@ export function observeSimulation(
     repairs: scenario.repair && {
       isOfMachine: (kind) => faultKinds.get(kind)?.endedBy !== undefined,
       isCure: (action) => repairActions.get(action)?.sparesMachine !== true,
-      movable: new Set(
-        scenario.services.flatMap((each) => (each.kind === 'pool' || each.kind === 'batch' ? each.nodes : [])),
-      ),
+      movable: new Set(scenario.services.filter(isMovable).flatMap(nodesOf)),
     },
     changes: plannedChanges(scenario.services, scenario.maintenance).length > 0,
     degradationOf: (kind) => faultKinds.get(kind)?.degradation,
@@ -116,8 +133,6 @@ export function observeSimulation(
     steady,
     connected: (from, to) => cluster.connected(from, to),
     watchCalls: (name, watcher) => poolOf.get(name)?.watchCalls(watcher),
-    watchTraffic: (name, sent) => memberships.find((group) => group.name === name)?.watchTraffic(sent),
-    skipped: () => kernel.skipped,
     arrivals: (name, server) => poolOf.get(name)?.arrivals(server) ?? [],
     use: (name, server) => {
       const pool = poolOf.get(name) as Pool;

@@ -1,4 +1,5 @@
 /** One run: a pure function of (scenario, seed). A worker thread, a browser page and a job queue all call this one. */
+
 import type { NodeStatistics } from '../cluster/cluster.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
@@ -7,7 +8,7 @@ import type { NodeUse, RunFacts } from '../measure/observe-run.ts';
 import type { RunResult } from '../measure/result.ts';
 import { watchSteadyAnswers } from '../measure/steady-answers.ts';
 import { type Scenario, whyNeverAtRest } from '../scenario/scenario.ts';
-import { servicesOfKind } from '../services/service.ts';
+import { isMovable, kindOf } from '../services/registry.ts';
 import type { RunCheck } from '../verify/check-run.ts';
 import { buildSimulation, type Simulation } from './build-simulation.ts';
 import { checkScenario } from './check-scenario.ts';
@@ -94,7 +95,7 @@ const NO_USE: NodeStatistics = { busy: 0, available: 0, queueIntegral: 0, observ
  * `skipped`: what they would have counted in skipped calendar.
  */
 function loadOf(
-  { scenario, cluster, stores }: Simulation,
+  { scenario, cluster, services }: Simulation,
   before: readonly NodeStatistics[],
   skipped: (node: NodeId) => NodeStatistics = () => NO_USE,
 ): RunFacts['load'] {
@@ -112,13 +113,14 @@ function loadOf(
       onShare: all > 0 ? available / all : 0,
     };
   };
-  const ofStores = stores.map((store): [string, NodeUse[]] => [
-    store.spec.shard?.store ?? store.name,
-    store.replicas().map((node) => ({ ...useOf(node), onShare: undefined })),
-  ]);
-  const others = [...servicesOfKind(scenario.services, 'pool'), ...servicesOfKind(scenario.services, 'batch')];
-  const ofOthers = others.map(({ name, nodes }): [string, NodeUse[]] => [name, nodes.map(useOf)]);
-  return Object.fromEntries([...ofStores, ...ofOthers]);
+  const loaded = [...services.values()].filter(({ spec }) => kindOf(spec).hasLoad);
+  return Object.fromEntries(
+    loaded.map(({ spec, view }) => {
+      const uses = view.replicas().map(useOf);
+      // Only the machines of movable services are switched on and off on purpose.
+      return [spec.name, isMovable(spec) ? uses : uses.map((use) => ({ ...use, onShare: undefined }))];
+    }),
+  );
 }
 
 /** The invariants watch from before the boot: what replicas tell of themselves then counts. */

@@ -2,10 +2,12 @@
 import { MINUTE, SECOND } from '../../src/core/time.ts';
 import type { AttemptObservation, InstanceObservation } from '../../src/kernel/observation.ts';
 import { createTrace } from '../../src/kernel/trace.ts';
+import type { RunBatch } from '../../src/measure/batches/batch-result.ts';
 import { watchBatches } from '../../src/measure/batches/watch-batches.ts';
 import type { CallWatcher } from '../../src/measure/pools/call-log.ts';
+import type { RunPool } from '../../src/measure/pools/pool-result.ts';
 import { watchPools } from '../../src/measure/pools/watch-pools.ts';
-import type { NodeLoad, RunBatch, RunPool } from '../../src/measure/result.ts';
+import type { NodeLoad } from '../../src/measure/result.ts';
 
 export interface LoadedRun {
   readonly pools: Record<string, RunPool>;

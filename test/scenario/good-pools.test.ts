@@ -1,11 +1,12 @@
 /** Pools, batch clusters and comparisons that parse, and what they mean. */
+
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { HOUR, MILLISECOND, MINUTE, SECOND } from '../../src/core/time.ts';
 import { type ParseOptions, parseScenario } from '../../src/scenario/parse-scenario.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import type { MembershipSpec } from '../../src/services/membership/membership.ts';
-import { servicesOfKind } from '../../src/services/service.ts';
+import { isPool } from '../../src/services/pool/pool.ts';
 import { readScenario, scenarioSource } from './read-scenario.ts';
 
 const path = (name: string): string => fileURLToPath(new URL(`./good/${name}.yaml`, import.meta.url));
@@ -19,7 +20,7 @@ const good = (name: string, options: ParseOptions = {}): Scenario => {
 
 describe('pools', () => {
   const scenario = good('pools');
-  const [cache, plain, web] = servicesOfKind(scenario.services, 'pool');
+  const [cache, plain, web] = scenario.services.filter(isPool);
 
   it('know their servers, in the order written', () => {
     expect(web).toMatchObject({ nodes: [2, 3, 5], weights: [5, 1, 2.5], initial: 2 });
@@ -142,14 +143,11 @@ describe('pools', () => {
         },
       ],
     });
-    const [, , free] = servicesOfKind(
-      good('pools', {
+    const [, , free] =       good('pools', {
         overrides: [
           ['services.web', '{kind: pool, nodes: n2..n5, serviceTime: 1ms, queue: priority, autoscaler: fixed}'],
         ],
-      }).services,
-      'pool',
-    );
+      }).services.filter(isPool);
     expect(free).toMatchObject({
       initial: 1,
       scaling: { min: 1, max: 4, nodePools: [{ name: 'default', nodes: [1, 2, 3, 4] }] },
@@ -176,8 +174,7 @@ describe('pools', () => {
   });
 
   it('can be changed from outside', () => {
-    const change = (...overrides: [string, string][]) =>
-      servicesOfKind(good('pools', { overrides }).services, 'pool')[2];
+    const change = (...overrides: [string, string][]) => good('pools', { overrides }).services.filter(isPool)[2];
     expect(change(['services.web.balancer', 'maglev']).routing.balancer).toBe('maglev');
     expect(change(['services.web.balancer.power-of-d-choices.d', '5']).routing.options).toMatchObject({ d: 5 });
     expect(change(['services.web.queue', '7']).queue).toMatchObject({ discipline: 'fifo', limit: 7 });
@@ -321,7 +318,7 @@ faults: [{crash: n1, at: 5s, for: 1s}, {crash: n2, at: 5s, for: 1s}]
   };
   const web = (...parts: readonly string[]) => {
     const { services } = parse(...parts.map((part) => `services.web.${part}`));
-    return servicesOfKind(services, 'pool').find(({ name }) => name === 'web')!;
+    return services.filter(isPool).find(({ name }) => name === 'web')!;
   };
 
   it('takes the autoscaler away, whatever its scaling says: all servers are on', () => {
@@ -364,7 +361,7 @@ faults: [{crash: n1, at: 5s, for: 1s}, {crash: n2, at: 5s, for: 1s}]
       'services.web.calls[0].hedge',
       'faults[0]',
     );
-    const [call] = servicesOfKind(services, 'pool').flatMap(({ calls }) => calls);
+    const [call] = services.filter(isPool).flatMap(({ calls }) => calls);
     expect([clients[0].retry.attempts, call.retry.attempts]).toEqual([1, 1]);
     expect([clients[0].hedge, call.hedge]).toEqual([undefined, undefined]);
     expect(faults).toHaveLength(1);

@@ -9,7 +9,7 @@ import type { ApplyObservation, OperationObservation } from '../../src/kernel/ob
 import { createTrace } from '../../src/kernel/trace.ts';
 import { installClient } from '../../src/services/replicated-store/install-client.ts';
 import { installReplicatedStore } from '../../src/services/replicated-store/replicated-store.ts';
-import type { ReplicatedStoreSpec } from '../../src/services/service.ts';
+import type { ReplicatedStoreSpec } from '../../src/services/replicated-store/store-spec.ts';
 import type { ClientSpec } from '../../src/workload/client.ts';
 
 export const CLIENT_BASE = {

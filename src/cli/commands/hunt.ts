@@ -31,7 +31,8 @@ import type { QueueConnection } from '../../node/queue/connection.ts';
 import { gatherChunks } from '../../node/queue/gather.ts';
 import { writeFileWhole } from '../../node/write-file.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { servicesOfKind } from '../../services/service.ts';
+import { isMembership } from '../../services/membership/membership.ts';
+import { isStore } from '../../services/replicated-store/store-spec.ts';
 import { currentBuild } from '../command-line.ts';
 import { EXIT, explainFailure, interruptSignal, UsageError } from '../exit.ts';
 import { last, loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, wholeNumber } from '../options.ts';
@@ -271,8 +272,8 @@ function secondsOf(text: string | undefined): number | undefined {
  * there is no store, the failure detector of the first group of members; where only workers call it, their recipe.
  */
 function spaceOf(scenario: Scenario, { file, beyond, ...args }: HuntArguments) {
-  const [service] = servicesOfKind(scenario.services, 'replicated-store');
-  const [members] = servicesOfKind(scenario.services, 'membership');
+  const [service] = scenario.services.filter(isStore);
+  const [members] = scenario.services.filter(isMembership);
   const upgrade = readUpgrade(last(args.upgrade));
   const wanted = last(args.protocol);
   if (upgrade !== undefined && wanted !== undefined && wanted !== upgrade[0])

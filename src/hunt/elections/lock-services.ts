@@ -1,11 +1,14 @@
 /** The services of a run in which an election recipe is hunted: its workers, and three replicas of Raft that keep their lock. */
+
 import { raft } from '../../algorithms/consensus/raft/raft.ts';
 import { lockService } from '../../algorithms/state-machine/lock-service.ts';
 import { constantSpec } from '../../core/distributions/distribution.ts';
 import { defaultValues } from '../../core/parameters.ts';
 import { MILLISECOND } from '../../core/time.ts';
-import { unspokenService } from '../../scenario/print/lay-out.ts';
-import type { ReplicatedStoreSpec } from '../../services/service.ts';
+import { unspokenService } from '../../scenario/print/default-values.ts';
+import { storeKind } from '../../services/replicated-store/kind.ts';
+import type { ReplicatedStoreSpec } from '../../services/replicated-store/store-spec.ts';
+import { workerGroupKind } from '../../services/worker-group/kind.ts';
 import type { WorkerGroupSpec } from '../../services/worker-group/worker-group.ts';
 import { huntedAlgorithm } from '../hunted-algorithm.ts';
 import { type Plan, STORE, WORKERS } from '../plan.ts';
@@ -22,7 +25,7 @@ export function lockServices(plan: Plan): readonly [ReplicatedStoreSpec, WorkerG
   const timeouts = { heartbeatInterval: heartbeat, electionTimeout: { min: 2 * heartbeat, max: 4 * heartbeat } };
   return [
     {
-      ...unspokenService('replicated-store'),
+      ...unspokenService<ReplicatedStoreSpec>(storeKind),
       name: STORE,
       consensus: raft.name,
       options: defaultValues(raft.options, timeouts),
@@ -32,7 +35,7 @@ export function lockServices(plan: Plan): readonly [ReplicatedStoreSpec, WorkerG
       messageCost: constantSpec(0),
     },
     {
-      kind: 'worker-group',
+      kind: workerGroupKind.name,
       name: WORKERS,
       nodes: Array.from({ length: plan.voters }, (_, worker) => worker),
       store: STORE,

@@ -1,6 +1,9 @@
 /** The figures of a batch cluster by name (`batches.<service>.<name>`), over runs. */
+import type { MetricFamily } from '../metric-family.ts';
+import { quantileMeaning } from '../metric-family.ts';
 import { type MetricMeaning, means } from '../metric-meaning.ts';
-import type { BatchSummary } from '../result.ts';
+import type { BatchSummary, RunBatch } from './batch-result.ts';
+import { summarizeBatch } from './summarize-batch.ts';
 
 /**
  * Every name that a batch cluster has; further `wait.<class>.<quantile>`, `response.<class>.<quantile>` and
@@ -34,3 +37,13 @@ export function batchMetrics(batch: BatchSummary): Map<string, number> {
   }
   return metrics;
 }
+
+export const batchFamily: MetricFamily<RunBatch, BatchSummary> = {
+  section: 'batches',
+  metrics: BATCH_METRICS,
+  summarize: summarizeBatch,
+  values: batchMetrics,
+  meaning: (name) =>
+    quantileMeaning(/\.(?:wait|response)\..+\.(\w+)$/, name) ??
+    (name.includes('.dominantShare.') ? means('share', 'neither') : undefined),
+};

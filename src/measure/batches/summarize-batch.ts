@@ -6,7 +6,8 @@
 import { createHistogram, type HistogramData } from '../../core/statistics/histogram.ts';
 import { loadBalance } from '../../core/statistics/load-balance.ts';
 import { groupByName, meanOverRuns, quantilesOf } from '../over-runs.ts';
-import type { BatchSummary, MeanOverRuns, Quantiles, RunBatch } from '../result.ts';
+import type { MeanOverRuns, Quantiles } from '../result.ts';
+import type { BatchSummary, RunBatch } from './batch-result.ts';
 
 export function summarizeBatch(runs: readonly RunBatch[]): BatchSummary {
   const over = (of: (run: RunBatch) => number, most = Infinity): MeanOverRuns => meanOverRuns(runs.map(of), [0, most]);

@@ -13,8 +13,8 @@ import type { JobObservation, NodeId, TaskObservation } from '../../kernel/obser
 import type { Trace } from '../../kernel/trace.ts';
 import { type HeatRows, heatRows } from '../heat-rows.ts';
 import { isMeasured } from '../measured-requests.ts';
-import type { RunBatch } from '../result.ts';
 import { createWindowedSteps, createWindowedTimes, type Windows, windowsOf } from '../windows.ts';
+import type { RunBatch } from './batch-result.ts';
 
 export interface ObservedBatch {
   readonly name: string;

@@ -1,8 +1,12 @@
 /** The figures of a group of members by name (`detection.<service>.<name>`), over runs. */
+
 import { createHistogram } from '../../core/statistics/histogram.ts';
+import type { MetricFamily } from '../metric-family.ts';
+import { quantileMeaning } from '../metric-family.ts';
 import { type MetricMeaning, means } from '../metric-meaning.ts';
 import { meanOverRuns, quantilesOf } from '../over-runs.ts';
-import type { DetectionSummary, MeanOverRuns, RunDetection } from '../result.ts';
+import type { MeanOverRuns } from '../result.ts';
+import type { DetectionSummary, RunDetection } from './detection-result.ts';
 
 /** Every name that a group has; further a quantile of each of `DETECTION_TIMES`. */
 export const DETECTION_METRICS = {
@@ -51,3 +55,11 @@ export function summarizeDetection(runs: readonly RunDetection[]): DetectionSumm
     bytes: over('bytes'),
   };
 }
+
+export const detectionFamily: MetricFamily<RunDetection, DetectionSummary> = {
+  section: 'detection',
+  metrics: DETECTION_METRICS,
+  summarize: summarizeDetection,
+  values: detectionMetrics,
+  meaning: (name) => quantileMeaning(/\.(?:firstSuspicion|everybodyKnows)\.(\w+)$/, name),
+};

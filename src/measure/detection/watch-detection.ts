@@ -12,7 +12,7 @@ import type { Trace } from '../../kernel/trace.ts';
 import { coarsen } from '../coarsen.ts';
 import type { DegradationOf } from '../incidents/fault-log.ts';
 import { isMeasured, type Period } from '../measured-requests.ts';
-import type { DetectionSpan, RunDetection } from '../result.ts';
+import type { DetectionSpan, RunDetection } from './detection-result.ts';
 import { type MachineCondition, type MachineHealth, watchHealth } from './machine-health.ts';
 import { countTraffic } from './traffic.ts';
 

@@ -1,8 +1,12 @@
 /** The figures of a group of workers by name (`elections.<service>.<name>`), over runs. */
+
 import { createHistogram } from '../../core/statistics/histogram.ts';
+import type { MetricFamily } from '../metric-family.ts';
+import { quantileMeaning } from '../metric-family.ts';
 import { type MetricMeaning, means } from '../metric-meaning.ts';
 import { meanOverRuns, quantilesOf } from '../over-runs.ts';
-import type { ElectionSummary, MeanOverRuns, RunElection } from '../result.ts';
+import type { MeanOverRuns } from '../result.ts';
+import type { ElectionSummary, RunElection } from './election-result.ts';
 
 /** Every name that a group has; further `takeover.<quantile>`. */
 export const ELECTION_METRICS = {
@@ -41,3 +45,11 @@ export function summarizeElection(runs: readonly RunElection[]): ElectionSummary
     takeover: quantilesOf(takeover),
   };
 }
+
+export const electionFamily: MetricFamily<RunElection, ElectionSummary> = {
+  section: 'elections',
+  metrics: ELECTION_METRICS,
+  summarize: summarizeElection,
+  values: electionMetrics,
+  meaning: (name) => quantileMeaning(/\.takeover\.(\w+)$/, name),
+};

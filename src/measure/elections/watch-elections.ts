@@ -19,7 +19,7 @@ import type {
 import type { Trace } from '../../kernel/trace.ts';
 import { coarsen } from '../coarsen.ts';
 import { isMeasured, type Period } from '../measured-requests.ts';
-import type { LeaderSpan, RunElection } from '../result.ts';
+import type { LeaderSpan, RunElection } from './election-result.ts';
 
 export interface ObservedGroup {
   readonly name: string;

@@ -10,8 +10,8 @@ import { createHistogram, type Histogram } from '../../core/statistics/histogram
 import { type Micros, toSeconds } from '../../core/time.ts';
 import type { RoutingObservation } from '../../kernel/observation.ts';
 import { OK, OUTCOMES } from '../../kernel/rows.ts';
-import type { PoolCounts } from '../result.ts';
 import type { Windows } from '../windows.ts';
+import type { PoolCounts } from './pool-result.ts';
 
 /** Of one window; times in seconds at the server. */
 export interface AttemptWindow {

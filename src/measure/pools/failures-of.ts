@@ -1,4 +1,4 @@
-import type { PoolCounts } from '../result.ts';
+import type { PoolCounts } from './pool-result.ts';
 
 /** Attempts that came to nothing, at a server or for want of one. A cancelled one has not: its twin was answered first. */
 export const failuresOf = (counts: PoolCounts): number =>

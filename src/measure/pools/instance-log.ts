@@ -6,8 +6,8 @@
  */
 import { HOUR, type Micros, toSeconds } from '../../core/time.ts';
 import type { InstanceObservation, NodeObservation, ScalingDecisionObservation } from '../../kernel/observation.ts';
-import type { ScalingStep } from '../result.ts';
 import { createWindowedSteps, type Windows } from '../windows.ts';
+import type { ScalingStep } from './pool-result.ts';
 
 /** Decisions kept of a run; further ones are counted. */
 export const POOL_DECISIONS = 1000;

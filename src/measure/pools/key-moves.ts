@@ -10,7 +10,7 @@
  * Memory is bounded: beyond `KEYS_MAX` keys, those whose hash ends in one more zero bit are followed.
  */
 import type { NodeId } from '../../kernel/observation.ts';
-import type { KeyMoves } from '../result.ts';
+import type { KeyMoves } from './pool-result.ts';
 
 export const KEYS_MAX = 4096;
 

@@ -1,6 +1,9 @@
 /** The figures of a pool by name (`pools.<service>.<name>`), over runs: means, quantiles of all runs together. */
+import type { MetricFamily } from '../metric-family.ts';
 import { type MetricMeaning, means, QUANTILE_METRICS } from '../metric-meaning.ts';
-import type { MeanOverRuns, PoolCounts, PoolSummary, Quantiles } from '../result.ts';
+import type { MeanOverRuns, Quantiles } from '../result.ts';
+import type { PoolCounts, PoolSummary, RunPool } from './pool-result.ts';
+import { summarizePool } from './summarize-pool.ts';
 
 const ESTIMATES = {
   goodput: means('per second', 'higher'),
@@ -67,3 +70,10 @@ function addQuantiles(metrics: Map<string, number>, name: string, quantiles: Qua
   if (quantiles.count === 0) metrics.set(`${name}.count`, 0);
   else for (const [figure, value] of Object.entries(quantiles)) metrics.set(`${name}.${figure}`, value);
 }
+
+export const poolFamily: MetricFamily<RunPool, PoolSummary> = {
+  section: 'pools',
+  metrics: POOL_METRICS,
+  summarize: summarizePool,
+  values: poolMetrics,
+};

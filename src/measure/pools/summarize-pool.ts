@@ -6,8 +6,9 @@
 
 import { createHistogram, type HistogramData } from '../../core/statistics/histogram.ts';
 import { meanOverRuns, quantilesOf } from '../over-runs.ts';
-import type { MeanOverRuns, PoolCounts, PoolSummary, RunPool } from '../result.ts';
+import type { MeanOverRuns } from '../result.ts';
 import { failuresOf } from './failures-of.ts';
+import type { PoolCounts, PoolSummary, RunPool } from './pool-result.ts';
 
 /** `seconds`: the measured period of each run. */
 export function summarizePool(found: readonly RunPool[], seconds: readonly number[]): PoolSummary {

@@ -10,12 +10,12 @@ import { OK } from '../../kernel/rows.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { type HeatRows, heatRows } from '../heat-rows.ts';
 import { isMeasured, type Period } from '../measured-requests.ts';
-import type { RunPool } from '../result.ts';
 import { type Windows, windowLength, windowsOf } from '../windows.ts';
 import { AttemptLog } from './attempt-log.ts';
 import { CallLog, type CallWatcher } from './call-log.ts';
 import { createInstanceLog, type InstanceLog } from './instance-log.ts';
 import { KeyMoveLog } from './key-moves.ts';
+import type { RunPool } from './pool-result.ts';
 import { createServerUseLog, type ServerUse, type ServerUseLog } from './server-use-log.ts';
 
 export interface ObservedPool {

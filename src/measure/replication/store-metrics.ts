@@ -2,7 +2,11 @@
  * The figures of stores that are replicated by a scheme and not by consensus, by name (`stores.<service>.<name>`). Each run has
  * those that its scheme has; a summary has their means over runs.
  */
+
+import type { MetricFamily } from '../metric-family.ts';
+import { scalarFamily } from '../metric-family.ts';
 import { type MetricMeaning, means } from '../metric-meaning.ts';
+import type { MeanOverRuns } from '../result.ts';
 
 export interface StoreMetric extends MetricMeaning {
   /** What reports call it. */
@@ -23,3 +27,8 @@ export const STORE_METRICS = {
 
 export type StoreFigure = keyof typeof STORE_METRICS;
 export type StoreFigures = Readonly<Partial<Record<StoreFigure, number>>>;
+
+export const storeFamily: MetricFamily = scalarFamily({ section: 'stores', metrics: STORE_METRICS });
+
+/** Means over the runs that have the figure. */
+export type StoreSummary = Readonly<Partial<Record<StoreFigure, MeanOverRuns>>>;

@@ -1,8 +1,10 @@
 /** Whether a hunt in a scenario is about an election recipe, and with which of its options fixed. */
+
 import type { HuntSpace } from '../../hunt/hunt-space.ts';
 import { isElection } from '../../hunt/hunted-algorithm.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { servicesOfKind } from '../../services/service.ts';
+import { isStore } from '../../services/replicated-store/store-spec.ts';
+import { isWorkerGroup } from '../../services/worker-group/worker-group.ts';
 import { fixedElectionOptions } from './fixed-options.ts';
 
 /**
@@ -14,10 +16,8 @@ export function electionSpace(
   text: () => string,
   wanted: string | undefined,
 ): Pick<HuntSpace, 'protocol' | 'options'> | undefined {
-  const groups = servicesOfKind(services, 'worker-group');
-  const called = servicesOfKind(services, 'replicated-store').some(({ name }) =>
-    clients.some(({ target }) => target === name),
-  );
+  const groups = services.filter(isWorkerGroup);
+  const called = services.filter(isStore).some(({ name }) => clients.some(({ target }) => target === name));
   const protocol = wanted ?? (called ? undefined : groups[0]?.election);
   if (protocol === undefined || !isElection(protocol)) return undefined;
   const group = groups.find(({ election }) => election === protocol);

@@ -4,8 +4,9 @@
  */
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import type { ObservedState } from '../../services/service-status.ts';
 import { buildSimulation, type Simulation } from '../../simulation/build-simulation.ts';
-import { createMachineViewer, isSameView, type ObservedState } from './machine-view.ts';
+import { createMachineViewer, isSameView } from './machine-view.ts';
 import { type IndexedLayout, layoutOf } from './run-layout.ts';
 import {
   type FaultState,

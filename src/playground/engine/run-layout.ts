@@ -1,7 +1,8 @@
 /** Selects the machines of a scenario that are shown, and their order. */
+
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { servicesOfKind } from '../../services/service.ts';
+import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { RunLayout } from './trace-segment.ts';
 
 /** More than that would be dots without names. */
@@ -25,7 +26,7 @@ export function layoutOf({ topology, services, warmup, duration }: Scenario): In
     layout: {
       machines: shown.map(({ name, zone, role }) => ({ name, zone, isServer: role === 'server' })),
       unseen: topology.nodes.length - shown.length,
-      stores: servicesOfKind(services, 'replicated-store').map(({ name }) => name),
+      stores: services.filter(isStore).map(({ name }) => name),
       start: 0 - warmup,
       end: duration,
     },

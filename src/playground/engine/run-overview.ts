@@ -2,6 +2,7 @@
  * An overview of a run: its annotated trace, its leaders over time, and its violations. It is computed in steps ahead
  * of playback, to fill the time axis and to locate the next event of interest.
  */
+
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { describeSignedRecords } from '../../algorithms/consensus/versions/describe-signed-records.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
@@ -10,7 +11,7 @@ import type { TraceLine } from '../../hunt/explain/trace-line.ts';
 import type { NodeObservation, Observation, ObservationKind } from '../../kernel/observation.ts';
 import type { Violation } from '../../measure/result.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { servicesOfKind } from '../../services/service.ts';
+import { isStore } from '../../services/replicated-store/store-spec.ts';
 import { buildSimulation, type Simulation } from '../../simulation/build-simulation.ts';
 import { checkScenario } from '../../simulation/check-scenario.ts';
 import type { Invariant } from '../../verify/invariant.ts';
@@ -110,7 +111,7 @@ export function createOverviewBuilder(scenario: Scenario, seed: number): Overvie
   const openings: Micros[] = [kernel.now];
   let broken: readonly Violation[] = [];
   let end: RunOverview['end'];
-  const [store] = servicesOfKind(scenario.services, 'replicated-store');
+  const [store] = scenario.services.filter(isStore);
   const protocol = store && consensusProtocols.get(store.consensus);
   const machines = scenario.topology.nodes.map(({ name }) => name.split('@')[0]);
 

@@ -5,8 +5,8 @@
  * each time.
  */
 
-import type { Role } from '../../algorithms/protocol-event.ts';
 import type { Micros } from '../../core/time.ts';
+import type { ServiceStatus } from '../../services/service-status.ts';
 
 /** Events of a segment; the last of a run may have fewer. Few, since the first picture waits for the first segment. */
 export const SEGMENT_EVENTS = 2000;
@@ -35,38 +35,6 @@ export interface MachineView {
   /** `off`: nobody wants it now, as a server that an autoscaler has sent away. */
   readonly power: 'up' | 'down' | 'paused' | 'off';
   readonly parts: readonly ServiceStatus[];
-}
-
-/** What a machine does for one service. */
-export interface ServiceStatus {
-  readonly service: string;
-  /** A role, or what else there is to say of it: `ready`, `draining`, `runs tasks`. */
-  readonly state: Role | (string & {});
-  /** Term, ballot, epoch or fencing token; 0 where nothing is counted. */
-  readonly term: number;
-  /** What its protocol calls that. Absent: a term. */
-  readonly epoch?: 'ballot';
-  /** Requests at a server of a pool, tasks of an executor. Absent for replicas. */
-  readonly load?: number;
-  /** Whom it takes for the leader. */
-  readonly leader?: string;
-  /** It has a vote in the configuration that it knows. Absent where nobody votes. */
-  readonly votes?: boolean;
-  readonly committed?: number;
-  readonly applied?: number;
-  /** Keys that this server was the last to serve, numbered from 0, where there are few: who goes where. */
-  readonly keys?: readonly number[];
-  /** The end of its log. Absent where copies are kept without one. */
-  readonly log?: readonly LogCell[];
-  /** What has to come before it can go on; absent for nothing. */
-  readonly waits?: string;
-}
-
-export interface LogCell {
-  readonly index: number;
-  readonly term: number;
-  /** `k1=3`; empty for entries of the protocol's own. */
-  readonly text: string;
 }
 
 /** A message. Events count from 1; `sent` and `ended` are calendar times. */

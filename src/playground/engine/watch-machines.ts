@@ -3,9 +3,9 @@ import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
+import type { ObservedState } from '../../services/service-status.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import { createLogTails } from './log-tails.ts';
-import type { ObservedState } from './machine-view.ts';
 
 /** What may have changed since the recorder last reset this. */
 export interface PendingChanges {

@@ -1,5 +1,7 @@
 /** Describes machines and client calls as text. */
-import type { MachineView, ServiceStatus, ShownCall } from '../engine/trace-segment.ts';
+
+import type { ServiceStatus } from '../../services/service-status.ts';
+import type { MachineView, ShownCall } from '../engine/trace-segment.ts';
 import type { Frame } from '../frame-at.ts';
 import type { Branch } from './branch.ts';
 

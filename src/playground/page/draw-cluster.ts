@@ -1,7 +1,8 @@
 /** The picture: machines on a circle, who calls them below it, messages on their way between them. */
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit-html';
 import { FAULT_COLOUR, OUTCOME_COLOURS } from '../../report/theme.ts';
-import type { MachineView, RunLayout, ServiceStatus, ShownCall, ShownMachine } from '../engine/trace-segment.ts';
+import type { ServiceStatus } from '../../services/service-status.ts';
+import type { MachineView, RunLayout, ShownCall, ShownMachine } from '../engine/trace-segment.ts';
 import type { Frame, VisibleMessage } from '../frame-at.ts';
 import { termColour } from '../term-colour.ts';
 import { isAnswer, kindColour, shortKind } from './colours.ts';

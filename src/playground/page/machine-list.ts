@@ -1,6 +1,6 @@
 /** Each machine beside the picture: what it is, the end of its log, what it waits for. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { LogCell, ServiceStatus } from '../engine/trace-segment.ts';
+import type { LogCell, ServiceStatus } from '../../services/service-status.ts';
 import type { Frame } from '../frame-at.ts';
 import { termColour } from '../term-colour.ts';
 import { swatch } from './legend.ts';

@@ -1,5 +1,7 @@
 /** Heat maps: how busy each server is, and how long its queue, over the calendar of one run. */
-import type { PoolHeat, RunResult } from '../../measure/result.ts';
+
+import type { PoolHeat } from '../../measure/pools/pool-result.ts';
+import type { RunResult } from '../../measure/result.ts';
 import type { ChartMaker } from '../chart.ts';
 import { type HeatLane, heatMap } from './heat-map.ts';
 import { chosenRun } from './layout.ts';

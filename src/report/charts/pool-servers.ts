@@ -1,5 +1,5 @@
 /** Servers that are ready and wanted over the calendar of one run, with what the autoscaler decided and why. */
-import type { RunPool } from '../../measure/result.ts';
+import type { RunPool } from '../../measure/pools/pool-result.ts';
 import type { ChartMaker } from '../chart.ts';
 import { INK } from '../theme.ts';
 import { chosenRun } from './layout.ts';

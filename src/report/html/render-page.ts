@@ -2,8 +2,10 @@
  * The report as one HTML file that needs nothing else: style, scripts, drawings and data are inline, and its content
  * security policy forbids every request. Without scripts it shows the same charts, drawn beforehand.
  */
+
 import type { Result, RunResult } from '../../measure/result.ts';
 import type { Chart } from '../chart.ts';
+import { metricTables } from '../metric-tables.ts';
 import { alertsTable } from './alerts-table.ts';
 import { changesTable } from './changes-table.ts';
 import { detectionTable } from './detection-table.ts';
@@ -11,7 +13,7 @@ import { interpreterAsClassicScript, type PageAssets, renderDocument } from './d
 import { electionsTable } from './elections-table.ts';
 import { type Figure, renderFigure } from './figure.ts';
 import { renderHeader } from './header.ts';
-import { type Html, html, type Part, trusted } from './html.ts';
+import { type Html, html, numbers, type Part, renderTable, trusted } from './html.ts';
 import { batchesTable, poolsTable, storesTable } from './load-sections.ts';
 import { PAGE_SCRIPT } from './page-script.ts';
 import { PAGE_STYLE } from './page-style.ts';
@@ -87,6 +89,9 @@ export async function renderPage(input: PageInput): Promise<string> {
     section('Pools', poolsTable(result), chart('pool-goodput', 'pool-sojourn', 'pool-servers')),
     section('Jobs', batchesTable(result), chart('job-response', 'batch-wait', 'batch-use', 'batch-held')),
     section('Copies', storesTable(result)),
+    ...metricTables(result).map(({ title, rows }) =>
+      section(title, renderTable([{ title: 'service' }, { title: 'metric' }, ...numbers('over all runs')], rows)),
+    ),
     section('Load', loadTables(result), chart('lorenz', 'pool-busy', 'pool-queues', 'load')),
     section('Lost requests', errorsTable(result)),
     section(

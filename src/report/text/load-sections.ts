@@ -1,6 +1,7 @@
 /** Pools and batch clusters in the summary. */
 import { formatShare } from '../../core/units/format-quantity.ts';
-import type { BatchSummary, Quantiles, Result } from '../../measure/result.ts';
+import type { BatchSummary } from '../../measure/batches/batch-result.ts';
+import type { Quantiles, Result } from '../../measure/result.ts';
 import { formatCount, formatRate, timeText } from '../format.ts';
 import { poolSentences } from '../sentences.ts';
 import { storeFigures } from '../store-figures.ts';

@@ -3,6 +3,7 @@
  * expectations, violations. At most some forty lines, ten more with pools and jobs;
  * whatever is longer says how much it left out.
  */
+
 import { formatShare } from '../../core/units/format-quantity.ts';
 import { failoverRows } from '../../measure/failover.ts';
 import type { RareDowntime } from '../../measure/rare-events/rare-events-summary.ts';
@@ -24,6 +25,7 @@ import {
   quantileTexts,
 } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
+import { metricTables } from '../metric-tables.ts';
 import {
   coverageSentence,
   downtimeSentence,
@@ -285,6 +287,14 @@ export function renderSummary(result: Result, options: SummaryOptions): string {
     poolsSection(result, paint, options.width),
     ...batchesSections(result, paint, options.width),
     storesSection(result, paint),
+    ...metricTables(result).map(({ title, rows }) =>
+      tableSection(
+        paint,
+        [title, 'over all runs'],
+        rows.map(([service, metric, value]) => [plain(`${service} ${metric}`, 40), value]),
+        ['left', 'right'],
+      ),
+    ),
     expectationSection(result, paint),
     violationSection(result, paint, options.width),
   ];

@@ -1,11 +1,12 @@
 /** Warns about alerts and release analyses whose window is too short to hold the two samples that a rate needs. */
+
 import type { MonitoredService } from '../../algorithms/alerting/alerting.ts';
 import { alertingRules } from '../../algorithms/alerting/registry.ts';
 import type { Micros } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { AlertSpec } from '../../services/monitoring/monitoring.ts';
+import { isPool } from '../../services/pool/pool.ts';
 import { isGuided } from '../../services/pool/releases/release.ts';
-import { servicesOfKind } from '../../services/service.ts';
 import type { Sentence } from '../problems/problem.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
@@ -24,7 +25,7 @@ export function checkAlertWindows({ monitoring, services }: Scenario, tree: Tree
       if (window < 2 * scrapeInterval) warn(['alerts', alert.name], tooShort(alert.name, window, scrapeInterval));
     }
   }
-  for (const { name, releases } of servicesOfKind(services, 'pool')) {
+  for (const { name, releases } of services.filter(isPool)) {
     for (const { alerts, objective, every } of releases.filter(isGuided).flatMap(({ analysis }) => analysis ?? [])) {
       for (const alert of alerts) {
         // An analysis evaluates its rules at the moment of a sample, so any longer window holds two.

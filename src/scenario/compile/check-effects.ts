@@ -1,18 +1,17 @@
 /** Settings without effect: what makes them idle, and the check that warns of them. */
+
 import type { MonitoredService } from '../../algorithms/alerting/alerting.ts';
 import { alertingRules } from '../../algorithms/alerting/registry.ts';
-import { autoscalingAlgorithms } from '../../algorithms/autoscaling/registry.ts';
 import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
-import type { PoolSpec } from '../../services/pool/pool.ts';
-import { DISCIPLINES } from '../../services/pool/queues/disciplines.ts';
-import { type ServiceSpec, servicesOfKind } from '../../services/service.ts';
+import { dependenciesOf, isMovable, kindOf, nodesOf } from '../../services/registry.ts';
+import type { ServiceSpec } from '../../services/service.ts';
 import { offered } from '../cost-estimate.ts';
+import { serviceFormats } from '../kinds/registry.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
 import { type Idleness, sentences } from '../sentences.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { checkAlertWindows } from './check-alert-windows.ts';
-import { isWatched } from './compile-control-plane.ts';
 
 export interface Idle {
   /** Keys from the root of the file; a number counts the items of a list. */
@@ -27,6 +26,7 @@ const LINKS = ['same-node', 'same-rack', 'same-zone', 'cross-zone', 'cross-regio
 
 const usesDatagrams = (service: ServiceSpec): boolean => 'transport' in service && service.transport === 'datagram';
 
+/** Links between places that the topology does not have, and settings that only datagrams use. */
 const idleLinks = ({ topology, services }: Scenario): Idle[] => {
   const links = (key: string) => ['topology', 'links', key] as const;
   const regions = new Set(topology.nodes.map(({ region }) => region));
@@ -39,94 +39,13 @@ const idleLinks = ({ topology, services }: Scenario): Idle[] => {
       for (const key of ['duplicate', 'reorder']) idle.push({ path: [...links(link), key], why: 'streams-only' });
     }
   }
+  if (Object.keys(topology.links.regionPairs).length === 0)
+    idle.push({ path: links('round-trip-jitter'), why: 'no-round-trips' });
   return idle;
 };
 
-/** Links between places that there are not, disks that nobody writes to, checks of stores where there is none. */
-const idleInTopology = (scenario: Scenario): readonly Idle[] => {
-  const { services, topology } = scenario;
-  const idle = idleLinks(scenario);
-  if (Object.keys(topology.links.regionPairs).length === 0) {
-    idle.push({ path: ['topology', 'links', 'round-trip-jitter'], why: 'no-round-trips' });
-  }
-  if (!services.some(({ kind }) => kind === 'worker-group'))
-    idle.push({ path: ['verify', 'oneLeader'], why: 'no-workers' });
-  if (services.some(({ kind }) => kind === 'replicated-store')) return idle;
-  idle.push({ path: ['topology', 'node', 'disk'], why: 'no-store-writes' });
-  const isWatched = services.some(({ kind }) => kind === 'membership');
-  for (const check of ['logs', 'linearizability', 'steadyLeader', ...(isWatched ? [] : ['liveness'])]) {
-    idle.push({ path: ['verify', check], why: 'no-store' });
-  }
-  return idle;
-};
-
-const looksAtPriorities = ({ queue, shedding }: PoolSpec): boolean =>
-  DISCIPLINES[queue.discipline].byPriority === true ||
-  (shedding !== undefined && shedding.exempt !== Number.POSITIVE_INFINITY);
-
-const decidesOnNumber = (algorithm: string): boolean => autoscalingAlgorithms.get(algorithm)?.decides === undefined;
-
-const idleInPool = (pool: PoolSpec, { clients, maintenance }: Scenario): Idle[] => {
-  const { queue, startUp, routing, scaling, releases, calls } = pool;
-  const at = (...path: readonly (string | number)[]) => ['services', pool.name, ...path];
-  const idle: Idle[] = [];
-  const { byWait, byPriority } = DISCIPLINES[queue.discipline];
-  if (!byWait) {
-    idle.push({ path: at('queue', 'target'), why: 'codel-only' }, { path: at('queue', 'interval'), why: 'codel-only' });
-  }
-  if (byPriority && clients.every(({ priorities }) => priorities === undefined)) {
-    idle.push({ path: at('queue'), why: 'one-priority' });
-  }
-  if (startUp.length === 0 && startUp.slowdown > 0)
-    idle.push({ path: at('startUp', 'slowdown'), why: 'slow-for-no-time' });
-  if (startUp.slowdown === 0 && startUp.length > 0) idle.push({ path: at('startUp', 'length'), why: 'not-slower' });
-  if (scaling === undefined && releases.length === 0 && maintenance === undefined)
-    idle.push({ path: at('drain'), why: 'nothing-drains' });
-  if (routing.options.load === 'in-flight') {
-    idle.push(
-      { path: at('balancers', 'poll'), why: 'own-load' },
-      { path: at('balancers', 'propagation'), why: 'own-load' },
-    );
-  }
-  const { healthChecks, outlierEjection } = routing;
-  if (healthChecks !== undefined && healthChecks.timeout > healthChecks.every) {
-    idle.push({ path: at('healthChecks', 'every'), why: 'checks-wait' });
-  }
-  if (
-    outlierEjection !== undefined &&
-    'baseTime' in outlierEjection &&
-    outlierEjection.baseTime > outlierEjection.maxTime
-  ) {
-    idle.push({ path: at('outlierEjection', 'baseTime'), why: 'above-max-time' });
-  }
-  if (scaling !== undefined && scaling.min === scaling.max && decidesOnNumber(scaling.algorithm)) {
-    idle.push({ path: at('autoscaler'), why: 'always-as-many' });
-  }
-  if (calls[0]?.parallel) idle.push({ path: at('calls', 0, 'parallel'), why: 'first-call' });
-  return idle;
-};
-
-/** Parts of a pool that another part makes meaningless. */
-const idleInPools = (scenario: Scenario): readonly Idle[] => {
-  const pools = servicesOfKind(scenario.services, 'pool');
-  const idle = pools.flatMap((pool) => idleInPool(pool, scenario));
-  if (pools.some(looksAtPriorities)) return idle;
-  return [
-    ...idle,
-    ...scenario.clients.map(({ name }): Idle => ({ path: ['clients', name, 'priorities'], why: 'priorities-unread' })),
-  ];
-};
-
-/** What is about the tasks of a job among themselves, where each job has one. */
-const idleInBatches = ({ services, jobs = [] }: Scenario): readonly Idle[] => {
-  const single = jobs.filter(({ tasks }) => tasks.max === 1);
-  return [
-    ...single.filter(({ gang }) => gang).map(({ name }): Idle => ({ path: ['jobs', name, 'gang'], why: 'one-task' })),
-    ...servicesOfKind(services, 'batch')
-      .filter(({ name }) => jobs.every((job) => job.target !== name || single.includes(job)))
-      .map(({ name }): Idle => ({ path: ['services', name, 'speculation'], why: 'one-task' })),
-  ];
-};
+const idleInServices: IdleRule = (scenario) =>
+  [...serviceFormats.values()].flatMap((format) => format.idleSettings?.(scenario) ?? []);
 
 const idleInPolicy = (
   { timeout, attemptTimeout, retry, hedge }: CallPolicy,
@@ -143,7 +62,9 @@ const idleInPolicy = (
   const longest = retry.attempts === 1 ? timeout : attemptTimeout;
   if ('time' in hedge.after && hedge.after.time >= longest)
     idle.push({ path: [...path, 'hedge', 'after'], why: 'too-late' });
-  if (target?.kind === 'pool' && target.nodes.length === 1) idle.push({ path: [...path, 'hedge'], why: 'one-server' });
+  const callable = target && kindOf(target).callable;
+  if (target !== undefined && callable !== undefined && !callable.viaLeader && nodesOf(target).length === 1)
+    idle.push({ path: [...path, 'hedge'], why: 'one-server' });
   return idle;
 };
 
@@ -152,15 +73,17 @@ const idleInCalls = ({ services, clients }: Scenario): readonly Idle[] => {
   const named = new Map(services.map((service) => [service.name, service]));
   return [
     ...clients.flatMap((client) => idleInPolicy(client, ['clients', client.name], named.get(client.target))),
-    ...servicesOfKind(services, 'pool').flatMap(({ name, calls }) =>
-      calls.flatMap((call, index) => idleInPolicy(call, ['services', name, 'calls', index], named.get(call.target))),
+    ...services.flatMap((service) =>
+      dependenciesOf(service).flatMap((call, index) =>
+        idleInPolicy(call, ['services', service.name, 'calls', index], named.get(call.target)),
+      ),
     ),
   ];
 };
 
 /** A control plane with nothing to watch over. */
 const idleControlPlane = ({ services, repair }: Scenario): readonly Idle[] =>
-  repair !== undefined || services.some(isWatched) ? [] : [{ path: ['controlPlane'], why: 'nobody-watched' }];
+  repair !== undefined || services.some(isMovable) ? [] : [{ path: ['controlPlane'], why: 'nobody-watched' }];
 
 /** A service that nobody calls, as monitoring sees its requests. */
 const UNCALLED: MonitoredService = {
@@ -193,14 +116,7 @@ const idleInAlerts = ({ monitoring, clients, services }: Scenario): readonly Idl
   });
 };
 
-const RULES: readonly IdleRule[] = [
-  idleControlPlane,
-  idleInTopology,
-  idleInPools,
-  idleInBatches,
-  idleInCalls,
-  idleInAlerts,
-];
+const RULES: readonly IdleRule[] = [idleControlPlane, idleLinks, idleInServices, idleInCalls, idleInAlerts];
 
 /** The value at a path; undefined if the file does not have it. */
 const find = (tree: TreeNode, path: Idle['path']): TreeNode | undefined =>

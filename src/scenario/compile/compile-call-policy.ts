@@ -2,7 +2,7 @@
 
 import type { CallPolicy, HedgeSpec, RetrySpec } from '../../algorithms/retry/call-policy.ts';
 import type { Micros } from '../../core/time.ts';
-import type { ServiceSpec } from '../../services/service.ts';
+import { serviceKinds } from '../../services/registry.ts';
 import { quantity } from '../decode/quantity.ts';
 import { decodeDefault } from '../decode/record.ts';
 import type { Located } from '../decode/shape.ts';
@@ -45,11 +45,14 @@ const retryOf = (draft: RetryDraft | undefined, fallback: RetryDraft): RetrySpec
   budget: draft?.budget ?? fallback.budget ?? Number.POSITIVE_INFINITY,
 });
 
-/** `target`: what is called, null where that is not known. `at` stands for the caller as a whole. */
+const isCalledViaLeader = (kind: string | null | undefined): boolean =>
+  serviceKinds.get(kind ?? '')?.callable?.viaLeader === true;
+
+/** `target`: the kind that is called, null where that is not known. `at` stands for the caller as a whole. */
 export const compileCallPolicy = (
   draft: PolicyDraft,
   caller: Caller,
-  target: ServiceSpec['kind'] | null,
+  target: string | null,
   at: Span,
   reporter: Reporter,
 ): CallPolicy => {
@@ -62,7 +65,7 @@ export const compileCallPolicy = (
     reporter.warn(draft.attemptTimeout.node, sentences.onlyAttempt());
   }
   const { hedge } = draft;
-  if (hedge !== undefined && target === 'replicated-store') {
+  if (hedge !== undefined && isCalledViaLeader(target)) {
     reporter.report(hedge.node.key ?? hedge.node, sentences.hedgeOnStore());
   }
   return { timeout, attemptTimeout, retry, ...(hedge === undefined ? {} : { hedge: hedge.value }) };
@@ -76,9 +79,5 @@ const REPLICAS_WITHIN_TIMEOUT = 3;
  * is slow and not dead may need it. Clients of a store ask the next replica earlier, since whom they asked may have lost its
  * lead; nothing is given up by that, the first answer counts.
  */
-export const standardAttemptTimeout = (
-  timeout: Micros,
-  attempts: number,
-  target: ServiceSpec['kind'] | null | undefined,
-): Micros =>
-  target === 'replicated-store' ? Math.ceil(timeout / Math.min(attempts, REPLICAS_WITHIN_TIMEOUT)) : timeout;
+export const standardAttemptTimeout = (timeout: Micros, attempts: number, target: string | null | undefined): Micros =>
+  isCalledViaLeader(target) ? Math.ceil(timeout / Math.min(attempts, REPLICAS_WITHIN_TIMEOUT)) : timeout;

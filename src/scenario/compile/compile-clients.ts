@@ -1,5 +1,7 @@
 /** Clients with their kind inferred, their zones resolved and every default filled in. */
+
 import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
+import { kindOf, nodesOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import { JOB_PARAMETERS } from '../../workload/arrivals/reading-parameters.ts';
 import type { ArrivalSpec, ClientSpec } from '../../workload/client.ts';
@@ -10,13 +12,14 @@ import { DEFAULTS } from '../defaults.ts';
 import { type ArrivalsContext, readArrivals } from '../files/read-arrivals.ts';
 import { type ClientDraft, mixShape } from '../format/client-shape.ts';
 import { keysShape } from '../format/keys-shape.ts';
+import { formatOf } from '../kinds/registry.ts';
+import { refusalOf } from '../kinds/service-format.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { sentences } from '../sentences.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { compileCallPolicy } from './compile-call-policy.ts';
 import { compileScript, mixOfScript } from './compile-script.ts';
-import { nodesOf } from './compile-services.ts';
 import { type Places, selectZones } from './places.ts';
 import { findService } from './service-context.ts';
 
@@ -44,8 +47,6 @@ const KIND_KEYS: Readonly<Record<string, Kind>> = {
 /** What a probe does not choose, since it writes a key of its own per zone, nor a script, which says it call by call. */
 const DRAWN_KEYS = ['mix', 'keys', 'users'];
 const ONE_KEY = { kind: 'uniform', count: 1 } as const;
-
-const KNOWN_OPERATIONS = ['read', 'write', 'cas', 'append', 'delete'] as const;
 
 const has = (node: TreeNode, key: string): boolean => node.type === 'map' && entryOf(node, key) !== undefined;
 
@@ -81,48 +82,19 @@ const checkTarget = (
 ) => {
   const [written] = draft.target;
   if (service === null || written === undefined || node.type !== 'map') return;
-  if (service.kind === 'batch') {
-    reporter.report(written, sentences.clientOfBatch(service.name));
-    return;
-  }
-  if (service.kind === 'worker-group') {
-    reporter.report(written, sentences.callOfWorkers(service.name));
-    return;
-  }
-  if (service.kind === 'membership') {
-    reporter.report(written, sentences.callOfMembers(service.name));
+  const refusal = refusalOf(formatOf(service), service.name, 'client');
+  if (refusal !== undefined) {
+    reporter.report(written, refusal);
     return;
   }
   const keyOf = (key: string): TreeNode => entryOf(node, key)?.key ?? written;
-  if (service.kind === 'replicated-store') {
+  if (kindOf(service).callable?.keyed) {
     if (draft.priorities !== undefined) reporter.report(keyOf('priorities'), sentences.forPoolsOnly('priorities'));
     return;
   }
-  if (kind === 'scripted') reporter.report(keyOf('operations'), sentences.scriptOnPool(service.name));
+  if (kind === 'scripted') reporter.report(keyOf('operations'), sentences.nothingToScript(service.name, service.kind));
   for (const key of ['mix', 'valueSize']) {
-    if (has(node, key)) reporter.warn(keyOf(key), sentences.ignoredByPool(key, service.name));
-  }
-};
-
-/** A replication scheme need not know every operation. */
-const checkOperations = (
-  { mix }: Pick<ClientSpec, 'mix'>,
-  node: TreeNode,
-  service: ServiceSpec | null,
-  { vocabulary, reporter }: ClientContext,
-) => {
-  if (service?.kind !== 'replicated-store' || node.type !== 'map') return;
-  const scheme = vocabulary.replication.get(service.consensus);
-  for (const operation of scheme?.refuses?.(service.options) ?? []) {
-    if ((mix[operation] ?? 0) === 0) continue;
-    const written = entryOf(node, 'mix') ?? entryOf(node, 'operations');
-    const calls = written?.value.type === 'list' ? written.value.items : [written?.value];
-    const places = calls.flatMap((call) => (call?.type === 'map' ? (entryOf(call, operation) ?? []) : []));
-    const known = KNOWN_OPERATIONS.filter((name) => !scheme?.refuses?.(service.options).includes(name));
-    reporter.report(
-      places[0]?.key ?? node,
-      sentences.refusedByScheme(operation, service.name, service.consensus, known),
-    );
+    if (has(node, key)) reporter.warn(keyOf(key), sentences.ignoredByTarget(key, service.name, service.kind));
   }
 };
 
@@ -159,7 +131,7 @@ const compileScripted = (
   if (script === undefined) return undefined;
   const service = services.get(base.target);
   const target =
-    service?.kind === 'replicated-store' ? { name: base.target, replicas: new Set(nodesOf(service)) } : undefined;
+    service && kindOf(service).callable?.keyed ? { name: base.target, replicas: new Set(nodesOf(service)) } : undefined;
   const operations = compileScript(script.value, { places, calendar, reporter, target });
   return {
     ...base,
@@ -219,6 +191,7 @@ export const compileClients = (drafts: readonly Named<ClientDraft>[], context: C
   drafts.flatMap((draft) => {
     const client = compileClient(draft, context);
     if (client === undefined) return [];
-    checkOperations(client, draft.node, context.services.get(client.target) ?? null, context);
+    const service = context.services.get(client.target);
+    if (service) formatOf(service).checkClient?.(service, client, draft.node, context);
     return client;
   });

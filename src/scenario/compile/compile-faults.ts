@@ -1,8 +1,10 @@
 /** Fault records from what was decoded: targets parsed, schedules made of their keys, `heal` checked against the names. */
+
 import { nearestName } from '../../core/nearest-name.ts';
 import { checkTargets } from '../../faults/check-targets.ts';
 import type { FaultSchedule, FaultSpec } from '../../faults/fault.ts';
 import { parseTarget, type Target, type TargetVocabulary } from '../../faults/target.ts';
+import { kindOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import { definedValues } from '../decode/algorithm-shape.ts';
 import type { Located } from '../decode/shape.ts';
@@ -28,15 +30,13 @@ const LEVELS = ['zone', 'rack', 'region'] as const;
 /** As given, or its kind and position. */
 export const nameOfFault = ({ draft, position }: PlacedFault): string => draft.name ?? `${draft.kind.name}#${position}`;
 
-const LED: ReadonlySet<ServiceSpec['kind']> = new Set(['replicated-store', 'worker-group']);
-
 /** A service whose leader, followers or majority is meant though it has none. */
 const roleOfNoStore = (target: Target, services: readonly ServiceSpec[]): string | undefined => {
   switch (target.type) {
     case 'leader':
     case 'followers':
     case 'share':
-      return services.find(({ name, kind }) => name === target.service && !LED.has(kind))?.name;
+      return services.find((service) => service.name === target.service && !kindOf(service).hasLeader)?.name;
     case 'union':
       return target.parts.map((part) => roleOfNoStore(part, services)).find((name) => name !== undefined);
     default:

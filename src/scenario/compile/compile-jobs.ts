@@ -1,7 +1,9 @@
 /** Classes of jobs with their cluster found and every default filled in; a task must fit on some machine. */
+
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import { formatBytes } from '../../core/units/format-quantity.ts';
 import type { BatchSpec } from '../../services/batch/batch.ts';
+import { isBatch } from '../../services/batch/batch.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { RecordedJobs } from '../../workload/client.ts';
 import type { JobClassSpec } from '../../workload/job-class.ts';
@@ -81,7 +83,7 @@ const compileJob = (
   const { places, services, reporter } = context;
   const target = findService(draft.target, [...services.keys()], reporter);
   const cluster = services.get(target ?? '') ?? null;
-  if (cluster?.kind === 'batch') {
+  if (cluster !== null && isBatch(cluster)) {
     checkFit(draft, cluster, places, reporter);
     checkGang(key, draft, cluster, places, reporter);
   } else if (cluster !== null) reporter.report(draft.target[0], sentences.jobsElsewhere(cluster.name, cluster.kind));

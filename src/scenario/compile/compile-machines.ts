@@ -1,7 +1,7 @@
 /** Machines with every default filled in: those of the topology, of clients, of schedulers, and of the control plane. */
 import type { MachineSpec, NodePlan } from '../../cluster/topology.ts';
 import { CONTROL_PLANE } from '../../services/control-plane/install-control-plane.ts';
-import type { Overseer } from '../../services/overseers.ts';
+import type { Overseer } from '../../services/service-kind.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import { decodeDefault } from '../decode/record.ts';
 import { DEFAULTS } from '../defaults.ts';

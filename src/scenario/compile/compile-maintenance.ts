@@ -1,14 +1,16 @@
 /** Planned work with its machines placed. */
+
 import { versionsOf } from '../../algorithms/consensus/versions/lineage.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { MaintenanceSpec } from '../../services/maintenance/maintenance.ts';
-import { type ServiceSpec, servicesOfKind } from '../../services/service.ts';
+import { isStore } from '../../services/replicated-store/store-spec.ts';
+import type { ServiceSpec } from '../../services/service.ts';
 import type { MaintenanceDraft } from '../format/maintenance-shape.ts';
 import { sentences } from '../sentences.ts';
 import { warnIfOutside } from './calendar.ts';
 import { type ServiceContext, serviceNodes } from './service-context.ts';
 
-type MaintenanceContext = Omit<ServiceContext, 'kinds'>;
+type MaintenanceContext = Omit<ServiceContext, 'formats'>;
 type PlanDraft = NonNullable<MaintenanceDraft[number]['value']>;
 
 /** What it brings the stores on its machines, and takes back from them. */
@@ -25,9 +27,9 @@ const compileVersion = (
     warnIfOutside(rollback.value, place, calendar, reporter);
   }
   if (version === undefined) return {};
-  const stores = servicesOfKind(services, 'replicated-store').filter(({ voters, learners, spares }) =>
-    [...voters, ...learners, ...spares].some((node) => nodes.includes(node)),
-  );
+  const stores = services
+    .filter(isStore)
+    .filter(({ voters, learners, spares }) => [...voters, ...learners, ...spares].some((node) => nodes.includes(node)));
   const known = [...new Set(stores.flatMap(({ consensus }) => versionsOf(consensus, vocabulary.consensus)))];
   if (!known.includes(version.value)) {
     reporter.report(version.node, sentences.versionOfNothing(version.value, known));

@@ -2,9 +2,11 @@
  * Whether rare events can be looked for: cycles must be alike, so nothing may depend on the time of day or on what lies
  * further back than what is broken now; and somebody has to measure.
  */
+
 import type { FaultSpec } from '../../faults/fault.ts';
 import { withDefaults } from '../../faults/parameter-values.ts';
 import { faultKinds } from '../../faults/registry.ts';
+import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import type { RareEventsDraft } from '../format/rare-events-shape.ts';
@@ -20,7 +22,7 @@ const isSteady = (client: ClientSpec): boolean =>
 
 /** Whether `compileRareEvents` would accept the scenario. */
 export const allowsRareEvents = ({ services, clients, faults }: Scenario): boolean =>
-  services.every(({ kind }) => kind === 'replicated-store') &&
+  services.every(isStore) &&
   clients.some(({ kind }) => kind === 'probe') &&
   clients.every(isSteady) &&
   faults.length > 0 &&
@@ -37,7 +39,7 @@ export const compileRareEvents = (
 ): RareEventsSpec | undefined => {
   if (draft === undefined) return undefined;
   const at = draft.node.key ?? draft.node;
-  const elsewhere = services.find(({ kind }) => kind !== 'replicated-store');
+  const elsewhere = services.find((service) => !isStore(service));
   if (elsewhere !== undefined) reporter.report(at, sentences.rareEventsElsewhere(elsewhere.name));
   if (clients !== undefined) {
     if (!clients.some(({ kind }) => kind === 'probe')) reporter.report(at, sentences.rareEventsWithoutProbe());

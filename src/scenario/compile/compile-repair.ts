@@ -1,16 +1,18 @@
 /** Rules of repair with the machines that they are about. */
+
 import { nearestName } from '../../core/nearest-name.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import { isMembership } from '../../services/membership/membership.ts';
+import { nodesOf } from '../../services/registry.ts';
 import { repairPresets } from '../../services/repair/presets.ts';
 import { type RepairRule, SIGNALS } from '../../services/repair/repair.ts';
-import { type ServiceSpec, servicesOfKind } from '../../services/service.ts';
+import type { ServiceSpec } from '../../services/service.ts';
 import type { Named } from '../decode/collections.ts';
 import { decodeDefault } from '../decode/record.ts';
 import type { Decoded } from '../decode/shape.ts';
 import { type RepairDraft, repairRules, type repairShape } from '../format/repair-shape.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { sentences } from '../sentences.ts';
-import { nodesOf } from './compile-services.ts';
 
 export interface RepairContext {
   /** Those that decoded. */
@@ -30,11 +32,7 @@ const compileRule = (
 ): RepairRule[] => {
   if (value === undefined) return [];
   const { when, service, budget, coolDown, maxBroken } = value;
-  const signals = [
-    ...Object.keys(SIGNALS),
-    ...servicesOfKind(services, 'membership').map((each) => each.name),
-    ...alerts,
-  ];
+  const signals = [...Object.keys(SIGNALS), ...services.filter(isMembership).map((each) => each.name), ...alerts];
   if (!signals.includes(when.value)) {
     const near = nearestName(when.value, signals);
     reporter.report(when.node, sentences.unknownName('sign of trouble', when.value, near, signals));

@@ -1,9 +1,12 @@
 /** From what decoded to the scenario: names resolved, defaults filled in, sizes judged. Carries on past every problem. */
+
 import { formatCount } from '../../core/units/format-quantity.ts';
 import { CONTROL_PLANE } from '../../services/control-plane/install-control-plane.ts';
-import { overseerOf } from '../../services/overseers.ts';
+import { membershipKind } from '../../services/membership/kind.ts';
 import { plannedChanges } from '../../services/planned-changes.ts';
+import { isMovable, kindOf, overseerOf } from '../../services/registry.ts';
 import { repairActions } from '../../services/repair/actions.ts';
+import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { JobClassSpec } from '../../workload/job-class.ts';
 import type { CompareSpec } from '../compare-spec.ts';
@@ -11,7 +14,7 @@ import { COST_LIMIT, estimateCost } from '../cost-estimate.ts';
 import { recordingsOf } from '../files/read-arrivals.ts';
 import type { ScenarioSource } from '../files/scenario-source.ts';
 import type { ScenarioDraft } from '../format/scenario-shape.ts';
-import type { ServiceDraft } from '../format/service-shape.ts';
+import { formatOf } from '../kinds/registry.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { type Scenario, whyNeverAtRest } from '../scenario.ts';
 import { sentences } from '../sentences.ts';
@@ -22,7 +25,7 @@ import { checkLoad } from './check-load.ts';
 import { compileAlerts } from './compile-alerts.ts';
 import { compileClients } from './compile-clients.ts';
 import { type CompareContext, compileCompare } from './compile-compare.ts';
-import { canSilence, compileControlPlane, isWatched } from './compile-control-plane.ts';
+import { canSilence, compileControlPlane } from './compile-control-plane.ts';
 import { compileExpectations } from './compile-expectations.ts';
 import { compileFaults, type PlacedFault } from './compile-faults.ts';
 import { compileJobs } from './compile-jobs.ts';
@@ -55,22 +58,13 @@ export interface CompiledScenario {
   readonly metrics: ReadonlyMap<string, MetricUnit>;
 }
 
-/** Expressions of a service that may each name all nodes. */
-const walksOf = (service: ServiceDraft | undefined): number => {
-  switch (service?.kind) {
-    case 'replicated-store':
-      return service.operations.length;
-    case 'pool':
-      return service.scaling?.value.pools?.value.length ?? 0;
-    default:
-      return 0;
-  }
-};
-
 /** Refuses products of sizes that would take minutes to check, before anything is multiplied out. */
 const withinReach = (draft: ScenarioDraft, topology: CompiledTopology, reporter: Reporter): boolean => {
   const { places } = topology;
-  const operations = (draft.services ?? []).reduce((sum, { value }) => sum + walksOf(value), 0);
+  const operations = (draft.services ?? []).reduce(
+    (sum, { value }) => sum + ((value && formatOf(value).nodeSelections?.(value)) ?? 0),
+    0,
+  );
   const walkers = (draft.services?.length ?? 0) + operations + (draft.faults?.length ?? 0);
   const machines = (draft.clients?.length ?? 0) * places.zones.length;
   if (walkers * places.nodes.length <= NODE_WALKS_MAX && machines <= NODES_MAX) return true;
@@ -88,10 +82,11 @@ const measuredClients = (
   const specs = new Map(compiled.map((client) => [client.name, client]));
   return (draft.clients ?? []).map(({ name }) => {
     const spec = specs.get(name);
-    const kind = spec && services.get(spec.target)?.kind;
-    if (kind === 'pool') return { name, operations: ['call'] };
+    const service = (spec && services.get(spec.target)) ?? undefined;
+    const callable = service && kindOf(service).callable;
+    if (callable !== undefined && !callable.keyed) return { name, operations: ['call'] };
     const operations = OPERATIONS.filter((operation) => spec === undefined || (spec.mix[operation] ?? 0) > 0);
-    return { name, operations: kind === undefined ? [...operations, 'call'] : operations };
+    return { name, operations: service === undefined ? [...operations, 'call'] : operations };
   });
 };
 
@@ -100,16 +95,15 @@ const measuredServices = (
   services: ReadonlyMap<string, ServiceSpec | null>,
   jobs: readonly JobClassSpec[],
   controlPlane: ScenarioDraft['controlPlane'],
-  { replication }: Vocabulary,
 ): MeasuredService[] => [
   ...[...services].map(([name, spec]) => ({
     name,
     kind: spec?.kind ?? null,
-    scheme: spec?.kind === 'replicated-store' && replication.has(spec.consensus),
+    spec: spec ?? undefined,
     jobs: jobs.filter(({ target }) => target === name),
   })),
   ...(typeof controlPlane === 'object' && controlPlane.detection !== undefined
-    ? [{ name: CONTROL_PLANE, kind: 'membership' as const, jobs: [] }]
+    ? [{ name: CONTROL_PLANE, kind: membershipKind.name, jobs: [] }]
     : []),
 ];
 
@@ -175,7 +169,7 @@ export const compileScenario = (
     checkLoad({ services, clients: clients ?? [], jobs }, keys, places, reporter);
   }
   const repaired = draft.repair !== undefined;
-  const watched = draft.controlPlane !== 'off' && (repaired || (services ?? []).some(isWatched));
+  const watched = draft.controlPlane !== 'off' && (repaired || (services ?? []).some(isMovable));
   const targets = places && {
     nodes: watched ? [...places.nodeNames, CONTROL_PLANE] : places.nodeNames,
     clients: (clients ?? []).flatMap(({ name: client, zones }) => zones.map((zone) => machineOfClient(client, zone))),
@@ -204,11 +198,12 @@ export const compileScenario = (
     places && compileMaintenance(draft.maintenance, services ?? [], { places, calendar, vocabulary, reporter });
   const metrics = knownMetrics(
     measuredClients(draft, clients ?? [], known),
-    measuredServices(known, jobs ?? [], draft.controlPlane, vocabulary),
+    measuredServices(known, jobs ?? [], draft.controlPlane),
     alerts,
     // Also where it says none: a comparison asks each variant for the same figures.
     repairKey === undefined ? [] : [...repairActions.keys()],
     plannedChanges(services ?? [], maintenance),
+    vocabulary,
   );
   const compare = (scenario: Scenario | undefined): CompareSpec | undefined =>
     tryVariant && compileCompare(draft.compare, { tree, scenario, metrics, tryVariant, force, reporter });
@@ -218,12 +213,12 @@ export const compileScenario = (
   if (maintenance !== undefined && draft.rareEvents !== undefined)
     reporter.warn(draft.rareEvents.node.key ?? draft.rareEvents.node, sentences.rareEventsUnplanned());
   const moves = (services ?? []).some(
-    (service) => service.kind === 'replicated-store' && service.operations.some(({ type }) => type === 'run-on'),
+    (service) => isStore(service) && service.operations.some(({ type }) => type === 'run-on'),
   );
   if (moves && draft.rareEvents !== undefined)
     reporter.report(draft.rareEvents.node.key ?? draft.rareEvents.node, sentences.rareEventsOnTheMove());
   const rareEvents = compileRareEvents(draft.rareEvents, clients, services ?? [], placedFaults, faults, reporter);
-  const isStored = services?.some(({ kind }) => kind === 'replicated-store') !== false;
+  const isStored = services?.some(isStore) !== false;
   const verify = compileVerify(draft.verify, clients, isStored, calendar, reporter);
   if (runs !== undefined && seed !== undefined && !Number.isSafeInteger(seed + runs.value)) {
     reporter.report(runs.node, sentences.tooLarge(formatCount(seed), `seeds up to ${Number.MAX_SAFE_INTEGER}`));

@@ -1,12 +1,13 @@
 /** Faults that break nothing, or that break more than was meant. */
+
 import type { FaultKind } from '../../faults/fault-kind.ts';
 import type { Target, TargetVocabulary } from '../../faults/target.ts';
 import { CONTROL_PLANE } from '../../services/control-plane/install-control-plane.ts';
-import { type ServiceSpec, servicesOfKind } from '../../services/service.ts';
+import { kindOf, nodesOf } from '../../services/registry.ts';
+import type { ServiceSpec } from '../../services/service.ts';
 import type { FaultDraft } from '../format/fault-shape.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { sentences } from '../sentences.ts';
-import { nodesOf } from './compile-services.ts';
 
 /** Whether there may be something on the machines that a target names for a fault to matter to. */
 export const hasWhat = (
@@ -17,7 +18,7 @@ export const hasWhat = (
 ): boolean => {
   if (needs === 'datagrams')
     return services.some((service) => 'transport' in service && service.transport === 'datagram');
-  const stores = servicesOfKind(services, 'replicated-store');
+  const stores = services.filter((service) => kindOf(service).holdsData);
   switch (target.type) {
     case 'node':
       return !isNobodyThere(target, names, stores);

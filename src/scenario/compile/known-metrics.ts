@@ -3,20 +3,21 @@
 import { FAILURE_REASONS, type OperationName } from '../../algorithms/client-library/client-library.ts';
 import { SECOND } from '../../core/time.ts';
 import { ALERT_METRICS } from '../../measure/alerts/alert-metrics.ts';
-import { BATCH_METRICS } from '../../measure/batches/batch-metrics.ts';
 import { CHANGE_METRICS } from '../../measure/changes/change-metrics.ts';
-import { DETECTION_METRICS, DETECTION_TIMES } from '../../measure/detection/detection-metrics.ts';
-import { ELECTION_METRICS } from '../../measure/elections/election-metrics.ts';
 import { CAUSES } from '../../measure/incidents/causes.ts';
 import { metricInfo } from '../../measure/metric-info.ts';
-import type { MetricMeaning, QUANTILE_METRICS } from '../../measure/metric-meaning.ts';
-import { POOL_METRICS } from '../../measure/pools/pool-metrics.ts';
+import type { MetricMeaning } from '../../measure/metric-meaning.ts';
 import { REPAIR_COUNTS, REPAIR_METRICS } from '../../measure/repair/repair-metrics.ts';
-import { STORE_METRICS, type StoreFigure } from '../../measure/replication/store-metrics.ts';
 import { POOL_OUTCOMES } from '../../services/pool/caller/pool-call.ts';
+import { serviceKinds } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
+import type { ServiceKind } from '../../services/service-kind.ts';
 import type { JobClassSpec } from '../../workload/job-class.ts';
 import { quantityKinds } from '../decode/quantity.ts';
+import { formatOf } from '../kinds/registry.ts';
+import { prefixed, QUANTILE_NAMES } from '../kinds/service-format.ts';
+import type { Vocabulary } from '../vocabulary.ts';
+import { builtInVocabulary } from '../vocabulary.ts';
 
 /** How a value for it is written: `99.9%`, `4s`, `0`. */
 export type MetricUnit = 'share' | 'duration' | 'size' | 'rate' | 'number';
@@ -30,9 +31,9 @@ export interface MeasuredClient {
 /** Of an unknown kind it may have the figures of any. */
 export interface MeasuredService {
   readonly name: string;
-  readonly kind: ServiceSpec['kind'] | null;
-  /** A store that is replicated by a scheme. */
-  readonly scheme?: boolean;
+  readonly kind: string | null;
+  /** Absent: any service of the kind. */
+  readonly spec?: ServiceSpec;
   /** Whose jobs it runs. */
   readonly jobs: readonly Pick<JobClassSpec, 'name' | 'user'>[];
 }
@@ -48,8 +49,6 @@ const UNITS: Readonly<Record<MetricMeaning['unit'], MetricUnit>> = {
 };
 
 const ESTIMATE = ['mean', 'ci95.lo', 'ci95.hi', 'nines', 'downtimeSecondsPerYear'];
-/** What is asked for most comes first. */
-const QUANTILES: readonly (keyof typeof QUANTILE_METRICS)[] = ['p50', 'p90', 'p99', 'p999', 'mean', 'max', 'count'];
 const RARE_EVENTS = [
   ...['unavailability', 'unavailability.ci95.lo', 'unavailability.ci95.hi', 'unavailability.relativeError'],
   ...['nines', 'downtimeSecondsPerYear', 'incidentsPerYear'],
@@ -62,6 +61,14 @@ const REASONS = new Set([...FAILURE_REASONS, ...POOL_OUTCOMES.filter((outcome) =
 const WINDOWS: number[] = [];
 for (let seconds = 1; seconds < 2e10; seconds *= 2) WINDOWS.push(seconds);
 
+const metricNamesOf = (
+  { name: kind, metrics: family }: ServiceKind,
+  service: MeasuredService,
+  vocabulary: Vocabulary,
+): readonly string[] =>
+  formatOf({ kind }).metricNames?.(service, vocabulary) ??
+  (family === undefined ? [] : prefixed(`${family.section}.${service.name}`, Object.keys(family.metrics)));
+
 /**
  * In the order in which lists show them. `repairs`: actions of whoever repairs, by name; none where nobody does. `changes`:
  * see `plannedChanges`.
@@ -72,6 +79,7 @@ export const knownMetrics = (
   alerts: readonly string[] = [],
   repairs: readonly string[] = [],
   changes: readonly string[] = [],
+  vocabulary: Vocabulary = builtInVocabulary,
 ): ReadonlyMap<string, MetricUnit> => {
   const names: string[] = [];
   const addAll = (prefix: string, figures: Iterable<string>) => {
@@ -82,32 +90,15 @@ export const knownMetrics = (
     addAll(`availability.${kind}`, ESTIMATE);
   }
   addAll('availability.requests', COUNTS);
-  addAll('failover', QUANTILES);
+  addAll('failover', QUANTILE_NAMES);
   names.push('violations', 'incidents', 'errors');
   for (const { name, operations } of clients) {
-    for (const operation of operations) addAll(`latency.${name}.${operation}`, [...QUANTILES, 'unanswered']);
+    for (const operation of operations) addAll(`latency.${name}.${operation}`, [...QUANTILE_NAMES, 'unanswered']);
   }
-  for (const { name, kind, scheme, jobs } of services) {
-    if (kind !== 'worker-group' && kind !== 'membership') addAll(`load.${name}`, LOAD);
-    if (kind === 'worker-group' || kind === null) {
-      addAll(`elections.${name}`, Object.keys(ELECTION_METRICS));
-      addAll(`elections.${name}.takeover`, QUANTILES);
-    }
-    if (kind === 'membership' || kind === null) {
-      addAll(`detection.${name}`, Object.keys(DETECTION_METRICS));
-      for (const times of DETECTION_TIMES) addAll(`detection.${name}.${times}`, QUANTILES);
-    }
-    if (kind === 'replicated-store' || kind === null) addAll(`failover.${name}`, QUANTILES);
-    if (kind === 'pool' || kind === null) addAll(`pools.${name}`, Object.keys(POOL_METRICS));
-    if (scheme === true || kind === null) addAll(`stores.${name}`, Object.keys(STORE_METRICS));
-    else if (kind === 'replicated-store') addAll(`stores.${name}`, ['lostWrites'] satisfies StoreFigure[]);
-    if (kind !== 'batch' && kind !== null) continue;
-    addAll(`batches.${name}`, Object.keys(BATCH_METRICS));
-    for (const job of jobs) {
-      addAll(`batches.${name}.wait.${job.name}`, QUANTILES);
-      addAll(`batches.${name}.response.${job.name}`, QUANTILES);
-      names.push(`batches.${name}.dominantShare.${job.user}`);
-    }
+  for (const service of services) {
+    const kinds = [...serviceKinds.values()].filter(({ name }) => service.kind === null || name === service.kind);
+    if (kinds.some(({ hasLoad }) => hasLoad)) addAll(`load.${service.name}`, LOAD);
+    for (const kind of kinds) for (const name of metricNamesOf(kind, service, vocabulary)) names.push(name);
   }
   for (const prefix of alerts.length === 0 ? [] : ['alerts', ...alerts.map((alert) => `alerts.${alert}`)]) {
     addAll(prefix, Object.keys(ALERT_METRICS));

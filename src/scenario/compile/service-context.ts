@@ -1,9 +1,10 @@
 /** What every service is compiled with: its place in the file, its nodes, and values for each of them. */
+
 import { nearestName } from '../../core/nearest-name.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { ServiceSpec } from '../../services/service.ts';
 import type { ForNodes } from '../decode/collections.ts';
 import type { Located } from '../decode/shape.ts';
+import type { ServiceFormat } from '../kinds/service-format.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { sentences } from '../sentences.ts';
 import type { Vocabulary } from '../vocabulary.ts';
@@ -18,7 +19,7 @@ export interface ServiceContext {
   readonly vocabulary: Vocabulary;
   readonly reporter: Reporter;
   /** Of all services of the file, by name; null for one that did not decode. */
-  readonly kinds: ReadonlyMap<string, ServiceSpec['kind'] | null>;
+  readonly formats: ReadonlyMap<string, ServiceFormat | null>;
 }
 
 /** A service that decoded, with its place in the file. */

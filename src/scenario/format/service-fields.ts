@@ -1,15 +1,13 @@
 /** What services of several kinds have in common. */
-import type { ServiceSpec } from '../../services/service.ts';
-import { references } from '../decode/scalars.ts';
 
-/** What `kind` of a service may be. */
-export const SERVICE_KINDS = [
-  'replicated-store',
-  'pool',
-  'batch',
-  'worker-group',
-  'membership',
-] as const satisfies readonly ServiceSpec['kind'][];
+import { serviceKinds } from '../../services/registry.ts';
+import { kindField } from '../decode/alternatives.ts';
+import type { Field } from '../decode/record.ts';
+import { references } from '../decode/scalars.ts';
 
 /** Nodes, as services name them. */
 export const nodesShape = references('a node or a list of nodes: n1, n1..n5, zone a, all nodes');
+
+/** The key `kind` of a service. */
+export const serviceKindField = <const K extends string>(kind: K, doc: string): Field<K> =>
+  kindField(kind, [...serviceKinds.keys()], doc);

@@ -1,33 +1,22 @@
 /** `services.<name>`: what the cluster runs. Which keys it has depends on its kind. */
+
 import { byKind } from '../decode/alternatives.ts';
 import type { Shape } from '../decode/shape.ts';
-import { type BatchDraft, batchShape } from '../kinds/batch/batch-shape.ts';
-import { type MembershipDraft, membershipShape } from '../kinds/membership/membership-shape.ts';
-import { type PoolDraft, poolShape } from '../kinds/pool/pool-shape.ts';
-import { type StoreDraft, storeShape } from '../kinds/replicated-store/store-shape.ts';
-import { type WorkerGroupDraft, workerGroupShape } from '../kinds/worker-group/worker-group-shape.ts';
+import { serviceFormats } from '../kinds/registry.ts';
+import type { ServiceDraft } from '../kinds/service-format.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 
-export type ServiceDraft = StoreDraft | PoolDraft | BatchDraft | WorkerGroupDraft | MembershipDraft;
-
-/** Keys that only this kind has, for files that forget to say it. */
-const guess = (keys: readonly string[]): ServiceDraft['kind'] => {
-  if (keys.includes('scheduler')) return 'batch';
-  if (keys.includes('election')) return 'worker-group';
-  if (keys.includes('detector')) return 'membership';
-  return keys.includes('serviceTime') || keys.includes('balancer') ? 'pool' : 'replicated-store';
+/** The kind of a service that has no `kind`: by its keys, or else the first. Keys of callable kinds are the weaker sign. */
+const guess = (keys: readonly string[]): string => {
+  const formats = [...serviceFormats.values()];
+  const matching = formats.filter(({ distinctiveKeys = [] }) => distinctiveKeys.some((key) => keys.includes(key)));
+  return (matching.find(({ kind }) => kind.callable === undefined) ?? matching[0] ?? formats[0]).kind.name;
 };
 
 export const serviceShape = (vocabulary: Vocabulary): Shape<ServiceDraft> =>
   byKind<ServiceDraft, ServiceDraft['kind']>(
     'kind of service',
     'a service such as {kind: replicated-store, consensus: raft} or {kind: pool, serviceTime: {exponential: 10ms}}',
-    {
-      'replicated-store': storeShape(vocabulary),
-      pool: poolShape(vocabulary),
-      batch: batchShape(vocabulary),
-      'worker-group': workerGroupShape(vocabulary),
-      membership: membershipShape(vocabulary),
-    },
+    Object.fromEntries([...serviceFormats].map(([name, format]) => [name, format.shape(vocabulary)])),
     guess,
   );

@@ -1,9 +1,12 @@
 /** How a caller makes its attempts, as far as it differs from what such callers do. */
+
 import { STANDARD_BUDGET } from '../../algorithms/retry/budgets.ts';
 import type { CallPolicy, HedgeSpec, RetrySpec } from '../../algorithms/retry/call-policy.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import { standardAttemptTimeout } from '../compile/compile-call-policy.ts';
-import { differing, type Mapping, mapping, unlessEmpty, unspoken, type Written } from './lay-out.ts';
+import { decodeDefault } from '../decode/record.ts';
+import { hedgeShape } from '../format/call-policy-shape.ts';
+import { differing, type Mapping, mapping, unlessEmpty, type Written } from './lay-out.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';
 
 /** Of all services, by name. */
@@ -37,11 +40,13 @@ const printAfter = (after: HedgeSpec['after']): string => {
   throw new RangeError(`the quantile ${after.quantile} cannot be written in per cent`);
 };
 
+const standardHedge = decodeDefault(hedgeShape, '{}');
+
 const printHedge = ({ after, budget }: HedgeSpec): Mapping => {
-  const { hedge: standard } = unspoken().clients.find(({ name }) => name === 'hedging') ?? {};
+  const standard = standardHedge().value;
   return mapping(
-    ['after', differing(after, standard?.after, (value) => printAfter(value ?? after))],
-    ['budget', differing(budget, standard?.budget, (value) => share(value ?? budget))],
+    ['after', differing(after, standard.after, printAfter)],
+    ['budget', differing(budget, standard.budget, share)],
   );
 };
 

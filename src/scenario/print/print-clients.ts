@@ -2,15 +2,8 @@
 import type { Scalar } from '../../algorithms/state-machine/key-value-command.ts';
 import type { NodePlan } from '../../cluster/topology.ts';
 import type { ClientSpec, KeySpec, ScriptedOperation } from '../../workload/client.ts';
-import {
-  differing,
-  type Mapping,
-  mapping,
-  oneOrMore,
-  unspokenClient,
-  type Written,
-  type WrittenField,
-} from './lay-out.ts';
+import { unspokenClient } from './default-values.ts';
+import { differing, type Mapping, mapping, oneOrMore, type Written, type WrittenField } from './lay-out.ts';
 import { printArrivals } from './print-arrivals.ts';
 import { printCallPolicy, type ServiceKinds } from './print-call-policy.ts';
 import { printDistribution } from './print-distribution.ts';

@@ -1,6 +1,7 @@
 /** How messages fare between two places, as far as it differs from the defaults. */
 import type { LinkPlan, LinkSpec } from '../../cluster/topology.ts';
-import { differing, type Mapping, mapping, same, unlessEmpty, unspoken, type WrittenField } from './lay-out.ts';
+import { unspoken } from './default-values.ts';
+import { differing, type Mapping, mapping, same, unlessEmpty, type WrittenField } from './lay-out.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';
 

@@ -2,34 +2,24 @@
  * From a validated scenario back to a file that reads as one would write it: without what is default, quantities in their
  * roundest units, a fault or a call to a line. Exact: read again, it is the same scenario but for the hash of its bytes.
  */
-import type { NodePlan } from '../../cluster/topology.ts';
+
 import { SECOND } from '../../core/time.ts';
 import { metricInfo } from '../../measure/metric-info.ts';
+import { isMovable } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { VerifySpec } from '../../verify/verify-spec.ts';
 import type { CompareAxis, CompareSpec, CompareUntil } from '../compare-spec.ts';
-import { isWatched } from '../compile/compile-control-plane.ts';
-import { printBatch, printJob } from '../kinds/batch/print-batch.ts';
-import { printControlPlane, printMembership } from '../kinds/membership/print-membership.ts';
-import { printPool } from '../kinds/pool/print-pool.ts';
-import { printStore } from '../kinds/replicated-store/print-store.ts';
-import { printWorkerGroup } from '../kinds/worker-group/print-worker-group.ts';
+import { formatOf } from '../kinds/registry.ts';
+import type { PrintContext } from '../kinds/service-format.ts';
 import type { RareEventsSpec, Scenario } from '../scenario.ts';
 import { builtInVocabulary, type Vocabulary } from '../vocabulary.ts';
-import {
-  differing,
-  layOut,
-  layOutSection,
-  type Mapping,
-  mapping,
-  unspoken,
-  type Written,
-  type WrittenField,
-} from './lay-out.ts';
+import { unspoken, unspokenService } from './default-values.ts';
+import { differing, layOut, layOutSection, type Mapping, mapping, type Written, type WrittenField } from './lay-out.ts';
 import { printAlerts, printMonitoring } from './print-alerts.ts';
-import type { ServiceKinds } from './print-call-policy.ts';
 import { printClient } from './print-clients.ts';
+import { printControlPlane } from './print-control-plane.ts';
 import { printFault } from './print-fault.ts';
+import { printJob } from './print-job.ts';
 import { printMaintenance } from './print-maintenance.ts';
 import { printQuantity } from './print-quantity.ts';
 import { printRepair } from './print-repair.ts';
@@ -74,24 +64,9 @@ const printRareEvents = (spec: RareEventsSpec | undefined): Mapping =>
   mapping(['cycles', spec && String(spec.cycles)], ['bias', spec && printQuantity('share', spec.bias)]);
 
 /** What the cluster runs. RangeError if the vocabulary does not know an algorithm. */
-const printService = (
-  service: ServiceSpec,
-  servers: readonly NodePlan[],
-  kinds: ServiceKinds,
-  vocabulary: Vocabulary,
-): Mapping => {
-  switch (service.kind) {
-    case 'replicated-store':
-      return printStore(service, servers, vocabulary);
-    case 'pool':
-      return printPool(service, servers, kinds, vocabulary);
-    case 'batch':
-      return printBatch(service, servers, vocabulary);
-    case 'worker-group':
-      return printWorkerGroup(service, servers, vocabulary);
-    case 'membership':
-      return printMembership(service, servers, vocabulary);
-  }
+const printService = (service: ServiceSpec, context: PrintContext): Mapping => {
+  const format = formatOf(service);
+  return format.print(service, unspokenService(format.kind), context);
 };
 
 /** What runs are checked for. */
@@ -113,7 +88,7 @@ const printVerify = ({ logs, linearizability, liveness, steadyLeader, oneLeader 
 const whoWatches = ({ controlPlane, services, repair }: Scenario, vocabulary: Vocabulary): Mapping =>
   mapping([
     'controlPlane',
-    repair !== undefined || services.some(isWatched)
+    repair !== undefined || services.some(isMovable)
       ? differing(controlPlane, unspoken().controlPlane, (chosen) =>
           chosen === undefined ? 'off' : printControlPlane(chosen, vocabulary),
         )
@@ -165,7 +140,9 @@ export const printScenario = (scenario: Scenario, options: PrintOptions = {}): s
     layOutSection(
       'services',
       mapping(
-        ...services.map((service): WrittenField => [service.name, printService(service, servers, kinds, vocabulary)]),
+        ...services.map(
+          (service): WrittenField => [service.name, printService(service, { servers, kinds, vocabulary })],
+        ),
       ),
     ),
     clients.length === 0

@@ -1,6 +1,7 @@
 /** Where machines stand and what they are made of, told from the list of servers. */
 import type { MachineSpec, NodePlan, Topology } from '../../cluster/topology.ts';
-import { differing, type Mapping, mapping, same, unlessEmpty, unspoken, type WrittenField } from './lay-out.ts';
+import { unspoken } from './default-values.ts';
+import { differing, type Mapping, mapping, same, unlessEmpty, type WrittenField } from './lay-out.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printLinks } from './print-links.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';

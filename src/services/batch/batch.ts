@@ -1,7 +1,9 @@
 /** A cluster that runs jobs made of tasks: plain data. */
+
 import type { ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import type { BaseSpec } from '../service.ts';
 
 export interface BatchSpec {
   readonly kind: 'batch';
@@ -45,3 +47,5 @@ export interface SubmittedJob {
   /** How many times as long an attempt takes; attempts are numbered from 0. The same in every run of a seed. */
   stretch(task: number, attempt: number): number;
 }
+
+export const isBatch = (spec: BaseSpec): spec is BatchSpec => spec.kind === 'batch';

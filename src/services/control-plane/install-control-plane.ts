@@ -2,6 +2,7 @@
  * Puts a control plane onto its machine, and an agent onto each machine that it watches over. It publishes `suspicion`: a
  * machine that is silent is `suspected`, one that is gone has `failed`.
  */
+
 import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
@@ -9,6 +10,7 @@ import { type Micros, SECOND } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId, SuspicionObservation } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
+import { membershipKind } from '../membership/kind.ts';
 import { asProcess, createMemberGroup, type MembershipGroup } from '../membership/member-group.ts';
 import { createDetectorController } from './detector-controller.ts';
 import type { MachineStatus } from './evictions.ts';
@@ -89,7 +91,7 @@ export function installControlPlane(
     createMemberGroup(
       cluster,
       kernel,
-      { ...detection, kind: 'membership', name: CONTROL_PLANE, nodes: [...machines, node] },
+      { ...detection, kind: membershipKind.name, name: CONTROL_PLANE, nodes: [...machines, node] },
       seed,
     );
 

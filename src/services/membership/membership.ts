@@ -1,8 +1,10 @@
 /** A group of members that watch over each other: plain data. */
+
 import type { Transport } from '../../cluster/topology.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import type { BaseSpec } from '../service.ts';
 
 /** A failure detector, and how its messages travel. */
 export interface DetectorSpec {
@@ -20,3 +22,5 @@ export interface MembershipSpec extends DetectorSpec {
   /** One member on each. */
   readonly nodes: readonly NodeId[];
 }
+
+export const isMembership = (spec: BaseSpec): spec is MembershipSpec => spec.kind === 'membership';

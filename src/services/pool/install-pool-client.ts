@@ -20,7 +20,7 @@ import type { ClientSpec } from '../../workload/client.ts';
 import type { MachineShare } from '../../workload/machine-share.ts';
 import { type KeySpace, ONE_PARTITION, probeKeys } from '../../workload/probe-keys.ts';
 import { keyName, RequestSource } from '../../workload/request-source.ts';
-import type { Client } from '../replicated-store/install-client.ts';
+import type { Client } from '../client.ts';
 import type { PoolCall, PoolCallEnd, PoolOutcome } from './caller/pool-call.ts';
 import { type InstalledCaller, installCaller } from './install-caller.ts';
 import type { PoolView } from './pool-view.ts';

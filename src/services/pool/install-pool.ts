@@ -264,7 +264,7 @@ export function installPool(
     const readiness = createDraw(readinessTime, seed, `readiness/${processName}`);
     const hiccup = createHiccups(spec, seed, processName);
     const luck = randomStream(seed, `defect/${processName}`);
-    const egresses = installEgresses(cluster, kernel, trace, { spec, node, server, name: processName, seed, services });
+    const egresses = installEgresses({ spec, node, server, name: processName, services });
     const process: ProcessId = cluster.addProcess({
       name: processName,
       service,

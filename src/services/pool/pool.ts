@@ -1,11 +1,12 @@
 /** A pool of servers that queue and serve requests, and how callers reach it: plain data. */
 
-import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
 import type { Transport } from '../../cluster/topology.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import type { CallSpec } from '../egress.ts';
+import type { BaseSpec } from '../service.ts';
 import type { DisciplineName } from './queues/disciplines.ts';
 import type { ReleaseSpec } from './releases/release.ts';
 
@@ -65,19 +66,6 @@ export interface SheddingSpec {
   readonly expectedWait: Micros;
   /** Requests of this priority or higher are never shed. */
   readonly exempt: number;
-}
-
-export interface CallSpec extends CallPolicy {
-  /** A pool or a replicated store. */
-  readonly target: string;
-  /** Of the requests, in 0..1, that make this call. */
-  readonly share: number;
-  /** On a store: a write instead of a read. */
-  readonly write: boolean;
-  /** Goes on together with the call before it instead of after it. */
-  readonly parallel: boolean;
-  /** A failure of this call fails the request. */
-  readonly required: boolean;
 }
 
 export interface RoutingSpec {
@@ -174,3 +162,5 @@ export interface NodePoolSpec {
   /** From the decision to the start of the server. */
   readonly provisioning: DistributionSpec;
 }
+
+export const isPool = (spec: BaseSpec): spec is PoolSpec => spec.kind === 'pool';

@@ -6,8 +6,7 @@
  */
 import type { Environment } from '../../algorithms/environment.ts';
 import { mix32, murmur3 } from '../../core/hash.ts';
-import type { Egress } from '../egress.ts';
-import type { CallSpec } from './pool.ts';
+import type { CallSpec, Egress } from '../egress.ts';
 import type { ServerJob, ServerJobs } from './server-job.ts';
 
 export interface ServerCalls {

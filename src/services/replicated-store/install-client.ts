@@ -25,7 +25,9 @@ import type { ClientSpec } from '../../workload/client.ts';
 import type { Load, LoadRhythm } from '../../workload/load.ts';
 import type { MachineShare } from '../../workload/machine-share.ts';
 import { createOperationSource } from '../../workload/operation-source.ts';
-import { type KeySpace, ONE_PARTITION, probeKeyOfShard, probeKeys } from '../../workload/probe-keys.ts';
+import { type KeySpace, ONE_PARTITION, probeKeys } from '../../workload/probe-keys.ts';
+import type { Client, WaitingOperation } from '../client.ts';
+import { probeKeyOfShard } from './key-space.ts';
 import { shardOfKey } from './shards.ts';
 
 /** The service as a client needs to know it. */
@@ -37,21 +39,6 @@ export interface CalledService {
   processOn(node: NodeId): ProcessId;
   readonly createClient: ClientFactory;
 }
-
-export interface Client {
-  readonly name: string;
-  readonly processes: readonly ProcessId[];
-  /** Where its requests come from, by machine; empty for a closed loop, whose callers wait for their answers, and for a script. */
-  readonly loads: readonly Load[];
-  /** Operations in flight on all machines. */
-  pending(): number;
-  /** The same one by one, but of pools, with what each has waited for whoever had answered its machine last. */
-  waiting(): readonly WaitingOperation[];
-}
-
-export type WaitingOperation = Required<
-  Pick<OperationObservation, 'service' | 'client' | 'node' | 'f' | 'invokedAt' | 'waited'>
->;
 
 /**
  * All of it before `cluster.boot`. `nodes`: the client machines, in the order of `spec.zones`. `shards`: of the store that it

@@ -18,7 +18,6 @@ import type { Micros } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
-import type { ReplicatedStoreSpec, ServiceOperation } from '../service.ts';
 import { createConfigurationAgent } from './configuration-agent.ts';
 import { medianRoundTrips } from './expected-latency.ts';
 import { hostReplicas, messageCost, refuseRequest, type StoreMembers } from './host-replica.ts';
@@ -30,6 +29,7 @@ import {
 import { type SingleOperation, type StoreOperator, scheduleOperations } from './schedule-operations.ts';
 import type { HostedSchemeReplica } from './scheme-replica.ts';
 import type { StoreReplica } from './store-replica.ts';
+import type { ReplicatedStoreSpec, ServiceOperation } from './store-spec.ts';
 import { createStoreVersions, type StoreVersions } from './store-versions.ts';
 
 /** The store as clients, faults and observers know it. A `ServiceView` (faults/world.ts), too. */

@@ -14,7 +14,7 @@ import { MILLISECOND, type Micros } from '../../core/time.ts';
 import type { EventHandle } from '../../kernel/event-queue.ts';
 import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { ServiceOperation } from '../service.ts';
+import type { ServiceOperation } from './store-spec.ts';
 
 /** One order to whoever leads. */
 export type SingleOperation = Exclude<ServiceOperation, { readonly type: 'run-on' }>;

@@ -4,8 +4,8 @@
  */
 import { murmur3 } from '../../core/hash.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { ReplicatedStoreSpec } from '../service.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
+import type { ReplicatedStoreSpec } from './store-spec.ts';
 
 export const shardsOf = (spec: ReplicatedStoreSpec): readonly ReplicatedStoreSpec[] => {
   const { name, shards: of = 1 } = spec;

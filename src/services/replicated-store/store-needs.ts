@@ -2,8 +2,8 @@
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { FailureDomains, MembersNeeded } from '../../algorithms/replication/replication.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { ReplicatedStoreSpec } from '../service.ts';
 import { votesByNode } from './replicated-store.ts';
+import type { ReplicatedStoreSpec } from './store-spec.ts';
 
 export interface ServingRule {
   /** A store without a leader: every key can be written if `count` nodes of each of these groups are reached. */

@@ -11,7 +11,7 @@ import { lineageOf } from '../../algorithms/consensus/versions/lineage.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
-import type { ReplicatedStoreSpec } from '../service.ts';
+import type { ReplicatedStoreSpec } from './store-spec.ts';
 
 export interface StoreVersions {
   /** Whether it is one that the replicas of this store can run. */

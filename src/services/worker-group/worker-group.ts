@@ -1,8 +1,10 @@
 /** A group of workers of which one leads: plain data, and what the leader and the storage say to each other. */
+
 import type { Message } from '../../algorithms/environment.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import type { BaseSpec } from '../service.ts';
 
 export interface WorkerGroupSpec {
   readonly kind: 'worker-group';
@@ -28,3 +30,5 @@ export interface StorageWrite extends Message {
 
 /** On the wire: an RPC with a small body. */
 export const STORAGE_WRITE_BYTES = 256;
+
+export const isWorkerGroup = (spec: BaseSpec): spec is WorkerGroupSpec => spec.kind === 'worker-group';

@@ -1,14 +1,16 @@
 /** What a scenario contributes to the confidence intervals of its availability. */
+
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import { SECOND } from '../../core/time.ts';
 import type { FaultSpec } from '../../faults/fault.ts';
 import type { IntervalContext } from '../../measure/intervals/fault-survey.ts';
 import type { AvailabilityMeasure } from '../../measure/intervals/run-losses.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { nodesOf } from '../../services/registry.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import type { WeightedCaller } from './outage-of.ts';
 import type { ScheduleInput } from './schedule-model.ts';
-import { replicaNodes, serviceNeeds } from './service-needs.ts';
+import { serviceNeeds } from './service-needs.ts';
 import { createSurveyor, type ScheduleSurveyor } from './survey-schedule.ts';
 
 const isRandom = (spec: DistributionSpec | undefined): boolean => spec !== undefined && spec.kind !== 'constant';
@@ -48,7 +50,7 @@ function inputOf(scenario: Scenario, measure: AvailabilityMeasure, repairSeconds
     faults,
     hosts: services.map((each) => ({
       name: each.name,
-      nodes: each.kind === 'replicated-store' ? replicaNodes(each) : each.nodes,
+      nodes: nodesOf(each),
     })),
     needs: serviceNeeds(scenario),
     callers: callersOf(scenario, measure),

@@ -1,13 +1,16 @@
 /** What each service needs in order to answer, as plain data. These are necessary conditions: a service may fail although they hold. */
+
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { PoolSpec } from '../../services/pool/pool.ts';
+import { isPool } from '../../services/pool/pool.ts';
 import { votesByNode } from '../../services/replicated-store/replicated-store.ts';
 import { needsOf } from '../../services/replicated-store/store-needs.ts';
-import type { ReplicatedStoreSpec } from '../../services/service.ts';
+import type { ReplicatedStoreSpec } from '../../services/replicated-store/store-spec.ts';
+import { isStore, replicaNodes } from '../../services/replicated-store/store-spec.ts';
 
 /** `needed` of the votes of these machines must be running and connected. */
 export interface VoteQuorum {
@@ -30,7 +33,7 @@ export interface StoreNeeds {
 }
 
 export interface PoolNeeds {
-  readonly kind: 'pool';
+  readonly kind: 'servers';
   readonly name: string;
   readonly nodes: readonly NodeId[];
   /** The share of the clients' steady load that each machine can serve at most. */
@@ -41,27 +44,21 @@ export interface PoolNeeds {
 
 export type ServiceNeeds = StoreNeeds | PoolNeeds;
 
-/** The services that clients depend on, directly or through pools. Only stores and pools can be called. */
+/** The services that clients depend on, directly or through pools. Only stores and pools have a model of their needs. */
 export function serviceNeeds(scenario: Scenario): ServiceNeeds[] {
   const called = new Set(scenario.clients.map(({ target }) => target));
   const needs: ServiceNeeds[] = [];
   for (const name of called) {
     const service = scenario.services.find((each) => each.name === name);
-    if (service?.kind === 'replicated-store') needs.push(storeNeeds(service, scenario));
-    if (service?.kind !== 'pool') continue;
+    if (service === undefined) continue;
+    if (isStore(service)) needs.push(storeNeeds(service, scenario));
+    if (!isPool(service)) continue;
     const pool = poolNeeds(service, scenario);
     needs.push(pool);
     for (const { target } of pool.calls) called.add(target);
   }
   return needs;
 }
-
-export const replicaNodes = ({ voters, learners, spares, reserves = [] }: ReplicatedStoreSpec): NodeId[] => [
-  ...voters,
-  ...learners,
-  ...spares,
-  ...reserves,
-];
 
 const oneVoteEach = (nodes: readonly NodeId[], needed: number): VoteQuorum => ({
   nodes,
@@ -105,7 +102,7 @@ function poolNeeds({ name, nodes, calls, serviceTime }: PoolSpec, { clients, top
   // A pool that is overloaded without any fault needs no fault schedule to show it.
   const suffices = capacities.reduce((sum, capacity) => sum + capacity, 0) >= 1;
   return {
-    kind: 'pool',
+    kind: 'servers',
     name,
     nodes,
     capacities: capacities.map((capacity) => (suffices ? Math.min(1, capacity) : 1)),

@@ -5,6 +5,7 @@
  *
  * Many cycles share a simulation, which spares them the boot; a new one is built after a while, with a seed of its own.
  */
+
 import { randomInteger, randomStream } from '../../core/random/random-stream.ts';
 import { type Micros, YEAR } from '../../core/time.ts';
 import {
@@ -17,7 +18,7 @@ import {
 import type { Incident, Violation } from '../../measure/result.ts';
 import type { RareEventsSpec, Scenario } from '../../scenario/scenario.ts';
 import { enoughRunning } from '../../services/replicated-store/store-needs.ts';
-import { servicesOfKind } from '../../services/service.ts';
+import { isStore } from '../../services/replicated-store/store-spec.ts';
 import { checkRun, type RunCheck } from '../../verify/check-run.ts';
 import { buildSimulation, type Simulation } from '../build-simulation.ts';
 import { observeSimulation } from '../observe-simulation.ts';
@@ -161,7 +162,7 @@ interface Built {
 
 function build(scenario: Scenario, seed: number, { bias }: RareEventsSpec): Built {
   const { topology } = scenario;
-  const services = servicesOfKind(scenario.services, 'replicated-store');
+  const services = scenario.services.filter(isStore);
   let faults: BiasedFaults | undefined;
   let check: RunCheck | undefined;
   const simulation = buildSimulation(

@@ -1,7 +1,7 @@
 /** What clients and replicas demand of machines while a cluster is at rest. */
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { SECOND } from '../../core/time.ts';
-import type { ReplicatedStoreSpec } from '../../services/service.ts';
+import type { ReplicatedStoreSpec } from '../../services/replicated-store/store-spec.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import type { Load } from '../../workload/load.ts';
 import type { Simulation } from '../build-simulation.ts';

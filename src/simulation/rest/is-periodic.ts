@@ -3,11 +3,12 @@
  * costs, clocks that do not drift, requests in an even rhythm. Such a run is skipped only where it continues exactly as
  * if it had been simulated.
  */
+
 import { linkBetween } from '../../cluster/network/link.ts';
 import { leastCommonMultiple } from '../../core/least-common-multiple.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { servicesOfKind } from '../../services/service.ts';
+import { kindOf } from '../../services/registry.ts';
 
 /** Every pair of machines is looked at. */
 const NODES_MAX = 200;
@@ -15,8 +16,8 @@ const NODES_MAX = 200;
 export function isPeriodic({ topology, services, clients, controlPlane }: Scenario): boolean {
   const { links, nodes } = topology;
   if (nodes.length > NODES_MAX) return false;
-  // Whom to probe is drawn.
-  if (servicesOfKind(services, 'membership').length > 0 || controlPlane?.detection !== undefined) return false;
+  // A failure detector chooses at random whom to probe.
+  if (controlPlane?.detection !== undefined) return false;
   const servers = nodes.filter(({ role }) => role === 'server');
   return (
     nodes.every((a) => nodes.every((b) => linkBetween(links, a, b).latency.kind === 'constant')) &&
@@ -24,9 +25,7 @@ export function isPeriodic({ topology, services, clients, controlPlane }: Scenar
       ({ machine: { disk, clock } }) =>
         disk.write.kind === 'constant' && disk.fsync.kind === 'constant' && clock.drift === 0,
     ) &&
-    servicesOfKind(services, 'replicated-store').every(
-      ({ requestCost, messageCost }) => requestCost.kind === 'constant' && messageCost.kind === 'constant',
-    ) &&
+    services.every((spec) => kindOf(spec).idle?.isPeriodic(spec)) &&
     clients.every(
       (client) => client.kind === 'probe' || (client.kind === 'open' && client.arrivals.kind === 'constant'),
     )

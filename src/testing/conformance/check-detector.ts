@@ -1,4 +1,5 @@
 /** Conformance tests for failure detectors, with five members on a lossless network. */
+
 import * as fc from 'fast-check';
 import type { DetectionAlgorithm } from '../../algorithms/detection/detector.ts';
 import { withDetection } from '../../algorithms/detection/registry.ts';
@@ -9,6 +10,7 @@ import type { FaultSpec } from '../../faults/fault.ts';
 import type { RunResult } from '../../measure/result.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { isMembership } from '../../services/membership/membership.ts';
 import { runScenario } from '../../simulation/run-scenario.ts';
 import { optionValues } from './option-values.ts';
 import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
@@ -111,9 +113,7 @@ const scenarioWith = (
   faults: readonly Trouble[],
 ): Scenario => ({
   ...scenario,
-  services: scenario.services.map((service) =>
-    service.kind === 'membership' ? { ...service, detector, options } : service,
-  ),
+  services: scenario.services.map((service) => (isMembership(service) ? { ...service, detector, options } : service)),
   faults: faults.map(
     ({ kind, node: struck, at, seconds }, index): FaultSpec => ({
       name: `${kind}#${index + 1}`,

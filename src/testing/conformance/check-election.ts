@@ -1,4 +1,5 @@
 /** Conformance tests for election recipes, with three workers whose lock is in a Raft store. */
+
 import * as fc from 'fast-check';
 import type { ElectionRecipe } from '../../algorithms/election/election.ts';
 import { withElection } from '../../algorithms/election/registry.ts';
@@ -9,6 +10,7 @@ import type { FaultSpec } from '../../faults/fault.ts';
 import type { RunResult } from '../../measure/result.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { isWorkerGroup } from '../../services/worker-group/worker-group.ts';
 import { runScenario } from '../../simulation/run-scenario.ts';
 import { optionValues } from './option-values.ts';
 import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
@@ -112,9 +114,7 @@ const scenarioWith = (
   faults: readonly Trouble[],
 ): Scenario => ({
   ...scenario,
-  services: scenario.services.map((service) =>
-    service.kind === 'worker-group' ? { ...service, election, options } : service,
-  ),
+  services: scenario.services.map((service) => (isWorkerGroup(service) ? { ...service, election, options } : service)),
   faults: faults.map(
     ({ kind, worker, at, seconds }, index): FaultSpec => ({
       name: `${kind}#${index + 1}`,

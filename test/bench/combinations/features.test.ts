@@ -1,13 +1,14 @@
 /** Every feature joins the generator of whole scenarios. This test names those that have not. */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Mapping } from '../../../bench/combinations/generate/draw.ts';
 import { experiments } from '../../../bench/combinations/generate/experiments.ts';
 import { writeScenario } from '../../../bench/combinations/write-scenario.ts';
-import { SERVICE_KINDS } from '../../../src/scenario/format/service-fields.ts';
 import { type FileSection, fileKeys } from '../../../src/scenario/json-schema.ts';
 import { builtInVocabulary } from '../../../src/scenario/vocabulary.ts';
 import { platforms } from '../../../src/services/control-plane/platforms.ts';
+import { serviceKinds } from '../../../src/services/registry.ts';
 import { repairActions } from '../../../src/services/repair/actions.ts';
 import { ARRIVAL_KINDS } from '../../../src/workload/arrival-kinds.ts';
 
@@ -26,7 +27,7 @@ const SECTIONS: [string, Mapping[]][] = [
   ['clients', valuesOf('clients')],
   ['jobs', valuesOf('jobs')],
   ['timing', valuesOf('faults')],
-  ...SERVICE_KINDS.map((kind): [string, Mapping[]] => [kind, entriesOf(kind)]),
+  ...[...serviceKinds.keys()].map((kind): [string, Mapping[]] => [kind, entriesOf(kind)]),
 ];
 
 describe('the generator of whole scenarios', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createHistogram, type HistogramData } from '../../../src/core/statistics/histogram.ts';
 import { POOL_METRICS, poolMetrics } from '../../../src/measure/pools/pool-metrics.ts';
+import type { PoolCounts, RunPool } from '../../../src/measure/pools/pool-result.ts';
 import { summarizePool } from '../../../src/measure/pools/summarize-pool.ts';
-import type { PoolCounts, RunPool } from '../../../src/measure/result.ts';
 
 const NONE: PoolCounts = {
   calls: 0,

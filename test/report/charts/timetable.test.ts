@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import type { LeaderSpan, Result, RunResult } from '../../../src/measure/result.ts';
+import type { LeaderSpan } from '../../../src/measure/elections/election-result.ts';
+import type { Result, RunResult } from '../../../src/measure/result.ts';
 import { leadersChart } from '../../../src/report/charts/leaders.ts';
 import { chooseLanes } from '../../../src/report/charts/timetable.ts';
 

@@ -1,4 +1,5 @@
 /** How pools, batch clusters, jobs and comparisons read. */
+
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
@@ -7,7 +8,7 @@ import { createReporter } from '../../../src/scenario/problems/reporter.ts';
 import { sourceText } from '../../../src/scenario/problems/source-text.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import { readYaml } from '../../../src/scenario/yaml/read-yaml.ts';
-import { servicesOfKind } from '../../../src/services/service.ts';
+import { isPool } from '../../../src/services/pool/pool.ts';
 import { scenarioSource } from '../read-scenario.ts';
 
 const read = (text: string): Scenario => {
@@ -68,7 +69,7 @@ describe('printScenario', () => {
 
   it('refuses what no file can say', () => {
     const scenario = read(SITE);
-    const [cache, web] = servicesOfKind(scenario.services, 'pool');
+    const [cache, web] = scenario.services.filter(isPool);
     const withPool = (pool: typeof web) => () => printScenario({ ...scenario, services: [cache, pool] });
     expect(withPool({ ...web, routing: { ...web.routing, balancer: 'luck' } })).toThrow(/no balancer luck/);
     expect(withPool({ ...web, scaling: web.scaling && { ...web.scaling, algorithm: 'hope' } })).toThrow(

@@ -1,9 +1,10 @@
 /** How a counterexample reads. */
+
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
-import { servicesOfKind } from '../../../src/services/service.ts';
+import { isStore } from '../../../src/services/replicated-store/store-spec.ts';
 import { scenarioSource } from '../read-scenario.ts';
 
 const read = (text: string): Scenario => {
@@ -73,7 +74,7 @@ describe('printScenario', () => {
     expect(() => printScenario({ ...scenario, duration: 0.5 })).toThrow(RangeError);
     const [fault] = scenario.faults;
     expect(() => printScenario({ ...scenario, faults: [{ ...fault, kind: 'quake' }] })).toThrow(/quake/);
-    const [service] = servicesOfKind(scenario.services, 'replicated-store');
+    const [service] = scenario.services.filter(isStore);
     expect(() => printScenario({ ...scenario, services: [{ ...service, options: { mood: 1 } }] })).toThrow(/mood/);
   });
 

@@ -3,9 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { constantSpec } from '../../../src/core/distributions/distribution.ts';
 import { MILLISECOND, SECOND } from '../../../src/core/time.ts';
 import type { Observation } from '../../../src/kernel/observation.ts';
-import type { CallSpec, PoolSpec } from '../../../src/services/pool/pool.ts';
+import type { CallSpec } from '../../../src/services/egress.ts';
+import type { PoolSpec } from '../../../src/services/pool/pool.ts';
 import type { PoolRequest } from '../../../src/services/pool/pool-messages.ts';
-import type { ReplicatedStoreSpec } from '../../../src/services/service.ts';
+import type { ReplicatedStoreSpec } from '../../../src/services/replicated-store/store-spec.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import { openClient, poolScenario, poolSpec, type Watched, watched } from './pool-world.ts';
 

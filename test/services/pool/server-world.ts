@@ -27,10 +27,8 @@ export function serverWorld(
   nodes.push(nodePlan(servers, { name: 'client@a', role: 'client', machine: machineSpec() }));
   const w = world({ nodes, links: linkPlan(linkSpec({ latency: { kind: 'constant', value: 0 } })) });
   const pool = installPool(w.cluster, w.kernel, w.trace, poolSpec(servers, changes), 1, {
-    spec: () => undefined,
-    pool: () => pool,
-    store() {
-      throw new RangeError('there are no stores');
+    connect() {
+      throw new RangeError('there are no other services');
     },
     balancerZones: () => ['a'],
   });

@@ -1,12 +1,13 @@
 /** A `services.<name>` of kind batch: a cluster that runs jobs made of tasks. */
+
 import { algorithmShape } from '../../decode/algorithm-shape.ts';
-import { kindField, optionalPart } from '../../decode/alternatives.ts';
+import { optionalPart } from '../../decode/alternatives.ts';
 import { forNodes } from '../../decode/collections.ts';
 import { quantity } from '../../decode/quantity.ts';
 import { optional, record, required, withDefault } from '../../decode/record.ts';
 import { type Decoded, located } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
-import { nodesShape, SERVICE_KINDS } from '../../format/service-fields.ts';
+import { nodesShape, serviceKindField } from '../../format/service-fields.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
 
 const share = quantity('share', { min: 0, max: 1 });
@@ -23,7 +24,7 @@ const speculation = record('speculation such as {slowerThan: 3, finishedShare: 9
 
 export const batchShape = (vocabulary: Vocabulary) =>
   record('a batch cluster such as {kind: batch, scheduler: dominant-resource-fairness}', {
-    kind: kindField('batch', SERVICE_KINDS, 'a cluster that runs jobs made of tasks'),
+    kind: serviceKindField('batch', 'a cluster that runs jobs made of tasks'),
     nodes: optional(nodesShape, 'machines that run tasks; all nodes by default'),
     memory: withDefault(
       located(forNodes(quantity('size', { min: 1, max: 1e15 }), '{n1: 64GiB}')),

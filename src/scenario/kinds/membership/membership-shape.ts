@@ -1,12 +1,12 @@
 /** A `services.<name>` of kind membership: members that watch over each other, by a failure detector. */
+
 import { algorithmShape } from '../../decode/algorithm-shape.ts';
-import { kindField } from '../../decode/alternatives.ts';
 import { randomDuration } from '../../decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../decode/record.ts';
 import { choice } from '../../decode/scalars.ts';
 import type { Decoded } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
-import { nodesShape, SERVICE_KINDS } from '../../format/service-fields.ts';
+import { nodesShape, serviceKindField } from '../../format/service-fields.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
 
 /** A failure detector, and how its messages travel. */
@@ -26,7 +26,7 @@ export const detectorFields = (vocabulary: Vocabulary) => ({
 
 export const membershipShape = (vocabulary: Vocabulary) =>
   record('a group of members such as {kind: membership, detector: swim}', {
-    kind: kindField('membership', SERVICE_KINDS, 'members that find out which of them have failed'),
+    kind: serviceKindField('membership', 'members that find out which of them have failed'),
     nodes: optional(nodesShape, 'one member on each; all nodes by default'),
     ...detectorFields(vocabulary),
   });

@@ -1,6 +1,8 @@
 /** Pools with their servers placed, their calls checked and every default filled in. */
+
 import { shareOf } from '../../../core/maths/share-of.ts';
-import type { CallSpec, PoolSpec, RoutingSpec } from '../../../services/pool/pool.ts';
+import type { CallSpec } from '../../../services/egress.ts';
+import type { PoolSpec, RoutingSpec } from '../../../services/pool/pool.ts';
 import { warnIfOutside } from '../../compile/calendar.ts';
 import { compileCallPolicy } from '../../compile/compile-call-policy.ts';
 import {
@@ -12,23 +14,25 @@ import {
   valuesForNodes,
 } from '../../compile/service-context.ts';
 import type { CallDraft } from '../../format/call-policy-shape.ts';
-import { sentences } from '../../sentences.ts';
+import { refusalOf } from '../service-format.ts';
 import { checkReleases } from './check-releases.ts';
 import { compileRelease } from './compile-release.ts';
 import { compileScaling } from './compile-scaling.ts';
+import { poolMessages } from './messages.ts';
 import type { PoolDraft } from './pool-shape.ts';
 
 const compileCall = ({ value: draft, node }: CallDraft, context: ServiceContext): CallSpec | undefined => {
-  const { kinds, reporter } = context;
-  const target = findService(draft.target, [...kinds.keys()], reporter);
-  const kind = (target === undefined ? undefined : kinds.get(target)) ?? null;
-  const policy = compileCallPolicy(draft, 'call', kind, node, reporter);
+  const { formats, reporter } = context;
+  const target = findService(draft.target, [...formats.keys()], reporter);
+  const format = formats.get(target ?? '') ?? undefined;
+  const policy = compileCallPolicy(draft, 'call', format?.kind.name ?? null, node, reporter);
   if (target === undefined) return undefined;
-  if (kind === 'batch') reporter.report(draft.target[0], sentences.callOfBatch(target));
-  if (kind === 'worker-group') reporter.report(draft.target[0], sentences.callOfWorkers(target));
-  if (kind === 'membership') reporter.report(draft.target[0], sentences.callOfMembers(target));
+  const refusal = format && refusalOf(format, target, 'service');
   const { share, write, parallel, required } = draft;
-  if (kind === 'pool' && write.value) reporter.report(write.node.key ?? write.node, sentences.writeOnPool(target));
+  if (refusal !== undefined) reporter.report(draft.target[0], refusal);
+  else if (write.value && format !== undefined && !format.kind.callable?.keyed) {
+    reporter.report(write.node.key ?? write.node, poolMessages.nothingToWrite(target, format.kind.name));
+  }
   return { target, share, write: write.value, parallel, required, ...policy };
 };
 
@@ -53,7 +57,7 @@ const compileRouting = (draft: PoolDraft, { vocabulary }: ServiceContext): Routi
 const warnOfWeights = ({ weights, balancer }: PoolDraft, { vocabulary, reporter }: ServiceContext) => {
   if (weights === undefined || 'all' in weights.value) return;
   if (vocabulary.balancing.get(balancer.name)?.ignoresWeights?.(balancer.options)) {
-    reporter.warn(weights.node.key ?? weights.node, sentences.weightsUncounted(balancer.name));
+    reporter.warn(weights.node.key ?? weights.node, poolMessages.weightsUncounted(balancer.name));
   }
 };
 
@@ -64,13 +68,13 @@ export const compilePool = ({ name, key, draft }: DraftOf<PoolDraft>, context: S
   const initial = draft.initial?.value ?? (scaling === undefined ? nodes.length : Math.min(scaling.min, nodes.length));
   const [least, most] = scaling === undefined ? [1, nodes.length] : [scaling.min, scaling.max];
   if (draft.initial !== undefined && nodes.length > 0 && (initial > most || initial < least)) {
-    reporter.report(draft.initial.node, sentences.initialOutside(initial, least, most, scaling !== undefined));
+    reporter.report(draft.initial.node, poolMessages.initialOutside(initial, least, most, scaling !== undefined));
   }
   const { outlierEjection } = draft;
   const share = outlierEjection && 'maxShare' in outlierEjection.value ? outlierEjection.value.maxShare : undefined;
   const ejectable = share === undefined ? 1 : shareOf(share, most);
   if (outlierEjection !== undefined && ejectable > 0 && ejectable < 1) {
-    reporter.warn(outlierEjection.node, sentences.ejectsNobody(name, most));
+    reporter.warn(outlierEjection.node, poolMessages.ejectsNobody(name, most));
   }
   warnOfWeights(draft, context);
   checkReleases(draft, initial, reporter);

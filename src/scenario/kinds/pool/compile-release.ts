@@ -9,7 +9,7 @@ import { decodeDefault } from '../../decode/record.ts';
 import type { Decoded } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
 import type { Reporter } from '../../problems/reporter.ts';
-import { sentences } from '../../sentences.ts';
+import { poolMessages } from './messages.ts';
 import type { releaseShape } from './release-shape.ts';
 
 /** Kubernetes: maxUnavailable, maxSurge. */
@@ -42,7 +42,7 @@ export const compileRelease = (
   const defect = bad === undefined ? {} : { bad };
   if (batch !== undefined || pause !== undefined) {
     for (const guided of [strategy, minReady, progressDeadline, preStop, analysis]) {
-      if (guided !== undefined) reporter.report(guided.node.key ?? guided.node, sentences.batchesAndMore());
+      if (guided !== undefined) reporter.report(guided.node.key ?? guided.node, poolMessages.batchesAndMore());
     }
     const amount = batch?.value ?? { share: USUAL_SHARE };
     // Rounded down, as Kubernetes does, but never to none.

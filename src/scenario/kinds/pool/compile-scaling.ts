@@ -1,4 +1,5 @@
 /** The autoscaler of a pool: its bounds within the nodes that there are, and its node pools, which share them out. */
+
 import type { NodeId } from '../../../kernel/observation.ts';
 import type { NodePoolSpec, ScalingSpec } from '../../../services/pool/pool.ts';
 import { type Places, selectNodes } from '../../compile/places.ts';
@@ -10,6 +11,7 @@ import { DEFAULTS } from '../../defaults.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import { sentences } from '../../sentences.ts';
 import type { ScalarNode } from '../../yaml/tree.ts';
+import { poolMessages } from './messages.ts';
 import type { PoolDraft } from './pool-shape.ts';
 import { type ScalingDraft, scalingShape } from './scaling-shape.ts';
 
@@ -48,14 +50,14 @@ const compileNodePools = (
     return { name, nodes: ids, pricePerHour: value.price ?? price, provisioning: value.provisioning };
   });
   const left = nodes.filter((id) => !owners.has(id)).map((id) => places.nodes[id].name);
-  if (left.length > 0) reporter.report(node.key ?? node, sentences.inNoNodePool(left));
+  if (left.length > 0) reporter.report(node.key ?? node, poolMessages.inNoNodePool(left));
   return pools;
 };
 
 const checkBounds = ({ min, max }: ScalingDraft, highest: number, nodes: number, reporter: Reporter) => {
-  if (max !== undefined && max.value > nodes) reporter.report(max.node, sentences.moreThanNodes(max.value, nodes));
-  if (min.value > highest) reporter.report(min.node, sentences.minAboveMax(min.value, highest, max !== undefined));
-  if (highest === 0) reporter.report(max?.node ?? min.node, sentences.noServers());
+  if (max !== undefined && max.value > nodes) reporter.report(max.node, poolMessages.moreThanNodes(max.value, nodes));
+  if (min.value > highest) reporter.report(min.node, poolMessages.minAboveMax(min.value, highest, max !== undefined));
+  if (highest === 0) reporter.report(max?.node ?? min.node, poolMessages.noServers());
 };
 
 /** Undefined without an autoscaler. One that is said to be none leaves `scaling` without meaning, but not without sense. */
@@ -69,7 +71,7 @@ export const compileScaling = (
   const { autoscaler, scaling, price } = draft;
   if (autoscaler === undefined || autoscaler.value === 'none') {
     if (scaling !== undefined && autoscaler === undefined)
-      reporter.report(scaling.node.key ?? key, sentences.scalingWithoutAutoscaler());
+      reporter.report(scaling.node.key ?? key, poolMessages.scalingWithoutAutoscaler());
     return undefined;
   }
   const bounds: Located<ScalingDraft> = scaling ?? { value: { ...standard().value, pools: undefined }, node: key };

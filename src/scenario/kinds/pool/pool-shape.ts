@@ -1,8 +1,9 @@
 /** A `services.<name>` of kind pool: servers that queue and serve requests, and how callers reach them. */
+
 import type { QueueSpec } from '../../../services/pool/pool.ts';
 import { DISCIPLINES, type DisciplineName } from '../../../services/pool/queues/disciplines.ts';
 import { algorithmShape } from '../../decode/algorithm-shape.ts';
-import { either, kindField, optionalPart, orNone } from '../../decode/alternatives.ts';
+import { either, optionalPart, orNone } from '../../decode/alternatives.ts';
 import { forNodes, listOfParts } from '../../decode/collections.ts';
 import { quantity, unlimitedOr } from '../../decode/quantity.ts';
 import { randomDuration } from '../../decode/random-quantity.ts';
@@ -11,7 +12,7 @@ import { choice, truth } from '../../decode/scalars.ts';
 import { type Decoded, expectScalar, located, type Shape } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
 import { callShape } from '../../format/call-policy-shape.ts';
-import { nodesShape, SERVICE_KINDS } from '../../format/service-fields.ts';
+import { nodesShape, serviceKindField } from '../../format/service-fields.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
 import { releaseShape } from './release-shape.ts';
 import {
@@ -92,7 +93,7 @@ const startUp = record('a start such as {readiness: 5s, length: 30s, slowdown: 2
 
 export const poolShape = (vocabulary: Vocabulary) =>
   longRecord('pool', 'a pool such as {kind: pool, serviceTime: {exponential: 10ms}, balancer: power-of-two}', {
-    kind: kindField('pool', SERVICE_KINDS, 'servers that queue and serve requests'),
+    kind: serviceKindField('pool', 'servers that queue and serve requests'),
     nodes: optional(nodesShape, 'machines that may run a server, one each; all nodes by default'),
     initial: optional(
       located(quantity('integer', { min: 0, max: 1e6 })),

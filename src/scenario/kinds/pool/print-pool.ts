@@ -1,15 +1,16 @@
 /** A pool of servers and how callers reach it, as far as it differs from the defaults. */
-import type { NodePlan } from '../../../cluster/topology.ts';
-import type { CallSpec, PoolSpec, QueueSpec } from '../../../services/pool/pool.ts';
+
+import type { CallSpec } from '../../../services/egress.ts';
+import type { PoolSpec, QueueSpec } from '../../../services/pool/pool.ts';
 import { mostCores } from '../../compile/service-context.ts';
-import { differing, type Mapping, mapping, unlessEmpty, unspokenService, type Written } from '../../print/lay-out.ts';
+import { differing, type Mapping, mapping, unlessEmpty, type Written } from '../../print/lay-out.ts';
 import { printForNodes, unlessEverywhere } from '../../print/node-list.ts';
 import { printAlgorithm } from '../../print/print-algorithm.ts';
 import { printCallPolicy, type ServiceKinds } from '../../print/print-call-policy.ts';
 import { printDistribution } from '../../print/print-distribution.ts';
 import { printLimit, printQuantity } from '../../print/print-quantity.ts';
 import { printText } from '../../print/print-text.ts';
-import type { Vocabulary } from '../../vocabulary.ts';
+import type { PrintContext } from '../service-format.ts';
 import { printRelease } from './print-release.ts';
 import { printRouting } from './print-routing.ts';
 import { printScaling } from './print-scaling.ts';
@@ -64,11 +65,9 @@ const printShedding = ({ expectedWait, exempt }: NonNullable<PoolSpec['shedding'
 /** RangeError if the vocabulary does not know an algorithm. */
 export const printPool = (
   pool: PoolSpec,
-  servers: readonly NodePlan[],
-  kinds: ServiceKinds,
-  vocabulary: Vocabulary,
+  standard: PoolSpec,
+  { servers, kinds, vocabulary }: PrintContext,
 ): Mapping => {
-  const standard = unspokenService('pool');
   const { nodes, hiccup, calls, routing, scaling, releases } = pool;
   const cores = mostCores(nodes, { nodes: servers });
   const initial = scaling === undefined ? nodes.length : Math.min(scaling.min, nodes.length);
@@ -97,7 +96,7 @@ export const printPool = (
       ...standard.routing,
       panicThreshold: vocabulary.balancing.get(balancer)?.panicThreshold ?? 0,
     }),
-    ...printScaling(pool, cores, servers, vocabulary),
+    ...printScaling(pool, standard, cores, servers, vocabulary),
     ['price', differing(pool.pricePerHour, standard.pricePerHour, number)],
     [
       'releases',

@@ -1,15 +1,7 @@
 /** The autoscaler of a pool, its bounds and its node pools. */
 import type { NodePlan } from '../../../cluster/topology.ts';
 import type { NodePoolSpec, PoolSpec, ScalingSpec } from '../../../services/pool/pool.ts';
-import {
-  differing,
-  type Mapping,
-  mapping,
-  same,
-  unlessEmpty,
-  unspokenService,
-  type Written,
-} from '../../print/lay-out.ts';
+import { differing, type Mapping, mapping, same, unlessEmpty, type Written } from '../../print/lay-out.ts';
 import { nodeList } from '../../print/node-list.ts';
 import { printAlgorithm } from '../../print/print-algorithm.ts';
 import { printDistribution } from '../../print/print-distribution.ts';
@@ -32,11 +24,11 @@ const printNodePool = (pool: NodePoolSpec, standard: NodePoolSpec, servers: read
 /** `cores`: of the largest machine. */
 const printBounds = (
   scaling: ScalingSpec,
+  standard: ScalingSpec,
   { nodes, pricePerHour }: PoolSpec,
   cores: number,
   servers: readonly NodePlan[],
 ): Mapping | undefined => {
-  const standard = unspokenService('pool').scaling ?? scaling;
   const standardPool = { ...standard.nodePools[0], pricePerHour };
   const { min, max, every, metrics, request, nodePools } = scaling;
   return unlessEmpty(
@@ -67,6 +59,7 @@ const printBounds = (
 
 export const printScaling = (
   pool: PoolSpec,
+  standard: PoolSpec,
   cores: number,
   servers: readonly NodePlan[],
   { autoscaling }: Vocabulary,
@@ -75,6 +68,6 @@ export const printScaling = (
   if (scaling === undefined) return [];
   return [
     ['autoscaler', printAlgorithm('autoscaler', scaling.algorithm, scaling.options, autoscaling)],
-    ['scaling', printBounds(scaling, pool, cores, servers)],
+    ['scaling', printBounds(scaling, standard.scaling ?? scaling, pool, cores, servers)],
   ];
 };

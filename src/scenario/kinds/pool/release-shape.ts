@@ -1,4 +1,5 @@
 /** An entry of `releases` of a pool: how a new version gets onto its servers, and what is wrong with it. */
+
 import type { CanaryStep, DefectSpec, ReleaseStrategy } from '../../../services/pool/releases/release.ts';
 import { either, oneKey, optionalPart } from '../../decode/alternatives.ts';
 import { listOf } from '../../decode/collections.ts';
@@ -8,7 +9,7 @@ import { choice, truth } from '../../decode/scalars.ts';
 import { located, refine, type Shape } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
 import { alertsShape } from '../../format/alerts-shape.ts';
-import { sentences } from '../../sentences.ts';
+import { poolMessages } from './messages.ts';
 
 const duration = quantity('duration');
 const share = quantity('share', { min: 0, max: 1 });
@@ -41,7 +42,7 @@ const steps: Shape<readonly CanaryStep[]> = refine(
   (value, node, reporter) => {
     const isLess = value.some((step, index) => index > 0 && step.share <= value[index - 1].share);
     if (value.length > 0 && !isLess) return value;
-    reporter.report(node, sentences.canarySteps());
+    reporter.report(node, poolMessages.canarySteps());
     return undefined;
   },
 );

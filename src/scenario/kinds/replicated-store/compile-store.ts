@@ -1,8 +1,9 @@
 /** Stores with their replicas placed and their options checked against the protocol. */
+
 import { versionsOf } from '../../../algorithms/consensus/versions/lineage.ts';
 import type { ParameterValues } from '../../../core/parameters.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
-import type { ReplicatedStoreSpec, ServiceOperation } from '../../../services/service.ts';
+import type { ReplicatedStoreSpec, ServiceOperation } from '../../../services/replicated-store/store-spec.ts';
 import { warnIfOutside } from '../../compile/calendar.ts';
 import { type Places, selectNodes } from '../../compile/places.ts';
 import type { DraftOf, ServiceContext } from '../../compile/service-context.ts';
@@ -13,6 +14,7 @@ import type { Reporter } from '../../problems/reporter.ts';
 import { sentences } from '../../sentences.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
 import { childPath, entryOf, type MapNode, type ScalarNode, type TreeNode } from '../../yaml/tree.ts';
+import { storeMessages } from './messages.ts';
 import type { OperationDraft, StoreDraft } from './store-shape.ts';
 
 /** More voters than anyone runs: legal, but worth a word. */
@@ -58,20 +60,23 @@ const FOR_ALL_STORES: ReadonlySet<string> = new Set(['transfer-leadership', 'res
 const checkScheme = (draft: StoreDraft, configured: boolean, reporter: Reporter): void => {
   for (const role of ['learners', 'spares'] as const) {
     const [written] = draft[role] ?? [];
-    if (written !== undefined) reporter.report(written, sentences.onlyWithConsensus(role, draft.consensus));
+    if (written !== undefined) reporter.report(written, storeMessages.onlyWithConsensus(role, draft.consensus));
   }
   if (draft.shards !== undefined) {
-    reporter.report(draft.shards.node.key ?? draft.shards.node, sentences.onlyWithConsensus('shards', draft.consensus));
+    reporter.report(
+      draft.shards.node.key ?? draft.shards.node,
+      storeMessages.onlyWithConsensus('shards', draft.consensus),
+    );
   }
   for (const { value, node } of draft.operations) {
     const change = ([...OPERATION_KEYS, 'version'] as const).find(
       (key) => !FOR_ALL_STORES.has(key) && value[key] !== undefined,
     );
-    if (change !== undefined) reporter.report(node, sentences.onlyWithConsensus(change, draft.consensus));
+    if (change !== undefined) reporter.report(node, storeMessages.onlyWithConsensus(change, draft.consensus));
     if (value['run-on'] === undefined) continue;
-    if (!configured) reporter.report(node, sentences.staysWhereItIs(draft.consensus));
+    if (!configured) reporter.report(node, storeMessages.staysWhereItIs(draft.consensus));
     else if (value.order === 'at-once') {
-      reporter.report(entryPlace(node, 'order'), sentences.onlyWithConsensus('at-once', draft.consensus));
+      reporter.report(entryPlace(node, 'order'), storeMessages.onlyWithConsensus('at-once', draft.consensus));
     }
   }
 };
@@ -100,7 +105,7 @@ const place = (draft: StoreDraft, key: ScalarNode, places: Places, reporter: Rep
     }
   }
   if (explicit !== undefined) {
-    if (draft.nodes !== undefined) reporter.report(draft.voters?.node.key ?? key, sentences.nodesAndVoters());
+    if (draft.nodes !== undefined) reporter.report(draft.voters?.node.key ?? key, storeMessages.nodesAndVoters());
     return { voters: explicit, learners, spares };
   }
   const everywhere = draft.nodes === undefined ? places.nodes.map(({ id }) => id) : select(draft.nodes);
@@ -121,7 +126,7 @@ const checkVersion = (
   const known = versionsOf(protocol, consensus);
   // Replication schemes have none, which has been said.
   if (version === undefined || known.length === 0 || known.includes(version.value)) return;
-  reporter.report(version.node, sentences.notAVersion(version.value, protocol, known));
+  reporter.report(version.node, storeMessages.notAVersion(version.value, protocol, known));
 };
 
 const compileOperation = (
@@ -151,7 +156,7 @@ const compileOperation = (
   }
   const { at, replace, finalize, version, order } = value;
   if (version !== undefined && value.restart === undefined) {
-    reporter.report(version.node.key ?? version.node, sentences.versionWithoutRestart());
+    reporter.report(version.node.key ?? version.node, storeMessages.versionWithoutRestart());
   }
   checkVersion(finalize ?? version, draft.consensus, vocabulary, reporter);
   const insists = value.for === undefined ? {} : { for: value.for };
@@ -163,11 +168,11 @@ const compileOperation = (
       reporter.report(written ?? node, sentences.emptySelection(`the voters of ${service}`));
     }
     const votes = !vocabulary.replication.has(draft.consensus);
-    if (votes && nodes.length > VOTERS_MAX) reporter.warn(written, sentences.manyVoters(nodes.length, service));
+    if (votes && nodes.length > VOTERS_MAX) reporter.warn(written, storeMessages.manyVoters(nodes.length, service));
     return { at, ...insists, type: 'run-on', nodes, order };
   }
   const orderKey = node.type === 'map' ? entryOf(node, 'order')?.key : undefined;
-  if (orderKey !== undefined) reporter.report(orderKey, sentences.onlyBeside('order', 'run-on'));
+  if (orderKey !== undefined) reporter.report(orderKey, storeMessages.onlyBeside('order', 'run-on'));
   if (replace !== undefined) {
     return {
       at,
@@ -200,10 +205,10 @@ export const compileStore = (
   const voters = replicas.voters.length;
   if (voters === 0) reporter.report(draft.voters?.node ?? key, sentences.emptySelection(`the voters of ${name}`));
   if (scheme === undefined && voters > VOTERS_MAX)
-    reporter.warn(draft.voters?.node ?? key, sentences.manyVoters(voters, name));
+    reporter.warn(draft.voters?.node ?? key, storeMessages.manyVoters(voters, name));
   const [keeper] = draft.configuration ?? [];
   if (keeper !== undefined && scheme?.configured !== true) {
-    reporter.report(keeper, sentences.needsNoConfiguration(draft.consensus));
+    reporter.report(keeper, storeMessages.needsNoConfiguration(draft.consensus));
   }
   const operations = draft.operations.flatMap((operation) => {
     const compiled = compileOperation(operation, { name, draft }, replicas, context);

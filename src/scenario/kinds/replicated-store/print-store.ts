@@ -1,15 +1,16 @@
 /** A key-value store replicated by a consensus protocol. */
+
 import type { NodePlan } from '../../../cluster/topology.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
-import { type ReplicatedStoreSpec, type ServiceOperation, servicesOfKind } from '../../../services/service.ts';
+import type { ReplicatedStoreSpec, ServiceOperation } from '../../../services/replicated-store/store-spec.ts';
 import { DEFAULTS } from '../../defaults.ts';
-import { differing, type Mapping, mapping, same, unlessEmpty, unspoken } from '../../print/lay-out.ts';
+import { differing, type Mapping, mapping, same, unlessEmpty } from '../../print/lay-out.ts';
 import { nodeList } from '../../print/node-list.ts';
 import { printAlgorithm, printParameters } from '../../print/print-algorithm.ts';
 import { printDistribution } from '../../print/print-distribution.ts';
 import { printQuantity } from '../../print/print-quantity.ts';
 import { printText } from '../../print/print-text.ts';
-import type { Vocabulary } from '../../vocabulary.ts';
+import type { PrintContext } from '../service-format.ts';
 
 const printOperation = (operation: ServiceOperation, servers: readonly NodePlan[]): Mapping => {
   const at = printQuantity('duration', operation.at);
@@ -40,10 +41,10 @@ const printOperation = (operation: ServiceOperation, servers: readonly NodePlan[
 /** RangeError if the vocabulary does not know its protocol or state machine. */
 export const printStore = (
   service: ReplicatedStoreSpec,
-  servers: readonly NodePlan[],
-  { consensus, replication, stateMachines, clientLibraries }: Vocabulary,
+  standard: ReplicatedStoreSpec,
+  { servers, vocabulary }: PrintContext,
 ): Mapping => {
-  const standard = servicesOfKind(unspoken().services, 'replicated-store')[0];
+  const { consensus, replication, stateMachines, clientLibraries } = vocabulary;
   const protocol = consensus.get(service.consensus) ?? replication.get(service.consensus);
   if (protocol === undefined)
     throw new RangeError(`there is no consensus protocol or replication scheme ${service.consensus}`);

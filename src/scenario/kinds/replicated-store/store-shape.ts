@@ -1,4 +1,5 @@
 /** A `services.<name>` of kind replicated-store: a key-value store replicated by a consensus protocol. */
+
 import type { ConsensusProtocol } from '../../../algorithms/consensus/consensus.ts';
 import type { ReplicationScheme } from '../../../algorithms/replication/replication.ts';
 import {
@@ -6,7 +7,6 @@ import {
   type ReconfigurationOrder,
 } from '../../../services/replicated-store/reconfiguration/reconfiguration.ts';
 import { algorithmName, algorithmShape, parameterFields } from '../../decode/algorithm-shape.ts';
-import { kindField } from '../../decode/alternatives.ts';
 import { listOf } from '../../decode/collections.ts';
 import { quantity } from '../../decode/quantity.ts';
 import { randomDuration } from '../../decode/random-quantity.ts';
@@ -14,7 +14,7 @@ import { optional, record, required, withDefault } from '../../decode/record.ts'
 import { choice, references, text } from '../../decode/scalars.ts';
 import { type Decoded, type Definitions, type JsonSchema, located, type Shape } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
-import { nodesShape, SERVICE_KINDS } from '../../format/service-fields.ts';
+import { nodesShape, serviceKindField } from '../../format/service-fields.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import { sentences } from '../../sentences.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
@@ -71,7 +71,7 @@ const consensusShape = (vocabulary: Vocabulary) =>
 
 export const storeRecord = (vocabulary: Vocabulary) =>
   record('a service such as {kind: replicated-store, consensus: raft}', {
-    kind: kindField('replicated-store', SERVICE_KINDS, 'a key-value store replicated by a consensus protocol'),
+    kind: serviceKindField('replicated-store', 'a key-value store replicated by a consensus protocol'),
     consensus: optional(
       consensusShape(vocabulary),
       'the consensus protocol that replicates it; either this or `replication` is needed',

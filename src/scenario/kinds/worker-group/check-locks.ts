@@ -1,10 +1,13 @@
 /** Refuses a group of workers whose store cannot keep its lock. */
+
 import type { ReplicationScheme } from '../../../algorithms/replication/replication.ts';
-import { type ReplicatedStoreSpec, type ServiceSpec, servicesOfKind } from '../../../services/service.ts';
+import type { ReplicatedStoreSpec } from '../../../services/replicated-store/store-spec.ts';
+import { isStore } from '../../../services/replicated-store/store-spec.ts';
+import type { ServiceSpec } from '../../../services/service.ts';
 import type { WorkerGroupSpec } from '../../../services/worker-group/worker-group.ts';
 import type { Sentence } from '../../problems/problem.ts';
-import { sentences } from '../../sentences.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
+import { workerGroupMessages } from './messages.ts';
 
 const messages = {
   noCompareAndSet: ({ name, consensus }: ReplicatedStoreSpec): Sentence => ({
@@ -31,7 +34,7 @@ export function lockProblem(
   services: readonly ServiceSpec[],
   vocabulary: Vocabulary,
 ): Sentence | undefined {
-  const store = servicesOfKind(services, 'replicated-store').find(({ name }) => name === group.store);
+  const store = services.filter(isStore).find(({ name }) => name === group.store);
   if (store === undefined) return undefined;
   const needsSessions = vocabulary.elections.get(group.election)?.sessions === true;
   const scheme = vocabulary.replication.get(store.consensus);
@@ -41,7 +44,9 @@ export function lockProblem(
     );
   }
   const machine = vocabulary.stateMachines.get(store.stateMachine?.name ?? 'key-value');
-  return needsSessions && machine?.leases === undefined ? sentences.noSessions(group.election, store.name) : undefined;
+  return needsSessions && machine?.leases === undefined
+    ? workerGroupMessages.noSessions(group.election, store.name)
+    : undefined;
 }
 
 /** Stale reads do no harm, because a lock is taken and renewed by compare-and-set. */

@@ -1,18 +1,19 @@
 /** Groups of workers with their machines and their store found. */
+import { storeKind } from '../../../services/replicated-store/kind.ts';
 import type { WorkerGroupSpec } from '../../../services/worker-group/worker-group.ts';
 import { type DraftOf, findService, type ServiceContext, serviceNodes } from '../../compile/service-context.ts';
-import { sentences } from '../../sentences.ts';
+import { workerGroupMessages } from './messages.ts';
 import type { WorkerGroupDraft } from './worker-group-shape.ts';
 
 export const compileWorkerGroup = (
   { name, key, draft }: DraftOf<WorkerGroupDraft>,
-  { kinds, places, reporter }: ServiceContext,
+  { formats, places, reporter }: ServiceContext,
 ): WorkerGroupSpec => {
   const { election, writeEvery, fence } = draft;
-  const store = findService(draft.store, [...kinds.keys()], reporter);
-  const kind = kinds.get(store ?? '') ?? 'replicated-store';
-  if (store !== undefined && kind !== 'replicated-store') {
-    reporter.report(draft.store[0], sentences.locksElsewhere(store, kind));
+  const store = findService(draft.store, [...formats.keys()], reporter);
+  const kind = formats.get(store ?? '')?.kind.name ?? storeKind.name;
+  if (store !== undefined && kind !== storeKind.name) {
+    reporter.report(draft.store[0], workerGroupMessages.locksElsewhere(store, kind));
   }
   return {
     kind: 'worker-group',

@@ -1,20 +1,19 @@
 /** A group of workers that elect one of them. */
-import type { NodePlan } from '../../../cluster/topology.ts';
+
 import type { WorkerGroupSpec } from '../../../services/worker-group/worker-group.ts';
-import { differing, type Mapping, mapping, unspokenService } from '../../print/lay-out.ts';
+import { differing, type Mapping, mapping } from '../../print/lay-out.ts';
 import { unlessEverywhere } from '../../print/node-list.ts';
 import { printAlgorithm } from '../../print/print-algorithm.ts';
 import { printDistribution } from '../../print/print-distribution.ts';
 import { printText } from '../../print/print-text.ts';
-import type { Vocabulary } from '../../vocabulary.ts';
+import type { PrintContext } from '../service-format.ts';
 
 /** RangeError if the vocabulary does not know its recipe. */
 export const printWorkerGroup = (
   { kind, nodes, store, election, options, writeEvery, fence }: WorkerGroupSpec,
-  servers: readonly NodePlan[],
-  { elections }: Vocabulary,
+  standard: WorkerGroupSpec,
+  { servers, vocabulary: { elections } }: PrintContext,
 ): Mapping => {
-  const standard = unspokenService('worker-group');
   return mapping(
     ['kind', kind],
     ['nodes', unlessEverywhere(nodes, servers)],

@@ -1,17 +1,17 @@
 /** A `services.<name>` of kind worker-group: workers that elect one of them, and the storage that it writes to. */
+
 import { algorithmShape } from '../../decode/algorithm-shape.ts';
-import { kindField } from '../../decode/alternatives.ts';
 import { randomInterval } from '../../decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../decode/record.ts';
 import { references, truth } from '../../decode/scalars.ts';
 import type { Decoded } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
-import { nodesShape, SERVICE_KINDS } from '../../format/service-fields.ts';
+import { nodesShape, serviceKindField } from '../../format/service-fields.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
 
 export const workerGroupShape = (vocabulary: Vocabulary) =>
   record('a group of workers such as {kind: worker-group, nodes: n4..n6, store: locks, election: client-go}', {
-    kind: kindField('worker-group', SERVICE_KINDS, 'workers that elect one of them to lead, by a lock in a store'),
+    kind: serviceKindField('worker-group', 'workers that elect one of them to lead, by a lock in a store'),
     nodes: optional(nodesShape, 'one worker on each; all nodes by default'),
     store: required(references('the name of a replicated store'), 'the replicated store that holds the lock'),
     election: required(algorithmShape('election recipe', vocabulary.elections), 'how they agree on who leads'),

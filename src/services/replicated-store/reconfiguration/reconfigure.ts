@@ -8,9 +8,9 @@ import { MINUTE, type Micros, SECOND } from '../../../core/time.ts';
 import { type Kernel, PRIORITY } from '../../../kernel/kernel.ts';
 import type { NodeId, ReconfigurationObservation } from '../../../kernel/observation.ts';
 import type { Trace } from '../../../kernel/trace.ts';
-import type { ServiceOperation } from '../../service.ts';
 import type { ReplicatedStore } from '../replicated-store.ts';
 import type { SingleOperation } from '../schedule-operations.ts';
+import type { ServiceOperation } from '../store-spec.ts';
 import { type Goal, nextStep, type Step, type StoreNow } from './next-step.ts';
 
 export type ReconfigurationOperation = Extract<ServiceOperation, { readonly type: 'run-on' }>;

@@ -1,0 +1,52 @@
+/** Checks of batch clusters against their jobs. */
+
+import { createDistribution } from '../../../core/distributions/create-distribution.ts';
+import { SECOND } from '../../../core/time.ts';
+import { formatBytes } from '../../../core/units/format-quantity.ts';
+import type { BatchSpec } from '../../../services/batch/batch.ts';
+import { isBatch } from '../../../services/batch/batch.ts';
+import type { JobClassSpec } from '../../../workload/job-class.ts';
+import type { Idle } from '../../compile/check-effects.ts';
+import { meanRate, rounded } from '../../compile/mean-rate.ts';
+import type { Scenario } from '../../scenario.ts';
+import type { OfferedLoad } from '../service-format.ts';
+import { batchMessages } from './messages.ts';
+
+/** Tasks of a class that run at a time on machines of nominal speed if none of them waits. */
+const tasksAtATime = ({ arrivals, tasks, runtime, straggler }: JobClassSpec): number => {
+  const rate = meanRate(arrivals);
+  const slowed = 1 + straggler.chance * (straggler.factor - 1);
+  return rate === 0 ? 0 : (rate * ((tasks.min + tasks.max) / 2) * createDistribution(runtime).mean * slowed) / SECOND;
+};
+
+export const checkBatchLoad = (batch: BatchSpec, { jobs = [], key, places, reporter }: OfferedLoad): void => {
+  let cores = 0;
+  let memory = 0;
+  for (const job of jobs) {
+    if (job.target !== batch.name) continue;
+    const running = tasksAtATime(job);
+    cores += running * job.cores;
+    memory += running * job.memory;
+  }
+  const machines = batch.nodes.map((id) => places.nodes[id].machine);
+  const speed = machines.reduce((sum, machine) => sum + machine.cores * machine.speed, 0);
+  const bytes = batch.memory.reduce((sum, each) => sum + each, 0);
+  if (cores > speed) {
+    reporter.warn(key, batchMessages.tooManyJobs(batch.name, `${rounded(cores)} cores`, `${rounded(speed)}`));
+  } else if (memory > bytes) {
+    const offered = Number.isFinite(memory) ? formatBytes(memory) : 'endless memory';
+    reporter.warn(key, batchMessages.tooManyJobs(batch.name, offered, formatBytes(bytes)));
+  }
+};
+
+/** What is about the tasks of a job among themselves, where each job has one. */
+export const idleInBatches = ({ services, jobs = [] }: Scenario): readonly Idle[] => {
+  const single = jobs.filter(({ tasks }) => tasks.max === 1);
+  return [
+    ...single.filter(({ gang }) => gang).map(({ name }): Idle => ({ path: ['jobs', name, 'gang'], why: 'one-task' })),
+    ...services
+      .filter(isBatch)
+      .filter(({ name }) => jobs.every((job) => job.target !== name || single.includes(job)))
+      .map(({ name }): Idle => ({ path: ['services', name, 'speculation'], why: 'one-task' })),
+  ];
+};

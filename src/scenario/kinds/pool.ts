@@ -1,0 +1,32 @@
+/** Services of kind `pool` in scenario files. */
+
+import { poolKind } from '../../services/pool/kind.ts';
+import type { PoolSpec } from '../../services/pool/pool.ts';
+import { callTargets, checkCallCycles, checkPoolLoad, checkSharedNodes } from './pool/check-pools.ts';
+import { compilePool } from './pool/compile-pool.ts';
+import { idleInPools } from './pool/idle-settings.ts';
+import { poolCost } from './pool/pool-cost.ts';
+import type { PoolDraft } from './pool/pool-shape.ts';
+import { poolShape } from './pool/pool-shape.ts';
+import { printPool } from './pool/print-pool.ts';
+import type { ServiceFormat } from './service-format.ts';
+
+export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
+  kind: poolKind,
+  placeholder: '<pool>',
+  distinctiveKeys: ['serviceTime', 'balancer'],
+  minimal:
+    'pool: {kind: pool, serviceTime: 1s, autoscaler: fixed, healthChecks: {}, outlierEjection: {}, circuitBreaker: {}, calls: [{target: store}]}',
+  shape: poolShape,
+  references: callTargets,
+  nodeSelections: ({ scaling }) => scaling?.value.pools?.value.length ?? 0,
+  compile: compilePool,
+  check(file) {
+    checkCallCycles(file);
+    checkSharedNodes(file);
+  },
+  checkLoad: checkPoolLoad,
+  idleSettings: idleInPools,
+  print: printPool,
+  cost: poolCost,
+};

@@ -1,0 +1,78 @@
+/** Checks of pools against other services and against their load. */
+
+import { createDistribution } from '../../../core/distributions/create-distribution.ts';
+import { SECOND } from '../../../core/time.ts';
+import type { PoolSpec } from '../../../services/pool/pool.ts';
+import { isPool } from '../../../services/pool/pool.ts';
+import { nodesOf } from '../../../services/registry.ts';
+import type { ServiceSpec } from '../../../services/service.ts';
+import { rounded } from '../../compile/mean-rate.ts';
+import type { Places } from '../../compile/places.ts';
+import type { ScalarNode } from '../../yaml/tree.ts';
+import type { CompiledServices, OfferedLoad } from '../service-format.ts';
+import { poolMessages } from './messages.ts';
+import type { PoolDraft } from './pool-shape.ts';
+
+export const callTargets = ({ calls }: PoolDraft): readonly ScalarNode[] =>
+  calls.flatMap((call) => call.value.target.slice(0, 1));
+
+/** A request to pools that call each other in a cycle would never end. Reports each cycle once, at the call that closes it. */
+export function checkCallCycles({ drafts, reporter }: CompiledServices<PoolDraft>): void {
+  const calls = new Map(drafts.map(({ name, draft }) => [name, callTargets(draft)]));
+  const done = new Set<string>();
+  const path: string[] = [];
+  const visit = (name: string): void => {
+    path.push(name);
+    for (const target of calls.get(name) ?? []) {
+      const at = path.indexOf(target.text);
+      if (at >= 0) reporter.report(target, poolMessages.callCycle([...path.slice(at), target.text]));
+      else if (!done.has(target.text)) visit(target.text);
+    }
+    path.pop();
+    done.add(name);
+  };
+  for (const { name } of drafts) if (!done.has(name)) visit(name);
+}
+
+const isScaled = (service: ServiceSpec): boolean => isPool(service) && service.scaling !== undefined;
+
+/**
+ * Reports machines of an autoscaled pool that other services use as well. Two autoscalers could not both decide whether a machine
+ * is paid for, and the utilization that an autoscaler sees is that of the whole machine.
+ */
+export function checkSharedNodes({ services, drafts, places, reporter }: CompiledServices<PoolDraft>): void {
+  const scaled = services.filter(isScaled);
+  for (const [index, service] of scaled.entries()) {
+    const written = drafts.find(({ name }) => name === service.name);
+    if (written === undefined) continue;
+    const own = new Set(nodesOf(service));
+    const others = [...scaled.slice(0, index), ...services.filter((other) => !isScaled(other))];
+    const other = others.find((each) => nodesOf(each).some((id) => own.has(id)));
+    const shared = other && nodesOf(other).find((id) => own.has(id));
+    if (other === undefined || shared === undefined) continue;
+    const { name } = places.nodes[shared];
+    const place = written.draft.nodes?.[0] ?? written.key;
+    if (isScaled(other)) reporter.report(place, poolMessages.scaledTwice(name, other.name));
+    else reporter.warn(place, poolMessages.scaledBesideOthers(name, other.name, service.name));
+  }
+}
+
+/** Cores of nominal speed that it can ever use. */
+const capacityOf = ({ nodes, initial, concurrency, scaling }: PoolSpec, places: Places): number =>
+  nodes.slice(0, scaling === undefined ? initial : scaling.max).reduce((sum, id) => {
+    const { cores, speed } = places.nodes[id].machine;
+    return sum + Math.min(cores, concurrency) * speed;
+  }, 0);
+
+/** Core time of a request at nominal speed, microseconds. */
+const workOf = ({ serviceTime, hiccup }: PoolSpec): number =>
+  createDistribution(serviceTime).mean +
+  (hiccup === undefined ? 0 : hiccup.chance * createDistribution(hiccup.time).mean);
+
+export const checkPoolLoad = (pool: PoolSpec, { rate, key, places, reporter }: OfferedLoad): void => {
+  const work = rate === 0 ? 0 : (rate * workOf(pool)) / SECOND;
+  const capacity = capacityOf(pool, places);
+  if (work > capacity) {
+    reporter.warn(key, poolMessages.overloaded(pool.name, rounded(rate), rounded(work), rounded(capacity)));
+  }
+};

@@ -1,0 +1,79 @@
+/** The messages about services of kind `pool` in scenario files. */
+import { count, list, say } from '../../problems/phrases.ts';
+
+export const poolMessages = {
+  canarySteps: () =>
+    say('conflict', 'each step of a canary has more new servers than the one before', {
+      expected: 'shares that grow, such as [{share: 5%, for: 5min}, {share: 50%, for: 5min}]',
+    }),
+  batchesAndMore: () =>
+    say('conflict', 'servers that are restarted in batches have no new ones beside them', {
+      expected: 'either batch and pause, or a strategy and what belongs to it',
+    }),
+  weightsUncounted: (balancer: string) =>
+    say('questionable', `${balancer} counts no weights`, {
+      expected: 'a balancer that does, such as round-robin or least-connections',
+    }),
+  // Pools and batch clusters.
+  callCycle: (services: readonly string[]) =>
+    say('conflict', `services call each other in a circle: ${list(services)}`, {
+      expected: 'calls that end somewhere',
+    }),
+  nothingToWrite: (service: string, kind: string) =>
+    say('conflict', `${service} is a ${kind}: there is nothing to write`, {
+      expected: 'no write, or a replicated store',
+    }),
+  initialOutside: (initial: number, least: number, most: number, scaled: boolean) =>
+    say(
+      'out-of-range',
+      `${initial === 1 ? 'one server at the start is' : `${count(initial)} servers at the start are`} too ${initial < least ? 'few' : 'many'}`,
+      {
+        expected: `${least === most ? count(least) : `${count(least)} to ${count(most)}`}, ${scaled ? 'as scaling has it' : 'one on each of its nodes at most'}`,
+      },
+    ),
+  scalingWithoutAutoscaler: () =>
+    say('conflict', 'scaling means nothing without an autoscaler', {
+      expected: 'autoscaler: its name, see fivenines list autoscalers, or none',
+    }),
+  moreThanNodes: (servers: number, nodes: number) =>
+    say(
+      'out-of-range',
+      `${count(servers)} servers have no place on ${nodes === 1 ? 'one node' : `${count(nodes)} nodes`}`,
+      {
+        expected: `at most ${count(nodes)}, one on each node`,
+      },
+    ),
+  minAboveMax: (min: number, max: number, written: boolean) =>
+    say('out-of-range', `min (${count(min)}) lies above ${written ? 'max' : 'the number of nodes'} (${count(max)})`, {
+      expected: 'min at or below max',
+    }),
+  noServers: () => say('out-of-range', 'there could never be a server', { expected: 'max: 1 or more' }),
+  inNoNodePool: (nodes: readonly string[]) =>
+    say('missing-key', `${nodes.length === 1 ? `${nodes[0]} is` : `${list(nodes)} are`} in no node pool`, {
+      expected: 'every node of the service in one of them',
+    }),
+  scaledTwice: (node: string, service: string) =>
+    say('conflict', `the autoscaler of ${service} turns ${node} on and off already`, {
+      expected: 'nodes of its own for every service with an autoscaler',
+    }),
+  scaledBesideOthers: (node: string, other: string, service: string) =>
+    say(
+      'questionable',
+      `${node} runs ${other} as well: the autoscaler of ${service} takes its use for that of ${service}`,
+      {
+        expected: 'nodes of its own for a service with an autoscaler',
+      },
+    ),
+  ejectsNobody: (service: string, servers: number) =>
+    say('questionable', `of the ${servers} servers of ${service} outlier ejection may eject less than one, so none`, {
+      expected: `a maxShare of ${Math.ceil(100 / servers)}% or more`,
+    }),
+  overloaded: (service: string, rate: string, work: string, capacity: string) =>
+    say(
+      'questionable',
+      `${service} is offered ${rate} requests a second, work for ${work} cores, and can use ${capacity}`,
+      {
+        expected: 'less load, a shorter serviceTime or more machines, unless overload is what it is about',
+      },
+    ),
+};

@@ -1,0 +1,55 @@
+/** What a pool costs to simulate. */
+
+import { SECOND } from '../../../core/time.ts';
+import type { PoolSpec } from '../../../services/pool/pool.ts';
+import { isPool } from '../../../services/pool/pool.ts';
+import type { ServiceSpec } from '../../../services/service.ts';
+import type { ClientSpec } from '../../../workload/client.ts';
+import type { CostContext, ServiceCost } from '../service-format.ts';
+
+/** Measured: the check and its answer. */
+const EVENTS_PER_HEALTH_CHECK = 2;
+
+/** What a balancer knows of a server. */
+const BYTES_PER_VIEW = 100;
+
+/** A request that waits. */
+const BYTES_PER_REQUEST = 300;
+
+/** Balancers of a pool: so many on every machine of its clients, and one on every server that calls it. */
+const balancersOf = (pool: PoolSpec, services: readonly ServiceSpec[], clients: readonly ClientSpec[]): number => {
+  const machines = clients
+    .filter(({ target }) => target === pool.name)
+    .reduce((sum, { zones }) => sum + zones.length, 0);
+  const callers = services.filter(isPool).filter(({ calls }) => calls.some(({ target }) => target === pool.name));
+  return machines * pool.routing.instances + callers.reduce((sum, { nodes }) => sum + nodes.length, 0);
+};
+
+/**
+ * What a pool costs to simulate, besides its machines. Events a second that happen whether or not there are requests.
+ * `balancers`: all instances of all callers.
+ */
+const poolBackground = ({ nodes, routing, scaling }: PoolSpec, balancers: number): number => {
+  const { healthChecks, view } = routing;
+  const checks =
+    healthChecks === undefined ? 0 : (balancers * nodes.length * EVENTS_PER_HEALTH_CHECK * SECOND) / healthChecks.every;
+  const polls = view.poll === 0 ? 0 : (balancers * SECOND) / view.poll;
+  const metrics = scaling === undefined ? 0 : (nodes.length * SECOND) / scaling.metrics.every + SECOND / scaling.every;
+  return checks + polls + metrics;
+};
+
+/** What balancers know of its servers. */
+const viewBytes = ({ nodes }: PoolSpec, balancers: number): number => balancers * nodes.length * BYTES_PER_VIEW;
+
+/** All queues full. `requests`: in a whole run, of which no more than all can wait. */
+const queueBytes = ({ nodes, queue }: PoolSpec, requests: number): number =>
+  Math.min(nodes.length * queue.limit, requests) * BYTES_PER_REQUEST;
+
+export function poolCost(pool: PoolSpec, { services, clients, requests }: CostContext): ServiceCost {
+  const balancers = balancersOf(pool, services, clients);
+  return {
+    eventsPerSecond: poolBackground(pool, balancers),
+    bytesAtStart: viewBytes(pool, balancers),
+    bytesQueued: queueBytes(pool, requests),
+  };
+}

@@ -1,0 +1,71 @@
+/** Checks of replicated stores against other services and clients. */
+
+import { isMembership } from '../../../services/membership/membership.ts';
+import type { ReplicatedStoreSpec } from '../../../services/replicated-store/store-spec.ts';
+import { isStore } from '../../../services/replicated-store/store-spec.ts';
+import type { ClientSpec } from '../../../workload/client.ts';
+import type { Idle } from '../../compile/check-effects.ts';
+import type { ClientContext } from '../../compile/compile-clients.ts';
+import type { Scenario } from '../../scenario.ts';
+import type { TreeNode } from '../../yaml/tree.ts';
+import { entryOf } from '../../yaml/tree.ts';
+import type { CompiledServices } from '../service-format.ts';
+import { storeMessages } from './messages.ts';
+import type { StoreDraft } from './store-shape.ts';
+
+export function checkStores({
+  services,
+  drafts,
+  references,
+  vocabulary,
+  reporter,
+}: CompiledServices<StoreDraft>): void {
+  // Only a store with consensus can keep a configuration: any other would need one itself.
+  const keepers = services
+    .filter(isStore)
+    .filter(({ consensus }) => vocabulary.consensus.has(consensus))
+    .map(({ name }) => name);
+  for (const { draft } of drafts) {
+    const [keeper] = draft.configuration ?? [];
+    if (keeper !== undefined && !keepers.includes(keeper.text))
+      reporter.report(keeper, storeMessages.keepsNoConfiguration(keeper.text, keepers));
+  }
+  // Other services keep one connection to a store, and so to one group of replicas.
+  const sharded = new Set(drafts.filter(({ draft }) => (draft.shards?.value ?? 1) > 1).map(({ name }) => name));
+  for (const target of references)
+    if (sharded.has(target.text)) reporter.report(target, storeMessages.callOfShards(target.text));
+}
+
+const KNOWN_OPERATIONS = ['read', 'write', 'cas', 'append', 'delete'] as const;
+
+/** A replication scheme need not know every operation. */
+export const checkOperations = (
+  service: ReplicatedStoreSpec,
+  { mix }: ClientSpec,
+  node: TreeNode,
+  { vocabulary, reporter }: ClientContext,
+): void => {
+  if (node.type !== 'map') return;
+  const scheme = vocabulary.replication.get(service.consensus);
+  for (const operation of scheme?.refuses?.(service.options) ?? []) {
+    if ((mix[operation] ?? 0) === 0) continue;
+    const written = entryOf(node, 'mix') ?? entryOf(node, 'operations');
+    const calls = written?.value.type === 'list' ? written.value.items : [written?.value];
+    const places = calls.flatMap((call) => (call?.type === 'map' ? (entryOf(call, operation) ?? []) : []));
+    const known = KNOWN_OPERATIONS.filter((name) => !scheme?.refuses?.(service.options).includes(name));
+    reporter.report(
+      places[0]?.key ?? node,
+      storeMessages.refusedByScheme(operation, service.name, service.consensus, known),
+    );
+  }
+};
+
+/** Disks and checks of stores have no effect without a store. Liveness is also checked of groups of members. */
+export function idleWithoutStores({ services }: Scenario): readonly Idle[] {
+  if (services.some(isStore)) return [];
+  const checks = ['logs', 'linearizability', 'steadyLeader', ...(services.some(isMembership) ? [] : ['liveness'])];
+  return [
+    { path: ['topology', 'node', 'disk'], why: 'no-store-writes' },
+    ...checks.map((check): Idle => ({ path: ['verify', check], why: 'no-store' })),
+  ];
+}

@@ -1,0 +1,45 @@
+/** The messages about services of kind `replicated-store` in scenario files. */
+import { anyOf, list, quote, say } from '../../problems/phrases.ts';
+
+export const storeMessages = {
+  needsNoConfiguration: (scheme: string) =>
+    say('conflict', `${scheme} needs nobody to keep track of who belongs to the store`),
+  keepsNoConfiguration: (name: string, stores: readonly string[]) =>
+    say('unknown-name', `${quote(name)} cannot keep track of who belongs to the store`, {
+      expected:
+        stores.length === 0
+          ? 'a store with a consensus protocol'
+          : `a store with a consensus protocol: ${stores.join(', ')}`,
+    }),
+  onlyWithConsensus: (key: string, scheme: string) =>
+    say('conflict', `${key}: only with a consensus protocol, not with ${scheme}`),
+  staysWhereItIs: (scheme: string) =>
+    say('conflict', `${scheme} cannot be taken to other nodes: which replicas have a key is fixed`, {
+      expected: 'no run-on, or a store with consensus, primary-backup, chain or craq',
+    }),
+  onlyBeside: (key: string, other: string) => say('conflict', `${key} belongs to ${other}, which is not there`),
+  notAVersion: (version: string, protocol: string, known: readonly string[]) =>
+    say('unknown-name', `${quote(version)} is no version of ${protocol}`, { expected: anyOf(known) }),
+  versionWithoutRestart: () =>
+    say('conflict', 'a version is installed by a restart', { expected: 'restart: n1 beside it, or finalize' }),
+  refusedByScheme: (operation: string, service: string, scheme: string, known: readonly string[]) =>
+    say('conflict', `${service} knows no ${operation}: ${scheme} replication with these options cannot carry it out`, {
+      expected: list(known),
+    }),
+  nodesAndVoters: () =>
+    say('conflict', 'both nodes and voters are given', {
+      expected: 'voters (who votes), or nodes (where it runs, all but learners and spares vote)',
+    }),
+  manyVoters: (count: number, service: string) =>
+    say(
+      'questionable',
+      `${count} nodes vote in ${service}: every write waits for ${Math.floor(count / 2) + 1} of them`,
+      {
+        expected: 'voters: with 3 to 9 nodes, the others as learners or not at all',
+      },
+    ),
+  callOfShards: (store: string) =>
+    say('conflict', `${store} has several shards, and only clients can call those`, {
+      expected: 'a store without shards',
+    }),
+};

@@ -1,0 +1,130 @@
+/**
+ * The contract of a kind of service in scenario files. A kind's format is in `<kind>.ts`, and its larger parts are in the folder of
+ * the same name. Formats must not import the registry: they get what they need of other kinds from their contexts.
+ */
+
+import type { NodePlan } from '../../cluster/topology.ts';
+import type { QUANTILE_METRICS } from '../../measure/metric-meaning.ts';
+import type { BaseSpec, ServiceSpec } from '../../services/service.ts';
+import type { ServiceKind } from '../../services/service-kind.ts';
+import type { ClientSpec } from '../../workload/client.ts';
+import type { Idle } from '../compile/check-effects.ts';
+import type { ClientContext } from '../compile/compile-clients.ts';
+import type { MeasuredService } from '../compile/known-metrics.ts';
+import type { Places } from '../compile/places.ts';
+import type { DraftOf, ServiceContext } from '../compile/service-context.ts';
+import type { Shape } from '../decode/shape.ts';
+import type { Mapping } from '../print/lay-out.ts';
+import type { ServiceKinds } from '../print/print-call-policy.ts';
+import type { Sentence } from '../problems/problem.ts';
+import type { Reporter } from '../problems/reporter.ts';
+import type { Scenario } from '../scenario.ts';
+import { sentences } from '../sentences.ts';
+import type { Vocabulary } from '../vocabulary.ts';
+import type { ScalarNode, TreeNode } from '../yaml/tree.ts';
+
+/** What every decoded service has. */
+export interface ServiceDraft {
+  readonly kind: string;
+}
+
+export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends ServiceDraft = ServiceDraft> {
+  readonly kind: Pick<ServiceKind<Spec>, 'name' | 'callable' | 'holdsData'>;
+  /** Stands for a service's name in `fivenines list metrics`, such as `<pool>`. */
+  readonly placeholder: string;
+  /** Keys that identify the kind where a file omits `kind`, so that the other keys can still be checked. */
+  readonly distinctiveKeys?: readonly string[];
+  /** An entry of `services` that sets as little as possible. The printer omits the values that equal those of this entry. */
+  readonly minimal: string;
+  /** Decodes the service. The JSON Schema and the kind's topic in `fivenines list` are derived from it. */
+  shape(vocabulary: Vocabulary): Shape<Draft>;
+  /** The shape whose keys are listed, if that is not `shape`. */
+  listedShape?(vocabulary: Vocabulary): Shape<unknown>;
+  /** The places at which it names other services. */
+  references?(draft: Draft): readonly ScalarNode[];
+  /** How many further expressions it has that may each select all nodes. Files with too many are refused. */
+  nodeSelections?(draft: Draft): number;
+  compile(service: DraftOf<Draft>, context: ServiceContext): Spec | undefined;
+  /** Checks between services. Called once for each file, after all services are compiled. */
+  check?(file: CompiledServices<Draft>): void;
+  /** Checks a client that calls the service. `node` is the client's entry in the file. */
+  checkClient?(spec: Spec, client: ClientSpec, node: TreeNode, context: ClientContext): void;
+  /** Warns if the service is offered more work than it can do. */
+  checkLoad?(spec: Spec, load: OfferedLoad): void;
+  /** Settings that have no effect if the file has them. Called once for each file, even without services of this kind. */
+  idleSettings?(scenario: Scenario): readonly Idle[];
+  /** The error for a caller of a kind that cannot be called. Absent: a general message. */
+  refusal?(service: string, caller: 'client' | 'service'): Sentence;
+  /** The inverse of `shape` and `compile`. `standard` is the compiled `minimal`. RangeError for an unknown algorithm. */
+  print(spec: Spec, standard: Spec, context: PrintContext): Mapping;
+  cost?(spec: Spec, context: CostContext): ServiceCost;
+  /** The whole names of its metrics. Absent: those that its metric family declares. */
+  metricNames?(service: MeasuredService, vocabulary: Vocabulary): readonly string[];
+}
+
+export interface CompiledServices<Draft> extends Omit<ServiceContext, 'formats'> {
+  readonly services: readonly ServiceSpec[];
+  /** The decoded services of this kind. */
+  readonly drafts: readonly DraftOf<Draft>[];
+  /** The `references` of all services in the file. */
+  readonly references: readonly ScalarNode[];
+}
+
+export interface OfferedLoad extends Pick<Scenario, 'services' | 'jobs'> {
+  /** Requests per second, from clients and through other services. */
+  readonly rate: number;
+  /** The service's name in the file. */
+  readonly key: ScalarNode;
+  readonly places: Places;
+  readonly reporter: Reporter;
+}
+
+export interface PrintContext {
+  readonly servers: readonly NodePlan[];
+  readonly kinds: ServiceKinds;
+  readonly vocabulary: Vocabulary;
+}
+
+export interface CostContext extends Pick<Scenario, 'services' | 'clients'> {
+  /** The requests that reach the service in one run. */
+  readonly requests: number;
+}
+
+/** What a service costs to simulate, to an order of magnitude. Absent members count nothing, unless they name a default. */
+export interface ServiceCost {
+  /** Default: 3, as measured for a pool in which nothing is refused or retried. */
+  readonly eventsPerRequest?: number;
+  /** Events that happen with or without requests. */
+  readonly eventsPerSecond?: number;
+  readonly bytesAtStart?: number;
+  /** The memory that it takes in addition when all its queues are full. */
+  readonly bytesQueued?: number;
+}
+
+/** A message is delivered, goes through the CPU and is answered. */
+export const EVENTS_PER_MESSAGE = 3;
+
+/** The error for a client or a service that calls `service`; undefined if its kind can be called. */
+export function refusalOf(
+  { kind, refusal }: ServiceFormat,
+  service: string,
+  caller: 'client' | 'service',
+): Sentence | undefined {
+  if (kind.callable !== undefined) return undefined;
+  return refusal?.(service, caller) ?? sentences.answersNoCalls(service, kind.name);
+}
+
+/** The names `<prefix>.<metric>`. */
+export const prefixed = (prefix: string, metrics: Iterable<string>): string[] =>
+  [...metrics].map((metric) => `${prefix}.${metric}`);
+
+/** What is asked for most comes first. */
+export const QUANTILE_NAMES: readonly (keyof typeof QUANTILE_METRICS)[] = [
+  'p50',
+  'p90',
+  'p99',
+  'p999',
+  'mean',
+  'max',
+  'count',
+];

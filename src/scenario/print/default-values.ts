@@ -1,0 +1,45 @@
+/** The default values of a scenario, which the printer leaves out. */
+import type { BaseSpec } from '../../services/service.ts';
+import type { ServiceKind } from '../../services/service-kind.ts';
+import type { ClientSpec } from '../../workload/client.ts';
+import { serviceFormats } from '../kinds/registry.ts';
+import { parseScenario } from '../parse-scenario.ts';
+import type { Scenario } from '../scenario.ts';
+
+/**
+ * What holds where a file says nothing: read from a file that says as little as possible, so that what is left out when a
+ * scenario is printed comes back when it is read.
+ */
+const minimalFile = (): string => `
+name: Unspoken
+duration: 1s
+topology: {nodes: 1}
+services:
+${[...serviceFormats.values()].map(({ minimal }) => `  ${minimal}`).join('\n')}
+clients:
+  probe: {kind: probe, target: store}
+  open: {target: store, arrivals: {poisson: 1/s}}
+  closed: {target: store, concurrency: 1}
+  scripted: {target: store, operations: []}
+jobs:
+  job: {target: batch, arrivals: {poisson: 1/s}, runtime: 1s}
+`;
+
+let cached: Scenario | undefined;
+
+export const unspoken = (): Scenario => {
+  if (cached === undefined) {
+    const parsed = parseScenario({ name: 'unspoken', text: minimalFile(), sha256: '' });
+    if (!parsed.ok) throw new Error(`no scenario: ${parsed.problems.map(({ message }) => message).join('; ')}`);
+    cached = parsed.scenario;
+  }
+  return cached;
+};
+
+/** A client of that kind of which nothing is said. */
+export const unspokenClient = <K extends ClientSpec['kind']>(kind: K): Extract<ClientSpec, { kind: K }> =>
+  unspoken().clients.find((client) => client.kind === kind) as Extract<ClientSpec, { kind: K }>;
+
+/** A service of that kind of which nothing is said but that it has everything that it may have. */
+export const unspokenService = <Spec extends BaseSpec>({ name }: Pick<ServiceKind<Spec>, 'name'>): Spec =>
+  unspoken().services.find(({ kind }) => kind === name) as BaseSpec as Spec;

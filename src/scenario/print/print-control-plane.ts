@@ -1,0 +1,22 @@
+/** Prints the control plane. */
+import type { ControlPlaneSpec } from '../../services/control-plane/platform.ts';
+import { platforms } from '../../services/control-plane/platforms.ts';
+import { membershipKind } from '../../services/membership/kind.ts';
+import type { MembershipSpec } from '../../services/membership/membership.ts';
+import { printDetector } from '../kinds/membership/print-membership.ts';
+import type { Vocabulary } from '../vocabulary.ts';
+import { unspoken, unspokenService } from './default-values.ts';
+import type { Written } from './lay-out.ts';
+import { differing, mapping } from './lay-out.ts';
+import { printAlgorithm } from './print-algorithm.ts';
+
+/** RangeError if the vocabulary does not know its detector. */
+export const printControlPlane = ({ detection, ...platform }: ControlPlaneSpec, vocabulary: Vocabulary): Written => {
+  const printPlatform = ({ name, options }: ControlPlaneSpec) =>
+    printAlgorithm('control plane', name, options, platforms);
+  if (detection === undefined) return printPlatform(platform);
+  return mapping(...printDetector(detection, unspokenService<MembershipSpec>(membershipKind), vocabulary), [
+    'platform',
+    differing<ControlPlaneSpec>(platform, unspoken().controlPlane ?? platform, printPlatform),
+  ]);
+};

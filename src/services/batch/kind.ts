@@ -1,0 +1,30 @@
+/** The kind `batch`: a cluster whose scheduler runs jobs made of tasks. */
+
+import type { NodeId } from '../../kernel/observation.ts';
+import { batchFamily } from '../../measure/batches/batch-metrics.ts';
+import type { ServiceKind } from '../service-kind.ts';
+import type { BatchSpec } from './batch.ts';
+import type { Batch } from './install-batch.ts';
+import { installBatch } from './install-batch.ts';
+import { overseeBatch } from './oversee-batch.ts';
+
+export const batchKind: ServiceKind<BatchSpec, Batch> = {
+  name: 'batch',
+  movable: true,
+  hasLoad: true,
+  metrics: batchFamily,
+  nodes: ({ nodes }) => nodes,
+  overseer: ({ name, nodes }) => ({ name: `${name}/scheduler`, nodes }),
+  install(spec, { cluster, kernel, trace, seed, overseerNode, hasControlPlane }) {
+    const batch = installBatch(cluster, kernel, trace, spec, overseerNode(spec) as NodeId, seed, hasControlPlane);
+    return {
+      spec,
+      groups: [batch],
+      view: batch,
+      tenant: () => overseeBatch(batch),
+      statusOn: (node, observed) => [
+        { service: spec.name, state: 'runs tasks', term: 0, load: observed.tasks(spec.name, node) },
+      ],
+    };
+  },
+};

@@ -1,0 +1,106 @@
+/**
+ * A client for any kind that can be called. Each of its machines makes calls through the kind's `connect`, and publishes an
+ * `operation` observation for every invocation and completion. A call that does not succeed has an unknown outcome.
+ */
+
+import type { ProcessId } from '../algorithms/environment.ts';
+import { createDistribution } from '../core/distributions/create-distribution.ts';
+import { murmur3 } from '../core/hash.ts';
+import { createArrivals } from '../workload/arrivals/create-arrivals.ts';
+import type { ClosedLoop } from '../workload/call-loops.ts';
+import { startClosedLoop, startProbe, startUnbrokenLoop } from '../workload/call-loops.ts';
+import type { MachineShare } from '../workload/machine-share.ts';
+import { probeKeys } from '../workload/probe-keys.ts';
+import { keyName, RequestSource } from '../workload/request-source.ts';
+import type { Client } from './client.ts';
+import type { CallerSite, Egress } from './egress.ts';
+import type { ClientSite, InstallContext } from './service-kind.ts';
+
+/** Operation ids are multiples of this plus the id of the calling process, as with other clients. */
+const SERIAL_UNIT = 1_000_000;
+
+/** Before `cluster.boot`. RangeError for a scripted client. */
+export function installCallingClient(
+  site: ClientSite,
+  connect: (caller: CallerSite) => Egress,
+  context: InstallContext,
+): Client {
+  const { spec, nodes } = site;
+  const { name, zones } = spec;
+  const machines = zones.map((zone, index) => {
+    const node = nodes[index];
+    const egress = connect({ name: `${name}@${zone}`, service: name, node, index, call: { ...spec, write: false } });
+    return startCalls(site, egress, { seed: context.seed, client: name, zone, index, count: zones.length }, context);
+  });
+  return {
+    name,
+    processes: machines.map(({ process }) => process),
+    loads: [],
+    pending: () => machines.reduce((sum, machine) => sum + machine.pending(), 0),
+    waiting: () => [],
+  };
+}
+
+function startCalls(
+  { spec, nodes, firstSession, keySpace }: ClientSite,
+  egress: Egress,
+  share: MachineShare,
+  { kernel, trace }: InstallContext,
+): { readonly process: ProcessId; pending(): number } {
+  const { client, zone, index } = share;
+  const source = new RequestSource(spec, share, { kind: 'constant', value: 0 });
+  const self = {
+    service: spec.target,
+    client,
+    probe: spec.kind === 'probe',
+    node: nodes[index],
+    zone,
+    f: 'call',
+  } as const;
+  let serial = 0;
+  let pending = 0;
+  let loop: ClosedLoop | undefined;
+
+  function request(asking?: number, probed?: string): void {
+    const row = source.next();
+    const user = asking ?? source.users[row];
+    const key = probed ?? keyName(source.keys[row]);
+    const id = ++serial * SERIAL_UNIT + egress.process;
+    const operation = {
+      kind: 'operation',
+      ...self,
+      id,
+      user,
+      key,
+      value: null,
+      invokedAt: kernel.now,
+      attempts: 1,
+    } as const;
+    trace.publish({ ...operation, time: kernel.now, type: 'invoke' });
+    pending++;
+    egress.call(
+      { key: murmur3(key), session: firstSession + user, priority: source.priorities[row], timeout: spec.timeout },
+      (ok) => {
+        pending--;
+        const reason = kernel.now - operation.invokedAt < spec.timeout ? 'failed' : 'timeout';
+        trace.publish({ ...operation, time: kernel.now, ...(ok ? { type: 'ok' } : { type: 'info', reason }) });
+        loop?.completed(user);
+      },
+    );
+  }
+
+  switch (spec.kind) {
+    case 'probe':
+      startProbe(kernel, spec.every, share, (key, user) => request(user, key), probeKeys(keySpace, share));
+      break;
+    case 'open':
+      startUnbrokenLoop(kernel, createArrivals(spec.arrivals, share, kernel.now), () => request());
+      break;
+    case 'closed':
+      loop = startClosedLoop(kernel, spec, createDistribution(spec.think), share, (user) => request(user));
+      break;
+    case 'scripted':
+      throw new RangeError(`client ${client} follows a script, but ${spec.target} has no operations on keys`);
+  }
+  return { process: egress.process, pending: () => pending };
+}

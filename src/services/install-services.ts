@@ -1,0 +1,118 @@
+/** Installs services and clients through the contracts of their kinds. */
+
+import type { NodePlan } from '../cluster/topology.ts';
+import type { Micros } from '../core/time.ts';
+import type { NodeId } from '../kernel/observation.ts';
+import type { KeySpace } from '../workload/probe-keys.ts';
+import { ONE_PARTITION } from '../workload/probe-keys.ts';
+import type { Client } from './client.ts';
+import { installCallingClient } from './install-calling-client.ts';
+import { dependenciesOf, kindOf, nodesOf, overseerOf, serviceKinds } from './registry.ts';
+import type { BaseSpec, Service, Services } from './service.ts';
+import type { Callable, ClientSite, InstallContext, ServiceKind, SystemSpec } from './service-kind.ts';
+
+export interface InstallerOptions
+  extends Pick<InstallContext, 'cluster' | 'kernel' | 'trace' | 'seed' | 'system' | 'hasControlPlane'> {
+  /** Told of every call between services that has ended. Absent without monitoring. */
+  readonly callEnded?: (service: string, answered: boolean, took: Micros) => void;
+}
+
+export interface ServiceInstaller {
+  /** Those that are installed so far. */
+  readonly services: Services;
+  /** Installs the services of the selected kinds, in the order of the registry. */
+  install(select: (kind: ServiceKind) => boolean): void;
+  /** In the order of the scenario. Their targets must be installed. */
+  installClients(): Client[];
+}
+
+export function createServiceInstaller({ callEnded, ...world }: InstallerOptions): ServiceInstaller {
+  const { kernel, system } = world;
+  const services = new Map<string, Service>();
+  const context: InstallContext = {
+    ...world,
+    overseerNode: (spec) => overseerNode(system.topology.nodes, spec),
+    service(name) {
+      const service = services.get(name);
+      if (service === undefined) throw new RangeError(`unknown service ${name}`);
+      return service;
+    },
+    connect(caller) {
+      const { target, callable } = findCallable(system, caller.service, caller.call.target);
+      const egress = callable.connect(target, caller, context);
+      if (callEnded === undefined) return egress;
+      return {
+        ...egress,
+        call(request, done) {
+          const calledAt = kernel.now;
+          egress.call(request, (ok) => {
+            callEnded(target.name, ok, kernel.now - calledAt);
+            done(ok);
+          });
+        },
+      };
+    },
+    callerZones: (target) =>
+      system.services
+        .filter((spec) => dependenciesOf(spec).some((call) => call.target === target))
+        .flatMap((spec) => nodesOf(spec).map((node) => system.topology.nodes[node].zone)),
+  };
+  return {
+    services,
+    install(select) {
+      for (const kind of [...serviceKinds.values()].filter(select)) {
+        const installed = system.services
+          .filter((spec) => spec.kind === kind.name)
+          .map((spec) => kind.install(spec, context));
+        for (const service of installed) services.set(service.spec.name, service);
+        for (const service of installed) service.start?.();
+      }
+    },
+    installClients: () => installClients(context),
+  };
+}
+
+function installClients(context: InstallContext): Client[] {
+  const { system } = context;
+  let sessions = 0;
+  return system.clients.map((spec) => {
+    const { target, callable } = findCallable(system, spec.name, spec.target);
+    const nodes = system.topology.nodes
+      .filter(({ role, name }) => role === 'client' && name.startsWith(`${spec.name}@`))
+      .map(({ id }) => id);
+    const keySpace = spec.kind === 'probe' ? keySpaceOf(system, spec.target) : ONE_PARTITION;
+    const site: ClientSite = { spec, nodes, firstSession: sessions, keySpace };
+    sessions += spec.users;
+    return (
+      callable.installClient?.(target, site, context) ??
+      installCallingClient(site, (caller) => callable.connect(target, caller, context), context)
+    );
+  });
+}
+
+/** The keys that a probe of the service has to cover. */
+export function keySpaceOf(system: SystemSpec, name: string): KeySpace {
+  const spec = system.services.find((each) => each.name === name);
+  return (spec && kindOf(spec).callable?.keySpace?.(spec, system)) ?? ONE_PARTITION;
+}
+
+function findCallable(
+  { services }: SystemSpec,
+  caller: string,
+  name: string,
+): { readonly target: BaseSpec; readonly callable: Callable<BaseSpec> } {
+  const target = services.find((spec) => spec.name === name);
+  const callable = target && kindOf(target).callable;
+  if (target === undefined || callable === undefined)
+    throw new RangeError(`${caller} calls ${name}, which is not a service that answers calls`);
+  return { target, callable };
+}
+
+/** RangeError if the service has an overseer and the topology has no machine for it. */
+function overseerNode(nodes: readonly NodePlan[], service: BaseSpec): NodeId | undefined {
+  const overseer = overseerOf(service);
+  if (overseer === undefined) return undefined;
+  const machine = nodes.find(({ role, name }) => role === 'client' && name.startsWith(`${overseer.name}@`));
+  if (machine === undefined) throw new RangeError(`no machine for ${overseer.name}`);
+  return machine.id;
+}

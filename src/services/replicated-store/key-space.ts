@@ -1,0 +1,37 @@
+/** The keys that the probes of a store have to cover. */
+
+import { replicationSchemes } from '../../algorithms/replication/registry.ts';
+import type { Topology } from '../../cluster/topology.ts';
+import { murmur3 } from '../../core/hash.ts';
+import type { MachineShare } from '../../workload/machine-share.ts';
+import type { KeySpace } from '../../workload/probe-keys.ts';
+import { ONE_PARTITION, probeKey } from '../../workload/probe-keys.ts';
+import type { ServiceSpec } from '../service.ts';
+import type { SystemSpec } from '../service-kind.ts';
+import { shardOfKey } from './shards.ts';
+import type { ReplicatedStoreSpec } from './store-spec.ts';
+import { isStore } from './store-spec.ts';
+
+export function keySpaceOfStore(spec: ReplicatedStoreSpec, { topology }: SystemSpec): KeySpace {
+  const partitions = ringSize(spec, topology);
+  if (partitions === 1) return ONE_PARTITION;
+  return { partitions, partitionOf: (key) => murmur3(key) % partitions, keysPerPartition: 1, sweep: partitions };
+}
+
+/** The partitions of a store that keeps each key on only some of its replicas; otherwise 1. A key's hash modulo this is its partition. */
+export function ringSize(service: ServiceSpec | undefined, { nodes }: Topology): number {
+  if (service === undefined || !isStore(service)) return 1;
+  const { consensus, options, voters } = service;
+  const scheme = replicationSchemes.get(consensus);
+  if ((scheme?.copies?.(options) ?? voters.length) >= voters.length) return 1;
+  const domains = voters.map((node) => nodes[node]);
+  return scheme?.replicaSets?.(options, domains).length ?? voters.length;
+}
+
+/** The key that a machine probes one shard with. */
+export function probeKeyOfShard(share: MachineShare, shard: number, shards: number): string {
+  for (let number = 0; ; number++) {
+    const key = `${probeKey(share)}/${number}`;
+    if (shardOfKey(key, shards) === shard) return key;
+  }
+}

@@ -1,0 +1,87 @@
+/** The kind `replicated-store`: a key-value store that is replicated by a consensus protocol or a replication scheme. */
+
+import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
+import type { ProcessId } from '../../algorithms/environment.ts';
+import { replicationSchemes } from '../../algorithms/replication/registry.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import { storeFamily } from '../../measure/replication/store-metrics.ts';
+import { groupOf, groupsOf } from '../service.ts';
+import type { ServiceKind } from '../service-kind.ts';
+import type { ObservedState, ServiceStatus } from '../service-status.ts';
+import { installClient } from './install-client.ts';
+import { keySpaceOfStore } from './key-space.ts';
+import type { ReplicatedStore } from './replicated-store.ts';
+import { installReplicatedStore } from './replicated-store.ts';
+import { shardsOf, viewOfShards } from './shards.ts';
+import { createStoreEgress } from './store-egress.ts';
+import type { ReplicatedStoreSpec } from './store-spec.ts';
+import { replicaNodes } from './store-spec.ts';
+
+/** The playground shows at most this many shards of a store on one machine. */
+const SHARDS_SHOWN_MAX = 4;
+
+export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
+  name: 'replicated-store',
+  hasLeader: true,
+  holdsData: true,
+  hasLoad: true,
+  callable: {
+    keyed: true,
+    viaLeader: true,
+    connect: ({ name }, caller, { cluster, seed, service }) =>
+      createStoreEgress({ ...caller, cluster, seed, store: () => groupOf(storeKind, service(name)) }),
+    installClient: ({ name }, { spec, nodes, keySpace }, { cluster, kernel, trace, seed, service }) =>
+      installClient(cluster, kernel, trace, spec, nodes, groupsOf(storeKind, [service(name)]), seed, keySpace),
+    keySpace: keySpaceOfStore,
+    shards: ({ shards = 1 }) => shards,
+  },
+  idle: {
+    obstacle: ({ name, shards = 1 }) =>
+      shards > 1 ? `${name} has several shards, and how many requests each gets is not known` : undefined,
+    isPeriodic: ({ requestCost, messageCost }) => requestCost.kind === 'constant' && messageCost.kind === 'constant',
+  },
+  metrics: storeFamily,
+  nodes: replicaNodes,
+  overseer: ({ name, consensus, configuration, voters }) =>
+    configuration === undefined && replicationSchemes.get(consensus)?.configured === true
+      ? { name: `${name}/configuration`, nodes: voters, apart: true }
+      : undefined,
+  plannedChanges: ({ operations }) => ({ 'run-on': operations.filter(({ type }) => type === 'run-on').length }),
+  install(spec, { cluster, kernel, trace, seed, system, overseerNode, service }) {
+    const versions = (system.maintenance ?? []).flatMap(({ version }) => version ?? []);
+    const storeOf = (name: string): ReplicatedStore => groupOf(storeKind, service(name));
+    const shards = shardsOf(spec).map((shard) =>
+      installReplicatedStore(cluster, kernel, trace, shard, seed, overseerNode(shard), storeOf, versions),
+    );
+    return {
+      spec,
+      groups: shards,
+      view: viewOfShards(spec.name, shards),
+      monitored: { calledAs: shards.map(({ name }) => name) },
+      statusOn: (node, observed) =>
+        shards.slice(0, SHARDS_SHOWN_MAX).map((shard) => replicaStatus(cluster, shard, node, observed)),
+    };
+  },
+};
+
+function replicaStatus(cluster: Cluster, store: ReplicatedStore, node: NodeId, { logs }: ObservedState): ServiceStatus {
+  const service = store.name;
+  const status = store.status(node);
+  if (status === undefined) return { service, state: 'does not run', term: 0 };
+  const { role, term, leader, commitIndex, appliedIndex, membership } = status;
+  const protocol = consensusProtocols.get(store.spec.consensus);
+  const nameOf = (process: ProcessId): string => cluster.topology.nodes[cluster.nodeOf(process)].name.split('@')[0];
+  return {
+    service,
+    state: role,
+    term,
+    epoch: protocol?.logs === 'slots' ? 'ballot' : undefined,
+    leader: leader === undefined ? undefined : nameOf(leader),
+    votes: protocol && membership.voters.includes(store.processOn(node)),
+    committed: commitIndex,
+    applied: appliedIndex,
+    log: logs.endOf(store.processOn(node)),
+    waits: store.awaiting(node, nameOf),
+  };
+}

@@ -1,0 +1,123 @@
+/**
+ * The contract of a kind of service. Code outside a kind's folder asks for these traits and never for the kind's name.
+ * Everything here is resolved while a simulation is built, so none of it is on the path of a request.
+ */
+
+import type { Cluster } from '../cluster/cluster.ts';
+import type { Topology } from '../cluster/topology.ts';
+import type { Micros } from '../core/time.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { NodeId } from '../kernel/observation.ts';
+import type { Trace } from '../kernel/trace.ts';
+import type { MetricFamily } from '../measure/metric-family.ts';
+import type { MeasuredRun } from '../measure/observe-run.ts';
+import type { ClientSpec } from '../workload/client.ts';
+import type { KeySpace } from '../workload/probe-keys.ts';
+import type { Client } from './client.ts';
+import type { ControlPlane } from './control-plane/install-control-plane.ts';
+import type { CallerSite, CallSpec, Egress } from './egress.ts';
+import type { MaintenanceSpec } from './maintenance/maintenance.ts';
+import type { BaseSpec, Service, ServiceSpec } from './service.ts';
+
+export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> {
+  /** The value of `kind` in a scenario file. */
+  readonly name: Spec['kind'];
+  /** Fault targets may name its leader, its followers and its majority. */
+  readonly hasLeader?: boolean;
+  /** It keeps data on the disks of its nodes, so disk faults matter to it. */
+  readonly holdsData?: boolean;
+  /** The control plane watches its nodes, and restarts the work of a failed node on another. */
+  readonly movable?: boolean;
+  /** Results include the `load.<service>` metrics. */
+  readonly hasLoad?: boolean;
+  /** Absent: clients and other services cannot call it. */
+  readonly callable?: Callable<Spec>;
+  /** Absent: simulated time is never skipped in a scenario that has it. `simulation/rest/` must be able to detect that it is idle. */
+  readonly idle?: {
+    /** Why this service is never idle, as the end of a sentence; undefined if it can be. */
+    obstacle?(spec: Spec): string | undefined;
+    /** Whether it makes no random draws while it is idle. */
+    isPeriodic(spec: Spec): boolean;
+  };
+  readonly metrics?: MetricFamily;
+  /** Every node on which it may run. */
+  nodes(spec: Spec): readonly NodeId[];
+  /** The calls that it makes to other services for each request. */
+  dependencies?(spec: Spec): readonly CallSpec[];
+  /** The auxiliary machine that it needs, such as that of a scheduler. */
+  overseer?(spec: Spec): Overseer | undefined;
+  /** How many changes of each type are planned. They are reported as `changes.<service>.<type>-<number>`. */
+  plannedChanges?(spec: Spec): Readonly<Record<string, number>>;
+  /** Adds its processes to the cluster, which has not booted yet. */
+  install(spec: Spec, context: InstallContext): Service<Group>;
+  /** Starts to observe the services of this kind. The returned function gives what the run measured for `metrics`, by service. */
+  observe?(groups: readonly Group[], context: ObserveContext): () => Readonly<Record<string, unknown>>;
+}
+
+export interface Callable<Spec extends BaseSpec> {
+  /** Requests are operations on keys: read, write and so on. Otherwise every request is a `call`. */
+  readonly keyed?: boolean;
+  /** One leader answers all requests. Callers then try the next replica early, and cannot hedge. */
+  readonly viaLeader?: boolean;
+  /** Adds a process to the caller's node through which it calls the service. The service may not be installed yet. */
+  connect(spec: Spec, caller: CallerSite, context: InstallContext): Egress;
+  /** Installs a client that is specialized for this kind. Absent: the client makes its calls through `connect`. */
+  installClient?(spec: Spec, client: ClientSite, context: InstallContext): Client;
+  /** The keys that a probe has to cover. Absent: one key. */
+  keySpace?(spec: Spec, system: SystemSpec): KeySpace;
+  /** How many shards it has. Each is probed separately. Absent: one. */
+  shards?(spec: Spec): number;
+}
+
+/** The parts of a scenario that kinds may read. */
+export interface SystemSpec {
+  readonly topology: Topology;
+  readonly services: readonly ServiceSpec[];
+  readonly clients: readonly ClientSpec[];
+  readonly maintenance?: readonly MaintenanceSpec[];
+}
+
+export interface InstallContext {
+  readonly cluster: Cluster;
+  readonly kernel: Kernel;
+  readonly trace: Trace;
+  readonly seed: number;
+  readonly system: SystemSpec;
+  readonly hasControlPlane: boolean;
+  /** The node of the service's `overseer`; undefined if it has none. */
+  overseerNode(spec: BaseSpec): NodeId | undefined;
+  /** RangeError unless it is installed. All services are installed by the time that processes start. */
+  service(name: string): Service;
+  /** Connects a service to the target of `caller.call`, whatever its kind. Monitoring counts these calls. */
+  connect(caller: CallerSite): Egress;
+  /** The zone of each node that runs a service which calls `target`. */
+  callerZones(target: string): readonly string[];
+}
+
+/** A client of the scenario, placed on its machines. */
+export interface ClientSite {
+  readonly spec: ClientSpec;
+  /** In the order of `spec.zones`. */
+  readonly nodes: readonly NodeId[];
+  /** The session of user 0. Sessions are unique over all clients. */
+  readonly firstSession: number;
+  /** What the client has to cover if it is a probe. */
+  readonly keySpace: KeySpace;
+}
+
+export interface ObserveContext extends MeasuredRun {
+  readonly controlPlane: ControlPlane | undefined;
+  /** The simulated time that has been skipped so far. */
+  skipped(): Micros;
+  /** Whether the cluster is in a steady state in which time may be skipped. */
+  isIdle(): boolean;
+}
+
+export interface Overseer {
+  /** `<service>/scheduler`; its machine is called `<service>/scheduler@<zone>`. */
+  readonly name: string;
+  /** Whom it watches over. It stands near the first. */
+  readonly nodes: readonly NodeId[];
+  /** It stands in a zone of its own, which nothing happens to: it is taken not to fail. */
+  readonly apart?: true;
+}

@@ -1,0 +1,37 @@
+/** The kind `worker-group`: workers that elect a leader through a lock in a replicated store. */
+import type { NodeId } from '../../kernel/observation.ts';
+import { electionFamily } from '../../measure/elections/election-metrics.ts';
+import { watchElections } from '../../measure/elections/watch-elections.ts';
+import { storeKind } from '../replicated-store/kind.ts';
+import { groupOf } from '../service.ts';
+import type { ServiceKind } from '../service-kind.ts';
+import type { WorkerGroup } from './install-worker-group.ts';
+import { installWorkerGroup } from './install-worker-group.ts';
+import type { WorkerGroupSpec } from './worker-group.ts';
+
+export const workerGroupKind: ServiceKind<WorkerGroupSpec, WorkerGroup> = {
+  name: 'worker-group',
+  hasLeader: true,
+  metrics: electionFamily,
+  nodes: ({ nodes }) => nodes,
+  overseer: ({ name, nodes }) => ({ name: `${name}/storage`, nodes }),
+  install(spec, { cluster, kernel, trace, seed, overseerNode, service }) {
+    const store = groupOf(storeKind, service(spec.store));
+    const group = installWorkerGroup(cluster, kernel, trace, spec, {
+      store,
+      storageNode: overseerNode(spec) as NodeId,
+      seed,
+    });
+    return {
+      spec,
+      groups: [group],
+      view: group,
+      statusOn(node, observed) {
+        const reported = observed.role(spec.name, node);
+        return [{ service: spec.name, state: reported?.role ?? 'follower', term: reported?.term ?? 0 }];
+      },
+    };
+  },
+  observe: (groups, { trace, names, period, timeline }) =>
+    watchElections(trace, { groups: groups.map(({ spec }) => spec), names, period, timeline }),
+};
