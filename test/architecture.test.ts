@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { serviceFormats } from '../src/scenario/kinds/registry.ts';
+import { serviceKinds } from '../src/services/registry.ts';
 
 const SRC = resolve(import.meta.dirname, '../src');
 
@@ -13,7 +15,7 @@ const FLOORS: Record<string, number> = {
   verify: 2.5,
   cluster: 3,
   faults: 4,
-  workload: 4,
+  workload: 3.5,
   services: 4,
   scenario: 5,
   simulation: 5.25,
@@ -25,8 +27,7 @@ const FLOORS: Record<string, number> = {
   testing: 7.75,
   cli: 8,
 };
-/** Clients know the messages of the service that they call. */
-const SAME_FLOOR: ReadonlySet<string> = new Set(['workload→services', 'measure→verify', 'verify→measure']);
+const SAME_FLOOR: ReadonlySet<string> = new Set(['measure→verify', 'verify→measure']);
 
 interface Import {
   readonly file: string;
@@ -93,4 +94,52 @@ describe('the floors of the house', () => {
     expect(homes.size).toBeGreaterThan(500);
     expect(shared).toEqual([]);
   });
+});
+
+/** The same words with another meaning: a protocol event, a field of a consensus status, a key of a release, a column. */
+const HOMONYMS = [
+  /(?:type:|type [!=]==|for:[^;]*|Status\[) ?'membership'/g,
+  /case 'membership':(?<=event\.type[\s\S]*)/g,
+  /\['batch', count/g,
+  /title: 'pool'/g,
+];
+
+describe('kinds of services', () => {
+  const kinds = [...serviceKinds.keys()];
+
+  it('each have a file format', () => {
+    expect([...serviceFormats.keys()]).toEqual(kinds);
+  });
+
+  it.each(kinds)('name %s only in its own folder and its scenario files', (kind) => {
+    const isOwn = new RegExp(`^(services|scenario/kinds)/${kind}[/.]`);
+    const naming = files
+      .filter((file) => {
+        const code = HOMONYMS.reduce((text, homonym) => text.replace(homonym, ''), readFileSync(file, 'utf8'));
+        return code.includes(`'${kind}'`);
+      })
+      .map((file) => relative(SRC, file))
+      // Algorithms are below services and cannot mean one.
+      .filter((file) => floorOf(file) !== 'algorithms');
+    expect(naming).toContain(`services/${kind}/kind.ts`);
+    expect(naming.filter((file) => !isOwn.test(file))).toEqual([]);
+  });
+
+  it.each(['services/registry.ts', 'scenario/kinds/registry.ts'])(
+    'do not import %s, which would be a cycle',
+    (registry) => {
+      const reached = new Set([registry]);
+      const importers: string[] = [];
+      for (const file of reached) {
+        const text = readFileSync(join(SRC, file), 'utf8');
+        for (const [, specifier] of text.matchAll(/^(?:import|export) (?!type )[^'"]*?from '(\.[^']+)'/gm)) {
+          const target = join(dirname(file), specifier);
+          if (target === registry) importers.push(file);
+          reached.add(target);
+        }
+      }
+      expect(reached.size).toBeGreaterThan(kinds.length);
+      expect(importers).toEqual([]);
+    },
+  );
 });

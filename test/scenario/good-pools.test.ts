@@ -143,11 +143,11 @@ describe('pools', () => {
         },
       ],
     });
-    const [, , free] =       good('pools', {
-        overrides: [
-          ['services.web', '{kind: pool, nodes: n2..n5, serviceTime: 1ms, queue: priority, autoscaler: fixed}'],
-        ],
-      }).services.filter(isPool);
+    const [, , free] = good('pools', {
+      overrides: [
+        ['services.web', '{kind: pool, nodes: n2..n5, serviceTime: 1ms, queue: priority, autoscaler: fixed}'],
+      ],
+    }).services.filter(isPool);
     expect(free).toMatchObject({
       initial: 1,
       scaling: { min: 1, max: 4, nodePools: [{ name: 'default', nodes: [1, 2, 3, 4] }] },

@@ -1,0 +1,134 @@
+/**
+ * A complete kind of service, which importing this file registers: one node answers every call after a fixed delay. It has the
+ * three parts of a built-in kind: `services/<kind>/kind.ts`, `scenario/kinds/<kind>.ts` and two registry lines.
+ */
+
+import type { Environment, Message, ProcessId } from '../../src/algorithms/environment.ts';
+import type { Micros } from '../../src/core/time.ts';
+import type { NodeId } from '../../src/kernel/observation.ts';
+import { scalarFamily } from '../../src/measure/metric-family.ts';
+import { means } from '../../src/measure/metric-meaning.ts';
+import { serviceNodes } from '../../src/scenario/compile/service-context.ts';
+import { quantity } from '../../src/scenario/decode/quantity.ts';
+import { optional, record, required } from '../../src/scenario/decode/record.ts';
+import type { Decoded } from '../../src/scenario/decode/shape.ts';
+import { nodesShape, serviceKindField } from '../../src/scenario/format/service-fields.ts';
+import { addServiceFormat } from '../../src/scenario/kinds/registry.ts';
+import type { ServiceFormat } from '../../src/scenario/kinds/service-format.ts';
+import { mapping } from '../../src/scenario/print/lay-out.ts';
+import { unlessEverywhere } from '../../src/scenario/print/node-list.ts';
+import { printQuantity } from '../../src/scenario/print/print-quantity.ts';
+import type { CallerSite, Egress } from '../../src/services/egress.ts';
+import { addServiceKind } from '../../src/services/registry.ts';
+import { groupOf } from '../../src/services/service.ts';
+import type { InstallContext, ServiceKind } from '../../src/services/service-kind.ts';
+
+interface EchoSpec {
+  readonly kind: 'echo';
+  readonly name: string;
+  /** The first one answers. */
+  readonly nodes: readonly NodeId[];
+  readonly delay: Micros;
+}
+
+interface Echo {
+  readonly name: string;
+  readonly process: ProcessId;
+  echoes: number;
+}
+
+interface Ping extends Message {
+  readonly id: number;
+}
+
+const BYTES = 64;
+const PASSIVE = { start() {}, synced() {}, storageFailed() {} };
+
+function connect({ name: target }: EchoSpec, { name, service, node }: CallerSite, context: InstallContext): Egress {
+  const waiting = new Map<number, (ok: boolean) => void>();
+  let environment: Environment;
+  let serial = 0;
+  const end = (id: number, ok: boolean): void => {
+    const done = waiting.get(id);
+    waiting.delete(id);
+    done?.(ok);
+  };
+  const process = context.cluster.addProcess({
+    ...{ name, service, node, transport: 'datagram' },
+    create(created) {
+      environment = created;
+      return { ...PASSIVE, receive: (_, ping) => end((ping as Ping).id, true), timeout: (id) => end(id, false) };
+    },
+  });
+  return {
+    process,
+    call({ timeout }, done) {
+      const ping: Ping = { kind: 'ping', id: serial++ };
+      waiting.set(ping.id, done);
+      environment.setTimer(ping.id, timeout);
+      environment.send(groupOf(echoKind, context.service(target)).process, ping, BYTES);
+    },
+  };
+}
+
+const echoKind: ServiceKind<EchoSpec, Echo> = {
+  name: 'echo',
+  hasLeader: true,
+  callable: { connect },
+  metrics: scalarFamily({
+    section: 'echoes',
+    title: 'Echo services',
+    metrics: { answered: { title: 'pings answered', ...means('count', 'higher') } },
+  }),
+  nodes: ({ nodes }) => nodes,
+  install(spec, { cluster }) {
+    const { name, nodes, delay } = spec;
+    const process = cluster.addProcess({
+      ...{ name, service: name, node: nodes[0], transport: 'datagram' },
+      create(environment) {
+        const received: [ProcessId, Message][] = [];
+        return {
+          ...PASSIVE,
+          receive: (from, ping) => environment.setTimer(received.push([from, ping]) - 1, delay),
+          timeout(index) {
+            echo.echoes++;
+            environment.send(...received[index], BYTES);
+          },
+        };
+      },
+    });
+    const echo: Echo = { name, process, echoes: 0 };
+    return {
+      spec,
+      groups: [echo],
+      view: { name, replicas: () => nodes, leader: () => nodes[0] },
+      statusOn: (node) => [{ service: name, state: node === nodes[0] ? 'echoes' : 'stands by', term: 0 }],
+    };
+  },
+  observe: (groups) => () => Object.fromEntries(groups.map(({ name, echoes }) => [name, { answered: echoes }])),
+};
+
+const echoShape = () =>
+  record('an echo service such as {kind: echo, delay: 1ms}', {
+    kind: serviceKindField('echo', 'answers every call'),
+    nodes: optional(nodesShape, 'the first one answers'),
+    delay: required(quantity('duration'), 'from a call to its answer'),
+  });
+
+const echoFormat: ServiceFormat<EchoSpec, Decoded<ReturnType<typeof echoShape>>> = {
+  kind: echoKind,
+  placeholder: '<echo>',
+  minimal: 'echo: {kind: echo, delay: 1ms}',
+  shape: echoShape,
+  compile: ({ name, key, draft: { kind, nodes, delay } }, { places, reporter }) => ({
+    kind,
+    name,
+    nodes: serviceNodes(name, key, nodes, places, reporter),
+    delay,
+  }),
+  print: ({ kind, nodes, delay }, _, { servers }) =>
+    mapping(['kind', kind], ['nodes', unlessEverywhere(nodes, servers)], ['delay', printQuantity('duration', delay)]),
+};
+
+addServiceKind(echoKind);
+addServiceFormat(echoFormat);

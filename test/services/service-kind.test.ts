@@ -1,0 +1,154 @@
+// The kind must be registered before the topics of `list` are loaded.
+import './echo-kind.ts';
+
+import { describe, expect, it } from 'vitest';
+import { TOPICS } from '../../src/cli/topics.ts';
+import { assembleComparison } from '../../src/compare/assemble-comparison.ts';
+import { runMetrics } from '../../src/compare/run-metrics.ts';
+import { lookUpMetric } from '../../src/measure/metrics.ts';
+import type { Result } from '../../src/measure/result.ts';
+import { createMachineViewer } from '../../src/playground/engine/machine-view.ts';
+import { renderPage } from '../../src/report/html/render-page.ts';
+import { renderSummary } from '../../src/report/text/summary.ts';
+import type { CompareSpec } from '../../src/scenario/compare-spec.ts';
+import { jsonSchema } from '../../src/scenario/json-schema.ts';
+import type { Override } from '../../src/scenario/parse-scenario.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { printScenario } from '../../src/scenario/print/print-scenario.ts';
+import type { Scenario } from '../../src/scenario/scenario.ts';
+import { assembleResult } from '../../src/simulation/assemble-result.ts';
+import { buildSimulation } from '../../src/simulation/build-simulation.ts';
+import { runScenario } from '../../src/simulation/run-scenario.ts';
+
+const FILE = `
+name: Echo
+duration: 20s
+warmup: 0s
+runs: 2
+topology: {nodes: 3}
+services:
+  wall: {kind: echo, nodes: [n1, n2], delay: 20ms}
+  web: {kind: pool, nodes: n3, serviceTime: 1ms, calls: [{target: wall}]}
+clients:
+  direct: {target: wall, arrivals: {constant: 10/s}}
+`;
+
+const parse = (text: string, ...overrides: Override[]) =>
+  parseScenario({ name: 'echo.yaml', text, sha256: '' }, { overrides });
+
+function scenarioOf(text: string, ...overrides: Override[]): Scenario {
+  const parsed = parse(text, ...overrides);
+  if (!parsed.ok) throw new Error(parsed.problems.map(({ message }) => message).join('; '));
+  return parsed.scenario;
+}
+
+function run(text: string): { result: Result; metric(name: string): number | undefined } {
+  const scenario = scenarioOf(text);
+  const finished = [1, 2].map((seed) => ({ result: runScenario(scenario, seed), wallSeconds: 0 }));
+  const result = assembleResult(scenario, finished, { version: '', interrupted: false, text, overrides: [] });
+  return { result, metric: (name) => lookUpMetric(result.summary, name) };
+}
+
+const problemsOf = (text: string, ...overrides: Override[]): string[] => {
+  const parsed = parse(text, ...overrides);
+  return parsed.ok ? [] : parsed.problems.map(({ message }) => message);
+};
+
+describe('a newly registered kind of service', () => {
+  it('is parsed, checked and printed', () => {
+    const scenario = scenarioOf(FILE);
+    expect(scenario.services[0]).toEqual({ kind: 'echo', name: 'wall', nodes: [0, 1], delay: 20_000 });
+    expect(scenarioOf(printScenario(scenario))).toEqual(scenario);
+    expect(problemsOf(FILE.replace('delay:', 'dealy:')).join()).toContain('dealy');
+    expect(problemsOf(FILE.replace('{target: wall}', '{target: wall, write: true}'))).toEqual([
+      'wall is a echo: there is nothing to write',
+    ]);
+  });
+
+  it('is in the schema and in the topics of list', () => {
+    expect(JSON.stringify(jsonSchema())).toContain('"const":"echo"');
+    expect(TOPICS.echo.entries().map(({ name }) => name)).toEqual(['kind', 'nodes', 'delay']);
+    expect(TOPICS.metrics.entries()).toContainEqual(
+      expect.objectContaining({ name: 'echoes.<echo>.answered', unit: 'count', better: 'higher' }),
+    );
+  });
+
+  it.each([
+    ['an open client', '{target: wall, arrivals: {constant: 10/s}}'],
+    ['a closed client', '{target: wall, concurrency: 1, think: 80ms}'],
+    ['a probe', '{target: wall, every: 100ms}'],
+    ['the servers of a pool', '{target: web, arrivals: {constant: 10/s}}'],
+  ])('answers %s', (_, client) => {
+    const { metric } = run(FILE.replace(/direct: .*/, `direct: ${client}`));
+    expect(metric('errors')).toBe(0);
+    expect(metric('echoes.wall.answered')).toBeGreaterThan(190);
+    expect(metric('echoes.wall.answered')).toBeLessThan(205);
+    if (client.includes('every')) expect(metric('availability.time')).toBe(1);
+    else expect(metric('latency.direct.call.p50')).toBeCloseTo(0.022, 2);
+  });
+
+  it.each([
+    ['leader of wall', 0.75],
+    ['followers of wall', 1],
+  ])('is a fault target: %s', (target, availability) => {
+    const { metric } = run(
+      `${FILE}  probe: {target: wall, every: 100ms}\nfaults:\n  - {crash: ${target}, at: 5s, for: 5s}\n`,
+    );
+    expect(metric('availability.requests')).toBeCloseTo(availability, 1);
+    expect(metric('availability.time')).toBeCloseTo(availability, 1);
+  });
+
+  it('has its metrics checked by expectations', () => {
+    const { result } = run(`${FILE}expect:\n  - echoes.wall.answered >= 190\n  - echoes.wall.answered < 100\n`);
+    expect(result.expectations.map(({ pass }) => pass)).toEqual([true, false]);
+    expect(problemsOf(`${FILE}expect:\n  - echoes.wall.lost == 0\n`)).toHaveLength(1);
+  });
+
+  it('is compared by its metrics', () => {
+    const text = `${FILE.replace(/direct: .*/, 'direct: {target: wall, concurrency: 1, think: 80ms}')}compare:
+  vary: {services.wall.delay: [20ms, 120ms]}
+  metrics: [echoes.wall.answered]
+`;
+    const { vary: axes, metrics } = scenarioOf(text).compare as CompareSpec;
+    const runs = axes[0].values.flatMap((value, variant) =>
+      [1, 2].map((seed) => ({
+        variant,
+        seed,
+        metrics: runMetrics(runScenario(scenarioOf(text, [axes[0].path, value]), seed)),
+      })),
+    );
+    const scenario = { name: 'Echo', description: '', sha256: '', text, overrides: [] };
+    const comparison = assembleComparison(runs, { version: '', scenario, text: '', axes, metrics, interrupted: false });
+    expect(comparison.metrics[0]).toMatchObject({
+      name: 'echoes.wall.answered',
+      unit: 'count',
+      better: 'higher',
+      asked: true,
+    });
+    expect(runs[0].metrics['echoes.wall.answered'] / runs[2].metrics['echoes.wall.answered']).toBeCloseTo(2, 1);
+  });
+
+  it('has a table in both reports', async () => {
+    const { result } = run(FILE);
+    expect(renderSummary(result, { color: false, width: 100 })).toMatch(
+      /Echo services.*\n.*wall pings answered +(199|200)/,
+    );
+    const interpreter = "import {} from 'vega-util';\nexport { expression as expressionInterpreter };";
+    const page = await renderPage({ result, runs: [], charts: [], version: '', assets: { vega: '', interpreter } });
+    expect(page).toMatch(/<h2>Echo services<\/h2>.*wall.*pings answered/s);
+  });
+
+  it('is shown in the playground', () => {
+    const nothing = (): undefined => undefined;
+    const view = createMachineViewer(buildSimulation(scenarioOf(FILE), 1), {
+      logs: { endOf: nothing },
+      keys: nothing,
+      tasks: () => 0,
+      role: nothing,
+    });
+    expect([0, 1].map((node) => view(node).parts)).toEqual([
+      [{ service: 'wall', state: 'echoes', term: 0 }],
+      [{ service: 'wall', state: 'stands by', term: 0 }],
+    ]);
+  });
+});
