@@ -10,6 +10,7 @@ import { createArrivals } from '../workload/arrivals/create-arrivals.ts';
 import type { ClosedLoop } from '../workload/call-loops.ts';
 import { startClosedLoop, startProbe, startUnbrokenLoop } from '../workload/call-loops.ts';
 import type { MachineShare } from '../workload/machine-share.ts';
+import { machineShare } from '../workload/machine-share.ts';
 import { probeKeys } from '../workload/probe-keys.ts';
 import { keyName, RequestSource } from '../workload/request-source.ts';
 import type { Client } from './client.ts';
@@ -30,7 +31,7 @@ export function installCallingClient(
   const machines = zones.map((zone, index) => {
     const node = nodes[index];
     const egress = connect({ name: `${name}@${zone}`, service: name, node, index, call: { ...spec, write: false } });
-    return startCalls(site, egress, { seed: context.seed, client: name, zone, index, count: zones.length }, context);
+    return startCalls(site, egress, machineShare(context.seed, name, zones, zone), context);
   });
   return {
     name,
@@ -47,13 +48,13 @@ function startCalls(
   share: MachineShare,
   { kernel, trace }: InstallContext,
 ): { readonly process: ProcessId; pending(): number } {
-  const { client, zone, index } = share;
+  const { client, zone } = share;
   const source = new RequestSource(spec, share, { kind: 'constant', value: 0 });
   const self = {
     service: spec.target,
     client,
     probe: spec.kind === 'probe',
-    node: nodes[index],
+    node: nodes[spec.zones.indexOf(zone)],
     zone,
     f: 'call',
   } as const;

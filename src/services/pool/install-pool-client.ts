@@ -4,6 +4,7 @@
  * invocation and completion. A request ends `ok`; `fail` when each of its attempts got an error reply, was refused or was never sent;
  * else `info`.
  */
+
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
@@ -18,6 +19,7 @@ import { createArrivals } from '../../workload/arrivals/create-arrivals.ts';
 import { startClosedLoop, startProbe, startUnbrokenLoop } from '../../workload/call-loops.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import type { MachineShare } from '../../workload/machine-share.ts';
+import { machineShare } from '../../workload/machine-share.ts';
 import { type KeySpace, ONE_PARTITION, probeKeys } from '../../workload/probe-keys.ts';
 import { keyName, RequestSource } from '../../workload/request-source.ts';
 import type { Client } from '../client.ts';

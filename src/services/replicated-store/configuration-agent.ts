@@ -2,7 +2,7 @@
  * A configuration service that is another replicated store of the scenario, the *keeper*. Beside every replica runs an agent that
  * reads the configuration there and replaces it by compare-and-set, so only one of several concurrent proposals takes effect.
  *
- * Where members hold leases (`replicated-store/member-leases.ts`), a proposal that removes a member takes two steps: an agent stores it as pending,
+ * Where members hold leases (`member-leases.ts`), a proposal that removes a member takes two steps: an agent stores it as pending,
  * and any agent puts it into force once the removed members' leases have expired. An agent grants a lease only if it finds no such
  * proposal *after* it has written the renewal. So every granted lease is visible to the agents that wait for its expiry.
  *

@@ -24,6 +24,7 @@ import { startClosedLoop, startOpenLoop, startProbe, startScript } from '../../w
 import type { ClientSpec } from '../../workload/client.ts';
 import type { Load, LoadRhythm } from '../../workload/load.ts';
 import type { MachineShare } from '../../workload/machine-share.ts';
+import { machineShare } from '../../workload/machine-share.ts';
 import { createOperationSource } from '../../workload/operation-source.ts';
 import { type KeySpace, ONE_PARTITION, probeKeys } from '../../workload/probe-keys.ts';
 import type { Client, WaitingOperation } from '../client.ts';

@@ -1,14 +1,16 @@
 /**
  * Puts a replicated store onto a cluster: one process per node, voters first, then learners, spares and reserves. What they
- * run and what that publishes is said in `replicated-store/host-replica.ts`; what replicas report themselves (`protocol`) is published by the
+ * run and what that publishes is said in `host-replica.ts`; what replicas report themselves (`protocol`) is published by the
  * cluster.
  */
+
 import { type ClientFactory, clientFactory } from '../../algorithms/client-library/registry.ts';
 import type { StoreRequest } from '../../algorithms/client-library/store-messages.ts';
+import { responseBytes, SHUTDOWN_NOTICE } from '../../algorithms/client-library/store-messages.ts';
 import type { Consensus, ConsensusStatus, LogPosition, Quiescence } from '../../algorithms/consensus/consensus.ts';
 import { finalization } from '../../algorithms/consensus/versions/among-versions.ts';
 import { readNumbers } from '../../algorithms/consensus/votes.ts';
-import type { ProcessId } from '../../algorithms/environment.ts';
+import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
 import { createConfigurationService } from '../../algorithms/replication/configuration/configuration.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { SchemeReplica } from '../../algorithms/replication/replication.ts';

@@ -7,7 +7,7 @@ import {
   responseBytes,
   type StoreResponse,
 } from '../../algorithms/client-library/store-messages.ts';
-import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
+import type { Environment, Message } from '../../algorithms/environment.ts';
 import type {
   Clients,
   ReplicationConfig,

@@ -54,7 +54,7 @@ export type ServiceOperation = OperationBase &
   (
     | { readonly type: 'add-voter' | 'add-learner' | 'remove' | 'transfer-leadership'; readonly node: NodeId }
     | { readonly type: 'replace'; readonly voters: readonly NodeId[]; readonly learners: readonly NodeId[] }
-    /** Not one step but all that it takes until these vote and nobody else does, see `replicated-store/reconfiguration/`. */
+    /** Not one step but all that it takes until these vote and nobody else does, see `reconfiguration/`. */
     | { readonly type: 'run-on'; readonly nodes: readonly NodeId[]; readonly order: ReconfigurationOrder }
     /** In order, and at once. `version`: of the protocol, which it runs from then on; absent: the one that is installed. */
     | { readonly type: 'restart'; readonly node: NodeId; readonly version?: string }
