@@ -17,6 +17,7 @@ import { isStore } from '../services/replicated-store/store-spec.ts';
 import { isWorkerGroup } from '../services/worker-group/worker-group.ts';
 import { assembleSimulation, type Simulation } from '../simulation/build-simulation.ts';
 import { checkScenario } from '../simulation/check-scenario.ts';
+import { membershipsOf, storesOf } from '../simulation/groups.ts';
 import { misjudgedMembers } from '../simulation/misjudged-members.ts';
 import { misledWorkers } from '../simulation/misled-workers.ts';
 import type { RunCheck } from '../verify/check-run.ts';
@@ -159,7 +160,8 @@ function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
   const simulation = watchingAll();
   built = simulation;
   if (check === undefined) throw new Error('the simulation was not watched');
-  const { kernel, cluster, stores } = simulation;
+  const { kernel, cluster, services } = simulation;
+  const stores = storesOf(services);
   const run: Run['run'] = (until, atMost) => {
     advancing = true;
     try {
@@ -171,7 +173,7 @@ function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
   /** Each member is right about all others and has nothing to tell: nothing comes of that by itself. */
   const agreed = (): boolean =>
     kernel.now > end &&
-    simulation.memberships.every((group) =>
+    membershipsOf(simulation.services, simulation.controlPlane).every((group) =>
       group.replicas().every((node) => plan.healing?.without.includes(node) || group.quiescence(node) !== undefined),
     ) &&
     misjudgedMembers(simulation).length === 0;

@@ -13,6 +13,7 @@
  * | `stores.<service>.<figure>` | see `replication/store-metrics.ts`; means over runs |
  * | `elections.<service>.<figure>` | see `elections/election-metrics.ts`; means over runs |
  * | `detection.<service>.<figure>` | see `detection/detection-metrics.ts`; means over runs |
+ * | `<section>.<service>.<metric>` | of any other kind of service; see `metric-family.ts` |
  * | `alerts.<figure>`, `alerts.<alert>.<figure>` | see `alerts/alert-metrics.ts`; of all that page, and of each |
  * | `repair.<figure>`, `repair.<action>.<figure>` | see `repair/repair-metrics.ts`; downtime over all runs |
  * | `changes.<change>.<figure>` | see `changes/change-metrics.ts`; means over runs; changes are named as in `services/planned-changes.ts` |

@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../kernel/observation.ts';
 import type { Tenant } from './control-plane/tenant.ts';
+import type { Maintainable } from './maintenance/maintainable.ts';
 import type { MonitoredTarget } from './monitoring/service-monitor.ts';
 import type { BUILT_IN_KINDS } from './registry.ts';
 import type { ServiceKind } from './service-kind.ts';
@@ -34,6 +35,8 @@ export interface Service<Group = unknown> {
   tenant?(node: NodeId): Tenant;
   /** Overrides the defaults of monitoring, which scrapes every node and counts the calls made under the service's name. */
   readonly monitored?: Partial<Pick<MonitoredTarget, 'calledAs' | 'machines' | 'ready' | 'waited'>>;
+  /** How maintenance drains its nodes. */
+  readonly maintenance?: Maintainable;
   /** What the playground shows of the service on one of its nodes. Absent: nothing. */
   statusOn?(node: NodeId, observed: ObservedState): readonly ServiceStatus[];
 }
@@ -42,11 +45,11 @@ export interface Service<Group = unknown> {
 export type Services = ReadonlyMap<string, Service>;
 
 /** The run-time objects of the services of one kind. */
-export const groupsOf = <Spec extends BaseSpec, Group>(
-  kind: ServiceKind<Spec, Group>,
-  services: Iterable<Service>,
-): Group[] =>
-  [...services].flatMap(({ spec, groups }) => (spec.kind === kind.name ? (groups as readonly Group[]) : []));
+export function groupsOf<Spec extends BaseSpec, Group>(kind: ServiceKind<Spec, Group>, services: Iterable<Service>): Group[] {
+  const found: Group[] = [];
+  for (const { spec, groups } of services) if (spec.kind === kind.name) found.push(...(groups as readonly Group[]));
+  return found;
+}
 
 /** The run-time object of a service without shards. RangeError if the service is of another kind. */
 export function groupOf<Spec extends BaseSpec, Group>(

@@ -7,7 +7,6 @@ import { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import { createTrace, type Trace } from '../kernel/trace.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { isBatch } from '../services/batch/batch.ts';
 import type { Batch } from '../services/batch/install-batch.ts';
 import { batchKind } from '../services/batch/kind.ts';
 import { submitJobs } from '../services/batch/submit-jobs.ts';
@@ -17,22 +16,17 @@ import type { Tenant } from '../services/control-plane/tenant.ts';
 import { watchedOnly } from '../services/control-plane/tenant.ts';
 import { createServiceInstaller } from '../services/install-services.ts';
 import { installMaintenance } from '../services/maintenance/install-maintenance.ts';
-import { membershipKind } from '../services/membership/kind.ts';
 import type { MembershipGroup } from '../services/membership/member-group.ts';
 import { installMonitoring, type Monitoring } from '../services/monitoring/install-monitoring.ts';
 import type { Pool } from '../services/pool/install-pool.ts';
-import { poolKind } from '../services/pool/kind.ts';
-import { isPool } from '../services/pool/pool.ts';
 import { isMovable, nodesOf } from '../services/registry.ts';
 import { installRepair } from '../services/repair/install-repair.ts';
-import { storeKind } from '../services/replicated-store/kind.ts';
 import type { ReplicatedStore } from '../services/replicated-store/replicated-store.ts';
-import { isStore } from '../services/replicated-store/store-spec.ts';
 import type { Service, Services } from '../services/service.ts';
 import { groupOf, groupsOf } from '../services/service.ts';
 import type { ServiceKind } from '../services/service-kind.ts';
 import type { WorkerGroup } from '../services/worker-group/install-worker-group.ts';
-import { workerGroupKind } from '../services/worker-group/kind.ts';
+import { membershipsOf, poolsOf, storesOf, workerGroupsOf } from './groups.ts';
 import { monitoredServices } from './monitored-services.ts';
 
 export interface Simulation {
@@ -116,8 +110,6 @@ export function assembleSimulation(
     start,
     end,
   );
-  const byKind = groupsByKind(all);
-  const { stores, pools, batches, memberships } = byKind;
   const machines = faults.repairs;
   if (repair !== undefined && controlPlane !== undefined) {
     const movable = new Set(
@@ -129,21 +121,21 @@ export function assembleSimulation(
     const world = {
       machines,
       controlPlane,
-      stores,
-      memberships,
+      stores: storesOf(services),
+      memberships: membershipsOf(services),
       movable,
       isRunning: cluster.isRunning,
       now: () => kernel.now,
     };
     installRepair(cluster, kernel, trace, repair, world, seed);
   }
-  for (const plan of maintenance) {
-    const others = all.filter(({ spec }) => !isStore(spec) && !isPool(spec) && !isBatch(spec)).map(({ view }) => view);
-    installMaintenance(cluster, kernel, trace, plan, { machines, pools, stores, batches, others }, seed);
-  }
+  for (const plan of maintenance) installMaintenance(cluster, kernel, trace, plan, { machines, services }, seed);
   const views = {
-    ...byKind,
-    memberships: controlPlane?.members === undefined ? memberships : [...memberships, controlPlane.members],
+    stores: storesOf(services),
+    pools: poolsOf(services),
+    batches: groupsOf(batchKind, all),
+    workerGroups: workerGroupsOf(services),
+    memberships: membershipsOf(services, controlPlane),
   };
   const parts = {
     scenario,
@@ -167,13 +159,3 @@ export function assembleSimulation(
 
 /** Services that others call, or that the control plane manages, are installed before the control plane and the other services. */
 const isInstalledFirst = ({ callable, movable }: ServiceKind): boolean => callable !== undefined || movable === true;
-
-const groupsByKind = (
-  services: readonly Service[],
-): Pick<Simulation, 'stores' | 'pools' | 'batches' | 'workerGroups' | 'memberships'> => ({
-  stores: groupsOf(storeKind, services),
-  pools: groupsOf(poolKind, services),
-  batches: groupsOf(batchKind, services),
-  workerGroups: groupsOf(workerGroupKind, services),
-  memberships: groupsOf(membershipKind, services),
-});

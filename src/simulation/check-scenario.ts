@@ -10,8 +10,10 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { type ReplicatedStore, votesByNode } from '../services/replicated-store/replicated-store.ts';
 import { shardsOf } from '../services/replicated-store/shards.ts';
 import { isStore } from '../services/replicated-store/store-spec.ts';
+import type { Services } from '../services/service.ts';
 import { checkRun, type RunCheck } from '../verify/check-run.ts';
 import type { Simulation } from './build-simulation.ts';
+import { poolsOf, storesOf } from './groups.ts';
 import { misjudgedMembers } from './misjudged-members.ts';
 import { misledWorkers } from './misled-workers.ts';
 import { paceOf } from './pace-of.ts';
@@ -27,7 +29,8 @@ export interface ScenarioCheckOptions {
 
 export function checkScenario(scenario: Scenario, seed: number, trace: Trace, options: ScenarioCheckOptions): RunCheck {
   const nodes = scenario.topology.nodes.map(({ name }) => name);
-  const stores = (): readonly ReplicatedStore[] => options.simulation()?.stores ?? [];
+  const services = (): Services => options.simulation()?.services ?? new Map();
+  const stores = (): readonly ReplicatedStore[] => storesOf(services());
   const stored = scenario.services.every(isStore);
   return checkRun(trace, {
     seed,
@@ -66,7 +69,7 @@ export function checkScenario(scenario: Scenario, seed: number, trace: Trace, op
       misjudged() {
         const simulation = options.simulation();
         // What stores are given to recover in is too short for some detectors.
-        return simulation === undefined || simulation.stores.length > 0 ? [] : misjudgedMembers(simulation);
+        return simulation === undefined || storesOf(simulation.services).length > 0 ? [] : misjudgedMembers(simulation);
       },
       misled() {
         const simulation = options.simulation();
@@ -82,7 +85,7 @@ export function checkScenario(scenario: Scenario, seed: number, trace: Trace, op
     },
     // Beside pools nothing is known of queues, and records of all their calls would slow them down.
     pace: stored ? paceOf(options.simulation) : undefined,
-    flows: () => options.simulation()?.pools.flatMap((pool) => pool.flows()) ?? [],
+    flows: () => poolsOf(services()).flatMap((pool) => pool.flows()),
     historySteps: options.historySteps,
     onViolation: options.onViolation,
   });

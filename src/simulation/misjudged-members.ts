@@ -2,11 +2,14 @@
  * What members that watch over each other owe once nothing breaks any more: nobody is held for failed by a member that he reaches and
  * that reaches him, and whom neither a member nor anybody whom it reaches can reach, it holds for failed.
  */
+
 import type { NodeId } from '../kernel/observation.ts';
 import type { Simulation } from './build-simulation.ts';
+import { membershipsOf } from './groups.ts';
 
 /** A line for each pair of whom one is wrong about the other, as they are now. */
-export function misjudgedMembers({ memberships, cluster, scenario }: Simulation): readonly string[] {
+export function misjudgedMembers({ cluster, scenario, services, controlPlane }: Simulation): readonly string[] {
+  const memberships = membershipsOf(services, controlPlane);
   const nameOf = (node: NodeId): string => scenario.topology.nodes[node].name;
   const hear = (a: NodeId, b: NodeId): boolean => a === b || (cluster.connected(a, b) && cluster.connected(b, a));
   // Machines that only a control plane watches over know nothing of each other.

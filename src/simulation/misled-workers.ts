@@ -1,9 +1,13 @@
 /** What a group of workers owes once nothing breaks any more: of those that reach their store, exactly one leads. */
+
 import type { NodeId } from '../kernel/observation.ts';
 import type { Simulation } from './build-simulation.ts';
+import { storesOf, workerGroupsOf } from './groups.ts';
 
 /** A line for each group of which that is not so now. */
-export function misledWorkers({ workerGroups, stores, cluster, scenario }: Simulation): readonly string[] {
+export function misledWorkers({ cluster, scenario, services }: Simulation): readonly string[] {
+  const workerGroups = workerGroupsOf(services);
+  const stores = storesOf(services);
   const names = (nodes: readonly NodeId[]): string =>
     nodes.map((node) => scenario.topology.nodes[node].name).join(', ');
   const hear = (a: NodeId, b: NodeId): boolean => a === b || (cluster.connected(a, b) && cluster.connected(b, a));

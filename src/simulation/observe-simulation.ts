@@ -12,11 +12,9 @@ import { keySpaceOf } from '../services/install-services.ts';
 import { latenessOf, type MonitoringSpec } from '../services/monitoring/monitoring.ts';
 import { plannedChanges } from '../services/planned-changes.ts';
 import type { Pool } from '../services/pool/install-pool.ts';
-import { poolKind } from '../services/pool/kind.ts';
 import { isPool } from '../services/pool/pool.ts';
 import { isMovable, kindOf, nodesOf, serviceKinds } from '../services/registry.ts';
 import { repairActions } from '../services/repair/actions.ts';
-import { storeKind } from '../services/replicated-store/kind.ts';
 import type { ReplicatedStore } from '../services/replicated-store/replicated-store.ts';
 import { needsOf } from '../services/replicated-store/store-needs.ts';
 import type { Service, Services } from '../services/service.ts';
@@ -24,6 +22,7 @@ import { groupsOf } from '../services/service.ts';
 import type { ObserveContext } from '../services/service-kind.ts';
 import type { ClientSpec } from '../workload/client.ts';
 import type { Simulation } from './build-simulation.ts';
+import { poolsOf, storesOf } from './groups.ts';
 
 /** The last index of the longest log, if every replica runs and so can tell. */
 function lastIndexOf({ replicas, isStarted, status }: ReplicatedStore): number | undefined {
@@ -90,13 +89,13 @@ export function observeSimulation(
   { timeline, steady }: Pick<ObserveRunOptions, 'timeline' | 'steady'>,
 ): RunObserver {
   const { scenario, kernel, trace, cluster, services, controlPlane, start, end } = simulation;
-  const poolOf = new Map(groupsOf(poolKind, services.values()).map((pool) => [pool.name, pool]));
+  const poolOf = new Map(poolsOf(services).map((pool) => [pool.name, pool]));
   const coresOf = (node: NodeId): number => scenario.topology.nodes[node].machine.cores;
   const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
   return observeRun({
     trace,
     nodes: scenario.topology.nodes.map(({ name }) => name),
-    services: groupsOf(storeKind, services.values())
+    services: storesOf(services)
       .map((store) => observedStore(store, simulation))
       .map((store) => ({ ...store, steady })),
     pools: scenario.services.filter(isPool),

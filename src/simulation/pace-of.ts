@@ -15,6 +15,7 @@ import type { NodeId } from '../kernel/observation.ts';
 import { exchangedSpeeds } from '../scenario/scenario.ts';
 import type { ReplicatedStore } from '../services/replicated-store/replicated-store.ts';
 import type { Pace } from '../verify/invariants/bounded-response.ts';
+import { storesOf } from './groups.ts';
 import type { Simulation } from './build-simulation.ts';
 import { isTooBusy } from './rest/chance.ts';
 import { isLate } from './rest/late-message.ts';
@@ -45,11 +46,13 @@ const MESSAGES_PER_SECOND = 1000;
 /** `simulation`: once it is built. */
 export function paceOf(simulation: () => Simulation | undefined): Pace {
   let busy: boolean | undefined;
+  let stores: readonly ReplicatedStore[] | undefined;
   const known = new Map<string, readonly Step[]>();
   return {
     expected(service, client, waited, { most, made }) {
       const world = simulation();
-      const store = world?.stores.find(({ name }) => name === service);
+      stores ??= world && storesOf(world.services);
+      const store = stores?.find(({ name }) => name === service);
       if (world === undefined || store === undefined || !isHealthy(world, store)) return Number.POSITIVE_INFINITY;
       busy ??= isTooBusy(world);
       if (busy) return Number.POSITIVE_INFINITY;

@@ -1,6 +1,8 @@
 /** Prints the complete state of a replica at a given event, including what the diagram does not show. */
+
 import type { Scenario } from '../../scenario/scenario.ts';
 import { buildSimulation, type Simulation } from '../../simulation/build-simulation.ts';
+import { storesOf } from '../../simulation/groups.ts';
 import { layoutOf } from './run-layout.ts';
 
 /** Entries of a list, and levels, that are told. */
@@ -19,7 +21,8 @@ export function createReplicaInspector(scenario: Scenario, seed: number): Replic
   return {
     inspect(event, place) {
       if (simulation === undefined || simulation.kernel.events > event) simulation = buildSimulation(scenario, seed);
-      const { kernel, cluster, stores } = simulation;
+      const { kernel, cluster, services } = simulation;
+      const stores = storesOf(services);
       kernel.run(layout.end, event - kernel.events);
       const node = nodes[place];
       const texts = stores

@@ -1,7 +1,9 @@
 /** How many requests were at each server over time, for whoever wants to see queues grow: a few hundred looks at a run. */
+
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Simulation } from '../../simulation/build-simulation.ts';
+import { poolsOf } from '../../simulation/groups.ts';
 
 /** Beyond it, every other look is forgotten, and there are half as many from then on. */
 const LOOKS_MAX = 800;
@@ -20,7 +22,8 @@ export interface LoadSampler {
 }
 
 /** undefined where no service counts requests. `nodes`: by machine of the layout. */
-export function sampleLoads({ pools, kernel }: Simulation, nodes: readonly NodeId[]): LoadSampler | undefined {
+export function sampleLoads({ kernel, services }: Simulation, nodes: readonly NodeId[]): LoadSampler | undefined {
+  const pools = poolsOf(services);
   if (pools.length === 0) return undefined;
   const servers = nodes.map((node) =>
     pools.flatMap((pool) => {

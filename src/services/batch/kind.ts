@@ -22,6 +22,7 @@ export const batchKind: ServiceKind<BatchSpec, Batch> = {
       groups: [batch],
       view: batch,
       tenant: () => overseeBatch(batch),
+      maintenance: { vacate: batch.vacate, isEmpty: batch.isEmpty, evict: batch.evict },
       statusOn: (node, observed) => [
         { service: spec.name, state: 'runs tasks', term: 0, load: observed.tasks(spec.name, node) },
       ],

@@ -3,7 +3,7 @@
  * who use it do. A disruption budget (`disruption-budget.ts`) says how many machines of a service may be out at a time, so
  * that it waits where faults and releases have been before it; and releases wait for it.
  *
- * The server of a drained machine moves to a free machine of its pool, if there is one.
+ * Services drain their machines through `Maintainable`.
  *
  * A machine that is down when its turn comes is left until it is back. One that is off since nobody needs it is done at
  * once. Where it cannot go on it says for what it waits, for ever if need be.
@@ -11,6 +11,7 @@
  * Where it brings a version of a protocol, that is installed while the machine is off. A rollback turns back wherever it has
  * got to, with the same care.
  */
+
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { MachineRepairs } from '../../cluster/control.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
@@ -19,26 +20,19 @@ import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { MaintenanceObservation, NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
-import type { Batch } from '../batch/install-batch.ts';
-import type { Pool } from '../pool/install-pool.ts';
+import { kindOf } from '../registry.ts';
+import { storeKind } from '../replicated-store/kind.ts';
 import type { ReplicatedStore } from '../replicated-store/replicated-store.ts';
-import {
-  allowedOut,
-  createDisruptionBudget,
-  type Disrupted,
-  poolAsDisrupted,
-  storeAsDisrupted,
-} from './disruption-budget.ts';
+import type { Service, Services } from '../service.ts';
+import { groupsOf } from '../service.ts';
+import { createDisruptionBudget, type Disrupted } from './disruption-budget.ts';
+import type { Maintainable } from './maintainable.ts';
 import type { MaintenanceSpec } from './maintenance.ts';
 import { createStoreDrain } from './store-drain.ts';
 
 export interface MaintainedWorld {
   readonly machines: MachineRepairs;
-  readonly pools: readonly Pool[];
-  readonly stores: readonly ReplicatedStore[];
-  readonly batches: readonly Batch[];
-  /** Other services, which need nothing but their machines. */
-  readonly others: readonly { readonly name: string; replicas(): readonly NodeId[] }[];
+  readonly services: Services;
 }
 
 /** How often it is looked whether something may go on. */
@@ -69,9 +63,12 @@ export function installMaintenance(
   kernel: Kernel,
   trace: Trace,
   spec: MaintenanceSpec,
-  { machines, pools, stores, batches, others }: MaintainedWorld,
+  world: MaintainedWorld,
   seed: number,
 ): void {
+  const services = [...world.services.values()].sort((a, b) => Number(hasServers(b)) - Number(hasServers(a)));
+  // Leadership transfers and protocol versions exist only in stores.
+  const stores = groupsOf(storeKind, services);
   const isCareful = spec.order === 'leader-last';
   const takes = createDistribution(spec.takes);
   let left = [...spec.nodes];
@@ -87,16 +84,10 @@ export function installMaintenance(
   let isRolledBack = false;
   let isLooking = false;
 
-  const onMachines = ({ name, replicas }: (typeof others)[number]): Disrupted => ({
-    ...{ name, nodes: replicas(), isWell: cluster.isRunning },
-  });
-  const services = (): readonly Disrupted[] => [
-    ...pools.flatMap((pool) => poolAsDisrupted(pool, () => kernel.now)),
-    ...stores.map((store) => storeAsDisrupted(cluster, store)),
-    ...[...batches, ...others].map(onMachines),
-  ];
+  const disrupted = ({ view, maintenance }: Service): readonly Disrupted[] =>
+    maintenance?.disrupted?.() ?? [{ name: view.name, nodes: view.replicas(), isWell: cluster.isRunning }];
   const machinesAlone = { name: 'its machine', nodes: spec.nodes, isWell: cluster.isRunning };
-  const budget = createDisruptionBudget(spec.unavailable, isCareful ? services() : [machinesAlone]);
+  const budget = createDisruptionBudget(spec.unavailable, isCareful ? services.flatMap(disrupted) : [machinesAlone]);
   const isOut = (node: NodeId): boolean => works.has(node);
   const nameOf = (node: NodeId): string => cluster.topology.nodes[node].name;
 
@@ -126,22 +117,16 @@ export function installMaintenance(
     enter(work, 'draining');
     publish(node, 'draining');
     if (!isCareful) return;
-    for (const pool of pools) {
-      const machine = pool.replicas().indexOf(node);
-      if (machine >= 0) work.undo.push(pool.vacate(machine));
-    }
-    for (const batch of batchesOn(node)) work.undo.push(batch.vacate(node));
+    for (const { vacate } of hostedOn(node)) if (vacate !== undefined) work.undo.push(vacate(node));
   }
 
-  const batchesOn = (node: NodeId): readonly Batch[] => batches.filter((batch) => batch.replicas().includes(node));
-
-  function isEmpty(node: NodeId): boolean {
-    return (
-      !isCareful ||
-      (pools.every((pool) => pool.isEmpty(pool.replicas().indexOf(node))) &&
-        batchesOn(node).every((batch) => batch.isEmpty(node)))
+  const hostedOn = (node: NodeId): readonly Maintainable[] =>
+    services.flatMap(({ view, maintenance }) =>
+      maintenance !== undefined && view.replicas().includes(node) ? [maintenance] : [],
     );
-  }
+
+  const isEmpty = (node: NodeId): boolean =>
+    !isCareful || hostedOn(node).every((service) => service.isEmpty?.(node) !== false);
 
   /** Puts the version onto a machine that is off, or the former one back. */
   function exchangeVersion(node: NodeId): void {
@@ -182,7 +167,7 @@ export function installMaintenance(
   function switchOff(node: NodeId, work: Work): void {
     enter(work, 'off');
     publish(node, 'off');
-    work.undo.unshift(machines.turnOff(node));
+    work.undo.unshift(world.machines.turnOff(node));
     exchange(node);
     const name = `maintenance/${spec.name}/${nameOf(node)}`;
     const time: Micros = Math.max(0, Math.round(createDraw(takes, seed, name)()));
@@ -207,7 +192,7 @@ export function installMaintenance(
     if (work.phase === 'handing-over' && !leads) drain(node, work);
     if (work.phase === 'draining' && !leads && isEmpty(node) && (!isCareful || release(node))) switchOff(node, work);
     else if (work.phase === 'draining' && kernel.now >= work.since + spec.grace) {
-      for (const batch of batchesOn(node)) if (!batch.isEmpty(node)) batch.evict(node);
+      for (const service of hostedOn(node)) if (service.isEmpty?.(node) === false) service.evict?.(node);
     }
     // A machine whose server has moved away may have nothing left to run.
     const isBack = work.phase === 'back' && (cluster.isRunning(node) || cluster.isSwitchedOff(node));
@@ -245,7 +230,7 @@ export function installMaintenance(
 
   const look = kernel.register(
     () => {
-      for (const pool of pools) pool.moveDrained();
+      for (const { maintenance } of services) maintenance?.look?.();
       budget.look();
       for (const [node, work] of works) goOn(node, work);
       workOnIdleMachines();
@@ -280,7 +265,7 @@ export function installMaintenance(
     isLooking = true;
     steppedAt = kernel.now;
     if (isCareful) {
-      for (const pool of pools) limits.push(pool.limitMissing(allowedOut(spec.unavailable, serversOf(pool))));
+      limits.push(...services.flatMap(({ maintenance }) => maintenance?.begin?.(spec.unavailable) ?? []));
     }
     kernel.at(kernel.now, PRIORITY.workload, look);
   }
@@ -305,4 +290,8 @@ export function installMaintenance(
   kernel.at(rollback, PRIORITY.workload, rollBack);
 }
 
-const serversOf = (pool: Pool): number => Math.max(1, pool.placement.machines.filter(pool.wanted).length);
+/** Where several services hold up a machine, messages name the first. Those whose servers answer calls and can move come first. */
+function hasServers({ spec }: Service): boolean {
+  const { callable, movable } = kindOf(spec);
+  return callable !== undefined && movable === true;
+}

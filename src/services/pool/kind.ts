@@ -10,6 +10,7 @@ import type { Pool } from './install-pool.ts';
 import { installPool } from './install-pool.ts';
 import { installPoolClient } from './install-pool-client.ts';
 import { keySpaceOfPool } from './key-space.ts';
+import { maintainPool } from './maintain-pool.ts';
 import { overseePool } from './oversee-pool.ts';
 import type { PoolSpec } from './pool.ts';
 import { installScaling } from './scaling/install-scaling.ts';
@@ -49,6 +50,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
         if (spec.scaling !== undefined) installScaling(cluster, kernel, trace, pool, spec.scaling, seed);
       },
       tenant: (node) => overseePool(cluster, node, pool),
+      maintenance: maintainPool(pool, () => kernel.now),
       monitored: monitoredPool(pool),
       statusOn(node, observed) {
         const server = pool.replicas().indexOf(node);

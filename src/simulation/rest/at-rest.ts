@@ -5,6 +5,7 @@
  * over each other know who is down. Then nothing but keep-alives happens until the next appointment of the calendar, as long as no
  * message is too late: how likely that is, is said in `chance.ts`.
  */
+
 import type { Watchfulness } from '../../algorithms/detection/detector.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Membership } from '../../algorithms/protocol-event.ts';
@@ -15,6 +16,7 @@ import type { MembershipGroup } from '../../services/membership/member-group.ts'
 import type { ReplicatedStore } from '../../services/replicated-store/replicated-store.ts';
 import { votesAmong } from '../../verify/quorums.ts';
 import type { Simulation } from '../build-simulation.ts';
+import { membershipsOf, storesOf } from '../groups.ts';
 import { commonPeriod } from './is-periodic.ts';
 
 export interface ServiceAtRest {
@@ -50,7 +52,9 @@ export interface Rest {
   readonly beaconPeriod: Micros;
 }
 
-export function atRest({ faults, clients, stores, memberships, cluster, controlPlane }: Simulation): Rest | undefined {
+export function atRest({ faults, clients, cluster, controlPlane, services }: Simulation): Rest | undefined {
+  const stores = storesOf(services);
+  const memberships = membershipsOf(services, controlPlane);
   if (!faults.inert() || cluster.lateMessages() > 0 || controlPlane?.settled() === false) return undefined;
   for (const client of clients) if (client.pending() > 0) return undefined;
   const services: ServiceAtRest[] = [];

@@ -8,12 +8,14 @@
  *
  * A long run has more outages than are worth simulating. After `SAMPLE`, later catch-ups are left out of the reported means.
  */
+
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { FaultSpec } from '../../faults/fault.ts';
 import type { ReplicatedStore } from '../../services/replicated-store/replicated-store.ts';
 import type { Simulation } from '../build-simulation.ts';
+import { storesOf } from '../groups.ts';
 
 export interface CatchUpGuard {
   /** The part of a leap of `length` that may be made; 0 for none. */
@@ -33,7 +35,7 @@ const WRITES_PER_KEY = { uniform: 5, skewed: 10 };
 const USUAL_LOG = { snapshotEvery: 10_000, logKept: 5000 };
 
 export function createCatchUpGuard(simulation: Simulation): CatchUpGuard {
-  const guards = simulation.stores
+  const guards = storesOf(simulation.services)
     .filter(({ spec }) => replicationSchemes.has(spec.consensus))
     .flatMap((store) => guardStore(simulation, store) ?? []);
   return {

@@ -6,6 +6,7 @@
  * Every budget of time is split among the steps that it pays for; it can only be exceeded if one of the steps exceeds
  * its part. Work is counted as if all services stood on the same machines, each with one core and one disk.
  */
+
 import { linkBetween } from '../../cluster/network/link.ts';
 import type { DiskSpec, LinkSpec } from '../../cluster/topology.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
@@ -16,6 +17,7 @@ import type { NodeId } from '../../kernel/observation.ts';
 import { exchangedSpeeds } from '../../scenario/scenario.ts';
 import type { MembershipSpec } from '../../services/membership/membership.ts';
 import type { Simulation } from '../build-simulation.ts';
+import { membershipsOf, storesOf } from '../groups.ts';
 import type { GroupAtRest, Rest } from './at-rest.ts';
 import { type CallingClient, demandOf, type MachineDemand, perSecond, type Served, serve } from './demand.ts';
 import { isLate, type Passage } from './late-message.ts';
@@ -66,7 +68,9 @@ export function isTooBusy(simulation: Simulation): boolean {
     keepAliveInterval: SECOND,
     toleratedSilence: 0,
   };
-  const served = simulation.stores.map(({ name }) => serve(simulation, { name, ...quiet, readsAppend: false }));
+  const served = storesOf(simulation.services).map(({ name }) =>
+    serve(simulation, { name, ...quiet, readsAppend: false }),
+  );
   return !isLight(simulation, demandOf(served));
 }
 
@@ -170,7 +174,8 @@ interface Watch extends GroupAtRest {
   readonly work: Work;
 }
 
-function watchOf({ memberships }: Simulation, group: GroupAtRest): Watch {
+function watchOf({ services, controlPlane }: Simulation, group: GroupAtRest): Watch {
+  const memberships = membershipsOf(services, controlPlane);
   const spec = memberships.find(({ name }) => name === group.name)?.spec;
   if (spec === undefined) throw new RangeError(`no group of members is called ${group.name}`);
   const work = { perSecond: 2 * group.signsPerSecond, time: createDistribution(spec.messageCost) };

@@ -1,10 +1,12 @@
 /** What clients and replicas demand of machines while a cluster is at rest. */
+
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { SECOND } from '../../core/time.ts';
 import type { ReplicatedStoreSpec } from '../../services/replicated-store/store-spec.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import type { Load } from '../../workload/load.ts';
 import type { Simulation } from '../build-simulation.ts';
+import { storesOf } from '../groups.ts';
 import type { ServiceAtRest } from './at-rest.ts';
 import type { Work } from './waiting-time.ts';
 
@@ -33,7 +35,8 @@ export interface MachineDemand {
 }
 
 /** Each shard of a store is taken to get the same share of the requests. */
-export function serve({ scenario, stores, clients }: Simulation, service: ServiceAtRest): Served {
+export function serve({ scenario, clients, services }: Simulation, service: ServiceAtRest): Served {
+  const stores = storesOf(services);
   const spec = stores.find(({ name }) => name === service.name)?.spec;
   if (spec === undefined) throw new RangeError(`no service is called ${service.name}`);
   const { of, store } = spec.shard ?? { of: 1, store: spec.name };

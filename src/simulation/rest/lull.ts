@@ -3,9 +3,11 @@
  * and then its clients hold back their requests until those under way are answered. If the cluster is at rest then, the
  * calendar is skipped, and what was held back is counted with the requests that fall into the gap.
  */
+
 import type { Micros } from '../../core/time.ts';
 import type { Load } from '../../workload/load.ts';
 import type { Simulation } from '../build-simulation.ts';
+import { storesOf } from '../groups.ts';
 import { isTooBusy } from './chance.ts';
 
 /** Looks at a cluster that is not at rest before a lull; twice as many after each that was in vain, up to the most. */
@@ -31,7 +33,8 @@ export interface LullOptions {
 }
 
 export function createLull(simulation: Simulation, loads: readonly Load[], { isWanted, release }: LullOptions): Lull {
-  const { kernel, faults, stores, monitoring } = simulation;
+  const { kernel, faults, monitoring, services } = simulation;
+  const stores = storesOf(services);
   const held = loads.filter(({ probe }) => !probe);
   let patience = PATIENCE;
   let looks = 0;

@@ -12,6 +12,7 @@
  * The length is a multiple of the period after which a cluster at rest repeats itself, so that where nothing is random
  * (see `is-periodic.ts`) a run continues exactly as if it had been simulated. Otherwise it continues as it might have.
  */
+
 import type { NodeStatistics } from '../../cluster/cluster.ts';
 import { STREAM_OPTIONS } from '../../cluster/network/stream.ts';
 import type { Micros } from '../../core/time.ts';
@@ -20,6 +21,7 @@ import type { SteadyAnswers } from '../../measure/steady-answers.ts';
 import { whyNeverAtRest } from '../../scenario/scenario.ts';
 import type { Load } from '../../workload/load.ts';
 import type { Simulation } from '../build-simulation.ts';
+import { membershipsOf } from '../groups.ts';
 import { createAlertGuard } from './alert-guard.ts';
 import { atRest, type Rest } from './at-rest.ts';
 import { createCatchUpGuard } from './catch-up-guard.ts';
@@ -209,7 +211,7 @@ export function createRestSkipper(
         if (periodic) return false;
         lull.restless(end);
         // Whoever watches over others may be about to notice something.
-        return simulation.memberships.length === 0 && hushWithoutQuorum(end);
+        return membershipsOf(simulation.services, simulation.controlPlane).length === 0 && hushWithoutQuorum(end);
       }
       last = rest;
       use.found(rest.state, steady?.present === rest.state);

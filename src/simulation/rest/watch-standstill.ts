@@ -1,8 +1,10 @@
 /** Notices when much calendar is simulated second by second, for people who wait for it. */
+
 import { HOUR, type Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { whyNeverAtRest } from '../../scenario/scenario.ts';
 import type { Simulation } from '../build-simulation.ts';
+import { membershipsOf, storesOf } from '../groups.ts';
 import { atRest } from './at-rest.ts';
 
 export interface Standstill {
@@ -41,7 +43,9 @@ export function watchStandstill(
 
 /** What keeps calendar from being skipped at this moment, as the end of a sentence. For people: it looks at everything. */
 function whyNotAtRest(simulation: Simulation): string {
-  const { scenario, cluster, faults, stores, memberships, clients } = simulation;
+  const { scenario, cluster, faults, clients, services, controlPlane } = simulation;
+  const stores = storesOf(services);
+  const memberships = membershipsOf(services, controlPlane);
   const nameOf = (node: NodeId): string => scenario.topology.nodes[node].name;
   const restless = faults.active().find(({ inert }) => !inert);
   if (restless !== undefined) return `a fault is in force (${restless.description})`;

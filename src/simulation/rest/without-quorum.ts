@@ -2,12 +2,14 @@
  * Where most voters are down, a store can agree on nothing until a fault ends. Whatever its replicas do meanwhile is in vain,
  * so the calendar between two requests may be skipped; the requests are made, and fail as they do.
  */
+
 import type { Membership } from '../../algorithms/protocol-event.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { Micros } from '../../core/time.ts';
 import type { ReplicatedStore } from '../../services/replicated-store/replicated-store.ts';
 import { votesAmong } from '../../verify/quorums.ts';
 import type { Simulation } from '../build-simulation.ts';
+import { storesOf } from '../groups.ts';
 
 /** By then replicas have given up on their leader, and streams on those that are down. Machine time. */
 const SETTLING: Micros = 15_000_000;
@@ -18,10 +20,11 @@ export function watchQuorums({
   trace,
   cluster,
   faults,
-  stores,
   clients,
   controlPlane,
+  services,
 }: Simulation): () => string | undefined {
+  const stores = storesOf(services);
   let stirred: Micros = kernel.machineNow;
   const stir = (): void => {
     stirred = kernel.machineNow;
