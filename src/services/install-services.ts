@@ -17,7 +17,7 @@ export interface InstallerOptions
   readonly callEnded?: (service: string, answered: boolean, took: Micros) => void;
 }
 
-export interface ServiceInstaller {
+export interface ServiceInstaller extends Pick<InstallContext, 'service'> {
   /** Those that are installed so far. */
   readonly services: Services;
   /** Installs the services of the selected kinds, in the order of the registry. */
@@ -59,6 +59,7 @@ export function createServiceInstaller({ callEnded, ...world }: InstallerOptions
   };
   return {
     services,
+    service: context.service,
     install(select) {
       for (const kind of [...serviceKinds.values()].filter(select)) {
         const installed = system.services
@@ -104,7 +105,7 @@ function findCallable(
   const target = services.find((spec) => spec.name === name);
   const callable = target && kindOf(target).callable;
   if (target === undefined || callable === undefined)
-    throw new RangeError(`${caller} calls ${name}, which is not a service that answers calls`);
+    throw new RangeError(`${caller} calls ${name}, which is no pool and no replicated store`);
   return { target, callable };
 }
 

@@ -45,7 +45,10 @@ export interface Service<Group = unknown> {
 export type Services = ReadonlyMap<string, Service>;
 
 /** The run-time objects of the services of one kind. */
-export function groupsOf<Spec extends BaseSpec, Group>(kind: ServiceKind<Spec, Group>, services: Iterable<Service>): Group[] {
+export function groupsOf<Spec extends BaseSpec, Group>(
+  kind: ServiceKind<Spec, Group>,
+  services: Iterable<Service>,
+): Group[] {
   const found: Group[] = [];
   for (const { spec, groups } of services) if (spec.kind === kind.name) found.push(...(groups as readonly Group[]));
   return found;

@@ -22,7 +22,7 @@ import type { Pool } from '../services/pool/install-pool.ts';
 import { isMovable, nodesOf } from '../services/registry.ts';
 import { installRepair } from '../services/repair/install-repair.ts';
 import type { ReplicatedStore } from '../services/replicated-store/replicated-store.ts';
-import type { Service, Services } from '../services/service.ts';
+import type { Services } from '../services/service.ts';
 import { groupOf, groupsOf } from '../services/service.ts';
 import type { ServiceKind } from '../services/service-kind.ts';
 import type { WorkerGroup } from '../services/worker-group/install-worker-group.ts';
@@ -83,22 +83,21 @@ export function assembleSimulation(
   const cluster = createCluster(kernel, trace, scenario.topology, seed);
   const { controlPlane: platform, repair, maintenance = [], jobs = [] } = scenario;
   const watcher = platform && scenario.topology.nodes.find(({ role }) => role === 'control-plane')?.id;
-  const { services, install, installClients } = createServiceInstaller({
+  const { services, service, install, installClients } = createServiceInstaller({
     ...{ cluster, kernel, trace, seed, system: scenario, hasControlPlane: watcher !== undefined },
-    callEnded: scenario.monitoring && ((service, answered, took) => monitoring?.countCall(service, answered, took)),
+    callEnded: scenario.monitoring && ((name, answered, took) => monitoring?.countCall(name, answered, took)),
   });
   // The order of these steps determines process ids, and thus fingerprints.
   install(isInstalledFirst);
   const tenants = (node: NodeId): Tenant[] => [
-    ...[...services.values()].flatMap((service) => service.tenant?.(node) ?? []),
+    ...[...services.values()].flatMap(({ tenant }) => tenant?.(node) ?? []),
     ...(repair ?? []).map(({ nodes }) => watchedOnly(nodes)),
   ];
   const controlPlane =
     platform && watcher !== undefined
       ? installControlPlane(cluster, kernel, trace, { platform, node: watcher, tenants: tenants(watcher) }, seed)
       : undefined;
-  for (const spec of jobs)
-    submitJobs(kernel, spec, seed, groupOf(batchKind, services.get(spec.target) as Service).submit);
+  for (const spec of jobs) submitJobs(kernel, spec, seed, groupOf(batchKind, service(spec.target)).submit);
   install((kind) => !isInstalledFirst(kind));
   const clients = installClients();
   const all = [...services.values()];

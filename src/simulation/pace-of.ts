@@ -15,8 +15,8 @@ import type { NodeId } from '../kernel/observation.ts';
 import { exchangedSpeeds } from '../scenario/scenario.ts';
 import type { ReplicatedStore } from '../services/replicated-store/replicated-store.ts';
 import type { Pace } from '../verify/invariants/bounded-response.ts';
-import { storesOf } from './groups.ts';
 import type { Simulation } from './build-simulation.ts';
+import { storesOf } from './groups.ts';
 import { isTooBusy } from './rest/chance.ts';
 import { isLate } from './rest/late-message.ts';
 

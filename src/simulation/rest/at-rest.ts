@@ -52,9 +52,9 @@ export interface Rest {
   readonly beaconPeriod: Micros;
 }
 
-export function atRest({ faults, clients, cluster, controlPlane, services }: Simulation): Rest | undefined {
-  const stores = storesOf(services);
-  const memberships = membershipsOf(services, controlPlane);
+export function atRest({ faults, clients, cluster, controlPlane, services: installed }: Simulation): Rest | undefined {
+  const stores = storesOf(installed);
+  const memberships = membershipsOf(installed, controlPlane);
   if (!faults.inert() || cluster.lateMessages() > 0 || controlPlane?.settled() === false) return undefined;
   for (const client of clients) if (client.pending() > 0) return undefined;
   const services: ServiceAtRest[] = [];
