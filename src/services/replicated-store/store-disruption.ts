@@ -17,6 +17,12 @@ export function storeAsDisrupted(cluster: Cluster, store: ReplicatedStore): Disr
   const isDropped = (node: NodeId, leader: NodeId | undefined): boolean =>
     scheme?.configured === true &&
     (leader === undefined || store.status(leader)?.membership.voters.includes(store.processOn(node)) !== true);
+  /** A spare, or a replica that was removed meanwhile, gets no log from a consensus leader and never catches up. */
+  const isOutside = (node: NodeId, leader: NodeId | undefined): boolean => {
+    const membership = scheme !== undefined || leader === undefined ? undefined : store.status(leader)?.membership;
+    if (membership === undefined) return false;
+    return ![...membership.voters, ...membership.outgoing, ...membership.learners].includes(store.processOn(node));
+  };
   return {
     name: store.name,
     nodes: store.replicas(),
@@ -29,7 +35,7 @@ export function storeAsDisrupted(cluster: Cluster, store: ReplicatedStore): Disr
         if (debt === 0 || !cluster.isRunning(node)) continue;
         const committed = leader === undefined ? undefined : store.status(leader)?.commitIndex;
         const applied = store.status(node)?.appliedIndex;
-        if (applied === undefined || scheme?.writesNeed !== undefined) debts.delete(node);
+        if (applied === undefined || scheme?.writesNeed !== undefined || isOutside(node, leader)) debts.delete(node);
         else if (debt === Number.POSITIVE_INFINITY) {
           if (committed !== undefined) debts.set(node, committed);
         } else if (applied >= debt && !isDropped(node, leader)) debts.delete(node);

@@ -58,6 +58,11 @@ maintenance: {kernel: {at: 5s, nodes: [n1], takes: 50s}}`);
     expect(run(store, 'maintenance: {kernel: {at: 6s, nodes: [n1, n2], takes: 2s}}').outcomes).toEqual(['done']);
   });
 
+  it('ends although a replica is removed while it is off', () => {
+    const store = 'consensus: raft, operations: [{at: 10s, remove: n3}]';
+    expect(run(store, 'maintenance: {kernel: {at: 2s, nodes: [n3], takes: 20s}}').outcomes).toEqual(['done']);
+  });
+
   it('ends while the store moves to other nodes', () => {
     const store = 'replication: craq, operations: [{at: 3s, run-on: [n3, n4, n5]}]';
     expect(run(store, MAINTENANCE).outcomes).toEqual(['done', 'done']);
