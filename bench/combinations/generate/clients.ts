@@ -50,7 +50,10 @@ export function addClients(draw: Draw, system: System, constraints: Constraints)
       })),
     };
   }
-  if (front.kind !== 'pool' && !constraints.skippable && draw.chance(0.1)) clients.script = drawScript(draw, front);
+  if (front.kind !== 'pool' && !constraints.skippable && draw.chance(0.1)) {
+    // By default a scripted client stands in the first zone of the file, which another order of the file would change.
+    clients.script = { ...drawScript(draw, front), from: `zone ${system.machines.domains[0].zone}` };
+  }
   system.file.clients = clients;
 }
 

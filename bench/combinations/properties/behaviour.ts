@@ -94,7 +94,13 @@ export function releaseIsBlamed(outcome: Outcome): Finding[] {
         `it cost ${release.lostRequests} of ${unanswered.length} requests and ${release.downSeconds} of ${downtime} s`,
     ),
     ...allZero(outcome, /^downtime\.(?!release)[a-z-]+\.seconds$/, 'a bad release is the cause of its downtime'),
-    ...allZero(outcome, /^availability\.requests\.unknown$/, 'an error reply counts as failed'),
+    // Retries of failed requests can overload a small pool, and the outcome of a request that times out is unknown.
+    ...unless(
+      run.availability.counts.unknown <= (run.errors.timeout ?? 0),
+      'an error reply counts as failed',
+      () =>
+        `${run.availability.counts.unknown} requests are of unknown outcome, and ${run.errors.timeout ?? 0} timed out`,
+    ),
     ...unless(
       pages?.judged === undefined || pages.judged.incidents === 0 || pages.judged.justified === pages.firings,
       'pages for a significant incident are justified',
