@@ -315,7 +315,8 @@ export function createChainReplica(
     if (message.stamp > epoch()) early.push({ from, message });
     if (message.stamp !== epoch() || group.hasLeftOff()) return;
     if (message.life !== undefined && message.life !== group.state.life) return;
-    const isTail = tail() === self && !state.resigns;
+    // A tail whose lease has ended may have been dropped, and its successor may have committed later versions.
+    const isTail = tail() === self && !state.resigns && group.holdsPlace();
     if (reads.receive?.(from, message, isTail) !== true) receiveLog(from, message as LogMessage);
   }
 
