@@ -63,6 +63,14 @@ maintenance: {kernel: {at: 5s, nodes: [n1], takes: 50s}}`);
     expect(run(store, 'maintenance: {kernel: {at: 2s, nodes: [n3], takes: 20s}}').outcomes).toEqual(['done']);
   });
 
+  it.each(['n2', 'n3'])('loses no request if the leadership is transferred to %s while n2 is leaving', (heir) => {
+    // Without failsafe mode, the removal of n2 takes effect only when its lease has expired.
+    const transfer = `operations: [{at: 8s, transfer-leadership: ${heir}}]`;
+    const store = `replication: primary-backup, options: {failsafeMode: false}, ${transfer}`;
+    const maintenance = 'maintenance: {kernel: {at: 5s, nodes: [n2], takes: 2s}}';
+    expect(run(store, maintenance)).toEqual({ lost: [], outcomes: ['done'] });
+  });
+
   it('ends while the store moves to other nodes', () => {
     const store = 'replication: craq, operations: [{at: 3s, run-on: [n3, n4, n5]}]';
     expect(run(store, MAINTENANCE).outcomes).toEqual(['done', 'done']);

@@ -277,6 +277,8 @@ export function createGroup(
   }
 
   function beginHandOver(heir: ProcessId): void {
+    // A pending removal would win the next epoch, and the first member would have stopped serving in vain. The heir asks again.
+    if (state.leavers.size > 0 && state.remainders.size > 0) return;
     if (state.heir !== heir) environment.observe({ type: 'transfer', to: heir, phase: 'started' });
     state.heir = heir;
     handOver();
