@@ -56,7 +56,7 @@ export interface ClientPlan {
   readonly entryPoints?: EntryPoints;
   /** Replicas in the zone of the client machine, where there is a choice. */
   readonly near?: readonly ProcessId[];
-  /** Replicas that an operator has switched off, or has yet to start, when the client starts. */
+  /** Spares, and replicas that an operator has switched off or has yet to start when the client starts. */
   readonly standby?: readonly ProcessId[];
   readonly timeout: Micros;
   readonly attemptTimeout: Micros;

@@ -5,7 +5,7 @@ import type { Piece } from './attribute-outage.ts';
 import type { Cause } from './causes.ts';
 
 /** What a lack of CPU time looks like to the other observers. */
-const SYMPTOMS: ReadonlySet<Cause> = new Set<Cause>(['unknown', 'election', 'split vote']);
+const SYMPTOMS: ReadonlySet<Cause> = new Set<Cause>(['unknown', 'election', 'split vote', 'configuration down']);
 
 /** Charges `piece` to overload if no fault explains it and there was a shortage within `grace` of it. */
 export function blameCpuShortage(piece: Piece, shortages: readonly Micros[], grace: Micros): Piece {

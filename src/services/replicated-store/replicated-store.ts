@@ -284,8 +284,9 @@ export function installReplicatedStore(
     order: operator.order,
     shutdown,
     createClient(environment, plan, observer) {
-      const isOff = (node: NodeId): boolean => !started.has(node) || shutDown.has(node);
-      const standby = plan.replicas.filter((replica) => isOff(cluster.nodeOf(replica)));
+      const standsBy = (node: NodeId): boolean =>
+        !started.has(node) || shutDown.has(node) || spec.spares.includes(node);
+      const standby = plan.replicas.filter((replica) => standsBy(cluster.nodeOf(replica)));
       callers.add(environment.self);
       if (entryPoints === undefined) return createLibrary(environment, { ...plan, standby }, observer);
       const places = cluster.topology.nodes;
