@@ -8,7 +8,7 @@ duration: 20s
 warmup: 5s
 topology: {nodes: 44}
 services:
-  db: {kind: replicated-store, consensus: raft, voters: n1, spares: n2..n4}
+  db: {kind: replicated-store, consensus: raft, voters: n1, spares: n2..n4, options: {electionTimeout: 100ms..200ms, heartbeatInterval: 20ms}}
   api: {kind: pool, nodes: n5..n44, serviceTime: 1ms, calls: [{target: db, write: true}]}
 clients: {users: {target: api, retry: none, arrivals: {constant: 2/s}}}
 `);
