@@ -86,20 +86,21 @@ export function releaseIsBlamed(outcome: Outcome): Finding[] {
   const [release] = Object.values(run.changes ?? {});
   const downtime = metrics.get('downtime.seconds') ?? 0;
   const pages = run.alerts?.pages;
+  // Retries of failed requests can overload a small pool. A request that is then shed or times out need not have met the bad version.
+  const { timeout = 0, overload = 0 } = run.errors;
+  const uncharged = unanswered.length - release.lostRequests;
   return [
     ...unless(
-      release.lostRequests === unanswered.length && Math.abs((release.downSeconds ?? 0) - downtime) < 1e-3,
+      uncharged >= 0 && uncharged <= timeout + overload && Math.abs((release.downSeconds ?? 0) - downtime) < 1e-3,
       'a bad release costs all that was lost',
       () =>
         `it cost ${release.lostRequests} of ${unanswered.length} requests and ${release.downSeconds} of ${downtime} s`,
     ),
     ...allZero(outcome, /^downtime\.(?!release)[a-z-]+\.seconds$/, 'a bad release is the cause of its downtime'),
-    // Retries of failed requests can overload a small pool, and the outcome of a request that times out is unknown.
     ...unless(
-      run.availability.counts.unknown <= (run.errors.timeout ?? 0),
+      run.availability.counts.unknown <= timeout,
       'an error reply counts as failed',
-      () =>
-        `${run.availability.counts.unknown} requests are of unknown outcome, and ${run.errors.timeout ?? 0} timed out`,
+      () => `${run.availability.counts.unknown} requests are of unknown outcome, and ${timeout} timed out`,
     ),
     ...unless(
       pages?.judged === undefined || pages.judged.incidents === 0 || pages.judged.justified === pages.firings,
