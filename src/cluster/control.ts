@@ -85,8 +85,8 @@ export type Cure = 'restart' | 'replacement' | 'people';
 
 /** What whoever repairs can do to machines, whatever else holds them. */
 export interface MachineRepairs {
-  /** Takes it off the power; the answer, called once, puts it back. It runs again when nothing else holds it. */
-  turnOff(node: NodeId): () => void;
+  /** Turns it off, by default with a power cut; the answer, called once, puts it back. It runs again when nothing else holds it. */
+  turnOff(node: NodeId, how?: 'crash' | 'stop'): () => void;
   /** Ends what such a cure ends of that machine. Answers the numbers of the faults that no longer hold it. */
   cure(node: NodeId, by: Cure): readonly number[];
 }

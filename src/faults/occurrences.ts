@@ -204,6 +204,6 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
       })),
     inert: () => [...entries.values()].every(({ inert }) => inert),
     heal,
-    repairs: { turnOff: (node) => holds.down(node, 'crash'), cure },
+    repairs: { turnOff: (node, how = 'crash') => holds.down(node, how), cure },
   };
 }

@@ -167,7 +167,8 @@ export function installMaintenance(
   function switchOff(node: NodeId, work: Work): void {
     enter(work, 'off');
     publish(node, 'off');
-    work.undo.unshift(world.machines.turnOff(node));
+    // An orderly shutdown closes the connections. After a power cut, peers would lose requests on half-open ones.
+    work.undo.unshift(world.machines.turnOff(node, isCareful ? 'stop' : 'crash'));
     exchange(node);
     const name = `maintenance/${spec.name}/${nameOf(node)}`;
     const time: Micros = Math.max(0, Math.round(createDraw(takes, seed, name)()));

@@ -27,7 +27,7 @@ ${more}`;
   const { kernel, end, stores } = buildSimulation(parsed.scenario, 1, (trace) => {
     trace.subscribe('maintenance', (step) => void steps.push(step));
     trace.subscribe('node', ({ node, change }) => {
-      if (change === 'crash') down.push(node);
+      if (change === 'crash' || change === 'stop') down.push(node);
       else if (change === 'restart') down.splice(down.indexOf(node), 1);
       most = Math.max(most, down.length);
     });

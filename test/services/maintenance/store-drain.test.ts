@@ -71,6 +71,11 @@ maintenance: {kernel: {at: 5s, nodes: [n1], takes: 50s}}`);
     expect(run(store, maintenance)).toEqual({ lost: [], outcomes: ['done'] });
   });
 
+  it('loses no request on old connections to a replica that is back quickly', () => {
+    const maintenance = 'maintenance: {kernel: {at: 5s, nodes: [n1, n2, n3], takes: 2s}}';
+    expect(run('replication: chain', maintenance)).toEqual({ lost: [], outcomes: ['done'] });
+  });
+
   it('ends while the store moves to other nodes', () => {
     const store = 'replication: craq, operations: [{at: 3s, run-on: [n3, n4, n5]}]';
     expect(run(store, MAINTENANCE).outcomes).toEqual(['done', 'done']);
