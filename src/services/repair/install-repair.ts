@@ -75,6 +75,9 @@ export function installRepair(
   /** By machine; those of a service by their rule. */
   const cases = new Map<NodeId | string, Case>();
 
+  /** When each machine came back from maintenance; `NEVER` while it is off. Its silence is planned, and no reason for a repair. */
+  const backAt = new Map<NodeId | undefined, Micros>();
+
   function stepOf(rule: RepairRule, name: string, options: ParameterValues): Step {
     const action = repairActions.get(name);
     if (action === undefined) throw new RangeError(`unknown repair action ${name}`);
@@ -167,8 +170,9 @@ export function installRepair(
     if (!cluster.isRunning(home) && !isAlert(policy.rule)) return;
     // Whichever rule it was that has done something to it.
     const rests = node === undefined ? now : Math.max(...policies.map(({ limits }) => limits.restsUntil(node)));
-    if (rests > now) {
-      lookAt(of, rests);
+    const waitsUntil = Math.max(rests, (backAt.get(node) ?? -NEVER) + policy.rule.limits.coolDown);
+    if (waitsUntil > now) {
+      if (waitsUntil < NEVER) lookAt(of, waitsUntil);
       return;
     }
     let soonest = NEVER;
@@ -223,6 +227,12 @@ export function installRepair(
     for (const policy of policies) if (policy.rule.when === signal && signals.holds(signal, node)) take(policy, node);
     const own = node === undefined ? undefined : cases.get(node);
     if (own !== undefined && !own.busy && !stillWrong(own)) lookAt(own, kernel.now);
+    considerAll();
+  });
+  trace.subscribe('maintenance', ({ node, change }) => {
+    if (change === 'off') backAt.set(node, NEVER);
+    if (change !== 'on') return;
+    backAt.set(node, kernel.now);
     considerAll();
   });
   trace.subscribe('node', ({ node, change }) => {
