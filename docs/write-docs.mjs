@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { argv, execPath } from 'node:process';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { describeValues } from '../dist/cli/format-list.js';
-import { TOPICS } from '../dist/cli/topics.js';
+import { TOPICS } from '../dist/cli/list-topics.js';
 
 const CHAPTERS = {
   'The file': ['file', 'quantities', 'distributions'],

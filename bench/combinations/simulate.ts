@@ -1,5 +1,5 @@
 /** One run of a generated scenario, with what the properties need beyond its result. */
-import { answered } from '../../src/kernel/answered.ts';
+import { isAnsweredOutcome } from '../../src/kernel/is-answered.ts';
 import { metricsOf } from '../../src/measure/metrics.ts';
 import type { Result, RunResult } from '../../src/measure/result.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
@@ -45,7 +45,8 @@ export function simulate(scenario: Scenario, seed: number, skip = true): Outcome
       });
       trace.subscribe('operation', (operation) => {
         const { type, client, invokedAt, reason = type } = operation;
-        if (type === 'invoke' || answered(operation) || invokedAt < 0 || invokedAt >= scenario.duration) return;
+        if (type === 'invoke' || isAnsweredOutcome(operation) || invokedAt < 0 || invokedAt >= scenario.duration)
+          return;
         // Servers and workers make requests too, which the report does not count.
         if (clients.has(client)) unanswered.push({ client, atSeconds: invokedAt / 1e6, reason });
       });

@@ -5,7 +5,7 @@
  *   npx fivenines hunt scenarios/hunt/raft.yaml --plugin examples/plugins/two-versions.ts --upgrade ledger..ledger-2
  */
 import type { Plugin } from 'fivenines';
-import { alterEnvironment, type ConsensusProtocol, type Message, raft } from 'fivenines/algorithms';
+import { type ConsensusProtocol, type Message, overrideEnvironment, raft } from 'fivenines/algorithms';
 
 /** In the place of a protocol that you have written. */
 export const ledger: ConsensusProtocol = { ...raft, name: 'ledger', summary: 'Raft under a name of our own' };
@@ -30,7 +30,7 @@ export const ledger2: ConsensusProtocol = {
   create(environment, machine, config) {
     const isFinalized = config.finalized ?? (() => true);
     const replica = ledger.create(
-      alterEnvironment(environment, {
+      overrideEnvironment(environment, {
         send(to, message, bytes) {
           if (message.kind !== 'raft/heartbeat' || !isFinalized()) return environment.send(to, message, bytes);
           const numbers = FIELDS.map((field) => (message as Message & Record<string, number>)[field]);

@@ -4,7 +4,6 @@ export type * from '../core/random/random-stream.ts';
 export type * from '../core/time.ts';
 export type * from './alerting/alerting.ts';
 export { alertingRules, registerAlertingRule } from './alerting/registry.ts';
-export { alterEnvironment } from './alter-environment.ts';
 export type * from './autoscaling/autoscaler.ts';
 export { autoscalingAlgorithms, registerAutoscaling } from './autoscaling/registry.ts';
 export type * from './balancing/balancer.ts';
@@ -23,6 +22,8 @@ export type * from './election/election.ts';
 export { electionRecipes, registerElection } from './election/registry.ts';
 export type * from './environment.ts';
 export { firstId } from './incarnation.ts';
+/** @deprecated Use `overrideEnvironment`. */
+export { overrideEnvironment, overrideEnvironment as alterEnvironment } from './override-environment.ts';
 export type * from './protocol-event.ts';
 export type * from './replication/client-request.ts';
 export { registerReplication, replicationSchemes } from './replication/registry.ts';

@@ -2,8 +2,8 @@
 import type { Parameter, ParameterValue } from '../core/parameters.ts';
 import { formatBytes, formatDuration, formatShare } from '../core/units/format-quantity.ts';
 import type { MetricMeaning } from '../measure/metric-meaning.ts';
-import { inBrackets } from '../scenario/print/lay-out.ts';
 import { printDistribution } from '../scenario/print/print-distribution.ts';
+import { inBrackets } from '../scenario/print/yaml-layout.ts';
 
 export interface ListEntry {
   readonly name: string;

@@ -4,9 +4,9 @@ import { join, resolve } from 'node:path';
 import { CANARY } from '../hunt/canary.ts';
 import { type CampaignWork, campaignId, describePlugins, nameOfPiece } from '../node/queue/campaign.ts';
 import { type CampaignPage, openCampaignPage } from '../node/queue/campaign-page.ts';
+import type { CollectedChunks } from '../node/queue/collect-results.ts';
 import { connectToQueue, type QueueConnection } from '../node/queue/connection.ts';
 import type { BrokenRun, QueuedCampaign } from '../node/queue/coordinate.ts';
-import type { GatheredChunks } from '../node/queue/gather.ts';
 import { parseAddress, type RedisAddress } from '../node/queue/redis-address.ts';
 import { commandLine, currentBuild } from './command-line.ts';
 import { EXIT, type ExitCode, explainFailure, UsageError } from './exit.ts';
@@ -139,7 +139,11 @@ export async function followed<T>(campaign: ToldCampaign, work: Promise<T>): Pro
 }
 
 /** What is odd about a hunt over a queue, on standard error. `verdict`: what it ends with if nothing is. */
-export function tellGathered({ canary, lost }: GatheredChunks, { repeats }: ToldCampaign, verdict: ExitCode): ExitCode {
+export function tellGathered(
+  { canary, lost }: CollectedChunks,
+  { repeats }: ToldCampaign,
+  verdict: ExitCode,
+): ExitCode {
   const say = (text: string) => process.stderr.write(`${text}\n`);
   for (const { piece, worker, text } of lost) {
     say(`${nameOfPiece(piece)} is missing: it needs more memory than workers have (${worker}: ${text.split('\n')[0]})`);

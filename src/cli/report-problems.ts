@@ -1,7 +1,7 @@
 /** What is wrong with a scenario, or odd about it, or takes long, in words. */
 import { formatDuration } from '../core/units/format-quantity.ts';
 import type { ReadSource } from '../node/load-scenario.ts';
-import type { LongStandstill } from '../node/standstills.ts';
+import type { SlowRunNotice } from '../node/slow-run-notices.ts';
 import type { ParsedScenario } from '../scenario/parse-scenario.ts';
 import { formatProblem, type Problem } from '../scenario/problems/problem.ts';
 import { colorWanted } from './terminal.ts';
@@ -23,7 +23,7 @@ export function reportProblems(loaded: Extract<ParsedScenario | ReadSource, { ok
 }
 
 /** What keeps a run, since when, and for how long. */
-export function sayStandstill({ seed, reason, since, until, secondsLeft }: LongStandstill): string {
+export function sayStandstill({ seed, reason, since, until, secondsLeft }: SlowRunNotice): string {
   const left = formatDuration(Math.round(secondsLeft) * 1e6);
   return (
     `the run with seed ${seed} has skipped nothing since ${formatDuration(since)}, for ${reason}; ` +

@@ -3,7 +3,12 @@ import { resolve } from 'node:path';
 import { formatCount } from '../core/units/format-quantity.ts';
 import { commandText } from '../node/command-text.ts';
 import { printShard, type Shard, shardOf } from '../node/shards/shard.ts';
-import { commonWords, type ShardFolder, type ShardNote, writeShardNote } from '../node/shards/shard-note.ts';
+import {
+  commonWords,
+  type ShardFolder,
+  type ShardManifest,
+  writeShardManifest,
+} from '../node/shards/shard-manifest.ts';
 import { currentBuild } from './command-line.ts';
 import { EXIT, type ExitCode, UsageError } from './exit.ts';
 import { last } from './options.ts';
@@ -53,10 +58,10 @@ export const shardFolder = (whole: string, shard: Shard | undefined): string =>
 export function noteShard(
   folder: string,
   shard: Shard,
-  { args, ...about }: Pick<ShardNote, 'command' | 'keys'> & { readonly args: object },
+  { args, ...about }: Pick<ShardManifest, 'command' | 'keys'> & { readonly args: object },
 ): void {
   const words = commonWords(process.argv.slice(2));
-  writeShardNote(folder, {
+  writeShardManifest(folder, {
     ...{ schema: 2, ...currentBuild(), ...about, shard, words },
     args: { ...args, shard: undefined },
   });

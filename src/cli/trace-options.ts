@@ -2,9 +2,9 @@
 import { extname, resolve } from 'node:path';
 import type { Micros } from '../core/time.ts';
 import { formatBytes, formatDuration } from '../core/units/format-quantity.ts';
+import type { Parsed } from '../core/units/messages.ts';
 import { parseSignedDuration } from '../core/units/parse-duration.ts';
 import { parseSize } from '../core/units/parse-quantity.ts';
-import type { Parsed } from '../core/units/sentences.ts';
 import { BROWSER_LIMIT, type TraceOutcome, type TraceRequest } from '../node/trace-file.ts';
 import { printQuantity } from '../scenario/print/print-quantity.ts';
 import type { Scenario } from '../scenario/scenario.ts';

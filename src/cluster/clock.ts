@@ -4,7 +4,7 @@
  * several causes add up. Timers live on the monotonic clock; rescaling the pending ones at a change of rate is the
  * owner's part (`drift` says by how much).
  */
-import { alignedNumbers } from '../core/aligned-numbers.ts';
+import { cacheAlignedArray } from '../core/cache-aligned-array.ts';
 import type { Micros } from '../core/time.ts';
 
 /** Covers the rounding of a double after years of drifting: far below a microsecond, far above the error. */
@@ -21,7 +21,7 @@ export class ClockBank {
   readonly numbers: Float64Array;
 
   constructor(count: number) {
-    this.numbers = alignedNumbers(SIZE * count);
+    this.numbers = cacheAlignedArray(SIZE * count);
   }
 
   /** What it shows at machine time `machine`. */

@@ -12,12 +12,12 @@ import { CpuBank } from './cpu.ts';
 import { Delivery } from './delivery.ts';
 import { createDiskModelCache } from './disk/disk-model-cache.ts';
 import { Host } from './host.ts';
-import type { Life, LifeParts } from './life.ts';
 import { cpuSpeed, createLifecycle, isUp, type Lifecycle, switchedOff } from './lifecycle.ts';
 import { MessageObserver } from './network/message-observer.ts';
 import { Network } from './network/network.ts';
 import type { StreamOptions } from './network/stream.ts';
 import { type ClusterNode, createNode } from './node.ts';
+import type { IncarnationParts, ProcessIncarnation } from './process-incarnation.ts';
 import { Timers } from './timers.ts';
 import type { Topology } from './topology.ts';
 
@@ -33,7 +33,7 @@ export function createCluster(
   stream?: StreamOptions,
 ): Cluster {
   const hosts: Host[] = [];
-  const lives: (Life | undefined)[] = [];
+  const lives: (ProcessIncarnation | undefined)[] = [];
   const nodes: ClusterNode[] = [];
   const distribution = createDistributionCache();
   const nodeOf = (process: ProcessId): NodeId => hosts[process].plan.id;
@@ -48,7 +48,7 @@ export function createCluster(
   const observer = new MessageObserver(kernel, trace, nodeOf);
 
   const timer = kernel.register(
-    (process, id) => delivery.timer(lives[process] as Life, id),
+    (process, id) => delivery.timer(lives[process] as ProcessIncarnation, id),
     { name: 'timer', node: nodeOf },
     (processes, count) => {
       let sum = 0;
@@ -72,7 +72,7 @@ export function createCluster(
     },
   );
   const cpus = new CpuBank(kernel, cpuDone, (process, from, payload) =>
-    delivery.worked(lives[process] as Life, from, payload),
+    delivery.worked(lives[process] as ProcessIncarnation, from, payload),
   );
   const delivery: Delivery = new Delivery(observer, timers, cpus);
   const diskDone = kernel.register((node) => nodes[node].disk.complete(), { name: 'disk job done', node: itself });
@@ -88,7 +88,7 @@ export function createCluster(
     receiver: delivery,
   });
   const halt = (host: Host, reason: string): void => lifecycle.halt(host, reason);
-  const life: LifeParts = { kernel, trace, seed, network, timers, clocks, timer, halt };
+  const life: IncarnationParts = { kernel, trace, seed, network, timers, clocks, timer, halt };
   const lifecycle: Lifecycle = createLifecycle({ kernel, trace, network, observer, delivery, life });
 
   const diskModel = createDiskModelCache(distribution);

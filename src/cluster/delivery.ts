@@ -6,9 +6,9 @@
 import type { ProcessId, StorageError } from '../algorithms/environment.ts';
 import { MILLISECOND, type Micros } from '../core/time.ts';
 import { type CpuBank, parallelLane, serialLane } from './cpu.ts';
-import type { Life } from './life.ts';
 import type { MessageObserver } from './network/message-observer.ts';
 import { type ClusterNode, type HeldEvent, setOpen } from './node.ts';
+import type { ProcessIncarnation } from './process-incarnation.ts';
 import { HELD, type Timers } from './timers.ts';
 
 /** Stands in the CPU's queue for the end of a connection. */
@@ -29,18 +29,18 @@ export class Delivery {
     this.cpus = cpus;
   }
 
-  private hold(type: HeldEvent['type'], life: Life, number: number, payload: unknown): void {
+  private hold(type: HeldEvent['type'], life: ProcessIncarnation, number: number, payload: unknown): void {
     life.host.node.held.push({ type, life, number, payload });
   }
 
-  message(life: Life, from: ProcessId, payload: unknown): void {
+  message(life: ProcessIncarnation, from: ProcessId, payload: unknown): void {
     if (life.door === 'open') this.handOver(life, from, payload);
     else if (life.door === 'guarded') this.charge(life, from, payload);
     else this.hold('message', life, from, payload);
   }
 
   /** Has the CPU work on a message before its process sees it. */
-  private charge(life: Life, from: ProcessId, payload: unknown): void {
+  private charge(life: ProcessIncarnation, from: ProcessId, payload: unknown): void {
     const { process } = life.host;
     // The door knows that it is there; the compiler does not.
     if (process.cost === undefined) return;
@@ -56,12 +56,12 @@ export class Delivery {
     }
   }
 
-  private handOver(life: Life, from: ProcessId, payload: unknown): void {
+  private handOver(life: ProcessIncarnation, from: ProcessId, payload: unknown): void {
     const delivered = this.observer.delivered(life.self, payload);
     life.instance?.receive(from, delivered);
   }
 
-  disconnected(life: Life, peer: ProcessId): void {
+  disconnected(life: ProcessIncarnation, peer: ProcessId): void {
     if (life.door === 'shut') {
       this.hold('disconnected', life, peer, undefined);
       return;
@@ -71,13 +71,13 @@ export class Delivery {
     else life.instance?.disconnected?.(peer);
   }
 
-  synced(life: Life, token: number, error: StorageError | undefined): void {
+  synced(life: ProcessIncarnation, token: number, error: StorageError | undefined): void {
     if (life.door === 'shut') this.hold('synced', life, token, error);
     else if (error === undefined) life.instance?.synced(token);
     else life.instance?.storageFailed(token, error);
   }
 
-  timer(life: Life, id: number): void {
+  timer(life: ProcessIncarnation, id: number): void {
     if (life.door === 'shut') {
       this.timers.set(life.self, id, HELD);
       this.hold('timer', life, id, undefined);
@@ -97,17 +97,17 @@ export class Delivery {
     else if (this.timers.get(life.self, number) === HELD) this.timer(life, number);
   }
 
-  compute(life: Life, work: Micros, token: number): void {
+  compute(life: ProcessIncarnation, work: Micros, token: number): void {
     if (life.cpu < 0) throw new RangeError(`${life.host.plan.name} has no CPU to compute on`);
     this.cpus.run(life.cpu, parallelLane(life.self), work, token, COMPUTING);
   }
 
-  cancelCompute({ self, host }: Life, token: number): void {
+  cancelCompute({ self, host }: ProcessIncarnation, token: number): void {
     host.node.cpu?.withdraw(parallelLane(self), token, COMPUTING);
   }
 
   /** A job of the process' CPU lanes is done. */
-  worked(life: Life, from: ProcessId, payload: unknown): void {
+  worked(life: ProcessIncarnation, from: ProcessId, payload: unknown): void {
     if (payload === COMPUTING) life.instance?.computed?.(from);
     else if (payload === DISCONNECTED) life.instance?.disconnected?.(from);
     else this.handOver(life, from, payload);

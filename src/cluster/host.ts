@@ -3,9 +3,9 @@ import type { ProcessId } from '../algorithms/environment.ts';
 import type { RandomStream } from '../core/random/random-stream.ts';
 import type { ProcessPlan } from './cluster.ts';
 import type { DiskLog } from './disk/log-file.ts';
-import type { Life } from './life.ts';
 import type { Endpoint } from './network/endpoint.ts';
 import type { ClusterNode } from './node.ts';
+import type { ProcessIncarnation } from './process-incarnation.ts';
 import type { NodePlan, Transport } from './topology.ts';
 
 export class Host implements Endpoint {
@@ -23,10 +23,10 @@ export class Host implements Endpoint {
   /** The stream goes on over restarts. */
   random: RandomStream | undefined;
   /** Of all processes. */
-  private readonly lives: (Life | undefined)[];
+  private readonly lives: (ProcessIncarnation | undefined)[];
 
   /** `lives`: of all processes, by id, where it keeps its own. */
-  constructor(id: ProcessId, process: ProcessPlan, node: ClusterNode, lives: (Life | undefined)[]) {
+  constructor(id: ProcessId, process: ProcessPlan, node: ClusterNode, lives: (ProcessIncarnation | undefined)[]) {
     this.id = id;
     this.process = process;
     this.node = node;
@@ -39,11 +39,11 @@ export class Host implements Endpoint {
   }
 
   /** Undefined while it does not run. */
-  get life(): Life | undefined {
+  get life(): ProcessIncarnation | undefined {
     return this.lives[this.id];
   }
 
-  set life(life: Life | undefined) {
+  set life(life: ProcessIncarnation | undefined) {
     this.lives[this.id] = life;
   }
 

@@ -11,10 +11,10 @@ import type { Trace } from '../kernel/trace.ts';
 import { parallelLane, serialLane } from './cpu.ts';
 import type { Delivery } from './delivery.ts';
 import type { Host } from './host.ts';
-import { Life, type LifeParts } from './life.ts';
 import type { MessageObserver } from './network/message-observer.ts';
 import type { Network } from './network/network.ts';
 import { type ClusterNode, setOpen } from './node.ts';
+import { type IncarnationParts, ProcessIncarnation } from './process-incarnation.ts';
 import { requireSynchronous } from './require-synchronous.ts';
 
 export interface Lifecycle {
@@ -37,7 +37,7 @@ export interface LifecycleParts {
   readonly network: Network;
   readonly observer: MessageObserver;
   readonly delivery: Delivery;
-  readonly life: LifeParts;
+  readonly life: IncarnationParts;
 }
 
 export const isUp = (node: ClusterNode): boolean => node.state === 'running' || node.state === 'paused';
@@ -92,7 +92,7 @@ export function createLifecycle(parts: LifecycleParts): Lifecycle {
 
   function startHost(host: Host): void {
     host.due = false;
-    const life = new Life(parts.life, host);
+    const life = new ProcessIncarnation(parts.life, host);
     host.life = life;
     const instance = host.process.create(life);
     // It may have halted while it was being made.

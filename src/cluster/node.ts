@@ -9,7 +9,7 @@ import { Cpu, type CpuBank } from './cpu.ts';
 import type { Delivery } from './delivery.ts';
 import { Disk, type DiskModel, type DiskParts } from './disk/disk.ts';
 import type { Host } from './host.ts';
-import type { Life } from './life.ts';
+import type { ProcessIncarnation } from './process-incarnation.ts';
 import type { ClockSpec, DiskSpec, NodePlan } from './topology.ts';
 
 /**
@@ -21,7 +21,7 @@ export type NodeState = 'down' | 'stopped' | 'crashed' | 'paused' | 'running';
 /** What happened to a process of a paused node, in the order in which it happened. */
 export interface HeldEvent {
   readonly type: 'message' | 'timer' | 'synced' | 'disconnected';
-  readonly life: Life;
+  readonly life: ProcessIncarnation;
   /** Sender, timer id, token or peer. */
   readonly number: number;
   readonly payload: unknown;
@@ -58,7 +58,7 @@ export interface NodeParts {
   readonly distribution: (spec: DistributionSpec) => Distribution;
   readonly diskModel: (spec: DiskSpec) => DiskModel;
   readonly delivery: Delivery;
-  readonly lives: readonly (Life | undefined)[];
+  readonly lives: readonly (ProcessIncarnation | undefined)[];
   readonly cpus: CpuBank;
   readonly clocks: ClockBank;
   /** Completes the operation under way on node `a`'s disk. */
@@ -86,7 +86,7 @@ export function createNode(parts: NodeParts, plan: NodePlan): ClusterNode {
     name: plan.name,
     model: parts.diskModel(spec),
     completion: parts.diskDone,
-    answer: (owner, token, error) => delivery.synced(lives[owner] as Life, token, error),
+    answer: (owner, token, error) => delivery.synced(lives[owner] as ProcessIncarnation, token, error),
   };
   const node: ClusterNode = {
     plan,

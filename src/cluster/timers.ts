@@ -4,7 +4,7 @@
  * others a map, which forgets them when they have fired.
  */
 import type { ProcessId, TimerId } from '../algorithms/environment.ts';
-import { alignedNumbers, enlarged } from '../core/aligned-numbers.ts';
+import { cacheAlignedArray, enlarged } from '../core/cache-aligned-array.ts';
 import type { EventHandle } from '../kernel/event-queue.ts';
 
 const FIRST = 4;
@@ -19,7 +19,7 @@ interface FurtherTimers {
 }
 
 export class Timers {
-  private first = alignedNumbers(16 * FIRST);
+  private first = cacheAlignedArray(16 * FIRST);
   private readonly further: (FurtherTimers | undefined)[] = [];
 
   /** Before any other call for it. Ids are handed out from 0, in order. */

@@ -1,6 +1,6 @@
 /** Variants as points of a grid of axes, the last axis varying fastest. */
 import { COMPARE_LIMITS } from '../scenario/compare-spec.ts';
-import { sentences } from './sentences.ts';
+import { sentences } from './messages.ts';
 
 /** Index into the values of each axis, by variant. One variant without axes. */
 export function gridOf(sizes: readonly number[]): number[][] {

@@ -1,12 +1,13 @@
 /** What the command line asks of a comparison: `--vary`, `--metrics` and `--until`. */
+
+import type { Parsed } from '../core/units/messages.ts';
+import { parseLinearRange } from '../core/units/parse-linear-range.ts';
 import { parseQuantity, type QuantityKind } from '../core/units/parse-quantity.ts';
-import { parseSpaced } from '../core/units/parse-spaced.ts';
-import type { Parsed } from '../core/units/sentences.ts';
 import { metricInfo, suggestMetrics } from '../measure/metric-info.ts';
 import type { CompareAxis, CompareUntil } from '../scenario/compare-spec.ts';
 import type { MetricInfo } from './comparison.ts';
+import { sentences } from './messages.ts';
 import { isLeftOut } from './run-metrics.ts';
-import { sentences } from './sentences.ts';
 
 /**
  * `services.web.balancer=random,round-robin` or `clients.web.arrivals.poisson=1000/s..9000/s:9`: one axis as the command
@@ -21,7 +22,7 @@ export function parseVary(text: string): Parsed<CompareAxis> {
   for (const item of splitList(text.slice(at + 1))) {
     const value = item.trim();
     if (value === '') return { ok: false, message: sentences.emptyValue(path) };
-    const spaced = parseSpaced(value);
+    const spaced = parseLinearRange(value);
     if (spaced?.ok === false) return { ok: false, message: sentences.inVary(path, spaced.message) };
     for (const each of spaced?.value ?? [value]) {
       if (values.includes(each)) return { ok: false, message: sentences.valueTwice(path, each) };

@@ -2,12 +2,12 @@
  * The numbers of very many small objects, side by side. To the engine a number of an object that is no small integer is an
  * object of its own, somewhere in memory; in a large simulation each is a wait, and their owners are looked at in no order.
  */
-import { alignedNumbers, enlarged } from './aligned-numbers.ts';
+import { cacheAlignedArray, enlarged } from './cache-aligned-array.ts';
 import { getOrCreate } from './get-or-create.ts';
 
 export class NumberArena {
   /** Another array after `allocate`. */
-  values = alignedNumbers(1024);
+  values = cacheAlignedArray(1024);
   private used = 0;
   /** What is free again, by its size. */
   private readonly free = new Map<number, number[]>();

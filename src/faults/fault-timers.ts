@@ -17,7 +17,7 @@ export function createFaultTimers(kernel: Kernel): FaultTimers {
   return {
     at: (time, owner, action) => kernel.at(time, PRIORITY.fault, handler, owner, 0, action),
     cancel(handle) {
-      kernel.cancelCalendar(handle);
+      kernel.cancelScheduled(handle);
     },
   };
 }

@@ -3,10 +3,11 @@
  * looked only if it finds this. Raft, but whoever is asked for its vote gives it, however often it has voted in that term (§5.2
  * allows one). Known to hunts alone.
  */
-import { alterEnvironment } from '../algorithms/alter-environment.ts';
+
 import type { ConsensusProtocol } from '../algorithms/consensus/consensus.ts';
 import { raft } from '../algorithms/consensus/raft/raft.ts';
 import type { Message } from '../algorithms/environment.ts';
+import { overrideEnvironment } from '../algorithms/override-environment.ts';
 import type { HuntSpace } from './hunt-space.ts';
 import { withAlgorithm } from './hunted-algorithm.ts';
 
@@ -16,7 +17,7 @@ const canary: ConsensusProtocol = {
   summary: 'Raft in which everybody votes for whoever asks',
   create: (environment, machine, config) =>
     raft.create(
-      alterEnvironment(environment, {
+      overrideEnvironment(environment, {
         send: (to, message, bytes) => environment.send(to, granting(message), bytes),
       }),
       machine,

@@ -12,8 +12,8 @@
  * - there are few enough operations for the history to be checked quickly.
  */
 
+import { deepEqual } from '../core/deep-equal.ts';
 import { defaultValues, type Range } from '../core/parameters.ts';
-import { sameData } from '../core/same-data.ts';
 import { MILLISECOND, MINUTE } from '../core/time.ts';
 import { faultKinds } from '../faults/registry.ts';
 import { driftBoundOf } from './draw/draw-configuration.ts';
@@ -50,12 +50,12 @@ export function satisfiesFaultModel(plan: Plan, space: HuntSpace, protocol: Hunt
   const kept = enforceFaultModel(plan, endOfFaults(plan), space, protocol);
   const isLivenessRequired =
     plan.healing === undefined || (kept.healing !== undefined && plan.healing.within >= kept.healing.within);
-  const delays = sameData([kept.latency, kept.fsync], [plan.latency, plan.fsync]);
+  const delays = deepEqual([kept.latency, kept.fsync], [plan.latency, plan.fsync]);
   return (
     isLivenessRequired &&
     delays &&
-    sameData(kept.faults.slice(0, plan.faults.length), plan.faults) &&
-    sameData(kept.orders, plan.orders)
+    deepEqual(kept.faults.slice(0, plan.faults.length), plan.faults) &&
+    deepEqual(kept.orders, plan.orders)
   );
 }
 

@@ -6,7 +6,7 @@
 
 import { MILLISECOND, type Micros, SECOND, toSeconds } from '../core/time.ts';
 import { faultKinds } from '../faults/registry.ts';
-import { answered } from '../kernel/answered.ts';
+import { isAnsweredOutcome } from '../kernel/is-answered.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
@@ -17,9 +17,9 @@ import { isStore } from '../services/replicated-store/store-spec.ts';
 import { isWorkerGroup } from '../services/worker-group/worker-group.ts';
 import { assembleSimulation, type Simulation } from '../simulation/build-simulation.ts';
 import { checkScenario } from '../simulation/check-scenario.ts';
+import { electionLivenessProblems } from '../simulation/election-liveness.ts';
 import { membershipsOf, storesOf } from '../simulation/groups.ts';
-import { misjudgedMembers } from '../simulation/misjudged-members.ts';
-import { misledWorkers } from '../simulation/misled-workers.ts';
+import { membershipLivenessProblems } from '../simulation/membership-liveness.ts';
 import type { RunCheck } from '../verify/check-run.ts';
 import { markOf } from './coverage/corpus.ts';
 import { watchingBranches } from './coverage/watch-branches.ts';
@@ -146,7 +146,7 @@ function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
       else watchStates(trace, note);
       trace.subscribe('operation', (operation) => {
         const { time, type, client, f, position } = operation;
-        if (client !== HEALED_CLIENT || type === 'invoke' || !answered(operation)) return;
+        if (client !== HEALED_CLIENT || type === 'invoke' || !isAnsweredOutcome(operation)) return;
         written ??= position?.index;
         if (awaited.delete(f) && awaited.size === 0) healed = { time, index: written ?? 0 };
       });
@@ -176,7 +176,7 @@ function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
     membershipsOf(simulation.services, simulation.controlPlane).every((group) =>
       group.replicas().every((node) => plan.healing?.without.includes(node) || group.quiescence(node) !== undefined),
     ) &&
-    misjudgedMembers(simulation).length === 0;
+    membershipLivenessProblems(simulation).length === 0;
   // Who leads right after the healing may do so by a lease that it has lost.
   const elected = isElection(plan.protocol) ? end + 2 * leaseTerms(plan).takeover : undefined;
   const settled = (): number => {
@@ -199,7 +199,7 @@ function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
 
 /** Now, if that is after `earliest` and the workers have one leader. */
 const ledSince = (simulation: Simulation, earliest: Micros): number =>
-  simulation.kernel.now > earliest && misledWorkers(simulation).length === 0
+  simulation.kernel.now > earliest && electionLivenessProblems(simulation).length === 0
     ? simulation.kernel.now
     : Number.POSITIVE_INFINITY;
 

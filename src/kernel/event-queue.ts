@@ -26,7 +26,7 @@
  * Nothing is allocated but when an array doubles. Hot path: plain loops on purpose, and what is rare has functions of its
  * own, so that compilers can inline the rest; measured by `npm run bench` (hold model).
  */
-import { alignedNumbers, enlarged, integersOf } from '../core/aligned-numbers.ts';
+import { cacheAlignedArray, enlarged, integersOf } from '../core/cache-aligned-array.ts';
 import type { Micros } from '../core/time.ts';
 import { EventHeap } from './event-heap.ts';
 import { FarEvents } from './far-events.ts';
@@ -125,9 +125,9 @@ export class EventQueue {
   private frontA = 0;
   private frontB = 0;
 
-  private records = alignedNumbers(INITIAL * RECORD);
+  private records = cacheAlignedArray(INITIAL * RECORD);
   private words = integersOf(this.records);
-  private targets = alignedNumbers(INITIAL * TARGET);
+  private targets = cacheAlignedArray(INITIAL * TARGET);
   private readonly payloads: unknown[] = [];
   private free = NO_SLOT;
   private slots = 0;

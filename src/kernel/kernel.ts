@@ -140,13 +140,13 @@ export class Kernel {
   }
 
   /** As `at`, for an event that nobody will want to cancel. */
-  postOnCalendar(time: Micros, priority: number, handler: HandlerId): void {
+  postScheduled(time: Micros, priority: number, handler: HandlerId): void {
     const due = time > this.now ? wholeMicros(time) : this.now;
     if (due < this.appointment) this.appointment = due;
     this.calendar.post(due, priority, handler, 0, 0);
   }
 
-  cancelCalendar(handle: EventHandle): boolean {
+  cancelScheduled(handle: EventHandle): boolean {
     return this.calendar.cancel(handle);
   }
 

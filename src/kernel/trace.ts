@@ -1,6 +1,6 @@
 /** Who watches what. Publishing costs one array look-up when nobody does. */
 import type { Observation, ObservationKind, ObservationOf } from './observation.ts';
-import { AttemptRows, OperationRows } from './rows.ts';
+import { AttemptRows, OperationRows } from './observation-columns.ts';
 
 type Watcher = (observation: Observation) => void;
 

@@ -5,8 +5,8 @@
  */
 import { createHistogram } from '../core/statistics/histogram.ts';
 import { type Micros, toSeconds } from '../core/time.ts';
+import { quantilesOf } from './aggregate-runs.ts';
 import type { Episode } from './incidents/leadership.ts';
-import { quantilesOf } from './over-runs.ts';
 import type { Failover, Quantiles, RunResult, Summary } from './result.ts';
 
 export function failoversOf(

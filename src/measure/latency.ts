@@ -4,17 +4,17 @@
  * ran out of time have no latency; availability counts them.
  *
  * Requests credited for skipped calendar have the latencies of the steady state that it was skipped in, see
- * `steady-answers.ts`. They count in their windows too: what is simulated of a quiet week is the minute around a fault.
+ * `steady-state-latencies.ts`. They count in their windows too: what is simulated of a quiet week is the minute around a fault.
  */
 import { getOrCreate } from '../core/get-or-create.ts';
 import { createHistogram, type Histogram, type HistogramData, scaleHistogram } from '../core/statistics/histogram.ts';
 import { type Micros, toSeconds } from '../core/time.ts';
 import type { RequestCredit } from '../kernel/observation.ts';
-import { ANSWERED } from '../kernel/rows.ts';
+import { ANSWERED } from '../kernel/observation-columns.ts';
 import type { Trace } from '../kernel/trace.ts';
 import { isMeasured, type Period } from './measured-requests.ts';
 import type { WindowLatency } from './result.ts';
-import type { SteadyAnswers } from './steady-answers.ts';
+import type { SteadyStateLatencies } from './steady-state-latencies.ts';
 import { type Windows, windowsOf } from './windows.ts';
 
 /** Windows per run: as many points as a chart can show. */
@@ -56,7 +56,11 @@ interface Credits {
 }
 
 /** Without `steady`, credited requests are like all others. */
-export function watchLatency(trace: Trace, period: Period, steady?: Pick<SteadyAnswers, 'latencies'>): () => Latency {
+export function watchLatency(
+  trace: Trace,
+  period: Period,
+  steady?: Pick<SteadyStateLatencies, 'latencies'>,
+): () => Latency {
   const windows = windowsOf(period, WINDOWS);
   const clients = new Map<string, ClientLatency>();
   const clientOf = rememberLast((client: string) => getOrCreate(clients, client, newClient));

@@ -3,7 +3,7 @@ import { getOrCreate } from '../core/get-or-create.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 import { isMeasured, type Period } from './measured-requests.ts';
-import { isUpkeep } from './steady-answers.ts';
+import { isUpkeep } from './steady-state-latencies.ts';
 
 /** Answers how many requests a node served for a service. */
 export type RequestsServed = (service: string, node: NodeId) => number;

@@ -3,7 +3,7 @@
  * the outcome that it has in the end.**
  *
  * So that there is an outcome, the run goes on after the period, under load and faults as before, until the last of them is
- * over (`simulation/run-out.ts`). Nothing else of that time is measured. What was made in the warm-up never counts, even if it
+ * over (`simulation/finish-requests.ts`). Nothing else of that time is measured. What was made in the warm-up never counts, even if it
  * ends in the period. To leave out what is under way at the end would favour quick answers; to judge it by how long it has
  * waited would depend on what else was seen.
  */

@@ -1,8 +1,8 @@
 /** The metrics of one kind of service, named `<section>.<service>.<metric>`. */
 
+import { groupByName, meanOverRuns } from './aggregate-runs.ts';
 import type { MetricMeaning } from './metric-meaning.ts';
 import { QUANTILE_METRICS } from './metric-meaning.ts';
-import { groupByName, meanOverRuns } from './over-runs.ts';
 import type { MeanOverRuns, RunResult, Summary } from './result.ts';
 
 /** `Run` is what one run measured of one service, and `Summarized` the same over all runs. Both are stored as JSON. */

@@ -33,7 +33,7 @@ import { NO_PHASES, type ObservedRepairs, watchRepairs } from './repair/watch-re
 import { type ConsensusStore, watchConsensusLosses } from './replication/lost-by-consensus.ts';
 import { type WatchedStore, watchStores } from './replication/watch-stores.ts';
 import type { HistoryVerdict, NodeLoad, RepairPhases, RunResult, Violation } from './result.ts';
-import type { SteadyAnswers } from './steady-answers.ts';
+import type { SteadyStateLatencies } from './steady-state-latencies.ts';
 import { watchTimeline } from './timeline.ts';
 
 export interface ObservedStore extends Pick<VotersOptions, 'voters' | 'votes' | 'membersNeeded'> {
@@ -75,7 +75,7 @@ export interface ObserveRunOptions {
   /** Keep the timeline. */
   readonly timeline: boolean;
   /** Latencies of the steady states that calendar is skipped in. */
-  readonly steady?: SteadyAnswers;
+  readonly steady?: SteadyStateLatencies;
   /**
    * Whether a message sent now from one node to the other could arrive (`Cluster.connected`). Without it causes of
    * downtime that lie in who reaches whom are told from the faults' kinds alone.

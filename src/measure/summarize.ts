@@ -15,6 +15,7 @@
 import { getOrCreate } from '../core/get-or-create.ts';
 import { createHistogram, type Histogram } from '../core/statistics/histogram.ts';
 import { loadBalance, lorenzCurve } from '../core/statistics/load-balance.ts';
+import { groupByName, quantilesOf } from './aggregate-runs.ts';
 import { summarizeAlerts } from './alerts/alert-metrics.ts';
 import { summarizeChanges } from './changes/change-metrics.ts';
 import { failoverByStore } from './failover.ts';
@@ -23,7 +24,6 @@ import { type IntervalContext, NO_SCENARIO } from './intervals/fault-survey.ts';
 import { AVAILABILITY_MEASURES, runLosses } from './intervals/run-losses.ts';
 import { metricFamilies } from './metric-families.ts';
 import { sectionOf } from './metric-family.ts';
-import { groupByName, quantilesOf } from './over-runs.ts';
 import { addMoments } from './rare-events/cycle-moments.ts';
 import { estimateRareEvents } from './rare-events/estimate-rare-events.ts';
 import { summarizeRepairs } from './repair/repair-metrics.ts';

@@ -7,7 +7,7 @@ import type { Scenario } from '../scenario/scenario.ts';
 import type { FinishedRun } from '../simulation/assemble-result.ts';
 import { ensureRoom } from './memory.ts';
 import type { SimulateAnswer, SimulateTask } from './simulate-worker.ts';
-import { hearStandstills, type LongStandstill } from './standstills.ts';
+import { onSlowRunNotice, type SlowRunNotice } from './slow-run-notices.ts';
 import { runOnWorkers } from './threads/run-on-workers.ts';
 import type { TraceOutcome, TraceRequest } from './trace-file.ts';
 import { temporaryName } from './write-file.ts';
@@ -37,7 +37,7 @@ export interface SimulateOptions {
   /** Now and then, with the share done in 0..1 and the number of finished runs. */
   readonly onProgress?: (share: number, finished: number) => void;
   /** Where a run has to simulate for long what is skipped elsewhere: once for each reason. */
-  readonly onStandstill?: (standstill: LongStandstill) => void;
+  readonly onStandstill?: (standstill: SlowRunNotice) => void;
   /** Aborting it ends the runs under way without a result and keeps the finished ones. */
   readonly signal?: AbortSignal;
 }
@@ -67,7 +67,7 @@ export async function simulateAll(scenario: Scenario, options: SimulateOptions):
     options.onTraceFilling?.(traceFullAt[0]);
   };
 
-  const standstills = options.onStandstill && hearStandstills(options.onStandstill);
+  const standstills = options.onStandstill && onSlowRunNotice(options.onStandstill);
   let next = 0;
   try {
     await runOnWorkers<number, SimulateTask, NonNullable<SimulateAnswer>>({

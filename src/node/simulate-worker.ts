@@ -4,7 +4,7 @@ import type { Scenario } from '../scenario/scenario.ts';
 import type { FinishedRun } from '../simulation/assemble-result.ts';
 import { runScenario } from '../simulation/run-scenario.ts';
 import { ensureRoomOffHeap } from './memory.ts';
-import { reportStandstills } from './standstills.ts';
+import { sendSlowRunNotices } from './slow-run-notices.ts';
 import { serveTasks, type TaskWatch } from './threads/serve-tasks.ts';
 import { openTraceFile, type TraceFile, type TraceOutcome, type TraceRequest } from './trace-file.ts';
 
@@ -17,7 +17,7 @@ export interface SimulateTask {
   readonly trace: TraceRequest | undefined;
   /** Shared with the main thread: when the trace will be full, in microseconds of the calendar, if that is too early. */
   readonly traceFullAt: Float64Array;
-  /** Name of the channel for `reportStandstills`, if somebody listens. */
+  /** Name of the channel for `sendSlowRunNotices`, if somebody listens. */
   readonly standstills: string | undefined;
 }
 
@@ -47,7 +47,7 @@ serveTasks((task: SimulateTask, watch: TaskWatch): SimulateAnswer => {
       timeline: task.timeline,
       skip: task.skip,
       watch: trace?.watch,
-      onStandstill: task.standstills === undefined ? undefined : reportStandstills(task.standstills, task.seed),
+      onStandstill: task.standstills === undefined ? undefined : sendSlowRunNotices(task.standstills, task.seed),
       onProgress(share) {
         ensureRoomOffHeap();
         watch.report(share);

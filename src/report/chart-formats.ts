@@ -1,7 +1,7 @@
 /** A chart in every format that it is drawn or kept in: Vega, SVG, PNG, a Vega-Lite file, CSV. */
 import type { Spec } from 'vega';
 import type { TopLevelSpec } from 'vega-lite';
-import { csvField } from '../core/harmless-text.ts';
+import { csvField } from '../core/sanitize-text.ts';
 import { type Chart, ROWS, type Row } from './chart.ts';
 import { FONT, VEGA_CONFIG } from './theme.ts';
 

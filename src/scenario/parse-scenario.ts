@@ -11,11 +11,11 @@ import { type CompiledScenario, compileScenario } from './compile/compile-scenar
 import type { MetricUnit } from './compile/known-metrics.ts';
 import type { ScenarioSource } from './files/scenario-source.ts';
 import { shapeFor } from './format/scenario-shape.ts';
+import { sentences } from './messages.ts';
 import type { Problem } from './problems/problem.ts';
 import { createReporter, type Reporter, tooManyProblems } from './problems/reporter.ts';
 import { sourceText } from './problems/source-text.ts';
 import type { Scenario } from './scenario.ts';
-import { sentences } from './sentences.ts';
 import { builtInVocabulary, type Vocabulary } from './vocabulary.ts';
 import { applyOverrides, placeValue } from './yaml/apply-overrides.ts';
 import { readYaml } from './yaml/read-yaml.ts';

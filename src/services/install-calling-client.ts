@@ -9,8 +9,8 @@ import { murmur3 } from '../core/hash.ts';
 import { createArrivals } from '../workload/arrivals/create-arrivals.ts';
 import type { ClosedLoop } from '../workload/call-loops.ts';
 import { startClosedLoop, startProbe, startUnbrokenLoop } from '../workload/call-loops.ts';
-import type { MachineShare } from '../workload/machine-share.ts';
-import { machineShare } from '../workload/machine-share.ts';
+import type { ClientLoadShare } from '../workload/client-load-share.ts';
+import { clientLoadShare } from '../workload/client-load-share.ts';
 import { probeKeys } from '../workload/probe-keys.ts';
 import { keyName, RequestSource } from '../workload/request-source.ts';
 import type { Client } from './client.ts';
@@ -31,7 +31,7 @@ export function installCallingClient(
   const machines = zones.map((zone, index) => {
     const node = nodes[index];
     const egress = connect({ name: `${name}@${zone}`, service: name, node, index, call: { ...spec, write: false } });
-    return startCalls(site, egress, machineShare(context.seed, name, zones, zone), context);
+    return startCalls(site, egress, clientLoadShare(context.seed, name, zones, zone), context);
   });
   return {
     name,
@@ -45,7 +45,7 @@ export function installCallingClient(
 function startCalls(
   { spec, nodes, firstSession, keySpace }: ClientSite,
   egress: Egress,
-  share: MachineShare,
+  share: ClientLoadShare,
   { kernel, trace }: InstallContext,
 ): { readonly process: ProcessId; pending(): number } {
   const { client, zone } = share;

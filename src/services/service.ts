@@ -1,7 +1,7 @@
 /** A service, as a scenario specifies it and as it runs. `service-kind.ts` has the contract that leads from one to the other. */
 
 import type { NodeId } from '../kernel/observation.ts';
-import type { Tenant } from './control-plane/tenant.ts';
+import type { ManagedService } from './control-plane/managed-service.ts';
 import type { Maintainable } from './maintenance/maintainable.ts';
 import type { MonitoredTarget } from './monitoring/service-monitor.ts';
 import type { BUILT_IN_KINDS } from './registry.ts';
@@ -32,7 +32,7 @@ export interface Service<Group = unknown> {
   /** Called once all services of its kind are installed, before the cluster boots. */
   start?(): void;
   /** How the control plane on `node` manages the service. Required for a kind that is `movable`. */
-  tenant?(node: NodeId): Tenant;
+  tenant?(node: NodeId): ManagedService;
   /** Overrides the defaults of monitoring, which scrapes every node and counts the calls made under the service's name. */
   readonly monitored?: Partial<Pick<MonitoredTarget, 'calledAs' | 'machines' | 'ready' | 'waited'>>;
   /** How maintenance drains its nodes. */

@@ -12,8 +12,8 @@ import { batchKind } from '../services/batch/kind.ts';
 import { submitJobs } from '../services/batch/submit-jobs.ts';
 import type { Client } from '../services/client.ts';
 import { type ControlPlane, installControlPlane } from '../services/control-plane/install-control-plane.ts';
-import type { Tenant } from '../services/control-plane/tenant.ts';
-import { watchedOnly } from '../services/control-plane/tenant.ts';
+import type { ManagedService } from '../services/control-plane/managed-service.ts';
+import { watchedOnly } from '../services/control-plane/managed-service.ts';
 import { createServiceInstaller } from '../services/install-services.ts';
 import { installMaintenance } from '../services/maintenance/install-maintenance.ts';
 import type { MembershipGroup } from '../services/membership/member-group.ts';
@@ -89,7 +89,7 @@ export function assembleSimulation(
   });
   // The order of these steps determines process ids, and thus fingerprints.
   install(isInstalledFirst);
-  const tenants = (node: NodeId): Tenant[] => [
+  const tenants = (node: NodeId): ManagedService[] => [
     ...[...services.values()].flatMap(({ tenant }) => tenant?.(node) ?? []),
     ...(repair ?? []).map(({ nodes }) => watchedOnly(nodes)),
   ];

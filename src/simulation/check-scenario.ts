@@ -13,10 +13,10 @@ import { isStore } from '../services/replicated-store/store-spec.ts';
 import type { Services } from '../services/service.ts';
 import { checkRun, type RunCheck } from '../verify/check-run.ts';
 import type { Simulation } from './build-simulation.ts';
+import { electionLivenessProblems } from './election-liveness.ts';
 import { poolsOf, storesOf } from './groups.ts';
-import { misjudgedMembers } from './misjudged-members.ts';
-import { misledWorkers } from './misled-workers.ts';
-import { paceOf } from './pace-of.ts';
+import { membershipLivenessProblems } from './membership-liveness.ts';
+import { responseTimeBound } from './response-time-bound.ts';
 
 export interface ScenarioCheckOptions {
   /** Once it is built: liveness asks what each replica has, and was doing, and the books of pools are read. */
@@ -69,11 +69,15 @@ export function checkScenario(scenario: Scenario, seed: number, trace: Trace, op
       misjudged() {
         const simulation = options.simulation();
         // What stores are given to recover in is too short for some detectors.
-        return simulation === undefined || storesOf(simulation.services).length > 0 ? [] : misjudgedMembers(simulation);
+        return simulation === undefined || storesOf(simulation.services).length > 0
+          ? []
+          : membershipLivenessProblems(simulation);
       },
       misled() {
         const simulation = options.simulation();
-        return simulation !== undefined && scenario.verify.oneLeader === true ? misledWorkers(simulation) : [];
+        return simulation !== undefined && scenario.verify.oneLeader === true
+          ? electionLivenessProblems(simulation)
+          : [];
       },
       disputed: (quiet) =>
         stores().flatMap(({ name, disputed }) => {
@@ -84,7 +88,7 @@ export function checkScenario(scenario: Scenario, seed: number, trace: Trace, op
         }),
     },
     // Beside pools nothing is known of queues, and records of all their calls would slow them down.
-    pace: stored ? paceOf(options.simulation) : undefined,
+    pace: stored ? responseTimeBound(options.simulation) : undefined,
     flows: () => poolsOf(services()).flatMap((pool) => pool.flows()),
     historySteps: options.historySteps,
     onViolation: options.onViolation,

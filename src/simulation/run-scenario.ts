@@ -6,17 +6,17 @@ import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 import type { NodeUse, RunFacts } from '../measure/observe-run.ts';
 import type { RunResult } from '../measure/result.ts';
-import { watchSteadyAnswers } from '../measure/steady-answers.ts';
+import { watchSteadyStateLatencies } from '../measure/steady-state-latencies.ts';
 import { type Scenario, whyNeverAtRest } from '../scenario/scenario.ts';
 import { isMovable, kindOf } from '../services/registry.ts';
 import type { RunCheck } from '../verify/check-run.ts';
 import { buildSimulation, type Simulation } from './build-simulation.ts';
 import { checkScenario } from './check-scenario.ts';
+import { finishRequests } from './finish-requests.ts';
 import { observeSimulation } from './observe-simulation.ts';
 import { simulateCycles } from './rare-events/simulate-cycles.ts';
-import { createRestSkipper } from './rest/skip-rest.ts';
-import { type Standstill, watchStandstill } from './rest/watch-standstill.ts';
-import { runOut } from './run-out.ts';
+import { createTimeSkipper } from './skipping/time-skipper.ts';
+import { type UnskippedTime, watchUnskippedTime } from './skipping/unskipped-time.ts';
 
 export interface RunOptions {
   /** Skip calendar at rest (default). */
@@ -28,7 +28,7 @@ export interface RunOptions {
   /** Called about a thousand times a run with the share of the calendar done; answering false stops the run. */
   readonly onProgress?: (share: number) => boolean;
   /** Called after every hour of calendar in which nothing could be skipped though much might have been. */
-  readonly onStandstill?: (standstill: Standstill) => void;
+  readonly onStandstill?: (standstill: UnskippedTime) => void;
 }
 
 const SLICES = 1000;
@@ -44,15 +44,15 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   const { kernel, cluster, start, end } = simulation;
   const { rareEvents } = scenario;
   const skips = options.skip !== false && whyNeverAtRest(scenario) === undefined;
-  const steady = skips ? watchSteadyAnswers(simulation.trace) : undefined;
+  const steady = skips ? watchSteadyStateLatencies(simulation.trace) : undefined;
   const observed = observeSimulation(simulation, { timeline: options.timeline ?? false, steady });
 
   kernel.run(start);
   // Copies: if the first records lived long, the engine would put the millions that follow where it seldom clears up.
   const before = scenario.topology.nodes.map(({ id }) => ({ ...cluster.statistics(id) }));
   observed.look(start);
-  const skipper = steady && createRestSkipper(simulation, steady);
-  const noteSkip = options.onStandstill && skipper && watchStandstill(simulation, options.onStandstill);
+  const skipper = steady && createTimeSkipper(simulation, steady);
+  const noteSkip = options.onStandstill && skipper && watchUnskippedTime(simulation, options.onStandstill);
   let slice = 0;
   while (kernel.now < end) {
     kernel.run(Math.min(skipper?.nextLook ?? kernel.now + (end - start) / SLICES, observed.nextLook, end));
@@ -77,7 +77,7 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
     load: loadOf(simulation, before, skipper?.skippedUse),
   };
   const goesOn = (): boolean => options.onProgress?.(rareEvents === undefined ? 1 : PLAIN_SHARE) !== false;
-  if (!runOut(simulation, () => observed.underWay, goesOn)) return undefined;
+  if (!finishRequests(simulation, () => observed.underWay, goesOn)) return undefined;
   const result = observed.finish(facts);
   if (rareEvents === undefined) return result;
   const cycles = simulateCycles(scenario, seed, rareEvents, {

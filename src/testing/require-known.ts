@@ -1,7 +1,7 @@
 /** Options of a check that would be without effect if they were misspelt: a test must not pass because of that. */
 
-import { misfit } from '../core/misfit.ts';
 import { nearestName } from '../core/nearest-name.ts';
+import { parameterProblem } from '../core/parameter-problem.ts';
 import type { ParameterValues } from '../core/parameters.ts';
 import type { StoreAlgorithm } from '../hunt/hunted-algorithm.ts';
 
@@ -17,7 +17,7 @@ export function requireKnown(option: string, what: string, name: string, known: 
 export function requireConfiguration({ name: protocol, options }: StoreAlgorithm, given: ParameterValues): void {
   for (const [name, value] of Object.entries(given)) {
     requireKnown('configuration', `option of ${protocol}`, name, Object.keys(options));
-    const wrong = misfit(options[name], value);
+    const wrong = parameterProblem(options[name], value);
     if (wrong !== undefined) throw new RangeError(`configuration: ${name} ${wrong}`);
   }
 }

@@ -9,7 +9,7 @@
 import type { ProcessId } from '../algorithms/environment.ts';
 import type { Membership, ProtocolEvent, Role } from '../algorithms/protocol-event.ts';
 import { getOrCreate } from '../core/get-or-create.ts';
-import { concerns } from '../kernel/concerns.ts';
+import { affectsProcess } from '../kernel/node-change-scope.ts';
 import type { LogObservation, NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 import { append, createReplicaLog, lastIndexOf, type ReplicaLog, reset, truncate } from './replica-log.ts';
@@ -51,7 +51,7 @@ export function watchReplicas(trace: Pick<Trace, 'subscribe'>): Replicas {
     const { change } = observation;
     if (change === 'pause' || change === 'resume') return;
     for (const [process, replica] of replicas) {
-      if (!concerns(observation, process, replica.node)) continue;
+      if (!affectsProcess(observation, process, replica.node)) continue;
       replica.role = undefined;
       if (change === 'wipe') replica.wipedUpTo = lastIndexOf(replica.log);
       else if (change === 'start' || change === 'restart') {

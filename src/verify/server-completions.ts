@@ -2,7 +2,7 @@
  * Totals the observed attempts at each pool server: how many completed, their sojourn time and their queueing time. A
  * server's totals are adjacent in memory, so an update touches one cache line even in a large pool.
  */
-import { alignedNumbers, enlarged } from '../core/aligned-numbers.ts';
+import { cacheAlignedArray, enlarged } from '../core/cache-aligned-array.ts';
 import { getOrCreate } from '../core/get-or-create.ts';
 import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
@@ -24,7 +24,7 @@ export function watchServerCompletions({
 }: Pick<Trace, 'attempts'>): (service: string, node: NodeId) => ServerCompletions {
   const services = new Map<string, { sums: Float64Array }>();
   const of = (service: string): { sums: Float64Array } =>
-    getOrCreate(services, service, () => ({ sums: alignedNumbers(SIZE * 16) }));
+    getOrCreate(services, service, () => ({ sums: cacheAlignedArray(SIZE * 16) }));
   const ofSubject = attempts.bySubject(of);
   attempts.take(({ count, subjects, nodes, times, arrivedAt, waits }) => {
     for (let i = 0; i < count; i++) {

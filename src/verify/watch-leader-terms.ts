@@ -1,6 +1,6 @@
 /** Tracks the term or ballot in which each replica currently leads, from the role changes that it reports. */
 import type { ProcessId } from '../algorithms/environment.ts';
-import { concerns } from '../kernel/concerns.ts';
+import { affectsProcess } from '../kernel/node-change-scope.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 
@@ -9,7 +9,7 @@ export function watchLeaderTerms(trace: Pick<Trace, 'subscribe'>): (process: Pro
   const leading = new Map<ProcessId, { readonly node: NodeId; readonly term: number }>();
   trace.subscribe('node', (observation) => {
     if (observation.change === 'pause' || observation.change === 'resume') return;
-    for (const [process, { node }] of leading) if (concerns(observation, process, node)) leading.delete(process);
+    for (const [process, { node }] of leading) if (affectsProcess(observation, process, node)) leading.delete(process);
   });
   trace.subscribe('protocol', ({ process, node, event }) => {
     if (event.type !== 'role') return;

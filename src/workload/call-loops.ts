@@ -6,15 +6,15 @@
 import type { Invoke } from '../algorithms/client-library/client-library.ts';
 import type { ProcessId } from '../algorithms/environment.ts';
 import type { Distribution } from '../core/distributions/distribution.ts';
-import { drawsAhead } from '../core/random/luck.ts';
 import { randomStream } from '../core/random/random-stream.ts';
+import { drawsAhead } from '../core/random/reseed.ts';
 import { type Micros, SECOND } from '../core/time.ts';
 import { type Kernel, PRIORITY } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Arrivals } from './arrivals/arrivals.ts';
 import type { ClientSpec, ScriptedOperation } from './client.ts';
+import type { ClientLoadShare } from './client-load-share.ts';
 import type { LoadRhythm } from './load.ts';
-import type { MachineShare } from './machine-share.ts';
 import { probeKey } from './probe-keys.ts';
 
 /** Open-loop load: `call` is called at every arrival. */
@@ -40,7 +40,7 @@ export function startOpenLoop(kernel: Kernel, arrivals: Arrivals, call: () => vo
     perSecond: stationary?.perSecond,
     period: stationary?.period,
     next: () => state.next,
-    suspend: () => void kernel.cancelCalendar(state.pending),
+    suspend: () => void kernel.cancelScheduled(state.pending),
     resume(until) {
       let passed = 0;
       if (state.next < until && stationary !== undefined) {
@@ -72,7 +72,7 @@ export function startUnbrokenLoop(kernel: Kernel, arrivals: Arrivals, call: () =
   const awaitNext = (): void => {
     if (used === times.length) draw();
     const next = times[used++];
-    if (next < Number.POSITIVE_INFINITY) kernel.postOnCalendar(next, PRIORITY.workload, arrive);
+    if (next < Number.POSITIVE_INFINITY) kernel.postScheduled(next, PRIORITY.workload, arrive);
   };
   awaitNext();
 }
@@ -97,7 +97,7 @@ export function startClosedLoop(
   kernel: Kernel,
   spec: Extract<ClientSpec, { kind: 'closed' }>,
   think: Distribution,
-  { seed, client, zone, index, count }: MachineShare,
+  { seed, client, zone, index, count }: ClientLoadShare,
   call: (user: number) => void,
 ): ClosedLoop {
   const random = randomStream(seed, `think/${client}/${zone}`);
@@ -123,7 +123,7 @@ export function startClosedLoop(
 export function startProbe(
   kernel: Kernel,
   every: Micros,
-  share: MachineShare,
+  share: ClientLoadShare,
   call: (key: string, user: number) => void,
   keys: readonly string[] = [probeKey(share)],
   first: Micros = 0,
@@ -147,7 +147,7 @@ export function startProbe(
     perSecond: SECOND / every,
     period: every,
     next: () => next,
-    suspend: () => void kernel.cancelCalendar(pending),
+    suspend: () => void kernel.cancelScheduled(pending),
     resume(until) {
       const passed = Math.max(0, Math.ceil((until - next) / every));
       next += passed * every;

@@ -5,7 +5,7 @@ import type { CallPolicy } from '../algorithms/retry/call-policy.ts';
 import type { DistributionSpec } from '../core/distributions/distribution.ts';
 import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
-import type { Reading } from './arrivals/reading.ts';
+import type { RecordingOptions } from './arrivals/recording-options.ts';
 
 /** Open-loop arrivals. Rates are per second over the whole client, whatever the number of users. */
 export type ArrivalSpec =
@@ -25,7 +25,7 @@ export type ArrivalSpec =
       readonly kind: 'timestamps';
       readonly times: readonly Micros[];
       readonly source: string;
-      readonly reading?: Reading;
+      readonly reading?: RecordingOptions;
       readonly jobs?: RecordedJobs;
     }
   /** Piecewise-constant Poisson. */
@@ -33,7 +33,7 @@ export type ArrivalSpec =
       readonly kind: 'rates';
       readonly steps: readonly { readonly at: Micros; readonly rate: number }[];
       readonly source: string;
-      readonly reading?: Reading;
+      readonly reading?: RecordingOptions;
     };
 
 /** What a trace says of each job, in the order of their times; what is absent is drawn. */

@@ -7,8 +7,8 @@
 import type { OperationName } from '../algorithms/client-library/client-library.ts';
 import { randomInteger, randomStream } from '../core/random/random-stream.ts';
 import type { ClientSpec } from './client.ts';
+import type { ClientLoadShare } from './client-load-share.ts';
 import { createKeyChooser } from './keys/create-key-chooser.ts';
-import type { MachineShare } from './machine-share.ts';
 
 export interface OperationSource {
   /** Users are dealt out to the machines in turn; a machine draws evenly among its own. */
@@ -20,7 +20,7 @@ export interface OperationSource {
 
 const OPERATIONS: readonly OperationName[] = ['read', 'write', 'cas', 'append', 'delete'];
 
-export function createOperationSource(spec: ClientSpec, share: MachineShare): OperationSource {
+export function createOperationSource(spec: ClientSpec, share: ClientLoadShare): OperationSource {
   const { seed, client, zone, index, count } = share;
   const userRandom = randomStream(seed, `users/${client}/${zone}`);
   const mixRandom = randomStream(seed, `mix/${client}/${zone}`);

@@ -3,7 +3,7 @@
  * so that the share of failed probes is the share of the key space that is down. Each shard of a store has a probe of its own.
  */
 import { randomInteger, randomStream } from '../core/random/random-stream.ts';
-import type { MachineShare } from './machine-share.ts';
+import type { ClientLoadShare } from './client-load-share.ts';
 
 /** The key space of a service, as equally large partitions. */
 export interface KeySpace {
@@ -18,13 +18,13 @@ export interface KeySpace {
 /** Every key has the same replicas. */
 export const ONE_PARTITION: KeySpace = { partitions: 1, partitionOf: () => 0, keysPerPartition: 1, sweep: 1 };
 
-export const probeKey = ({ client, zone }: MachineShare): string => `${client}/${zone}`;
+export const probeKey = ({ client, zone }: ClientLoadShare): string => `${client}/${zone}`;
 
 /**
  * The keys that a machine cycles through. Consecutive keys are far apart, since neighbouring partitions fail together. Zones start
  * at evenly spaced partitions, and the seed shifts them all, so that a short scripted fault is seen without bias over several runs.
  */
-export function probeKeys(space: KeySpace, share: MachineShare): string[] {
+export function probeKeys(space: KeySpace, share: ClientLoadShare): string[] {
   const { partitions, keysPerPartition } = space;
   if (partitions * keysPerPartition === 1) return [probeKey(share)];
   const random = randomStream(share.seed, `probe-keys/${share.client}`);

@@ -8,13 +8,13 @@
 import { createDistribution } from '../core/distributions/create-distribution.ts';
 import type { Distribution, DistributionSpec } from '../core/distributions/distribution.ts';
 import { murmur3 } from '../core/hash.ts';
-import { drawsAhead } from '../core/random/luck.ts';
 import { type RandomStream, randomInteger, randomStream } from '../core/random/random-stream.ts';
+import { drawsAhead } from '../core/random/reseed.ts';
 import { wholeMicros } from '../core/time.ts';
 import type { ClientSpec } from './client.ts';
+import type { ClientLoadShare } from './client-load-share.ts';
 import { createKeyChooser } from './keys/create-key-chooser.ts';
 import type { KeyChooser } from './keys/key-chooser.ts';
-import type { MachineShare } from './machine-share.ts';
 
 /** Of so many keys hashes are kept: most requests are about few keys. */
 const KEPT_KEYS = 1 << 16;
@@ -36,12 +36,12 @@ export class RequestSource {
   /** By key; 0: not known. */
   private readonly kept = new Uint32Array(KEPT_KEYS);
   private readonly spec: ClientSpec;
-  private readonly share: MachineShare;
+  private readonly share: ClientLoadShare;
   private readonly chooseKey: KeyChooser;
   private readonly serviceTime: Distribution;
   private readonly random: Readonly<Record<'user' | 'work' | 'priority', RandomStream>>;
 
-  constructor(spec: ClientSpec, share: MachineShare, serviceTime: DistributionSpec) {
+  constructor(spec: ClientSpec, share: ClientLoadShare, serviceTime: DistributionSpec) {
     const stream = (name: string): RandomStream => randomStream(share.seed, `${name}/${share.client}/${share.zone}`);
     this.spec = spec;
     this.share = share;

@@ -3,7 +3,7 @@ import { assembleComparison, type ComparedRun, type ComparisonContext } from '..
 import { checkMetrics } from '../../src/compare/parse-options.ts';
 import { usualMetrics } from '../../src/compare/run-metrics.ts';
 import { comparisonToJson, valuesToCsv } from '../../src/report/comparison/comparison-files.ts';
-import { countVariants } from '../../src/report/comparison/sentences.ts';
+import { countVariants } from '../../src/report/comparison/messages.ts';
 
 const CONTEXT: ComparisonContext = {
   version: '1.2.3',

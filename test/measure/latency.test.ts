@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createHistogram } from '../../src/core/statistics/histogram.ts';
 import { watchLatency } from '../../src/measure/latency.ts';
-import { watchSteadyAnswers } from '../../src/measure/steady-answers.ts';
+import { watchSteadyStateLatencies } from '../../src/measure/steady-state-latencies.ts';
 import { createScript, micros } from './script.ts';
 
 const period = { start: micros(10), end: micros(130) };
@@ -50,7 +50,7 @@ describe('latency', () => {
 
   it('credits each window with what was skipped of it: a minute around a fault does not speak for a week', () => {
     const script = createScript();
-    const steady = watchSteadyAnswers(script.trace);
+    const steady = watchSteadyStateLatencies(script.trace);
     const finish = watchLatency(script.trace, period, steady);
     steady.found('led by n1');
     for (let i = 0; i < 10; i++) script.operation('ok', 11 + i / 100, 11.005 + i / 100);

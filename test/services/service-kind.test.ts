@@ -2,7 +2,7 @@
 import './echo-kind.ts';
 
 import { describe, expect, it } from 'vitest';
-import { TOPICS } from '../../src/cli/topics.ts';
+import { TOPICS } from '../../src/cli/list-topics.ts';
 import { assembleComparison } from '../../src/compare/assemble-comparison.ts';
 import { runMetrics } from '../../src/compare/run-metrics.ts';
 import { lookUpMetric } from '../../src/measure/metrics.ts';

@@ -4,7 +4,7 @@ import type { Mutant, Patch } from '../mutant.ts';
 const FOLDER = 'algorithms/replication';
 const CHAIN = `${FOLDER}/chain/chain-replica.ts`;
 const CRAQ = `${FOLDER}/chain/craq.ts`;
-const TAKE = `${FOLDER}/take-log.ts`;
+const TAKE = `${FOLDER}/receive-log.ts`;
 
 /** The last two see what the others follow from. */
 const LOST = ['acknowledged-writes-kept', 'linearizability', 'update-propagation', 'log-matching'];

@@ -3,7 +3,7 @@ import type { Mutant, Patch } from '../mutant.ts';
 
 const FOLDER = 'algorithms/replication';
 const PRIMARY = `${FOLDER}/primary-backup/primary-backup.ts`;
-const TAKE = `${FOLDER}/take-log.ts`;
+const TAKE = `${FOLDER}/receive-log.ts`;
 const ACKNOWLEDGE = `${FOLDER}/primary-backup/acknowledge.ts`;
 const GROUP = `${FOLDER}/configuration/group.ts`;
 

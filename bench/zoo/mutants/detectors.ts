@@ -22,7 +22,7 @@ export const detectors: readonly Mutant[] = [
     'cut a member off until it is held for failed',
     1,
     {
-      file: `${FOLDER}/opinions.ts`,
+      file: `${FOLDER}/peer-states.ts`,
       find: "    const isHarmless = news.state === 'alive' ?",
       replace: "    const isHarmless = news.from === self || news.state === 'alive' ?",
     },
@@ -34,7 +34,7 @@ export const detectors: readonly Mutant[] = [
     'cut a member off until it is suspected',
     1,
     {
-      file: `${FOLDER}/opinions.ts`,
+      file: `${FOLDER}/peer-states.ts`,
       find: 'incarnation = news.incarnation + 1;',
       replace: 'incarnation = news.incarnation;',
     },

@@ -86,8 +86,8 @@ export const leftWaiting: readonly Mutant[] = [
     STUCK,
     'replace far voters by near ones while reads are under way',
     2,
-    paxos.patch('settle.ts', '    restartReads(leadership);\n', ''),
-    paxos.patch('settle.ts', 'import { restartReads, serveLogReads,', 'import { serveLogReads,'),
+    paxos.patch('apply-and-sync.ts', '    restartReads(leadership);\n', ''),
+    paxos.patch('apply-and-sync.ts', 'import { restartReads, serveLogReads,', 'import { serveLogReads,'),
   ),
   paxos.slip(
     'L7',

@@ -4,7 +4,7 @@ import type { Mutant } from '../mutant.ts';
 const FOLLOW = 'algorithms/consensus/raft/follow.ts';
 const MEMBERSHIP = 'algorithms/consensus/raft/membership.ts';
 const REPLICATION = 'algorithms/consensus/raft/replication.ts';
-const SETTLE = 'algorithms/consensus/raft/settle.ts';
+const SETTLE = 'algorithms/consensus/raft/apply-and-sync.ts';
 
 /** Two changes that do not know of each other, and what follows. */
 const TWO_QUORUMS = [

@@ -114,7 +114,7 @@ export const memory: readonly Mutant[] = [
     'crash the leader in the middle of a change',
     2,
     patch(
-      'settle.ts',
+      'apply-and-sync.ts',
       'if (!isJoint(membership) || index > raft.state.commitIndex) return;',
       'if (!isJoint(membership) || index > raft.state.commitIndex || index < leadership.noopIndex) return;',
     ),

@@ -134,7 +134,7 @@ export const shortcuts: readonly Mutant[] = [
     ...keepFormer(raft),
     raft.patch('roles.ts', '  for (const read of leadership.logReads) machine.readFailed(read.token);\n', ''),
     raft.patch(
-      'settle.ts',
+      'apply-and-sync.ts',
       '    if (leadership === undefined) continue;\n',
       '    if (state.former !== undefined) serveLogReads(raft, state.former, entry.index);\n' +
         '    if (leadership === undefined) continue;\n',

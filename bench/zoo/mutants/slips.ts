@@ -205,7 +205,7 @@ export const slips: readonly Mutant[] = [
     'more writes than may be under way',
     2,
     patch(
-      'settle.ts',
+      'apply-and-sync.ts',
       '    if (entry.index >= leadership.noopIndex) leadership.uncommittedBytes -= entry.bytes;\n',
       '',
     ),

@@ -44,12 +44,12 @@ export const snapshots: readonly Mutant[] = [
     'a change of the membership at whose entry a snapshot is due, then a restart',
     3,
     raft.patch(
-      'settle.ts',
+      'apply-and-sync.ts',
       '  apply(raft);\n  const configurationCommitted',
       '  apply(raft);\n  takeSnapshotIfDue(raft);\n  const configurationCommitted',
     ),
     raft.patch(
-      'settle.ts',
+      'apply-and-sync.ts',
       '  } else if (configurationCommitted) refreshRole(raft);\n  takeSnapshotIfDue(raft);\n',
       '  } else if (configurationCommitted) refreshRole(raft);\n',
     ),

@@ -5,7 +5,7 @@ const FOLLOW = 'algorithms/consensus/raft/follow.ts';
 const KEY_VALUE = 'algorithms/state-machine/key-value.ts';
 const PERSISTENCE = 'algorithms/consensus/raft/persistence.ts';
 const REPLICATION = 'algorithms/consensus/raft/replication.ts';
-const SETTLE = 'algorithms/consensus/raft/settle.ts';
+const SETTLE = 'algorithms/consensus/raft/apply-and-sync.ts';
 const SNAPSHOT = 'algorithms/consensus/raft/snapshot.ts';
 
 const LOST_ENTRY = [

@@ -1,6 +1,6 @@
 /**
  * The contract of an alerting rule: an expression over what a monitoring system has collected of a service. It is looked at
- * every evaluation interval; what becomes of that, as time goes by, is the same for all rules: `follow-elements.ts`.
+ * every evaluation interval; what becomes of that, as time goes by, is the same for all rules: `alert-states.ts`.
  */
 import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';

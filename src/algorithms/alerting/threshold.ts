@@ -6,7 +6,7 @@ import { nearestName } from '../../core/nearest-name.ts';
 import { MINUTE, type Micros } from '../../core/time.ts';
 import { parseQuantity } from '../../core/units/parse-quantity.ts';
 import { type AlertElement, type AlertingRule, WHOLE_SERVICE } from './alerting.ts';
-import { MONITORED_FIGURES, type MonitoredFigure, sayFigure } from './figures.ts';
+import { formatMetricValue, MONITORED_METRICS, type MonitoredMetric } from './monitored-metrics.ts';
 
 const COMPARISONS: Readonly<Record<string, (a: number, b: number) => boolean>> = {
   '>': (a, b) => a > b,
@@ -19,7 +19,7 @@ const COMPARISONS: Readonly<Record<string, (a: number, b: number) => boolean>> =
 
 interface Comparison {
   readonly name: string;
-  readonly figure: MonitoredFigure;
+  readonly figure: MonitoredMetric;
   readonly operator: string;
   readonly threshold: number;
 }
@@ -30,7 +30,7 @@ interface Mistake {
 }
 
 const FORM = /^\s*([^\s<>=!]+)\s*([<>=!]+)\s*(\S.*?)\s*$/s;
-const names = [...MONITORED_FIGURES.keys()];
+const names = [...MONITORED_METRICS.keys()];
 
 function read(text: string): Comparison | Mistake {
   const match = FORM.exec(text);
@@ -38,7 +38,7 @@ function read(text: string): Comparison | Mistake {
     return { message: `cannot read "${text}"`, expected: 'a figure, a comparison and a value: errors > 5%' };
   }
   const [, name, operator, value] = match;
-  const figure = MONITORED_FIGURES.get(name);
+  const figure = MONITORED_METRICS.get(name);
   if (figure === undefined) {
     const nearest = nearestName(name, names);
     const message = `monitoring has no figure "${name}"`;
@@ -52,7 +52,7 @@ function read(text: string): Comparison | Mistake {
   return { message: `${name}: ${parsed.message}`, expected: `a value as in ${EXAMPLES[figure.unit]}` };
 }
 
-const EXAMPLES: Readonly<Record<MonitoredFigure['unit'], string>> = {
+const EXAMPLES: Readonly<Record<MonitoredMetric['unit'], string>> = {
   share: 'errors > 5%',
   duration: 'p99 > 500ms',
   rate: 'requests < 10/s',
@@ -77,7 +77,7 @@ export const threshold: AlertingRule = {
   options: {
     expr: {
       type: 'text',
-      doc: `a figure, a comparison and a value: ${[...MONITORED_FIGURES].map(([name, { summary }]) => `${name} (${summary})`).join(', ')}`,
+      doc: `a figure, a comparison and a value: ${[...MONITORED_METRICS].map(([name, { summary }]) => `${name} (${summary})`).join(', ')}`,
     },
     window: {
       type: 'duration',
@@ -116,7 +116,7 @@ export const threshold: AlertingRule = {
         return !Number.isNaN(value) && compare(value, limit) ? WHOLE : NONE;
       },
       explain: (service) =>
-        `${service.name}: ${name} ${sayFigure(figure, figureOf(service))}, set at ${operator} ${sayFigure(figure, limit)}`,
+        `${service.name}: ${name} ${formatMetricValue(figure, figureOf(service))}, set at ${operator} ${formatMetricValue(figure, limit)}`,
     };
   },
 };

@@ -10,9 +10,9 @@
 import { SECOND } from '../../core/time.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { aliasTable } from './parts/alias-table.ts';
-import { createAnswerWindow } from './parts/answer-window.ts';
 import { previousPositions, weightsOf } from './parts/backend-records.ts';
 import { weightedAvailable } from './parts/choose-available.ts';
+import { createResponseWindow } from './parts/response-window.ts';
 
 export const historyWeighted: BalancingAlgorithm = {
   name: 'history-weighted',
@@ -48,7 +48,7 @@ export const historyWeighted: BalancingAlgorithm = {
     },
   },
   create(environment, { window, errorPenalty, floor }) {
-    const history = createAnswerWindow(window as number);
+    const history = createResponseWindow(window as number);
     let backends: readonly Backend[] = [];
     let weights = weightsOf([]);
     let table = aliasTable(weights);

@@ -4,8 +4,9 @@
  *
  * The library finds the id in `environment.self`. Replies are addressed to the sending process and do not depend on it.
  */
-import { alterEnvironment } from '../alter-environment.ts';
+
 import type { Environment } from '../environment.ts';
+import { overrideEnvironment } from '../override-environment.ts';
 
 /** Ids of restarted clients lie above all process ids and below the limit of `SessionStamp.client`. */
 const FIRST_ID = 1_048_576;
@@ -20,6 +21,6 @@ export function createClientIdentities(): (environment: Environment) => Environm
   return (environment) => {
     if (!environment.incarnation) return environment;
     if (next === ID_LIMIT) throw new RangeError(`the clients of one store restarted more than ${FIRST_ID} times`);
-    return alterEnvironment(environment, { self: next++ });
+    return overrideEnvironment(environment, { self: next++ });
   };
 }

@@ -1,6 +1,6 @@
 /**
  * Copying a log, the sender's side: to each replica the updates that it lacks, without waiting for answers, and a full copy in
- * chunks to those that lack more than the log holds. Each chunk waits for the one before. The other side: `take-log.ts`.
+ * chunks to those that lack more than the log holds. Each chunk waits for the one before. The other side: `receive-log.ts`.
  */
 import type { Micros } from '../../core/time.ts';
 import type { LogPosition } from '../consensus/consensus.ts';

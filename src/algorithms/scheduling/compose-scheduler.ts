@@ -14,16 +14,16 @@
 import {
   emptyPlan,
   fits,
-  type MachineBook,
-  machineBooks,
+  type MachineAllocation,
+  machineAllocations,
   type PlannedTask,
   startOn,
   stopOn,
   type Unit,
   unitOf,
-} from './parts/machine-books.ts';
+} from './parts/machine-allocations.ts';
+import { type Backfill, createPendingQueue, firstOf, type Group } from './parts/pending-queue.ts';
 import { byImportance, enoughOf, selectVictims } from './parts/preemption.ts';
-import { type Backfill, createWaitingLine, firstOf, type Group } from './parts/waiting-line.ts';
 import type { PlacementScore } from './placement-scores.ts';
 import type { QueueOrder } from './queue-orders.ts';
 import type { Placement, Resources, RunningTask, Scheduler, WaitingTask } from './scheduler.ts';
@@ -45,8 +45,8 @@ interface Reservation {
 
 export function composeScheduler(capacities: readonly Resources[], parts: SchedulerParts): Scheduler {
   const { order, score, preemption, backfill } = parts;
-  const machines = machineBooks(capacities);
-  const line = createWaitingLine(machines.length);
+  const machines = machineAllocations(capacities);
+  const line = createPendingQueue(machines.length);
   const running = new Map<number, RunningTask>();
   /** Running tasks by gang. */
   const gangs = new Map<number, RunningTask[]>();
@@ -59,7 +59,7 @@ export function composeScheduler(capacities: readonly Resources[], parts: Schedu
 
   const gangOf = (task: RunningTask): readonly RunningTask[] => gangs.get(task.gang) ?? [task];
 
-  function start(task: WaitingTask, machine: MachineBook): RunningTask {
+  function start(task: WaitingTask, machine: MachineAllocation): RunningTask {
     // Not spread: in Node 20 every copy would have a shape of its own.
     const { id, job, user, jobClass, priority, demand, submittedAt, gang, avoid } = task;
     const started: RunningTask = {
@@ -94,12 +94,12 @@ export function composeScheduler(capacities: readonly Resources[], parts: Schedu
     if (members.length === 0) gangs.delete(task.gang);
   }
 
-  const mayUse = (machine: MachineBook, task: WaitingTask, unit: Unit): boolean =>
+  const mayUse = (machine: MachineAllocation, task: WaitingTask, unit: Unit): boolean =>
     machine.available &&
     machine.id !== task.avoid &&
     (reservation === undefined || !reservation.machines.has(machine.id) || reservation.unit === unit);
 
-  function* usable(task: WaitingTask, unit: Unit, candidates?: readonly number[]): Generator<MachineBook> {
+  function* usable(task: WaitingTask, unit: Unit, candidates?: readonly number[]): Generator<MachineAllocation> {
     if (candidates === undefined) {
       for (let i = 0; i < machines.length; i++) {
         const machine = machines[(searchFrom + i) % machines.length];
@@ -111,10 +111,10 @@ export function composeScheduler(capacities: readonly Resources[], parts: Schedu
   }
 
   /** The best machine that has room. */
-  function choose(task: WaitingTask, unit: Unit, candidates?: readonly number[]): MachineBook | undefined {
-    let best: MachineBook | undefined;
+  function choose(task: WaitingTask, unit: Unit, candidates?: readonly number[]): MachineAllocation | undefined {
+    let best: MachineAllocation | undefined;
     let bestScore = Number.NEGATIVE_INFINITY;
-    const consider = (machine: MachineBook): void => {
+    const consider = (machine: MachineAllocation): void => {
       if (!mayUse(machine, task, unit) || !fits(task.demand, machine.free)) return;
       const value = score(machine.capacity, machine.free, task.demand);
       if (best !== undefined && (value < bestScore || (value === bestScore && machine.id > best.id))) return;
@@ -151,7 +151,7 @@ export function composeScheduler(capacities: readonly Resources[], parts: Schedu
     unit: Unit,
     stopped: RunningTask[],
     candidates?: readonly number[],
-  ): MachineBook | undefined {
+  ): MachineAllocation | undefined {
     const victims = selectVictims(task, usable(task, unit, candidates), gangOf, enoughOf(machines.length));
     if (victims === undefined) return undefined;
     searchFrom = victims.machine.id + 1;

@@ -1,7 +1,7 @@
 /** Tasks in the order of submission, each where there is room. Priorities and users do not count. */
 import type { Parameters } from '../../core/parameters.ts';
 import { composeScheduler } from './compose-scheduler.ts';
-import { BACKFILL, type Backfill } from './parts/waiting-line.ts';
+import { BACKFILL, type Backfill } from './parts/pending-queue.ts';
 import { PLACEMENT, placementOf } from './placement-scores.ts';
 import { submissionOrder } from './queue-orders.ts';
 import type { SchedulingAlgorithm } from './scheduler.ts';

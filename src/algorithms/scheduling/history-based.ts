@@ -4,7 +4,7 @@
  */
 import type { Parameters } from '../../core/parameters.ts';
 import { composeScheduler } from './compose-scheduler.ts';
-import { BACKFILL, type Backfill } from './parts/waiting-line.ts';
+import { BACKFILL, type Backfill } from './parts/pending-queue.ts';
 import { PLACEMENT, placementOf } from './placement-scores.ts';
 import { expectedRuntimeOrder } from './queue-orders.ts';
 import type { SchedulingAlgorithm } from './scheduler.ts';

@@ -5,8 +5,8 @@
 
 import type { Parameter, Parameters, ParameterValue } from '../../core/parameters.ts';
 import { composeScheduler } from './compose-scheduler.ts';
+import { BACKFILL, type Backfill } from './parts/pending-queue.ts';
 import { PREEMPTION } from './parts/preemption.ts';
-import { BACKFILL, type Backfill } from './parts/waiting-line.ts';
 import { priorityOrder } from './queue-orders.ts';
 import type { Resources, SchedulerEnvironment, SchedulingAlgorithm } from './scheduler.ts';
 

@@ -1,8 +1,8 @@
 /** The highest priority first; it displaces lower ones where nothing else makes room. */
 import type { Parameters } from '../../core/parameters.ts';
 import { composeScheduler } from './compose-scheduler.ts';
+import { BACKFILL, type Backfill } from './parts/pending-queue.ts';
 import { PREEMPTION } from './parts/preemption.ts';
-import { BACKFILL, type Backfill } from './parts/waiting-line.ts';
 import { PLACEMENT, placementOf } from './placement-scores.ts';
 import { priorityOrder } from './queue-orders.ts';
 import type { SchedulingAlgorithm } from './scheduler.ts';

@@ -2,7 +2,7 @@
 
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
-import type { Unit } from './parts/machine-books.ts';
+import type { Unit } from './parts/machine-allocations.ts';
 import type { Resources, WaitingTask } from './scheduler.ts';
 
 export interface QueueOrder {

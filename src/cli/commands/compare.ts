@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import type { CommandModule } from 'yargs';
 import type { Comparison } from '../../compare/comparison.ts';
 import { gridOf, gridSize, tooLarge } from '../../compare/grid.ts';
+import { sentences } from '../../compare/messages.ts';
 import { checkMetrics, mergeAxes, parseUntil, parseVary } from '../../compare/parse-options.ts';
-import { sentences } from '../../compare/sentences.ts';
-import type { Parsed } from '../../core/units/sentences.ts';
+import type { Parsed } from '../../core/units/messages.ts';
 import { commandText } from '../../node/command-text.ts';
 import { compareAll } from '../../node/compare/compare-all.ts';
 import { loadVariants, type Variants } from '../../node/compare/load-variants.ts';
@@ -21,8 +21,8 @@ import { STANDARD_INPUT } from '../../node/input.ts';
 import { openFinishedRuns, scenarioKeys } from '../../node/journal/finished-runs.ts';
 import { readSource } from '../../node/load-scenario.ts';
 import { usedPlugins } from '../../node/plugins/plugin-files.ts';
+import { collectVariants } from '../../node/queue/collect-results.ts';
 import type { QueueConnection } from '../../node/queue/connection.ts';
-import { gatherVariants } from '../../node/queue/gather.ts';
 import { isOwn, pieceOf } from '../../node/shards/shard.ts';
 import { comparisonToJson, valuesToCsv } from '../../report/comparison/comparison-files.ts';
 import { renderComparison } from '../../report/text/comparison.ts';
@@ -32,6 +32,7 @@ import { type ParseOptions, parseScenario } from '../../scenario/parse-scenario.
 import { formatProblem } from '../../scenario/problems/problem.ts';
 import { commandLine, currentBuild } from '../command-line.ts';
 import { EXIT, type ExitCode, explainFailure, interruptSignal, UsageError } from '../exit.ts';
+import { reportJournaledRuns } from '../journal-notices.ts';
 import {
   last,
   loadNamedPlugins,
@@ -54,7 +55,6 @@ import {
   shardFolder,
   tellShard,
 } from '../sharding.ts';
-import { tellFinishedRuns } from '../tell-journal.ts';
 import { colorWanted, createProgress, type ProgressLine, printParts, widthOf } from '../terminal.ts';
 
 interface CompareArguments extends PluginArguments, ShardArguments, QueueArguments {
@@ -224,7 +224,7 @@ async function compare(args: CompareArguments): Promise<void> {
     if (merging !== undefined) checkFinished(merging, missing, 'runs');
     else {
       const there = wanted.length - missing.length;
-      tellFinishedRuns({ ...journal, file, there, wanted: wanted.length }, build, resume);
+      reportJournaledRuns({ ...journal, file, there, wanted: wanted.length }, build, resume);
     }
     let progress: ProgressLine | undefined;
     if (shard !== undefined) {
@@ -254,7 +254,7 @@ async function compare(args: CompareArguments): Promise<void> {
         },
       );
     const ran = await runComparison({
-      ...(campaign && { all: (options) => followed(campaign, gatherVariants(options, campaign)) }),
+      ...(campaign && { all: (options) => followed(campaign, collectVariants(options, campaign)) }),
       scenarios: variants.scenarios,
       context: {
         ...build,

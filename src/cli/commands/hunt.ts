@@ -8,9 +8,9 @@ import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
 import { electionRecipes } from '../../algorithms/election/registry.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
+import { deepEqual } from '../../core/deep-equal.ts';
 import { nearestName } from '../../core/nearest-name.ts';
 import { defaultValues, type ParameterValues } from '../../core/parameters.ts';
-import { sameData } from '../../core/same-data.ts';
 import { formatCount } from '../../core/units/format-quantity.ts';
 import { parseDuration } from '../../core/units/parse-duration.ts';
 import type { HuntSpace } from '../../hunt/hunt-space.ts';
@@ -27,14 +27,15 @@ import { STANDARD_INPUT } from '../../node/input.ts';
 import { huntName, openHuntJournal } from '../../node/journal/hunt-journal.ts';
 import { loadScenario } from '../../node/load-scenario.ts';
 import { codeDigests, usedPlugins } from '../../node/plugins/plugin-files.ts';
+import { collectChunks } from '../../node/queue/collect-results.ts';
 import type { QueueConnection } from '../../node/queue/connection.ts';
-import { gatherChunks } from '../../node/queue/gather.ts';
 import { writeFileWhole } from '../../node/write-file.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { isMembership } from '../../services/membership/membership.ts';
 import { isStore } from '../../services/replicated-store/store-spec.ts';
 import { currentBuild } from '../command-line.ts';
 import { EXIT, explainFailure, interruptSignal, UsageError } from '../exit.ts';
+import { reportJournaledHunt } from '../journal-notices.ts';
 import { last, loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, wholeNumber } from '../options.ts';
 import { holdFolders, labelFiles } from '../output-folders.ts';
 import {
@@ -59,7 +60,6 @@ import {
   shardFolder,
   tellShard,
 } from '../sharding.ts';
-import { tellHunted } from '../tell-journal.ts';
 import { createHuntTicker } from '../terminal.ts';
 
 interface HuntArguments extends PluginArguments, ShardArguments, QueueArguments {
@@ -182,7 +182,7 @@ async function hunt(args: HuntArguments): Promise<void> {
     if (merging !== undefined) checkMerging(merging, args.file, keys, folder);
     const shards = merging?.shards.map((each) => join(each.folder, 'hunt.jsonl'));
     const journal = openHuntJournal(file, key, args.resume, shards);
-    if (merging === undefined) tellHunted(file, journal, build, args.resume);
+    if (merging === undefined) reportJournaledHunt(file, journal, build, args.resume);
     const how = { space, seed, runs, seconds, jobs, threads, plugins, journal, onProgress: ticker.update, signal };
     if (shard !== undefined) {
       const made = await huntShard({ ...how, shard });
@@ -207,7 +207,7 @@ async function hunt(args: HuntArguments): Promise<void> {
           commandOf: ({ by }) => ('plan' in by ? replayCommand(writeFound(folder, by, version), args.plugin) : ''),
         },
       );
-    const gathered = campaign && (await followed(campaign, gatherChunks(how, campaign)));
+    const gathered = campaign && (await followed(campaign, collectChunks(how, campaign)));
     const hunted = inChunks
       ? await concludeChunks(chunksOf(how, merging), { ...how, onGroup: files.write })
       : await huntAll({ ...how, stopAfter, onGroup: files.write });
@@ -289,7 +289,7 @@ function spaceOf(scenario: Scenario, { file, beyond, ...args }: HuntArguments) {
     const written = Object.entries(members?.detector === name ? members.options : {});
     return {
       protocol: name,
-      options: Object.fromEntries(written.filter(([key, value]) => !sameData(value, usual[key]))),
+      options: Object.fromEntries(written.filter(([key, value]) => !deepEqual(value, usual[key]))),
       beyond,
     };
   }

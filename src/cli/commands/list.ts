@@ -3,8 +3,8 @@ import type { CommandModule } from 'yargs';
 import { nearestName } from '../../core/nearest-name.ts';
 import { UsageError } from '../exit.ts';
 import { formatEntries, type ListEntry } from '../format-list.ts';
+import { TOPICS } from '../list-topics.ts';
 import { loadNamedPlugins, PLUGIN_OPTION, type PluginArguments } from '../options.ts';
-import { TOPICS } from '../topics.ts';
 
 export const listCommand: CommandModule<object, PluginArguments & { topic?: string; json: boolean }> = {
   command: 'list [topic]',

@@ -4,7 +4,7 @@
  */
 import type { CommandModule } from 'yargs';
 import { commandText } from '../../node/command-text.ts';
-import { readShardNote, type ShardFolder, whyNotWhole } from '../../node/shards/shard-note.ts';
+import { readShardManifest, type ShardFolder, whyNotWhole } from '../../node/shards/shard-manifest.ts';
 import { currentBuild } from '../command-line.ts';
 import { UsageError } from '../exit.ts';
 import { loadCommands } from '../load-commands.ts';
@@ -51,7 +51,7 @@ function readShards(folders: readonly string[]): ShardFolder[] {
   const shards: ShardFolder[] = [];
   const problems: string[] = [];
   for (const folder of folders) {
-    const read = readShardNote(folder);
+    const read = readShardManifest(folder);
     if (read.ok) shards.push({ folder, note: read.note });
     else problems.push(read.message);
   }

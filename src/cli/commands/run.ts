@@ -13,8 +13,8 @@ import { scenarioKeys } from '../../node/journal/finished-runs.ts';
 import { openRunJournal } from '../../node/journal/run-journal.ts';
 import { loadScenario } from '../../node/load-scenario.ts';
 import { usedPlugins } from '../../node/plugins/plugin-files.ts';
+import { collectRuns } from '../../node/queue/collect-results.ts';
 import type { QueueConnection } from '../../node/queue/connection.ts';
-import { gatherRuns } from '../../node/queue/gather.ts';
 import { isOwn, type Shard } from '../../node/shards/shard.ts';
 import { type Simulated, type SimulateOptions, seedsOf, simulateAll } from '../../node/simulate-all.ts';
 import { type PreciseRuns, type PrecisionGoal, simulateToPrecision } from '../../node/simulate-to-precision.ts';
@@ -32,6 +32,7 @@ import { assembleResult, type FinishedRun } from '../../simulation/assemble-resu
 import { planCycles } from '../../simulation/rare-events/plan-cycles.ts';
 import { commandLine, currentBuild } from '../command-line.ts';
 import { EXIT, type ExitCode, explainFailure, interruptSignal, UsageError } from '../exit.ts';
+import { reportJournaledRuns } from '../journal-notices.ts';
 import {
   choices,
   last,
@@ -56,7 +57,6 @@ import {
   shardFolder,
   tellShard,
 } from '../sharding.ts';
-import { tellFinishedRuns } from '../tell-journal.ts';
 import { colorWanted, createProgress, printParts, widthOf } from '../terminal.ts';
 import {
   checkWindow,
@@ -308,7 +308,7 @@ async function runOne(job: Job, connection?: QueueConnection): Promise<{ result?
       const missing = seeds.flatMap((seed, i) => (journal?.known.has(seed) ? [] : [i]));
       checkFinished(merging, missing, 'runs');
     } else if (journal !== undefined)
-      tellFinishedRuns({ ...journal, wanted: Math.max(seeds.length, journal.there) }, build, args.resume);
+      reportJournaledRuns({ ...journal, wanted: Math.max(seeds.length, journal.there) }, build, args.resume);
     const options: SimulateOptions = {
       seeds,
       jobs: job.jobs,
@@ -341,7 +341,7 @@ async function runOne(job: Job, connection?: QueueConnection): Promise<{ result?
       progress = createProgress(job.label, next);
     };
     const simulated: Simulated & Partial<PreciseRuns> = campaign
-      ? await followed(campaign, gatherRuns(scenario, options, campaign))
+      ? await followed(campaign, collectRuns(scenario, options, campaign))
       : await (job.precision
           ? simulateToPrecision(scenario, options, { ...job.precision, onLook })
           : simulateAll(scenario, options));

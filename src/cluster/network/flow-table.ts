@@ -5,16 +5,16 @@
  * something befalls a packet.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
-import { alignedNumbers, enlarged, integersOf } from '../../core/aligned-numbers.ts';
+import { cacheAlignedArray, enlarged, integersOf } from '../../core/cache-aligned-array.ts';
 import type { Distribution } from '../../core/distributions/distribution.ts';
 import type { StreamBank } from '../../core/random/stream-bank.ts';
 import type { Micros } from '../../core/time.ts';
 import { PREFETCH_BATCH } from '../../kernel/event-queue.ts';
+import { ConnectionTable, WORDS } from './connection-table.ts';
 import type { Correspondent, Endpoint } from './endpoint.ts';
 import type { Flow } from './flow.ts';
 import type { Impairments } from './impairments.ts';
 import type { Link } from './link.ts';
-import { StreamEnds, WORDS } from './stream-ends.ts';
 
 /** Names a flow in events. */
 export type FlowNumber = number;
@@ -23,7 +23,7 @@ export const NO_FLOW: FlowNumber = -1;
 /** The way back. */
 export const reverseOf = (flow: FlowNumber): FlowNumber => flow ^ 1;
 
-/** The first integers of a record; the others are those of `StreamEnds`. */
+/** The first integers of a record; the others are those of `ConnectionTable`. */
 const TO = 0;
 /** The version of the impairments for which nothing befalls a packet but this latency, drawn from this stream; */
 const CLEAR_AT = 1;
@@ -42,8 +42,8 @@ const HUB_SHARE = 1 / 16;
 
 export class FlowTable {
   readonly flows: Flow[] = [];
-  readonly ends = new StreamEnds();
-  private numbers = alignedNumbers(32 * WORDS);
+  readonly ends = new ConnectionTable();
+  private numbers = cacheAlignedArray(32 * WORDS);
   private records = integersOf(this.numbers);
   /** By process: the flow that it looked for last. */
   private readonly recent: FlowNumber[] = [];

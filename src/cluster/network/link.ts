@@ -8,8 +8,8 @@ import type { Distribution } from '../../core/distributions/distribution.ts';
 import type { StreamBank } from '../../core/random/stream-bank.ts';
 import type { Micros } from '../../core/time.ts';
 import type { LinkPlan, LinkSpec, NodePlan } from '../topology.ts';
-import { Disturbance } from './disturbance.ts';
 import type { Impairments } from './impairments.ts';
+import { PacketFaults } from './packet-faults.ts';
 
 export class Link {
   // In this order, so that what every packet needs shares a cache line.
@@ -20,7 +20,7 @@ export class Link {
   private readonly fixedLatency: number;
   /** Number of the stream that latencies draw from; -1 before the first draw. */
   private latencies = -1;
-  private disturbance: Disturbance | undefined;
+  private disturbance: PacketFaults | undefined;
   readonly latency: Distribution;
   private readonly streams: StreamBank;
 
@@ -115,8 +115,8 @@ export class Link {
     this.clear = disturbance.isNone();
   }
 
-  private disturb(): Disturbance {
-    this.disturbance = new Disturbance(this.spec, this.seed, this.streamName());
+  private disturb(): PacketFaults {
+    this.disturbance = new PacketFaults(this.spec, this.seed, this.streamName());
     return this.disturbance;
   }
 

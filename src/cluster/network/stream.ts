@@ -18,17 +18,17 @@
 
 import { MILLISECOND, type Micros, SECOND, wholeMicros } from '../../core/time.ts';
 import type { HandlerId, Kernel } from '../../kernel/kernel.ts';
+import { CLOSED, type ConnectionTable, ESTABLISHED, NONE, OPEN } from './connection-table.ts';
 import type { Correspondent, Endpoint, Receiver } from './endpoint.ts';
 import { type FlowNumber, type FlowTable, reverseOf } from './flow-table.ts';
 import type { Impairments } from './impairments.ts';
 import type { DropReason, MessageObserver } from './message-observer.ts';
-import { CLOSED, ESTABLISHED, NONE, OPEN, type StreamEnds } from './stream-ends.ts';
 
 export class StreamTransport {
   private readonly kernel: Kernel;
   private readonly table: FlowTable;
   private readonly flows: FlowTable['flows'];
-  private readonly ends: StreamEnds;
+  private readonly ends: ConnectionTable;
   private readonly lives: readonly (Correspondent | undefined)[];
   private readonly impairments: Impairments;
   private readonly observer: MessageObserver;

@@ -4,7 +4,7 @@
  * Names read as paths: `network/n1→n2`, `arrivals/web`, `node/n3/election`.
  */
 import { ALEA_STATE, drawAlea } from './alea.ts';
-import { keepForLuck, startWithLuck } from './luck.ts';
+import { startReseeded, trackForReseed } from './reseed.ts';
 
 /** Draws uniform numbers in [0, 1). Zero can occur: take `ln(1 - u)`, never `ln(u)`. */
 export type RandomStream = () => number;
@@ -23,13 +23,13 @@ export function randomStream(seed: number | string, name: string): RandomStream 
   const states = shared;
   const at = ALEA_STATE * used++;
   startStream(states, at, seed, name);
-  keepForLuck(() => [states, at, at + ALEA_STATE]);
+  trackForReseed(() => [states, at, at + ALEA_STATE]);
   return () => drawAlea(states, at);
 }
 
 /** Writes the state of `randomStream(seed, name)` to `states[at]` and behind, for those who keep many of them. */
 export function startStream(states: Uint32Array, at: number, seed: number | string, name: string): void {
-  startWithLuck(states, at, `${seed}/${name}`);
+  startReseeded(states, at, `${seed}/${name}`);
 }
 
 /** Uniform integer in [0, n). */

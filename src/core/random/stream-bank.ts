@@ -3,8 +3,8 @@
  * a hundred thousand of them would be two objects more to fetch from memory at every draw.
  */
 import { ALEA_STATE, drawAlea } from './alea.ts';
-import { keepForLuck } from './luck.ts';
 import { type RandomStream, startStream } from './random-stream.ts';
+import { trackForReseed } from './reseed.ts';
 
 export class StreamBank {
   private readonly seed: number;
@@ -15,7 +15,7 @@ export class StreamBank {
 
   constructor(seed: number) {
     this.seed = seed;
-    keepForLuck(() => [this.states, 0, this.streams * ALEA_STATE]);
+    trackForReseed(() => [this.states, 0, this.streams * ALEA_STATE]);
   }
 
   /** Starts the stream `name`, with the draws of `randomStream(seed, name)`. Returns its number. */

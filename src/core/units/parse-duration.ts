@@ -5,8 +5,8 @@
 import type { Micros } from '../time.ts';
 import { DECIMAL_PATTERN, readDecimal, scaleToInteger, scaleToNumber } from './decimal.ts';
 import { formatDuration } from './format-quantity.ts';
-import { lookUpUnit, readMeasure, type UnitTable } from './read-measure.ts';
-import { type Parsed, sentences } from './sentences.ts';
+import { type Parsed, sentences } from './messages.ts';
+import { lookUpUnit, splitQuantity, type UnitTable } from './split-quantity.ts';
 
 const KIND = { what: 'a duration', example: '150ms' };
 
@@ -48,7 +48,7 @@ const LONGEST = BigInt(Number.MAX_SAFE_INTEGER);
 
 /** Microseconds ≥ 0. `0` needs no unit. */
 export function parseDuration(text: string): Parsed<Micros> {
-  const first = readMeasure(text, KIND);
+  const first = splitQuantity(text, KIND);
   if (!first.ok) return first;
   const { number, decimal, unit } = first.value;
   if (unit === '') {

@@ -4,14 +4,14 @@
  */
 import type { ParameterType } from '../parameters.ts';
 import { scaleToInteger, scaleToNumber } from './decimal.ts';
+import { type Parsed, sentences } from './messages.ts';
 import { parseDuration } from './parse-duration.ts';
-import { lookUpUnit, readMeasure, type UnitTable } from './read-measure.ts';
-import { type Parsed, sentences } from './sentences.ts';
+import { lookUpUnit, splitQuantity, type UnitTable } from './split-quantity.ts';
 
 /** Plain numbers: `3`, `-0.5`, `10_000`, `1e6`. Finite, of either sign. */
 export function parseNumber(text: string): Parsed<number> {
   const kind = { what: 'a number', example: '10', signed: true };
-  const read = readMeasure(text, kind);
+  const read = splitQuantity(text, kind);
   if (!read.ok) return read;
   const { decimal, negative, unit } = read.value;
   if (unit !== '') return { ok: false, message: sentences.malformed(text.trim(), kind.what, kind.example) };
@@ -48,7 +48,7 @@ const SHARE_UNITS: UnitTable<number> = {
 
 /** Shares of a whole: `10%`, `0.1`, `50ppm`. In 0..1, the double nearest to what is written. */
 export function parseShare(text: string): Parsed<number> {
-  const read = readMeasure(text, SHARE);
+  const read = splitQuantity(text, SHARE);
   if (!read.ok) return read;
   const { decimal, number, unit } = read.value;
   const power: Parsed<number> = unit === '' ? { ok: true, value: 0 } : lookUpUnit(unit, SHARE_UNITS);
@@ -73,7 +73,7 @@ const PPM_UNITS: UnitTable<number> = {
  * Parts per million: `20ppm`, `-50ppm`. In millionths, not in 0..1, of either sign. `0` needs no unit.
  */
 function parsePpm(text: string): Parsed<number> {
-  const read = readMeasure(text, PPM);
+  const read = splitQuantity(text, PPM);
   if (!read.ok) return read;
   const { decimal, negative, number, unit } = read.value;
   if (unit === '') {
@@ -116,7 +116,7 @@ const RATE_UNITS: UnitTable<readonly [over: bigint, under: number]> = {
 
 /** Rates: `500/s`, `10/min`, `2/h`. Per second, ≥ 0. `0` needs no unit. */
 export function parseRate(text: string): Parsed<number> {
-  const read = readMeasure(text, RATE);
+  const read = splitQuantity(text, RATE);
   if (!read.ok) return read;
   const { decimal, number } = read.value;
   const unit = read.value.unit.replace(/^\/\s+/, '/');
@@ -165,7 +165,7 @@ const LARGEST = BigInt(Number.MAX_SAFE_INTEGER);
  * ones. `0` needs no unit.
  */
 export function parseSize(text: string): Parsed<number> {
-  const read = readMeasure(text, SIZE);
+  const read = splitQuantity(text, SIZE);
   if (!read.ok) return read;
   const { decimal, number, unit } = read.value;
   if (unit === '') {
@@ -208,7 +208,7 @@ const BANDWIDTH_UNITS: UnitTable<readonly [over: bigint, under: number]> = {
 
 /** Bandwidths: `10MiB/s`, `1Gbit/s`. Bytes per second, ≥ 0. `0` needs no unit. */
 function parseBandwidth(text: string): Parsed<number> {
-  const read = readMeasure(text, BANDWIDTH);
+  const read = splitQuantity(text, BANDWIDTH);
   if (!read.ok) return read;
   const { decimal, number, unit } = read.value;
   if (unit === '') {

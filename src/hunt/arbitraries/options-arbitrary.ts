@@ -1,12 +1,12 @@
 /** Options of a protocol that differ from their defaults, out of the values worth a try; shrinks towards none. */
 import * as fc from 'fast-check';
+import { deepEqual } from '../../core/deep-equal.ts';
 import type { Parameters, ParameterValues } from '../../core/parameters.ts';
-import { sameData } from '../../core/same-data.ts';
 import { withShrinker } from './with-shrinker.ts';
 
 export function optionsArbitrary(parameters: Parameters): fc.Arbitrary<ParameterValues> {
   const choices = Object.entries(parameters).flatMap(([name, { swarm = [], default: standard }]) => {
-    const others = swarm.filter((value) => !sameData(value, standard));
+    const others = swarm.filter((value) => !deepEqual(value, standard));
     return others.length === 0 ? [] : [[name, fc.constantFrom(...others)] as const];
   });
   const chosen = fc

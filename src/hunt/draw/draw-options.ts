@@ -5,13 +5,13 @@
  */
 import { keyValue } from '../../algorithms/state-machine/key-value.ts';
 import { stateMachines } from '../../algorithms/state-machine/registry.ts';
+import { deepEqual } from '../../core/deep-equal.ts';
 import {
   type AlgorithmChoice,
   defaultValues,
   type ParameterValue,
   type ParameterValues,
 } from '../../core/parameters.ts';
-import { sameData } from '../../core/same-data.ts';
 import type { HuntedAlgorithm } from '../hunted-algorithm.ts';
 import type { Draw } from './draw.ts';
 
@@ -49,7 +49,7 @@ export function drawOptions(protocol: HuntedAlgorithm, rules: OptionRules, draw:
     const wish = (hinted[name] ?? []).filter((value) => swarm.includes(value));
     const other = draw.pick(wish.length > 0 ? wish : swarm.length > 1 ? swarm.slice(1) : swarm);
     const value = varied || wish.length > 0 ? other : swarm[0];
-    if (value !== undefined && !sameData(value, standard)) drawn[name] = value;
+    if (value !== undefined && !deepEqual(value, standard)) drawn[name] = value;
   }
   return withoutConflicts(protocol, { ...drawn, ...fixed }, fixed, voters);
 }
@@ -58,7 +58,7 @@ export function drawOptions(protocol: HuntedAlgorithm, rules: OptionRules, draw:
 export function drawMachineOptions({ name, options }: AlgorithmChoice, draw: Draw): ParameterValues | undefined {
   const drawn = Object.entries(stateMachines.get(name)?.options ?? {}).flatMap(
     ([option, { swarm = [], default: standard }]) => {
-      const varied = swarm.length > 1 && sameData(options[option], standard) && draw.chance(VARIED_IN_MACHINE);
+      const varied = swarm.length > 1 && deepEqual(options[option], standard) && draw.chance(VARIED_IN_MACHINE);
       return varied ? [[option, draw.pick(swarm.slice(1))] as const] : [];
     },
   );

@@ -1,7 +1,7 @@
 /** Runs a plan once more with everything observed. */
 
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
-import { describeSignedRecords } from '../../algorithms/consensus/versions/describe-signed-records.ts';
+import { describeVersionedRecords } from '../../algorithms/consensus/versions/describe-versioned-records.ts';
 import type { Observation, ObservationKind } from '../../kernel/observation.ts';
 import { isElection } from '../hunted-algorithm.ts';
 import { type Plan, WORKERS } from '../plan.ts';
@@ -33,7 +33,7 @@ export function recordRun(plan: Plan, options: Pick<RunPlanOptions, 'counts'> = 
   return {
     machines: planToScenario(plan).topology.nodes.map(({ name }) => name.split('@')[0]),
     epoch: protocol?.logs === 'slots' ? 'ballot' : 'term',
-    describeRecord: describeSignedRecords(protocol, consensusProtocols),
+    describeRecord: describeVersionedRecords(protocol, consensusProtocols),
     ...(isElection(plan.protocol)
       ? { workers: WORKERS, observations: observations.filter((each) => !isAmongReplicas(each, plan)) }
       : { observations }),

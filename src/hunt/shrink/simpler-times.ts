@@ -1,5 +1,5 @@
 /** The same decisions at rounder times, and closer together. */
-import { sameData } from '../../core/same-data.ts';
+import { deepEqual } from '../../core/deep-equal.ts';
 import { MILLISECOND, SECOND } from '../../core/time.ts';
 import type { Plan } from '../plan.ts';
 import { decisionsOf, timeOf, withDecisions } from './decisions.ts';
@@ -31,7 +31,7 @@ export function* roundOneByOne(plan: Plan): Generator<Plan> {
   for (const decision of decisionsOf(plan)) {
     for (const at of rounderTimes(timeOf(decision))) {
       const moved = decisionsOf(plan).map((other) => {
-        if (timeOf(other) !== timeOf(decision) || !sameData(other, decision)) return other;
+        if (timeOf(other) !== timeOf(decision) || !deepEqual(other, decision)) return other;
         if (other.type === 'fault') return { type: other.type, fault: { ...other.fault, at } };
         if (other.type === 'order') return { type: other.type, order: { ...other.order, at } };
         return { type: other.type, operation: { ...other.operation, at } };

@@ -1,7 +1,7 @@
 /** The figures of alerts by name, over runs: `alerts.<name>` of all that page together, `alerts.<alert>.<name>` of each. */
 import { createHistogram } from '../../core/statistics/histogram.ts';
+import { groupByName, meanOverRuns, quantilesOf } from '../aggregate-runs.ts';
 import { type MetricMeaning, means, QUANTILE_METRICS } from '../metric-meaning.ts';
-import { groupByName, meanOverRuns, quantilesOf } from '../over-runs.ts';
 import type { AlertSummary, AlertsSummary, JudgedAlert, Quantiles, RunAlert, RunResult } from '../result.ts';
 
 const TIMES = ['timeToDetect', 'timeToReset'] as const;

@@ -2,7 +2,7 @@
 import { firstIndex } from '../../core/first-index.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { SECOND } from '../../core/time.ts';
-import { ANSWERED, MADE } from '../../kernel/rows.ts';
+import { ANSWERED, MADE } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 
 /** Seconds lost between two times, in seconds, by the service that lost most. */

@@ -8,7 +8,7 @@
  * included, how many had no answer: they are missing from its latencies.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
-import { ANSWERED, type Caller, FAILED, MADE } from '../../kernel/rows.ts';
+import { ANSWERED, type Caller, FAILED, MADE } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { isMeasured, type Period, UNANSWERED } from '../measured-requests.ts';
 import { countsProbes, type ObservedClient } from '../observed-client.ts';

@@ -11,15 +11,15 @@
  * when on requests need not be kept. Beyond those, memory grows with changes of a user's state, not with requests.
  *
  * Calendar is skipped only where every request would have been answered. Who would have made one meanwhile, and when for the first
- * and the last time, follows from how many are credited (`credited-requests.ts`).
+ * and the last time, follows from how many are credited (`extrapolated-requests.ts`).
  */
 import { valueOfRank } from '../../core/statistics/value-of-rank.ts';
 import type { Micros } from '../../core/time.ts';
-import { ANSWERED, type Caller, MADE } from '../../kernel/rows.ts';
+import { ANSWERED, type Caller, MADE } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { InOrder, isMeasured, type Period } from '../measured-requests.ts';
 import { countsProbes, type ObservedClient } from '../observed-client.ts';
-import { type CreditedRequests, firstAndLastRequest, gapsOf } from './credited-requests.ts';
+import { type ExtrapolatedRequests, firstAndLastRequest, gapsOf } from './extrapolated-requests.ts';
 import type { UptimeCurve } from './uptime-curve.ts';
 
 const CALIBRATION = 1 << 20;
@@ -30,7 +30,7 @@ const UNKNOWN: Micros = -1;
 type UserState = 1 | -1 | 0;
 
 /** Made by the users `first`, `first + step`, … */
-export interface CreditedUsers extends CreditedRequests {
+export interface CreditedUsers extends ExtrapolatedRequests {
   readonly first: number;
   readonly step: number;
 }

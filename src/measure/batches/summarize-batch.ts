@@ -5,7 +5,7 @@
 
 import { createHistogram, type HistogramData } from '../../core/statistics/histogram.ts';
 import { loadBalance } from '../../core/statistics/load-balance.ts';
-import { groupByName, meanOverRuns, quantilesOf } from '../over-runs.ts';
+import { groupByName, meanOverRuns, quantilesOf } from '../aggregate-runs.ts';
 import type { MeanOverRuns, Quantiles } from '../result.ts';
 import type { BatchSummary, RunBatch } from './batch-result.ts';
 

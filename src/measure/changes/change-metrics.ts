@@ -1,6 +1,7 @@
 /** The figures of planned changes by name (`changes.<change>.<figure>`), over runs. */
+
+import { groupByName, meanOverRuns } from '../aggregate-runs.ts';
 import { type MetricMeaning, means } from '../metric-meaning.ts';
-import { groupByName, meanOverRuns } from '../over-runs.ts';
 import type { ChangeSummary, RunChange, RunResult } from '../result.ts';
 
 export const CHANGE_METRICS = {

@@ -1,10 +1,10 @@
 /** The figures of a group of members by name (`detection.<service>.<name>`), over runs. */
 
 import { createHistogram } from '../../core/statistics/histogram.ts';
+import { meanOverRuns, quantilesOf } from '../aggregate-runs.ts';
 import type { MetricFamily } from '../metric-family.ts';
 import { quantileMeaning } from '../metric-family.ts';
 import { type MetricMeaning, means } from '../metric-meaning.ts';
-import { meanOverRuns, quantilesOf } from '../over-runs.ts';
 import type { MeanOverRuns } from '../result.ts';
 import type { DetectionSummary, RunDetection } from './detection-result.ts';
 

@@ -9,7 +9,7 @@ import { getOrCreate } from '../../core/get-or-create.ts';
 import { createHistogram } from '../../core/statistics/histogram.ts';
 import { createTimeWeightedMean } from '../../core/statistics/time-weighted-mean.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
-import { concerns } from '../../kernel/concerns.ts';
+import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type {
   NodeId,
   NodeObservation,
@@ -107,7 +107,7 @@ function createElectionLog({ nodes }: ObservedGroup, { names, period, timeline }
         change(node, time, { state: what === 'pause' ? 'paused' : 'running' });
       } else if (what === 'start' || what === 'restart') {
         change(node, time, { state: 'running' });
-      } else if (observation.processes === undefined || concerns(observation, worker.process, node)) {
+      } else if (observation.processes === undefined || affectsProcess(observation, worker.process, node)) {
         const led = acts(worker);
         change(node, time, { state: 'down', token: undefined });
         if (led && acting() === 0) crashedAt = time;

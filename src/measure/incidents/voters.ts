@@ -9,7 +9,7 @@
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { ProtocolEvent } from '../../algorithms/protocol-event.ts';
 import type { MembersNeeded } from '../../algorithms/replication/replication.ts';
-import { haltsAnother } from '../../kernel/concerns.ts';
+import { haltsAnother } from '../../kernel/node-change-scope.ts';
 import type { NodeId, NodeObservation } from '../../kernel/observation.ts';
 
 export interface VotersOptions {

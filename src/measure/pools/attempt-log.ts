@@ -9,7 +9,7 @@
 import { createHistogram, type Histogram } from '../../core/statistics/histogram.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
 import type { RoutingObservation } from '../../kernel/observation.ts';
-import { OK, OUTCOMES } from '../../kernel/rows.ts';
+import { OK, OUTCOMES } from '../../kernel/observation-columns.ts';
 import type { Windows } from '../windows.ts';
 import type { PoolCounts } from './pool-result.ts';
 

@@ -7,7 +7,7 @@ import { firstIndex } from '../../core/first-index.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { MILLISECOND, type Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { OUTCOMES } from '../../kernel/rows.ts';
+import { OUTCOMES } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { Stretch } from '../availability/by-time.ts';
 import type { ProbePlace } from '../availability/probe-log.ts';

@@ -65,7 +65,7 @@ export interface ScalingStep {
   readonly reason: string;
 }
 
-/** How keys moved between servers, of up to some thousand keys: see `pools/key-moves.ts`. */
+/** How keys moved between servers, of up to some thousand keys: see `pools/key-remapping.ts`. */
 export interface KeyMoves {
   /** Keys looked at after changes of the list of servers, and those that another server answered from then on. */
   readonly followed: number;

@@ -5,9 +5,9 @@
  */
 
 import { createHistogram, type HistogramData } from '../../core/statistics/histogram.ts';
-import { meanOverRuns, quantilesOf } from '../over-runs.ts';
+import { meanOverRuns, quantilesOf } from '../aggregate-runs.ts';
 import type { MeanOverRuns } from '../result.ts';
-import { failuresOf } from './failures-of.ts';
+import { countFailedAttempts } from './failed-attempts.ts';
 import type { PoolCounts, PoolSummary, RunPool } from './pool-result.ts';
 
 /** `seconds`: the measured period of each run. */
@@ -20,7 +20,7 @@ export function summarizePool(found: readonly RunPool[], seconds: readonly numbe
   return {
     goodput: over(({ counts }, i) => rate(counts.answered, i)),
     unanswered: over(({ counts }, i) => rate(Math.max(0, counts.calls - counts.answered), i)),
-    failures: over(({ counts }, i) => rate(failuresOf(counts), i)),
+    failures: over(({ counts }, i) => rate(countFailedAttempts(counts), i)),
     retryShare: over(({ counts }) => share(counts.retries, attemptsOf(counts))),
     lateShare: over(({ counts }) => share(counts.late, counts.ok), 1),
     utilization: over(({ utilization }) => utilization, 1),

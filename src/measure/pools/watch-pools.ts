@@ -6,7 +6,7 @@
 import { mix32 } from '../../core/hash.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { OK } from '../../kernel/rows.ts';
+import { OK } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { type HeatRows, heatRows } from '../heat-rows.ts';
 import { isMeasured, type Period } from '../measured-requests.ts';
@@ -14,7 +14,7 @@ import { type Windows, windowLength, windowsOf } from '../windows.ts';
 import { AttemptLog } from './attempt-log.ts';
 import { CallLog, type CallWatcher } from './call-log.ts';
 import { createInstanceLog, type InstanceLog } from './instance-log.ts';
-import { KeyMoveLog } from './key-moves.ts';
+import { KeyRemappingLog } from './key-remapping.ts';
 import type { RunPool } from './pool-result.ts';
 import { createServerUseLog, type ServerUse, type ServerUseLog } from './server-use-log.ts';
 
@@ -60,9 +60,9 @@ interface PoolLogs {
   readonly serverOf: (node: NodeId) => number;
   readonly attempts: AttemptLog;
   readonly instances: InstanceLog;
-  readonly keys: KeyMoveLog;
+  readonly keys: KeyRemappingLog;
   /** Of sessions, and not told when the list of servers changes: a session does not care why it has to move. */
-  readonly sessions: KeyMoveLog;
+  readonly sessions: KeyRemappingLog;
   readonly calls: CallLog;
   readonly use: ServerUseLog;
 }
@@ -81,8 +81,8 @@ export function watchPools(trace: Trace, options: WatchPoolsOptions): PoolWatch 
           serverOf: numbersOf(nodes),
           attempts: new AttemptLog(windows, nodes.length),
           instances: createInstanceLog(windows, nodes.length, initial),
-          keys: new KeyMoveLog(),
-          sessions: new KeyMoveLog(),
+          keys: new KeyRemappingLog(),
+          sessions: new KeyRemappingLog(),
           calls: new CallLog(windows),
           use: createServerUseLog(windows, nodes.length, (server) => options.use(name, server), rows.rowOf, drawn),
         },
@@ -175,7 +175,7 @@ function subscribe(trace: Trace, logs: ReadonlyMap<string, PoolLogs>, period: Pe
   });
 }
 
-function affinityOf(log: KeyMoveLog): RunPool['sessions'] {
+function affinityOf(log: KeyRemappingLog): RunPool['sessions'] {
   const { repeated, same } = log.finish();
   return { repeated, same };
 }

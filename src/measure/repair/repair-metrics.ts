@@ -1,7 +1,7 @@
 /** The figures of repairs by name (`repair.<name>`), over runs. */
 import { createHistogram } from '../../core/statistics/histogram.ts';
+import { groupByName, meanOverRuns, quantilesOf } from '../aggregate-runs.ts';
 import { type MetricMeaning, means, QUANTILE_METRICS } from '../metric-meaning.ts';
-import { groupByName, meanOverRuns, quantilesOf } from '../over-runs.ts';
 import type { RepairPhases, RepairSummary, RunRepairs, RunResult } from '../result.ts';
 import { addPhases, NO_PHASES } from './watch-repairs.ts';
 

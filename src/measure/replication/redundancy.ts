@@ -5,7 +5,7 @@
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
-import { haltsAnother } from '../../kernel/concerns.ts';
+import { haltsAnother } from '../../kernel/node-change-scope.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { StoreWatch } from './watch-stores.ts';
 

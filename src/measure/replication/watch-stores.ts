@@ -2,7 +2,7 @@
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
-import type { SteadyAnswers } from '../steady-answers.ts';
+import type { SteadyStateLatencies } from '../steady-state-latencies.ts';
 import { countLostWrites } from './lost-writes.ts';
 import { watchRedundancy } from './redundancy.ts';
 import type { StoreFigures } from './store-metrics.ts';
@@ -21,7 +21,7 @@ export interface WatchedStore {
   /** Calendar times between which figures are taken. */
   readonly period: { readonly start: Micros; readonly end: Micros };
   /** Tells the steady state, where time is skipped. */
-  readonly steady?: Pick<SteadyAnswers, 'present'>;
+  readonly steady?: Pick<SteadyStateLatencies, 'present'>;
 }
 
 /** Subscribes; never drives. The answer is called once, at the end of the run; of two that have a figure, the later counts. */

@@ -3,7 +3,7 @@
  * nor on the order in which runs are dealt: each is a pure function of (scenario, seed).
  */
 import type { ComparedRun } from '../../compare/assemble-comparison.ts';
-import { createDealer, type Deal } from '../../compare/deal.ts';
+import { createRunScheduler, type RunAssignment } from '../../compare/run-order.ts';
 import { estimateCost } from '../../scenario/cost-estimate.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { isOwn, pieceOf, type Shard } from '../shards/shard.ts';
@@ -30,7 +30,7 @@ export interface CompareAllOptions {
   /** Skip calendar at rest. */
   readonly skip: boolean;
   /** A run that is known already is not simulated again. */
-  readonly known: (deal: Deal) => CompareAnswer | undefined;
+  readonly known: (deal: RunAssignment) => CompareAnswer | undefined;
   /** After each run, in the order in which they finish. */
   readonly onRun?: (run: TimedComparedRun) => void;
   /** Now and then, with the share of the work of this call done in 0..1, and the number of finished runs. */
@@ -49,7 +49,7 @@ export interface ComparedAll {
 export async function compareAll(options: CompareAllOptions): Promise<ComparedAll> {
   const { scenarios, seeds, plugins, skip, signal } = options;
   const runs: TimedComparedRun[] = [];
-  const missing: Deal[] = [];
+  const missing: RunAssignment[] = [];
   for (const [i, seed] of seeds.entries()) {
     for (const variant of scenarios.keys()) {
       if (!isOwn(options.shard, pieceOf(i, variant, scenarios.length))) continue;
@@ -60,14 +60,14 @@ export async function compareAll(options: CompareAllOptions): Promise<ComparedAl
   }
   const total = runs.length + missing.length;
   if (missing.length === 0) return { runs, needed: total, interrupted: false };
-  const dealer = createDealer(
+  const dealer = createRunScheduler(
     missing,
     scenarios.map((scenario) => 1 + estimateCost({ ...scenario, runs: 1 }).events),
   );
   for (const { variant, wallSeconds } of runs) dealer.took(variant, wallSeconds);
 
   let spent = 0;
-  await runOnWorkers<Deal, CompareTask, CompareAnswer>({
+  await runOnWorkers<RunAssignment, CompareTask, CompareAnswer>({
     module: compareModule,
     threads: Math.max(1, Math.min(options.jobs, missing.length)),
     plugins,

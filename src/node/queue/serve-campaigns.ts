@@ -9,7 +9,7 @@ import { codeDigests } from '../plugins/plugin-files.ts';
 import { type CampaignNote, type CampaignPiece, campaignId } from './campaign.ts';
 import { type CampaignStore, listCampaigns, openCampaignStore, QUEUE } from './campaign-store.ts';
 import { insist, type QueueConnection, type Worker } from './connection.ts';
-import { openPieceMaker, type PieceMaker } from './make-pieces.ts';
+import { openTaskRunner, type TaskRunner } from './task-runner.ts';
 
 export interface ServeOptions {
   readonly connection: QueueConnection;
@@ -47,7 +47,7 @@ const STALLS_MAX = 1_000_000;
 interface Joined {
   readonly note: CampaignNote;
   readonly store: CampaignStore;
-  readonly maker: PieceMaker;
+  readonly maker: TaskRunner;
   /** Pieces. */
   made: number;
 }
@@ -85,7 +85,7 @@ export async function serveCampaigns(options: ServeOptions): Promise<number> {
     if (campaignId(work, { ...build, plugins: found.files }) !== id) {
       return refuse('what it is to simulate is something else here: is this the same build of fivenines?');
     }
-    const maker = openPieceMaker(work, { threads, plugins: found.files });
+    const maker = openTaskRunner(work, { threads, plugins: found.files });
     const campaign: Joined = { note, store, maker, made: 0 };
     joined.set(id, Object.assign(campaign, { worker: openWorker(campaign) }));
     onEvent({ type: 'joined', id, note, made: 0 });

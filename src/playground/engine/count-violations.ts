@@ -3,7 +3,7 @@
  * such branches that violate the same property shows how much was already decided at that event.
  */
 
-import { withLuck } from '../../core/random/luck.ts';
+import { withReseed } from '../../core/random/reseed.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { buildSimulation, type Simulation } from '../../simulation/build-simulation.ts';
@@ -41,7 +41,7 @@ function runBranch(
   event: number,
   reseed: number,
 ): { readonly isBroken: boolean; readonly time: Micros } {
-  return withLuck((change) => {
+  return withReseed((change) => {
     let isBroken = false;
     let simulation: Simulation | undefined;
     let check!: ReturnType<typeof checkScenario>;

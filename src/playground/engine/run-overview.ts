@@ -4,7 +4,7 @@
  */
 
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
-import { describeSignedRecords } from '../../algorithms/consensus/versions/describe-signed-records.ts';
+import { describeVersionedRecords } from '../../algorithms/consensus/versions/describe-versioned-records.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
 import { storyOf } from '../../hunt/explain/narrate.ts';
 import type { TraceLine } from '../../hunt/explain/trace-line.ts';
@@ -146,7 +146,7 @@ export function createOverviewBuilder(scenario: Scenario, seed: number): Overvie
       const run = {
         machines,
         epoch: protocol?.logs === 'slots' ? ('ballot' as const) : ('term' as const),
-        describeRecord: describeSignedRecords(protocol, consensusProtocols),
+        describeRecord: describeVersionedRecords(protocol, consensusProtocols),
         observations,
         violation: first ?? { property: '', seed, atSeconds: kernel.now / SECOND, detail: '' },
       };

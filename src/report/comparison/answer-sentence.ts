@@ -1,10 +1,10 @@
 /**
  * The first thing that somebody wants to know of a comparison, in one sentence: what is best by the first metric asked for,
  * or that no difference was found and what more seeds would show. What speaks against it follows: an expectation that the
- * best misses, or another metric by which it is not. No difference is claimed that is not told (see `find-answer.ts`).
+ * best misses, or another metric by which it is not. No difference is claimed that is not told (see `conclusions.ts`).
  */
 import type { Comparison, MetricInfo, PairedDifference } from '../../compare/comparison.ts';
-import { type Answer, findAnswers } from '../../compare/find-answer.ts';
+import { type Conclusion, drawConclusions } from '../../compare/conclusions.ts';
 import { UNBROKEN } from '../../compare/judge-expectations.ts';
 import { formatCount, formatFigure, formatSpread } from '../format.ts';
 import { plain } from '../text/typeset.ts';
@@ -22,7 +22,7 @@ export function answerSentence(comparison: Comparison): string {
   if (variants.every(({ runs }) => runs < 2)) {
     return 'One seed cannot tell a difference from luck: take ten or more with --runs.';
   }
-  const answers = findAnswers(comparison);
+  const answers = drawConclusions(comparison);
   if (answers.length === 0) return 'Nothing that was asked for was measured in two variants with the same seed.';
   const [first, ...others] = answers;
   const other = others.find((answer) => speaksAgainst(answer, first));
@@ -46,7 +46,7 @@ const nothingDiffers = ({ variants, values }: Comparison): boolean =>
   values.every((runs) => runs.every((run, seed) => run.every((figure, at) => figure === values[0][seed][at])));
 
 /** By the other metric something is told that the first one does not tell, or tells otherwise. */
-function speaksAgainst(other: Answer, first: Answer): boolean {
+function speaksAgainst(other: Conclusion, first: Conclusion): boolean {
   if (other.told === undefined || !other.clear) return false;
   if (first.told === undefined || !first.clear) return true;
   return first.ranked && other.ranked && !other.unbeaten.some((value) => first.unbeaten.includes(value));
@@ -55,7 +55,7 @@ function speaksAgainst(other: Answer, first: Answer): boolean {
 /** `begins`: the sentence. `where`: in which settings of the other axes; empty without others. */
 function claim(
   comparison: Comparison,
-  answer: Answer,
+  answer: Conclusion,
   begins: boolean,
 ): { readonly text: string; readonly where: string } {
   const { axes, metrics } = comparison;
@@ -95,7 +95,11 @@ function claim(
 }
 
 /** A difference that every seed shows is worth saying, even where the seeds are too few for the test. */
-function leadClaim(comparison: Comparison, { metric, axis }: Answer, { a, b, difference }: PairedDifference): string {
+function leadClaim(
+  comparison: Comparison,
+  { metric, axis }: Conclusion,
+  { a, b, difference }: PairedDifference,
+): string {
   const info = comparison.metrics[metric];
   const [first, second] = [a, b].map((variant) => nameOf(comparison, axis, comparison.variants[variant].at[axis]));
   const direction = `${difference.mean > 0 ? 'higher' : 'lower'} ${plain(info.name, 2 * NAME_MAX)}`;
@@ -104,7 +108,10 @@ function leadClaim(comparison: Comparison, { metric, axis }: Answer, { a, b, dif
 }
 
 /** What weighs more than any metric: a broken invariant, or an expectation that the best misses, or all. */
-function missed(comparison: Comparison, { axis, unbeaten, told, ranked, winner, clear }: Answer): string | undefined {
+function missed(
+  comparison: Comparison,
+  { axis, unbeaten, told, ranked, winner, clear }: Conclusion,
+): string | undefined {
   const { expectations, variants } = comparison;
   const best = variants.flatMap(({ at }, variant) => (unbeaten.includes(at[axis]) ? [variant] : []));
   const named = told !== undefined && ranked && clear && (winner || unbeaten.length <= NAMES_MAX);
@@ -126,7 +133,7 @@ function missed(comparison: Comparison, { axis, unbeaten, told, ranked, winner, 
 /** What stands behind a claim that nothing speaks against. */
 function detail(
   comparison: Comparison,
-  { metric, axis, rankings, unbeaten, told, lead, ranked, winner, more }: Answer,
+  { metric, axis, rankings, unbeaten, told, lead, ranked, winner, more }: Conclusion,
 ): string {
   const { variants, metrics } = comparison;
   const info = metrics[metric];

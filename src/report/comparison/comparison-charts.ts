@@ -3,12 +3,12 @@ import type { TopLevelSpec } from 'vega-lite';
 import type { Comparison } from '../../compare/comparison.ts';
 import type { Chart } from '../chart.ts';
 import { WIDTH } from '../charts/layout.ts';
+import { defaultRanking, defaultTradeOff, defaultView } from './default-view.ts';
 import { forestDrawing } from './forest-drawing.ts';
 import { mainDrawing } from './main-drawing.ts';
 import { type PageData, pageData } from './page-data.ts';
 import { comparisonTemplates, type Drawing, toChart } from './templates.ts';
 import { tradeOffDrawing } from './trade-off-drawing.ts';
-import { usualRanking, usualTradeOff, usualView } from './usual-view.ts';
 
 type Templates = ReadonlyMap<string, TopLevelSpec>;
 
@@ -40,7 +40,7 @@ export const mainChart = (
   metric: number,
   templates: Templates,
   name = 'comparison',
-): Chart | undefined => chartOf(name, mainDrawing(data, usualView(data, metric)), templates);
+): Chart | undefined => chartOf(name, mainDrawing(data, defaultView(data, metric)), templates);
 
 export function differencesChart(
   data: PageData,
@@ -48,13 +48,13 @@ export function differencesChart(
   templates: Templates,
   name = 'differences',
 ): Chart | undefined {
-  const ranking = usualRanking(data, metric);
+  const ranking = defaultRanking(data, metric);
   if (ranking === undefined) return undefined;
   return chartOf(name, forestDrawing(data, ranking, data.rankings[ranking].order[0]), templates);
 }
 
 export function tradeOffChart(comparison: Comparison, data: PageData, templates: Templates): Chart | undefined {
-  const usual = usualTradeOff(comparison, data, usualView(data, 0).at);
+  const usual = defaultTradeOff(comparison, data, defaultView(data, 0).at);
   if (usual === undefined) return undefined;
   return chartOf('trade-off', tradeOffDrawing(data, usual.x, usual.y, usual.held, WIDTH), templates);
 }

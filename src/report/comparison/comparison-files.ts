@@ -1,6 +1,6 @@
 /** What programs read of a comparison: comparison.json and values.csv. */
 import type { Comparison } from '../../compare/comparison.ts';
-import { csvField } from '../../core/harmless-text.ts';
+import { csvField } from '../../core/sanitize-text.ts';
 import { answerSentence } from './answer-sentence.ts';
 
 /**

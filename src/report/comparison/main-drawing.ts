@@ -3,9 +3,9 @@
  * source text, in the page (see comparison-script.ts): so it refers to nothing outside itself.
  */
 import type { Row } from '../chart.ts';
+import type { View } from './default-view.ts';
 import type { PageData, PageFigure } from './page-data.ts';
 import type { Drawing } from './templates.ts';
-import type { View } from './usual-view.ts';
 
 export function mainDrawing(data: PageData, view: View): Drawing {
   const GREY = '#8a94a0';

@@ -15,7 +15,7 @@ import { answerSentence } from './answer-sentence.ts';
 import { differencesChart, mainChart, tradeOffChart } from './comparison-charts.ts';
 import { COMPARISON_SCRIPT } from './comparison-script.ts';
 import { COMPARISON_STYLE } from './comparison-style.ts';
-import { type PageData, pageData } from './page-data.ts';
+import { defaultMetric, defaultRanking, defaultTradeOff, defaultView, type View } from './default-view.ts';
 import {
   answeredSentence,
   countVariants,
@@ -23,10 +23,10 @@ import {
   missedSentences,
   pairingSentence,
   withheldVariantNotes,
-} from './sentences.ts';
+} from './messages.ts';
+import { type PageData, pageData } from './page-data.ts';
 import { rankingTable, valuesTable } from './tables.ts';
 import { comparisonTemplates } from './templates.ts';
-import { usualMetric, usualRanking, usualTradeOff, usualView, type View } from './usual-view.ts';
 
 export interface ComparisonPageOptions {
   readonly assets: PageAssets;
@@ -43,8 +43,8 @@ export async function renderComparisonPage(comparison: Comparison, options: Comp
   const { scenario, version } = comparison;
   const data = fewerRankings(pageData(comparison));
   const templates = comparisonTemplates();
-  const metric = usualMetric(comparison);
-  const first = usualView(data, metric);
+  const metric = defaultMetric(comparison);
+  const first = defaultView(data, metric);
   const compiled: Record<string, unknown> = {};
   for (const [name, spec] of templates) {
     const empty: Chart = { name, title: '', caption: '', spec, rows: [], columns: [] };
@@ -74,7 +74,7 @@ ${reproduce(comparison, options.command)}`,
 function fewerRankings(data: PageData): PageData {
   const all = data.rankings.reduce((sum, { order }) => sum + order.length, 0);
   if (all <= RANKING_ROWS_MAX) return data;
-  const usual = new Set(data.metrics.map((_, metric) => usualRanking(data, metric)));
+  const usual = new Set(data.metrics.map((_, metric) => defaultRanking(data, metric)));
   let rows = 0;
   const rankings = data.rankings.map((ranking, i) => {
     if (usual.has(i)) return ranking;
@@ -157,7 +157,7 @@ async function rankingSection(
   metric: number,
   chart: Chart | undefined,
 ): Promise<Html | undefined> {
-  const chosen = usualRanking(data, metric);
+  const chosen = defaultRanking(data, metric);
   if (chosen === undefined || chart === undefined) return undefined;
   const shown = data.rankings.flatMap(({ pairs }, i) => (pairs.length > 0 ? [i] : []));
   const { axis, order } = data.rankings[chosen];
@@ -181,7 +181,7 @@ async function tradeOffSection(
   data: PageData,
   chart: Chart | undefined,
 ): Promise<Html | undefined> {
-  const usual = usualTradeOff(comparison, data, usualView(data, 0).at);
+  const usual = defaultTradeOff(comparison, data, defaultView(data, 0).at);
   if (usual === undefined || chart === undefined) return undefined;
   const metrics = data.metrics
     .map(({ name }, value) => ({ value, text: name }))

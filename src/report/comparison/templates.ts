@@ -4,8 +4,8 @@
  */
 import type { TopLevelSpec } from 'vega-lite';
 import { type Chart, ROWS, type Row } from '../chart.ts';
-import { beside } from './templates/beside.ts';
 import { forest } from './templates/forest.ts';
+import { groupedBars } from './templates/grouped-bars.ts';
 import { heat } from './templates/heat.ts';
 import { lines } from './templates/lines.ts';
 import type { Spec } from './templates/parts.ts';
@@ -18,9 +18,9 @@ export function comparisonTemplates(): Map<string, TopLevelSpec> {
     ['lines-log', lines(true, false)],
     ['lines-over-log', lines(false, true)],
     ['lines-log-over-log', lines(true, true)],
-    ['bars', beside('bar', false)],
-    ['dots', beside('dot', false)],
-    ['dots-log', beside('dot', true)],
+    ['bars', groupedBars('bar', false)],
+    ['dots', groupedBars('dot', false)],
+    ['dots-log', groupedBars('dot', true)],
     ['heat', heat(false)],
     ['heat-log', heat(true)],
     ['forest', forest()],

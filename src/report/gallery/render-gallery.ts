@@ -6,10 +6,10 @@ import type { Comparison } from '../../compare/comparison.ts';
 import type { Chart } from '../chart.ts';
 import { answerSentence } from '../comparison/answer-sentence.ts';
 import { mainChart } from '../comparison/comparison-charts.ts';
+import { defaultMetric, defaultView } from '../comparison/default-view.ts';
+import { countVariants } from '../comparison/messages.ts';
 import { pageData } from '../comparison/page-data.ts';
-import { countVariants } from '../comparison/sentences.ts';
 import { comparisonTemplates } from '../comparison/templates.ts';
-import { usualMetric, usualView } from '../comparison/usual-view.ts';
 import { renderDocument } from '../html/document.ts';
 import { inlineSvg } from '../html/figure.ts';
 import { type Html, html, trusted } from '../html/html.ts';
@@ -62,11 +62,11 @@ async function card({ label, comparison, href, trouble }: GalleryEntry, i: numbe
   if (comparison === undefined) return html`<li id="${label}"><h2>${label}</h2>${wrong}</li>\n`;
   const { scenario, text, interrupted } = comparison;
   const data = pageData(comparison);
-  const metric = usualMetric(comparison);
+  const metric = defaultMetric(comparison);
   const chart = mainChart(data, metric, comparisonTemplates());
   const drawing =
     chart &&
-    html`<div class="thumbnail" role="img" aria-label="${chart.title}">${await inlineSvg(thumbnail(chart, `thumbnail-${i + 1}`))}</div>${!usualView(data, metric).heat && legend(chart)}`;
+    html`<div class="thumbnail" role="img" aria-label="${chart.title}">${await inlineSvg(thumbnail(chart, `thumbnail-${i + 1}`))}</div>${!defaultView(data, metric).heat && legend(chart)}`;
   const [paragraph] = (text === '' ? scenario.description : text).trim().split(/\n\s*\n/);
   return html`<li id="${label}"><h2><a href="${href}">${scenario.name}</a></h2>
 <p class="answer">${answerSentence(comparison)}</p>

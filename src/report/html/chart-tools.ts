@@ -2,7 +2,7 @@
  * What the scripts of pages with charts have in common: tooltips, files to save, a view at the width of its column. Stands
  * inside a function of its own, before what uses it.
  */
-import { csvField } from '../../core/harmless-text.ts';
+import { csvField } from '../../core/sanitize-text.ts';
 
 export const CHART_TOOLS = `  const tip = document.createElement('div');
   tip.className = 'tip';

@@ -10,7 +10,7 @@ import {
   holdNumbers,
 } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
-import { coverageSentence, repairSentence } from '../sentences.ts';
+import { coverageSentence, repairSentence } from '../messages.ts';
 import { verdictOf } from '../verdict.ts';
 import { type Html, html } from './html.ts';
 

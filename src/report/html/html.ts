@@ -2,7 +2,7 @@
  * A tagged template for HTML: what is interpolated is escaped, unless it is itself `Html`. Everything that a scenario's
  * author wrote reaches the page through here, so that forgetting to escape is not possible.
  */
-import { replaceHidden } from '../../core/harmless-text.ts';
+import { replaceHidden } from '../../core/sanitize-text.ts';
 
 export interface Html {
   readonly html: string;

@@ -2,7 +2,7 @@
 import { formatShare } from '../../core/units/format-quantity.ts';
 import type { MeanOverRuns, Quantiles, Result } from '../../measure/result.ts';
 import { formatCount, formatRate, holdNumbers, quantileTexts, timeText } from '../format.ts';
-import { poolSentences } from '../sentences.ts';
+import { poolSentences } from '../messages.ts';
 import { storeFigures } from '../store-figures.ts';
 import { type Html, html, numbers, renderTable } from './html.ts';
 

@@ -5,7 +5,7 @@ import { failoverRows } from '../../measure/failover.ts';
 import { AVAILABILITY_DEFINITIONS } from '../../measure/metric-info.ts';
 import type { Quantiles, Result, RunResult, ScenarioText } from '../../measure/result.ts';
 import { formatCount, formatOutcome, formatSeconds, holdNumbers, quantileTexts } from '../format.ts';
-import { downtimeSentence } from '../sentences.ts';
+import { downtimeSentence } from '../messages.ts';
 import { lostRequests, undecidedHistories } from '../verdict.ts';
 import { type Html, html, renderTable } from './html.ts';
 

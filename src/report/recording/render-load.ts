@@ -4,8 +4,8 @@ import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { Recording } from '../../scenario/files/recording/read-recording.ts';
 import { formatCount, formatRate } from '../format.ts';
 import { createPaint, plain } from '../text/typeset.ts';
+import { parseSummaryLines } from './parse-summary.ts';
 import { type RecordingSummary, summarizeRecording } from './summarize-recording.ts';
-import { understoodLines } from './understood-lines.ts';
 
 export interface ShownRecording {
   readonly file: string;
@@ -33,7 +33,7 @@ export const renderLoad = (
       `${formatLoad(peakPerSecond)}, ${peakAtSeconds === 0 ? 'at' : `${formatDuration(peakAtSeconds * SECOND)} after`} the start`,
     ],
     ['Span', formatDuration(seconds * SECOND)],
-    ...understoodLines(recording),
+    ...parseSummaryLines(recording),
   ];
   return [
     paint('bold', plain(file)),

@@ -6,7 +6,6 @@
 import { questionAxis } from '../../compare/axes.ts';
 import type { Comparison, Interval, MetricInfo, Ranking } from '../../compare/comparison.ts';
 import { answerSentence } from '../comparison/answer-sentence.ts';
-import { rankingRows } from '../comparison/ranking-rows.ts';
 import {
   answeredSentence,
   countVariants,
@@ -14,7 +13,8 @@ import {
   missedSentences,
   pairingSentence,
   withheldVariantNotes,
-} from '../comparison/sentences.ts';
+} from '../comparison/messages.ts';
+import { rankingRows } from '../comparison/ranking-rows.ts';
 import { formatFigure, formatMargin } from '../format.ts';
 import { type Alignment, align, createPaint, type Paint, plain, wrap } from './typeset.ts';
 

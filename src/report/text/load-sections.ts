@@ -3,7 +3,7 @@ import { formatShare } from '../../core/units/format-quantity.ts';
 import type { BatchSummary } from '../../measure/batches/batch-result.ts';
 import type { Quantiles, Result } from '../../measure/result.ts';
 import { formatCount, formatRate, timeText } from '../format.ts';
-import { poolSentences } from '../sentences.ts';
+import { poolSentences } from '../messages.ts';
 import { storeFigures } from '../store-figures.ts';
 import { type Paint, plain, type Section, tableSection, wrap } from './typeset.ts';
 

@@ -25,7 +25,6 @@ import {
   quantileTexts,
 } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
-import { metricTables } from '../metric-tables.ts';
 import {
   coverageSentence,
   downtimeSentence,
@@ -33,7 +32,8 @@ import {
   seenCauses,
   simulatedSentence,
   unansweredSentence,
-} from '../sentences.ts';
+} from '../messages.ts';
+import { metricTables } from '../metric-tables.ts';
 import { lostRequests, undecidedHistories, verdictOf } from '../verdict.ts';
 import { alertsSection } from './alerts-section.ts';
 import { changesSection } from './changes-section.ts';

@@ -1,6 +1,6 @@
 /** Text in a terminal: its colours, how long it may be, lines and columns. */
 import stringWidth from 'string-width';
-import { replaceHidden } from '../../core/harmless-text.ts';
+import { replaceHidden } from '../../core/sanitize-text.ts';
 import { holdNumbers, releaseNumbers } from '../format.ts';
 
 const CODES = { bold: 1, dim: 2, red: 31, green: 32, yellow: 33 } as const;

@@ -8,7 +8,7 @@ import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
 import type { ScalarNode } from '../yaml/tree.ts';
 import { meanRate } from './mean-rate.ts';
-import type { Places } from './places.ts';
+import type { TopologyIndex } from './topology-index.ts';
 
 /** Callers of a closed loop wait for their answers: they cannot offer too much for long. */
 const offeredBy = (client: ClientSpec): number => {
@@ -20,7 +20,7 @@ const offeredBy = (client: ClientSpec): number => {
 export const checkLoad = (
   { services, clients, jobs }: Pick<Scenario, 'services' | 'clients' | 'jobs'>,
   keys: ReadonlyMap<string, ScalarNode>,
-  places: Places,
+  places: TopologyIndex,
   reporter: Reporter,
 ) => {
   const rates = offered(services, clients, offeredBy);

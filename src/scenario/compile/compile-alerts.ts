@@ -5,8 +5,8 @@ import type { Named } from '../decode/collections.ts';
 import { decodeDefault } from '../decode/record.ts';
 import type { Decoded } from '../decode/shape.ts';
 import { type AlertDraft, alertsByName, type alertsShape, monitoringShape } from '../format/alerts-shape.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import { entryOf } from '../yaml/tree.ts';
 import { findService } from './service-context.ts';
 

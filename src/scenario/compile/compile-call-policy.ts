@@ -8,9 +8,9 @@ import { decodeDefault } from '../decode/record.ts';
 import type { Located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { type RetryDraft, retryShape } from '../format/call-policy-shape.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';
-import { sentences } from '../sentences.ts';
 
 /** Who makes the attempts: they differ in what they do unless told otherwise. */
 type Caller = 'client' | 'probe' | 'call';

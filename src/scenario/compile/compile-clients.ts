@@ -3,7 +3,7 @@
 import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
 import { kindOf, nodesOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
-import { JOB_PARAMETERS } from '../../workload/arrivals/reading-parameters.ts';
+import { JOB_PARAMETERS } from '../../workload/arrivals/recording-parameters.ts';
 import type { ArrivalSpec, ClientSpec } from '../../workload/client.ts';
 import type { Named } from '../decode/collections.ts';
 import { quantity } from '../decode/quantity.ts';
@@ -14,14 +14,14 @@ import { type ClientDraft, mixShape } from '../format/client-shape.ts';
 import { keysShape } from '../format/keys-shape.ts';
 import { formatOf } from '../kinds/registry.ts';
 import { refusalOf } from '../kinds/service-format.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { compileCallPolicy } from './compile-call-policy.ts';
 import { compileScript, mixOfScript } from './compile-script.ts';
-import { type Places, selectZones } from './places.ts';
 import { findService } from './service-context.ts';
+import { selectZones, type TopologyIndex } from './topology-index.ts';
 
 type Kind = ClientSpec['kind'];
 
@@ -111,7 +111,7 @@ const arrivalsOf = (
 };
 
 export interface ClientContext extends ArrivalsContext {
-  readonly places: Places;
+  readonly places: TopologyIndex;
   /** By name; null for one that did not decode. */
   readonly services: ReadonlyMap<string, ServiceSpec | null>;
   readonly vocabulary: Pick<Vocabulary, 'replication'>;

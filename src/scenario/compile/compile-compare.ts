@@ -7,10 +7,10 @@ import { COMPARE_LIMITS, type CompareSpec, type CompareUntil } from '../compare-
 import { COST_LIMIT, estimateCost } from '../cost-estimate.ts';
 import type { Located } from '../decode/shape.ts';
 import type { AxisDraft, CompareDraft } from '../format/compare-shape.ts';
+import { sentences } from '../messages.ts';
 import type { Problem } from '../problems/problem.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
-import { sentences } from '../sentences.ts';
 import { entryOf, type ScalarNode, spanWithin, type TreeNode } from '../yaml/tree.ts';
 import { reportUnknownMetric } from './compile-expectations.ts';
 import { type MetricUnit, readMetricValue } from './known-metrics.ts';

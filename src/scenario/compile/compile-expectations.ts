@@ -1,10 +1,10 @@
 /** `availability.time >= 99.999%`: a metric, a comparison and a value in the metric's unit. */
 import { suggestMetrics } from '../../measure/metric-info.ts';
 import type { Located } from '../decode/shape.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';
 import type { Expectation } from '../scenario.ts';
-import { sentences } from '../sentences.ts';
 import { type ScalarNode, spanWithin } from '../yaml/tree.ts';
 import { type MetricUnit, readMetricValue } from './known-metrics.ts';
 

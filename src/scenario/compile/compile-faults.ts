@@ -9,11 +9,11 @@ import type { ServiceSpec } from '../../services/service.ts';
 import { definedValues } from '../decode/algorithm-shape.ts';
 import type { Located } from '../decode/shape.ts';
 import type { FaultDraft } from '../format/fault-shape.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import { spanWithin } from '../yaml/tree.ts';
-import { type Calendar, warnIfOutside } from './calendar.ts';
 import { hasWhat, isNobodyThere, warnOfStrikes } from './fault-effects.ts';
+import { type RunPeriod, warnIfOutside } from './run-period.ts';
 
 /** `heal: all` ends every fault. */
 const ALL = 'all';
@@ -69,7 +69,7 @@ const checkFaultTargets = (
   if (problem !== undefined) reporter.report(targets[problem.group] ?? key, sentences.badTarget(problem.message));
 };
 
-const checkTimes = (draft: FaultDraft, calendar: Calendar, reporter: Reporter) => {
+const checkTimes = (draft: FaultDraft, calendar: RunPeriod, reporter: Reporter) => {
   const { at, from, to, until } = draft;
   if (at !== undefined && until !== undefined) {
     const [only, second] = at.value;
@@ -138,7 +138,7 @@ export interface FaultContext {
   readonly knownNames: readonly string[];
   /** Names that some fault heals. */
   readonly healed: ReadonlySet<string>;
-  readonly calendar: Calendar;
+  readonly calendar: RunPeriod;
   /** Somebody ends what has no end. */
   readonly repaired: boolean;
   readonly reporter: Reporter;

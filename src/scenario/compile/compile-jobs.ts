@@ -11,20 +11,20 @@ import type { Named } from '../decode/collections.ts';
 import { isName } from '../decode/scalars.ts';
 import { type ArrivalsContext, readArrivals } from '../files/read-arrivals.ts';
 import type { JobDraft } from '../format/job-shape.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import { entryOf, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
-import type { Places } from './places.ts';
 import { findService } from './service-context.ts';
+import type { TopologyIndex } from './topology-index.ts';
 
 export interface JobContext extends ArrivalsContext {
-  readonly places: Places;
+  readonly places: TopologyIndex;
   /** By name; null for one that did not decode. */
   readonly services: ReadonlyMap<string, ServiceSpec | null>;
 }
 
 /** One machine must have enough of both; the message names what is short on the best of them. */
-const checkFit = ({ cores, memory }: JobDraft, cluster: BatchSpec, places: Places, reporter: Reporter) => {
+const checkFit = ({ cores, memory }: JobDraft, cluster: BatchSpec, places: TopologyIndex, reporter: Reporter) => {
   const coresOf = cluster.nodes.map((id) => places.nodes[id].machine.cores);
   if (coresOf.some((has, index) => has >= cores.value && cluster.memory[index] >= memory.value)) return;
   const most = Math.max(0, ...coresOf);
@@ -40,7 +40,7 @@ const checkGang = (
   key: ScalarNode,
   { gang, tasks, cores, memory }: JobDraft,
   cluster: BatchSpec,
-  places: Places,
+  places: TopologyIndex,
   reporter: Reporter,
 ) => {
   const room = cluster.nodes.reduce((sum, id, index) => {

@@ -6,8 +6,8 @@ import { randomDuration } from '../decode/random-quantity.ts';
 import { decodeDefault } from '../decode/record.ts';
 import { LATENCY_DEFAULTS } from '../defaults.ts';
 import type { LinkDraft, LinksDraft } from '../format/topology-shape.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import type { TreeNode } from '../yaml/tree.ts';
 
 type LinkClass = keyof typeof LATENCY_DEFAULTS;

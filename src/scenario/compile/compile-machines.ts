@@ -6,7 +6,7 @@ import type { ClientSpec } from '../../workload/client.ts';
 import { decodeDefault } from '../decode/record.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { type MachineDraft, machineShape } from '../format/topology-shape.ts';
-import type { Places } from './places.ts';
+import type { TopologyIndex } from './topology-index.ts';
 
 const { cores, speed, write, fsync, unlimited, groupCommit, clockOffset, clockDrift } = DEFAULTS;
 
@@ -41,7 +41,7 @@ const clientMachine = (): MachineSpec => ({
 });
 
 /** Where the control plane runs: apart from everything, as one that is spread over zones. Numbered after all others. */
-export const controlPlaneMachine = (id: number, places: Places): NodePlan => {
+export const controlPlaneMachine = (id: number, places: TopologyIndex): NodePlan => {
   const regions = new Set(places.zones.map(({ region }) => region));
   return {
     id,
@@ -68,7 +68,7 @@ export const machineOfClient = (client: string, zone: string): string => `${clie
 export const clientMachines = (
   clients: readonly ClientSpec[],
   overseers: readonly Overseer[],
-  places: Places,
+  places: TopologyIndex,
 ): NodePlan[] => {
   const machine = clientMachine();
   const regionOf = new Map(places.zones.map(({ name, region }) => [name, region]));

@@ -6,8 +6,8 @@ import type { MaintenanceSpec } from '../../services/maintenance/maintenance.ts'
 import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { MaintenanceDraft } from '../format/maintenance-shape.ts';
-import { sentences } from '../sentences.ts';
-import { warnIfOutside } from './calendar.ts';
+import { sentences } from '../messages.ts';
+import { warnIfOutside } from './run-period.ts';
 import { type ServiceContext, serviceNodes } from './service-context.ts';
 
 type MaintenanceContext = Omit<ServiceContext, 'formats'>;

@@ -10,9 +10,9 @@ import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import type { RareEventsDraft } from '../format/rare-events-shape.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { RareEventsSpec, Scenario } from '../scenario.ts';
-import { sentences } from '../sentences.ts';
 import { nameOfFault, type PlacedFault } from './compile-faults.ts';
 
 /** Whether its requests come at the same rate all the time. */
@@ -55,7 +55,7 @@ export const compileRareEvents = (
   return draft.value;
 };
 
-/** Closed: `sentences.ts` has a sentence for each. */
+/** Closed: `messages.ts` has a sentence for each. */
 export type Memory = 'fixed-time' | 'gap' | 'bounds' | 'burst' | 'endless' | 'heal';
 
 /**

@@ -11,8 +11,8 @@ import type { Named } from '../decode/collections.ts';
 import { decodeDefault } from '../decode/record.ts';
 import type { Decoded } from '../decode/shape.ts';
 import { type RepairDraft, repairRules, type repairShape } from '../format/repair-shape.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 
 export interface RepairContext {
   /** Those that decoded. */

@@ -15,12 +15,11 @@ import { recordingsOf } from '../files/read-arrivals.ts';
 import type { ScenarioSource } from '../files/scenario-source.ts';
 import type { ScenarioDraft } from '../format/scenario-shape.ts';
 import { formatOf } from '../kinds/registry.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { type Scenario, whyNeverAtRest } from '../scenario.ts';
-import { sentences } from '../sentences.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
-import { checkEffects } from './check-effects.ts';
 import { checkLoad } from './check-load.ts';
 import { compileAlerts } from './compile-alerts.ts';
 import { compileClients } from './compile-clients.ts';
@@ -36,6 +35,7 @@ import { compileRepair } from './compile-repair.ts';
 import { compileServices } from './compile-services.ts';
 import { type CompiledTopology, compileTopology, NODES_MAX } from './compile-topology.ts';
 import { compileVerify } from './compile-verify.ts';
+import { warnOfIneffectiveSettings } from './ineffective-settings.ts';
 import { knownMetrics, type MeasuredClient, type MeasuredService, type MetricUnit } from './known-metrics.ts';
 
 /** Times a file may ask for a walk over all nodes: hostile files multiply. */
@@ -280,6 +280,6 @@ export const compileScenario = (
   if (!force) checkCost(scenario, draft, reporter);
   const compared = compare(scenario);
   // What is idle in the file itself may be there for the sake of a variant.
-  if (compared === undefined) checkEffects(scenario, tree, reporter);
+  if (compared === undefined) warnOfIneffectiveSettings(scenario, tree, reporter);
   return { scenario: compared === undefined ? scenario : { ...scenario, compare: compared }, metrics };
 };

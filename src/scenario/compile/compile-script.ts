@@ -5,15 +5,15 @@ import type { NodeId } from '../../kernel/observation.ts';
 import type { ScriptedOperation } from '../../workload/client.ts';
 import { attempted, type Located } from '../decode/shape.ts';
 import type { ScriptDraft, ScriptedCallDraft } from '../format/client-shape.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import { entryOf } from '../yaml/tree.ts';
-import { type Calendar, warnIfOutside } from './calendar.ts';
-import { type Places, selectNodes } from './places.ts';
+import { type RunPeriod, warnIfOutside } from './run-period.ts';
+import { selectNodes, type TopologyIndex } from './topology-index.ts';
 
 export interface ScriptContext {
-  readonly places: Places;
-  readonly calendar: Calendar;
+  readonly places: TopologyIndex;
+  readonly calendar: RunPeriod;
   readonly reporter: Reporter;
   /** The service called and its replicas; undefined where that is not known: nodes are not checked against it then. */
   readonly target: { readonly name: string; readonly replicas: ReadonlySet<NodeId> } | undefined;

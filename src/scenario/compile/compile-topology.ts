@@ -4,19 +4,19 @@ import { nearestName } from '../../core/nearest-name.ts';
 import { formatBytes } from '../../core/units/format-quantity.ts';
 import { BYTES_PER_NODE } from '../cost-estimate.ts';
 import type { TopologyDraft } from '../format/topology-shape.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import type { TreeNode } from '../yaml/tree.ts';
 import { compileLinks } from './compile-links.ts';
 import { compileMachine } from './compile-machines.ts';
 import { type Layout, layOut } from './layout.ts';
-import { indexPlaces, type Places } from './places.ts';
+import { indexTopology, type TopologyIndex } from './topology-index.ts';
 
 /** More cannot be expanded, whatever the user's patience. */
 export const NODES_MAX = 1_000_000;
 
 export interface CompiledTopology {
-  readonly places: Places;
+  readonly places: TopologyIndex;
   readonly links: LinkPlan;
 }
 
@@ -62,5 +62,5 @@ export const compileTopology = (
   if (count === 0) return undefined;
   const nodes = expand(layout, draft);
   applyOverrides(nodes, draft, reporter);
-  return { places: indexPlaces(layout, nodes), links };
+  return { places: indexTopology(layout, nodes), links };
 };

@@ -4,9 +4,9 @@ import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { VerifySpec } from '../../verify/verify-spec.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import type { VerifyDraft } from '../format/verify-shape.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
-import type { Calendar } from './calendar.ts';
+import type { RunPeriod } from './run-period.ts';
 
 const NOTHING: VerifySpec = { logs: false, linearizability: false };
 
@@ -23,7 +23,7 @@ export const compileVerify = (
   draft: VerifyDraft | undefined,
   clients: readonly ClientSpec[] | undefined,
   stored: boolean,
-  { end }: Calendar,
+  { end }: RunPeriod,
   reporter: Reporter,
 ): VerifySpec => {
   if (draft === undefined) return NOTHING;

@@ -6,8 +6,8 @@ import { CONTROL_PLANE } from '../../services/control-plane/install-control-plan
 import { kindOf, nodesOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { FaultDraft } from '../format/fault-shape.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 
 /** Whether there may be something on the machines that a target names for a fault to matter to. */
 export const hasWhat = (

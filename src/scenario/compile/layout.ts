@@ -1,8 +1,8 @@
 /** Where nodes stand, as counts by rack: small whatever the counts are, so that sizes can be judged before expanding. */
 import { attempted } from '../decode/shape.ts';
 import type { TopologyDraft, ZoneDraft } from '../format/topology-shape.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import type { TreeNode } from '../yaml/tree.ts';
 
 /** Nodes that stand in one rack. */

@@ -5,17 +5,17 @@ import type { NodeId } from '../../kernel/observation.ts';
 import type { ForNodes } from '../decode/collections.ts';
 import type { Located } from '../decode/shape.ts';
 import type { ServiceFormat } from '../kinds/service-format.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import type { ScalarNode, TreeNode } from '../yaml/tree.ts';
-import type { Calendar } from './calendar.ts';
-import { type Places, selectNodes } from './places.ts';
+import type { RunPeriod } from './run-period.ts';
+import { selectNodes, type TopologyIndex } from './topology-index.ts';
 
 /** What every service is compiled with. */
 export interface ServiceContext {
-  readonly places: Places;
-  readonly calendar: Calendar;
+  readonly places: TopologyIndex;
+  readonly calendar: RunPeriod;
   readonly vocabulary: Vocabulary;
   readonly reporter: Reporter;
   /** Of all services of the file, by name; null for one that did not decode. */
@@ -38,7 +38,7 @@ export const serviceNodes = (
   name: string,
   key: ScalarNode,
   written: readonly ScalarNode[] | undefined,
-  places: Places,
+  places: TopologyIndex,
   reporter: Reporter,
 ): readonly NodeId[] => {
   if (written === undefined) return places.nodes.map(({ id }) => id);
@@ -59,7 +59,7 @@ export const valuesForNodes = <T>(
   what: string,
   ids: readonly NodeId[],
   fallback: T,
-  places: Places,
+  places: TopologyIndex,
   reporter: Reporter,
 ): readonly T[] => {
   if ('all' in written) return ids.map(() => written.all);
@@ -102,5 +102,5 @@ export const findService = (
 };
 
 /** Of the largest machine among these; 1 where there is none. */
-export const mostCores = (ids: readonly NodeId[], places: Pick<Places, 'nodes'>): number =>
+export const mostCores = (ids: readonly NodeId[], places: Pick<TopologyIndex, 'nodes'>): number =>
   ids.reduce((most, id) => Math.max(most, places.nodes[id].machine.cores), 1);

@@ -10,8 +10,8 @@ import type {
   ParameterValues,
   Range,
 } from '../../core/parameters.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import { childPath, entryOf, isNothing, type MapNode, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 import { quantity, quantityKinds, quantityRange } from './quantity.ts';
 import { randomDuration, randomQuantity } from './random-quantity.ts';

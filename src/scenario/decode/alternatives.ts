@@ -1,6 +1,6 @@
 /** Parts of a file that can be written in several forms: short or long, of one kind or another, or `none`. */
 import { nearestName } from '../../core/nearest-name.ts';
-import { sentences } from '../sentences.ts';
+import { sentences } from '../messages.ts';
 import { entryOf, isNothing } from '../yaml/tree.ts';
 import { type Field, optional } from './record.ts';
 import { choice } from './scalars.ts';

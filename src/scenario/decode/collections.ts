@@ -1,6 +1,7 @@
 /** Lists, mappings from names that the user chooses, and values for each node of a service. */
+
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import { isNothing, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 import { orNone } from './alternatives.ts';
 import { isName, NAME_PATTERN } from './scalars.ts';

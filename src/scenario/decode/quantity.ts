@@ -2,12 +2,12 @@
 import type { Range } from '../../core/parameters.ts';
 import { YEAR } from '../../core/time.ts';
 import { formatBytes, formatCount, formatDuration, formatShare } from '../../core/units/format-quantity.ts';
+import type { Parsed } from '../../core/units/messages.ts';
 import { parseSignedDuration } from '../../core/units/parse-duration.ts';
 import { type QuantityKind as CoreKind, parseQuantity } from '../../core/units/parse-quantity.ts';
-import { plainNumber } from '../../core/units/read-measure.ts';
-import type { Parsed } from '../../core/units/sentences.ts';
+import { plainNumber } from '../../core/units/split-quantity.ts';
+import { sentences } from '../messages.ts';
 import type { Sentence } from '../problems/problem.ts';
-import { sentences } from '../sentences.ts';
 import { spanWithin } from '../yaml/tree.ts';
 import { expectScalar, type JsonSchema, type Shape } from './shape.ts';
 

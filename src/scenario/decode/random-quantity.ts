@@ -3,9 +3,9 @@ import { createDistribution } from '../../core/distributions/create-distribution
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import { MILLISECOND, YEAR } from '../../core/time.ts';
 import { parseShare } from '../../core/units/parse-quantity.ts';
+import { sentences } from '../messages.ts';
 import type { Sentence } from '../problems/problem.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import type { TreeNode } from '../yaml/tree.ts';
 import { either, oneKey } from './alternatives.ts';
 import { listOf } from './collections.ts';

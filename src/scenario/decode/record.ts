@@ -1,8 +1,8 @@
 /** A mapping with known keys. Unknown and missing keys are reported with the nearest known name. */
 import { nearestName } from '../../core/nearest-name.ts';
+import { sentences } from '../messages.ts';
 import { createReporter, type Reporter } from '../problems/reporter.ts';
 import { sourceText } from '../problems/source-text.ts';
-import { sentences } from '../sentences.ts';
 import { readYaml } from '../yaml/read-yaml.ts';
 import { entryOf, type MapNode, type TreeNode } from '../yaml/tree.ts';
 import { type Definitions, expectMap, type JsonSchema, type JsonValue, type Shape } from './shape.ts';

@@ -2,7 +2,7 @@
 import type { Scalar } from '../../algorithms/state-machine/key-value-command.ts';
 import { nearestName } from '../../core/nearest-name.ts';
 import { parseNumber } from '../../core/units/parse-quantity.ts';
-import { sentences } from '../sentences.ts';
+import { sentences } from '../messages.ts';
 import { isNothing, type ScalarNode } from '../yaml/tree.ts';
 import { expectScalar, reportWrongType, type Shape } from './shape.ts';
 

@@ -3,8 +3,8 @@
  * its JSON Schema. The format is composed of shapes in `format/`, so editors and the decoder cannot disagree.
  */
 import { nearestName } from '../../core/nearest-name.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import { isNothing, type ListNode, type MapNode, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 
 export type JsonValue = string | number | boolean | null | readonly JsonValue[] | { readonly [key: string]: JsonValue };

@@ -1,5 +1,5 @@
 /** Messages about the files that a scenario names and that `fivenines load` reads. */
-import type { RecordingKind } from '../../workload/arrivals/reading.ts';
+import type { RecordingKind } from '../../workload/arrivals/recording-options.ts';
 import { count, list, oneOf, quote, say } from '../problems/phrases.ts';
 import type { Omission } from './table/table.ts';
 

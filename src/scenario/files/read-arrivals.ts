@@ -2,7 +2,7 @@
 import type { Micros } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { ArrivalSpec } from '../../workload/client.ts';
-import type { Calendar } from '../compile/calendar.ts';
+import type { RunPeriod } from '../compile/run-period.ts';
 import type { RecordingDraft } from '../format/recording-shape.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';
@@ -18,7 +18,7 @@ export interface ArrivalsContext {
   readonly readFile: ReadFile | undefined;
   /** Read before, by how they are read. */
   readonly recordings: Map<string, Recording>;
-  readonly calendar: Calendar;
+  readonly calendar: RunPeriod;
   readonly reporter: Reporter;
 }
 

@@ -13,8 +13,8 @@ import { record, withDefault } from '../decode/record.ts';
 import { choice } from '../decode/scalars.ts';
 import { expectMap, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import { entryOf, type MapNode } from '../yaml/tree.ts';
 
 const positive = quantity('duration', { above: 0 });

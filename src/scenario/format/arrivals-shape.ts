@@ -6,7 +6,7 @@ import { randomGap } from '../decode/random-quantity.ts';
 import { record, required, withDefault } from '../decode/record.ts';
 import { refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
-import { sentences } from '../sentences.ts';
+import { sentences } from '../messages.ts';
 import { type RecordingDraft, recordingShape } from './recording-shape.ts';
 
 /** As decoded: recordings are not read yet. */

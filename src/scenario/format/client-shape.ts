@@ -9,7 +9,7 @@ import { inherited, longRecord, optional, record, required } from '../decode/rec
 import { choice, references, scalarOrNothing, scalarValue, text } from '../decode/scalars.ts';
 import { type Decoded, expectMap, located, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
-import { sentences } from '../sentences.ts';
+import { sentences } from '../messages.ts';
 import { arrivalsShape } from './arrivals-shape.ts';
 import { attemptTimeoutField, hedgeShape, retryShape } from './call-policy-shape.ts';
 import { keysShape } from './keys-shape.ts';

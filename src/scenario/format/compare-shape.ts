@@ -1,12 +1,12 @@
 /** `compare`: what `fivenines compare` varies, what it looks at, and what one should see. */
-import { parseSpaced } from '../../core/units/parse-spaced.ts';
+import { parseLinearRange } from '../../core/units/parse-linear-range.ts';
 import { listOf } from '../decode/collections.ts';
 import { optional, record, required } from '../decode/record.ts';
 import { text } from '../decode/scalars.ts';
 import { type Decoded, expectMap, type JsonSchema, located, reportWrongType, type Shape } from '../decode/shape.ts';
+import { sentences } from '../messages.ts';
 import { printTree } from '../print/print-text.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import type { ScalarNode, TreeNode } from '../yaml/tree.ts';
 
 export interface DraftValue {
@@ -26,7 +26,7 @@ export interface AxisDraft {
 const WHAT = 'a list of values, or evenly spaced ones such as 1000/s..9000/s:9';
 
 const expand = (node: TreeNode, reporter: Reporter): readonly TreeNode[] => {
-  const spaced = node.type === 'scalar' ? parseSpaced(node.text) : undefined;
+  const spaced = node.type === 'scalar' ? parseLinearRange(node.text) : undefined;
   if (node.type !== 'scalar' || spaced === undefined) return [node];
   if (spaced.ok) return spaced.value.map((value) => ({ ...node, text: value }));
   reporter.report(node, sentences.badSpacing(spaced.message));
@@ -41,7 +41,7 @@ const valuesShape: Shape<AxisDraft['values']> = {
     return { anyOf: [spaced, list] };
   },
   decode: (node, reporter) => {
-    if (node.type === 'map' || (node.type === 'scalar' && parseSpaced(node.text) === undefined)) {
+    if (node.type === 'map' || (node.type === 'scalar' && parseLinearRange(node.text) === undefined)) {
       return reportWrongType(node, WHAT, reporter);
     }
     const written = node.type === 'list' ? node.items : [node];

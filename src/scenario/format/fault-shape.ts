@@ -13,8 +13,8 @@ import { type Field, optional, record, required, withDefault } from '../decode/r
 import { choice, references, text } from '../decode/scalars.ts';
 import { type Decoded, expectMap, located, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { sentences } from '../sentences.ts';
 import { entryOf, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 
 const time = quantity('duration');

@@ -6,7 +6,7 @@ import { quantity } from '../decode/quantity.ts';
 import { optional, record, required } from '../decode/record.ts';
 import { refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
-import { sentences } from '../sentences.ts';
+import { sentences } from '../messages.ts';
 
 const NAMES = KEY_KINDS.map(({ name }) => name);
 const KEYS_MAX = 1e9;

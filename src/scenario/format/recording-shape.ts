@@ -1,7 +1,7 @@
 /** A load from a file: its name, or a mapping that also says how to read it. */
 import type { Parameters } from '../../core/parameters.ts';
-import type { Reading, RecordingKind } from '../../workload/arrivals/reading.ts';
-import { JOB_PARAMETERS, RATE_PARAMETERS, RECORDING_PARAMETERS } from '../../workload/arrivals/reading-parameters.ts';
+import type { RecordingKind, RecordingOptions } from '../../workload/arrivals/recording-options.ts';
+import { JOB_PARAMETERS, RATE_PARAMETERS, RECORDING_PARAMETERS } from '../../workload/arrivals/recording-parameters.ts';
 import { parameterFields } from '../decode/algorithm-shape.ts';
 import { optional, record, required } from '../decode/record.ts';
 import { text } from '../decode/scalars.ts';
@@ -15,7 +15,7 @@ import { entryOf, isNothing, type ScalarNode, type TreeNode } from '../yaml/tree
 export interface RecordingDraft {
   readonly kind: RecordingKind;
   readonly file: ScalarNode;
-  readonly reading: Reading;
+  readonly reading: RecordingOptions;
   /** Of the whole. */
   readonly node: TreeNode;
 }
@@ -34,7 +34,7 @@ const conditionsOf = (node: TreeNode, reporter: Reporter): readonly string[] | u
   return values.length === nodes.length && values.length > 0 ? values : undefined;
 };
 
-const whereShape: Shape<Reading['where'] & object> = {
+const whereShape: Shape<RecordingOptions['where'] & object> = {
   what: CONDITIONS,
   schema: () => {
     const value = { type: ['string', 'number', 'boolean'] };
@@ -59,7 +59,7 @@ const fieldsOf = (kind: RecordingKind, what: string) => {
 };
 
 /** Keys that mean nothing beside others. */
-const checkKeys = (reading: Reading, node: TreeNode, reporter: Reporter) => {
+const checkKeys = (reading: RecordingOptions, node: TreeNode, reporter: Reporter) => {
   const keyOf = (key: string) => (node.type === 'map' ? entryOf(node, key)?.key : undefined) ?? node;
   if (reading.counts !== undefined) {
     for (const key of ['time', 'unit', 'dates', 'rate', 'values', 'sum'] as const) {
@@ -74,7 +74,7 @@ const checkKeys = (reading: Reading, node: TreeNode, reporter: Reporter) => {
 };
 
 /** What of a reading was written, without what is absent. */
-const readingOf = (values: Readonly<Record<string, unknown>>): Reading => {
+const readingOf = (values: Readonly<Record<string, unknown>>): RecordingOptions => {
   const { file: _, ...reading } = values;
   return Object.fromEntries(Object.entries(reading).filter(([, value]) => value !== undefined));
 };

@@ -11,7 +11,7 @@ import { optional, record, withDefault } from '../decode/record.ts';
 import { choice, text } from '../decode/scalars.ts';
 import { type Decoded, located, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
-import { sentences } from '../sentences.ts';
+import { sentences } from '../messages.ts';
 
 const action = algorithmShape('repair action', repairActions);
 const several = listOf('a list of repair actions', action);

@@ -8,18 +8,18 @@ import type { QUANTILE_METRICS } from '../../measure/metric-meaning.ts';
 import type { BaseSpec, ServiceSpec } from '../../services/service.ts';
 import type { ServiceKind } from '../../services/service-kind.ts';
 import type { ClientSpec } from '../../workload/client.ts';
-import type { Idle } from '../compile/check-effects.ts';
 import type { ClientContext } from '../compile/compile-clients.ts';
+import type { Ineffective } from '../compile/ineffective-settings.ts';
 import type { MeasuredService } from '../compile/known-metrics.ts';
-import type { Places } from '../compile/places.ts';
 import type { DraftOf, ServiceContext } from '../compile/service-context.ts';
+import type { TopologyIndex } from '../compile/topology-index.ts';
 import type { Shape } from '../decode/shape.ts';
-import type { Mapping } from '../print/lay-out.ts';
+import { sentences } from '../messages.ts';
 import type { ServiceKinds } from '../print/print-call-policy.ts';
+import type { Mapping } from '../print/yaml-layout.ts';
 import type { Sentence } from '../problems/problem.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
-import { sentences } from '../sentences.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import type { ScalarNode, TreeNode } from '../yaml/tree.ts';
 
@@ -52,7 +52,7 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
   /** Warns if the service is offered more work than it can do. */
   checkLoad?(spec: Spec, load: OfferedLoad): void;
   /** Settings that have no effect if the file has them. Called once for each file, even without services of this kind. */
-  idleSettings?(scenario: Scenario): readonly Idle[];
+  idleSettings?(scenario: Scenario): readonly Ineffective[];
   /** The error for a caller of a kind that cannot be called. Absent: a general message. */
   refusal?(service: string, caller: 'client' | 'service'): Sentence;
   /** The inverse of `shape` and `compile`. `standard` is the compiled `minimal`. RangeError for an unknown algorithm. */
@@ -75,7 +75,7 @@ export interface OfferedLoad extends Pick<Scenario, 'services' | 'jobs'> {
   readonly rate: number;
   /** The service's name in the file. */
   readonly key: ScalarNode;
-  readonly places: Places;
+  readonly places: TopologyIndex;
   readonly reporter: Reporter;
 }
 

@@ -1,7 +1,7 @@
 /** Nodes of a service, and values for each of them, in as few words as say it. */
 import type { NodePlan } from '../../cluster/topology.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { mapping, oneOrMore, type Written, type WrittenField } from './lay-out.ts';
+import { mapping, oneOrMore, type Written, type WrittenField } from './yaml-layout.ts';
 
 /** Shorter runs of neighbours are written one by one. */
 const RUN_MIN = 3;

@@ -4,9 +4,9 @@ import { alertingRules } from '../../algorithms/alerting/registry.ts';
 import type { AlertSpec, MonitoringSpec } from '../../services/monitoring/monitoring.ts';
 import { decodeDefault } from '../decode/record.ts';
 import { monitoringShape } from '../format/alerts-shape.ts';
-import { differing, type Mapping, mapping, type WrittenField } from './lay-out.ts';
 import { printParameters } from './print-algorithm.ts';
 import { printQuantity } from './print-quantity.ts';
+import { differing, type Mapping, mapping, type WrittenField } from './yaml-layout.ts';
 
 const standard = decodeDefault(monitoringShape, '{}');
 const duration = (value: number): string => printQuantity('duration', value);

@@ -1,9 +1,9 @@
 /** An algorithm by its name, with the options that differ from its defaults. */
 import type { Parameter, Parameters, ParameterValue, ParameterValues } from '../../core/parameters.ts';
-import { mapping, same, unlessEmpty, type Written, type WrittenField } from './lay-out.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
+import { mapping, same, unlessEmpty, type Written, type WrittenField } from './yaml-layout.ts';
 
 /** Options and parameters of faults, by their descriptors: those that differ from their defaults. */
 const printValue = ({ type }: Parameter, value: ParameterValue): Written => {

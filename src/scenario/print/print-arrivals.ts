@@ -1,13 +1,13 @@
 /** When requests or jobs arrive. Arrivals that were recorded in a file refer to that file. */
 import type { Parameters } from '../../core/parameters.ts';
-import type { Reading, RecordingKind } from '../../workload/arrivals/reading.ts';
-import { JOB_PARAMETERS, RATE_PARAMETERS, RECORDING_PARAMETERS } from '../../workload/arrivals/reading-parameters.ts';
+import type { RecordingKind, RecordingOptions } from '../../workload/arrivals/recording-options.ts';
+import { JOB_PARAMETERS, RATE_PARAMETERS, RECORDING_PARAMETERS } from '../../workload/arrivals/recording-parameters.ts';
 import type { ArrivalSpec } from '../../workload/client.ts';
-import { inBrackets, layOut, type Mapping, mapping, oneOrMore, type WrittenField } from './lay-out.ts';
 import { printParameters } from './print-algorithm.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
+import { inBrackets, layOut, type Mapping, mapping, oneOrMore, type WrittenField } from './yaml-layout.ts';
 
 /**
  * How a recorded file is read: what was written of it, by the descriptors that the format has it from. What is in
@@ -20,7 +20,7 @@ const PARAMETERS: Parameters = { time, unit, dates, ...RATE_PARAMETERS, ...JOB_P
 const printWord = (text: string): string => (/^\d{1,15}(?:\.\.\d{1,15})?$/.test(text) ? text : printText(text));
 
 /** The file and its reading, in the order of the descriptors. */
-const printRecording = (file: string, { where, ...reading }: Reading): Mapping => {
+const printRecording = (file: string, { where, ...reading }: RecordingOptions): Mapping => {
   const written = new Map<string, WrittenField>(printParameters(PARAMETERS, reading).map((entry) => [entry[0], entry]));
   for (const [key, value] of Object.entries(reading)) {
     if (PARAMETERS[key].type === 'text') written.set(key, [key, printWord(String(value))]);
@@ -35,17 +35,17 @@ const printRecording = (file: string, { where, ...reading }: Reading): Mapping =
   return mapping(['file', printText(file)], ...entries.filter((entry) => entry !== undefined));
 };
 
-const arrivalsOf = (kind: RecordingKind, file: string, reading: Reading): Mapping => {
+const arrivalsOf = (kind: RecordingKind, file: string, reading: RecordingOptions): Mapping => {
   const plain = Object.keys(reading).length === 0;
   return mapping([kind, plain ? printText(file) : printRecording(file, reading)]);
 };
 
 /** On one line, however long. */
-export const recordingLine = (kind: RecordingKind, file: string, reading: Reading): string =>
+export const recordingLine = (kind: RecordingKind, file: string, reading: RecordingOptions): string =>
   `arrivals: ${inBrackets(arrivalsOf(kind, file, reading))}`;
 
 /** As a key of a client or of a class of jobs: lines of a scenario. */
-export const recordingLines = (kind: RecordingKind, file: string, reading: Reading): string[] =>
+export const recordingLines = (kind: RecordingKind, file: string, reading: RecordingOptions): string[] =>
   layOut([['arrivals', arrivalsOf(kind, file, reading)]]);
 
 const duration = (value: number): string => printQuantity('duration', value);

@@ -6,8 +6,8 @@ import type { ServiceSpec } from '../../services/service.ts';
 import { standardAttemptTimeout } from '../compile/compile-call-policy.ts';
 import { decodeDefault } from '../decode/record.ts';
 import { hedgeShape } from '../format/call-policy-shape.ts';
-import { differing, type Mapping, mapping, unlessEmpty, type Written } from './lay-out.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';
+import { differing, type Mapping, mapping, unlessEmpty, type Written } from './yaml-layout.ts';
 
 /** Of all services, by name. */
 export type ServiceKinds = ReadonlyMap<string, ServiceSpec['kind']>;

@@ -3,12 +3,12 @@ import type { Scalar } from '../../algorithms/state-machine/key-value-command.ts
 import type { NodePlan } from '../../cluster/topology.ts';
 import type { ClientSpec, KeySpec, ScriptedOperation } from '../../workload/client.ts';
 import { unspokenClient } from './default-values.ts';
-import { differing, type Mapping, mapping, oneOrMore, type Written, type WrittenField } from './lay-out.ts';
 import { printArrivals } from './print-arrivals.ts';
 import { printCallPolicy, type ServiceKinds } from './print-call-policy.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
+import { differing, type Mapping, mapping, oneOrMore, type Written, type WrittenField } from './yaml-layout.ts';
 
 /** One call of a scripted client. A text that looks like a number has quotes. */
 const printScalar = (value: Scalar): string => {

@@ -6,9 +6,9 @@ import type { MembershipSpec } from '../../services/membership/membership.ts';
 import { printDetector } from '../kinds/membership/print-membership.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { unspoken, unspokenService } from './default-values.ts';
-import type { Written } from './lay-out.ts';
-import { differing, mapping } from './lay-out.ts';
 import { printAlgorithm } from './print-algorithm.ts';
+import type { Written } from './yaml-layout.ts';
+import { differing, mapping } from './yaml-layout.ts';
 
 /** RangeError if the vocabulary does not know its detector. */
 export const printControlPlane = ({ detection, ...platform }: ControlPlaneSpec, vocabulary: Vocabulary): Written => {

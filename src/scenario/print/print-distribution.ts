@@ -1,7 +1,7 @@
 /** A random duration as a file has it. */
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
-import { type Mapping, mapping, type Written } from './lay-out.ts';
 import { printQuantity } from './print-quantity.ts';
+import { type Mapping, mapping, type Written } from './yaml-layout.ts';
 
 const duration = (micros: number): string => printQuantity('duration', micros);
 const number = (value: number): string => printQuantity('number', value);

@@ -2,11 +2,11 @@
 import type { FaultSchedule, FaultSpec } from '../../faults/fault.ts';
 import { DEFAULTS } from '../defaults.ts';
 import type { Vocabulary } from '../vocabulary.ts';
-import { type Mapping, mapping, oneOrMore, type WrittenField } from './lay-out.ts';
 import { printParameters } from './print-algorithm.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
+import { type Mapping, mapping, oneOrMore, type WrittenField } from './yaml-layout.ts';
 
 const duration = (value: number): string => printQuantity('duration', value);
 

@@ -1,12 +1,12 @@
 /** Prints a class of jobs. */
 import type { JobClassSpec } from '../../workload/job-class.ts';
 import { unspoken } from './default-values.ts';
-import type { Mapping } from './lay-out.ts';
-import { differing, mapping } from './lay-out.ts';
 import { printArrivals } from './print-arrivals.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
+import type { Mapping } from './yaml-layout.ts';
+import { differing, mapping } from './yaml-layout.ts';
 
 /** A class of jobs that is submitted to a batch cluster. */
 const count = (value: number): string => printQuantity('integer', value);

@@ -1,9 +1,9 @@
 /** How messages fare between two places, as far as it differs from the defaults. */
 import type { LinkPlan, LinkSpec } from '../../cluster/topology.ts';
 import { unspoken } from './default-values.ts';
-import { differing, type Mapping, mapping, same, unlessEmpty, type WrittenField } from './lay-out.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';
+import { differing, type Mapping, mapping, same, unlessEmpty, type WrittenField } from './yaml-layout.ts';
 
 /** The table of round trips between regions, told from the links that it made, and the jitter that all of them share. */
 const wrong = (pair: string): RangeError => new RangeError(`no table of round trips makes the link ${pair}`);

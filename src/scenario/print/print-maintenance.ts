@@ -3,11 +3,11 @@ import type { NodePlan } from '../../cluster/topology.ts';
 import type { MaintenanceSpec } from '../../services/maintenance/maintenance.ts';
 import { decodeDefault } from '../decode/record.ts';
 import { maintenanceRecord } from '../format/maintenance-shape.ts';
-import { differing, type Mapping, mapping, type WrittenField } from './lay-out.ts';
 import { unlessEverywhere } from './node-list.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
+import { differing, type Mapping, mapping, type WrittenField } from './yaml-layout.ts';
 
 const unspoken = decodeDefault(maintenanceRecord, '{at: 0s}');
 

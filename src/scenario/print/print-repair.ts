@@ -3,10 +3,10 @@ import { repairActions } from '../../services/repair/actions.ts';
 import type { RepairRule } from '../../services/repair/repair.ts';
 import { decodeDefault } from '../decode/record.ts';
 import { repairRules } from '../format/repair-shape.ts';
-import { differing, type Mapping, mapping, type WrittenField } from './lay-out.ts';
 import { printAlgorithm } from './print-algorithm.ts';
 import { printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
+import { differing, type Mapping, mapping, type WrittenField } from './yaml-layout.ts';
 
 const unspoken = decodeDefault(repairRules, '{rule: {}}');
 const duration = (value: number): string => printQuantity('duration', value);

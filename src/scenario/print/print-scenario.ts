@@ -14,7 +14,6 @@ import type { PrintContext } from '../kinds/service-format.ts';
 import type { RareEventsSpec, Scenario } from '../scenario.ts';
 import { builtInVocabulary, type Vocabulary } from '../vocabulary.ts';
 import { unspoken, unspokenService } from './default-values.ts';
-import { differing, layOut, layOutSection, type Mapping, mapping, type Written, type WrittenField } from './lay-out.ts';
 import { printAlerts, printMonitoring } from './print-alerts.ts';
 import { printClient } from './print-clients.ts';
 import { printControlPlane } from './print-control-plane.ts';
@@ -25,6 +24,15 @@ import { printQuantity } from './print-quantity.ts';
 import { printRepair } from './print-repair.ts';
 import { printProse, printText } from './print-text.ts';
 import { printTopology } from './print-topology.ts';
+import {
+  differing,
+  layOut,
+  layOutSection,
+  type Mapping,
+  mapping,
+  type Written,
+  type WrittenField,
+} from './yaml-layout.ts';
 
 /** What is compared. */
 const printAxis = ({ label, values, names }: CompareAxis): Written =>

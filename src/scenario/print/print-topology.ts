@@ -1,10 +1,10 @@
 /** Where machines stand and what they are made of, told from the list of servers. */
 import type { MachineSpec, NodePlan, Topology } from '../../cluster/topology.ts';
 import { unspoken } from './default-values.ts';
-import { differing, type Mapping, mapping, same, unlessEmpty, type WrittenField } from './lay-out.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printLinks } from './print-links.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';
+import { differing, type Mapping, mapping, same, unlessEmpty, type WrittenField } from './yaml-layout.ts';
 
 /** What machines are made of, as far as it differs from what they would be anyway. */
 const number = (value: number): string => printQuantity('number', value);

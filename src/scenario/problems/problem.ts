@@ -1,6 +1,6 @@
 /** What is wrong with a scenario and where, as plain data, and as text. */
 import stringWidth from 'string-width';
-import { replaceHidden } from '../../core/harmless-text.ts';
+import { replaceHidden } from '../../core/sanitize-text.ts';
 
 /** Closed: programs may switch over it. */
 export type ProblemCode =
@@ -47,7 +47,7 @@ export interface Problem {
   readonly sourceLine: string;
 }
 
-/** A problem before it has a place: what `sentences.ts` makes. */
+/** A problem before it has a place: what `messages.ts` makes. */
 export type Sentence = Pick<Problem, 'code' | 'message' | 'expected' | 'suggestion'>;
 
 /** Columns of a quoted line that are shown; longer lines are cut around the mark. */

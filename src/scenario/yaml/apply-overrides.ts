@@ -2,9 +2,10 @@
  * Replaces values of a tree by path, for `--set services.store.consensus=raft`: what is written there is checked as if in
  * the file. `origin` is what messages call the place it was written at.
  */
+
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { sourceText } from '../problems/source-text.ts';
-import { sentences } from '../sentences.ts';
 import { readYaml } from './read-yaml.ts';
 import { childPath, isNothing, type MapNode, type ScalarNode, startOf, type TreeNode } from './tree.ts';
 

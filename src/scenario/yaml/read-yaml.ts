@@ -3,9 +3,9 @@
  * are refused, and size, nesting and what aliases expand to are bounded.
  */
 import { Composer, type CST, isAlias, isMap, isScalar, isSeq, type ParsedNode, Parser } from 'yaml';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { positionAt, type SourceText, type Span } from '../problems/source-text.ts';
-import { sentences } from '../sentences.ts';
 import { childPath, type MapEntry, type ScalarNode, startOf, type TreeNode } from './tree.ts';
 
 export const YAML_LIMITS = {

@@ -4,9 +4,9 @@ import type { NodeId } from '../../kernel/observation.ts';
 import { batchFamily } from '../../measure/batches/batch-metrics.ts';
 import type { ServiceKind } from '../service-kind.ts';
 import type { BatchSpec } from './batch.ts';
+import { batchControlPlaneHooks } from './control-plane-hooks.ts';
 import type { Batch } from './install-batch.ts';
 import { installBatch } from './install-batch.ts';
-import { overseeBatch } from './oversee-batch.ts';
 
 export const batchKind: ServiceKind<BatchSpec, Batch> = {
   name: 'batch',
@@ -21,7 +21,7 @@ export const batchKind: ServiceKind<BatchSpec, Batch> = {
       spec,
       groups: [batch],
       view: batch,
-      tenant: () => overseeBatch(batch),
+      tenant: () => batchControlPlaneHooks(batch),
       maintenance: { vacate: batch.vacate, isEmpty: batch.isEmpty, evict: batch.evict },
       statusOn: (node, observed) => [
         { service: spec.name, state: 'runs tasks', term: 0, load: observed.tasks(spec.name, node) },

@@ -15,9 +15,9 @@ import { asProcess, createMemberGroup, type MembershipGroup } from '../membershi
 import { createDetectorController } from './detector-controller.ts';
 import type { MachineStatus } from './evictions.ts';
 import { createMachineAgent } from './machine-agent.ts';
+import type { ManagedService } from './managed-service.ts';
 import { createNodeController } from './node-controller.ts';
 import { type ControlPlaneSpec, rulesOf } from './platform.ts';
-import type { Tenant } from './tenant.ts';
 
 /** Also what its machine is called, and its process. */
 export const CONTROL_PLANE = 'control-plane';
@@ -46,7 +46,7 @@ export interface ControlPlane {
 export interface ControlPlanePlan {
   readonly platform: ControlPlaneSpec;
   readonly node: NodeId;
-  readonly tenants: readonly Tenant[];
+  readonly tenants: readonly ManagedService[];
 }
 
 /** Machines a second. Those that are given up more slowly are waited for no longer. */
@@ -95,7 +95,7 @@ export function installControlPlane(
       seed,
     );
 
-  const tell = (machine: number, news: (tenant: Tenant) => void): void =>
+  const tell = (machine: number, news: (tenant: ManagedService) => void): void =>
     tenants.filter(({ nodes }) => nodes.includes(machines[machine])).forEach(news);
 
   function decide(machine: number, status: MachineStatus): void {

@@ -6,8 +6,9 @@
  * It does not fail and is cut off from nobody. It lives on the calendar, and whoever skips calendar asks it for how long it would
  * keep quiet: nothing that fires or is resolved is ever skipped.
  */
+
+import { type AlertChange, type ElementState, trackAlertStates } from '../../algorithms/alerting/alert-states.ts';
 import type { AlertElement, AlertExpression } from '../../algorithms/alerting/alerting.ts';
-import { type AlertChange, type ElementState, followElements } from '../../algorithms/alerting/follow-elements.ts';
 import { alertingRules } from '../../algorithms/alerting/registry.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
@@ -15,9 +16,9 @@ import { type Micros, SECOND } from '../../core/time.ts';
 import type { EventHandle } from '../../kernel/event-queue.ts';
 import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { ANSWERED, MADE } from '../../kernel/rows.ts';
+import { ANSWERED, MADE } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
-import { isUpkeep } from '../../measure/steady-answers.ts';
+import { isUpkeep } from '../../measure/steady-state-latencies.ts';
 import { type IdleRanges, idleViews } from './idle-views.ts';
 import type { AlertSpec, MonitoringSpec } from './monitoring.ts';
 import { type MonitoredTarget, ServiceMonitor } from './service-monitor.ts';
@@ -158,7 +159,7 @@ export function installMonitoring(
     const sample = lastTick(scrapes, at - delay);
     if (sample < scrapes.phase) return;
     watch.monitor.showAt(sample, at - delay - sample);
-    followElements(watch.states, watch.expression.holds(watch.monitor), at, watch.alert, changed);
+    trackAlertStates(watch.states, watch.expression.holds(watch.monitor), at, watch.alert, changed);
   }
 
   const publishOf =
@@ -228,7 +229,7 @@ export function installMonitoring(
       watches.find((watch) => isUndecided(watch, rangesOf(watch.monitor.name), spec))?.alert.name,
     suspend() {
       for (const handle of [handles.scrape, handles.evaluation]) {
-        if (handle !== undefined) kernel.cancelCalendar(handle);
+        if (handle !== undefined) kernel.cancelScheduled(handle);
       }
     },
     resume() {

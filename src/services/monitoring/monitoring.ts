@@ -1,5 +1,5 @@
 /** Who watches the services, and what makes somebody look: plain data. */
-import type { AlertTiming } from '../../algorithms/alerting/follow-elements.ts';
+import type { AlertTiming } from '../../algorithms/alerting/alert-states.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 

@@ -13,13 +13,13 @@ import { randomInteger, randomStream } from '../../core/random/random-stream.ts'
 import type { Micros } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId, OperationObservation } from '../../kernel/observation.ts';
-import { ANSWERED, type Change, FAILED, MADE, UNKNOWN } from '../../kernel/rows.ts';
+import { ANSWERED, type Change, FAILED, MADE, UNKNOWN } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { createArrivals } from '../../workload/arrivals/create-arrivals.ts';
 import { startClosedLoop, startProbe, startUnbrokenLoop } from '../../workload/call-loops.ts';
 import type { ClientSpec } from '../../workload/client.ts';
-import type { MachineShare } from '../../workload/machine-share.ts';
-import { machineShare } from '../../workload/machine-share.ts';
+import type { ClientLoadShare } from '../../workload/client-load-share.ts';
+import { clientLoadShare } from '../../workload/client-load-share.ts';
 import { type KeySpace, ONE_PARTITION, probeKeys } from '../../workload/probe-keys.ts';
 import { keyName, RequestSource } from '../../workload/request-source.ts';
 import type { Client } from '../client.ts';
@@ -47,7 +47,7 @@ export function installPoolClient(
     throw new RangeError(`client ${name} has ${zones.length} zones, but ${nodes.length} machines`);
   }
   const machines = zones.map((zone, index) => {
-    const share = machineShare(seed, name, zones, zone);
+    const share = clientLoadShare(seed, name, zones, zone);
     return installMachine(cluster, kernel, trace, spec, nodes[index], pool, share, firstSession, keySpace);
   });
   return {
@@ -93,7 +93,7 @@ function installMachine(
   spec: ClientSpec,
   node: NodeId,
   pool: PoolView,
-  share: MachineShare,
+  share: ClientLoadShare,
   firstSession: number,
   keySpace: KeySpace,
 ): { readonly processes: readonly ProcessId[]; pending(): number } {

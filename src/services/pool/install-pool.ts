@@ -14,7 +14,7 @@ import type { InstanceObservation, NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { CallWatcher } from '../../measure/pools/call-log.ts';
 import type { ServerFlow } from '../../verify/server-flow.ts';
-import { createDiscoveryNews, type NewsChannel } from './discovery-news.ts';
+import { createDiscoveryUpdates, type UpdateChannel } from './discovery-updates.ts';
 import { type CalledServices, installEgresses } from './egress/install-egresses.ts';
 import { fillUp, moveServers } from './keep-size.ts';
 import { createPlacement, type ServerPlacement } from './placement.ts';
@@ -55,7 +55,7 @@ export interface Pool extends PoolView {
    * From now on a control plane learns of deaths instead of knowing them, and callers hear of changes through it. Once, before
    * the boot.
    */
-  followControlPlane(channel: NewsChannel): void;
+  followControlPlane(channel: UpdateChannel): void;
   /** Whether somebody is there who could scale it. */
   steered(): boolean;
   /**
@@ -120,8 +120,8 @@ export function installPool(
   const { name: service } = spec;
   const callers: ProcessId[] = [];
   const known = new Set<ProcessId>();
-  let controlPlane: NewsChannel | undefined;
-  const news = createDiscoveryNews(kernel, () => controlPlane);
+  let controlPlane: UpdateChannel | undefined;
+  const news = createDiscoveryUpdates(kernel, () => controlPlane);
   const balancerShare = sharesOf(services.balancerZones(service));
   let watcher: ServerWatcher | undefined;
   let calls: CallWatcher | undefined;

@@ -4,6 +4,7 @@ import { poolFamily } from '../../measure/pools/pool-metrics.ts';
 import type { Service } from '../service.ts';
 import { groupOf } from '../service.ts';
 import type { InstallContext, ServiceKind } from '../service-kind.ts';
+import { poolControlPlaneHooks } from './control-plane-hooks.ts';
 import { createPoolEgress } from './egress/pool-egress.ts';
 import { installCaller } from './install-caller.ts';
 import type { Pool } from './install-pool.ts';
@@ -11,7 +12,6 @@ import { installPool } from './install-pool.ts';
 import { installPoolClient } from './install-pool-client.ts';
 import { keySpaceOfPool } from './key-space.ts';
 import { maintainPool } from './maintain-pool.ts';
-import { overseePool } from './oversee-pool.ts';
 import type { PoolSpec } from './pool.ts';
 import { installScaling } from './scaling/install-scaling.ts';
 
@@ -49,7 +49,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       start() {
         if (spec.scaling !== undefined) installScaling(cluster, kernel, trace, pool, spec.scaling, seed);
       },
-      tenant: (node) => overseePool(cluster, node, pool),
+      tenant: (node) => poolControlPlaneHooks(cluster, node, pool),
       maintenance: maintainPool(pool, () => kernel.now),
       monitored: monitoredPool(pool),
       statusOn(node, observed) {

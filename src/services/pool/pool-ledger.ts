@@ -5,10 +5,10 @@
  * The integrals are taken from counts, sojourn times from the arrival of each attempt: Little's law has two sides that do
  * not know of one another.
  */
-import { alignedNumbers } from '../../core/aligned-numbers.ts';
+import { cacheAlignedArray } from '../../core/cache-aligned-array.ts';
 import type { Micros } from '../../core/time.ts';
 import type { AttemptObservation, NodeId } from '../../kernel/observation.ts';
-import { type AttemptRows, OK, OUTCOMES } from '../../kernel/rows.ts';
+import { type AttemptRows, OK, OUTCOMES } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { ServerFlow } from '../../verify/server-flow.ts';
 import type { PoolRequest } from './pool-messages.ts';
@@ -54,7 +54,7 @@ export class PoolLedger implements RequestObserver {
     this.jobs = plan.jobs;
     this.attempts = plan.trace.attempts;
     this.subject = this.attempts.enter(plan.service);
-    this.books = alignedNumbers(SIZE * plan.nodes.length);
+    this.books = cacheAlignedArray(SIZE * plan.nodes.length);
     plan.nodes.forEach((node, server) => {
       this.books[SIZE * server + UNTIL] = plan.kernel.now;
       this.books[SIZE * server + NODE] = node;

@@ -5,7 +5,7 @@
  */
 import type { Cluster, ComputingPrefetch } from '../../cluster/cluster.ts';
 import { PREFETCH_BATCH } from '../../kernel/event-queue.ts';
-import { flightIn } from './caller/flights.ts';
+import { callInSlot } from './caller/in-flight-calls.ts';
 import { PoolCaller, timerOf } from './caller/pool-caller.ts';
 import { PoolServer, type ServerParts } from './server.ts';
 
@@ -34,8 +34,8 @@ export function prefetchEnds(cluster: Cluster, parts: ServerParts): ComputingPre
       const caller = cluster.processAt(from[calls]);
       if (!(caller instanceof PoolCaller) || slot >= caller.flights.done.length) continue;
       if (callers[calls] !== caller) callers[calls] = caller;
-      flights[calls] = flightIn(slot);
-      timers[calls++] = timerOf(flightIn(slot));
+      flights[calls] = callInSlot(slot);
+      timers[calls++] = timerOf(callInSlot(slot));
     }
     for (let i = 0; i < calls; i++) sum += callers[i].flights.prefetch(flights[i]);
     for (let i = 0; i < calls; i++) sum += callers[i].prefetchServer(flights[i]);

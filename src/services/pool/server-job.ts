@@ -5,7 +5,7 @@
  * the next to be used, wherever that is.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
-import { alignedNumbers, enlarged, integersOf } from '../../core/aligned-numbers.ts';
+import { cacheAlignedArray, enlarged, integersOf } from '../../core/cache-aligned-array.ts';
 import type { Micros } from '../../core/time.ts';
 import type { PoolRequest } from './pool-messages.ts';
 
@@ -44,7 +44,7 @@ const NO_SERVER = -1;
 
 /** Times *at* are on the server's clock; times *on* are on the calendar, for the books only. The rest is as in `PoolRequest`. */
 export class ServerJobs {
-  private numbers = alignedNumbers(16 * NUMBERS);
+  private numbers = cacheAlignedArray(16 * NUMBERS);
   private words = integersOf(this.numbers);
   private made = 0;
   private free = NO_JOB;

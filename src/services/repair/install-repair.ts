@@ -114,7 +114,7 @@ export function installRepair(
   const at = (time: Micros, act: () => void): EventHandle => kernel.at(time, PRIORITY.workload, appointment, 0, 0, act);
 
   function lookAt(of: Case, time: Micros): void {
-    if (of.appointment !== undefined) kernel.cancelCalendar(of.appointment);
+    if (of.appointment !== undefined) kernel.cancelScheduled(of.appointment);
     of.appointment = at(time, () => {
       of.appointment = undefined;
       consider(of);

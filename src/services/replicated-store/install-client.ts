@@ -22,9 +22,9 @@ import type { Trace } from '../../kernel/trace.ts';
 import { createArrivals } from '../../workload/arrivals/create-arrivals.ts';
 import { startClosedLoop, startOpenLoop, startProbe, startScript } from '../../workload/call-loops.ts';
 import type { ClientSpec } from '../../workload/client.ts';
+import type { ClientLoadShare } from '../../workload/client-load-share.ts';
+import { clientLoadShare } from '../../workload/client-load-share.ts';
 import type { Load, LoadRhythm } from '../../workload/load.ts';
-import type { MachineShare } from '../../workload/machine-share.ts';
-import { machineShare } from '../../workload/machine-share.ts';
 import { createOperationSource } from '../../workload/operation-source.ts';
 import { type KeySpace, ONE_PARTITION, probeKeys } from '../../workload/probe-keys.ts';
 import type { Client, WaitingOperation } from '../client.ts';
@@ -60,7 +60,7 @@ export function installClient(
     throw new RangeError(`client ${name} has ${zones.length} zones, but ${nodes.length} machines`);
   }
   const machines = zones.map((zone, index) => {
-    const share = machineShare(seed, name, zones, zone);
+    const share = clientLoadShare(seed, name, zones, zone);
     return installMachine(cluster, kernel, trace, spec, nodes[index], shards, share, keySpace);
   });
   return {
@@ -79,7 +79,7 @@ function installMachine(
   spec: ClientSpec,
   node: NodeId,
   shards: readonly CalledService[],
-  share: MachineShare,
+  share: ClientLoadShare,
   keySpace: KeySpace,
 ): Omit<Client, 'name'> {
   const { client, zone, index, seed } = share;
@@ -140,7 +140,7 @@ interface StartedLoad {
 function startProbes(
   kernel: Kernel,
   every: Micros,
-  share: MachineShare,
+  share: ClientLoadShare,
   shards: number,
   keySpace: KeySpace,
   invoke: Invoke,
@@ -155,7 +155,7 @@ function startProbes(
 function startLoad(
   kernel: Kernel,
   spec: Exclude<ClientSpec, { kind: 'probe' }>,
-  share: MachineShare,
+  share: ClientLoadShare,
   service: CalledService,
   invoke: Invoke,
 ): StartedLoad {

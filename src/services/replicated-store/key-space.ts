@@ -3,7 +3,7 @@
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { Topology } from '../../cluster/topology.ts';
 import { murmur3 } from '../../core/hash.ts';
-import type { MachineShare } from '../../workload/machine-share.ts';
+import type { ClientLoadShare } from '../../workload/client-load-share.ts';
 import type { KeySpace } from '../../workload/probe-keys.ts';
 import { ONE_PARTITION, probeKey } from '../../workload/probe-keys.ts';
 import type { ServiceSpec } from '../service.ts';
@@ -29,7 +29,7 @@ export function ringSize(service: ServiceSpec | undefined, { nodes }: Topology):
 }
 
 /** The key that a machine probes one shard with. */
-export function probeKeyOfShard(share: MachineShare, shard: number, shards: number): string {
+export function probeKeyOfShard(share: ClientLoadShare, shard: number, shards: number): string {
   for (let number = 0; ; number++) {
     const key = `${probeKey(share)}/${number}`;
     if (shardOfKey(key, shards) === shard) return key;

@@ -8,7 +8,7 @@ import { type ClientFactory, clientFactory } from '../../algorithms/client-libra
 import type { StoreRequest } from '../../algorithms/client-library/store-messages.ts';
 import { responseBytes, SHUTDOWN_NOTICE } from '../../algorithms/client-library/store-messages.ts';
 import type { Consensus, ConsensusStatus, LogPosition, Quiescence } from '../../algorithms/consensus/consensus.ts';
-import { finalization } from '../../algorithms/consensus/versions/among-versions.ts';
+import { finalization } from '../../algorithms/consensus/versions/mixed-versions.ts';
 import { readNumbers } from '../../algorithms/consensus/votes.ts';
 import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
 import { createConfigurationService } from '../../algorithms/replication/configuration/configuration.ts';

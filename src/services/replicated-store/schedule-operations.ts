@@ -117,7 +117,7 @@ export function scheduleOperations(
       const behind = orders.findIndex(({ at }, place) => place >= current && at > order.at);
       orders.splice(behind < 0 ? orders.length : behind, 0, order);
       if (looking) return;
-      if (next !== undefined) kernel.cancelCalendar(next);
+      if (next !== undefined) kernel.cancelScheduled(next);
       lookAt(orders[current].at);
     },
     outstanding(dueBy) {

@@ -6,8 +6,8 @@
  */
 import type { ConsensusProtocol } from '../../algorithms/consensus/consensus.ts';
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
-import { amongVersions } from '../../algorithms/consensus/versions/among-versions.ts';
 import { lineageOf } from '../../algorithms/consensus/versions/lineage.ts';
+import { withMixedVersions } from '../../algorithms/consensus/versions/mixed-versions.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
@@ -44,7 +44,7 @@ export function createStoreVersions(
   const lineage = lineageOf(names, consensusProtocols);
   if (lineage === undefined) throw new RangeError(`${service}: ${names.join(', ')} are not versions of one protocol`);
 
-  const protocols = new Map(lineage.map((version) => [version.name, amongVersions(version, lineage, first)]));
+  const protocols = new Map(lineage.map((version) => [version.name, withMixedVersions(version, lineage, first)]));
   const places = new Map(lineage.map(({ name }, place) => [name, place]));
   const placeOf = (version: string): number => {
     const place = places.get(version);

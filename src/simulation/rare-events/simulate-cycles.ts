@@ -22,8 +22,8 @@ import { isStore } from '../../services/replicated-store/store-spec.ts';
 import { checkRun, type RunCheck } from '../../verify/check-run.ts';
 import { buildSimulation, type Simulation } from '../build-simulation.ts';
 import { observeSimulation } from '../observe-simulation.ts';
-import { atRest } from '../rest/at-rest.ts';
-import { createRestSkipper } from '../rest/skip-rest.ts';
+import { atRest } from '../skipping/idle-check.ts';
+import { createTimeSkipper } from '../skipping/time-skipper.ts';
 import { type BiasedFaults, biasFaults, type LikelihoodRatio } from './biased-faults.ts';
 
 export interface CycleOptions {
@@ -105,7 +105,7 @@ function simulateSome(
   const { simulation, faults, check } = build(scenario, seed, spec);
   const { kernel, start, end } = simulation;
   const observed = observeSimulation(simulation, { timeline: false });
-  const skipper = batch.skip === false ? undefined : createRestSkipper(simulation);
+  const skipper = batch.skip === false ? undefined : createTimeSkipper(simulation);
   const restSeconds = 1 / faults.restRate / 1e6;
   const busyMax = BUSY_MAX / faults.restRate;
   const recovered = (): boolean => faults.quiet() && atRest(simulation) !== undefined;

@@ -15,9 +15,9 @@ import {
 } from '../../algorithms/client-library/store-messages.ts';
 import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
 import { applyKeyValue, createKeyValueState, readKeyValue } from '../../algorithms/state-machine/key-value.ts';
+import { deepEqual } from '../../core/deep-equal.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
-import { sameData } from '../../core/same-data.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
 import { optionValues } from './option-values.ts';
 import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
@@ -100,7 +100,7 @@ export function checkClientLibrary(library: ClientLibrary, options: ConformanceO
           demand(type !== 'fail' || effects === 0, `${name} ended as fail, and took effect`);
         } else if (type === 'ok') {
           demand(
-            found.some((each) => sameData(each, value)),
+            found.some((each) => deepEqual(each, value)),
             `${name} ended with ${JSON.stringify(value)}, which nobody answered`,
           );
         }
@@ -113,7 +113,7 @@ export function checkClientLibrary(library: ClientLibrary, options: ConformanceO
     }),
     repeatability: fc.property(values, calls, fates, (chosen, script, luck) => {
       const [one, other] = [0, 1].map(() => play(library, chosen, script, luck).requests);
-      demand(sameData(one, other), 'other requests were sent the second time');
+      demand(deepEqual(one, other), 'other requests were sent the second time');
     }),
   };
   runConformanceTests(library.name, laws, options);

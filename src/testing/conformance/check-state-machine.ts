@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { applyKeyValue, createKeyValueState, readKeyValue } from '../../algorithms/state-machine/key-value.ts';
 import type { KeyValueCommand, KeyValueResponse } from '../../algorithms/state-machine/key-value-command.ts';
 import type { MachineState, ReplicatedStateMachine } from '../../algorithms/state-machine/state-machine.ts';
-import { sameData } from '../../core/same-data.ts';
+import { deepEqual } from '../../core/deep-equal.ts';
 import { optionValues } from './option-values.ts';
 import { type ConformanceOptions, demand, runConformanceTests } from './run-conformance-tests.ts';
 
@@ -85,7 +85,7 @@ export function checkStateMachine<State extends MachineState, Snapshot>(
         for (const key of KEYS) {
           const [found, expected] = [machine.read(state, key)?.value ?? null, readKeyValue(model, key)];
           const what = `after ${JSON.stringify(command)}, ${key} holds ${JSON.stringify(found)}`;
-          demand(sameData(found, expected), `${what}, not ${JSON.stringify(expected)}`);
+          demand(deepEqual(found, expected), `${what}, not ${JSON.stringify(expected)}`);
         }
       }
     }),

@@ -7,7 +7,7 @@
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
-import { concerns } from '../../kernel/concerns.ts';
+import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { type AcceptedBallots, accept, acceptedIn, createAcceptedBallots } from '../accepted-ballots.ts';
 import type { Invariant } from '../invariant.ts';
@@ -42,7 +42,7 @@ export const ballotMonotonicity: Invariant = {
       const { change } = observation;
       if (change !== 'wipe' && change !== 'start' && change !== 'restart') return;
       for (const [process, acceptor] of acceptors) {
-        if (!concerns(observation, process, acceptor.node)) continue;
+        if (!affectsProcess(observation, process, acceptor.node)) continue;
         if (change === 'wipe') acceptor.promised = 0;
         acceptor.accepted = createAcceptedBallots();
         acceptor.recovering = change !== 'wipe';

@@ -9,9 +9,9 @@
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
-import { answered } from '../../kernel/answered.ts';
+import { isAnsweredOutcome } from '../../kernel/is-answered.ts';
 import type { NodeId, OperationObservation } from '../../kernel/observation.ts';
-import { isUpkeep } from '../../measure/steady-answers.ts';
+import { isUpkeep } from '../../measure/steady-state-latencies.ts';
 import type { Invariant } from '../invariant.ts';
 
 /** What is known of the delays of a run. */
@@ -118,10 +118,10 @@ export const boundedResponse = (pace: Pace): Invariant => ({
       const caller = getOrCreate(callers, node, (): Caller => ({ since: undefined, usual: 0, kinds: new Map() }));
       const { since } = caller;
       if (since === undefined) {
-        if (f !== 'read' && invokedAt > disturbed && answered(operation)) caller.since = time;
+        if (f !== 'read' && invokedAt > disturbed && isAnsweredOutcome(operation)) caller.since = time;
       } else if (invokedAt >= since) {
         if (waited > caller.usual) judge(caller, { ...operation, waited }, time);
-        else if (caller.kinds.size > 0 && answered(operation)) {
+        else if (caller.kinds.size > 0 && isAnsweredOutcome(operation)) {
           const evidence = caller.kinds.get(f);
           if (evidence !== undefined) evidence.stalls = [];
         }

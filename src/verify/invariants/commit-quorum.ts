@@ -8,7 +8,7 @@
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Membership } from '../../algorithms/protocol-event.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
-import { concerns } from '../../kernel/concerns.ts';
+import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Invariant } from '../invariant.ts';
 import { isQuorum } from '../quorums.ts';
@@ -65,7 +65,7 @@ export const commitQuorum: Invariant = {
     });
     trace.subscribe('node', (observation) => {
       if (observation.change !== 'start' && observation.change !== 'restart') return;
-      for (const [process, node] of homes) if (concerns(observation, process, node)) reborn.add(process);
+      for (const [process, node] of homes) if (affectsProcess(observation, process, node)) reborn.add(process);
     });
     trace.subscribe('protocol', ({ time, service, process, node, event }) => {
       // Told last when a life begins.

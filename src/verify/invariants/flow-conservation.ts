@@ -2,7 +2,7 @@
  * Requests in = requests out + requests that are there. What arrived is counted by whoever takes attempts in, what has ended
  * from the observations of their ends, and what is there by the server: three books that do not know of one another.
  */
-import { OUTCOMES } from '../../kernel/rows.ts';
+import { OUTCOMES } from '../../kernel/observation-columns.ts';
 import type { Invariant } from '../invariant.ts';
 
 export const flowConservation: Invariant = {

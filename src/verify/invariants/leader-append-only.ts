@@ -1,6 +1,6 @@
 /** Leader append-only. Within a reign: from the moment a replica says that it leads until it says otherwise or goes down. */
 import type { ProcessId } from '../../algorithms/environment.ts';
-import { concerns } from '../../kernel/concerns.ts';
+import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Invariant } from '../invariant.ts';
 
@@ -27,7 +27,7 @@ export const leaderAppendOnly: Invariant = {
     };
     trace.subscribe('node', (observation) => {
       if (observation.change === 'pause' || observation.change === 'resume') return;
-      for (const [process, reign] of reigns) if (concerns(observation, process, reign.node)) reign.leads = false;
+      for (const [process, reign] of reigns) if (affectsProcess(observation, process, reign.node)) reign.leads = false;
     });
     trace.subscribe('protocol', ({ process, node, event }) => {
       if (event.type === 'role') reignOf(process, node).leads = event.role === 'leader';

@@ -12,8 +12,8 @@
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
-import { answered } from '../../kernel/answered.ts';
-import { concerns } from '../../kernel/concerns.ts';
+import { isAnsweredOutcome } from '../../kernel/is-answered.ts';
+import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type { NodeId, OperationObservation } from '../../kernel/observation.ts';
 import type { Invariant } from '../invariant.ts';
 import type { LivenessSpec } from '../verify-spec.ts';
@@ -105,7 +105,7 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
       const { time, change } = observation;
       judge(time);
       if (change === 'pause' || change === 'resume' || change === 'wipe') return;
-      for (const [process, node] of leaders) if (concerns(observation, process, node)) leaders.delete(process);
+      for (const [process, node] of leaders) if (affectsProcess(observation, process, node)) leaders.delete(process);
     });
     trace.subscribe('fault', ({ time, id, phase, description }) => {
       judge(time);
@@ -123,7 +123,7 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
         if (working === undefined || time <= half) calls.owed++;
         return;
       }
-      if (!answered(operation)) return;
+      if (!isAnsweredOutcome(operation)) return;
       calls.answers++;
       if (working === undefined) {
         working = time;

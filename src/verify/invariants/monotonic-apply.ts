@@ -4,7 +4,7 @@
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
-import { concerns } from '../../kernel/concerns.ts';
+import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Invariant } from '../invariant.ts';
 
@@ -19,7 +19,7 @@ export const monotonicApply: Invariant = {
     const lastOf = (process: ProcessId, node: NodeId) => getOrCreate(applied, process, () => ({ node, index: 0 }));
     trace.subscribe('node', (observation) => {
       if (observation.change !== 'start' && observation.change !== 'restart') return;
-      for (const [process, last] of applied) if (concerns(observation, process, last.node)) last.index = 0;
+      for (const [process, last] of applied) if (affectsProcess(observation, process, last.node)) last.index = 0;
     });
     trace.subscribe('protocol', ({ time, service, process, node, event }) => {
       if (event.type !== 'snapshot' || event.action !== 'installed') return;

@@ -1,6 +1,6 @@
 /** Within one life the commit index only rises. It is volatile: a new life may begin further down. */
 import type { ProcessId } from '../../algorithms/environment.ts';
-import { concerns } from '../../kernel/concerns.ts';
+import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Invariant } from '../invariant.ts';
 
@@ -14,7 +14,7 @@ export const monotonicCommit: Invariant = {
     const committed = new Map<ProcessId, { readonly node: NodeId; index: number }>();
     trace.subscribe('node', (observation) => {
       if (observation.change !== 'start' && observation.change !== 'restart') return;
-      for (const [process, known] of committed) if (concerns(observation, process, known.node)) known.index = 0;
+      for (const [process, known] of committed) if (affectsProcess(observation, process, known.node)) known.index = 0;
     });
     trace.subscribe('log', ({ time, service, process, node, change, index }) => {
       if (change !== 'commit') return;

@@ -11,7 +11,7 @@
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
-import { concerns } from '../../kernel/concerns.ts';
+import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Invariant } from '../invariant.ts';
 
@@ -34,7 +34,7 @@ export const monotonicTerm: Invariant = {
       const { change } = observation;
       if (change !== 'start' && change !== 'restart' && change !== 'wipe') return;
       for (const [process, terms] of termsByProcess) {
-        if (!concerns(observation, process, terms.node)) continue;
+        if (!affectsProcess(observation, process, terms.node)) continue;
         terms.announced = 0;
         if (change !== 'wipe') continue;
         terms.durable = 0;

@@ -7,7 +7,7 @@
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
-import { concerns } from '../../kernel/concerns.ts';
+import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Invariant } from '../invariant.ts';
 
@@ -34,7 +34,7 @@ export const oneVotePerTerm: Invariant = {
       const { change } = observation;
       if (change !== 'start' && change !== 'restart' && change !== 'wipe') return;
       for (const [process, ballots] of ballotsByProcess) {
-        if (!concerns(observation, process, ballots.node)) continue;
+        if (!affectsProcess(observation, process, ballots.node)) continue;
         ballots.granted = undefined;
         if (change === 'wipe') ballots.promised = undefined;
       }

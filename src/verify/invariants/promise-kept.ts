@@ -6,7 +6,7 @@
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
-import { concerns } from '../../kernel/concerns.ts';
+import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Invariant } from '../invariant.ts';
 
@@ -28,7 +28,7 @@ export const promiseKept: Invariant = {
       getOrCreate(acceptors, process, (): Acceptor => ({ node, promised: 0, recovering: false }));
     trace.subscribe('node', (observation) => {
       for (const [process, acceptor] of acceptors) {
-        if (!concerns(observation, process, acceptor.node)) continue;
+        if (!affectsProcess(observation, process, acceptor.node)) continue;
         if (observation.change === 'wipe') acceptor.promised = 0;
         else if (observation.change === 'start' || observation.change === 'restart') acceptor.recovering = true;
       }

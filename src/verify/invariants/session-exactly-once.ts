@@ -7,7 +7,7 @@
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
-import { concerns } from '../../kernel/concerns.ts';
+import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Invariant } from '../invariant.ts';
 
@@ -32,7 +32,7 @@ export const sessionExactlyOnce: Invariant = {
       getOrCreate(lives, process, (): ReplicaLife => ({ node, base: undefined, effects: new Map() }));
     trace.subscribe('node', (observation) => {
       if (observation.change !== 'start' && observation.change !== 'restart') return;
-      for (const [process, { node }] of lives) if (concerns(observation, process, node)) lives.delete(process);
+      for (const [process, { node }] of lives) if (affectsProcess(observation, process, node)) lives.delete(process);
     });
     trace.subscribe('protocol', ({ process, node, event }) => {
       if (event.type !== 'snapshot' || event.action !== 'installed') return;

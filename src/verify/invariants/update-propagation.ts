@@ -9,7 +9,7 @@
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
-import { concerns } from '../../kernel/concerns.ts';
+import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Invariant } from '../invariant.ts';
 import { holds, termAt } from '../replica-log.ts';
@@ -57,7 +57,7 @@ export const updatePropagation: Invariant = {
 
     trace.subscribe('node', (observation) => {
       if (observation.change !== 'restart') return;
-      for (const [process, node] of homes) if (concerns(observation, process, node)) reborn.add(process);
+      for (const [process, node] of homes) if (affectsProcess(observation, process, node)) reborn.add(process);
     });
     trace.subscribe('log', ({ time, service: name, process, node, change, index }) => {
       homes.set(process, node);

@@ -3,7 +3,7 @@ import { createDistribution } from '../../core/distributions/create-distribution
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import type { ArrivalSpec } from '../client.ts';
-import type { MachineShare } from '../machine-share.ts';
+import type { ClientLoadShare } from '../client-load-share.ts';
 import type { Arrivals } from './arrivals.ts';
 import { constant } from './constant.ts';
 import { diurnal } from './diurnal.ts';
@@ -19,7 +19,7 @@ import { timestamps } from './timestamps.ts';
  */
 export function createArrivals(
   spec: ArrivalSpec,
-  { seed, client, zone, index, count }: MachineShare,
+  { seed, client, zone, index, count }: ClientLoadShare,
   from: Micros = 0,
 ): Arrivals {
   const random = randomStream(seed, `arrivals/${client}/${zone}`);

@@ -3,10 +3,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { BalancerEnvironment } from '../../../src/algorithms/balancing/balancer.ts';
 import { aliasDraw, aliasTable } from '../../../src/algorithms/balancing/parts/alias-table.ts';
-import { createAnswerWindow } from '../../../src/algorithms/balancing/parts/answer-window.ts';
 import { createInFlight } from '../../../src/algorithms/balancing/parts/backend-records.ts';
 import { randomAvailable, weightedAvailable } from '../../../src/algorithms/balancing/parts/choose-available.ts';
 import { createIdleQueue } from '../../../src/algorithms/balancing/parts/idle-queue.ts';
+import { createResponseWindow } from '../../../src/algorithms/balancing/parts/response-window.ts';
 import { createSessionTable } from '../../../src/algorithms/balancing/parts/session-table.ts';
 import { randomStream } from '../../../src/core/random/random-stream.ts';
 import { backendsOf } from '../../../src/testing/conformance/fake-proxy.ts';
@@ -127,7 +127,7 @@ describe('the window of answers', () => {
           size: 'max',
         }),
         (answers) => {
-          const window = createAnswerWindow(1000);
+          const window = createResponseWindow(1000);
           window.update(Int32Array.of(-1, -1, -1));
           const past: { slice: number; backend: number; latency: number; ok: boolean }[] = [];
           let now = 0;

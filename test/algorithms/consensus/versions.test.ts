@@ -5,8 +5,8 @@ import { raft } from '../../../src/algorithms/consensus/raft/raft.ts';
 import { raft2 } from '../../../src/algorithms/consensus/raft-2/raft-2.ts';
 import { consensusProtocols, registerConsensus } from '../../../src/algorithms/consensus/registry.ts';
 import { TIMER } from '../../../src/algorithms/consensus/timers.ts';
-import { amongVersions, finalization } from '../../../src/algorithms/consensus/versions/among-versions.ts';
 import { lineageOf, versionsOf } from '../../../src/algorithms/consensus/versions/lineage.ts';
+import { finalization, withMixedVersions } from '../../../src/algorithms/consensus/versions/mixed-versions.ts';
 import type { Environment, Message } from '../../../src/algorithms/environment.ts';
 import { defaultValues } from '../../../src/core/parameters.ts';
 import { SECOND } from '../../../src/core/time.ts';
@@ -75,7 +75,7 @@ function begin(protocol: ConsensusProtocol, disk: unknown[]): Life {
 }
 
 const LINEAGE = [raft, raft2];
-const [first, second] = LINEAGE.map((version) => amongVersions(version, LINEAGE, 'raft'));
+const [first, second] = LINEAGE.map((version) => withMixedVersions(version, LINEAGE, 'raft'));
 const kindsOn = (disk: readonly unknown[]): unknown[] =>
   disk.map((signed) => (signed as { record: { kind: string } }).record.kind);
 const written = ({ applied }: Life): unknown[] => applied.filter((data) => data !== undefined);
@@ -157,7 +157,7 @@ const speaker = (number: number): ConsensusProtocol =>
 describe('messages between versions', () => {
   const lineage = [1, 2, 3].map(speaker);
   const hear = (reader: number, writer: number, kind: string): string[] => {
-    const { consensus, sent } = begin(amongVersions(lineage[reader - 1], lineage, 'speaker-1'), []);
+    const { consensus, sent } = begin(withMixedVersions(lineage[reader - 1], lineage, 'speaker-1'), []);
     consensus.receive(1, { kind, writtenBy: `speaker-${writer}` } as Message);
     return sent.map((message) => message.kind);
   };

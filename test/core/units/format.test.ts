@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatBytes, formatCount, formatDuration, formatShare } from '../../../src/core/units/format-quantity.ts';
+import type { Parsed } from '../../../src/core/units/messages.ts';
 import { parseSignedDuration } from '../../../src/core/units/parse-duration.ts';
 import { parseShare, parseSize } from '../../../src/core/units/parse-quantity.ts';
-import type { Parsed } from '../../../src/core/units/sentences.ts';
 
 const parsedValue = (parsed: Parsed<number>) => (parsed.ok ? parsed.value : Number.NaN);
 

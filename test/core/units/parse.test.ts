@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseDuration, parseSignedDuration } from '../../../src/core/units/parse-duration.ts';
 import { parseQuantity, type QuantityKind } from '../../../src/core/units/parse-quantity.ts';
-import { plainNumber } from '../../../src/core/units/read-measure.ts';
+import { plainNumber } from '../../../src/core/units/split-quantity.ts';
 
 const KINDS: readonly QuantityKind[] = ['integer', 'number', 'share', 'duration', 'size', 'rate', 'bandwidth', 'ppm'];
 

@@ -14,7 +14,7 @@ import { clientGo } from '../../../src/algorithms/election/client-go.ts';
 import { primaryBackup } from '../../../src/algorithms/replication/primary-backup/primary-backup.ts';
 import { bestFit } from '../../../src/algorithms/scheduling/best-fit.ts';
 import { keyValue } from '../../../src/algorithms/state-machine/key-value.ts';
-import { TOPICS } from '../../../src/cli/topics.ts';
+import { TOPICS } from '../../../src/cli/list-topics.ts';
 import { SECOND } from '../../../src/core/time.ts';
 import { drawPlan } from '../../../src/hunt/draw-plan.ts';
 import { renderFinding } from '../../../src/hunt/explain/render-finding.ts';

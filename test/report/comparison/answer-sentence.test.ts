@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { assembleComparison, type ComparisonContext } from '../../../src/compare/assemble-comparison.ts';
 import type { Comparison } from '../../../src/compare/comparison.ts';
-import { findAnswer } from '../../../src/compare/find-answer.ts';
+import { drawConclusion } from '../../../src/compare/conclusions.ts';
 import { answerSentence } from '../../../src/report/comparison/answer-sentence.ts';
-import { missedSentences } from '../../../src/report/comparison/sentences.ts';
-import { usualMetric } from '../../../src/report/comparison/usual-view.ts';
+import { defaultMetric } from '../../../src/report/comparison/default-view.ts';
+import { missedSentences } from '../../../src/report/comparison/messages.ts';
 
 const P99 = 'latency.web.call.p99';
 const CONTEXT: ComparisonContext = {
@@ -108,7 +108,7 @@ describe('the answer of a comparison', () => {
     expect(answerSentence(comparison)).toBe(
       'availability.requests is the same in every variant, but maglev has the lowest latency.web.call.p99.',
     );
-    expect(comparison.metrics[usualMetric(comparison)].name).toBe(P99);
+    expect(comparison.metrics[defaultMetric(comparison)].name).toBe(P99);
   });
 
   it('has the expectation that the best misses, and before all a broken invariant', () => {
@@ -204,7 +204,7 @@ describe('the answer of a comparison', () => {
         const axes = [{ path: 'services.web.balancer', values: values.map((_, i) => `v${i}`) }];
         const comparison = compare(values, { axes });
         const text = answerSentence(comparison);
-        const found = findAnswer(comparison, 0)!;
+        const found = drawConclusion(comparison, 0)!;
         const [{ pairs }] = comparison.rankings;
         const excludesZero = ({ difference: { ci95 } }: (typeof pairs)[number]): boolean =>
           ci95 !== null && (ci95[0] > 0 || ci95[1] < 0);

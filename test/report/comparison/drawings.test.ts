@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { assembleComparison } from '../../../src/compare/assemble-comparison.ts';
+import { defaultRanking, defaultTradeOff, defaultView } from '../../../src/report/comparison/default-view.ts';
 import { forestDrawing } from '../../../src/report/comparison/forest-drawing.ts';
 import { mainDrawing } from '../../../src/report/comparison/main-drawing.ts';
 import { type PageData, pageData } from '../../../src/report/comparison/page-data.ts';
 import { comparisonTemplates } from '../../../src/report/comparison/templates.ts';
 import { tradeOffDrawing } from '../../../src/report/comparison/trade-off-drawing.ts';
-import { usualRanking, usualTradeOff, usualView } from '../../../src/report/comparison/usual-view.ts';
 import { SAMPLE_NAMES, sampleComparison } from './sample-comparisons.ts';
 
 const dataOf = (name: string): PageData => pageData(sampleComparison(name));
@@ -18,11 +18,11 @@ const fromSource = <T extends (...args: never[]) => unknown>(fn: T): T =>
 describe('functions that the page carries', () => {
   it.each(SAMPLE_NAMES)('%s: draw the same from their source text', (name) => {
     const data = dataOf(name);
-    const view = usualView(data, 0);
+    const view = defaultView(data, 0);
     for (const each of [view, { ...view, log: true }, { ...view, heat: true }, { ...view, series: -1 }]) {
       expect(fromSource(mainDrawing)(data, each)).toEqual(mainDrawing(data, each));
     }
-    const ranking = usualRanking(data, 0);
+    const ranking = defaultRanking(data, 0);
     if (ranking !== undefined) {
       const [best] = data.rankings[ranking].order;
       expect(fromSource(forestDrawing)(data, ranking, best)).toEqual(forestDrawing(data, ranking, best));
@@ -34,7 +34,7 @@ describe('functions that the page carries', () => {
   it.each(SAMPLE_NAMES)('%s: name templates that exist, and set parameters that these have', (name) => {
     const data = dataOf(name);
     const templates = comparisonTemplates();
-    const view = usualView(data, 0);
+    const view = defaultView(data, 0);
     for (const { template, signals } of [
       mainDrawing(data, view),
       mainDrawing(data, { ...view, log: true }),
@@ -49,7 +49,7 @@ describe('functions that the page carries', () => {
 describe('the main chart', () => {
   it('looks along quantities and has names as lines, each labelled at its end, apart from each other', () => {
     const data = dataOf('names over quantities');
-    const { template, rows } = mainDrawing(data, usualView(data, 0));
+    const { template, rows } = mainDrawing(data, defaultView(data, 0));
     expect(template).toBe('lines');
     const labels = rows.filter(({ place }) => place !== null);
     expect(rows).toHaveLength(6 * 9 + 6);
@@ -61,7 +61,7 @@ describe('the main chart', () => {
 
   it('shows some of many lines in colours of their own, the best and the worst among them', () => {
     const data = dataOf('many names');
-    const view = usualView(data, 0);
+    const view = defaultView(data, 0);
     const { rows } = mainDrawing(data, view);
     const coloured = new Map(rows.filter(({ shown }) => shown === true).map(({ series, colour }) => [series, colour]));
     expect([...coloured.keys()]).toEqual(expect.arrayContaining(['random', 'least-connections']));
@@ -73,23 +73,23 @@ describe('the main chart', () => {
   it('begins at zero where the interval of a share does', () => {
     const data = dataOf('names by availability');
     const figures = data.figures.map((row, i) => (i === 0 ? row.map(() => [0.9, 0, 1] as const) : row));
-    expect(mainDrawing({ ...data, figures }, usualView(data, 0)).signals.domain).toEqual([0, 1]);
+    expect(mainDrawing({ ...data, figures }, defaultView(data, 0)).signals.domain).toEqual([0, 1]);
   });
 
   it('draws what is near one as dots on a scale of its own, and other figures as bars from zero', () => {
-    const near = mainDrawing(dataOf('names by availability'), usualView(dataOf('names by availability'), 0));
+    const near = mainDrawing(dataOf('names by availability'), defaultView(dataOf('names by availability'), 0));
     expect(near.template).toBe('dots');
     const [from, to] = near.signals.domain as [number, number];
     expect(from).toBeGreaterThan(0.9999);
     expect(to).toBeLessThanOrEqual(1);
-    const bars = mainDrawing(dataOf('names alone'), usualView(dataOf('names alone'), 0));
+    const bars = mainDrawing(dataOf('names alone'), defaultView(dataOf('names alone'), 0));
     expect(bars.template).toBe('bars');
     expect((bars.signals.domain as number[])[0]).toBe(0);
   });
 
   it('has the best first, and greys what is told apart from it', () => {
     const data = dataOf('names alone');
-    const { rows } = mainDrawing(data, usualView(data, 0));
+    const { rows } = mainDrawing(data, defaultView(data, 0));
     const means = rows.map(({ mean }) => Number(mean));
     expect(means).toEqual([...means].sort((a, b) => a - b));
     const [ranking] = data.rankings;
@@ -101,7 +101,7 @@ describe('the main chart', () => {
 
   it('holds the other axes', () => {
     const data = dataOf('three axes');
-    const view = usualView(data, 0);
+    const view = defaultView(data, 0);
     const held = data.axes.findIndex((_, axis) => axis !== view.x && axis !== view.series);
     const drawings = [0, 1].map((value) => mainDrawing(data, { ...view, at: view.at.with(held, value) }));
     expect(drawings[0].rows).toHaveLength(drawings[1].rows.length);
@@ -111,14 +111,14 @@ describe('the main chart', () => {
 
   it('has no place for zero on a logarithmic scale', () => {
     const data = dataOf('zeros');
-    expect(mainDrawing(data, { ...usualView(data, 0), log: true }).rows.map(({ x_text }) => x_text)).toEqual([
+    expect(mainDrawing(data, { ...defaultView(data, 0), log: true }).rows.map(({ x_text }) => x_text)).toEqual([
       'least-connections',
     ]);
   });
 
   it('takes even steps from nothing over many orders of magnitude', () => {
     const data = dataOf('from nothing');
-    const { signals, template } = mainDrawing(data, usualView(data, 0));
+    const { signals, template } = mainDrawing(data, defaultView(data, 0));
     expect(template).toMatch(/^lines(-log)?$/);
     expect(signals.ticks).toEqual([0, 1, 2, 3]);
     expect(signals.tick_texts).toEqual(['0s', '10ms', '100ms', '10s']);
@@ -144,7 +144,7 @@ describe('what is not told', () => {
           distinguishable ? [mean > 0 === (metric === 'errors') ? [a, b] : [b, a]] : [],
         );
         const data = pageData(comparison);
-        const drawn = mainDrawing(data, usualView(data, 0)).rows;
+        const drawn = mainDrawing(data, defaultView(data, 0)).rows;
         const shown = drawn.map(({ x_text }) => Number(String(x_text).slice(1)));
         expect(drawn.map(({ colour }) => colour === '#8a94a0')).toEqual(
           shown.map((variant) => worse.some(([loser]) => loser === variant)),
@@ -244,7 +244,7 @@ describe('the trade-off', () => {
   it('holds axes of the world and leaves those of the design open', () => {
     const comparison = sampleComparison('names over quantities');
     const data = pageData(comparison);
-    const usual = usualTradeOff(comparison, data, usualView(data, 0).at);
+    const usual = defaultTradeOff(comparison, data, defaultView(data, 0).at);
     expect(usual?.held).toEqual([-1, 8]);
     expect(data.metrics[usual?.x ?? 0].name).toBe('pools.web.cost');
   });

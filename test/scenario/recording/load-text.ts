@@ -5,7 +5,7 @@ import { recordingLine } from '../../../src/scenario/print/print-arrivals.ts';
 import type { Problem } from '../../../src/scenario/problems/problem.ts';
 import { createReporter } from '../../../src/scenario/problems/reporter.ts';
 import { sourceText } from '../../../src/scenario/problems/source-text.ts';
-import type { Reading, RecordingKind } from '../../../src/workload/arrivals/reading.ts';
+import type { RecordingKind, RecordingOptions } from '../../../src/workload/arrivals/recording-options.ts';
 
 export interface LoadedText {
   readonly recording?: Recording;
@@ -22,7 +22,7 @@ export interface LoadedText {
 const say = ({ line, message, expected }: Problem): string =>
   `${line}: ${message}${expected === undefined ? '' : ` = ${expected}`}`;
 
-export const loadText = (text: string, given: Reading = {}, kind?: RecordingKind): LoadedText => {
+export const loadText = (text: string, given: RecordingOptions = {}, kind?: RecordingKind): LoadedText => {
   const reporter = createReporter();
   const at = () => ({ source: sourceText('x.csv', ''), start: 0, end: 0 });
   const ofRates = (given.rate ?? given.per ?? given.values ?? given.sum) !== undefined;

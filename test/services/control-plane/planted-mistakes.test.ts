@@ -80,7 +80,7 @@ const MISTAKES: readonly Mistake[] = [
     what: 'lets a slow member have healthy ones held for failed (consul#1212)',
     patches: [
       {
-        file: 'algorithms/detection/swim/opinions.ts',
+        file: 'algorithms/detection/swim/peer-states.ts',
         find: 'const enough = lhaSuspicion && size - 2 >= wanted ? wanted : 0;',
         replace: 'const enough = 0;',
       },

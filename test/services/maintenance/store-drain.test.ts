@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answered } from '../../../src/kernel/answered.ts';
+import { isAnsweredOutcome } from '../../../src/kernel/is-answered.ts';
 import { runText } from '../run-text.ts';
 
 /** Runs a store for users who never retry. `lost` has the start times, in seconds, of their unanswered requests. */
@@ -19,7 +19,7 @@ ${rest}`,
       watch: (trace) =>
         trace.subscribe('operation', (operation) => {
           const { type, invokedAt } = operation;
-          if (type !== 'invoke' && invokedAt >= 0 && !answered(operation)) lost.push(invokedAt / 1e6);
+          if (type !== 'invoke' && invokedAt >= 0 && !isAnsweredOutcome(operation)) lost.push(invokedAt / 1e6);
         }),
     },
   );

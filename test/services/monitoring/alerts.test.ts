@@ -1,6 +1,6 @@
 /** Alerts on whole simulations: each figure that a threshold can be set on, and what skipping calendar leaves as it is. */
 import { describe, expect, it } from 'vitest';
-import { MONITORED_FIGURES } from '../../../src/algorithms/alerting/figures.ts';
+import { MONITORED_METRICS } from '../../../src/algorithms/alerting/monitored-metrics.ts';
 import { toSeconds } from '../../../src/core/time.ts';
 import type { RunResult } from '../../../src/measure/result.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
@@ -54,7 +54,7 @@ monitoring: {scrapeInterval: 5s, evaluationInterval: 5s}
   };
 
   it('can be set on every figure that monitoring has', () => {
-    expect(Object.keys(EXPRESSIONS)).toEqual([...MONITORED_FIGURES.keys()]);
+    expect(Object.keys(EXPRESSIONS)).toEqual([...MONITORED_METRICS.keys()]);
     const alerts = Object.entries(EXPRESSIONS).map(([name, [expr]]) => `${name}: {expr: ${expr}, window: 10s}`);
     const { changes } = watch(pool(alerts.join(', ')));
     for (const [name, [, from, to]] of Object.entries(EXPRESSIONS)) {

@@ -5,8 +5,8 @@
  */
 import type { Micros } from '../../../core/time.ts';
 import { formatDuration } from '../../../core/units/format-quantity.ts';
+import type { Parsed } from '../../../core/units/messages.ts';
 import { parseDuration } from '../../../core/units/parse-duration.ts';
-import type { Parsed } from '../../../core/units/sentences.ts';
 
 export interface ScalingPolicy {
   readonly kind: 'instances' | 'percent';

@@ -3,9 +3,9 @@
  * except for latency.
  */
 import { toSeconds } from '../../../core/time.ts';
+import type { Parsed } from '../../../core/units/messages.ts';
 import { parseDuration } from '../../../core/units/parse-duration.ts';
 import { parseNumber, parseRate } from '../../../core/units/parse-quantity.ts';
-import type { Parsed } from '../../../core/units/sentences.ts';
 import type { ObservedInstance, ScalingObservation } from '../autoscaler.ts';
 import { say } from './decide.ts';
 

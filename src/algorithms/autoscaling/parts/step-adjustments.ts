@@ -3,7 +3,7 @@
  * `40% -1` removes one at 40 % and below; `90% =20` makes it 20.
  * Source: AWS, "Step and simple scaling policies for Amazon EC2 Auto Scaling", its rounding included.
  */
-import type { Parsed } from '../../../core/units/sentences.ts';
+import type { Parsed } from '../../../core/units/messages.ts';
 import { LEVEL_EXAMPLES, type Metric, parseLevel } from './metric.ts';
 
 export interface StepAdjustment {

@@ -3,7 +3,7 @@
  * days: every day. The week wraps around: before its first entry the last one holds.
  */
 import { DAY, HOUR, MINUTE, type Micros } from '../../../core/time.ts';
-import type { Parsed } from '../../../core/units/sentences.ts';
+import type { Parsed } from '../../../core/units/messages.ts';
 
 export interface PlanEntry {
   /** Since Monday, 00:00. */

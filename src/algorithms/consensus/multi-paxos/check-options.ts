@@ -1,7 +1,7 @@
 /** Combinations of options with which a cluster could not work, refused before it starts. */
 import type { OptionConflict, ParameterValues } from '../../../core/parameters.ts';
 import { formatDuration } from '../../../core/units/format-quantity.ts';
-import { brokenTicks } from '../broken-ticks.ts';
+import { tickOptionProblems } from '../check-tick-options.ts';
 import { brokenNumbers, disjointQuorums } from '../votes.ts';
 import { multiPaxosOptions, type PaxosOptions, readOptions } from './options.ts';
 import { majority } from './quorum.ts';
@@ -18,7 +18,7 @@ export function checkOptions(
   const options = readOptions(values);
   return (
     silentLeader(options) ??
-    brokenTicks(options) ??
+    tickOptionProblems(options) ??
     brokenNumbers('votes', values, voters, 1) ??
     brokenNumbers('leaderWeights', values, voters, 0) ??
     brokenQuorums(options, voters, nameOf)

@@ -26,7 +26,8 @@ import { createPreference } from '../leader-preference.ts';
 import { TIMER } from '../timers.ts';
 import { firstMembership } from '../votes.ts';
 import { handleAccept, handlePrePrepare, handlePrepare, hearLeader, ignoresPrepare } from './acceptor.ts';
-import { awaitingOf } from './awaiting.ts';
+import { applyAndSync } from './apply-and-sync.ts';
+import { blockedReason } from './blocked-reason.ts';
 import { checkOptions } from './check-options.ts';
 import { handleHeartbeat, handleHeartbeatResponse, onCheckQuorumTimer, onHeartbeatTimer } from './heartbeat.ts';
 import { handleDecided, handleLearn, noteCommit } from './learner.ts';
@@ -48,7 +49,6 @@ import { phase2Size } from './quorum.ts';
 import { startRead } from './reads.ts';
 import { recoverReplica } from './recovery.ts';
 import { becomeFollower, halt } from './roles.ts';
-import { settle } from './settle.ts';
 import { lastSlot, VALUE_OVERHEAD } from './slots.ts';
 import { abandonInstall, abandonSnapshot, finishInstall, finishSnapshot, handleSnapshotChunk } from './snapshot.ts';
 import { createState, type Leadership, type Paxos } from './state.ts';
@@ -102,7 +102,7 @@ function createReplica(
     transferLeadership: (to) => run(self, transferLeadership, to),
     status: () => statusOf(self),
     quiescence: (alive) => quiescenceOf(self, alive),
-    awaiting: (name) => awaitingOf(self, name),
+    awaiting: (name) => blockedReason(self, name),
     state: self.state,
   };
 }
@@ -121,7 +121,7 @@ function run<A, B, T>(paxos: Paxos, handler: (paxos: Paxos, a: A, b: B) => T, a:
   if (paxos.running) return handler(paxos, a, b!);
   paxos.running = true;
   const result = handler(paxos, a, b!);
-  if (!paxos.state.halted) settle(paxos);
+  if (!paxos.state.halted) applyAndSync(paxos);
   paxos.running = false;
   return result;
 }

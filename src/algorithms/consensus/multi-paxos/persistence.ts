@@ -8,7 +8,7 @@
  */
 import type { ProcessId } from '../../environment.ts';
 import { type Ballot, NO_BALLOT, proposerOf } from '../ballot.ts';
-import { createRecordFold } from '../fold-records.ts';
+import { createLogReplayCache } from '../log-replay-cache.ts';
 import { HEADER_BYTES, type PaxosMessage } from './messages.ts';
 import {
   ballotAt,
@@ -186,7 +186,7 @@ interface Recorded extends Pick<PaxosState, 'ballot' | 'slots' | 'snapshot' | 'c
   damage: string | undefined;
 }
 
-const foldRecords = createRecordFold<PaxosRecord, Recorded>({
+const foldRecords = createLogReplayCache<PaxosRecord, Recorded>({
   empty: () => ({ ballot: NO_BALLOT, slots: createSlots(), snapshot: undefined, commitIndex: 0, damage: undefined }),
   add(recorded, record) {
     recorded.damage ??= takeRecord(recorded, record);

@@ -6,8 +6,9 @@
  * Until the upgrade is finalized both places are written and snapshots are sent in the old form, so that everybody may go
  * back to the first version. A life of that leaves the new place as it was.
  */
-import { alterEnvironment } from '../../alter-environment.ts';
+
 import type { Environment, Message } from '../../environment.ts';
+import { overrideEnvironment } from '../../override-environment.ts';
 import type { Membership } from '../../protocol-event.ts';
 import type { ConsensusProtocol, LogPosition } from '../consensus.ts';
 import type { InstallSnapshot, RaftMessage } from '../raft/messages.ts';
@@ -80,7 +81,7 @@ function writeAnew(
   finalized: () => boolean,
 ): Environment<Message, unknown> {
   const { storage } = environment;
-  return alterEnvironment(environment, {
+  return overrideEnvironment(environment, {
     send(to, message, bytes) {
       const isNew = message.kind === 'raft/install-snapshot' && finalized();
       environment.send(to, isNew ? bareMessage(message as InstallSnapshot) : message, bytes);

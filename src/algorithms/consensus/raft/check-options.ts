@@ -4,7 +4,7 @@
  */
 import type { OptionConflict, ParameterValues } from '../../../core/parameters.ts';
 import { formatDuration } from '../../../core/units/format-quantity.ts';
-import { brokenTicks } from '../broken-ticks.ts';
+import { tickOptionProblems } from '../check-tick-options.ts';
 import { brokenNumbers } from '../votes.ts';
 import { type RaftOptions, raftOptions, readOptions } from './options.ts';
 
@@ -13,7 +13,7 @@ export function checkOptions(values: ParameterValues, voters = 0): OptionConflic
   const options = readOptions(values);
   return (
     silentLeader(options) ??
-    brokenTicks(options) ??
+    tickOptionProblems(options) ??
     brokenNumbers('votes', values, voters, 1) ??
     brokenNumbers('leaderWeights', values, voters, 0)
   );

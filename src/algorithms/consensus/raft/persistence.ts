@@ -9,7 +9,7 @@
 import type { ProcessId } from '../../environment.ts';
 import type { Membership } from '../../protocol-event.ts';
 import type { LogObserver } from '../consensus.ts';
-import { createRecordFold } from '../fold-records.ts';
+import { createLogReplayCache } from '../log-replay-cache.ts';
 import { createLog, entriesFrom, type LogEntry, lastIndex, resetLog, sizeOf, truncate } from './log.ts';
 import type { RaftMessage } from './messages.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -156,7 +156,7 @@ interface Recorded extends Pick<RaftState, 'term' | 'votedFor' | 'log' | 'snapsh
   damage: string | undefined;
 }
 
-const foldRecords = createRecordFold<RaftRecord, Recorded>({
+const foldRecords = createLogReplayCache<RaftRecord, Recorded>({
   empty: () => ({
     term: 0,
     votedFor: undefined,

@@ -21,7 +21,8 @@ import type {
 import { createPreference } from '../leader-preference.ts';
 import { TIMER } from '../timers.ts';
 import { firstMembership } from '../votes.ts';
-import { awaitingOf } from './awaiting.ts';
+import { applyAndSync } from './apply-and-sync.ts';
+import { blockedReason } from './blocked-reason.ts';
 import { checkOptions } from './check-options.ts';
 import {
   countPreVote,
@@ -46,7 +47,6 @@ import { recoverReplica } from './recovery.ts';
 import { acknowledgeOwn, appendAsLeader, handleAppendResponse, replicateToAll } from './replication.ts';
 import { becomeFollower, halt } from './roles.ts';
 import { handleInstallResponse } from './send-snapshot.ts';
-import { settle } from './settle.ts';
 import { abandonInstall, abandonSnapshot, finishInstall, finishSnapshot, handleInstallSnapshot } from './snapshot.ts';
 import { createState, type Leadership, type Raft } from './state.ts';
 import { abortTransfer, continueTransfer, onPreferenceTimer, startTransfer } from './transfer.ts';
@@ -93,7 +93,7 @@ function createReplica(
     transferLeadership: (to) => run(self, transferLeadership, to),
     status: () => statusOf(self),
     quiescence: (alive) => quiescenceOf(self, alive),
-    awaiting: (name) => awaitingOf(self, name),
+    awaiting: (name) => blockedReason(self, name),
     state: self.state,
   };
 }
@@ -112,7 +112,7 @@ function run<A, B, T>(raft: Raft, handler: (raft: Raft, a: A, b: B) => T, a: A, 
   if (raft.running) return handler(raft, a, b!);
   raft.running = true;
   const result = handler(raft, a, b!);
-  if (!raft.state.halted) settle(raft);
+  if (!raft.state.halted) applyAndSync(raft);
   raft.running = false;
   return result;
 }

@@ -14,7 +14,7 @@ import {
   type Signal,
   type SwimMessage,
 } from './messages.ts';
-import { createOpinions, type PeerState } from './opinions.ts';
+import { createPeerStates, type PeerState } from './peer-states.ts';
 import { createProber } from './prober.ts';
 import type { SwimOptions } from './swim.ts';
 import {
@@ -50,7 +50,7 @@ export function createMember(environment: DetectorEnvironment, options: SwimOpti
   /** It has heard what others know since it started. */
   let joined = false;
 
-  const opinions = createOpinions(environment, {
+  const opinions = createPeerStates(environment, {
     options,
     setSuspicionTimer: (peer, delay) => environment.setTimer(suspicionTimer(peer), delay),
     cancelSuspicionTimer: (peer) => environment.cancelTimer(suspicionTimer(peer)),

@@ -11,12 +11,12 @@ import { firstId } from '../../incarnation.ts';
 import type { DetectorEnvironment } from '../detector.ts';
 import type { Awareness } from './awareness.ts';
 import type { News, PingRequest, Signal } from './messages.ts';
-import type { Opinions, PeerState } from './opinions.ts';
+import type { PeerState, PeerStates } from './peer-states.ts';
 import type { SwimOptions } from './swim.ts';
 
 export interface ProberParts {
   readonly options: Pick<SwimOptions, 'probeTimeout' | 'probeInterval' | 'indirectProbes' | 'targets' | 'buddy'>;
-  readonly opinions: Opinions;
+  readonly opinions: PeerStates;
   readonly awareness: Awareness;
   /** With what there is to tell, or with `only` that. */
   send(to: ProcessId, kind: Signal['kind'], sequence: number, only?: News): void;

@@ -21,6 +21,7 @@ import type { ClientRequest } from '../client-request.ts';
 import type { CommonOptions } from '../common-options.ts';
 import type { StoreConfiguration } from '../configuration/configuration.ts';
 import { createGroup, roleOf } from '../configuration/group.ts';
+import { createLogReceiver } from '../receive-log.ts';
 import type { Clients, ReplicationConfig, SchemeReplica } from '../replication.ts';
 import {
   handleAppended,
@@ -34,7 +35,6 @@ import {
   ship,
   tellCaughtUp,
 } from '../ship-log.ts';
-import { createTakenLog } from '../take-log.ts';
 import { createUpdateLog, storageFailure, type UpdateLog } from '../update-log.ts';
 
 /** A replica as its reads see it. */
@@ -157,7 +157,7 @@ export function createChainReplica(
     },
   };
 
-  const taken = createTakenLog(
+  const taken = createLogReceiver(
     environment,
     { log, applied, stamp: epoch, term },
     { acknowledged: () => (group.isMember() ? committed() : taken.durable()), keepsRest: group.isMember },

@@ -6,7 +6,7 @@ import type { Parameters, ParameterValues } from '../../../core/parameters.ts';
 import { checkGroupOptions, groupOptions, logOptions } from '../common-options.ts';
 import type { ReplicationScheme } from '../replication.ts';
 import { createChainReplica } from './chain-replica.ts';
-import { createNewestState } from './newest-state.ts';
+import { createDirtyState } from './dirty-state.ts';
 
 const options = {
   reads: {
@@ -37,7 +37,7 @@ export const chain: ReplicationScheme = {
   configured: true,
   create: (environment, clients, config) =>
     createChainReplica(environment, clients, config, ({ log, read, answer }) => {
-      const newest = createNewestState(log, config);
+      const newest = createDirtyState(log, config);
       return {
         atTail: (request) => answer(request, read(request.command.key)),
         elsewhere(request) {

@@ -16,8 +16,8 @@ import { checkGroupOptions, groupOptions, logOptions } from '../common-options.t
 import type { ReplicationConfig, ReplicationScheme } from '../replication.ts';
 import { HEADER_BYTES } from '../ship-log.ts';
 import { type ChainLink, createChainReplica, type Reads } from './chain-replica.ts';
+import { createDirtyState } from './dirty-state.ts';
 import { createDirtyVersions } from './dirty-versions.ts';
-import { createNewestState } from './newest-state.ts';
 
 const options = {
   consistency: {
@@ -72,7 +72,7 @@ export const craq: ReplicationScheme = {
 function createApportionedReads(link: ChainLink, config: ReplicationConfig): Reads {
   const { environment, log, epoch, tail, committed, commit, answer } = link;
   const { consistency, versionsAhead } = config.options as unknown as CraqOptions;
-  const newest = createNewestState(log, config);
+  const newest = createDirtyState(log, config);
   const dirtyVersions = createDirtyVersions(log, committed);
   /** Reads that wait for the tail's word, by number. */
   const asking = new Map<number, ClientRequest>();

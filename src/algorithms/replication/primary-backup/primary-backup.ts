@@ -13,6 +13,7 @@ import { createAppliedState } from '../applied-state.ts';
 import type { ClientRequest } from '../client-request.ts';
 import type { StoreConfiguration } from '../configuration/configuration.ts';
 import { createGroup, roleOf } from '../configuration/group.ts';
+import { createLogReceiver } from '../receive-log.ts';
 import type { Clients, ReplicationConfig, ReplicationScheme, SchemeReplica } from '../replication.ts';
 import {
   handleAppended,
@@ -26,7 +27,6 @@ import {
   ship,
   tellCaughtUp,
 } from '../ship-log.ts';
-import { createTakenLog } from '../take-log.ts';
 import { createUpdateLog, storageFailure } from '../update-log.ts';
 import { committedOf, keptBy, latestOf } from './acknowledge.ts';
 import { checkOptions, primaryBackupOptions, readOptions } from './options.ts';
@@ -160,7 +160,7 @@ function createPrimaryBackup(
     },
   };
 
-  const taken = createTakenLog(
+  const taken = createLogReceiver(
     environment,
     { log, applied, stamp: term, term },
     { acknowledged: () => taken.durable(), keepsRest: group.isMember },

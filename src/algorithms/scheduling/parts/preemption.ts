@@ -13,14 +13,14 @@
 import { shareOf } from '../../../core/maths/share-of.ts';
 import type { Parameter } from '../../../core/parameters.ts';
 import type { Resources, RunningTask, WaitingTask } from '../scheduler.ts';
-import { fits, type MachineBook } from './machine-books.ts';
+import { fits, type MachineAllocation } from './machine-allocations.ts';
 
 /** The most important first, as Kubernetes sees it: higher priority, then the one that started earlier. */
 export const byImportance = (a: RunningTask, b: RunningTask): number =>
   b.priority - a.priority || a.startedAt - b.startedAt || a.id - b.id;
 
 export interface Victims {
-  readonly machine: MachineBook;
+  readonly machine: MachineAllocation;
   /** At least one. */
   readonly tasks: readonly RunningTask[];
 }
@@ -41,7 +41,7 @@ export const enoughOf = (machines: number): number => Math.max(ENOUGH_MIN, Math.
 /** undefined where nothing helps. `enough`: of machines where it works, to choose among. */
 export function selectVictims(
   task: WaitingTask,
-  machines: Iterable<MachineBook>,
+  machines: Iterable<MachineAllocation>,
   gangOf: GangOf,
   enough: number,
 ): Victims | undefined {
@@ -57,7 +57,7 @@ export function selectVictims(
   return best;
 }
 
-function victimsOn(task: WaitingTask, machine: MachineBook, gangOf: GangOf): RunningTask[] | undefined {
+function victimsOn(task: WaitingTask, machine: MachineAllocation, gangOf: GangOf): RunningTask[] | undefined {
   const isLower = (other: RunningTask): boolean =>
     other.gang < 0 ? other.priority < task.priority : gangOf(other).every(({ priority }) => priority < task.priority);
   const room = [...machine.free];

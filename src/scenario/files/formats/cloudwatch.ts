@@ -2,7 +2,7 @@
  * The JSON output of `aws cloudwatch`. Data points come in any order, and a period without requests has none. Neither
  * response states the period, so it is the step between the data points.
  */
-import type { Reading } from '../../../workload/arrivals/reading.ts';
+import type { RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
 import { messages } from '../messages.ts';
 import { AmbiguousReading, askValues, way } from '../recording/ambiguous-reading.ts';
 import { roleOf, seriesToAdd } from '../recording/column-names.ts';
@@ -25,7 +25,7 @@ interface MetricResult {
   readonly values: readonly unknown[];
 }
 
-const dataKeys = (results: readonly MetricResult[], given: Reading, table: Table): Reading => {
+const dataKeys = (results: readonly MetricResult[], given: RecordingOptions, table: Table): RecordingOptions => {
   const { Id: ids, Label: labels } = given.where ?? {};
   const filled = results.filter(({ values }) => values.length > 0);
   const asked = filled.filter(({ id, label }) => (ids?.includes(id) ?? true) && (labels?.includes(label) ?? true));
@@ -87,7 +87,7 @@ export const cloudWatchData: RecordingFormat = {
 /** Metrics that record one sample for each request, so that `SampleCount` counts the requests. */
 const SAMPLED = /^(?:Count|\w*Latency|TargetResponseTime|Duration)$/;
 
-const statisticsKeys = (label: string, unit: string, table: Table): Reading => {
+const statisticsKeys = (label: string, unit: string, table: Table): RecordingOptions => {
   const has = (statistic: string): boolean => table.names?.includes(statistic) ?? false;
   if (unit === 'Count/Second' && has('Average')) return { rate: 'Average' };
   if (SAMPLED.test(label) && has('SampleCount')) return { rate: 'SampleCount', values: 'count' };
@@ -110,7 +110,7 @@ export const cloudWatchStatistics: RecordingFormat = {
     if (points.length === 0) throw new RecordingError(document.find('"Datapoints"'), messages.csvEmpty('data points'));
     const table = recordsTable(file, document, points);
     const [label, unit] = [cellOf(valueAt(document.value, 'Label')), cellOf(valueAt(points[0], 'Unit'))];
-    const ofNamed = (rate: string): Reading =>
+    const ofNamed = (rate: string): RecordingOptions =>
       /^(?:Sum|SampleCount)$/i.test(rate) ? { rate, values: 'count' } : { rate };
     return { table, keys: () => (given.rate === undefined ? statisticsKeys(label, unit, table) : ofNamed(given.rate)) };
   },

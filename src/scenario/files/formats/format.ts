@@ -1,5 +1,5 @@
 /** The contract of a known format: how to recognise a file, and how to read it by its specification. */
-import type { Reading, RecordingKind } from '../../../workload/arrivals/reading.ts';
+import type { RecordingKind, RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
 import type { Sentence } from '../../problems/problem.ts';
 import { delimitedTable } from '../table/delimited-table.ts';
 import { layoutWith } from '../table/layout.ts';
@@ -14,7 +14,7 @@ export interface RecordingFormat {
   readonly source: string;
   readonly kind: RecordingKind;
   /** The keys that read every file of this format. Keys that the user gives take precedence. */
-  readonly reading: Reading;
+  readonly reading: RecordingOptions;
   /** `reading` is complete, so `fivenines list traces` shows it. Otherwise `OpenedFile.keys` adds to it. */
   readonly fixed?: true;
   /** The rows are jobs for a batch cluster, not requests. */
@@ -22,13 +22,13 @@ export interface RecordingFormat {
   /** Several rows describe one request, so a reading without a filter counts too many. */
   readonly needsFilter?: true;
   /** Undefined if the file lacks the signature. Throws `RecordingError` if it has the signature and is unusable. */
-  open(file: RecordedFile, given: Reading): OpenedFile | undefined;
+  open(file: RecordedFile, given: RecordingOptions): OpenedFile | undefined;
 }
 
 export interface OpenedFile {
   readonly table: Table;
   /** The keys that depend on this file's content; they override `RecordingFormat.reading`. May throw `AmbiguousReading`. */
-  keys?(): Reading;
+  keys?(): RecordingOptions;
   /** The format does not fix the columns: they are inferred, and several series add up. */
   readonly dashboard?: true;
   readonly warning?: Sentence;
@@ -37,7 +37,7 @@ export interface OpenedFile {
 /** Opens delimited text whose header has all of `names`. `logged`: see `delimitedTable`. */
 export const openByHeader = (
   file: RecordedFile,
-  given: Reading,
+  given: RecordingOptions,
   names: readonly string[],
   logged = false,
 ): OpenedFile | undefined => {
@@ -46,5 +46,5 @@ export const openByHeader = (
 };
 
 /** Whether one of the first lines has the signature of a log. A stated separator asks for plain columns instead. */
-export const hasLogLine = (file: RecordedFile, given: Reading, signature: RegExp): boolean =>
+export const hasLogLine = (file: RecordedFile, given: RecordingOptions, signature: RegExp): boolean =>
   given.separator === undefined && file.lines.some(({ text }) => signature.test(text));

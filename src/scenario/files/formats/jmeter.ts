@@ -3,7 +3,7 @@
  * `transaction` sums up other samples, and the `parent` of redirects or embedded resources is repeated by its first sub-sample.
  */
 import { SaxesParser } from 'saxes';
-import type { Reading } from '../../../workload/arrivals/reading.ts';
+import type { RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
 import { CUT_OFF, messages } from '../messages.ts';
 import { delimitedTable } from '../table/delimited-table.ts';
 import { layoutWith, layoutWithoutHeader } from '../table/layout.ts';
@@ -26,7 +26,7 @@ const kindOf = (message: string | undefined, isParent: boolean): string =>
 /** A file that holds only transactions has nothing finer to replay. */
 const opened = (table: Table): OpenedFile => ({
   table,
-  keys(): Reading {
+  keys(): RecordingOptions {
     for (const { fields } of table.rows()) if (fields.at(-1) === 'request') return { where: { kind: ['request'] } };
     return {};
   },

@@ -2,7 +2,7 @@
  * The response to a Prometheus range query. It does not repeat the query. A series without a metric name comes from a function
  * and is read as a rate per second; a raw counter is read by its increase. Several series add up.
  */
-import type { Reading } from '../../../workload/arrivals/reading.ts';
+import type { RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
 import { messages } from '../messages.ts';
 import { AmbiguousReading, askValues, way } from '../recording/ambiguous-reading.ts';
 import { roleOf } from '../recording/column-names.ts';
@@ -34,7 +34,7 @@ const part = (sample: unknown, index: number): string => (Array.isArray(sample) 
 const distinct = (series: readonly PrometheusSeries[], label: string): string[] =>
   [...new Set(series.map(({ labels }) => cellOf(valueAt(labels, label))))].filter((value) => value !== '');
 
-const valuesOf = (series: readonly PrometheusSeries[], metric: string | undefined, table: Table): Reading => {
+const valuesOf = (series: readonly PrometheusSeries[], metric: string | undefined, table: Table): RecordingOptions => {
   const role = metric === undefined ? undefined : roleOf(metric);
   if (role?.type === 'rate') return role.per === undefined ? {} : { per: role.per };
   if (metric !== undefined && role?.type !== 'other' && /_(?:total|count|bucket)$/.test(metric))
@@ -45,7 +45,7 @@ const valuesOf = (series: readonly PrometheusSeries[], metric: string | undefine
   throw askValues(table, metric ?? 'value', { counter: true });
 };
 
-const keysOf = (all: readonly PrometheusSeries[], given: Reading, table: Table): Reading => {
+const keysOf = (all: readonly PrometheusSeries[], given: RecordingOptions, table: Table): RecordingOptions => {
   const wanted = given.where?.__name__;
   const series = all.filter(({ labels }) => wanted?.includes(cellOf(labels.__name__)) ?? true);
   const metrics = distinct(series, '__name__');

@@ -1,6 +1,6 @@
 /** Turns collected rates, counts or counters into a piecewise-constant rate per second. */
 import { type Micros, SECOND } from '../../../core/time.ts';
-import type { Reading } from '../../../workload/arrivals/reading.ts';
+import type { RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
 import { messages } from '../messages.ts';
 import { RecordingError, spanOfLine, type Table } from '../table/table.ts';
 import { orderOf } from './arrange-requests.ts';
@@ -34,7 +34,7 @@ export interface ArrangedRates extends RateSteps {
 
 export interface RatesContext {
   readonly table: Table;
-  readonly reading: Reading;
+  readonly reading: RecordingOptions;
   /** The file has the plain form: a second rate for the same time from the start is a vertical edge. */
   readonly plain: boolean;
 }

@@ -1,7 +1,7 @@
 /** Turns collected rows into the arrival times of requests or jobs: sorted, counted from the start, thinned and spread. */
 import { mix32 } from '../../../core/hash.ts';
 import { type Micros, SECOND } from '../../../core/time.ts';
-import type { Reading } from '../../../workload/arrivals/reading.ts';
+import type { RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
 import type { RecordedJobs } from '../../../workload/client.ts';
 import type { CollectedRows } from './collect-rows.ts';
 
@@ -53,7 +53,7 @@ const needsSpreading = ({ clock, times }: CollectedRows, order: readonly number[
   times.every((time) => time % SECOND === 0) &&
   order.some((index, position) => position > 0 && times[index] === times[order[position - 1]]);
 
-export const arrangeRequests = (rows: CollectedRows, origin: Micros, reading: Reading): ArrangedRequests => {
+export const arrangeRequests = (rows: CollectedRows, origin: Micros, reading: RecordingOptions): ArrangedRequests => {
   const { share = 1, start = 0 } = reading;
   const order = orderOf(rows.times);
   const beforeStart = rows.times.reduce((count, time) => count + (time - origin < start ? 1 : 0), 0);

@@ -1,7 +1,7 @@
 /** Reads single cells as times, rates and counts, and reports each cell that cannot be read. */
 import { type Micros, SECOND } from '../../../core/time.ts';
 import { parseRate } from '../../../core/units/parse-quantity.ts';
-import type { Reading } from '../../../workload/arrivals/reading.ts';
+import type { RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
 import type { Sentence } from '../../problems/problem.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import { messages } from '../messages.ts';
@@ -23,7 +23,7 @@ export class CellReader {
   /** Set by the first time that is read. */
   clock: TimeColumn | undefined;
   problems = 0;
-  private readonly reading: Reading;
+  private readonly reading: RecordingOptions;
   private readonly reporter: Reporter;
   private readonly marks: DecimalMarks;
   /** Values that may be a thousand times as large, until the file shows its decimal mark. */
@@ -33,7 +33,7 @@ export class CellReader {
   /** Successive rows of a log often have the same date. */
   private lastDate = { text: '\n', time: 0 };
 
-  constructor(separator: string, reading: Reading, reporter: Reporter) {
+  constructor(separator: string, reading: RecordingOptions, reporter: Reporter) {
     this.reading = reading;
     this.reporter = reporter;
     this.marks = createDecimalMarks(separator, reading.decimal);

@@ -1,6 +1,6 @@
 /** One pass over a table that keeps only the numbers of the rows that count, so memory grows with the load and not with the file. */
 import { DAY, type Micros } from '../../../core/time.ts';
-import type { Reading, RecordingKind } from '../../../workload/arrivals/reading.ts';
+import type { RecordingKind, RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import { CUT_OFF, messages } from '../messages.ts';
 import { type Omission, spanOfRow, type Table, type TableRow } from '../table/table.ts';
@@ -40,7 +40,7 @@ export interface CollectContext {
   readonly file: string;
   readonly table: Table;
   readonly columns: Columns;
-  readonly reading: Reading;
+  readonly reading: RecordingOptions;
   readonly reporter: Reporter;
   /** The file has the plain form and needs no keys. Its times from the start have to ascend. */
   readonly plain: boolean;

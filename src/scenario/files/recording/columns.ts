@@ -1,6 +1,6 @@
 /** Which columns of a table a reading uses, and where they are. */
 import { nearestName } from '../../../core/nearest-name.ts';
-import type { Reading, RecordingKind } from '../../../workload/arrivals/reading.ts';
+import type { RecordingKind, RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import type { Span } from '../../problems/source-text.ts';
 import { messages } from '../messages.ts';
@@ -62,7 +62,11 @@ export interface ColumnsContext {
 }
 
 /** Undefined after reporting the columns that do not exist. */
-export const findColumns = (kind: RecordingKind, reading: Reading, context: ColumnsContext): Columns | undefined => {
+export const findColumns = (
+  kind: RecordingKind,
+  reading: RecordingOptions,
+  context: ColumnsContext,
+): Columns | undefined => {
   const { file, table, at, reporter } = context;
   const { names } = table;
   let complete = true;

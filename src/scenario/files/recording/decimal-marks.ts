@@ -3,7 +3,7 @@
  * round; `2.5`, `0.125` and `1.234.567` can be read in one way only and settle it for the whole file. Tables whose columns are
  * parted by commas come from where the point is the decimal mark.
  */
-import type { DecimalMark } from '../../../workload/arrivals/reading.ts';
+import type { DecimalMark } from '../../../workload/arrivals/recording-options.ts';
 
 type Mark = '.' | ',';
 const other = (mark: Mark): Mark => (mark === '.' ? ',' : '.');

@@ -3,7 +3,7 @@
  * columns and their values have to agree. The spacing of the rows alone never decides; what stays open throws `AmbiguousReading`.
  */
 import { type Micros, SECOND } from '../../../core/time.ts';
-import type { Reading } from '../../../workload/arrivals/reading.ts';
+import type { RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
 import { MEANINGS, messages } from '../messages.ts';
 import { RecordingError, type Table } from '../table/table.ts';
 import { AmbiguousReading, askValues, way } from './ambiguous-reading.ts';
@@ -14,7 +14,7 @@ import { GAP_STEPS, intervalsOf, stepOf } from './step.ts';
 
 export interface LoadEvidence {
   readonly table: Table;
-  readonly given: Reading;
+  readonly given: RecordingOptions;
   /** Undefined if the times lie on no grid. */
   readonly step: Micros | undefined;
   readonly wallClock: boolean;
@@ -152,7 +152,7 @@ const mayBeCounter = ({ times = [] }: LoadEvidence, { numbers }: ColumnProfile):
   looksCumulative(times[0] > times[times.length - 1] ? numbers.toReversed() : numbers);
 
 /** Counts are whole, so a mark before three digits separates thousands. */
-const decimalOfCounts = ({ table }: LoadEvidence, columns: readonly ColumnProfile[]): Reading => {
+const decimalOfCounts = ({ table }: LoadEvidence, columns: readonly ColumnProfile[]): RecordingOptions => {
   const cells = columns.flatMap((column) => column.cells);
   const [point, comma] = [/^\d{1,3}(?:\.\d{3})+$/, /^\d{1,3}(?:,\d{3})+$/].map((grouped) =>
     cells.some((cell) => grouped.test(cell)),
@@ -170,7 +170,10 @@ const decimalOfCounts = ({ table }: LoadEvidence, columns: readonly ColumnProfil
 };
 
 /** With `per` equal to the step of a clock, each row counts its own interval, and a missing row had no requests. */
-export const valuesByPer = ({ given, step, wallClock }: LoadEvidence, columns: readonly ColumnProfile[]): Reading => {
+export const valuesByPer = (
+  { given, step, wallClock }: LoadEvidence,
+  columns: readonly ColumnProfile[],
+): RecordingOptions => {
   const isRate = columns.some(({ role, unit }) => role.type === 'rate' || unit === 'rate');
   const isCount = step !== SECOND || columns.every(({ role }) => role.type === 'count');
   return given.values === undefined && wallClock && step !== undefined && given.per === step && isCount && !isRate
@@ -179,7 +182,7 @@ export const valuesByPer = ({ given, step, wallClock }: LoadEvidence, columns: r
 };
 
 /** The keys that say what the numbers in `columns` mean. */
-export const inferValues = (evidence: LoadEvidence, columns: readonly ColumnProfile[]): Reading => {
+export const inferValues = (evidence: LoadEvidence, columns: readonly ColumnProfile[]): RecordingOptions => {
   const { table, given, step, wallClock, dashboard, times = [], mayBeRequests } = evidence;
   const [{ role, name, at }] = columns;
   if (given.values === 'count') return decimalOfCounts(evidence, columns);

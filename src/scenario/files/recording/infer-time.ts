@@ -1,5 +1,5 @@
 /** Finds the time column of a table in no known format, with the unit and the order of day and month that it shows. */
-import { DATE_ORDERS, type Reading } from '../../../workload/arrivals/reading.ts';
+import { DATE_ORDERS, type RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
 import { messages } from '../messages.ts';
 import { RecordingError, spanOfRow, type Table, type TableRow } from '../table/table.ts';
 import { AmbiguousReading, way } from './ambiguous-reading.ts';
@@ -15,7 +15,7 @@ export interface InferredTime {
   readonly columns: readonly number[];
   readonly wallClock: boolean;
   /** The keys that differ from their defaults. */
-  readonly keys: Reading;
+  readonly keys: RecordingOptions;
 }
 
 const ascends = ({ numbers }: ColumnProfile): boolean =>
@@ -34,7 +34,7 @@ export const isIndex = ({ name, numbers }: ColumnProfile): boolean =>
 const best = (columns: readonly ColumnProfile[]): ColumnProfile | undefined =>
   columns.toSorted((a, b) => arrivalScore(b.name) - arrivalScore(a.name))[0];
 
-const withoutHeader = (columns: readonly ColumnProfile[], given: Reading): ColumnProfile | undefined => {
+const withoutHeader = (columns: readonly ColumnProfile[], given: RecordingOptions): ColumnProfile | undefined => {
   const [first] = columns;
   const hasTimes =
     first !== undefined && 2 * first.cells.filter((cell) => isTime(cell, given)).length >= first.cells.length;
@@ -42,7 +42,11 @@ const withoutHeader = (columns: readonly ColumnProfile[], given: Reading): Colum
   return columns.length <= 2 || (hasTimes && ascends(first) && !isIndex(first)) ? first : undefined;
 };
 
-const findTime = (table: Table, columns: readonly ColumnProfile[], given: Reading): readonly ColumnProfile[] => {
+const findTime = (
+  table: Table,
+  columns: readonly ColumnProfile[],
+  given: RecordingOptions,
+): readonly ColumnProfile[] => {
   // A large identifier or size can look like a Unix time.
   const clocks = columns.filter(
     ({ content, role, name, cells }) =>
@@ -81,7 +85,11 @@ const findTime = (table: Table, columns: readonly ColumnProfile[], given: Readin
 };
 
 /** Settles whether 03/02/2026 is in March if only one order reads every date, or only one gives even steps. */
-const dateOrderOf = (rows: readonly TableRow[], columns: readonly number[], given: Reading): Reading => {
+const dateOrderOf = (
+  rows: readonly TableRow[],
+  columns: readonly number[],
+  given: RecordingOptions,
+): RecordingOptions => {
   const texts = rows.map(({ fields }) => timeText(fields, columns)).filter((text) => parseDate(text) !== undefined);
   if (given.dates !== undefined || !texts.some((text) => parseDate(text) === 'unclear')) return {};
   const readable = DATE_ORDERS.filter((dates) => texts.every((text) => typeof parseDate(text, dates) === 'number'));
@@ -98,7 +106,7 @@ export const inferTime = (
   table: Table,
   rows: readonly TableRow[],
   profiles: readonly ColumnProfile[],
-  given: Reading,
+  given: RecordingOptions,
 ): InferredTime => {
   const columns =
     given.time === undefined

@@ -6,7 +6,7 @@
 import { nearestName } from '../../../core/nearest-name.ts';
 import type { Micros } from '../../../core/time.ts';
 import { formatDuration } from '../../../core/units/format-quantity.ts';
-import type { Reading, RecordingKind } from '../../../workload/arrivals/reading.ts';
+import type { RecordingKind, RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
 import type { RecordedJobs } from '../../../workload/client.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import type { Span } from '../../problems/source-text.ts';
@@ -25,7 +25,7 @@ import type { TimeColumn } from './time-column.ts';
 export interface Recording {
   readonly kind: RecordingKind;
   /** Complete: a scenario with these keys reads the same load. */
-  readonly reading: Reading;
+  readonly reading: RecordingOptions;
   /** Ascending, from the start of the run. For `rates`: where each rate begins. */
   readonly times: readonly Micros[];
   /** Per second, each until the next; absent for `timestamps`. */

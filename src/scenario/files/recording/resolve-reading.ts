@@ -5,7 +5,7 @@
  */
 import { SECOND } from '../../../core/time.ts';
 import { formatDuration } from '../../../core/units/format-quantity.ts';
-import type { Reading, RecordingKind } from '../../../workload/arrivals/reading.ts';
+import type { RecordingKind, RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
 import type { Sentence } from '../../problems/problem.ts';
 import type { OpenedFile, RecordingFormat } from '../formats/format.ts';
 import { RECORDING_FORMATS } from '../formats/registry.ts';
@@ -33,14 +33,14 @@ import { stepOf } from './step.ts';
 export interface ReadingRequest {
   /** A scenario always states it. */
   readonly kind: RecordingKind | undefined;
-  readonly given: Reading;
+  readonly given: RecordingOptions;
   readonly syntax: ReadingSyntax;
 }
 
 export interface ResolvedReading {
   readonly table: Table;
   readonly kind: RecordingKind;
-  readonly reading: Reading;
+  readonly reading: RecordingOptions;
   /** The name of the known format. */
   readonly format?: string;
   /** Columns of numbers that the reading does not use. Empty for a known format, whose columns are understood. */
@@ -48,14 +48,14 @@ export interface ResolvedReading {
   readonly warning?: Sentence;
 }
 
-const withoutAbsent = (reading: Reading): Reading =>
+const withoutAbsent = (reading: RecordingOptions): RecordingOptions =>
   Object.fromEntries(Object.entries(reading).filter(([, value]) => value !== undefined));
 
-const isFiltered = (column: string, { where = {} }: Reading, { names }: Table): boolean =>
+const isFiltered = (column: string, { where = {} }: RecordingOptions, { names }: Table): boolean =>
   Object.keys(where).some((name) => columnOf(name, names) === columnOf(column, names));
 
 /** The user's keys over those of the format. A filter replaces the format's filter on the same column. */
-const merged = (own: Reading, given: Reading, table: Table): Reading => {
+const merged = (own: RecordingOptions, given: RecordingOptions, table: Table): RecordingOptions => {
   const { names } = table;
   const kept = Object.entries(own.where ?? {}).filter(([name]) => !isFiltered(name, given, table));
   const where = { ...Object.fromEntries(kept), ...given.where };
@@ -117,7 +117,7 @@ const warnOfCounts = ({ given, step }: LoadEvidence, [column]: readonly ColumnPr
 interface InferredLoad {
   readonly kind: RecordingKind;
   readonly used: readonly ColumnProfile[];
-  readonly keys: Reading;
+  readonly keys: RecordingOptions;
   readonly warning?: Sentence;
 }
 

@@ -1,6 +1,6 @@
 /** The first rows of a table, and what the values of each column look like. */
 import type { Micros } from '../../../core/time.ts';
-import type { Reading } from '../../../workload/arrivals/reading.ts';
+import type { RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
 import { columnOf, type Table, type TableRow } from '../table/table.ts';
 import { cellValue, isMissing } from './cell-value.ts';
 import { type ColumnRole, roleOf } from './column-names.ts';
@@ -32,7 +32,7 @@ export interface ColumnProfile {
 }
 
 /** The first rows that pass the filters; the first rows of all if none passes. */
-export const sampleRows = (table: Table, where: NonNullable<Reading['where']>): TableRow[] => {
+export const sampleRows = (table: Table, where: NonNullable<RecordingOptions['where']>): TableRow[] => {
   const filters = Object.entries(where).flatMap(([name, values]) => {
     const at = columnOf(name, table.names);
     return at === undefined ? [] : [columnFilter(name, at, values)];
@@ -50,7 +50,7 @@ export const sampleRows = (table: Table, where: NonNullable<Reading['where']>): 
 
 const GROUPED = /^\d{1,3}(?:[.,]\d{3})*$/;
 
-const profileOf = (at: number, table: Table, rows: readonly TableRow[], given: Reading): ColumnProfile => {
+const profileOf = (at: number, table: Table, rows: readonly TableRow[], given: RecordingOptions): ColumnProfile => {
   const name = table.names?.[at] ?? '';
   const cells = rows.map(({ fields }) => (fields[at] ?? '').trim()).filter((cell) => !isMissing(cell));
   const marks = createDecimalMarks(table.separator, given.decimal);
@@ -71,7 +71,7 @@ const profileOf = (at: number, table: Table, rows: readonly TableRow[], given: R
   return { at, name, role: roleOf(name), content, unit, cells, numbers, whole };
 };
 
-export const profileColumns = (table: Table, rows: readonly TableRow[], given: Reading): ColumnProfile[] => {
+export const profileColumns = (table: Table, rows: readonly TableRow[], given: RecordingOptions): ColumnProfile[] => {
   const width = table.names?.length ?? rows.reduce((most, { fields }) => Math.max(most, fields.length), 0);
   return Array.from({ length: width }, (_, at) => profileOf(at, table, rows, given));
 };
@@ -81,7 +81,7 @@ export const timeText = (fields: readonly string[], columns: readonly number[]):
   columns.length === 1 ? (fields[columns[0]] ?? '').trim() : columns.map((at) => (fields[at] ?? '').trim()).join(' ');
 
 /** The times that can be read. */
-export const timesOf = (rows: readonly TableRow[], columns: readonly number[], reading: Reading): Micros[] =>
+export const timesOf = (rows: readonly TableRow[], columns: readonly number[], reading: RecordingOptions): Micros[] =>
   rows
     .map(({ fields }) => timeText(fields, columns))
     .map((text) => timeColumn(text, reading.unit, reading.dates).read(text))

@@ -4,7 +4,7 @@
  */
 import { HOUR, MINUTE, type Micros, SECOND } from '../../../core/time.ts';
 import { parseDuration } from '../../../core/units/parse-duration.ts';
-import type { DateOrder, Reading, TimeUnit } from '../../../workload/arrivals/reading.ts';
+import type { DateOrder, RecordingOptions, TimeUnit } from '../../../workload/arrivals/recording-options.ts';
 import type { Sentence } from '../../problems/problem.ts';
 import { messages } from '../messages.ts';
 import { parseDate } from './parse-date.ts';
@@ -142,21 +142,21 @@ export const timeColumn = (first: string, unit: TimeUnit | undefined, order: Dat
   return parseDate(first, order) !== undefined || LIKE_DATE.test(first) ? dateColumn(order) : startColumn(unit ?? 's');
 };
 
-export const clockOf = (text: string, { unit, dates }: Pick<Reading, 'unit' | 'dates'>): Clock =>
+export const clockOf = (text: string, { unit, dates }: Pick<RecordingOptions, 'unit' | 'dates'>): Clock =>
   timeColumn(text, unit, dates).clock;
 
 /** Whether a text is a date, a time of day or a Unix time, as opposed to a time from the start. */
-export const isWallClock = (text: string, reading: Pick<Reading, 'unit' | 'dates'>): boolean =>
+export const isWallClock = (text: string, reading: Pick<RecordingOptions, 'unit' | 'dates'>): boolean =>
   isTime(text, reading) && clockOf(text, reading) !== 'start';
 
 /** Whether a number can be seconds as well as a date of a spreadsheet. */
-export const isUnclearNumber = (text: string, { unit }: Pick<Reading, 'unit'>): boolean =>
+export const isUnclearNumber = (text: string, { unit }: Pick<RecordingOptions, 'unit'>): boolean =>
   unit === undefined && PLAIN.test(text) && looksSerial(text);
 
 /** Whether a time can be meant in two ways. */
-export const isUnclear = (text: string, { unit, dates }: Pick<Reading, 'unit' | 'dates'>): boolean =>
+export const isUnclear = (text: string, { unit, dates }: Pick<RecordingOptions, 'unit' | 'dates'>): boolean =>
   parseDate(text, dates) === 'unclear' || isUnclearNumber(text, { unit });
 
 /** Whether a text is a time, although it may be unclear which. */
-export const isTime = (text: string, reading: Pick<Reading, 'unit' | 'dates'>): boolean =>
+export const isTime = (text: string, reading: Pick<RecordingOptions, 'unit' | 'dates'>): boolean =>
   text !== '' && (!Number.isNaN(timeColumn(text, reading.unit, reading.dates).read(text)) || isUnclear(text, reading));

@@ -3,7 +3,7 @@
  * titles above the header, with a `sep=;` line, or without a header.
  */
 import Papa from 'papaparse';
-import type { Reading, Separator } from '../../../workload/arrivals/reading.ts';
+import type { RecordingOptions, Separator } from '../../../workload/arrivals/recording-options.ts';
 import { isTimeName } from '../recording/column-names.ts';
 import { isTime, isWallClock } from '../recording/time-column.ts';
 import type { NumberedLine, RecordedFile } from './recorded-file.ts';
@@ -44,7 +44,7 @@ export const splitLine = (line: string, separator: string): string[] =>
   );
 
 /** The lines without a leading `sep=`, and the separator if that line or the user states it. */
-const statedSeparator = ({ lines }: RecordedFile, given: Reading) => {
+const statedSeparator = ({ lines }: RecordedFile, given: RecordingOptions) => {
   const inFile = SEPARATOR_LINE.exec(lines[0]?.text.trim() ?? '')?.[1];
   return {
     lines: inFile === undefined ? lines : lines.slice(1),
@@ -53,7 +53,7 @@ const statedSeparator = ({ lines }: RecordedFile, given: Reading) => {
 };
 
 /** The separator occurs outside quotes in most lines. */
-const separatorOf = (body: readonly NumberedLine[], given: Reading): string => {
+const separatorOf = (body: readonly NumberedLine[], given: RecordingOptions): string => {
   const bare = body.map(({ text }) => text.replace(/"[^"]*"/g, ''));
   const most = (count: number): boolean => 2 * count > bare.length;
   const found = ['\t', ';', ',', '|'].find((mark) => most(bare.filter((line) => line.includes(mark)).length));
@@ -69,7 +69,11 @@ const withHeader = (top: NumberedLine, separator: string): TableLayout => ({
 });
 
 /** The layout whose header has all of `names`, however they are spelled; undefined if no line has them. */
-export const layoutWith = (file: RecordedFile, names: readonly string[], given: Reading): TableLayout | undefined => {
+export const layoutWith = (
+  file: RecordedFile,
+  names: readonly string[],
+  given: RecordingOptions,
+): TableLayout | undefined => {
   const { lines, stated } = statedSeparator(file, given);
   const wanted = names.map(plainName);
   const words = wanted.flatMap((name) => name.split(/[" _]/));
@@ -90,7 +94,7 @@ export const layoutWith = (file: RecordedFile, names: readonly string[], given: 
 };
 
 /** The column that tells rows from a header: the one with times, or else the first with numbers. */
-const keyColumn = (body: readonly (readonly string[])[], given: Reading): number => {
+const keyColumn = (body: readonly (readonly string[])[], given: RecordingOptions): number => {
   if (given.time !== undefined && isPosition(given.time)) return Number(given.time) - 1;
   const columns = body.reduce((widest, fields) => (fields.length > widest.length ? fields : widest), []);
   const firstWith = (test: (text: string) => boolean): number =>
@@ -105,7 +109,7 @@ const keyColumn = (body: readonly (readonly string[])[], given: Reading): number
 };
 
 /** Which of the lines above the first row is the header; -1 if none is. The others are titles or units. */
-const headerAmong = (above: readonly (readonly string[])[], given: Reading): number => {
+const headerAmong = (above: readonly (readonly string[])[], given: RecordingOptions): number => {
   const filled = above.map((fields) => fields.filter((field) => field !== ''));
   const sizes = filled.map((fields) => (fields.some((field) => isWallClock(field, given)) ? 0 : fields.length));
   const widest = Math.max(1, ...sizes);
@@ -120,7 +124,7 @@ const headerAmong = (above: readonly (readonly string[])[], given: Reading): num
 };
 
 /** The layout of a table in no known format. */
-export const layoutOf = (file: RecordedFile, given: Reading): TableLayout => {
+export const layoutOf = (file: RecordedFile, given: RecordingOptions): TableLayout => {
   const { time, rate, runtime, end, tasks, counts, where = {} } = given;
   const named = [time, rate, runtime, end, tasks, ...Object.keys(where)].filter((name) => name !== undefined);
   // Numbers are names in a range of counts, and positions elsewhere.

@@ -6,7 +6,7 @@ import { formatBytes } from '../../../core/units/format-quantity.ts';
 import type { BatchSpec } from '../../../services/batch/batch.ts';
 import { isBatch } from '../../../services/batch/batch.ts';
 import type { JobClassSpec } from '../../../workload/job-class.ts';
-import type { Idle } from '../../compile/check-effects.ts';
+import type { Ineffective } from '../../compile/ineffective-settings.ts';
 import { meanRate, rounded } from '../../compile/mean-rate.ts';
 import type { Scenario } from '../../scenario.ts';
 import type { OfferedLoad } from '../service-format.ts';
@@ -40,13 +40,15 @@ export const checkBatchLoad = (batch: BatchSpec, { jobs = [], key, places, repor
 };
 
 /** What is about the tasks of a job among themselves, where each job has one. */
-export const idleInBatches = ({ services, jobs = [] }: Scenario): readonly Idle[] => {
+export const idleInBatches = ({ services, jobs = [] }: Scenario): readonly Ineffective[] => {
   const single = jobs.filter(({ tasks }) => tasks.max === 1);
   return [
-    ...single.filter(({ gang }) => gang).map(({ name }): Idle => ({ path: ['jobs', name, 'gang'], why: 'one-task' })),
+    ...single
+      .filter(({ gang }) => gang)
+      .map(({ name }): Ineffective => ({ path: ['jobs', name, 'gang'], why: 'one-task' })),
     ...services
       .filter(isBatch)
       .filter(({ name }) => jobs.every((job) => job.target !== name || single.includes(job)))
-      .map(({ name }): Idle => ({ path: ['services', name, 'speculation'], why: 'one-task' })),
+      .map(({ name }): Ineffective => ({ path: ['services', name, 'speculation'], why: 'one-task' })),
   ];
 };

@@ -1,10 +1,10 @@
 /** A cluster that runs jobs made of tasks. */
 
 import type { BatchSpec, SpeculationSpec } from '../../../services/batch/batch.ts';
-import { differing, type Mapping, mapping } from '../../print/lay-out.ts';
 import { printForNodes, unlessEverywhere } from '../../print/node-list.ts';
 import { printAlgorithm } from '../../print/print-algorithm.ts';
 import { printQuantity } from '../../print/print-quantity.ts';
+import { differing, type Mapping, mapping } from '../../print/yaml-layout.ts';
 import type { PrintContext } from '../service-format.ts';
 
 const share = (value: number): string => printQuantity('share', value);

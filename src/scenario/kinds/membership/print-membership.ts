@@ -1,10 +1,10 @@
 /** Prints a group of members. */
 
 import type { DetectorSpec, MembershipSpec } from '../../../services/membership/membership.ts';
-import { differing, type Mapping, mapping, type Written } from '../../print/lay-out.ts';
 import { unlessEverywhere } from '../../print/node-list.ts';
 import { printAlgorithm } from '../../print/print-algorithm.ts';
 import { printDistribution } from '../../print/print-distribution.ts';
+import { differing, type Mapping, mapping, type Written } from '../../print/yaml-layout.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
 import type { PrintContext } from '../service-format.ts';
 

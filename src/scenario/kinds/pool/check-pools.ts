@@ -7,7 +7,7 @@ import { isPool } from '../../../services/pool/pool.ts';
 import { nodesOf } from '../../../services/registry.ts';
 import type { ServiceSpec } from '../../../services/service.ts';
 import { rounded } from '../../compile/mean-rate.ts';
-import type { Places } from '../../compile/places.ts';
+import type { TopologyIndex } from '../../compile/topology-index.ts';
 import type { ScalarNode } from '../../yaml/tree.ts';
 import type { CompiledServices, OfferedLoad } from '../service-format.ts';
 import { poolMessages } from './messages.ts';
@@ -58,7 +58,7 @@ export function checkSharedNodes({ services, drafts, places, reporter }: Compile
 }
 
 /** Cores of nominal speed that it can ever use. */
-const capacityOf = ({ nodes, initial, concurrency, scaling }: PoolSpec, places: Places): number =>
+const capacityOf = ({ nodes, initial, concurrency, scaling }: PoolSpec, places: TopologyIndex): number =>
   nodes.slice(0, scaling === undefined ? initial : scaling.max).reduce((sum, id) => {
     const { cores, speed } = places.nodes[id].machine;
     return sum + Math.min(cores, concurrency) * speed;

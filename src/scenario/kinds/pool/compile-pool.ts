@@ -3,8 +3,8 @@
 import { shareOf } from '../../../core/maths/share-of.ts';
 import type { CallSpec } from '../../../services/egress.ts';
 import type { PoolSpec, RoutingSpec } from '../../../services/pool/pool.ts';
-import { warnIfOutside } from '../../compile/calendar.ts';
 import { compileCallPolicy } from '../../compile/compile-call-policy.ts';
+import { warnIfOutside } from '../../compile/run-period.ts';
 import {
   type DraftOf,
   findService,

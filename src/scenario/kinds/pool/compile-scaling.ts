@@ -2,14 +2,14 @@
 
 import type { NodeId } from '../../../kernel/observation.ts';
 import type { NodePoolSpec, ScalingSpec } from '../../../services/pool/pool.ts';
-import { type Places, selectNodes } from '../../compile/places.ts';
 import { mostCores } from '../../compile/service-context.ts';
+import { selectNodes, type TopologyIndex } from '../../compile/topology-index.ts';
 import { decodeDefault } from '../../decode/record.ts';
 import { isName } from '../../decode/scalars.ts';
 import type { Located } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
+import { sentences } from '../../messages.ts';
 import type { Reporter } from '../../problems/reporter.ts';
-import { sentences } from '../../sentences.ts';
 import type { ScalarNode } from '../../yaml/tree.ts';
 import { poolMessages } from './messages.ts';
 import type { PoolDraft } from './pool-shape.ts';
@@ -27,7 +27,7 @@ const compileNodePools = (
   { value: written, node }: NonNullable<ScalingDraft['pools']>,
   nodes: readonly NodeId[],
   price: number,
-  places: Places,
+  places: TopologyIndex,
   reporter: Reporter,
 ): NodePoolSpec[] => {
   const own = new Set(nodes);
@@ -65,7 +65,7 @@ export const compileScaling = (
   draft: PoolDraft,
   key: ScalarNode,
   nodes: readonly NodeId[],
-  places: Places,
+  places: TopologyIndex,
   reporter: Reporter,
 ): ScalingSpec | undefined => {
   const { autoscaler, scaling, price } = draft;

@@ -4,7 +4,7 @@ import { autoscalingAlgorithms } from '../../../algorithms/autoscaling/registry.
 import type { PoolSpec } from '../../../services/pool/pool.ts';
 import { isPool } from '../../../services/pool/pool.ts';
 import { DISCIPLINES } from '../../../services/pool/queues/disciplines.ts';
-import type { Idle } from '../../compile/check-effects.ts';
+import type { Ineffective } from '../../compile/ineffective-settings.ts';
 import type { Scenario } from '../../scenario.ts';
 
 const looksAtPriorities = ({ queue, shedding }: PoolSpec): boolean =>
@@ -13,10 +13,10 @@ const looksAtPriorities = ({ queue, shedding }: PoolSpec): boolean =>
 
 const decidesOnNumber = (algorithm: string): boolean => autoscalingAlgorithms.get(algorithm)?.decides === undefined;
 
-const idleInPool = (pool: PoolSpec, { clients, maintenance }: Scenario): Idle[] => {
+const idleInPool = (pool: PoolSpec, { clients, maintenance }: Scenario): Ineffective[] => {
   const { queue, startUp, routing, scaling, releases, calls } = pool;
   const at = (...path: readonly (string | number)[]) => ['services', pool.name, ...path];
-  const idle: Idle[] = [];
+  const idle: Ineffective[] = [];
   const { byWait, byPriority } = DISCIPLINES[queue.discipline];
   if (!byWait) {
     idle.push({ path: at('queue', 'target'), why: 'codel-only' }, { path: at('queue', 'interval'), why: 'codel-only' });
@@ -54,12 +54,14 @@ const idleInPool = (pool: PoolSpec, { clients, maintenance }: Scenario): Idle[] 
 };
 
 /** Parts of a pool that another part makes meaningless. */
-export const idleInPools = (scenario: Scenario): readonly Idle[] => {
+export const idleInPools = (scenario: Scenario): readonly Ineffective[] => {
   const pools = scenario.services.filter(isPool);
   const idle = pools.flatMap((pool) => idleInPool(pool, scenario));
   if (pools.some(looksAtPriorities)) return idle;
   return [
     ...idle,
-    ...scenario.clients.map(({ name }): Idle => ({ path: ['clients', name, 'priorities'], why: 'priorities-unread' })),
+    ...scenario.clients.map(
+      ({ name }): Ineffective => ({ path: ['clients', name, 'priorities'], why: 'priorities-unread' }),
+    ),
   ];
 };

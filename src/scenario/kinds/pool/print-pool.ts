@@ -3,13 +3,13 @@
 import type { CallSpec } from '../../../services/egress.ts';
 import type { PoolSpec, QueueSpec } from '../../../services/pool/pool.ts';
 import { mostCores } from '../../compile/service-context.ts';
-import { differing, type Mapping, mapping, unlessEmpty, type Written } from '../../print/lay-out.ts';
 import { printForNodes, unlessEverywhere } from '../../print/node-list.ts';
 import { printAlgorithm } from '../../print/print-algorithm.ts';
 import { printCallPolicy, type ServiceKinds } from '../../print/print-call-policy.ts';
 import { printDistribution } from '../../print/print-distribution.ts';
 import { printLimit, printQuantity } from '../../print/print-quantity.ts';
 import { printText } from '../../print/print-text.ts';
+import { differing, type Mapping, mapping, unlessEmpty, type Written } from '../../print/yaml-layout.ts';
 import type { PrintContext } from '../service-format.ts';
 import { printRelease } from './print-release.ts';
 import { printRouting } from './print-routing.ts';

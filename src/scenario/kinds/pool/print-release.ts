@@ -3,9 +3,9 @@ import type { Micros } from '../../../core/time.ts';
 import type { ReleaseSpec, ReleaseStrategy, ServerAmount } from '../../../services/pool/releases/release.ts';
 import { isGuided } from '../../../services/pool/releases/release.ts';
 import { decodeDefault } from '../../decode/record.ts';
-import { differing, type Mapping, mapping, unlessEmpty, type Written } from '../../print/lay-out.ts';
 import { printAlerts } from '../../print/print-alerts.ts';
 import { printQuantity } from '../../print/print-quantity.ts';
+import { differing, type Mapping, mapping, unlessEmpty, type Written } from '../../print/yaml-layout.ts';
 import { preStopFor, ROLLING, usualTimes } from './compile-release.ts';
 import { releaseShape } from './release-shape.ts';
 

@@ -1,7 +1,7 @@
 /** What balancers of a pool know, and from which servers they keep away. */
 import type { RoutingSpec } from '../../../services/pool/pool.ts';
-import { differing, type Mapping, mapping, unlessEmpty, type Written } from '../../print/lay-out.ts';
 import { printLimit, printQuantity } from '../../print/print-quantity.ts';
+import { differing, type Mapping, mapping, unlessEmpty, type Written } from '../../print/yaml-layout.ts';
 import { checkTimeoutFor, maxEjectionTimeFor } from './routing-shapes.ts';
 
 const duration = (value: number): string => printQuantity('duration', value);

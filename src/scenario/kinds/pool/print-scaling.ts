@@ -1,12 +1,12 @@
 /** The autoscaler of a pool, its bounds and its node pools. */
 import type { NodePlan } from '../../../cluster/topology.ts';
 import type { NodePoolSpec, PoolSpec, ScalingSpec } from '../../../services/pool/pool.ts';
-import { differing, type Mapping, mapping, same, unlessEmpty, type Written } from '../../print/lay-out.ts';
 import { nodeList } from '../../print/node-list.ts';
 import { printAlgorithm } from '../../print/print-algorithm.ts';
 import { printDistribution } from '../../print/print-distribution.ts';
 import { printQuantity } from '../../print/print-quantity.ts';
 import { printText } from '../../print/print-text.ts';
+import { differing, type Mapping, mapping, same, unlessEmpty, type Written } from '../../print/yaml-layout.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
 
 const duration = (value: number): string => printQuantity('duration', value);

@@ -4,8 +4,8 @@ import { isMembership } from '../../../services/membership/membership.ts';
 import type { ReplicatedStoreSpec } from '../../../services/replicated-store/store-spec.ts';
 import { isStore } from '../../../services/replicated-store/store-spec.ts';
 import type { ClientSpec } from '../../../workload/client.ts';
-import type { Idle } from '../../compile/check-effects.ts';
 import type { ClientContext } from '../../compile/compile-clients.ts';
+import type { Ineffective } from '../../compile/ineffective-settings.ts';
 import type { Scenario } from '../../scenario.ts';
 import type { TreeNode } from '../../yaml/tree.ts';
 import { entryOf } from '../../yaml/tree.ts';
@@ -61,11 +61,11 @@ export const checkOperations = (
 };
 
 /** Disks and checks of stores have no effect without a store. Liveness is also checked of groups of members. */
-export function idleWithoutStores({ services }: Scenario): readonly Idle[] {
+export function idleWithoutStores({ services }: Scenario): readonly Ineffective[] {
   if (services.some(isStore)) return [];
   const checks = ['logs', 'linearizability', 'steadyLeader', ...(services.some(isMembership) ? [] : ['liveness'])];
   return [
     { path: ['topology', 'node', 'disk'], why: 'no-store-writes' },
-    ...checks.map((check): Idle => ({ path: ['verify', check], why: 'no-store' })),
+    ...checks.map((check): Ineffective => ({ path: ['verify', check], why: 'no-store' })),
   ];
 }

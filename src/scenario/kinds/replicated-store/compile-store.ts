@@ -4,14 +4,14 @@ import { versionsOf } from '../../../algorithms/consensus/versions/lineage.ts';
 import type { ParameterValues } from '../../../core/parameters.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
 import type { ReplicatedStoreSpec, ServiceOperation } from '../../../services/replicated-store/store-spec.ts';
-import { warnIfOutside } from '../../compile/calendar.ts';
-import { type Places, selectNodes } from '../../compile/places.ts';
+import { warnIfOutside } from '../../compile/run-period.ts';
 import type { DraftOf, ServiceContext } from '../../compile/service-context.ts';
+import { selectNodes, type TopologyIndex } from '../../compile/topology-index.ts';
 import { definedValues, parameterFields } from '../../decode/algorithm-shape.ts';
 import { record } from '../../decode/record.ts';
 import type { Located } from '../../decode/shape.ts';
+import { sentences } from '../../messages.ts';
 import type { Reporter } from '../../problems/reporter.ts';
-import { sentences } from '../../sentences.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
 import { childPath, entryOf, type MapNode, type ScalarNode, type TreeNode } from '../../yaml/tree.ts';
 import { storeMessages } from './messages.ts';
@@ -30,7 +30,7 @@ const compileOptions = (
   draft: StoreDraft,
   key: ScalarNode,
   voters: readonly NodeId[],
-  { nodes }: Places,
+  { nodes }: TopologyIndex,
   vocabulary: Vocabulary,
   reporter: Reporter,
 ): ParameterValues => {
@@ -85,7 +85,7 @@ const entryPlace = (node: TreeNode, key: string): TreeNode =>
   (node.type === 'map' ? entryOf(node, key)?.value : undefined) ?? node;
 
 /** A node has one role at most; whoever is left votes. */
-const place = (draft: StoreDraft, key: ScalarNode, places: Places, reporter: Reporter): ReplicaNodes => {
+const place = (draft: StoreDraft, key: ScalarNode, places: TopologyIndex, reporter: Reporter): ReplicaNodes => {
   const select = (written: readonly ScalarNode[] | undefined) => selectNodes(written ?? [], places, reporter);
   const learners = select(draft.learners);
   const spares = select(draft.spares);

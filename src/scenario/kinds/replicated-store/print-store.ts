@@ -4,12 +4,12 @@ import type { NodePlan } from '../../../cluster/topology.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
 import type { ReplicatedStoreSpec, ServiceOperation } from '../../../services/replicated-store/store-spec.ts';
 import { DEFAULTS } from '../../defaults.ts';
-import { differing, type Mapping, mapping, same, unlessEmpty } from '../../print/lay-out.ts';
 import { nodeList } from '../../print/node-list.ts';
 import { printAlgorithm, printParameters } from '../../print/print-algorithm.ts';
 import { printDistribution } from '../../print/print-distribution.ts';
 import { printQuantity } from '../../print/print-quantity.ts';
 import { printText } from '../../print/print-text.ts';
+import { differing, type Mapping, mapping, same, unlessEmpty } from '../../print/yaml-layout.ts';
 import type { PrintContext } from '../service-format.ts';
 
 const printOperation = (operation: ServiceOperation, servers: readonly NodePlan[]): Mapping => {

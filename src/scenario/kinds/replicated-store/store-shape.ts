@@ -15,8 +15,8 @@ import { choice, references, text } from '../../decode/scalars.ts';
 import { type Decoded, type Definitions, type JsonSchema, located, type Shape } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
 import { nodesShape, serviceKindField } from '../../format/service-fields.ts';
+import { sentences } from '../../messages.ts';
 import type { Reporter } from '../../problems/reporter.ts';
-import { sentences } from '../../sentences.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
 import { entryOf, type TreeNode } from '../../yaml/tree.ts';
 

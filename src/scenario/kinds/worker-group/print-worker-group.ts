@@ -1,11 +1,11 @@
 /** A group of workers that elect one of them. */
 
 import type { WorkerGroupSpec } from '../../../services/worker-group/worker-group.ts';
-import { differing, type Mapping, mapping } from '../../print/lay-out.ts';
 import { unlessEverywhere } from '../../print/node-list.ts';
 import { printAlgorithm } from '../../print/print-algorithm.ts';
 import { printDistribution } from '../../print/print-distribution.ts';
 import { printText } from '../../print/print-text.ts';
+import { differing, type Mapping, mapping } from '../../print/yaml-layout.ts';
 import type { PrintContext } from '../service-format.ts';
 
 /** RangeError if the vocabulary does not know its recipe. */

@@ -24,8 +24,8 @@ import type { CallerObserver, CallerPlan } from './caller-plan.ts';
 import { createEjector, type Ejector } from './ejector.ts';
 import { countCheck, createHealthChecks, forgetChecks, type HealthChecks, takeAnswer } from './health-checks.ts';
 import { awaken, createLoadView, isAwake, type LoadView, loadOf, poll, takeReports } from './load-view.ts';
-import { numberByProcess } from './number-by-process.ts';
 import type { PoolOutcome } from './pool-call.ts';
+import { serverIndexLookup } from './server-index-lookup.ts';
 import { createSlowStart, type SlowStart } from './slow-start.ts';
 import { createSplitBalancer } from './split-balancer.ts';
 
@@ -77,7 +77,7 @@ export class BalancerInstance {
     this.checks = healthChecks && createHealthChecks(healthChecks, servers);
     this.ejector = outlierEjection && createEjector(outlierEjection, servers);
     this.slowStart = slowStart && createSlowStart(slowStart, servers);
-    this.serverOf = numberByProcess(pool.servers);
+    this.serverOf = serverIndexLookup(pool.servers);
     this.balancer = this.createBalancer(plan);
   }
 

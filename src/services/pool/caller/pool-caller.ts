@@ -37,15 +37,15 @@ import {
   ATTEMPTING,
   type Attempt,
   BACKING_OFF,
-  type Flight,
-  Flights,
-  flightIn,
+  type CallHandle,
+  callInSlot,
   hedgeOf,
+  InFlightCalls,
   NOT_YET,
   OVER,
   REFUSED,
   slotOf,
-} from './flights.ts';
+} from './in-flight-calls.ts';
 import { createLatencyWindow, type LatencyWindow, see } from './latency-window.ts';
 import { POOL_OUTCOMES, type PoolCall, type PoolCallEnd, type PoolOutcome } from './pool-call.ts';
 
@@ -72,7 +72,7 @@ export class PoolCaller implements Process {
   private readonly latencies: LatencyWindow | undefined;
   private readonly hedgeTime: Micros;
   private readonly requestBytes: number;
-  readonly flights = new Flights();
+  readonly flights = new InFlightCalls();
   /** The id of the last call; it wraps around at 32 bits. */
   private calls: number;
   private inFlight = 0;
@@ -121,7 +121,7 @@ export class PoolCaller implements Process {
   }
 
   /** Reads what is known of the server that a call waits for, see `Prefetch`. */
-  prefetchServer(flight: Flight): number {
+  prefetchServer(flight: CallHandle): number {
     return this.instance.prefetch(Math.max(this.flights.fields.server[flight], 0));
   }
 
@@ -138,7 +138,7 @@ export class PoolCaller implements Process {
 
   timeout(timer: number): void {
     if (timer < INSTANCE_TIMERS) this.instance.timeout(timer);
-    else this.callTimeout(flightIn(timer - INSTANCE_TIMERS));
+    else this.callTimeout(callInSlot(timer - INSTANCE_TIMERS));
   }
 
   /** What was under way on the connection is lost. */
@@ -160,7 +160,7 @@ export class PoolCaller implements Process {
   storageFailed(): void {}
 
   /** Begins an attempt, or says why not. */
-  private attempt(flight: Flight, request: BalancedRequest, now: Micros): PoolOutcome | undefined {
+  private attempt(flight: CallHandle, request: BalancedRequest, now: Micros): PoolOutcome | undefined {
     const { breaker, instance, policy } = this;
     if (breaker !== undefined && (this.inFlight >= this.maxInFlight || !admits(breaker, now))) {
       this.observer.event('breaker-refused');
@@ -187,7 +187,7 @@ export class PoolCaller implements Process {
     return undefined;
   }
 
-  private transmit(flight: Flight, attempt: Attempt, server: number, now: Micros): void {
+  private transmit(flight: CallHandle, attempt: Attempt, server: number, now: Micros): void {
     const { fields } = this.flights;
     this.pool.prefetch?.read(server, this.environment.self);
     const number = ++fields.sent[flight];
@@ -212,14 +212,14 @@ export class PoolCaller implements Process {
   }
 
   /** Until the hedge or the end of the attempt, whichever comes first. */
-  private arm(flight: Flight, now: Micros): void {
+  private arm(flight: CallHandle, now: Micros): void {
     const { fields } = this.flights;
     const expiresAt = fields.expiresAt[flight];
     const due = this.mayHedge(flight) ? Math.min(expiresAt, fields.hedgeAt[flight]) : expiresAt;
     this.environment.setTimer(timerOf(flight), due - now);
   }
 
-  private mayHedge(flight: Flight): boolean {
+  private mayHedge(flight: CallHandle): boolean {
     return this.hedgeBudget !== undefined && this.flights.fields.number[hedgeOf(flight)] === NOT_YET;
   }
 
@@ -228,7 +228,7 @@ export class PoolCaller implements Process {
   }
 
   /** Whether or not one can be sent, the call gets no other. A probe of the circuit breaker is not hedged. */
-  private hedge(flight: Flight, now: Micros): void {
+  private hedge(flight: CallHandle, now: Micros): void {
     const { breaker, hedgeBudget, flights } = this;
     const allowed = this.inFlight < this.maxInFlight && (!breaker || breaker.state === 'closed');
     const server = allowed ? this.instance.choose(flights.requestOf(flight), flights.fields.server[flight], now) : -1;
@@ -244,7 +244,7 @@ export class PoolCaller implements Process {
   private receiveResponse({ call, slot, attempt, status }: PoolResponse): void {
     const { fields, done } = this.flights;
     if (slot >= done.length) return;
-    const flight = flightIn(slot);
+    const flight = callInSlot(slot);
     if (fields.call[flight] !== call || fields.phase[flight] === OVER) return;
     const answered = fields.number[flight] === attempt ? flight : hedgeOf(flight);
     if (!this.isUnderWay(answered) || fields.number[answered] !== attempt) return;
@@ -253,7 +253,7 @@ export class PoolCaller implements Process {
     else this.fail(flight, answered, status, now);
   }
 
-  private succeed(flight: Flight, answered: Attempt, now: Micros): void {
+  private succeed(flight: CallHandle, answered: Attempt, now: Micros): void {
     const { fields } = this.flights;
     if (this.latencies !== undefined && this.isUnderWay(flight)) see(this.latencies, now - fields.sentAt[flight]);
     this.end(answered, 'ok', now);
@@ -273,7 +273,7 @@ export class PoolCaller implements Process {
   }
 
   /** The other request of a call that has its answer, if there is one. */
-  private cancel(flight: Flight, other: Attempt, now: Micros): void {
+  private cancel(flight: CallHandle, other: Attempt, now: Micros): void {
     if (!this.isUnderWay(other)) return;
     const { call, number, server } = this.flights.fields;
     const message: PoolMessage = { kind: 'pool/cancel', call: call[flight], attempt: number[other] };
@@ -282,14 +282,14 @@ export class PoolCaller implements Process {
   }
 
   /** A request of the attempt has failed; the attempt has when no other is under way. */
-  private fail(flight: Flight, failed: Attempt, failure: PoolOutcome, now: Micros): void {
+  private fail(flight: CallHandle, failed: Attempt, failure: PoolOutcome, now: Micros): void {
     const { failedServer, server } = this.flights.fields;
     failedServer[flight] = server[failed];
     this.end(failed, failure, now);
     if (!this.isUnderWay(flight) && !this.isUnderWay(hedgeOf(flight))) this.tryAgain(flight, failure, now);
   }
 
-  private expire(flight: Flight, now: Micros): void {
+  private expire(flight: CallHandle, now: Micros): void {
     const { sentAt, lost } = this.flights.fields;
     const first = this.isUnderWay(flight);
     if (this.latencies && first) see(this.latencies, now - sentAt[flight]);
@@ -299,7 +299,7 @@ export class PoolCaller implements Process {
   }
 
   /** The next attempt after a back-off, or the end. */
-  private tryAgain(flight: Flight, failure: PoolOutcome, now: Micros): void {
+  private tryAgain(flight: CallHandle, failure: PoolOutcome, now: Micros): void {
     const { tries, deadline, phase } = this.flights.fields;
     const { backoff, attempts } = this.policy.retry;
     const delay = fullJitter(tries[flight], backoff, this.random.backoff);
@@ -311,7 +311,7 @@ export class PoolCaller implements Process {
     }
   }
 
-  private finish(flight: Flight, outcome: PoolOutcome): void {
+  private finish(flight: CallHandle, outcome: PoolOutcome): void {
     const { fields, done } = this.flights;
     const { sent, lost, calledAt, session, tag } = fields;
     this.environment.cancelTimer(timerOf(flight));
@@ -319,7 +319,7 @@ export class PoolCaller implements Process {
     done[slotOf(flight)](outcome, sent[flight], lost[flight] === 1, calledAt[flight], session[flight], tag[flight]);
   }
 
-  private callTimeout(flight: Flight): void {
+  private callTimeout(flight: CallHandle): void {
     const { phase, refusal, expiresAt, hedgeAt } = this.flights.fields;
     const now = this.environment.now();
     if (phase[flight] === REFUSED) this.finish(flight, POOL_OUTCOMES[refusal[flight]]);
@@ -332,4 +332,4 @@ export class PoolCaller implements Process {
   }
 }
 
-export const timerOf = (flight: Flight): TimerId => INSTANCE_TIMERS + slotOf(flight);
+export const timerOf = (flight: CallHandle): TimerId => INSTANCE_TIMERS + slotOf(flight);

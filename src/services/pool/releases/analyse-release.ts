@@ -3,8 +3,9 @@
  * those of requests that reached new servers; how hard machines work and how many are ready is said of the whole pool.
  * New servers have no history: a window that is longer than their life covers their life.
  */
+
+import { type ElementState, trackAlertStates } from '../../../algorithms/alerting/alert-states.ts';
 import type { AlertElement } from '../../../algorithms/alerting/alerting.ts';
-import { type ElementState, followElements } from '../../../algorithms/alerting/follow-elements.ts';
 import { alertingRules } from '../../../algorithms/alerting/registry.ts';
 import type { Cluster } from '../../../cluster/cluster.ts';
 import type { Micros } from '../../../core/time.ts';
@@ -59,7 +60,7 @@ export function createAnalyst(
       monitor.scrape(false);
       monitor.showAt(now);
       for (const { alert, expression, states } of rules) {
-        followElements(states, expression.holds(monitor), now, alert, (element, change) => {
+        trackAlertStates(states, expression.holds(monitor), now, alert, (element, change) => {
           if (isOver || change !== 'firing') return;
           isOver = true;
           failed(`${alert.name}: ${expression.explain(monitor, element)}`);

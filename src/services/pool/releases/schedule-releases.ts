@@ -2,10 +2,10 @@
 import type { Kernel } from '../../../kernel/kernel.ts';
 import type { ReleaseObservation } from '../../../kernel/observation.ts';
 import type { Trace } from '../../../kernel/trace.ts';
-import { type Analyse, guideReleases, type ReleaseChange } from './guide-releases.ts';
 import { isGuided, type ReleaseSpec } from './release.ts';
 import type { ReplaceablePool } from './replace-servers.ts';
 import { type RestartedPool, type RunningReleases, restartInBatches } from './restart-in-batches.ts';
+import { type Analyse, createRolloutController, type ReleaseChange } from './rollout-controller.ts';
 
 export interface ReleasesOfPool extends Pick<RunningReleases, 'changed'> {
   versionToStart(): number;
@@ -44,7 +44,7 @@ export function scheduleReleases(
   const guide =
     guided.length === 0
       ? undefined
-      : guideReleases(
+      : createRolloutController(
           kernel,
           guided,
           pool,

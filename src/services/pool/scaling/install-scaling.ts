@@ -16,7 +16,7 @@ import type { Trace } from '../../../kernel/trace.ts';
 import type { Pool } from '../install-pool.ts';
 import type { ScalingSpec } from '../pool.ts';
 import { createCoreQuotas } from './core-quotas.ts';
-import { createInstanceBook, type InstancePhase } from './instance-book.ts';
+import { createInstanceRegistry, type InstancePhase } from './instance-registry.ts';
 import { createMetricPipeline } from './metric-pipeline.ts';
 import { nodeOrder, type ScalablePlace } from './node-order.ts';
 
@@ -37,7 +37,7 @@ export function installScaling(
   const nodes = servers.map(({ node }) => node);
   const order = nodeOrder(scaling.nodePools, servers, service, seed);
   const placeOf = [...order].sort((a, b) => a.server - b.server);
-  const book = createInstanceBook(
+  const book = createInstanceRegistry(
     servers.map(({ name }) => name),
     () => kernel.now,
   );
@@ -91,7 +91,7 @@ export function installScaling(
       pool.drainAndStop(server, pool.preStop);
       return;
     }
-    kernel.cancelCalendar(pending);
+    kernel.cancelScheduled(pending);
     provisioning.delete(server);
     book.setPhase(server, 'absent');
     publish(place, 'stopped');

@@ -10,7 +10,7 @@ import {
 } from '../../../../src/services/pool/caller/availability.ts';
 import { countCheck, createHealthChecks } from '../../../../src/services/pool/caller/health-checks.ts';
 import { createLatencyWindow, see } from '../../../../src/services/pool/caller/latency-window.ts';
-import { numberByProcess } from '../../../../src/services/pool/caller/number-by-process.ts';
+import { serverIndexLookup } from '../../../../src/services/pool/caller/server-index-lookup.ts';
 
 describe('availability', () => {
   it('panics while fewer than half of the listed servers are available', () => {
@@ -65,8 +65,8 @@ describe('the quantile of latencies', () => {
 describe('servers', () => {
   it('are found by their process', () => {
     const place = (process: number) => ({ process, node: 0, name: '', zone: '', weight: 1 });
-    const serverOf = numberByProcess([place(12), place(7), place(9)]);
+    const serverOf = serverIndexLookup([place(12), place(7), place(9)]);
     expect([6, 7, 8, 9, 12, 13].map(serverOf)).toEqual([-1, 1, -1, 2, 0, -1]);
-    expect(numberByProcess([])(3)).toBe(-1);
+    expect(serverIndexLookup([])(3)).toBe(-1);
   });
 });

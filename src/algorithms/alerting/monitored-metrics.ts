@@ -1,0 +1,85 @@
+/** The figures that thresholds can be set on: what monitoring systems have of any service. */
+import type { Micros } from '../../core/time.ts';
+import { formatDecimal, formatDuration, formatShare } from '../../core/units/format-quantity.ts';
+import type { QuantityKind } from '../../core/units/parse-quantity.ts';
+import type { AlertingRule, MonitoredService } from './alerting.ts';
+
+export interface MonitoredMetric {
+  readonly summary: string;
+  readonly unit: Extract<QuantityKind, 'share' | 'duration' | 'rate' | 'number'>;
+  readonly reads: ReturnType<AlertingRule['reads']>;
+  /** Of the service as a whole; absent: each machine has its own, see `up`. */
+  of?(service: MonitoredService, window: Micros): number;
+}
+
+const latency = (name: string, quantile: number): [string, MonitoredMetric] => [
+  name,
+  {
+    summary: `time that ${formatShare(quantile)} of the answers take at most`,
+    unit: 'duration',
+    reads: 'load',
+    of: (service, window) => service.latency(quantile, window),
+  },
+];
+
+export const MONITORED_METRICS: ReadonlyMap<string, MonitoredMetric> = new Map<string, MonitoredMetric>([
+  [
+    'errors',
+    {
+      summary: 'share of the requests that fail',
+      unit: 'share',
+      reads: 'requests',
+      of: (service, window) => service.errors(window),
+    },
+  ],
+  [
+    'requests',
+    {
+      summary: 'requests per second',
+      unit: 'rate',
+      reads: 'requests',
+      of: (service, window) => service.requests(window),
+    },
+  ],
+  latency('p50', 0.5),
+  latency('p90', 0.9),
+  latency('p95', 0.95),
+  latency('p99', 0.99),
+  latency('p999', 0.999),
+  [
+    'utilization',
+    {
+      summary: 'cores in use over cores there are',
+      unit: 'share',
+      reads: 'load',
+      of: (service, window) => service.utilization(window),
+    },
+  ],
+  [
+    'queue',
+    {
+      summary: 'requests that wait at its servers',
+      unit: 'number',
+      reads: 'load',
+      of: (service, window) => service.queue(window),
+    },
+  ],
+  [
+    'ready',
+    {
+      summary: 'servers that take requests',
+      unit: 'number',
+      reads: 'machines',
+      of: (service) => service.ready(),
+    },
+  ],
+  ['up', { summary: '1 for a machine that answers, 0 for one that is silent', unit: 'number', reads: 'machines' }],
+]);
+
+/** As reasons write it. */
+export function formatMetricValue({ unit }: MonitoredMetric, value: number): string {
+  if (unit === 'share') return formatShare(value);
+  if (unit === 'duration') return formatDuration(value);
+  const short = formatDecimal(value, value >= 100 ? 0 : 2);
+  return unit === 'rate' ? `${short}/s` : short;
+}

@@ -1,0 +1,20 @@
+/** The environment of a process with some of its parts replaced: for whoever stands between an algorithm and its world. */
+import type { Environment, Message } from './environment.ts';
+
+export const overrideEnvironment = <M extends Message, R>(
+  environment: Environment<M, R>,
+  parts: Partial<Environment<M, R>>,
+): Environment<M, R> => ({
+  self: environment.self,
+  incarnation: environment.incarnation,
+  now: () => environment.now(),
+  wallClock: () => environment.wallClock(),
+  random: () => environment.random(),
+  setTimer: (id, delay) => environment.setTimer(id, delay),
+  cancelTimer: (id) => environment.cancelTimer(id),
+  send: (to, message, bytes) => environment.send(to, message, bytes),
+  storage: environment.storage,
+  observe: (event) => environment.observe(event),
+  halt: (reason) => environment.halt(reason),
+  ...parts,
+});

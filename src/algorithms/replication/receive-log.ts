@@ -1,0 +1,134 @@
+/** Copying a log, the receiver's side: see `ship-log.ts`. What does not fit the sender's log is taken back. */
+import type { Environment, Message, ProcessId } from '../environment.ts';
+import type { AppliedState } from './applied-state.ts';
+import { termEnds } from './common-prefix.ts';
+import { HEADER_BYTES, type LogMessage } from './ship-log.ts';
+import type { Copy, UpdateLog } from './update-log.ts';
+
+const POSITION_BYTES = 16;
+
+export interface LogReceiver {
+  /** Plain data. `matched`: up to here the log is known to be the sender's. */
+  readonly state: { matched: number };
+  /** Of what is known to be the sender's, on disk. */
+  durable(): number;
+  /** Answers whether the updates fitted and are in the log now. If not, the sender was told what is wanted. */
+  append(from: ProcessId, message: Extract<LogMessage, { kind: 'log/append' }>): boolean;
+  copy(from: ProcessId, message: Extract<LogMessage, { kind: 'log/copy' }>): void;
+  /** Says how far this replica has come. `wants`: the next update to send, if the last did not fit. */
+  tell(to: ProcessId, wants?: number): void;
+  /** To be called when the log has been synced: tells `to` of a full copy that is on disk now. */
+  synced(to: ProcessId): void;
+}
+
+/** `acknowledged`: what `tell` answers for. `keepsRest`: updates after the sender's last may stay until others take their place. */
+export function createLogReceiver(
+  environment: Environment<Message, unknown>,
+  { log, applied, stamp, term }: { log: UpdateLog; applied: AppliedState; stamp: () => number; term: () => number },
+  { acknowledged, keepsRest }: { acknowledged: () => number; keepsRest: () => boolean },
+): LogReceiver {
+  const state = { matched: 0 };
+  /** A full copy that has arrived and is not on disk yet. */
+  let installing: Copy | undefined;
+
+  const send = (to: ProcessId, message: LogMessage): void => environment.send(to, message, HEADER_BYTES);
+  const tell = (to: ProcessId, wants?: number): void =>
+    send(to, { kind: 'log/appended', stamp: stamp(), durable: acknowledged(), wants });
+
+  /** What this replica had applied by itself is taken back from the update after `index` on. */
+  function rewind(index: number): void {
+    environment.observe({ type: 'truncated', from: index + 1, term: term() });
+    applied.restore(log.state.copy);
+    while (applied.position.index < index) applied.apply(log.at(applied.position.index + 1));
+  }
+
+  /** Its copy holds what the sender does not have. */
+  function startAnew(): void {
+    const nothing = { position: { index: 0, term: 0 }, data: undefined, bytes: 0 };
+    environment.observe({ type: 'truncated', from: 1, term: term() });
+    log.install(nothing);
+    log.flush();
+    applied.restore(nothing);
+    state.matched = 0;
+  }
+
+  /** The next update to send, where these do not continue what is known to be the sender's log. */
+  function wantedInstead({ before, end }: Extract<LogMessage, { kind: 'log/append' }>): number | undefined {
+    const { position } = log.state.copy;
+    if (state.matched < position.index) {
+      // What a copy stands for cannot be compared: its last update can, if the sender has one there.
+      if (end < position.index) startAnew();
+      else if (before.index < position.index) return position.index + 1;
+    }
+    if (before.index > log.last.index) return log.last.index + 1;
+    if (before.index < log.state.copy.position.index || log.termAt(before.index) === before.term) return undefined;
+    if (before.index === position.index) startAnew();
+    return Math.max(1, before.index);
+  }
+
+  /** Tells of a full copy that is on disk now. */
+  function tellInstalled(to: ProcessId): void {
+    if (installing === undefined || log.state.durable < installing.position.index) return;
+    const { position, bytes: offset } = installing;
+    installing = undefined;
+    send(to, { kind: 'log/copied', stamp: stamp(), position, offset });
+  }
+
+  return {
+    state,
+    durable: () => Math.min(log.state.durable, state.matched),
+    append(from, message) {
+      const wants = wantedInstead(message);
+      if (wants !== undefined) {
+        const rejected = { pass: message.pass, ends: termEnds(log) };
+        const answer = { kind: 'log/appended', stamp: stamp(), durable: acknowledged(), wants, rejected } as const;
+        environment.send(from, answer, HEADER_BYTES + POSITION_BYTES * rejected.ends.length);
+        return false;
+      }
+      const { before, updates } = message;
+      const { position } = log.state.copy;
+      const missing = updates.findIndex(({ index, term }) => index > position.index && log.termAt(index) !== term);
+      if (missing >= 0) {
+        const news = updates.slice(missing);
+        if (news[0].index <= applied.position.index) rewind(news[0].index - 1);
+        log.write(news);
+      }
+      state.matched = Math.max(state.matched, before.index + updates.length);
+      if (!keepsRest() && state.matched >= position.index) {
+        if (state.matched < applied.position.index) rewind(state.matched);
+        log.cut(state.matched);
+      }
+      log.flush();
+      return true;
+    },
+    copy(from, { position, offset, copy }) {
+      if (copy === undefined) {
+        // Only this much: that all of it has arrived says the last one, once it is on disk.
+        send(from, { kind: 'log/copied', stamp: stamp(), position, offset });
+        return;
+      }
+      if (installing === copy) return;
+      installing = copy;
+      if (state.matched >= position.index || log.termAt(position.index) === position.term) {
+        // It arrives late: the log goes further.
+        state.matched = Math.max(state.matched, position.index);
+        tellInstalled(from);
+        return;
+      }
+      const { index: own } = log.state.copy.position;
+      if (position.index < own) {
+        // Older than what this log begins with, which cannot be compared. Whose updates go on from there can be.
+        installing = undefined;
+        tell(from, own + 1);
+        return;
+      }
+      environment.observe({ type: 'snapshot', action: 'installed', index: position.index, term: position.term });
+      log.install(copy);
+      applied.restore(copy);
+      state.matched = copy.position.index;
+      log.flush();
+    },
+    tell,
+    synced: tellInstalled,
+  };
+}

@@ -1,2 +1,0 @@
-/** Whether two pieces of plain data are the same, fields in the same order. */
-export const sameData = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);

@@ -1,0 +1,92 @@
+/** Splits one quantity, `-1.5 GiB`, into its sign, number and unit: the first step of every parser here. */
+import { nearestName } from '../nearest-name.ts';
+import { DECIMAL_PATTERN, type Decimal, readDecimal } from './decimal.ts';
+import { type Parsed, sentences } from './messages.ts';
+
+/** What the messages call the kind of quantity, and how one is written. */
+export interface QuantityDescription {
+  /** With its article: `a duration`. */
+  readonly what: string;
+  readonly example: string;
+  /** Otherwise a minus sign is an error. */
+  readonly signed?: boolean;
+}
+
+export interface QuantityParts {
+  readonly negative: boolean;
+  readonly decimal: Decimal;
+  /** As written, without the sign. */
+  readonly number: string;
+  /** Empty if there is none. */
+  readonly unit: string;
+}
+
+const LONGEST = 100;
+const PATTERN = new RegExp(`^([+-]?)\\s*(${DECIMAL_PATTERN})\\s*(.*)$`);
+
+/** Does not know which units there are. */
+export function splitQuantity(text: string, { what, example, signed }: QuantityDescription): Parsed<QuantityParts> {
+  const trimmed = text.trim();
+  if (trimmed === '') return { ok: false, message: sentences.empty(what, example) };
+  if (trimmed.length > LONGEST) return { ok: false, message: sentences.tooLong(what, example) };
+  const match = PATTERN.exec(trimmed);
+  if (!match) return { ok: false, message: sentences.malformed(trimmed, what, example) };
+  const [, sign, number, unit] = match;
+  if (/^,\s*\d/.test(unit)) return { ok: false, message: sentences.decimalComma(withPoint(trimmed)) };
+  const decimal = readDecimal(number);
+  const negative = sign === '-' && decimal.digits > 0n;
+  if (negative && !signed) return { ok: false, message: sentences.negative(what) };
+  return { ok: true, value: { negative, decimal, number, unit } };
+}
+
+/** The last mark is the decimal one, unless there are several of its kind: all others part thousands. */
+function withPoint(text: string): string {
+  const marks = text.match(/[.,]/g) ?? [];
+  const last = marks[marks.length - 1];
+  const thousands = text.replace(/[.,]\s*(?=.*[.,])/g, '');
+  return marks.filter((mark) => mark === last).length > 1
+    ? thousands.replace(/[.,]\s*/, '')
+    : thousands.replace(/,\s*/, '.');
+}
+
+export interface UnitTable<Factor> {
+  readonly units: ReadonlyMap<string, Factor>;
+  /** Other spellings that are accepted but not advertised → the unit. */
+  readonly synonyms?: ReadonlyMap<string, string>;
+  /** What people write instead, in lower case → the unit to suggest. */
+  readonly mistaken: ReadonlyMap<string, string>;
+}
+
+/**
+ * Looks a unit up in a table of them, and turns an unknown one into advice. The factor of `unit`; otherwise the sentence
+ * about it.
+ */
+export function lookUpUnit<Factor>(unit: string, { units, synonyms, mistaken }: UnitTable<Factor>): Parsed<Factor> {
+  const factor = units.get(synonyms?.get(unit) ?? unit);
+  if (factor !== undefined) return { ok: true, value: factor };
+  const known = [...units.keys()];
+  const suggestion = mistaken.get(unit) ?? mistaken.get(unit.toLowerCase()) ?? nearestName(unit, known);
+  return { ok: false, message: sentences.unknownUnit(unit, suggestion, known) };
+}
+
+const GROUPED = /^[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$/;
+/** Two groups, decimals after them, or a round number: nobody writes a decimal comma for that. */
+const CERTAIN = /,\d{3},|\.|,000$/;
+
+/**
+ * Numbers as people write them, in the form that the parsers here read: `1,000/s` → `1000/s`, `.8` → `0.8`, `5.` → `5`. A
+ * comma parts thousands where it can be nothing else; `1,250` may be meant as 1.25, and is asked about. `whole`: only whole
+ * numbers are meant. What is written otherwise is left to the parsers.
+ */
+export function plainNumber(text: string, whole: boolean): Parsed<string> {
+  const unclear = text.match(/\d[\d.,]*/g)?.find((number) => GROUPED.test(number) && !whole && !CERTAIN.test(number));
+  if (unclear !== undefined) {
+    const [thousands, decimals] = ['', '.'].map((mark) => text.trim().replace(unclear, unclear.replace(',', mark)));
+    return { ok: false, message: sentences.thousandsOrDecimals(text.trim(), thousands, decimals) };
+  }
+  const value = text
+    .replace(/\d[\d.,]*/g, (number) => (GROUPED.test(number) ? number.replaceAll(',', '') : number))
+    .replace(/(^|[^\d.,])\.(?=\d)/g, '$10.')
+    .replace(/(\d)\.(?![\d.])/g, '$1');
+  return { ok: true, value };
+}

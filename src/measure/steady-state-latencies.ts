@@ -1,0 +1,107 @@
+/**
+ * Latencies of steady states, from which requests that fall into skipped calendar are credited. A steady state is who
+ * leads and who runs: answers come from elsewhere, and wait for others, in each of them.
+ *
+ * An answer belongs to a steady state if the cluster was found at rest in it before the request was made, nothing has befallen it
+ * since, and its client knew whom to ask: of the first request after a change of leaders there is only one, and it may
+ * not stand for thousands.
+ */
+import { getOrCreate } from '../core/get-or-create.ts';
+import { createHistogram, type Histogram, type HistogramData } from '../core/statistics/histogram.ts';
+import { type Micros, toSeconds } from '../core/time.ts';
+import { isAnsweredOutcome } from '../kernel/is-answered.ts';
+import type { OperationObservation, ProtocolObservation, RequestCredit } from '../kernel/observation.ts';
+import type { Trace } from '../kernel/trace.ts';
+
+/** Whose latencies they are. */
+export type ExtrapolatedRequest = Pick<RequestCredit, 'client' | 'zone' | 'f'>;
+
+export interface SteadyStateLatencies {
+  /** The cluster was found at rest in this state. */
+  found(state: string): void;
+  /** The state that it was last found in, unless something has befallen it since. */
+  readonly present: string | undefined;
+  /** Answers to an operation of a client in this state, whatever zone it was sent from. */
+  count(state: string, client: string, f: string): number;
+  /**
+   * Latencies of such requests in this state; where there are none, of the same operation from other zones, then in other
+   * states. undefined if it was never answered in any.
+   */
+  latencies(state: string, request: ExtrapolatedRequest): HistogramData | undefined;
+  /** The latencies of all requests of these clients in this state, in seconds. */
+  latenciesOf(state: string, clients: readonly string[]): Histogram;
+}
+
+export function watchSteadyStateLatencies(trace: Trace): SteadyStateLatencies {
+  /** By state, client and operation, then by zone. */
+  const answers = new Map<string, Map<string, Histogram>>();
+  /** Since when each sender has known whom to ask. */
+  const aware = new Map<string, Micros>();
+  let present: string | undefined;
+
+  const disturb = (): void => {
+    if (present === undefined) return;
+    present = undefined;
+    aware.clear();
+  };
+  trace.subscribe('node', disturb);
+  trace.subscribe('fault', disturb);
+  trace.subscribe('protocol', (observation) => {
+    if (!isUpkeep(observation)) disturb();
+  });
+  trace.subscribe('operation', (operation) => {
+    if (present === undefined || operation.type === 'invoke' || !isAnsweredOutcome(operation)) return;
+    const { client, zone, f, time, invokedAt } = operation;
+    const sender = senderOf(operation);
+    const since = aware.get(sender);
+    if (since === undefined) aware.set(sender, time);
+    else if (invokedAt >= since) {
+      const ofZones = getOrCreate(answers, keyOf(present, client, f), (): Map<string, Histogram> => new Map());
+      getOrCreate(ofZones, zone, createHistogram).record(toSeconds(time - invokedAt));
+    }
+  });
+
+  const merged = (histograms: Iterable<Histogram>): HistogramData | undefined => {
+    const sum = createHistogram();
+    for (const histogram of histograms) sum.merge(histogram);
+    return sum.count === 0 ? undefined : sum.toData();
+  };
+  return {
+    get present() {
+      return present;
+    },
+    found(state) {
+      present = state;
+    },
+    count(state, client, f) {
+      let count = 0;
+      for (const { count: some } of answers.get(keyOf(state, client, f))?.values() ?? []) count += some;
+      return count;
+    },
+    latenciesOf(state, clients) {
+      const all = createHistogram();
+      for (const [key, ofZones] of answers) {
+        if (!clients.some((client) => key.startsWith(keyOf(state, client, '')))) continue;
+        for (const histogram of ofZones.values()) all.merge(histogram);
+      }
+      return all;
+    },
+    latencies(state, { client, zone, f }) {
+      const here = answers.get(keyOf(state, client, f));
+      if (here !== undefined) return here.get(zone)?.toData() ?? merged(here.values());
+      const elsewhere = [...answers].filter(([key]) => key.endsWith(keyOf('', client, f))).map(([, of]) => of);
+      const sameZone = merged(elsewhere.flatMap((of) => of.get(zone) ?? []));
+      return sameZone ?? merged(elsewhere.flatMap((of) => [...of.values()]));
+    },
+  };
+}
+
+const SEPARATOR = '\u0000';
+
+const keyOf = (state: string, client: string, f: string): string => [state, client, f].join(SEPARATOR);
+
+const senderOf = ({ client, zone }: OperationObservation): string => client + SEPARATOR + zone;
+
+/** What replicas do now and then in every steady state. */
+export const isUpkeep = ({ event }: ProtocolObservation): boolean =>
+  event.type === 'compacted' || (event.type === 'snapshot' && event.action === 'taken');

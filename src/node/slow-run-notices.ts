@@ -1,0 +1,51 @@
+/** Long stretches of a run that are simulated second by second, from its thread to the main one, in time to be of use. */
+import { performance } from 'node:perf_hooks';
+import { BroadcastChannel } from 'node:worker_threads';
+import type { UnskippedTime } from '../simulation/skipping/unskipped-time.ts';
+
+export interface SlowRunNotice extends UnskippedTime {
+  readonly seed: number;
+  /** Until it may be over, at the speed of the last hour of calendar. */
+  readonly secondsLeft: number;
+}
+
+/** Nobody needs to be told of less. */
+const WORTH_TELLING_SECONDS = 5;
+
+let channels = 0;
+
+/** `tell` hears of the first one for each reason. Answers the name of the channel for `sendSlowRunNotices`. */
+export function onSlowRunNotice(tell: (standstill: SlowRunNotice) => void): { readonly name: string; close(): void } {
+  const name = `standstills/${++channels}`;
+  const told = new Set<string>();
+  const channel = new BroadcastChannel(name);
+  channel.unref();
+  channel.onmessage = (event) => {
+    const standstill = (event as { readonly data: SlowRunNotice }).data;
+    if (told.has(standstill.reason)) return;
+    told.add(standstill.reason);
+    tell(standstill);
+  };
+  return { name, close: () => channel.close() };
+}
+
+/** Of the first hours much goes into compiling: they say little about the others. */
+const HOURS_OF_WARMUP = 3;
+
+/** To be told after every hour of a standstill. */
+export function sendSlowRunNotices(name: string, seed: number): (standstill: UnskippedTime) => void {
+  let hours = 0;
+  let last = { since: -1, now: 0, at: 0 };
+  return (standstill) => {
+    const { since, now, until } = standstill;
+    const before = last;
+    last = { since, now, at: performance.now() };
+    hours = since === before.since ? hours + 1 : 1;
+    if (hours <= HOURS_OF_WARMUP) return;
+    const secondsLeft = (((until - now) / (now - before.now)) * (last.at - before.at)) / 1000;
+    if (secondsLeft < WORTH_TELLING_SECONDS) return;
+    const channel = new BroadcastChannel(name);
+    channel.postMessage({ ...standstill, seed, secondsLeft } satisfies SlowRunNotice);
+    channel.close();
+  };
+}

@@ -1,0 +1,147 @@
+/** Where a reader of a comparison begins: with which metric, which chart, which ranking and which trade-off. */
+import { isChosen } from '../../compare/axes.ts';
+import type { Comparison, MetricInfo } from '../../compare/comparison.ts';
+import { drawConclusions } from '../../compare/conclusions.ts';
+import type { PageData } from './page-data.ts';
+
+/** What of a comparison the main chart shows. */
+export interface View {
+  /** Index into the metrics of the page. */
+  readonly metric: number;
+  /** The axis along which one looks. */
+  readonly x: number;
+  /** The axis of which each value is a line or a colour; −1 for none. */
+  readonly series: number;
+  /** The value at which every other axis is held. */
+  readonly at: readonly number[];
+  /** Values of `series` that are drawn in colour. */
+  readonly shown: readonly number[];
+  readonly log: boolean;
+  /** A heat map over both axes. */
+  readonly heat: boolean;
+}
+
+/** Above this ratio of the means, a linear scale shows only the largest. */
+const RATIO_FOR_LOG = 30;
+/** More lines in colour cannot be told apart. */
+const SHOWN_MAX = 7;
+
+/**
+ * Quantities on x, names as lines, the last value of every other axis. `metric`: an index.
+ */
+export function defaultView(data: PageData, metric: number): View {
+  const live = data.axes.flatMap(({ texts }, axis) => (texts.length > 1 ? [axis] : []));
+  const x = live.findLast((axis) => data.axes[axis].numbers !== null) ?? live[0] ?? 0;
+  const others = live.filter((axis) => axis !== x);
+  const series = others.find((axis) => data.axes[axis].numbers === null) ?? others[0] ?? -1;
+  const at = data.axes.map(({ texts, numbers }) => (numbers === null ? 0 : texts.length - 1));
+  const means = data.figures[metric].flatMap((figure) => (figure === null ? [] : [figure[0]]));
+  const positive = means.length > 0 && Math.min(...means) > 0;
+  return {
+    metric,
+    x,
+    series,
+    at,
+    shown: series < 0 ? [] : shownSeries(data, metric, series),
+    log: positive && Math.max(...means) > RATIO_FOR_LOG * Math.min(...means),
+    heat: series >= 0 && data.axes[x].numbers !== null && data.axes[series].numbers !== null,
+  };
+}
+
+/** All if they are few; or else the first ones by the places that they may have and, for contrast, the last. */
+function shownSeries({ axes, at, rankings }: PageData, metric: number, series: number): number[] {
+  const all = axes[series].texts.map((_, value) => value);
+  if (all.length <= SHOWN_MAX) return all;
+  const sums = all.map(() => 0);
+  for (const ranking of rankings) {
+    if (ranking.metric !== metric || ranking.axis !== series) continue;
+    ranking.order.forEach((variant, i) => {
+      const [first, last] = ranking.places[i] ?? [all.length, all.length];
+      sums[at[variant][series]] += first + last;
+    });
+  }
+  const sorted = all.sort((a, b) => sums[a] - sums[b] || a - b);
+  return [...sorted.slice(0, SHOWN_MAX - 1), sorted[sorted.length - 1]];
+}
+
+/**
+ * Which metric a reader sees first: the first one asked for, unless it is the same in every variant and another tells more.
+ * An index.
+ */
+export function defaultMetric(comparison: Comparison): number {
+  const answers = drawConclusions(comparison);
+  const telling = answers.find(({ told, clear }) => told !== undefined && clear) ?? answers.find(({ same }) => !same);
+  return (answers[0]?.same ? (telling ?? answers[0]) : answers[0])?.metric ?? 0;
+}
+
+/**
+ * Which of a metric's rankings comes first: along the axis that the comparison is about, at the highest of other
+ * quantities. An index; undefined where the metric is not ranked.
+ */
+export function defaultRanking({ question, axes, rankings }: PageData, metric: number): number | undefined {
+  const own = rankings.flatMap((ranking, i) => (ranking.metric === metric && ranking.pairs.length > 0 ? [i] : []));
+  const wanted = own.filter((i) => rankings[i].axis === question);
+  const score = (i: number): number =>
+    rankings[i].at.reduce((sum, value, axis) => sum + (axes[axis].numbers === null ? -value : value), 0);
+  return (wanted.length > 0 ? wanted : own).reduce<number | undefined>(
+    (best, i) => (best === undefined || score(i) > score(best) ? i : best),
+    undefined,
+  );
+}
+
+export interface TradeOff {
+  /** Indices of metrics. */
+  readonly x: number;
+  readonly y: number;
+  /** By axis: the one value shown, −1 for all. */
+  readonly held: readonly number[];
+}
+
+/** Nobody reads the names of more. */
+const POINTS_MAX = 12;
+
+/** What a metric is a measure of: availability by time and downtime a year say the same, and trade nothing off. */
+const quantityOf = (name: string): string =>
+  name === 'downtime.seconds' ? 'availability.time' : (/^availability\.\w+/.exec(name)?.[0] ?? name);
+
+/**
+ * Which two metrics are set against each other first: what it costs and what one gets for it. Undefined with fewer than two
+ * quantities that have a better and a worse. `at`: values at which axes of the world are held.
+ */
+export function defaultTradeOff(
+  { axes }: Comparison,
+  { metrics, figures }: PageData,
+  at: readonly number[],
+): TradeOff | undefined {
+  const judged = metrics.flatMap((info, i) =>
+    info.better !== 'neither' && figures[i].some((figure) => figure !== null) ? [i] : [],
+  );
+  const varied = judged.filter((i) => new Set(figures[i].map((figure) => figure?.[0])).size > 1);
+  const asked = judged.filter((i) => metrics[i].asked);
+  const isCost = ({ unit }: MetricInfo): boolean => unit === 'money';
+  const differ = (i: number, j: number | undefined): boolean =>
+    j === undefined || quantityOf(metrics[i].name) !== quantityOf(metrics[j].name);
+  const x =
+    asked.find((i) => isCost(metrics[i])) ??
+    varied.find((i) => isCost(metrics[i])) ??
+    asked.find((i) => differ(i, asked[0])) ??
+    varied.find((i) => differ(i, asked[0]));
+  const y = asked.find((i) => differ(i, x)) ?? varied.find((i) => differ(i, x));
+  if (x === undefined || y === undefined) return undefined;
+  const live = axes.map(({ path, values }) => ({
+    several: values.length > 1,
+    world: !isChosen(path),
+    named: values.some(({ number }) => number === null),
+  }));
+  const design = live.filter(({ several, world }) => several && !world);
+  const points = axes.reduce((product, { values }, i) => (live[i].world ? product : product * values.length), 1);
+  // Many quantities of something that has names as well are a series, and not as many designs.
+  const crowded = points > POINTS_MAX && design.some(({ named }) => named);
+  return {
+    x,
+    y,
+    held: live.map(({ several, world, named }, i) =>
+      several && design.length > 0 && (world || (crowded && !named)) ? at[i] : -1,
+    ),
+  };
+}

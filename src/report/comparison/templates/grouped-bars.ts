@@ -1,0 +1,66 @@
+import { NAME_LIMIT, WIDTH } from '../../charts/layout.ts';
+import { INK } from '../../theme.ts';
+import {
+  COLOUR,
+  param,
+  SCALE_OF,
+  type Spec,
+  TICK_COUNT,
+  TITLES,
+  TOOLTIP,
+  tickExpression,
+  ticksExpression,
+  WORDS,
+} from './parts.ts';
+
+/** Beside names: bars from zero, or dots where zero has no place on the scale; a row for each series of a name. */
+export function groupedBars(mark: 'bar' | 'dot', log: boolean): Spec {
+  const bar = mark === 'bar';
+  const x = {
+    field: 'mean',
+    type: 'quantitative',
+    scale: { ...SCALE_OF(log), domain: { expr: 'domain' } },
+    axis: {
+      title: { expr: 'figure' },
+      values: { expr: ticksExpression('unit', 'domain', log) },
+      labelExpr: tickExpression('unit'),
+      tickCount: log ? 5 : TICK_COUNT,
+      labelOverlap: true,
+      orient: 'bottom',
+    },
+  };
+  const y = {
+    field: 'x_text',
+    type: 'nominal',
+    sort: null,
+    title: null,
+    scale: { paddingInner: 0.3 },
+    axis: { ticks: false, domain: bar, labelFontSize: 12, labelOpacity: 1, labelLimit: NAME_LIMIT },
+  };
+  const yOffset = { field: 'series', type: 'nominal', sort: null };
+  return {
+    params: [...TITLES, param('domain', [0, 1])],
+    width: WIDTH,
+    height: { step: bar ? 22 : 20, for: 'offset' },
+    transform: WORDS,
+    encoding: { y, yOffset },
+    layer: [
+      bar
+        ? { mark: { type: 'bar', opacity: 0.8, tooltip: TOOLTIP }, encoding: { x, color: COLOUR } }
+        : {
+            mark: { type: 'point', filled: true, opacity: 1, size: 90, tooltip: TOOLTIP },
+            encoding: { x, color: COLOUR },
+          },
+      {
+        transform: [{ filter: 'isValid(datum.low) && isValid(datum.high)' }],
+        mark: { type: 'rule', strokeWidth: bar ? 1.5 : 2.5, ...(bar ? { color: INK } : {}) },
+        encoding: { x: { ...x, field: 'low' }, x2: { field: 'high' }, ...(bar ? {} : { color: COLOUR }) },
+      },
+      {
+        transform: [{ calculate: 'isValid(datum.high) ? max(datum.high, datum.mean) : datum.mean', as: 'right_end' }],
+        mark: { type: 'text', align: 'left', baseline: 'middle', dx: 7, fontSize: 11, color: INK },
+        encoding: { x: { ...x, field: 'right_end' }, text: { field: 'mean_text' } },
+      },
+    ],
+  };
+}

@@ -1,0 +1,139 @@
+/** Settings without effect: what makes them idle, and the check that warns of them. */
+
+import type { MonitoredService } from '../../algorithms/alerting/alerting.ts';
+import { alertingRules } from '../../algorithms/alerting/registry.ts';
+import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
+import { dependenciesOf, isMovable, kindOf, nodesOf } from '../../services/registry.ts';
+import type { ServiceSpec } from '../../services/service.ts';
+import { offered } from '../cost-estimate.ts';
+import { serviceFormats } from '../kinds/registry.ts';
+import { type Idleness, sentences } from '../messages.ts';
+import type { Reporter } from '../problems/reporter.ts';
+import type { Scenario } from '../scenario.ts';
+import { entryOf, type TreeNode } from '../yaml/tree.ts';
+import { checkAlertWindows } from './check-alert-windows.ts';
+
+export interface Ineffective {
+  /** Keys from the root of the file; a number counts the items of a list. */
+  readonly path: readonly (string | number)[];
+  readonly why: Idleness;
+}
+
+/** What is idle in a scenario if the file says it: defaults are not checked for, since nobody wrote them. */
+export type IneffectiveRule = (scenario: Scenario) => readonly Ineffective[];
+
+const LINKS = ['same-node', 'same-rack', 'same-zone', 'cross-zone', 'cross-region'] as const;
+
+const usesDatagrams = (service: ServiceSpec): boolean => 'transport' in service && service.transport === 'datagram';
+
+/** Links between places that the topology does not have, and settings that only datagrams use. */
+const idleLinks = ({ topology, services }: Scenario): Ineffective[] => {
+  const links = (key: string) => ['topology', 'links', key] as const;
+  const regions = new Set(topology.nodes.map(({ region }) => region));
+  const zones = new Map(topology.nodes.map(({ zone, region }) => [zone, region]));
+  const idle: Ineffective[] = [];
+  if (regions.size === 1) idle.push({ path: links('cross-region'), why: 'one-region' });
+  if (zones.size === regions.size) idle.push({ path: links('cross-zone'), why: 'one-zone' });
+  if (!services.some(usesDatagrams)) {
+    for (const link of LINKS) {
+      for (const key of ['duplicate', 'reorder']) idle.push({ path: [...links(link), key], why: 'streams-only' });
+    }
+  }
+  if (Object.keys(topology.links.regionPairs).length === 0)
+    idle.push({ path: links('round-trip-jitter'), why: 'no-round-trips' });
+  return idle;
+};
+
+const idleInServices: IneffectiveRule = (scenario) =>
+  [...serviceFormats.values()].flatMap((format) => format.idleSettings?.(scenario) ?? []);
+
+const idleInPolicy = (
+  { timeout, attemptTimeout, retry, hedge }: CallPolicy,
+  path: Ineffective['path'],
+  target: ServiceSpec | undefined,
+): Ineffective[] => {
+  const idle: Ineffective[] = [];
+  if (retry.attempts === 1) {
+    idle.push({ path: [...path, 'retry', 'backoff'], why: 'one-attempt' });
+    idle.push({ path: [...path, 'retry', 'budget'], why: 'one-attempt' });
+  }
+  if (hedge === undefined) return idle;
+  // The last attempt has all the time that is left.
+  const longest = retry.attempts === 1 ? timeout : attemptTimeout;
+  if ('time' in hedge.after && hedge.after.time >= longest)
+    idle.push({ path: [...path, 'hedge', 'after'], why: 'too-late' });
+  const callable = target && kindOf(target).callable;
+  if (target !== undefined && callable !== undefined && !callable.viaLeader && nodesOf(target).length === 1)
+    idle.push({ path: [...path, 'hedge'], why: 'one-server' });
+  return idle;
+};
+
+/** How callers retry and hedge, where nothing is left of it: of clients, and of the calls that a pool makes. */
+const idleInCalls = ({ services, clients }: Scenario): readonly Ineffective[] => {
+  const named = new Map(services.map((service) => [service.name, service]));
+  return [
+    ...clients.flatMap((client) => idleInPolicy(client, ['clients', client.name], named.get(client.target))),
+    ...services.flatMap((service) =>
+      dependenciesOf(service).flatMap((call, index) =>
+        idleInPolicy(call, ['services', service.name, 'calls', index], named.get(call.target)),
+      ),
+    ),
+  ];
+};
+
+/** A control plane with nothing to watch over. */
+const idleControlPlane = ({ services, repair }: Scenario): readonly Ineffective[] =>
+  repair !== undefined || services.some(isMovable) ? [] : [{ path: ['controlPlane'], why: 'nobody-watched' }];
+
+/** A service that nobody calls, as monitoring sees its requests. */
+const UNCALLED: MonitoredService = {
+  ...{
+    name: '',
+    errors: () => Number.NaN,
+    requests: () => 0,
+    latency: () => Number.NaN,
+    utilization: () => Number.NaN,
+  },
+  ...{ queue: () => 0, ready: () => 0, silent: () => [], answering: () => [], nameOf: String },
+};
+
+/** Alerts that can never fire, and monitoring for nobody. */
+const idleInAlerts = ({ monitoring, clients, services }: Scenario): readonly Ineffective[] => {
+  if (monitoring === undefined) return [{ path: ['monitoring'], why: 'no-alerts' }];
+  const { alerts, objective } = monitoring;
+  const called = offered(services, clients, () => 1);
+  return alerts.flatMap(({ name, rule, options, service }): Ineffective[] => {
+    const known = alertingRules.get(rule);
+    if (known?.reads(options) !== 'requests') return [];
+    const path = ['alerts', name];
+    if (service === undefined ? called.size === 0 : !called.has(service)) {
+      const fires = known.create(options, objective).holds(UNCALLED).length > 0;
+      return fires ? [] : [{ path, why: 'never-called' }];
+    }
+    const budget = 1 - ((options.objective as number | undefined) ?? objective);
+    const beyond = rule === 'burnRate' && (options.burnRate as number) * budget >= 1;
+    return beyond ? [{ path: [...path, 'burnRate'], why: 'beyond-budget' }] : [];
+  });
+};
+
+const RULES: readonly IneffectiveRule[] = [idleControlPlane, idleLinks, idleInServices, idleInCalls, idleInAlerts];
+
+/** The value at a path; undefined if the file does not have it. */
+const find = (tree: TreeNode, path: Ineffective['path']): TreeNode | undefined =>
+  path.reduce<TreeNode | undefined>((node, step) => {
+    if (typeof step === 'number') return node?.type === 'list' ? node.items[step] : undefined;
+    return node?.type === 'map' ? entryOf(node, step)?.value : undefined;
+  }, tree);
+
+/**
+ * Warns of settings without effect: legal, and meant to do something. Each rule says where one would stand and why it would
+ * be idle; whether it stands there is looked up here. What a single value cannot mean at all is an error where it is
+ * decoded.
+ */
+export const warnOfIneffectiveSettings = (scenario: Scenario, tree: TreeNode, reporter: Reporter) => {
+  for (const { path, why } of RULES.flatMap((rule) => rule(scenario))) {
+    const node = find(tree, path);
+    if (node !== undefined) reporter.warn(node.key ?? node, sentences.idle(String(path.at(-1)), why));
+  }
+  checkAlertWindows(scenario, tree, reporter);
+};

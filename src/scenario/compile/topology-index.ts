@@ -1,0 +1,139 @@
+/** What a topology defines, by name, and what is meant by nodes and zones that the rest of the file names. */
+import type { NodePlan } from '../../cluster/topology.ts';
+import { nearestName } from '../../core/nearest-name.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import { sentences } from '../messages.ts';
+import type { Reporter } from '../problems/reporter.ts';
+import { type ScalarNode, spanWithin } from '../yaml/tree.ts';
+import type { Layout } from './layout.ts';
+
+export interface TopologyIndex extends Layout {
+  /** Servers; ids are positions. */
+  readonly nodes: readonly NodePlan[];
+  readonly nodeNames: readonly string[];
+  readonly nodeIds: ReadonlyMap<string, NodeId>;
+}
+
+/** What a topology defines, by name: what every reference in the rest of the file is checked against. */
+export const indexTopology = (layout: Layout, nodes: readonly NodePlan[]): TopologyIndex => ({
+  ...layout,
+  nodes,
+  nodeNames: nodes.map(({ name }) => name),
+  nodeIds: new Map(nodes.map(({ name, id }) => [name, id])),
+});
+
+const LEVELS = ['zone', 'rack', 'region'] as const;
+const FIRST_WORDS = ['zone', 'rack', 'region', 'all nodes'];
+
+interface Part {
+  readonly text: string;
+  readonly node: ScalarNode;
+  readonly offset: number;
+}
+
+const partsOf = (node: ScalarNode): Part[] => {
+  const parts: Part[] = [];
+  let offset = 0;
+  for (const [index, piece] of node.text.split(/(\s*,\s*|\s+and\s+)/).entries()) {
+    const isSeparator = index % 2 === 1;
+    if (!isSeparator) parts.push({ text: piece, node, offset });
+    offset += piece.length;
+  }
+  return parts;
+};
+
+const spanOf = ({ node, offset, text }: Part) => spanWithin(node, offset, text.length);
+
+const selectPlace = (part: Part, places: TopologyIndex, reporter: Reporter): readonly NodeId[] | undefined => {
+  const match = /^(zone|rack|region)\s+(\S+)$/.exec(part.text);
+  if (match === null) return undefined;
+  const level = match[1] as (typeof LEVELS)[number];
+  const name = match[2];
+  const known = { zone: places.zones.map((zone) => zone.name), rack: places.racks, region: places.regions }[level];
+  if (!known.includes(name)) {
+    reporter.report(spanOf(part), sentences.unknownReference(level, name, nearestName(name, known), known));
+    return [];
+  }
+  return places.nodes.filter((node) => node[level] === name).map(({ id }) => id);
+};
+
+const selectRange = (part: Part, places: TopologyIndex, reporter: Reporter): readonly NodeId[] | undefined => {
+  if (!part.text.includes('..')) return undefined;
+  const [first, last] = part.text.split('..').map((name) => places.nodeIds.get(name.trim()));
+  if (first === undefined || last === undefined || first > last) {
+    reporter.report(spanOf(part), sentences.badNodeRange(part.text));
+    return [];
+  }
+  return places.nodes.slice(first, last + 1).map(({ id }) => id);
+};
+
+const selectNode = (part: Part, places: TopologyIndex, reporter: Reporter): readonly NodeId[] => {
+  const id = places.nodeIds.get(part.text);
+  if (id !== undefined) return [id];
+  const near = nearestName(part.text, [...places.nodeNames, ...FIRST_WORDS]);
+  reporter.report(spanOf(part), sentences.unknownReference('node', part.text, near, places.nodeNames));
+  return [];
+};
+
+/**
+ * Which nodes an expression in `services` means: `n1`, `n1..n5`, `zone a`, `rack a/r1`, `region eu`, `all nodes`. In the
+ * order written, each once; what is unknown or repeated is reported.
+ */
+export const selectNodes = (
+  written: readonly ScalarNode[],
+  places: TopologyIndex,
+  reporter: Reporter,
+): readonly NodeId[] => {
+  const selected = new Set<NodeId>();
+  for (const part of written.flatMap(partsOf)) {
+    const ids =
+      part.text === 'all nodes'
+        ? places.nodes.map(({ id }) => id)
+        : (selectPlace(part, places, reporter) ??
+          selectRange(part, places, reporter) ??
+          selectNode(part, places, reporter));
+    for (const id of ids) {
+      if (selected.has(id)) reporter.report(spanOf(part), sentences.repeatedNode(places.nodes[id].name));
+      selected.add(id);
+    }
+  }
+  return [...selected];
+};
+
+const selectOne = (written: ScalarNode, places: TopologyIndex, reporter: Reporter): readonly string[] => {
+  const text = written.text.trim();
+  if (text === 'each zone') return places.zones.map(({ name }) => name);
+  const region = /^region\s+(\S+)$/.exec(text)?.[1];
+  if (region !== undefined) {
+    if (!places.regions.includes(region)) {
+      const near = nearestName(region, places.regions);
+      reporter.report(written, sentences.unknownReference('region', region, near, places.regions));
+    }
+    return places.zones.filter((zone) => zone.region === region).map(({ name }) => name);
+  }
+  const wanted = text.replace(/^zone\s+/, '');
+  const known = places.zones.map(({ name }) => name);
+  if (known.includes(wanted)) return [wanted];
+  const candidates = places.zones.filter(({ short }) => short === wanted).map(({ name }) => name);
+  const near = nearestName(wanted, [...known, 'each zone']);
+  reporter.report(
+    written,
+    candidates.length > 0
+      ? sentences.ambiguousZone(wanted, candidates)
+      : sentences.unknownReference('zone', wanted, near, known),
+  );
+  return [];
+};
+
+/**
+ * Which zones `from` of a client means: `each zone`, `zone a`, `a`, `region eu`, or a list of them. In the order written,
+ * each once; everything where nothing is written.
+ */
+export const selectZones = (
+  written: readonly ScalarNode[] | undefined,
+  places: TopologyIndex,
+  reporter: Reporter,
+): readonly string[] => {
+  if (written === undefined) return places.zones.map(({ name }) => name);
+  return [...new Set(written.flatMap((one) => selectOne(one, places, reporter)))];
+};

@@ -1,0 +1,180 @@
+/**
+ * How likely a call waits for long in a healthy cluster: what bounded response rests on. Each step of a call has a budget. If
+ * at most one step exceeds its own, that one must have taken all the time that the budgets of the others leave; that two do
+ * is the less likely the larger the budgets are. Every choice of them gives a bound, so the best of some does.
+ */
+import { consensusProtocols } from '../algorithms/consensus/registry.ts';
+import { linkBetween } from '../cluster/network/link.ts';
+import type { LinkSpec, Transport } from '../cluster/topology.ts';
+import { createDistribution } from '../core/distributions/create-distribution.ts';
+import type { DistributionSpec } from '../core/distributions/distribution.ts';
+import { getOrCreate } from '../core/get-or-create.ts';
+import type { ParameterValue, ParameterValues } from '../core/parameters.ts';
+import { type Micros, SECOND } from '../core/time.ts';
+import type { NodeId } from '../kernel/observation.ts';
+import { exchangedSpeeds } from '../scenario/scenario.ts';
+import type { ReplicatedStore } from '../services/replicated-store/replicated-store.ts';
+import type { Pace } from '../verify/invariants/bounded-response.ts';
+import type { Simulation } from './build-simulation.ts';
+import { storesOf } from './groups.ts';
+import { isLate } from './skipping/late-message.ts';
+import { isTooBusy } from './skipping/timeout-risk.ts';
+
+/** One of the steps of a call, as often as it takes it. */
+interface Step {
+  readonly count: number;
+  /** What it takes, but for that share of the times. */
+  budget(share: number): Micros;
+  exceeds(limit: Micros): number;
+}
+
+/** How often a step may exceed its budget; never, where delays have an end. */
+const SHARES = [0, 1e-3, 1e-4, 1e-5, 1e-6];
+/** Of messages among replicas: the one under way, which a read may have come too late for, and its own. */
+const ROUNDS = 2;
+/** Where a message has overtaken another: a heartbeat, a refusal that shows the gap, and what is sent again. */
+const ROUNDS_TO_MEND = 3;
+/** A log, and what a protocol writes besides, each behind a sync that is under way; and a snapshot, with its folder. */
+const SYNCS = 6;
+/** That a call is sent, that it is answered, that others hear of it. */
+const HEARTBEATS = 3;
+/** Of a small write in a log. */
+const CALL_BYTES = 150;
+/** Messages that a slow one may hold up. */
+const MESSAGES_PER_SECOND = 1000;
+
+/** `simulation`: once it is built. */
+export function responseTimeBound(simulation: () => Simulation | undefined): Pace {
+  let busy: boolean | undefined;
+  let stores: readonly ReplicatedStore[] | undefined;
+  const known = new Map<string, readonly Step[]>();
+  return {
+    expected(service, client, waited, { most, made }) {
+      const world = simulation();
+      stores ??= world && storesOf(world.services);
+      const store = stores?.find(({ name }) => name === service);
+      if (world === undefined || store === undefined || !isHealthy(world, store)) return Number.POSITIVE_INFINITY;
+      busy ??= isTooBusy(world);
+      if (busy) return Number.POSITIVE_INFINITY;
+      const { consensus, options, transport } = store.spec;
+      // A datagram that comes too early is as good as lost, which shows with the next heartbeat. It takes two calls at once.
+      const overtakes = transport === 'datagram' && most > 1;
+      const rounds = overtakes ? ROUNDS + ROUNDS_TO_MEND : ROUNDS;
+      const unnoticed = overtakes ? numberOf(options.heartbeatInterval) : 0;
+      const steps = getOrCreate(known, `${service}/${client}/${rounds}`, () => stepsOf(world, store, client, rounds));
+      const turns = Math.ceil(most / windowOf(options));
+      return made * chanceOf(steps, (waited - pauseOf(consensus, options)) / turns - unnoticed);
+    },
+    waiting: () => simulation()?.clients.flatMap((client) => client.waiting()) ?? [],
+  };
+}
+
+/** That all steps together take longer than `limit`. */
+function chanceOf(steps: readonly Step[], limit: Micros): number {
+  const bounds = SHARES.map((share) => {
+    const budgets = steps.map((step) => step.budget(share));
+    const all = steps.reduce((sum, { count }, i) => sum + count * budgets[i], 0);
+    // Constant times may not exceed by a rounding error.
+    if (!(all < limit)) return 1;
+    const one = steps.reduce((sum, { count, exceeds }, i) => sum + count * exceeds(limit - all + budgets[i]), 0);
+    const any = steps.reduce((sum, { count, exceeds }, i) => sum + count * exceeds(budgets[i]), 0);
+    return one + (any * any) / 2;
+  });
+  return Math.min(1, ...bounds);
+}
+
+const isHealthy = ({ faults }: Simulation, store: ReplicatedStore): boolean =>
+  faults.active().length === 0 && store.replicas().every((node) => store.status(node) !== undefined);
+
+function stepsOf(
+  { scenario }: Simulation,
+  { spec, replicas }: ReplicatedStore,
+  client: NodeId,
+  rounds: number,
+): readonly Step[] {
+  const { nodes, links } = scenario.topology;
+  const hosts = replicas().map((node) => nodes[node]);
+  const between = (from: readonly NodeId[]): LinkSpec[] => [
+    ...new Set(
+      from.flatMap((node) =>
+        hosts.filter(({ id }) => id !== node).map((host) => linkBetween(links, nodes[node], host)),
+      ),
+    ),
+  ];
+  const disks = hosts.map(({ machine }) => machine.disk);
+  const slowest = Math.min(1, ...exchangedSpeeds(scenario), ...hosts.map(({ machine }) => machine.speed));
+  const work = (cost: DistributionSpec, count: number): Step => {
+    const { budget, exceeds } = stepOf([cost], count);
+    return { count, budget: (share) => budget(share) / slowest, exceeds: (limit) => exceeds(limit * slowest) };
+  };
+  return [
+    hop(between([client]), 'stream', 1),
+    hop(between(replicas()), spec.transport, rounds),
+    stepOf(
+      disks.map(({ fsync }) => fsync),
+      SYNCS,
+    ),
+    stepOf(
+      disks.map(({ write }) => write),
+      SYNCS,
+    ),
+    work(spec.requestCost, 1),
+    work(spec.messageCost, 4 * hosts.length),
+  ];
+}
+
+/** So often there and back, on whichever of the links is slowest. */
+function hop(links: readonly LinkSpec[], transport: Transport, rounds: number): Step {
+  const passages = links.map((link) => ({ link, transport, perSecond: MESSAGES_PER_SECOND, lossesToNotice: 1 }));
+  const { budget } = stepOf(
+    links.map(({ latency }) => latency),
+    2,
+  );
+  return {
+    count: 2 * rounds,
+    budget,
+    exceeds: (limit) => Math.max(0, ...passages.map((passage) => isLate(passage, limit))),
+  };
+}
+
+/** What takes whichever of these times is longest. */
+function stepOf(specs: readonly DistributionSpec[], count: number): Step {
+  const times = specs.map(createDistribution);
+  return {
+    count,
+    budget: (share) => Math.max(0, ...times.map((time) => time.quantile(1 - share))),
+    exceeds: (limit) => Math.max(0, ...times.map((time) => time.survival(limit))),
+  };
+}
+
+/** One that does not say it may wait for some heartbeats, or for whatever its options name. */
+function pauseOf(consensus: string, options: ParameterValues): Micros {
+  const protocol = consensusProtocols.get(consensus);
+  if (protocol?.pause !== undefined) return protocol.pause(options);
+  const heartbeat = numberOf(options.heartbeatInterval);
+  if (heartbeat > 0) return HEARTBEATS * heartbeat;
+  const durations = Object.entries(protocol?.options ?? {}).filter(([, { type }]) =>
+    type.toString().startsWith('duration'),
+  );
+  return Math.max(SECOND, ...durations.map(([name]) => longestOf(options[name])));
+}
+
+/**
+ * Calls that get on together; the others wait for their turn. Where options are as small, a message or the log between two
+ * snapshots, each of which waits for the disk, holds no more.
+ */
+function windowOf(options: ParameterValues): number {
+  const { maxInflight, alpha, snapshotEvery, maxEntriesPerMessage, maxBytesPerMessage } = options;
+  const limits = [alpha, snapshotEvery, maxEntriesPerMessage, numberOf(maxBytesPerMessage) / CALL_BYTES];
+  return Math.max(
+    1,
+    Math.floor(
+      Math.min(numberOf(maxInflight) || 1, ...limits.map((limit) => numberOf(limit) || Number.POSITIVE_INFINITY)),
+    ),
+  );
+}
+
+const numberOf = (value: ParameterValue | undefined): number => (typeof value === 'number' ? value : 0);
+
+const longestOf = (value: ParameterValue | undefined): number =>
+  typeof value === 'object' && 'max' in value ? value.max : numberOf(value);

@@ -1,0 +1,53 @@
+/**
+ * After whatever befalls a cluster, its clients have something left to find out: when writes are answered again, and whom
+ * to ask; so has a client that was not answered. That is simulated when it happens, and not after the next leap.
+ */
+import { isAnsweredOutcome } from '../../kernel/is-answered.ts';
+import { isUpkeep } from '../../measure/steady-state-latencies.ts';
+import type { Simulation } from '../build-simulation.ts';
+
+export interface RecoveryGuard {
+  /** Whether somebody has not been answered since the cluster was last disturbed, or since its last failure. */
+  readonly due: boolean;
+}
+
+/** Who calls more seldom is not waited for: it finds out when it calls, and that is one slow request in either case. */
+const CALLS_PER_SECOND_MIN = 1 / 60;
+
+export function createRecoveryGuard({ trace, scenario, clients }: Simulation): RecoveryGuard {
+  const callers = new Set<string>();
+  /** Services that somebody writes to. */
+  const written = new Set<string>();
+  clients.forEach(({ name, loads }, i) => {
+    for (const { zone, perSecond = 0, mix } of loads) {
+      if (perSecond >= CALLS_PER_SECOND_MIN) callers.add(senderOf(name, zone));
+      if (perSecond > 0 && (mix.read ?? 0) < 1) written.add(scenario.clients[i].target);
+    }
+  });
+  let due = new Set<string>();
+  const disturb = (): void => {
+    if (due.size < callers.size + written.size) due = new Set([...callers, ...written]);
+  };
+  trace.subscribe('node', disturb);
+  trace.subscribe('fault', disturb);
+  trace.subscribe('protocol', (observation) => {
+    if (!isUpkeep(observation)) disturb();
+  });
+  trace.subscribe('operation', (operation) => {
+    const { type, f, client, zone, service } = operation;
+    const isAnswered = isAnsweredOutcome(operation);
+    if (type === 'invoke' || (isAnswered && due.size === 0)) return;
+    const sender = senderOf(client, zone);
+    if (isAnswered) {
+      due.delete(sender);
+      if (f !== 'read') due.delete(service);
+    } else if (callers.has(sender)) due.add(sender);
+  });
+  return {
+    get due() {
+      return due.size > 0;
+    },
+  };
+}
+
+const senderOf = (client: string, zone: string): string => `${client}@${zone}`;

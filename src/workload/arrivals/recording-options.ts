@@ -1,0 +1,45 @@
+/**
+ * How a recorded file is to be read: which of its columns, in which units, which of its rows. Plain data, as written;
+ * what is absent follows from the file itself. `recording-parameters.ts` says what each of them means.
+ */
+import type { Micros } from '../../core/time.ts';
+
+export const TIME_UNITS = ['ns', 'us', 'ms', 's', 'min', 'h', 'd'] as const;
+export type TimeUnit = (typeof TIME_UNITS)[number];
+export const DATE_ORDERS = ['day-first', 'month-first'] as const;
+export type DateOrder = (typeof DATE_ORDERS)[number];
+export const SEPARATORS = ['comma', 'semicolon', 'tab', 'pipe', 'space'] as const;
+export type Separator = (typeof SEPARATORS)[number];
+export const DECIMAL_MARKS = ['point', 'comma'] as const;
+export type DecimalMark = (typeof DECIMAL_MARKS)[number];
+
+export const VALUE_MEANINGS = ['rate', 'count', 'counter', 'cumulative'] as const;
+export type ValueMeaning = (typeof VALUE_MEANINGS)[number];
+
+/** A row for each request or job, or a row for each interval. */
+export type RecordingKind = 'timestamps' | 'rates';
+
+export interface RecordingOptions {
+  /** Columns are named as in the header, or by their number, from 1. */
+  readonly time?: string;
+  readonly unit?: TimeUnit;
+  readonly dates?: DateOrder;
+  /** By column: the values of which a row has one. */
+  readonly where?: Readonly<Record<string, readonly string[]>>;
+  readonly separator?: Separator;
+  readonly decimal?: DecimalMark;
+  readonly start?: Micros;
+  readonly share?: number;
+  readonly spread?: Micros;
+  /** Of `rates`. */
+  readonly rate?: string;
+  readonly values?: ValueMeaning;
+  readonly per?: Micros;
+  readonly counts?: string;
+  readonly sum?: boolean;
+  /** Of jobs in `timestamps`. */
+  readonly runtime?: string;
+  readonly runtimeUnit?: TimeUnit;
+  readonly end?: string;
+  readonly tasks?: string;
+}

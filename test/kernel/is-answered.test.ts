@@ -1,0 +1,15 @@
+import { describe, expect, it } from 'vitest';
+import { isAnsweredOutcome } from '../../src/kernel/is-answered.ts';
+import type { OperationObservation } from '../../src/kernel/observation.ts';
+
+const outcome = (type: 'ok' | 'fail' | 'info', reason?: string) =>
+  isAnsweredOutcome({ type, reason } as OperationObservation);
+
+describe('answered', () => {
+  it('counts what the service did, not whether it had an effect', () => {
+    expect(outcome('ok')).toBe(true);
+    expect(outcome('fail', 'cas-mismatch')).toBe(true);
+    expect(outcome('fail', 'overload')).toBe(false);
+    expect(outcome('info', 'timeout')).toBe(false);
+  });
+});

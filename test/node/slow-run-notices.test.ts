@@ -1,0 +1,49 @@
+import { describe, expect, it } from 'vitest';
+import { sayStandstill } from '../../src/cli/report-problems.ts';
+import { onSlowRunNotice, type SlowRunNotice, sendSlowRunNotices } from '../../src/node/slow-run-notices.ts';
+
+const HOUR = 3_600_000_000;
+
+describe('a run that has to simulate every second for long', () => {
+  it('says so once for each reason, with what it takes', async () => {
+    const heard: SlowRunNotice[] = [];
+    const { name, close } = onSlowRunNotice((standstill) => heard.push(standstill));
+    const report = sendSlowRunNotices(name, 7);
+    // Of so many hours even the quickest take their time.
+    const until = 1e12 * HOUR;
+    for (let hour = 1; hour <= 9; hour++) {
+      report({ reason: hour < 7 ? 'a fault is in force' : 'web never rests', since: 0, now: hour * HOUR, until });
+    }
+    await new Promise((resolve) => setTimeout(resolve, 50));
+    close();
+    expect(heard.map(({ seed, reason }) => [seed, reason])).toEqual([
+      [7, 'a fault is in force'],
+      [7, 'web never rests'],
+    ]);
+    expect(heard[0].secondsLeft).toBeGreaterThan(5);
+  });
+
+  it('keeps quiet where that is over in a moment', async () => {
+    const heard: SlowRunNotice[] = [];
+    const { name, close } = onSlowRunNotice((standstill) => heard.push(standstill));
+    const report = sendSlowRunNotices(name, 7);
+    for (let hour = 1; hour <= 9; hour++) report({ reason: 'x', since: 0, now: hour * HOUR, until: hour * HOUR });
+    await new Promise((resolve) => setTimeout(resolve, 50));
+    close();
+    expect(heard).toEqual([]);
+  });
+
+  it('is told about in a sentence', () => {
+    const standstill = {
+      seed: 4,
+      reason: 'store has no leader',
+      since: 876 * HOUR,
+      now: 880 * HOUR,
+      until: 890 * HOUR,
+    };
+    expect(sayStandstill({ ...standstill, secondsLeft: 40.2 })).toBe(
+      'the run with seed 4 has skipped nothing since 36 d 12 h, for store has no leader; ' +
+        'to simulate every second up to 37 d 2 h takes about 40 s',
+    );
+  });
+});

@@ -1,0 +1,40 @@
+import { describe, expect, it } from 'vitest';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
+import { runScenario } from '../../../src/simulation/run-scenario.ts';
+import type { UnskippedTime } from '../../../src/simulation/skipping/unskipped-time.ts';
+
+function standstillsOf(rest: string): UnskippedTime[] {
+  const text = `name: standstill\nduration: 5h\ntopology: {nodes: 3}
+services: {store: {kind: replicated-store, consensus: raft}}\n${rest}`;
+  const parsed = parseScenario({ name: 'test', text, sha256: '' }, { force: true });
+  if (!parsed.ok) throw new Error(parsed.problems.map(({ message }) => message).join('\n'));
+  const told: UnskippedTime[] = [];
+  runScenario(parsed.scenario, 1, { onStandstill: (standstill) => told.push(standstill) });
+  return told;
+}
+
+const HOUR = 3_600_000_000;
+const PROBES = 'clients: {probes: {kind: probe, target: store, every: 10s}}';
+
+describe('a standstill', () => {
+  it('is told every hour, with what keeps the calendar from being skipped, since when and until when', () => {
+    const told = standstillsOf(`${PROBES}\nfaults: [{slow-disk: n2, at: 1h, for: 130min}]`);
+    expect(told.length).toBe(2);
+    const [{ reason, since, now, until }] = told;
+    expect(reason).toMatch(/^a fault is in force \(.*n2.*\)$/);
+    expect(Math.abs(since - HOUR)).toBeLessThan(60_000_000);
+    expect(Math.abs(now - since - HOUR)).toBeLessThan(1_000_000);
+    expect(until).toBe((1 + 130 / 60) * HOUR);
+  });
+
+  it('is none where calendar is skipped, be it without a quorum', () => {
+    expect(standstillsOf(`${PROBES}\nfaults: [{crash: n1 and n2, at: 1h, for: 3h}]`)).toEqual([]);
+  });
+
+  it('names a store without a quorum whose clients never pause', () => {
+    const [{ reason }] = standstillsOf(
+      'clients: {web: {target: store, arrivals: {constant: 2/s}, timeout: 2s, mix: {write: 100%}}}\nfaults: [{crash: n1 and n2, at: 1h, for: 3h}]',
+    );
+    expect(reason).toBe('store has no leader, while only n3 runs');
+  });
+});
