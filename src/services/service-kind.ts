@@ -10,7 +10,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 import type { MetricFamily } from '../measure/metric-family.ts';
-import type { MeasuredRun } from '../measure/observe-run.ts';
+import type { MeasuredRun } from '../measure/observe-options.ts';
 import type { ClientSpec } from '../workload/client.ts';
 import type { KeySpace } from '../workload/probe-keys.ts';
 import type { Client } from './client.ts';

@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { faultKinds } from '../../../src/faults/registry.ts';
 import { CAUSES } from '../../../src/measure/incidents/causes.ts';
-import { type ObserveRunOptions, observeRun } from '../../../src/measure/observe-run.ts';
+import type { ObserveRunOptions } from '../../../src/measure/observe-options.ts';
+import { observeRun } from '../../../src/measure/observe-run.ts';
 import { createScript, micros, type Script } from '../script.ts';
 
 const START = 5;

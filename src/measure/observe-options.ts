@@ -1,0 +1,83 @@
+/** What the observers of a run are told about the system that they observe. */
+import type { Micros } from '../core/time.ts';
+import type { NodeId } from '../kernel/observation.ts';
+import type { Trace } from '../kernel/trace.ts';
+import type { ObservedAlerts } from './alerts/watch-alerts.ts';
+import type { ObservedBatch } from './batches/watch-batches.ts';
+import type { DegradationOf } from './incidents/fault-log.ts';
+import type { LeaderlessOptions } from './incidents/leaderless.ts';
+import type { VotersOptions } from './incidents/voters.ts';
+import type { observeUntil } from './measured-requests.ts';
+import type { ObservedClient } from './observed-client.ts';
+import type { CallWatcher } from './pools/call-log.ts';
+import type { ServerUse } from './pools/server-use-log.ts';
+import type { ObservedPool } from './pools/watch-pools.ts';
+import type { ObservedRepairs } from './repair/watch-repairs.ts';
+import type { ConsensusStore } from './replication/lost-by-consensus.ts';
+import type { WatchedStore } from './replication/watch-stores.ts';
+import type { SteadyStateLatencies } from './steady-state-latencies.ts';
+
+export interface ObservedStore extends Pick<VotersOptions, 'voters' | 'votes' | 'membersNeeded'> {
+  readonly name: string;
+  /** Replicated by a scheme, and not by consensus. */
+  readonly scheme?: true;
+  /** For a leaderless scheme: see `ReplicationScheme.writesNeed`. */
+  readonly writesNeed?: number;
+  readonly left?: WatchedStore['left'];
+  readonly writeQuorums?: LeaderlessOptions['writeQuorums'];
+  readonly copies?: number;
+  readonly replicaSets?: WatchedStore['replicaSets'];
+  readonly lastIndex?: ConsensusStore['lastIndex'];
+  /** For a shard: the store that it belongs to. */
+  readonly store?: string;
+}
+
+export interface ObserveRunOptions {
+  readonly trace: Trace;
+  /** Names by node id. */
+  readonly nodes: readonly string[];
+  readonly services: readonly ObservedStore[];
+  /** Absent: none. */
+  readonly pools?: readonly ObservedPool[];
+  readonly batches?: readonly ObservedBatch[];
+  /** Starts further observers of services. The returned function gives their sections of the result. */
+  readonly observeServices?: (run: MeasuredRun) => () => Readonly<Record<string, unknown>>;
+  /** Absent if the scenario has no alerts. */
+  readonly alerts?: ObservedAlerts;
+  readonly clients: readonly ObservedClient[];
+  /** The measured period in simulated time, from the end of the warm-up to the end of the run. */
+  readonly start: Micros;
+  readonly end: Micros;
+  readonly degradationOf: DegradationOf;
+  /** Absent if the scenario has no repair rules. */
+  readonly repairs?: ObservedRepairs;
+  /** Whether the scenario has planned changes. */
+  readonly changes?: boolean;
+  /** Keep the timeline. */
+  readonly timeline: boolean;
+  /** The latencies of the steady states in which time is skipped. */
+  readonly steady?: SteadyStateLatencies;
+  /**
+   * Whether a message sent now from one node to the other could arrive (`Cluster.connected`). Without it, causes of
+   * downtime that involve connectivity are inferred from the kinds of the faults.
+   */
+  readonly connected?: (from: NodeId, to: NodeId) => boolean;
+  /** What the servers of a pool have counted so far, numbered as in its `nodes`. Without it pools have no busy shares and queues. */
+  readonly use?: (pool: string, server: number) => ServerUse;
+  /** Subscribes a watcher to the calls to a pool. Without it pools have no goodput. */
+  readonly watchCalls?: (pool: string, watcher: CallWatcher) => void;
+  /** When the requests that are at a server of a pool have arrived. Without it none are. */
+  readonly arrivals?: (pool: string, server: number) => readonly Micros[];
+}
+
+/** What an observer of a kind of service is given. */
+export interface MeasuredRun {
+  /** The observations until the end of the measured period. */
+  readonly trace: ReturnType<typeof observeUntil>;
+  /** Node names by id. */
+  readonly names: readonly string[];
+  readonly period: { readonly start: Micros; readonly end: Micros };
+  /** Whether this run keeps a timeline for the charts. */
+  readonly timeline: boolean;
+  readonly degradationOf: DegradationOf;
+}

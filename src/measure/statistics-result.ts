@@ -1,0 +1,21 @@
+/** Statistics that many sections of a result use. */
+
+export interface Quantiles {
+  readonly count: number;
+  /** For latencies: how many requests had no response, and so are not included. Absent: none. */
+  readonly unanswered?: number;
+  /** How many values were simulated; the others are extrapolated from them. Absent: all. */
+  readonly simulated?: number;
+  readonly mean: number;
+  readonly p50: number;
+  readonly p90: number;
+  readonly p99: number;
+  readonly p999: number;
+  readonly max: number;
+}
+
+/** The mean over runs, with its 95 % interval (Student's t); one run has none. */
+export interface MeanOverRuns {
+  readonly mean: number;
+  readonly ci95: readonly [number, number] | null;
+}
