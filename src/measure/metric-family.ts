@@ -19,6 +19,20 @@ export interface MetricFamily<Run = unknown, Summarized = unknown> {
   values(summary: Summarized): Iterable<readonly [string, number]>;
   /** The meaning of a whole name that does not end in a key of `metrics`, such as that of a quantile. */
   meaning?(name: string): MetricMeaning | undefined;
+  /** The charts of one service in the run that the report draws. */
+  charts?(run: Run): readonly DeclaredChart[];
+}
+
+/** A line chart over simulated time. */
+export interface DeclaredChart {
+  /** The name of the chart's files: `[a-z-]+`. */
+  readonly name: string;
+  readonly title: string;
+  /** What the chart shows and how to read it, in one or two sentences. */
+  readonly caption: string;
+  /** The title of the vertical axis, with its unit. */
+  readonly yTitle: string;
+  readonly points: readonly { readonly series: string; readonly seconds: number; readonly value: number }[];
 }
 
 export interface DeclaredMetric extends MetricMeaning {
@@ -28,7 +42,7 @@ export interface DeclaredMetric extends MetricMeaning {
 
 /** A family in which a run measures one number for each metric. The summary has their means with 95 % intervals. */
 export const scalarFamily = (
-  declaration: Pick<MetricFamily, 'section' | 'metrics' | 'title'>,
+  declaration: Pick<MetricFamily<Readonly<Record<string, number>>>, 'section' | 'metrics' | 'title' | 'charts'>,
 ): MetricFamily<Readonly<Record<string, number>>, Readonly<Record<string, MeanOverRuns>>> => ({
   ...declaration,
   summarize: (runs) => Object.fromEntries([...groupByName(runs)].map(([name, values]) => [name, meanOverRuns(values)])),

@@ -79,6 +79,12 @@ const echoKind: ServiceKind<EchoSpec, Echo> = {
     section: 'echoes',
     title: 'Echo services',
     metrics: { answered: { title: 'pings answered', ...means('count', 'higher') } },
+    charts: ({ answered }) => [
+      {
+        ...{ name: 'echoes', title: 'Pings answered', caption: 'The total of the run.', yTitle: 'pings' },
+        points: [0, 1].map((seconds) => ({ series: 'answered', seconds, value: answered })),
+      },
+    ],
   }),
   nodes: ({ nodes }) => nodes,
   install(spec, { cluster }) {

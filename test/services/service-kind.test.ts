@@ -8,6 +8,7 @@ import { runMetrics } from '../../src/compare/run-metrics.ts';
 import { lookUpMetric } from '../../src/measure/metrics.ts';
 import type { Result } from '../../src/measure/result.ts';
 import { createMachineViewer } from '../../src/playground/engine/machine-view.ts';
+import { allCharts } from '../../src/report/charts/all-charts.ts';
 import { renderPage } from '../../src/report/html/render-page.ts';
 import { renderSummary } from '../../src/report/text/summary.ts';
 import type { CompareSpec } from '../../src/scenario/compare-spec.ts';
@@ -136,6 +137,13 @@ describe('a newly registered kind of service', () => {
     const interpreter = "import {} from 'vega-util';\nexport { expression as expressionInterpreter };";
     const page = await renderPage({ result, runs: [], charts: [], version: '', assets: { vega: '', interpreter } });
     expect(page).toMatch(/<h2>Echo services<\/h2>.*wall.*pings answered/s);
+  });
+
+  it('has its own charts in the report', () => {
+    const runs = [runScenario(scenarioOf(FILE), 1, { timeline: true })];
+    const chart = allCharts(run(FILE).result, runs).find(({ name }) => name === 'echoes');
+    expect(chart?.title).toBe('Pings answered: wall');
+    expect(chart?.rows[0].value).toBeGreaterThan(190);
   });
 
   it('is shown in the playground', () => {

@@ -5,6 +5,7 @@ import { availabilityChart } from './availability.ts';
 import { batchHeatChart } from './batch-heat.ts';
 import { batchUseChart } from './batch-use.ts';
 import { batchWaitChart } from './batch-wait.ts';
+import { declaredCharts } from './declared-charts.ts';
 import { downtimeChart } from './downtime.ts';
 import { failoverChart } from './failover.ts';
 import { incidentsChart } from './incidents.ts';
@@ -49,5 +50,5 @@ const MAKERS: readonly ChartMaker[] = [
 ];
 
 export function allCharts(result: Result, runs: readonly RunResult[]): Chart[] {
-  return MAKERS.map((make) => make(result, runs)).filter((chart) => chart !== undefined);
+  return [...MAKERS.flatMap((make) => make(result, runs) ?? []), ...declaredCharts(runs)];
 }
