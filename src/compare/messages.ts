@@ -37,5 +37,5 @@ export const sentences = {
     `${count(variants)} variants make ${count(pairs)} pairs, more than can be compared: at most ${count(most)}`,
   tooCostly: (variants: number, runs: number, events: number) =>
     `${count(variants)} variants with ${count(runs)} runs would take about ${count(events)} events: ` +
-    'smaller sizes, or --force if it is meant',
+    'smaller sizes, or --force to run it anyway',
 };

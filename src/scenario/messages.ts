@@ -1,5 +1,6 @@
+/** The errors and warnings about scenario files that concern no single kind of service. A kind has its own in `kinds/<kind>/`. */
+
 import type { FaultKind } from '../faults/fault-kind.ts';
-import type { Memory } from './compile/compile-rare-events.ts';
 import { anyOf, count, list, oneOf, quote, say } from './problems/phrases.ts';
 
 /** `in services.store`, or nothing for the file as a whole. */
@@ -9,76 +10,19 @@ const percent = (share: number): string => `${Number((share * 100).toPrecision(6
 
 const SYNTAX: Readonly<Record<string, string>> = {
   TAB_AS_INDENT: 'a tab cannot indent in YAML: use spaces',
-  BAD_INDENT: 'the indentation does not fit, or a bracket above is not closed',
+  BAD_INDENT: 'the indentation is wrong, or a bracket above is not closed',
   MISSING_CHAR: 'a closing quote or bracket, a comma or a space is missing',
   BLOCK_AS_IMPLICIT_KEY: 'a second "key: value" on one line: put it on a line of its own, or the text in quotes',
-  BLOCK_IN_FLOW: 'a block cannot stand inside { } or [ ]: write it with brackets too',
+  BLOCK_IN_FLOW: 'a block cannot be nested in { } or [ ]: write it with brackets too',
   MULTILINE_IMPLICIT_KEY: 'this line is not a "key: value": is a colon or a space after it missing?',
   KEY_OVER_1024_CHARS: 'a key is longer than 1024 characters: is a bracket or quote not closed?',
-  BAD_SCALAR_START: 'a text cannot start with this character: put it in quotes',
-  BAD_DQ_ESCAPE: 'unknown escape in a double-quoted text: use single quotes, or double the backslash',
+  BAD_SCALAR_START: 'a string cannot start with this character: put it in quotes',
+  BAD_DQ_ESCAPE: 'unknown escape in a double-quoted string: use single quotes, or double the backslash',
   BAD_DIRECTIVE: 'a line that starts with % is a YAML directive: put the text in quotes',
   NON_STRING_KEY: 'a key must be a plain word',
   MULTIPLE_ANCHORS: 'a value can have only one &anchor',
-  MULTIPLE_TAGS: 'tags such as !name have no meaning in a scenario: take it away',
+  MULTIPLE_TAGS: 'tags such as !name have no meaning in a scenario: remove the tag',
 };
-
-/** Why a fault cannot be looked at as rare, and what could be. */
-const MEMORIES: Readonly<Record<Memory, readonly [why: string, expected: string]>> = {
-  'fixed-time': ['a fault cannot strike at fixed times', 'mtbf or every, with an exponential distribution'],
-  gap: ['what breaks must not remember when it broke last', 'an exponential distribution, such as {exponential: 30d}'],
-  bounds: ['a fault must be as likely at any time', 'neither from nor to nor limit'],
-  burst: [
-    'faults must strike independently of each other',
-    'no burst; an outage of each rack or zone can take its place',
-  ],
-  endless: ['every fault must end by itself', 'for: how long it lasts'],
-  heal: ['every fault must end by itself, without heal', 'for or repair: how long it lasts'],
-};
-
-/** Why a setting changes nothing, and what would make it matter. */
-const IDLENESS = {
-  'one-region': ['there is only one region', 'cross-zone or same-zone, for links within it'],
-  'one-zone': ['no region has a second zone', 'same-zone, for links within one, or zones in the topology'],
-  'streams-only': [
-    'only datagrams are doubled or overtaken, and every service here talks over streams',
-    'transport: datagram at a service',
-  ],
-  'no-round-trips': ['it is about the times in round-trips, and there are none', 'round-trips: {eu: {us: 68ms}}'],
-  'no-store-writes': ['only replicated stores write to disks, and there is none', 'a replicated store, or no disk'],
-  'no-store': ['it is about replicated stores, and there is none', 'a replicated store'],
-  'no-workers': ['it is about groups of workers, and there is none', 'a worker-group'],
-  'nobody-watched': ['it is about pools and batch clusters, and there is none', 'a pool or a batch cluster'],
-  'codel-only': ['only codel has it', 'discipline: codel'],
-  'one-priority': ['all requests have the same priority', 'priorities: {0: 90%, 1: 10%} at a client'],
-  'priorities-unread': ['no pool looks at priorities', 'queue: priority, or shedding with exempt, at a pool'],
-  'slow-for-no-time': ['a server is slower for no time at all', 'length: how long, such as 30s'],
-  'not-slower': ['a server is no slower meanwhile', 'slowdown: how much, such as 2'],
-  'nothing-drains': ['no release and no autoscaler ever stops a server', 'releases or an autoscaler'],
-  'checks-wait': ['a check waits until the timeout of the one before', 'a timeout that is not longer'],
-  'above-max-time': ['maxTime is shorter', 'a maxTime that is not shorter'],
-  'always-as-many': [
-    'there are as many servers at least as at most',
-    'a scaling.max above scaling.min, on as many nodes',
-  ],
-  'own-load': [
-    'the balancer goes by its own requests under way',
-    'load: reported, as in balancer: {NAME: {load: reported}}',
-  ],
-  'one-task': ['each job has one task only', 'tasks: 2 or more'],
-  'first-call': ['there is no call before it', 'parallel at the second call'],
-  'one-attempt': ['there is only one attempt', 'attempts: 2 or more'],
-  'too-late': ['the attempt is over by then', 'a time below that of an attempt'],
-  'no-alerts': ['it evaluates alerts, and there are none', 'alerts: sre-workbook, for example'],
-  'never-called': ['no client calls such a service, so that nothing can fail', 'a service that clients call'],
-  'beyond-budget': [
-    'not even if all requests fail is the budget spent so fast',
-    'a burnRate below 1 / (1 - objective), or a higher objective',
-  ],
-  'one-server': ['there is no other server for a second attempt', 'a pool with two nodes or more'],
-} as const satisfies Readonly<Record<string, readonly [why: string, expected: string]>>;
-
-export type Idleness = keyof typeof IDLENESS;
 
 const METRIC_EXAMPLE = 'an expectation such as availability.time >= 99.99% or failover.p99 < 4s';
 
@@ -86,25 +30,21 @@ export const sentences = {
   // The YAML underneath.
   syntax: (code: string, detail: string) =>
     say('syntax', SYNTAX[code] ?? `not valid YAML here: ${detail.replace(/\s+/g, ' ').slice(0, 120)}`),
-  duplicateKey: (key: string, line: number) => say('duplicate-key', `${quote(key)} is already there, on line ${line}`),
+  duplicateKey: (key: string, line: number) => say('duplicate-key', `${quote(key)} is already defined on line ${line}`),
   quoteNotClosed: () => say('syntax', 'this quote is never closed'),
-  severalDocuments: () => say('syntax', 'a second document starts here', { expected: 'one scenario a file' }),
+  severalDocuments: () => say('syntax', 'a second document starts here', { expected: 'one scenario per file' }),
   unknownAlias: (name: string, known: readonly string[]) =>
-    say('syntax', `no &${name} stands before this alias`, known.length > 0 ? oneOf(known) : {}),
-  aliasesExpandTooFar: () => say('too-large', 'more values than a scenario can have, counting what aliases stand for'),
+    say('syntax', `no &${name} is defined before this alias`, known.length > 0 ? oneOf(known) : {}),
+  aliasesExpandTooFar: () => say('too-large', 'the file has too many values once its aliases are expanded'),
   tag: (tag: string) =>
-    say(
-      'unsafe-yaml',
-      `tags have no meaning in a scenario: take ${quote(tag.replace('tag:yaml.org,2002:', '!!'))} away`,
-      {
-        expected: 'a value without a tag',
-      },
-    ),
+    say('unsafe-yaml', `tags have no meaning in a scenario: remove ${quote(tag.replace('tag:yaml.org,2002:', '!!'))}`, {
+      expected: 'a value without a tag',
+    }),
   fileTooLarge: (length: number, limit: number) =>
     say('too-large', `the file has ${length} characters, more than ${limit}`, {
       expected: 'long lists of arrivals in a CSV file',
     }),
-  tooDeep: (limit: number) => say('unsafe-yaml', `the file nests more than ${limit} values into one another`),
+  tooDeep: (limit: number) => say('unsafe-yaml', `the file nests more than ${limit} levels deep`),
   emptyFile: () =>
     say('empty-file', 'the file is empty', {
       expected: 'a mapping with name, duration, topology, services and clients',
@@ -143,7 +83,7 @@ export const sentences = {
     if (!pluggable) return say('unknown-name', message, oneOf(known, nearest, topic));
     if (replay !== undefined) return say('unknown-name', message, { expected: `its plug-in, as in: ${replay}` });
     if (nearest !== undefined) return say('unknown-name', message, { suggestion: quote(nearest) });
-    return say('unknown-name', message, { expected: `${anyOf(known, topic)}, or the name of what a --plugin brings` });
+    return say('unknown-name', message, { expected: `${anyOf(known, topic)}, or a name that a --plugin registers` });
   },
   badName: (name: string) =>
     say('bad-name', `${quote(name)} cannot be a name`, {
@@ -156,13 +96,6 @@ export const sentences = {
     say('missing-key', `no ${what} is given`, { expected: `one of ${list(names)}` }),
   onlyOneOf: (what: string, first: string) =>
     say('conflict', `only one ${what} can be given, and "${first}" is there already`),
-  versionOfNothing: (version: string, known: readonly string[]) =>
-    say('unknown-name', `no store on these machines has a protocol with a version ${quote(version)}`, {
-      expected: known.length === 0 ? 'a replicated store with a consensus protocol' : anyOf(known),
-    }),
-  rollbackOfNothing: () =>
-    say('conflict', 'there is nothing to roll back', { expected: 'version: what the machines get, such as raft-2' }),
-  rollbackTooEarly: () => say('out-of-range', 'the rollback comes before the upgrade', { expected: 'a time after at' }),
 
   // Quantities.
   badQuantity: (message: string) => say('bad-quantity', message),
@@ -174,24 +107,24 @@ export const sentences = {
     say('bad-quantity', `${quote(written)} is not a range`, { expected }),
   rangeBackwards: (written: string, swapped: string) =>
     say('out-of-range', `the range ${quote(written)} runs backwards`, { suggestion: quote(swapped) }),
-  p99BelowMedian: () => say('out-of-range', 'p99 lies below the median', { expected: 'p99 at or above the median' }),
+  p99BelowMedian: () => say('out-of-range', 'p99 is below the median', { expected: 'p99 at or above the median' }),
   normalBelowZero: (deviations: number) =>
-    say('out-of-range', 'the mean lies too far below zero: hardly a draw would be left', {
+    say('out-of-range', 'the mean is too far below zero: almost all samples would be negative', {
       expected: `a mean at or above -${deviations} standard deviations`,
     }),
-  lowAboveHigh: () => say('out-of-range', 'low lies above high', { expected: 'low at or below high' }),
+  lowAboveHigh: () => say('out-of-range', 'low is above high', { expected: 'low at or below high' }),
   notAQuantile: (key: string) =>
     say('unknown-key', `${quote(key)} is not a quantile`, { expected: 'p0 to p100, such as p50 or p99.9' }),
   quantilesDescend: () =>
-    say('out-of-range', 'this quantile lies below one with a smaller share', {
-      expected: 'values that ascend with their shares',
+    say('out-of-range', 'this value is below that of a lower quantile', {
+      expected: 'values that increase with the quantile',
     }),
   sameQuantile: () =>
-    say('duplicate-key', 'this quantile is there already, written otherwise', {
-      expected: 'one value for each share of the draws',
+    say('duplicate-key', 'this quantile is already given in another spelling', {
+      expected: 'one value for each quantile',
     }),
   quantileEndsMissing: () =>
-    say('missing-key', 'an empirical distribution needs its ends', {
+    say('missing-key', 'an empirical distribution needs its minimum and maximum', {
       expected: 'p0 (the smallest value) and p100 (the largest)',
     }),
   weightsOff: (what: string, total: number) =>
@@ -199,15 +132,17 @@ export const sentences = {
   moreHotThanKeys: () =>
     say('out-of-range', 'there are more hot keys than keys', { expected: 'hot at or below count' }),
   countBesideZipfOnly: (kind: string) =>
-    say('conflict', `count belongs beside zipf, and into ${kind} here`, { expected: `{${kind}: {count: …}}` }),
+    say('conflict', `only zipf takes count as a sibling key: put it inside ${kind}`, {
+      expected: `{${kind}: {count: …}}`,
+    }),
 
   // Topology.
   noNodes: () =>
-    say('missing-key', 'the topology says nowhere how many nodes there are', {
+    say('missing-key', 'the topology does not say how many nodes there are', {
       expected: 'nodes: 5, zones: {a: {nodes: 3}, …} or regions: {eu: {zones: …}}',
     }),
   noNodesBesideOverrides: () =>
-    say('missing-key', 'nodes changes single nodes here, and nothing says how many there are', {
+    say('missing-key', 'this nodes key only overrides single nodes, and the number of nodes is not given', {
       expected: 'zones: {a: {nodes: 5}} beside nodes: {…}',
     }),
   oneOfNodesZonesRegions: (first: string) =>
@@ -236,7 +171,7 @@ export const sentences = {
       expected: `at most ${count(limit)} regions`,
     }),
   roundTripMissing: (from: string, to: string) =>
-    say('questionable', `no round trip between ${from} and ${to}: cross-region holds there`),
+    say('questionable', `no round trip between ${from} and ${to}: the cross-region latency applies`),
 
   // References.
   unknownReference: (what: string, name: string, nearest: string | undefined, known: readonly string[]) =>
@@ -257,18 +192,14 @@ export const sentences = {
   twoRoles: (node: string, first: string, second: string) =>
     say('conflict', `${node} cannot be both in ${first} and in ${second}`),
   repeatedNode: (node: string) => say('conflict', `${node} is listed twice`),
-  notAReplica: (node: string, service: string) =>
-    say('unknown-reference', `${node} runs no replica of ${service}`, {
-      expected: 'one of its voters, learners or spares',
-    }),
   oneNodeOnly: (key: string) =>
     say('wrong-type', `${key} takes one node`, { expected: 'the name of a node such as n3' }),
   oneServiceOnly: () => say('wrong-type', 'a client calls one service', { expected: 'the name of a service' }),
   neverHappens: (time: string, end: string) =>
-    say('questionable', `${time} lies after the end of the run (${end}): it never happens`),
+    say('questionable', `${time} is after the end of the run (${end}): it never happens`),
 
-  idle: (key: string, why: Idleness) =>
-    say('no-effect', `${key} has no effect: ${IDLENESS[why][0]}`, { expected: IDLENESS[why][1] }),
+  noEffect: (key: string, [why, expected]: readonly [string, string]) =>
+    say('no-effect', `${key} has no effect: ${why}`, { expected }),
 
   /** `unwritten`: the option that is to change, where the file does not have it. */
   optionConflict: (message: string, expected: string, unwritten?: string) =>
@@ -277,11 +208,7 @@ export const sentences = {
     }),
 
   answersNoCalls: (service: string, kind: string) =>
-    say('conflict', `${service} is a ${kind}: it answers no calls`, { expected: 'a pool or a replicated store' }),
-  hedgeOnStore: () =>
-    say('conflict', 'a replicated store has one leader: a second attempt beside the first would go to it too', {
-      expected: 'no hedge, or a pool as target',
-    }),
+    say('conflict', `${service} is a ${kind}: it cannot be called`, { expected: 'a pool or a replicated store' }),
   listDoesNotMatch: (what: string, found: number, nodes: number) =>
     say(
       'conflict',
@@ -291,97 +218,70 @@ export const sentences = {
       },
     ),
   notANodeOfIt: (node: string) =>
-    say('unknown-reference', `${node} is none of its nodes`, { expected: 'a node that the service runs on' }),
+    say('unknown-reference', `${node} is not a node of this service`, { expected: 'a node that the service runs on' }),
 
-  roleOfNoStore: (service: string) =>
-    say('bad-target', `${service} is no replicated store: it has no leader, followers or majority`, {
-      expected: `nodes of ${service}, or each node of ${service}`,
-    }),
-
-  // Jobs.
-  jobsElsewhere: (service: string, kind: string) =>
-    say('conflict', `${service} is a ${kind}: it runs no jobs`, { expected: 'a service of kind batch' }),
-  taskTooLarge: (cluster: string, most: string) =>
-    say(
-      'out-of-range',
-      most === 'both'
-        ? `no machine of ${cluster} has so many cores and so much memory at once`
-        : `a task that needs more than ${most} fits on no machine of ${cluster}`,
-      { expected: most === 'both' ? 'a task that fits on one of them' : `at most ${most}` },
-    ),
-
-  gangTooLarge: (cluster: string, tasks: number, room: number) =>
-    say('out-of-range', `a gang of ${tasks} tasks never finds room: ${cluster} has room for ${room} of them at once`, {
-      expected: `at most ${room} tasks, or gang: false`,
-    }),
-
-  forPoolsOnly: (key: string) =>
-    say('conflict', `${key} mean nothing to a replicated store`, { expected: 'a pool as target' }),
+  // Clients.
   nothingToScript: (service: string, kind: string) =>
     say('conflict', `${service} is a ${kind}: there is nothing to read or write`, {
       expected: 'arrivals or concurrency, or a replicated store as target',
     }),
   ignoredByTarget: (key: string, service: string, kind: string) =>
-    say('no-effect', `${key} means nothing to ${service}, which is a ${kind}: requests to it are all alike`),
+    say('no-effect', `${key} does not apply to ${service}, which is a ${kind}: all requests to it are the same`),
   clientKindUnclear: () =>
-    say('missing-key', 'nothing says what this client does', {
+    say('missing-key', 'this client has no workload', {
       expected: 'arrivals (open), concurrency (closed), every (probe) or operations (scripted)',
     }),
   notForKind: (key: string, kind: string, belongs: string) =>
-    say('conflict', `${key} means nothing to a client of kind ${kind}`, { expected: `kind: ${belongs}, or no ${key}` }),
+    say('conflict', `${key} does not apply to a client of kind ${kind}`, {
+      expected: `kind: ${belongs}, or no ${key}`,
+    }),
   neededByKind: (key: string, kind: string, example: string) =>
     say('missing-key', `a client of kind ${kind} needs the key "${key}"`, {
       expected: `${key}: ${example}, for example`,
     }),
   attemptBeyondTimeout: () =>
-    say('out-of-range', 'one attempt may take longer than all of them', {
+    say('out-of-range', 'the timeout of one attempt is longer than that of the whole request', {
       expected: 'attemptTimeout at or below timeout',
     }),
   onlyAttempt: () =>
-    say('no-effect', 'whatever attemptTimeout says, the only attempt may take until timeout', {
+    say('no-effect', 'attemptTimeout has no effect: the only attempt may last until timeout', {
       expected: 'a shorter timeout, or more attempts such as retry: {attempts: 3}',
     }),
   notForScripts: (key: string) =>
-    say('conflict', `${key} means nothing to a scripted client: its operations say what it does`),
+    say('conflict', `${key} does not apply to a scripted client: its operations say what it does`),
   notForOperation: (key: string, operation: string) =>
-    say('conflict', `${key} means nothing to a ${operation}`, {
+    say('conflict', `${key} does not apply to a ${operation}`, {
       expected: key === 'value' ? 'a write, a cas or an append' : 'a cas',
     }),
   oneZoneOnly: () => say('conflict', 'a scripted client has one machine', { expected: 'one zone' }),
-  notForProbes: (key: string) => say('conflict', `${key} means nothing to a probe: it writes a key per zone`),
+  notForProbes: (key: string) => say('conflict', `${key} does not apply to a probe: it writes a key per zone`),
 
   // Faults.
   alertWithoutRule: (rules: readonly string[]) =>
-    say('missing-key', 'nothing says when this fires', {
+    say('missing-key', 'this alert has no condition', {
       expected: `${rules.join(' or ')}, as in {expr: errors > 5%, for: 10min}`,
     }),
   faultWithoutKind: (names: readonly string[]) =>
-    say('missing-key', 'nothing says what breaks', { expected: `a key such as ${list(names, 'faults')}` }),
+    say('missing-key', 'this fault has no kind', { expected: `a key such as ${list(names, 'faults')}` }),
   badTarget: (message: string) => say('bad-target', message),
   placeWithoutLevel: (level: string, name: string) =>
-    say('bad-target', `${quote(name)} alone is no target`, { suggestion: quote(`${level} ${name}`) }),
-  faultWithoutSchedule: () => say('missing-key', 'nothing says when this strikes', { expected: 'at, every or mtbf' }),
+    say('bad-target', `${quote(name)} alone is not a target`, { suggestion: quote(`${level} ${name}`) }),
+  faultWithoutSchedule: () => say('missing-key', 'this fault has no schedule', { expected: 'at, every or mtbf' }),
   repairMissing: () =>
     say('missing-key', 'mtbf needs repair', {
       expected:
-        'repair: how long it is down, such as 10min, or at the top of the file who repairs, such as repair: people',
+        'repair: how long it is down, such as 10min, or repair rules at the top of the file, such as repair: people',
     }),
   repairWithoutControlPlane: () =>
-    say('conflict', 'nobody would notice what is broken while the control plane is off', {
+    say('conflict', 'repair needs the control plane to detect failures, and it is turned off', {
       expected: 'controlPlane: kubernetes, or repair: none',
-    }),
-  rareEventsRepaired: () =>
-    say('conflict', 'rare events need faults that end by themselves, whoever repairs', { expected: 'repair: none' }),
-  rareEventsOnTheMove: () =>
-    say('conflict', 'rare events are looked for in cycles that are alike, and run-on takes the store elsewhere', {
-      expected: 'either rareEvents or run-on',
     }),
   repairWithoutMtbf: () => say('conflict', 'repair belongs to mtbf', { expected: 'for: how long it lasts' }),
   lengthWithMtbf: (key: string) =>
     say('conflict', `${key} does not go with mtbf`, { expected: 'repair: how long it is down' }),
-  lengthOfMoment: (kind: string) => say('conflict', `${kind} is over as soon as it has struck: a length means nothing`),
+  lengthOfMoment: (kind: string) => say('conflict', `${kind} is instantaneous, so it cannot have a duration`),
   nothingEnds: (kind: string) =>
-    say('questionable', `nothing ever ends this ${kind}: whatever it strikes stays so, one after the other`, {
+    say('questionable', `nothing ever ends this ${kind}: the affected nodes accumulate and never recover`, {
       expected: 'for: how long it lasts, such as 30s; or mtbf and repair; or limit: 1',
     }),
   nobodyThere: (kind: string) =>
@@ -393,42 +293,21 @@ export const sentences = {
       'no-effect',
       needs === 'disk'
         ? `${kind} has no effect here: only replicated stores write to disks`
-        : `${kind} has no effect: only datagrams are doubled or overtaken, and every service here talks over streams`,
+        : `${kind} has no effect: only datagrams are duplicated or reordered, and every service here uses streams`,
       { expected: needs === 'disk' ? 'a machine that runs a replica' : 'transport: datagram at a service' },
     ),
   spreadsNowhere: (kind: string) =>
-    say('no-effect', `burst has no effect: ${kind} is no fault of single machines, which neighbours could share`),
+    say(
+      'no-effect',
+      `burst has no effect: ${kind} is not a fault of single machines, so it cannot spread to their neighbours`,
+    ),
   forAndUntil: () => say('conflict', 'both for and until are given', { expected: 'one of them' }),
   untilNeedsOneTime: () =>
     say('conflict', 'until needs a single time in "at"', { expected: 'for: how long each lasts' }),
-  untilBeforeStart: () => say('out-of-range', 'it ends before it strikes', { expected: 'until after at' }),
-  fromAfterTo: () => say('out-of-range', '"to" lies before "from"', { expected: 'from before to' }),
+  untilBeforeStart: () => say('out-of-range', 'the fault ends before it starts', { expected: 'until after at' }),
+  fromAfterTo: () => say('out-of-range', '"to" is before "from"', { expected: 'from before to' }),
   oneSubject: (kind: string, subject: string) =>
     say('wrong-type', `${kind} takes one ${subject}`, { expected: `the name of a ${subject}` }),
-
-  // Rare events.
-  rareEventsWithoutProbe: () =>
-    say('missing-key', 'rare events are measured by probes, and no client is one', {
-      expected: 'a client such as probes: {kind: probe, target: store, every: 1s}',
-    }),
-  rareEventsUnsteady: (client: string) =>
-    say('conflict', `rare events are looked for in a steady state, which client ${quote(client)} does not have`, {
-      expected: 'probes, and clients with poisson or constant arrivals',
-    }),
-  rareEventsElsewhere: (service: string) =>
-    say('conflict', `rare events are looked for between times at rest, and ${service} has queues that never are`, {
-      expected: 'replicated stores alone, or no rareEvents',
-    }),
-  rareEventsWithoutFaults: () =>
-    say('missing-key', 'nothing breaks, so there are no rare events', {
-      expected: 'faults such as {crash: each node, mtbf: {exponential: 30d}, repair: 10min}',
-    }),
-  rareEventsUnplanned: () =>
-    say('questionable', 'rare events are looked for once all planned work is done: what it costs is not among them', {
-      expected: 'no maintenance, or no rareEvents',
-    }),
-  rareEventsWithMemory: (memory: Memory) =>
-    say('conflict', `with rareEvents, ${MEMORIES[memory][0]}`, { expected: MEMORIES[memory][1] }),
 
   // Expectations.
   badExpectation: (text: string) => say('bad-expectation', `cannot read ${quote(text)}`, { expected: METRIC_EXAMPLE }),
@@ -447,7 +326,7 @@ export const sentences = {
   noValues: () => say('missing-key', 'there is nothing to compare', { expected: 'two values or more' }),
   valueTwice: (text: string) => say('conflict', `${quote(text)} is there already`),
   commonToVariants: (key: string) =>
-    say('conflict', `all variants have ${key} in common, and pairs are runs with the same seed`, {
+    say('conflict', `${key} cannot be varied: all variants share it, so that runs can be paired by seed`, {
       expected: 'a path into the topology, services, clients, jobs or faults',
     }),
   axesOverlap: (other: string) =>
@@ -458,13 +337,13 @@ export const sentences = {
       `${count(variants)} variants with ${runs === 1 ? 'one run' : `${count(runs)} runs`} each would take about ${count(Number(events.toPrecision(2)))} events`,
       {
         expected: expandable
-          ? 'fewer values, or --force if it is meant'
+          ? 'fewer values, or --force to run it anyway'
           : 'fewer values or fewer runs, with --force as well',
       },
     ),
   badUntil: (text: string) =>
     say('bad-expectation', `cannot read ${quote(text)}`, {
-      expected: 'a metric and half a width such as availability.time ± 0.01%',
+      expected: 'a metric and the half-width of its interval, such as availability.time ± 0.01%',
     }),
 
   // Checks.
@@ -473,13 +352,13 @@ export const sentences = {
       expected: 'after + within at or below the duration',
     }),
   nobodyWrites: (after: string) =>
-    say('questionable', `no client writes after ${after}: that a write is acknowledged cannot be seen`),
+    say('questionable', `no client writes after ${after}, so liveness cannot be checked`),
 
   // Recorded jobs. Other messages about recordings are in files/messages.ts.
   forJobsOnly: (key: string) =>
-    say('conflict', `${key} means nothing to clients: only jobs have it`, { expected: `no ${key}` }),
+    say('conflict', `${key} does not apply to clients: only jobs have it`, { expected: `no ${key}` }),
   recordedAlready: (key: string) =>
-    say('conflict', `the trace says ${key} of each job already`, { expected: `${key} here or in arrivals` }),
+    say('conflict', `the trace already gives ${key} for each job`, { expected: `${key} here or in arrivals` }),
 
   // Overrides.
   badOverridePath: (path: string) =>
@@ -496,11 +375,11 @@ export const sentences = {
 
   // Cost.
   takesHours: (estimate: string, obstacle: string) =>
-    say('too-costly', `this takes hours: ${estimate}, and no time can be skipped, for ${obstacle}`, {
+    say('too-costly', `this takes hours: ${estimate}, and no time can be skipped, because ${obstacle}`, {
       expected: 'a shorter duration, or fewer runs',
     }),
   tooCostly: (estimate: string) =>
-    say('too-costly', `this would take ${estimate}`, { expected: 'smaller sizes, or --force if it is meant' }),
+    say('too-costly', `this would take ${estimate}`, { expected: 'smaller sizes, or --force to run it anyway' }),
   tooManyCombinations: () =>
     say('too-costly', 'there are too many nodes for so many services, operations, faults and clients'),
 } as const;

@@ -156,7 +156,7 @@ describe('fivenines run', () => {
     const cwd = folderWith({ 'late.yaml': SMALL.replace('at: 5s', 'at: 5min') });
     const { status, stderr } = fivenines(['run', 'late.yaml', '--no-report', '--runs', '1'], { cwd });
     expect(status).toBe(0);
-    expect(stderr).toMatch(/^late\.yaml:12:\d+: warning: 5 min lies after the end of the run/);
+    expect(stderr).toMatch(/^late\.yaml:12:\d+: warning: 5 min is after the end of the run/);
     expect(fivenines(['validate', 'late.yaml'], { cwd })).toMatchObject({
       status: 0,
       stdout: 'late.yaml: valid\n',

@@ -52,7 +52,7 @@ const uncalled = (expr: string): Parts => ({
 it('says that rare events do not have the downtime of planned work', () => {
   const { rest, ...parts } = stored('{crash: each node, mtbf: {exponential: 1d}, repair: 1min}');
   const planned = { ...parts, rest: `${rest}\nrareEvents: {cycles: 10}\nmaintenance: {kernel: {at: 10s}}` };
-  expect(warnings(planned)).toEqual([expect.stringMatching(/^rareEvents: .*planned work/)]);
+  expect(warnings(planned)).toEqual([expect.stringMatching(/^rareEvents: .*omits downtime from maintenance/)]);
   expect(warnings({ ...parts, rest: `${rest}\nrareEvents: {cycles: 10}` })).toEqual([]);
 });
 
@@ -143,7 +143,7 @@ describe('a setting without effect', () => {
 
 describe('a fault', () => {
   it('that comes again and again needs an end', () => {
-    const endless = 'every: nothing ever ends this crash: whatever it strikes stays so, one after the other';
+    const endless = 'every: nothing ever ends this crash: the affected nodes accumulate and never recover';
     expect(warnings(stored('{crash: leader of store, every: 1min}'))).toEqual([endless]);
     expect(warnings(stored('{crash: leader of store, every: 1min, for: 10s}'))).toEqual([]);
     expect(warnings(stored('{crash: leader of store, every: 1min, limit: 1}'))).toEqual([]);
@@ -172,6 +172,6 @@ describe('a fault', () => {
     expect(slow('n1', both)).toEqual([]);
     expect(slow('n1 and n2', both)).toEqual([]);
     expect(slow('each node', both)).toEqual([]);
-    expect(warnings(stored('{duplicate: all nodes, share: 10%, at: 0s}'))[0]).toContain('over streams');
+    expect(warnings(stored('{duplicate: all nodes, share: 10%, at: 0s}'))[0]).toContain('uses streams');
   });
 });

@@ -290,7 +290,7 @@ verify: {liveness: {after: 50s, within: 10s}}
 `,
         ),
       ).warnings.map(({ line, message }) => `${line}: ${message}`);
-    const nobody = 'no client writes after 50 s: that a write is acknowledged cannot be seen';
+    const nobody = 'no client writes after 50 s, so liveness cannot be checked';
     expect(warnings('clients: {}')).toEqual([`6: ${nobody}`]);
     expect(warnings('clients: {p: {kind: probe, target: store}}')).toEqual([]);
     expect(warnings('clients: {c: {target: store, concurrency: 1}}')).toEqual([]);
@@ -300,7 +300,7 @@ verify: {liveness: {after: 50s, within: 10s}}
     expect(warnings(times('{at: 49s, write: k1}', '{at: 51s, read: k1}'))).toEqual([`6: ${nobody}`]);
     // The last one in the file is at an hour and a half.
     expect(warnings('clients: {c: {target: store, arrivals: {timestamps: times.csv}}}')).toEqual([
-      '5: this row lies after the end of the run (1 min): it never happens',
+      '5: this row is after the end of the run (1 min): it never happens',
     ]);
   });
 
@@ -321,7 +321,7 @@ faults:
     expect(parsed.ok).toBe(true);
     expect(parsed.warnings.map(({ line, message }) => `${line}: ${message}`)).toEqual([
       '4: 11 nodes vote in store: every write waits for 6 of them',
-      '7: 1 h lies after the end of the run (1 min): it never happens',
+      '7: 1 h is after the end of the run (1 min): it never happens',
     ]);
   });
 });

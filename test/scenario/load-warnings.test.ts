@@ -97,8 +97,8 @@ describe('an autoscaler', () => {
 describe('what a pool does not look at', () => {
   it('is the mix and the size of values', () => {
     expect(warnings(web(), 'users: {target: web, concurrency: 1, mix: {read: 100%}, valueSize: 2kB}')).toEqual([
-      '5: mix means nothing to web, which is a pool: requests to it are all alike',
-      '5: valueSize means nothing to web, which is a pool: requests to it are all alike',
+      '5: mix does not apply to web, which is a pool: all requests to it are the same',
+      '5: valueSize does not apply to web, which is a pool: all requests to it are the same',
     ]);
   });
 });
@@ -115,7 +115,7 @@ describe('a run that takes hours', () => {
     expect(year('arrivals: {poisson: 100/s}')).toEqual([]);
     expect(year('arrivals: {diurnal: {low: 50/s, high: 150/s}}')).toEqual([
       expect.stringMatching(
-        /^2: this takes hours: about .* no time can be skipped, for users does not send at one rate$/,
+        /^2: this takes hours: about .* no time can be skipped, because users does not send at one rate$/,
       ),
     ]);
     expect(year('concurrency: 10, think: 100ms')).toEqual([
@@ -125,7 +125,7 @@ describe('a run that takes hours', () => {
 });
 
 describe('attemptTimeout', () => {
-  const said = (line: number) => [`${line}: whatever attemptTimeout says, the only attempt may take until timeout`];
+  const said = (line: number) => [`${line}: attemptTimeout has no effect: the only attempt may last until timeout`];
   const user = (more: string) => `users: {target: web, concurrency: 1, timeout: 1s, attemptTimeout: ${more}}`;
 
   it('does nothing to a client that makes one attempt', () => {

@@ -8,6 +8,7 @@ import { decodeDefault } from '../decode/record.ts';
 import type { Located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { type RetryDraft, retryShape } from '../format/call-policy-shape.ts';
+import { storeMessages } from '../kinds/replicated-store/messages.ts';
 import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';
@@ -66,7 +67,7 @@ export const compileCallPolicy = (
   }
   const { hedge } = draft;
   if (hedge !== undefined && isCalledViaLeader(target)) {
-    reporter.report(hedge.node.key ?? hedge.node, sentences.hedgeOnStore());
+    reporter.report(hedge.node.key ?? hedge.node, storeMessages.hedgeOnStore());
   }
   return { timeout, attemptTimeout, retry, ...(hedge === undefined ? {} : { hedge: hedge.value }) };
 };

@@ -13,6 +13,7 @@ import { type ArrivalsContext, readArrivals } from '../files/read-arrivals.ts';
 import { type ClientDraft, mixShape } from '../format/client-shape.ts';
 import { keysShape } from '../format/keys-shape.ts';
 import { formatOf } from '../kinds/registry.ts';
+import { storeMessages } from '../kinds/replicated-store/messages.ts';
 import { refusalOf } from '../kinds/service-format.ts';
 import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
@@ -89,7 +90,7 @@ const checkTarget = (
   }
   const keyOf = (key: string): TreeNode => entryOf(node, key)?.key ?? written;
   if (kindOf(service).callable?.keyed) {
-    if (draft.priorities !== undefined) reporter.report(keyOf('priorities'), sentences.forPoolsOnly('priorities'));
+    if (draft.priorities !== undefined) reporter.report(keyOf('priorities'), storeMessages.forPoolsOnly('priorities'));
     return;
   }
   if (kind === 'scripted') reporter.report(keyOf('operations'), sentences.nothingToScript(service.name, service.kind));

@@ -9,6 +9,7 @@ import type { ServiceSpec } from '../../services/service.ts';
 import { definedValues } from '../decode/algorithm-shape.ts';
 import type { Located } from '../decode/shape.ts';
 import type { FaultDraft } from '../format/fault-shape.ts';
+import { storeMessages } from '../kinds/replicated-store/messages.ts';
 import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { spanWithin } from '../yaml/tree.ts';
@@ -54,7 +55,7 @@ const checkFaultTargets = (
     const result = parseTarget(written.text, names);
     const level = LEVELS.find((one) => names[`${one}s`].includes(written.text) && !names.nodes.includes(written.text));
     const stranger = result.ok ? roleOfNoStore(result.target, services) : undefined;
-    if (stranger !== undefined) reporter.report(written, sentences.roleOfNoStore(stranger));
+    if (stranger !== undefined) reporter.report(written, storeMessages.roleOfNoStore(stranger));
     if (result.ok) parsed.push(result.target);
     else if (level !== undefined) reporter.report(written, sentences.placeWithoutLevel(level, written.text));
     else reporter.report(spanWithin(written, result.offset, result.length), sentences.badTarget(result.message));

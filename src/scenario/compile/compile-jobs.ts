@@ -11,6 +11,7 @@ import type { Named } from '../decode/collections.ts';
 import { isName } from '../decode/scalars.ts';
 import { type ArrivalsContext, readArrivals } from '../files/read-arrivals.ts';
 import type { JobDraft } from '../format/job-shape.ts';
+import { batchMessages } from '../kinds/batch/messages.ts';
 import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
@@ -29,10 +30,10 @@ const checkFit = ({ cores, memory }: JobDraft, cluster: BatchSpec, places: Topol
   if (coresOf.some((has, index) => has >= cores.value && cluster.memory[index] >= memory.value)) return;
   const most = Math.max(0, ...coresOf);
   const largest = Math.max(0, ...cluster.memory);
-  if (cores.value > most) reporter.report(cores.node, sentences.taskTooLarge(cluster.name, `${most} cores`));
+  if (cores.value > most) reporter.report(cores.node, batchMessages.taskTooLarge(cluster.name, `${most} cores`));
   else if (memory.value > largest) {
-    reporter.report(memory.node, sentences.taskTooLarge(cluster.name, formatBytes(largest)));
-  } else reporter.report(cores.node, sentences.taskTooLarge(cluster.name, 'both'));
+    reporter.report(memory.node, batchMessages.taskTooLarge(cluster.name, formatBytes(largest)));
+  } else reporter.report(cores.node, batchMessages.taskTooLarge(cluster.name, 'both'));
 };
 
 /** All of its tasks must find room at once. */
@@ -47,7 +48,8 @@ const checkGang = (
     const byCores = Math.floor(places.nodes[id].machine.cores / cores.value);
     return sum + Math.min(byCores, Math.floor(cluster.memory[index] / memory.value));
   }, 0);
-  if (gang && room > 0 && tasks.max > room) reporter.report(key, sentences.gangTooLarge(cluster.name, tasks.max, room));
+  if (gang && room > 0 && tasks.max > room)
+    reporter.report(key, batchMessages.gangTooLarge(cluster.name, tasks.max, room));
 };
 
 /** What a trace says of its jobs cannot be said of the class as well. */
@@ -86,7 +88,8 @@ const compileJob = (
   if (cluster !== null && isBatch(cluster)) {
     checkFit(draft, cluster, places, reporter);
     checkGang(key, draft, cluster, places, reporter);
-  } else if (cluster !== null) reporter.report(draft.target[0], sentences.jobsElsewhere(cluster.name, cluster.kind));
+  } else if (cluster !== null)
+    reporter.report(draft.target[0], batchMessages.jobsElsewhere(cluster.name, cluster.kind));
   const { user } = draft;
   if (user !== undefined && !isName(user.value)) reporter.report(user.node, sentences.badName(user.value));
   const written = draft.arrivals.value;

@@ -6,7 +6,7 @@ import type { MaintenanceSpec } from '../../services/maintenance/maintenance.ts'
 import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { MaintenanceDraft } from '../format/maintenance-shape.ts';
-import { sentences } from '../messages.ts';
+import { storeMessages } from '../kinds/replicated-store/messages.ts';
 import { warnIfOutside } from './run-period.ts';
 import { type ServiceContext, serviceNodes } from './service-context.ts';
 
@@ -22,8 +22,8 @@ const compileVersion = (
 ): Pick<MaintenanceSpec, 'version' | 'rollback'> => {
   if (rollback !== undefined) {
     const place = rollback.node;
-    if (version === undefined) reporter.report(place.key ?? place, sentences.rollbackOfNothing());
-    if (rollback.value <= at.value) reporter.report(place, sentences.rollbackTooEarly());
+    if (version === undefined) reporter.report(place.key ?? place, storeMessages.rollbackOfNothing());
+    if (rollback.value <= at.value) reporter.report(place, storeMessages.rollbackTooEarly());
     warnIfOutside(rollback.value, place, calendar, reporter);
   }
   if (version === undefined) return {};
@@ -32,7 +32,7 @@ const compileVersion = (
     .filter(({ voters, learners, spares }) => [...voters, ...learners, ...spares].some((node) => nodes.includes(node)));
   const known = [...new Set(stores.flatMap(({ consensus }) => versionsOf(consensus, vocabulary.consensus)))];
   if (!known.includes(version.value)) {
-    reporter.report(version.node, sentences.versionOfNothing(version.value, known));
+    reporter.report(version.node, storeMessages.versionOfNothing(version.value, known));
   }
   return { version: version.value, ...(rollback === undefined ? {} : { rollback: rollback.value }) };
 };

@@ -10,10 +10,10 @@ import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import type { RareEventsDraft } from '../format/rare-events-shape.ts';
-import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { RareEventsSpec, Scenario } from '../scenario.ts';
 import { nameOfFault, type PlacedFault } from './compile-faults.ts';
+import { rareEventMessages } from './rare-event-messages.ts';
 
 /** Whether its requests come at the same rate all the time. */
 const isSteady = (client: ClientSpec): boolean =>
@@ -40,17 +40,17 @@ export const compileRareEvents = (
   if (draft === undefined) return undefined;
   const at = draft.node.key ?? draft.node;
   const elsewhere = services.find((service) => !isStore(service));
-  if (elsewhere !== undefined) reporter.report(at, sentences.rareEventsElsewhere(elsewhere.name));
+  if (elsewhere !== undefined) reporter.report(at, rareEventMessages.rareEventsElsewhere(elsewhere.name));
   if (clients !== undefined) {
-    if (!clients.some(({ kind }) => kind === 'probe')) reporter.report(at, sentences.rareEventsWithoutProbe());
+    if (!clients.some(({ kind }) => kind === 'probe')) reporter.report(at, rareEventMessages.rareEventsWithoutProbe());
     const unsteady = clients.find((client) => !isSteady(client));
-    if (unsteady !== undefined) reporter.report(at, sentences.rareEventsUnsteady(unsteady.name));
+    if (unsteady !== undefined) reporter.report(at, rareEventMessages.rareEventsUnsteady(unsteady.name));
   }
-  if (placed.length === 0) reporter.report(at, sentences.rareEventsWithoutFaults());
+  if (placed.length === 0) reporter.report(at, rareEventMessages.rareEventsWithoutFaults());
   for (const fault of faults) {
     const memory = memoryOfFault(fault);
     const written = placed.find((each) => nameOfFault(each) === fault.name);
-    if (memory !== undefined) reporter.report(written?.draft.key ?? at, sentences.rareEventsWithMemory(memory));
+    if (memory !== undefined) reporter.report(written?.draft.key ?? at, rareEventMessages.rareEventsWithMemory(memory));
   }
   return draft.value;
 };

@@ -37,6 +37,7 @@ import { type CompiledTopology, compileTopology, NODES_MAX } from './compile-top
 import { compileVerify } from './compile-verify.ts';
 import { warnOfIneffectiveSettings } from './ineffective-settings.ts';
 import { knownMetrics, type MeasuredClient, type MeasuredService, type MetricUnit } from './known-metrics.ts';
+import { rareEventMessages } from './rare-event-messages.ts';
 
 /** Times a file may ask for a walk over all nodes: hostile files multiply. */
 const NODE_WALKS_MAX = 5e7;
@@ -209,14 +210,14 @@ export const compileScenario = (
     tryVariant && compileCompare(draft.compare, { tree, scenario, metrics, tryVariant, force, reporter });
   const expect = compileExpectations(draft.expect ?? [], metrics, reporter);
   if (repaired && draft.rareEvents !== undefined)
-    reporter.report(draft.rareEvents.node.key ?? draft.rareEvents.node, sentences.rareEventsRepaired());
+    reporter.report(draft.rareEvents.node.key ?? draft.rareEvents.node, rareEventMessages.rareEventsRepaired());
   if (maintenance !== undefined && draft.rareEvents !== undefined)
-    reporter.warn(draft.rareEvents.node.key ?? draft.rareEvents.node, sentences.rareEventsUnplanned());
+    reporter.warn(draft.rareEvents.node.key ?? draft.rareEvents.node, rareEventMessages.rareEventsUnplanned());
   const moves = (services ?? []).some(
     (service) => isStore(service) && service.operations.some(({ type }) => type === 'run-on'),
   );
   if (moves && draft.rareEvents !== undefined)
-    reporter.report(draft.rareEvents.node.key ?? draft.rareEvents.node, sentences.rareEventsOnTheMove());
+    reporter.report(draft.rareEvents.node.key ?? draft.rareEvents.node, rareEventMessages.rareEventsOnTheMove());
   const rareEvents = compileRareEvents(draft.rareEvents, clients, services ?? [], placedFaults, faults, reporter);
   const isStored = services?.some(isStore) !== false;
   const verify = compileVerify(draft.verify, clients, isStored, calendar, reporter);

@@ -5,6 +5,7 @@ import type { NodeId } from '../../kernel/observation.ts';
 import type { ScriptedOperation } from '../../workload/client.ts';
 import { attempted, type Located } from '../decode/shape.ts';
 import type { ScriptDraft, ScriptedCallDraft } from '../format/client-shape.ts';
+import { storeMessages } from '../kinds/replicated-store/messages.ts';
 import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf } from '../yaml/tree.ts';
@@ -42,7 +43,7 @@ const viaOf = ({ value: { via } }: Located<ScriptedCallDraft>, context: ScriptCo
   if (ids.length > 1) reporter.report(via[0], sentences.oneNodeOnly('via'));
   const [id] = ids;
   if (id !== undefined && target !== undefined && !target.replicas.has(id)) {
-    reporter.report(via[0], sentences.notAReplica(places.nodes[id].name, target.name));
+    reporter.report(via[0], storeMessages.notAReplica(places.nodes[id].name, target.name));
   }
   return id;
 };

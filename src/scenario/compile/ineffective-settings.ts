@@ -1,4 +1,4 @@
-/** Settings without effect: what makes them idle, and the check that warns of them. */
+/** Warns of settings that are valid but have no effect in their scenario. */
 
 import type { MonitoredService } from '../../algorithms/alerting/alerting.ts';
 import { alertingRules } from '../../algorithms/alerting/registry.ts';
@@ -7,19 +7,41 @@ import { dependenciesOf, isMovable, kindOf, nodesOf } from '../../services/regis
 import type { ServiceSpec } from '../../services/service.ts';
 import { offered } from '../cost-estimate.ts';
 import { serviceFormats } from '../kinds/registry.ts';
-import { type Idleness, sentences } from '../messages.ts';
+import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { checkAlertWindows } from './check-alert-windows.ts';
 
+/** Why a setting has no effect, and what would give it one. */
+const REASONS = {
+  oneRegion: ['there is only one region', 'cross-zone or same-zone, for links within it'],
+  oneZone: ['no region has a second zone', 'same-zone, for links within one, or zones in the topology'],
+  streamsOnly: [
+    'only datagrams are duplicated or reordered, and every service here uses streams',
+    'transport: datagram at a service',
+  ],
+  noRoundTrips: ['it applies to the times in round-trips, and there are none', 'round-trips: {eu: {us: 68ms}}'],
+  nobodyWatched: ['it applies to pools and batch clusters, and there is none', 'a pool or a batch cluster'],
+  oneAttempt: ['there is only one attempt', 'attempts: 2 or more'],
+  tooLate: ['the attempt has timed out by then', 'a time below the timeout of an attempt'],
+  noAlerts: ['it evaluates alerts, and there are none', 'alerts: sre-workbook, for example'],
+  neverCalled: ['no client calls such a service, so no request can fail', 'a service that clients call'],
+  beyondBudget: [
+    'the budget cannot burn that fast, even if all requests fail',
+    'a burnRate below 1 / (1 - objective), or a higher objective',
+  ],
+  oneServer: ['there is no other server for a second attempt', 'a pool with two nodes or more'],
+} as const;
+
 export interface Ineffective {
   /** Keys from the root of the file; a number counts the items of a list. */
   readonly path: readonly (string | number)[];
-  readonly why: Idleness;
+  /** Why the setting has no effect, and what would give it one. */
+  readonly why: readonly [why: string, expected: string];
 }
 
-/** What is idle in a scenario if the file says it: defaults are not checked for, since nobody wrote them. */
+/** The settings that would have no effect in a scenario. Only those that the file contains get a warning. */
 export type IneffectiveRule = (scenario: Scenario) => readonly Ineffective[];
 
 const LINKS = ['same-node', 'same-rack', 'same-zone', 'cross-zone', 'cross-region'] as const;
@@ -32,15 +54,15 @@ const idleLinks = ({ topology, services }: Scenario): Ineffective[] => {
   const regions = new Set(topology.nodes.map(({ region }) => region));
   const zones = new Map(topology.nodes.map(({ zone, region }) => [zone, region]));
   const idle: Ineffective[] = [];
-  if (regions.size === 1) idle.push({ path: links('cross-region'), why: 'one-region' });
-  if (zones.size === regions.size) idle.push({ path: links('cross-zone'), why: 'one-zone' });
+  if (regions.size === 1) idle.push({ path: links('cross-region'), why: REASONS.oneRegion });
+  if (zones.size === regions.size) idle.push({ path: links('cross-zone'), why: REASONS.oneZone });
   if (!services.some(usesDatagrams)) {
     for (const link of LINKS) {
-      for (const key of ['duplicate', 'reorder']) idle.push({ path: [...links(link), key], why: 'streams-only' });
+      for (const key of ['duplicate', 'reorder']) idle.push({ path: [...links(link), key], why: REASONS.streamsOnly });
     }
   }
   if (Object.keys(topology.links.regionPairs).length === 0)
-    idle.push({ path: links('round-trip-jitter'), why: 'no-round-trips' });
+    idle.push({ path: links('round-trip-jitter'), why: REASONS.noRoundTrips });
   return idle;
 };
 
@@ -54,17 +76,17 @@ const idleInPolicy = (
 ): Ineffective[] => {
   const idle: Ineffective[] = [];
   if (retry.attempts === 1) {
-    idle.push({ path: [...path, 'retry', 'backoff'], why: 'one-attempt' });
-    idle.push({ path: [...path, 'retry', 'budget'], why: 'one-attempt' });
+    idle.push({ path: [...path, 'retry', 'backoff'], why: REASONS.oneAttempt });
+    idle.push({ path: [...path, 'retry', 'budget'], why: REASONS.oneAttempt });
   }
   if (hedge === undefined) return idle;
   // The last attempt has all the time that is left.
   const longest = retry.attempts === 1 ? timeout : attemptTimeout;
   if ('time' in hedge.after && hedge.after.time >= longest)
-    idle.push({ path: [...path, 'hedge', 'after'], why: 'too-late' });
+    idle.push({ path: [...path, 'hedge', 'after'], why: REASONS.tooLate });
   const callable = target && kindOf(target).callable;
   if (target !== undefined && callable !== undefined && !callable.viaLeader && nodesOf(target).length === 1)
-    idle.push({ path: [...path, 'hedge'], why: 'one-server' });
+    idle.push({ path: [...path, 'hedge'], why: REASONS.oneServer });
   return idle;
 };
 
@@ -83,7 +105,7 @@ const idleInCalls = ({ services, clients }: Scenario): readonly Ineffective[] =>
 
 /** A control plane with nothing to watch over. */
 const idleControlPlane = ({ services, repair }: Scenario): readonly Ineffective[] =>
-  repair !== undefined || services.some(isMovable) ? [] : [{ path: ['controlPlane'], why: 'nobody-watched' }];
+  repair !== undefined || services.some(isMovable) ? [] : [{ path: ['controlPlane'], why: REASONS.nobodyWatched }];
 
 /** A service that nobody calls, as monitoring sees its requests. */
 const UNCALLED: MonitoredService = {
@@ -99,7 +121,7 @@ const UNCALLED: MonitoredService = {
 
 /** Alerts that can never fire, and monitoring for nobody. */
 const idleInAlerts = ({ monitoring, clients, services }: Scenario): readonly Ineffective[] => {
-  if (monitoring === undefined) return [{ path: ['monitoring'], why: 'no-alerts' }];
+  if (monitoring === undefined) return [{ path: ['monitoring'], why: REASONS.noAlerts }];
   const { alerts, objective } = monitoring;
   const called = offered(services, clients, () => 1);
   return alerts.flatMap(({ name, rule, options, service }): Ineffective[] => {
@@ -108,11 +130,11 @@ const idleInAlerts = ({ monitoring, clients, services }: Scenario): readonly Ine
     const path = ['alerts', name];
     if (service === undefined ? called.size === 0 : !called.has(service)) {
       const fires = known.create(options, objective).holds(UNCALLED).length > 0;
-      return fires ? [] : [{ path, why: 'never-called' }];
+      return fires ? [] : [{ path, why: REASONS.neverCalled }];
     }
     const budget = 1 - ((options.objective as number | undefined) ?? objective);
     const beyond = rule === 'burnRate' && (options.burnRate as number) * budget >= 1;
-    return beyond ? [{ path: [...path, 'burnRate'], why: 'beyond-budget' }] : [];
+    return beyond ? [{ path: [...path, 'burnRate'], why: REASONS.beyondBudget }] : [];
   });
 };
 
@@ -133,7 +155,7 @@ const find = (tree: TreeNode, path: Ineffective['path']): TreeNode | undefined =
 export const warnOfIneffectiveSettings = (scenario: Scenario, tree: TreeNode, reporter: Reporter) => {
   for (const { path, why } of RULES.flatMap((rule) => rule(scenario))) {
     const node = find(tree, path);
-    if (node !== undefined) reporter.warn(node.key ?? node, sentences.idle(String(path.at(-1)), why));
+    if (node !== undefined) reporter.warn(node.key ?? node, sentences.noEffect(String(path.at(-1)), why));
   }
   checkAlertWindows(scenario, tree, reporter);
 };

@@ -53,7 +53,7 @@ export const messages = {
     say(
       'questionable',
       rows === 1
-        ? `this row lies after the end of the run (${end}): it never happens`
+        ? `this row is after the end of the run (${end}): it never happens`
         : `this row and all below lie after the end of the run (${end}): they never happen`,
     ),
   longerThanRun: (file: string, end: string) =>

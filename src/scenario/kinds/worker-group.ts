@@ -28,7 +28,9 @@ export const workerGroupFormat: ServiceFormat<WorkerGroupSpec, WorkerGroupDraft>
     }
   },
   idleSettings: ({ services }) =>
-    services.some(isWorkerGroup) ? [] : [{ path: ['verify', 'oneLeader'], why: 'no-workers' }],
+    services.some(isWorkerGroup)
+      ? []
+      : [{ path: ['verify', 'oneLeader'], why: ['it applies to worker groups, and there is none', 'a worker-group'] }],
   refusal: workerGroupMessages.callOfWorkers,
   print: printWorkerGroup,
   metricNames: ({ name }) =>

@@ -15,7 +15,7 @@ const warnings = (path: string, ...values: string[]) =>
 
 describe('loadVariants', () => {
   it('warns of what has no effect in any variant, or is varied in vain', () => {
-    const said = 'whatever attemptTimeout says, the only attempt may take until timeout';
+    const said = 'attemptTimeout has no effect: the only attempt may last until timeout';
     expect(warnings('clients.users.retry', 'none', '{attempts: 2}')).toEqual([]);
     expect(warnings('clients.users.concurrency', '1', '2')).toEqual([`a.yaml: ${said}`]);
     expect(warnings('clients.users.attemptTimeout', '1s', '2s')).toEqual(

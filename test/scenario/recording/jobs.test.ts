@@ -30,8 +30,8 @@ describe('jobs from a trace', () => {
   });
 
   it.each([
-    ['runtime: 5s', 'end: 7', 'the trace says runtime of each job already'],
-    ['tasks: 5', 'end: 7, tasks: 2', 'the trace says tasks of each job already'],
+    ['runtime: 5s', 'end: 7', 'the trace already gives runtime for each job'],
+    ['tasks: 5', 'end: 7, tasks: 2', 'the trace already gives tasks for each job'],
     ['cores: 1', 'end: 7, runtime: 7', 'both end and runtime are given'],
     ['cores: 1', 'tasks: 2', 'jobs.c needs the key "runtime"'],
     ['runtime: 5s', 'tasks: 9', 'x.csv:1:34: "0.2" is no number of requests'],

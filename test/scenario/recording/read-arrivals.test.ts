@@ -7,7 +7,7 @@ describe('a recording and the calendar', () => {
   it('warns of rows after the end of the run, but not of one that closes it', () => {
     expect(readText('0,100\n600,0\n', '{rates: x.csv}', SHORT)).toMatchObject({ problems: [], warnings: [] });
     expect(readText('0,100\n601,0\n', '{rates: x.csv}', SHORT).warnings).toEqual([
-      'x.csv:2:1: this row lies after the end of the run (10 min): it never happens',
+      'x.csv:2:1: this row is after the end of the run (10 min): it never happens',
     ]);
     expect(readText('time,rate\n0,100\n300000,800\n600000,100\n', '{rates: x.csv}', SHORT).warnings).toEqual([
       'x.csv:3:1: this row and all below lie after the end of the run (10 min): they never happen',

@@ -45,10 +45,20 @@ export const idleInBatches = ({ services, jobs = [] }: Scenario): readonly Ineff
   return [
     ...single
       .filter(({ gang }) => gang)
-      .map(({ name }): Ineffective => ({ path: ['jobs', name, 'gang'], why: 'one-task' })),
+      .map(
+        ({ name }): Ineffective => ({
+          path: ['jobs', name, 'gang'],
+          why: ['each job has one task only', 'tasks: 2 or more'],
+        }),
+      ),
     ...services
       .filter(isBatch)
       .filter(({ name }) => jobs.every((job) => job.target !== name || single.includes(job)))
-      .map(({ name }): Ineffective => ({ path: ['services', name, 'speculation'], why: 'one-task' })),
+      .map(
+        ({ name }): Ineffective => ({
+          path: ['services', name, 'speculation'],
+          why: ['each job has one task only', 'tasks: 2 or more'],
+        }),
+      ),
   ];
 };

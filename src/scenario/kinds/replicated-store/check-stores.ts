@@ -65,7 +65,15 @@ export function idleWithoutStores({ services }: Scenario): readonly Ineffective[
   if (services.some(isStore)) return [];
   const checks = ['logs', 'linearizability', 'steadyLeader', ...(services.some(isMembership) ? [] : ['liveness'])];
   return [
-    { path: ['topology', 'node', 'disk'], why: 'no-store-writes' },
-    ...checks.map((check): Ineffective => ({ path: ['verify', check], why: 'no-store' })),
+    {
+      path: ['topology', 'node', 'disk'],
+      why: ['only replicated stores write to disks, and there is none', 'a replicated store, or no disk'],
+    },
+    ...checks.map(
+      (check): Ineffective => ({
+        path: ['verify', check],
+        why: ['it applies to replicated stores, and there is none', 'a replicated store'],
+      }),
+    ),
   ];
 }

@@ -3,7 +3,7 @@ import { say } from '../../problems/phrases.ts';
 
 export const workerGroupMessages = {
   callOfWorkers: (service: string) =>
-    say('conflict', `${service} is a group of workers: it answers no calls`, {
+    say('conflict', `${service} is a group of workers: it cannot be called`, {
       expected: 'a pool or a replicated store',
     }),
   noSessions: (recipe: string, store: string) =>
