@@ -6,7 +6,7 @@ import { TOPICS } from '../../src/cli/list-topics.ts';
 import { assembleComparison } from '../../src/compare/assemble-comparison.ts';
 import { runMetrics } from '../../src/compare/run-metrics.ts';
 import { lookUpMetric } from '../../src/measure/metrics.ts';
-import type { Result } from '../../src/measure/result.ts';
+import type { Result, RunResult } from '../../src/measure/result.ts';
 import { createMachineViewer } from '../../src/playground/engine/machine-view.ts';
 import { allCharts } from '../../src/report/charts/all-charts.ts';
 import { renderPage } from '../../src/report/html/render-page.ts';
@@ -140,7 +140,7 @@ describe('a newly registered kind of service', () => {
   });
 
   it('has its own charts in the report', () => {
-    const runs = [runScenario(scenarioOf(FILE), 1, { timeline: true })];
+    const runs = [runScenario(scenarioOf(FILE), 1, { timeline: true }) as RunResult];
     const chart = allCharts(run(FILE).result, runs).find(({ name }) => name === 'echoes');
     expect(chart?.title).toBe('Pings answered: wall');
     expect(chart?.rows[0].value).toBeGreaterThan(190);
