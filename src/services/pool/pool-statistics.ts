@@ -1,0 +1,45 @@
+/** Reads the request statistics of a pool by machine, summed over the machine's servers and all their incarnations. */
+import type { Micros } from '../../core/time.ts';
+import type { ServerFlow } from '../../verify/server-flow.ts';
+import type { PoolLedger } from './pool-ledger.ts';
+import type { ServerJobs } from './server-job.ts';
+import type { SlotTable } from './slot-table.ts';
+
+export interface PoolStatistics {
+  /** The arrival times of the requests that are at the machine now. */
+  arrivals(machine: number): readonly Micros[];
+  /** Requests at all servers, waiting and in progress. */
+  pending(): number;
+  /** The total time that requests have waited at the machine so far, in request-microseconds. */
+  waited(machine: number): number;
+  /** The request counts and integrals of each machine. */
+  flows(): readonly ServerFlow[];
+}
+
+export function poolStatistics(table: SlotTable, ledger: PoolLedger, jobs: ServerJobs): PoolStatistics {
+  const { slots, size } = table;
+  return {
+    arrivals: (machine) =>
+      table.serversOf(machine).flatMap((server) => jobs.at(server).map((job) => jobs.arrivedOn(job))),
+    pending: () => slots.reduce((sum, _, server) => sum + ledger.present(server), 0),
+    waited: (machine) => ledger.waited(machine) + (table.hasTwoPerMachine ? ledger.waited(machine + size) : 0),
+    flows: () =>
+      Array.from({ length: size }, (_, machine) =>
+        table
+          .serversOf(machine)
+          .map((server) => ledger.flow(server, slots[server].living, jobs.at(server)))
+          .reduce(addFlows),
+      ),
+  };
+}
+
+const addFlows = (a: ServerFlow, b: ServerFlow): ServerFlow => ({
+  ...a,
+  arrived: a.arrived + b.arrived,
+  waiting: a.waiting + b.waiting,
+  inProgress: a.inProgress + b.inProgress,
+  arrivals: [...a.arrivals, ...b.arrivals],
+  waited: a.waited + b.waited,
+  waitingIntegral: a.waitingIntegral + b.waitingIntegral,
+  presentIntegral: a.presentIntegral + b.presentIntegral,
+});
