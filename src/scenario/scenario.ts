@@ -81,8 +81,7 @@ const STEADY: ReadonlySet<string> = new Set(['poisson', 'constant']);
 /** Why no calendar of a scenario can be skipped, as the end of a sentence; undefined if some may be. */
 export function whyNeverAtRest({ services, clients }: Pick<Scenario, 'services' | 'clients'>): string | undefined {
   const busy = services.find((service) => kindOf(service).idle === undefined);
-  if (busy !== undefined)
-    return `${busy.name} is a ${busy.kind}, and only replicated stores and members are known to rest`;
+  if (busy !== undefined) return `${busy.name} is a ${busy.kind}, which is never known to be idle`;
   const [obstacle] = services.flatMap((service) => kindOf(service).idle?.obstacle?.(service) ?? []);
   if (obstacle !== undefined) return obstacle;
   for (const client of clients) {

@@ -8,9 +8,10 @@ import { createDistribution } from '../core/distributions/create-distribution.ts
 import { murmur3 } from '../core/hash.ts';
 import { createArrivals } from '../workload/arrivals/create-arrivals.ts';
 import type { ClosedLoop } from '../workload/call-loops.ts';
-import { startClosedLoop, startProbe, startUnbrokenLoop } from '../workload/call-loops.ts';
+import { startClosedLoop, startOpenLoop, startProbe } from '../workload/call-loops.ts';
 import type { ClientLoadShare } from '../workload/client-load-share.ts';
 import { clientLoadShare } from '../workload/client-load-share.ts';
+import type { Load, LoadRhythm } from '../workload/load.ts';
 import { probeKeys } from '../workload/probe-keys.ts';
 import { keyName, RequestSource } from '../workload/request-source.ts';
 import type { Client } from './client.ts';
@@ -36,7 +37,7 @@ export function installCallingClient(
   return {
     name,
     processes: machines.map(({ process }) => process),
-    loads: [],
+    loads: machines.flatMap(({ loads }) => loads),
     pending: () => machines.reduce((sum, machine) => sum + machine.pending(), 0),
     waiting: () => [],
   };
@@ -47,7 +48,7 @@ function startCalls(
   egress: Egress,
   share: ClientLoadShare,
   { kernel, trace }: InstallContext,
-): { readonly process: ProcessId; pending(): number } {
+): { readonly process: ProcessId; readonly loads: readonly Load[]; pending(): number } {
   const { client, zone } = share;
   const source = new RequestSource(spec, share, { kind: 'constant', value: 0 });
   const self = {
@@ -61,6 +62,7 @@ function startCalls(
   let serial = 0;
   let pending = 0;
   let loop: ClosedLoop | undefined;
+  let rhythm: LoadRhythm | undefined;
 
   function request(asking?: number, probed?: string): void {
     const row = source.next();
@@ -92,10 +94,10 @@ function startCalls(
 
   switch (spec.kind) {
     case 'probe':
-      startProbe(kernel, spec.every, share, (key, user) => request(user, key), probeKeys(keySpace, share));
+      rhythm = startProbe(kernel, spec.every, share, (key, user) => request(user, key), probeKeys(keySpace, share));
       break;
     case 'open':
-      startUnbrokenLoop(kernel, createArrivals(spec.arrivals, share, kernel.now), () => request());
+      rhythm = startOpenLoop(kernel, createArrivals(spec.arrivals, share, kernel.now), () => request());
       break;
     case 'closed':
       loop = startClosedLoop(kernel, spec, createDistribution(spec.think), share, (user) => request(user));
@@ -103,5 +105,6 @@ function startCalls(
     case 'scripted':
       throw new RangeError(`client ${client} follows a script, but ${spec.target} has no operations on keys`);
   }
-  return { process: egress.process, pending: () => pending };
+  const loads = rhythm === undefined ? [] : [{ ...rhythm, client, zone, probe: self.probe, mix: { call: 1 } }];
+  return { process: egress.process, loads, pending: () => pending };
 }

@@ -32,7 +32,7 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
   readonly hasLoad?: boolean;
   /** Absent: clients and other services cannot call it. */
   readonly callable?: Callable<Spec>;
-  /** Absent: simulated time is never skipped in a scenario that has it. `simulation/skipping/` must be able to detect that it is idle. */
+  /** Absent: simulated time is never skipped in a scenario that has it. With it, `Service.steadyState` is required. */
   readonly idle?: {
     /** Why this service is never idle, as the end of a sentence; undefined if it can be. */
     obstacle?(spec: Spec): string | undefined;

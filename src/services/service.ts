@@ -7,6 +7,7 @@ import type { MonitoredTarget } from './monitoring/service-monitor.ts';
 import type { BUILT_IN_KINDS } from './registry.ts';
 import type { ServiceKind } from './service-kind.ts';
 import type { ObservedState, ServiceStatus } from './service-status.ts';
+import type { SteadyState } from './steady-state.ts';
 
 /** What the specification of every kind has. A specification is plain data. */
 export interface BaseSpec {
@@ -37,6 +38,8 @@ export interface Service<Group = unknown> {
   readonly monitored?: Partial<Pick<MonitoredTarget, 'calledAs' | 'machines' | 'ready' | 'waited'>>;
   /** How maintenance drains its nodes. */
   readonly maintenance?: Maintainable;
+  /** Whether it is idle or converged, for skipping time. Absent: it never is. */
+  readonly steadyState?: SteadyState;
   /** What the playground shows of the service on one of its nodes. Absent: nothing. */
   statusOn?(node: NodeId, observed: ObservedState): readonly ServiceStatus[];
 }

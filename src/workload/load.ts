@@ -16,7 +16,7 @@ export interface Load {
   /** If requests come in an even rhythm, its length. */
   readonly period: Micros | undefined;
   /** Weights by operation; they add up to 1. */
-  readonly mix: Readonly<Partial<Record<OperationName, number>>>;
+  readonly mix: Readonly<Partial<Record<OperationName | 'call', number>>>;
   /** When the next request comes. */
   next(): Micros;
   /** Takes it off the calendar. */

@@ -22,6 +22,7 @@ import type { CallerSite, Egress } from '../../src/services/egress.ts';
 import { addServiceKind } from '../../src/services/registry.ts';
 import { groupOf } from '../../src/services/service.ts';
 import type { InstallContext, ServiceKind } from '../../src/services/service-kind.ts';
+import type { IdleState } from '../../src/services/steady-state.ts';
 
 interface EchoSpec {
   readonly kind: 'echo';
@@ -71,10 +72,26 @@ function connect({ name: target }: EchoSpec, { name, service, node }: CallerSite
   };
 }
 
+function idleState({ name, nodes: [node], delay }: EchoSpec): IdleState {
+  const free = { kind: 'constant', value: 0 } as const;
+  const costs = {
+    name,
+    service: name,
+    share: 1,
+    transport: 'datagram',
+    requestCost: free,
+    messageCost: free,
+    peers: 0,
+  } as const;
+  const servers = { leader: node, running: [node], runningVoters: 1, spareVoters: 1, syncs: 'none', delay } as const;
+  return { name: 'echoes', servers: [{ ...costs, ...servers }] };
+}
+
 const echoKind: ServiceKind<EchoSpec, Echo> = {
   name: 'echo',
   hasLeader: true,
   callable: { connect },
+  idle: { isPeriodic: () => true },
   metrics: scalarFamily({
     section: 'echoes',
     title: 'Echo services',
@@ -108,6 +125,7 @@ const echoKind: ServiceKind<EchoSpec, Echo> = {
       spec,
       groups: [echo],
       view: { name, replicas: () => nodes, leader: () => nodes[0] },
+      steadyState: { idle: () => (cluster.isRunning(nodes[0]) ? idleState(spec) : undefined) },
       statusOn: (node) => [{ service: name, state: node === nodes[0] ? 'echoes' : 'stands by', term: 0 }],
     };
   },

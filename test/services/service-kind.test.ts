@@ -99,6 +99,22 @@ describe('a newly registered kind of service', () => {
     expect(metric('availability.time')).toBeCloseTo(availability, 1);
   });
 
+  it('has its idle time skipped', () => {
+    const { metric } = run(`name: Echo
+duration: 1y
+topology: {nodes: 1}
+services: {wall: {kind: echo, delay: 20ms}}
+clients:
+  direct: {target: wall, arrivals: {poisson: 10/s}}
+  probe: {target: wall, every: 1s}
+faults: [{crash: n1, at: 100d, for: 1min}]
+`);
+    const year = 365 * 86_400;
+    expect(metric('skippedSeconds')).toBeGreaterThan(0.999 * year);
+    expect((1 - (metric('availability.time') ?? 0)) * year).toBeCloseTo(60, -1);
+    expect(metric('latency.direct.call.p50')).toBeCloseTo(0.021, 2);
+  });
+
   it('has its metrics checked by expectations', () => {
     const { result } = run(`${FILE}expect:\n  - echoes.wall.answered >= 190\n  - echoes.wall.answered < 100\n`);
     expect(result.expectations.map(({ pass }) => pass)).toEqual([true, false]);

@@ -7,6 +7,7 @@ import type { ServiceKind } from '../service-kind.ts';
 import { installMembership } from './install-membership.ts';
 import type { MembershipGroup } from './member-group.ts';
 import type { MembershipSpec } from './membership.ts';
+import { membershipSteadyState } from './steady-state.ts';
 
 export const membershipKind: ServiceKind<MembershipSpec, MembershipGroup> = {
   name: 'membership',
@@ -16,7 +17,7 @@ export const membershipKind: ServiceKind<MembershipSpec, MembershipGroup> = {
   nodes: ({ nodes }) => nodes,
   install(spec, { cluster, kernel, trace, seed }) {
     const group = installMembership(cluster, kernel, trace, spec, seed);
-    return { spec, groups: [group], view: group };
+    return { spec, groups: [group], view: group, steadyState: membershipSteadyState(cluster, group) };
   },
   observe(groups, { trace, controlPlane, isIdle, ...context }) {
     const observed: ObservedMembership[] = groups.map(({ name, replicas }) => ({ name, nodes: replicas(), isIdle }));

@@ -14,6 +14,7 @@ import { keySpaceOfStore } from './key-space.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
 import { installReplicatedStore } from './replicated-store.ts';
 import { shardsOf, viewOfShards } from './shards.ts';
+import { storeSteadyState } from './steady-state.ts';
 import { storeAsDisrupted } from './store-disruption.ts';
 import { createStoreEgress } from './store-egress.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
@@ -59,6 +60,7 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
       spec,
       groups: shards,
       view: viewOfShards(spec.name, shards),
+      steadyState: storeSteadyState(cluster, shards),
       monitored: { calledAs: shards.map(({ name }) => name) },
       maintenance: { disrupted: () => shards.map((shard) => storeAsDisrupted(cluster, shard)) },
       statusOn: (node, observed) =>

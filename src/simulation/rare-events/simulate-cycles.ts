@@ -22,7 +22,7 @@ import { isStore } from '../../services/replicated-store/store-spec.ts';
 import { checkRun, type RunCheck } from '../../verify/check-run.ts';
 import { buildSimulation, type Simulation } from '../build-simulation.ts';
 import { observeSimulation } from '../observe-simulation.ts';
-import { atRest } from '../skipping/idle-check.ts';
+import { findIdle } from '../skipping/idle-check.ts';
 import { createTimeSkipper } from '../skipping/time-skipper.ts';
 import { type BiasedFaults, biasFaults, type LikelihoodRatio } from './biased-faults.ts';
 
@@ -108,7 +108,7 @@ function simulateSome(
   const skipper = batch.skip === false ? undefined : createTimeSkipper(simulation);
   const restSeconds = 1 / faults.restRate / 1e6;
   const busyMax = BUSY_MAX / faults.restRate;
-  const recovered = (): boolean => faults.quiet() && atRest(simulation) !== undefined;
+  const recovered = (): boolean => faults.quiet() && findIdle(simulation) !== undefined;
   /** Skips before it looks: a cycle ends where rest is found, not where it is over. */
   const look = (): void => {
     skipper?.skip(end);

@@ -1,4 +1,4 @@
-/** Ends a leap before an alert fires or resolves, and refuses it while one might do so by chance. */
+/** Ends a fast-forward before an alert fires or resolves, and refuses it while one might do so by chance. */
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { SteadyStateLatencies } from '../../measure/steady-state-latencies.ts';
 import type { Simulation } from '../build-simulation.ts';
@@ -9,7 +9,7 @@ export interface AlertGuard {
   quietUntil(until: Micros, state: string): Micros;
   /** The name of an alert that was too close to its threshold at the last check. */
   readonly undecided: string | undefined;
-  /** Whether the next check is not due yet. Until then no leap is possible. */
+  /** Whether the next check is not due yet. Until then no fast-forward is possible. */
   isWaiting(): boolean;
 }
 

@@ -3,7 +3,7 @@
  * catch-ups (replication schemes), this guard has the writes simulated that a catch-up depends on:
  *
  * - those made while a replica is down, until it has missed so many that it gets a snapshot anyway;
- * - where a snapshot may be sent, enough to fill the key space first. Leaps then cover whole snapshot intervals, so that as many log
+ * - where a snapshot may be sent, enough to fill the key space first. Fast-forwards then cover whole snapshot intervals, so that as many log
  *   entries follow the snapshot as without skipping.
  *
  * A long run has more outages than are worth simulating. After `SAMPLE`, later catch-ups are left out of the reported means.
@@ -18,7 +18,7 @@ import type { Simulation } from '../build-simulation.ts';
 import { storesOf } from '../groups.ts';
 
 export interface CatchUpGuard {
-  /** The part of a leap of `length` that may be made; 0 for none. */
+  /** The part of a fast-forward of `length` that may be made; 0 for none. */
   allowed(length: Micros): Micros;
   /** Stores whose catch-ups are no longer simulated in full. */
   unmeasured(): readonly string[];
@@ -26,7 +26,7 @@ export interface CatchUpGuard {
 
 /** Catch-ups are measured until both numbers are reached. */
 const SAMPLE = { catchUps: 3, writes: 100_000 };
-/** Requests simulated at most to fill the key space, and writes after which leaps are no longer aligned with snapshots. */
+/** Requests simulated at most to fill the key space, and writes after which fast-forwards are no longer aligned with snapshots. */
 const FILL_REQUESTS_MAX = 60_000;
 const ALIGNED_WRITES_MAX = 200_000;
 /** Writes per key that fill 99 % of a uniform key space. A skewed one needs more. */
@@ -64,8 +64,8 @@ function guardStore(simulation: Simulation, store: ReplicatedStore): CatchUpGuar
     if (store.replicas().includes(node)) downSince = undefined;
   });
   let skipped = 0;
-  trace.subscribe('skip', ({ credits }) => {
-    for (const { service, f, count } of credits) if (service === store.name && f !== 'read') skipped += count;
+  trace.subscribe('skip', ({ credits: requests }) => {
+    for (const { service, f, count } of requests) if (service === store.name && f !== 'read') skipped += count;
   });
   const isSampled = (): boolean => catchUps >= SAMPLE.catchUps && written() >= SAMPLE.writes;
 

@@ -1,13 +1,11 @@
-/** What clients and replicas demand of machines while a cluster is at rest. */
+/** The work that clients and servers cause on machines while the cluster is idle. */
 
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { SECOND } from '../../core/time.ts';
-import type { ReplicatedStoreSpec } from '../../services/replicated-store/store-spec.ts';
+import type { IdleServers, ServerCosts } from '../../services/steady-state.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import type { Load } from '../../workload/load.ts';
 import type { Simulation } from '../build-simulation.ts';
-import { storesOf } from '../groups.ts';
-import type { ServiceAtRest } from './idle-check.ts';
 import type { Work } from './waiting-time.ts';
 
 export interface CallingClient {
@@ -15,17 +13,18 @@ export interface CallingClient {
   readonly loads: readonly Load[];
 }
 
-/** A service at rest and what it has to do. */
-export interface Served extends ServiceAtRest {
-  readonly spec: ReplicatedStoreSpec;
+/** The work of a group of servers. */
+export interface ServerWork extends ServerCosts {
   readonly callers: readonly CallingClient[];
   /** Appends to its log, per second. */
   readonly appends: number;
   /** Messages per second from the leader to one follower; as many come back. */
   readonly messages: number;
-  /** No sync takes so long that a request is late for it alone. */
+  /** No sync takes so long that it alone makes a request late. */
   readonly quickSyncs: boolean;
 }
+
+export type Served = IdleServers & ServerWork;
 
 /** What all services together demand of a machine. */
 export interface MachineDemand {
@@ -34,38 +33,36 @@ export interface MachineDemand {
   readonly cpu: readonly Work[];
 }
 
-/** Each shard of a store is taken to get the same share of the requests. */
-export function serve({ scenario, clients, services }: Simulation, service: ServiceAtRest): Served {
-  const stores = storesOf(services);
-  const spec = stores.find(({ name }) => name === service.name)?.spec;
-  if (spec === undefined) throw new RangeError(`no service is called ${service.name}`);
-  const { of, store } = spec.shard ?? { of: 1, store: spec.name };
+export function serve<Servers extends ServerCosts & Pick<IdleServers, 'keepAlives' | 'syncs'>>(
+  { scenario, clients }: Simulation,
+  servers: Servers,
+): Servers & ServerWork {
+  const { service, share, keepAlives, syncs } = servers;
   const shareOf = (load: Load): Load =>
-    load.perSecond === undefined || of === 1 ? load : { ...load, perSecond: load.perSecond / of };
+    load.perSecond === undefined || share === 1 ? load : { ...load, perSecond: load.perSecond * share };
   const callers = clients.flatMap(({ loads }, index) =>
-    scenario.clients[index].target === store ? [{ spec: scenario.clients[index], loads: loads.map(shareOf) }] : [],
+    scenario.clients[index].target === service ? [{ spec: scenario.clients[index], loads: loads.map(shareOf) }] : [],
   );
   const loads = callers.flatMap((caller) => caller.loads);
   const reads = loads.reduce((sum, load) => sum + perSecond(load) * (load.mix.read ?? 0), 0);
   const writes = loads.reduce((sum, load) => sum + perSecond(load) * (1 - (load.mix.read ?? 0)), 0);
-  const appends = service.readsAppend ? reads + writes : writes;
-  // A keep-alive; one more for a read; for an append its entry and the news of its commit.
-  const messages = SECOND / service.keepAliveInterval + reads + 2 * appends;
-  return { ...service, spec, callers, appends, messages, quickSyncs: false };
+  const appends = { none: 0, writes, all: reads + writes }[syncs];
+  // A read takes one more keep-alive. An append takes its entry and the news of its commit.
+  const messages = (keepAlives === undefined ? 0 : SECOND / keepAlives.interval) + reads + 2 * appends;
+  return { ...servers, callers, appends, messages, quickSyncs: false };
 }
 
 export const perSecond = (load: Load): number => load.perSecond ?? Number.POSITIVE_INFINITY;
 
-/** `watching`: what members that watch over each other have to do. */
-export function demandOf(services: readonly Served[], watching: readonly Work[] = []): MachineDemand {
-  const cpu = services.flatMap(({ spec, callers, messages }): Work[] => {
+/** `detecting`: the work of failure detectors. */
+export function demandOf(services: readonly ServerWork[], detecting: readonly Work[] = []): MachineDemand {
+  const cpu = services.flatMap(({ requestCost, messageCost, peers, callers, messages }): Work[] => {
     const requests = callers.flatMap(({ loads }) => loads).reduce((sum, load) => sum + perSecond(load), 0);
-    const peers = spec.voters.length + spec.learners.length + spec.spares.length - 1;
     return [
-      { perSecond: requests, time: createDistribution(spec.requestCost) },
-      { perSecond: messages * peers, time: createDistribution(spec.messageCost) },
+      { perSecond: requests, time: createDistribution(requestCost) },
+      { perSecond: messages * peers, time: createDistribution(messageCost) },
     ];
   });
   // An entry is synced once; the entries of one message share a sync.
-  return { cpu: [...cpu, ...watching], syncs: services.reduce((sum, { appends }) => sum + appends, 0) };
+  return { cpu: [...cpu, ...detecting], syncs: services.reduce((sum, { appends }) => sum + appends, 0) };
 }

@@ -1,5 +1,5 @@
 /**
- * Whether nothing is random in a cluster at rest, so that it repeats itself to the microsecond: constant latencies and
+ * Whether nothing is random in an idle cluster, so that it repeats itself to the microsecond: constant latencies and
  * costs, clocks that do not drift, requests in an even rhythm. Such a run is skipped only where it continues exactly as
  * if it had been simulated.
  */

@@ -1,5 +1,5 @@
 /**
- * What machines would have done in skipped calendar, for shares of busy cores and lengths of queues: as much as they do in
+ * What machines would have done in skipped time, for shares of busy cores and lengths of queues: as much as they do in
  * the same steady state while it is simulated.
  */
 import type { Cluster, NodeStatistics } from '../../cluster/cluster.ts';
@@ -9,39 +9,39 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 
 export interface MachineUse {
-  /** The cluster is at rest in this state; `still`: it has been ever since the last time that it was found so. */
+  /** The cluster is idle in this state; `still`: it has been ever since the last time that it was found so. */
   found(state: string, still: boolean): void;
-  /** Calendar between two requests was skipped, where there are only keep-alives; `simulateQuiet` makes some more of them. */
-  hushed(length: Micros, state: string, simulateQuiet: () => void): void;
-  /** Calendar with requests was skipped in this state. */
-  leapt(length: Micros, state: string): void;
-  /** All that `node` would have done in skipped calendar. */
+  /** The time between two requests was skipped, where there are only keep-alives; `simulateQuiet` makes some more of them. */
+  idleSkipped(length: Micros, state: string, simulateQuiet: () => void): void;
+  /** Time with requests was skipped in this state. */
+  fastForwarded(length: Micros, state: string): void;
+  /** All that `node` would have done in skipped time. */
   skipped(node: NodeId): NodeStatistics;
 }
 
-const FIGURES = ['busy', 'available', 'queueIntegral', 'observed'] as const;
+const COUNTERS = ['busy', 'available', 'queueIntegral', 'observed'] as const;
 
-/** Sums over some time: `FIGURES` of every node, side by side. */
+/** Sums over some time: `COUNTERS` of every node, side by side. */
 interface Use {
   time: Micros;
-  readonly figures: Float64Array;
+  readonly counters: Float64Array;
 }
 
 export function createMachineUse(kernel: Kernel, cluster: Cluster, nodes: number): MachineUse {
-  const newUse = (): Use => ({ time: 0, figures: new Float64Array(nodes * FIGURES.length) });
+  const newUse = (): Use => ({ time: 0, counters: new Float64Array(nodes * COUNTERS.length) });
   const states = new Map<string, Use>();
   const skipped = newUse();
   /** While there were no requests, by state. */
   const quiet = new Map<string, Use>();
   let last = newUse();
 
-  /** All that was done by now, skipped calendar included. */
+  /** All that was done by now, skipped time included. */
   const present = (): Use => {
-    const use: Use = { time: kernel.now, figures: Float64Array.from(skipped.figures) };
+    const use: Use = { time: kernel.now, counters: Float64Array.from(skipped.counters) };
     for (let node = 0; node < nodes; node++) {
       const statistics = cluster.statistics(node);
-      FIGURES.forEach((figure, i) => {
-        use.figures[node * FIGURES.length + i] += statistics[figure];
+      COUNTERS.forEach((counter, i) => {
+        use.counters[node * COUNTERS.length + i] += statistics[counter];
       });
     }
     return use;
@@ -49,11 +49,11 @@ export function createMachineUse(kernel: Kernel, cluster: Cluster, nodes: number
   /** What was done between two looks. */
   const addBetween = (sum: Use, before: Use, after: Use): void => {
     sum.time += after.time - before.time;
-    for (let i = 0; i < sum.figures.length; i++) sum.figures[i] += after.figures[i] - before.figures[i];
+    for (let i = 0; i < sum.counters.length; i++) sum.counters[i] += after.counters[i] - before.counters[i];
   };
-  const credit = (length: Micros, { time, figures }: Use): void => {
+  const extrapolate = (length: Micros, { time, counters }: Use): void => {
     if (time === 0) return;
-    for (let i = 0; i < figures.length; i++) skipped.figures[i] += (figures[i] / time) * length;
+    for (let i = 0; i < counters.length; i++) skipped.counters[i] += (counters[i] / time) * length;
   };
   return {
     found(state, still) {
@@ -61,20 +61,20 @@ export function createMachineUse(kernel: Kernel, cluster: Cluster, nodes: number
       if (still) addBetween(getOrCreate(states, state, newUse), last, now);
       last = now;
     },
-    hushed(length, state, simulateQuiet) {
+    idleSkipped(length, state, simulateQuiet) {
       const use = getOrCreate(quiet, state, newUse);
       const before = present();
       simulateQuiet();
       addBetween(use, before, present());
-      credit(length, use);
+      extrapolate(length, use);
     },
-    leapt(length, state) {
-      credit(length, getOrCreate(states, state, newUse));
+    fastForwarded(length, state) {
+      extrapolate(length, getOrCreate(states, state, newUse));
       last = present();
     },
     skipped(node) {
-      const at = node * FIGURES.length;
-      const [busy, available, queueIntegral, observed] = skipped.figures.subarray(at, at + FIGURES.length);
+      const at = node * COUNTERS.length;
+      const [busy, available, queueIntegral, observed] = skipped.counters.subarray(at, at + COUNTERS.length);
       return { busy, available, queueIntegral, observed };
     },
   };

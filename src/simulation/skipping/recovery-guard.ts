@@ -1,22 +1,22 @@
 /**
- * After whatever befalls a cluster, its clients have something left to find out: when writes are answered again, and whom
- * to ask; so has a client that was not answered. That is simulated when it happens, and not after the next leap.
+ * After a disturbance, clients have something left to find out: when writes are answered again, and whom
+ * to ask; so has a client that was not answered. That is simulated when it happens, and not after the next fast-forward.
  */
 import { isAnsweredOutcome } from '../../kernel/is-answered.ts';
 import { isUpkeep } from '../../measure/steady-state-latencies.ts';
 import type { Simulation } from '../build-simulation.ts';
 
 export interface RecoveryGuard {
-  /** Whether somebody has not been answered since the cluster was last disturbed, or since its last failure. */
+  /** Whether a client has not been answered since the cluster was last disturbed, or since its last failure. */
   readonly due: boolean;
 }
 
-/** Who calls more seldom is not waited for: it finds out when it calls, and that is one slow request in either case. */
+/** A client that calls less often is not waited for: it finds out when it calls, and that is one slow request in either case. */
 const CALLS_PER_SECOND_MIN = 1 / 60;
 
 export function createRecoveryGuard({ trace, scenario, clients }: Simulation): RecoveryGuard {
   const callers = new Set<string>();
-  /** Services that somebody writes to. */
+  /** Services that get writes. */
   const written = new Set<string>();
   clients.forEach(({ name, loads }, i) => {
     for (const { zone, perSecond = 0, mix } of loads) {

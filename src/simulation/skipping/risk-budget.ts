@@ -1,5 +1,5 @@
 /**
- * How much calendar may be skipped before the chance that something would have happened in it exceeds what is accepted.
+ * How much time may be skipped before the chance that something would have happened in it exceeds what is accepted.
  * Requests that wait for a slow disk may use up half of that; where they would take more, slow syncs are drawn and not
  * risked (`slow-syncs.ts`).
  */
@@ -9,14 +9,14 @@ import { drawSlowSyncs } from './slow-syncs.ts';
 import { createRisk, type IdleServices } from './timeout-risk.ts';
 
 export interface RiskBudget {
-  /** The chance that something happened by itself in the calendar skipped so far, from above. */
+  /** The chance that something happened by itself in the time skipped so far, from above. */
   readonly spent: number;
-  /** A slow sync has been drawn and is still to come: there are no leaps before it. */
+  /** A slow sync has been drawn and is still to come: there is no fast-forward before it. */
   readonly awaitsSync: boolean;
   /** Offers as much of `wanted` as may be skipped if there are no requests in it. */
-  hush(wanted: Micros, rest: IdleServices): Offer;
+  idleSkip(wanted: Micros, idle: IdleServices): Offer;
   /** The same with requests. Less than `least` is of no use: then what is due before that happens now. */
-  leap(wanted: Micros, least: Micros, rest: IdleServices): Offer;
+  fastForward(wanted: Micros, least: Micros, idle: IdleServices): Offer;
 }
 
 export interface Offer {
@@ -48,16 +48,16 @@ export function createRiskBudget(simulation: Simulation, accepted: number): Risk
     get awaitsSync() {
       return drawn.due;
     },
-    hush: (wanted, rest) => offer(wanted, riskOf(rest).keepAlives),
-    leap(wanted, least, rest) {
-      const { keepAlives, requests, requestsOtherwise, slowSyncs } = riskOf(rest);
+    idleSkip: (wanted, idle) => offer(wanted, riskOf(idle).keepAlives),
+    fastForward(wanted, least, idle) {
+      const { keepAlives, requests, requestsOtherwise, slowSyncs } = riskOf(idle);
       const risked = keepAlives + requests;
       const isAffordable = spent + (risked * wanted) / SECOND <= RISKED_ON_DISKS * accepted;
       if (isAffordable || slowSyncs.length === 0) return offer(wanted, risked);
       if (drawn.due) return NOTHING;
       const next = drawn.timeTo(slowSyncs);
       if (next < least) {
-        drawn.strike(slowSyncs);
+        drawn.inject(slowSyncs);
         return NOTHING;
       }
       const { length, take } = offer(Math.min(wanted, next), keepAlives + requestsOtherwise);

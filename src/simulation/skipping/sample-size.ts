@@ -1,6 +1,6 @@
 /**
- * How much of a steady state is simulated before calendar is skipped in it: enough answers to credit others after
- * their example. A state that takes a tenth of the run needs a tenth of the answers, so that each quantile of the whole
+ * How much of a steady state is simulated before time is skipped in it: enough answers to extrapolate the others
+ * from. A state that takes a tenth of the run needs a tenth of the answers, so that each quantile of the whole
  * run rests on as many as if they had been drawn from it at random.
  */
 import type { Micros } from '../../core/time.ts';
@@ -14,9 +14,9 @@ const TIME_MAX: Micros = 180_000_000;
 const TIME_MIN: Micros = 5_000_000;
 
 export interface SampleSize {
-  /** The cluster is at rest in this state. */
+  /** The cluster is idle in this state. */
   found(state: string): void;
-  /** Whether `length` of calendar may be skipped in it. `period`: after which everything repeats itself, if nothing is random. */
+  /** Whether `length` may be skipped in it. `period`: after which everything repeats itself, if nothing is random. */
   isEnoughFor(length: Micros, state: string, period?: Micros): boolean;
   skipped(length: Micros, state: string): void;
 }
@@ -24,16 +24,16 @@ export interface SampleSize {
 /** Time spent in a steady state. */
 interface Spent {
   machine: Micros;
-  calendar: Micros;
+  simulated: Micros;
   skipped: Micros;
 }
 
 export function createSampleSize({ kernel, scenario, clients }: Simulation, steady: SteadyStateLatencies): SampleSize {
   const wanted = wantedAnswers(clients, scenario.duration);
   const states = new Map<string, Spent>();
-  let last = { machine: 0, calendar: 0 };
+  let last = { machine: 0, simulated: 0 };
   const spentIn = (state: string): Spent => {
-    const known = states.get(state) ?? { machine: 0, calendar: 0, skipped: 0 };
+    const known = states.get(state) ?? { machine: 0, simulated: 0, skipped: 0 };
     states.set(state, known);
     return known;
   };
@@ -42,9 +42,9 @@ export function createSampleSize({ kernel, scenario, clients }: Simulation, stea
     const spent = spentIn(state);
     if (steady.present === state) {
       spent.machine += kernel.machineNow - last.machine;
-      spent.calendar += kernel.now - last.calendar;
+      spent.simulated += kernel.now - last.simulated;
     }
-    last = { machine: kernel.machineNow, calendar: kernel.now };
+    last = { machine: kernel.machineNow, simulated: kernel.now };
     return spent;
   };
   return {
@@ -54,14 +54,14 @@ export function createSampleSize({ kernel, scenario, clients }: Simulation, stea
     },
     isEnoughFor(length, state, period) {
       const spent = count(state);
-      if (period !== undefined) return spent.calendar >= period;
+      if (period !== undefined) return spent.simulated >= period;
       const share = Math.min(1, (spent.skipped + length) / scenario.duration);
       if (spent.machine >= Math.max(TIME_MIN, share * TIME_MAX)) return true;
       return wanted.every(({ client, f, count }) => steady.count(state, client, f) >= Math.max(1, share * count));
     },
     skipped(length, state) {
       spentIn(state).skipped += length;
-      last.calendar += length;
+      last.simulated += length;
     },
   };
 }

@@ -1,9 +1,9 @@
 /**
  * Where the voters that run are just a quorum, a write waits for the slowest of their disks. That one takes longer than a
  * client waits is rare, but in months it happens. So it is not risked but drawn: how many such syncs there are in skipped
- * calendar is known, and at each the run stops and lets it happen.
+ * time is known, and at each the run stops and lets it happen.
  *
- * A sync that others share counts for each of them: at the low utilization at which calendar is skipped that is seldom.
+ * A sync that others share counts for each of them: at the low utilization at which time is skipped that is seldom.
  */
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { ln } from '../../core/maths/ln.ts';
@@ -34,12 +34,12 @@ export function slowSyncsOf({ scenario }: Simulation, services: readonly Served[
 }
 
 export interface DrawnSyncs {
-  /** Calendar to be skipped until the next one of `slow` happens. */
+  /** The time to be skipped until the next one of `slow` happens. */
   timeTo(slow: readonly SlowSyncs[]): Micros;
   /** So much was skipped. */
   passed(length: Micros, slow: readonly SlowSyncs[]): void;
   /** One of `slow` happens now, a little early: the next one is so much later. */
-  strike(slow: readonly SlowSyncs[]): void;
+  inject(slow: readonly SlowSyncs[]): void;
   /** It has not been asked for yet. */
   readonly due: boolean;
 }
@@ -56,7 +56,7 @@ export function drawSlowSyncs({ cluster, seed }: Simulation): DrawnSyncs {
     passed(length, slow) {
       left -= (length / 1e6) * rate(slow);
     },
-    strike(slow) {
+    inject(slow) {
       let chosen = 0;
       let at = openUniform(random) * rate(slow);
       while (chosen < slow.length - 1 && at >= slow[chosen].perSecond) at -= slow[chosen++].perSecond;

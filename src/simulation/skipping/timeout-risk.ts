@@ -1,5 +1,5 @@
 /**
- * What could go wrong by itself while a cluster is at rest: a keep-alive that is so late that somebody acts, or a
+ * What could go wrong by itself while a cluster is idle: a keep-alive that is so late that a process reacts, or a
  * request that is not answered within its timeout. Bounded from above, per second, by the tails of the distributions
  * (union bound over what happens in a second): Infinity where no bound is known.
  *
@@ -15,11 +15,10 @@ import { getOrCreate } from '../../core/get-or-create.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { exchangedSpeeds } from '../../scenario/scenario.ts';
-import type { MembershipSpec } from '../../services/membership/membership.ts';
+import type { IdleDetectors } from '../../services/steady-state.ts';
 import type { Simulation } from '../build-simulation.ts';
-import { membershipsOf, storesOf } from '../groups.ts';
 import { type CallingClient, demandOf, type MachineDemand, perSecond, type Served, serve } from './demand.ts';
-import type { GroupAtRest, Rest } from './idle-check.ts';
+import { type IdleCluster, steadyStatesOf } from './idle-check.ts';
 import { isLate, type Passage } from './late-message.ts';
 import { type SlowSyncs, slowSyncsOf } from './slow-syncs.ts';
 import { sumExceeds, underWay, utilization, type Work, waitsLonger } from './waiting-time.ts';
@@ -36,7 +35,7 @@ interface KnownDemand extends MachineDemand {
 /** Chances of single steps, by link or disk and by what else they depend on: they are the same whoever leads. */
 type Known = Map<LinkSpec | DiskSpec, Map<string, number>>;
 
-export type IdleServices = Pick<Rest, 'services' | 'groups'>;
+export type IdleServices = Pick<IdleCluster, 'servers' | 'detectors'>;
 
 /** Chances per second. */
 export interface Risk {
@@ -51,32 +50,24 @@ export interface Risk {
 }
 
 /** It depends on who leads, runs and votes, of which a run has few cases. */
-export function createRisk(simulation: Simulation): (rest: IdleServices) => Risk {
+export function createRisk(simulation: Simulation): (idle: IdleServices) => Risk {
   const cases = new Map<string, Risk>();
   const known: Known = new Map();
-  return ({ services, groups }) =>
-    getOrCreate(cases, JSON.stringify([services, groups]), () => riskOf(simulation, { services, groups }, known));
+  return ({ servers, detectors }) =>
+    getOrCreate(cases, JSON.stringify([servers, detectors]), () => riskOf(simulation, { servers, detectors }, known));
 }
 
-/** Whether there can be no bound, however quiet the replicas are: a first look that needs no cluster at rest. */
+/** Whether there can be no bound, however quiet the replicas are: a first look that needs no idle cluster. */
 export function isTooBusy(simulation: Simulation): boolean {
-  const quiet = {
-    leader: 0,
-    running: [],
-    runningVoters: 0,
-    spareVoters: 0,
-    keepAliveInterval: SECOND,
-    toleratedSilence: 0,
-  };
-  const served = storesOf(simulation.services).map(({ name }) =>
-    serve(simulation, { name, ...quiet, readsAppend: false }),
-  );
+  const costs = steadyStatesOf(simulation).flatMap(({ costs = [] }) => costs);
+  const keepAlives = { interval: SECOND, toleratedSilence: 0 };
+  const served = costs.map((servers) => serve(simulation, { ...servers, keepAlives, syncs: 'writes' }));
   return !isLight(simulation, demandOf(served));
 }
 
-function riskOf(simulation: Simulation, { services, groups }: IdleServices, known: Known): Risk {
-  const served = services.map((service) => serve(simulation, service));
-  const watches = groups.map((group) => watchOf(simulation, group));
+function riskOf(simulation: Simulation, { servers, detectors }: IdleServices, known: Known): Risk {
+  const served = servers.map((service) => serve(simulation, service));
+  const watches = detectors.map(watchOf);
   const demand: KnownDemand = {
     ...demandOf(
       served,
@@ -131,12 +122,12 @@ const nominal = ({ scenario }: Simulation, time: Micros): Micros =>
 /** Handling a message of the protocol takes longer than `limit`, with the wait for the CPU. */
 function slowHandling(
   simulation: Simulation,
-  { spec }: { readonly spec: { readonly messageCost: DistributionSpec } },
+  { messageCost }: { readonly messageCost: DistributionSpec },
   { cpu }: KnownDemand,
   limit: Micros,
 ): number {
   const half = nominal(simulation, limit) / 2;
-  return createDistribution(spec.messageCost).survival(half) + waitsLonger(cpu, half);
+  return createDistribution(messageCost).survival(half) + waitsLonger(cpu, half);
 }
 
 /** How far apart signs that come every `interval` may be, and by how much one may be late: who is fast waits for who is slow. */
@@ -152,8 +143,9 @@ function paceOf(
 
 /** A heartbeat and its answer: two messages and the CPU at both ends, for every follower that runs. */
 function lateKeepAlives(simulation: Simulation, service: Served, demand: KnownDemand): number {
-  const { leader, running, keepAliveInterval } = service;
-  const { interval, slack } = paceOf(simulation, keepAliveInterval, service.toleratedSilence);
+  const { leader, running, keepAlives } = service;
+  if (keepAlives === undefined) return 0;
+  const { interval, slack } = paceOf(simulation, keepAlives.interval, keepAlives.toleratedSilence);
   if (!(slack > 0)) return Number.POSITIVE_INFINITY;
   const handling = slowHandling(simulation, service, demand, 0.1 * slack);
   // Losses may use what is left when the other messages take their parts.
@@ -165,32 +157,27 @@ function lateKeepAlives(simulation: Simulation, service: Served, demand: KnownDe
     const back = passage(simulation, service, node, leader, lossesToNotice);
     chance += lateOn(there, 0.4 * slack, demand) + lateOn(back, 0.4 * slack, demand) + 2 * handling;
   }
-  return (chance * SECOND) / keepAliveInterval;
+  return (chance * SECOND) / keepAlives.interval;
 }
 
-interface Watch extends GroupAtRest {
-  readonly spec: MembershipSpec;
-  /** Of a member: what it is asked, and what it is answered. */
+interface Watch extends IdleDetectors {
+  /** Of one member: the probes that it gets, and the answers to its own. */
   readonly work: Work;
 }
 
-function watchOf({ services, controlPlane }: Simulation, group: GroupAtRest): Watch {
-  const memberships = membershipsOf(services, controlPlane);
-  const spec = memberships.find(({ name }) => name === group.name)?.spec;
-  if (spec === undefined) throw new RangeError(`no group of members is called ${group.name}`);
-  const work = { perSecond: 2 * group.signsPerSecond, time: createDistribution(spec.messageCost) };
-  return { ...group, spec, work };
-}
+const watchOf = (group: IdleDetectors): Watch => ({
+  ...group,
+  work: { perSecond: 2 * group.signsPerSecond, time: createDistribution(group.messageCost) },
+});
 
 /** A sign of life that a member waits for, from whomever it takes longest: asked for and answered, with the CPU at both ends. */
 function lateSigns(simulation: Simulation, watch: Watch, demand: KnownDemand): number {
-  const { running, signsPerSecond, spec, work } = watch;
+  const { running, signsPerSecond, transport, work } = watch;
   if (running.length < 2) return 0;
   const { interval, slack } = paceOf(simulation, watch.interval, watch.toleratedSilence);
   if (!(slack > 0)) return Number.POSITIVE_INFINITY;
   const lossesToNotice = interval === 0 ? 1 : 1 + Math.floor((0.4 * slack) / interval);
   const links = new Set(running.flatMap((a) => running.flatMap((b) => (a === b ? [] : linkOf(simulation, a, b)))));
-  const { transport } = spec;
   const late = [...links].map((link) =>
     lateOn({ link, transport, perSecond: work.perSecond, lossesToNotice }, 0.4 * slack, demand),
   );
@@ -217,13 +204,13 @@ function lateReports(simulation: Simulation, demand: KnownDemand): number {
 /** From one replica to another. */
 const passage = (
   simulation: Simulation,
-  { spec, messages }: Served,
+  { transport, messages }: Served,
   from: NodeId,
   to: NodeId,
   lossesToNotice = 1,
 ): Passage => ({
   link: linkOf(simulation, from, to),
-  transport: spec.transport,
+  transport,
   perSecond: messages,
   lossesToNotice,
 });
@@ -240,12 +227,13 @@ function lateRequests(
   for (const load of loads) {
     const machine = nodes.find(({ role, name }) => role === 'client' && name === `${load.client}@${load.zone}`);
     if (machine === undefined) return Number.POSITIVE_INFINITY;
-    const { timeout } = spec;
+    const timeout = spec.timeout - (service.delay ?? 0);
+    if (!(timeout > 0)) return Number.POSITIVE_INFINITY;
     const bound = (syncs: boolean): number =>
       lateRequest(simulation, service, demand, { machine: machine.id, timeout, perSecond: perSecond(load), syncs });
     const reads = load.mix.read ?? 0;
-    if (reads > 0) chance += perSecond(load) * reads * bound(service.readsAppend);
-    if (reads < 1) chance += perSecond(load) * (1 - reads) * bound(true);
+    if (reads > 0) chance += perSecond(load) * reads * bound(service.syncs === 'all');
+    if (reads < 1) chance += perSecond(load) * (1 - reads) * bound(service.syncs !== 'none');
   }
   return chance;
 }
@@ -272,20 +260,20 @@ const CPU_SHARE = 0.01;
 
 const syncShare = ([outer, inner]: (typeof SPLITS)[number]): number => 1 - 2 * outer - 2 * inner - 4 * CPU_SHARE;
 
-/** The split where no sync is slow, and of its sync's share what the request's own may take, and the one under way before it. */
+/** The split where no sync is slow, and of its sync's share what the request's own may take, and the one in progress before it. */
 const QUICK_SPLIT = SPLITS[5];
 const QUICK_SYNC = (OF_SYNCS / 2) * syncShare(QUICK_SPLIT);
 
 /** Every split gives a bound, so the best of some does. A read may wait for another round: it has the sync's time. */
 function lateRequest(simulation: Simulation, service: Served, demand: KnownDemand, call: Call): number {
-  const { leader, spec, running } = service;
+  const { leader, requestCost, running } = service;
   const { machine, timeout, syncs } = call;
   const cpu = CPU_SHARE * timeout;
   const half = nominal(simulation, cpu) / 2;
   const handling = slowHandling(simulation, service, demand, cpu);
   // The answers of all followers pass the same CPU, one at a time.
   const atLeader =
-    createDistribution(spec.requestCost).survival(half) + waitsLonger(demand.cpu, half) + running.length * handling;
+    createDistribution(requestCost).survival(half) + waitsLonger(demand.cpu, half) + running.length * handling;
   const client = { transport: 'stream', perSecond: call.perSecond, lossesToNotice: 1 } as const;
   const bounds = (service.quickSyncs ? [QUICK_SPLIT] : SPLITS).map((split) => {
     const [outer, inner] = split;
@@ -332,11 +320,11 @@ function slowQuorum(
   return Math.min(1, chance);
 }
 
-const chanceIn = (known: Known, of: LinkSpec | DiskSpec, key: string, reckon: () => number): number =>
+const chanceIn = (known: Known, of: LinkSpec | DiskSpec, key: string, compute: () => number): number =>
   getOrCreate(
     getOrCreate(known, of, () => new Map()),
     key,
-    reckon,
+    compute,
   );
 
 const lateOn = (passage: Passage, budget: Micros, { known }: KnownDemand): number => {
@@ -345,14 +333,14 @@ const lateOn = (passage: Passage, budget: Micros, { known }: KnownDemand): numbe
 };
 
 const slowSync = (disk: DiskSpec, limit: Micros, { syncs, known }: KnownDemand, areQuick: boolean): number =>
-  chanceIn(known, disk, `${syncs}/${limit}/${areQuick}`, () => reckonSlowSync(disk, limit, syncs, areQuick));
+  chanceIn(known, disk, `${syncs}/${limit}/${areQuick}`, () => boundSlowSync(disk, limit, syncs, areQuick));
 
-/** A sync of its own, after what is left of one under way. `areQuick`: these two take no longer than they may. */
-function reckonSlowSync(disk: DiskSpec, limit: Micros, syncs: number, areQuick: boolean): number {
+/** A sync of its own, after what is left of one in progress. `areQuick`: these two take no longer than they may. */
+function boundSlowSync(disk: DiskSpec, limit: Micros, syncs: number, areQuick: boolean): number {
   const fsync = createDistribution(disk.fsync);
   const write = createDistribution(disk.write);
   const left = (time: Micros): number => underWay({ perSecond: syncs, time: fsync }, time);
-  // What the sync under way and its own have to write.
+  // What the sync in progress and its own have to write.
   const writing = write.survival(0.02 * limit) + waitsLonger([{ perSecond: syncs, time: write }], 0.03 * limit);
   return (areQuick ? 0 : sumExceeds(OF_SYNCS * limit, fsync.survival, left)) + 2 * writing;
 }

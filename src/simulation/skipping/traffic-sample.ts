@@ -5,11 +5,11 @@
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { Rest } from './idle-check.ts';
+import type { IdleCluster } from './idle-check.ts';
 
 export interface TrafficSample {
   /** The cluster is idle. `still`: it has been since the previous call. */
-  found(rest: Rest, still: boolean): void;
+  found(idle: IdleCluster, still: boolean): void;
   /** Whether `length` may be skipped in the state last found. */
   isEnoughFor(length: Micros): boolean;
 }
@@ -23,24 +23,24 @@ const HEARTBEATS_MAX = 100_000;
 
 export function createTrafficSample(kernel: Kernel): TrafficSample {
   /** By the number of running members of each group. */
-  const states = new Map<string, { machine: Micros; calendar: Micros; readonly most: Micros }>();
+  const states = new Map<string, { machine: Micros; simulated: Micros; readonly most: Micros }>();
   let present: ReturnType<typeof states.get>;
-  let last = { machine: 0, calendar: 0 };
+  let last = { machine: 0, simulated: 0 };
   return {
-    found({ groups }, still) {
+    found({ detectors: groups }, still) {
       if (groups.length === 0) return;
       present = getOrCreate(states, groups.map(({ running }) => running.length).join(), () => {
         const perSecond = groups.reduce((sum, group) => sum + group.signsPerSecond * group.running.length, 0);
-        return { machine: 0, calendar: 0, most: Math.min(TIME_MAX, (HEARTBEATS_MAX / perSecond) * SECOND) };
+        return { machine: 0, simulated: 0, most: Math.min(TIME_MAX, (HEARTBEATS_MAX / perSecond) * SECOND) };
       });
       if (still) {
         present.machine += kernel.machineNow - last.machine;
-        present.calendar += kernel.now - last.calendar;
+        present.simulated += kernel.now - last.simulated;
       }
-      last = { machine: kernel.machineNow, calendar: kernel.now };
+      last = { machine: kernel.machineNow, simulated: kernel.now };
     },
     isEnoughFor: (length) =>
       present === undefined ||
-      present.machine >= Math.max(TIME_MIN, Math.min(present.most, SHARE * (present.calendar + length))),
+      present.machine >= Math.max(TIME_MIN, Math.min(present.most, SHARE * (present.simulated + length))),
   };
 }

@@ -1,16 +1,14 @@
-/** Notices when much calendar is simulated second by second, for people who wait for it. */
+/** Notices when a long time is simulated without any skip, so that the user can be told why. */
 
 import { HOUR, type Micros } from '../../core/time.ts';
-import type { NodeId } from '../../kernel/observation.ts';
 import { whyNeverAtRest } from '../../scenario/scenario.ts';
 import type { Simulation } from '../build-simulation.ts';
-import { membershipsOf, storesOf } from '../groups.ts';
-import { atRest } from './idle-check.ts';
+import { findIdle, steadyStatesOf } from './idle-check.ts';
 
 export interface UnskippedTime {
   /** Why nothing can be skipped, as the end of a sentence. */
   readonly reason: string;
-  /** Calendar times: since when nothing was, the present, and when the next fault ends or the run does. */
+  /** Simulated times: the last skip, the present, and when the next fault ends or the run does. */
   readonly since: Micros;
   readonly now: Micros;
   readonly until: Micros;
@@ -35,36 +33,20 @@ export function watchUnskippedTime(
     const until = Math.min(end, ...faults.active().map((fault) => fault.until ?? end));
     const reason =
       undecidedAlert === undefined
-        ? whyNotAtRest(simulation)
+        ? whyNotIdle(simulation)
         : `the alert ${undecidedAlert} is so close to its threshold that it can fire by chance`;
     tell({ reason, since, now, until });
   };
 }
 
-/** What keeps calendar from being skipped at this moment, as the end of a sentence. For people: it looks at everything. */
-function whyNotAtRest(simulation: Simulation): string {
-  const { scenario, cluster, faults, clients, services, controlPlane } = simulation;
-  const stores = storesOf(services);
-  const memberships = membershipsOf(services, controlPlane);
-  const nameOf = (node: NodeId): string => scenario.topology.nodes[node].name;
-  const restless = faults.active().find(({ inert }) => !inert);
-  if (restless !== undefined) return `a fault is in force (${restless.description})`;
-  for (const store of stores) {
-    const running = store.replicas().filter((node) => cluster.isRunning(node));
-    if (store.leader() === undefined) return `${store.name} has no leader, while ${whoRuns(running.map(nameOf))}`;
-    const busy = running.find((node) => store.quiescence(node) === undefined);
-    if (busy !== undefined) return `${store.name} always has work on ${nameOf(busy)}`;
-  }
-  for (const group of memberships) {
-    const busy = group.replicas().find((node) => cluster.isRunning(node) && group.quiescence(node) === undefined);
-    if (busy !== undefined) return `${group.name} suspects somebody on ${nameOf(busy)}, or never rests`;
-  }
-  if (atRest(simulation) !== undefined) return 'a message or a disk would be too late too often';
+/** What prevents skipping at this moment, as the end of a sentence. */
+function whyNotIdle(simulation: Simulation): string {
+  const { faults, clients } = simulation;
+  const active = faults.active().find(({ inert }) => !inert);
+  if (active !== undefined) return `a fault is in force (${active.description})`;
+  const [obstacle] = steadyStatesOf(simulation).flatMap((service) => service.obstacle?.() ?? []);
+  if (obstacle !== undefined) return obstacle;
+  if (findIdle(simulation) !== undefined) return 'a message or a disk would be too late too often';
   const caller = clients.find((client) => client.pending() > 0);
-  return caller === undefined ? 'messages are under way' : `${caller.name} always has requests under way`;
-}
-
-function whoRuns(nodes: readonly string[]): string {
-  if (nodes.length === 0) return 'no replica runs';
-  return `only ${nodes.join(' and ')} ${nodes.length === 1 ? 'runs' : 'run'}`;
+  return caller === undefined ? 'messages are in flight' : `${caller.name} always has requests in flight`;
 }

@@ -23,7 +23,7 @@ const DOUBLINGS = 60;
 const STEPS = 4;
 
 /**
- * λ · ∫ P(S > u) du from `from` on, from above: the share of time in which work is under way that has longer than that to
+ * λ · ∫ P(S > u) du from `from` on, from above: the share of time in which work is in progress that has longer than that to
  * go. Infinity where the integral does not visibly end.
  */
 export function underWay({ perSecond, time }: Work, from: Micros): number {
