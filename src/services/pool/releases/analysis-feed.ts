@@ -5,7 +5,7 @@ import type { ServerJobs } from '../server-job.ts';
 import type { PoolContext } from '../server-lifecycle.ts';
 import { createAnalyst, type RunningAnalysis } from './analyse-release.ts';
 import { isGuided } from './release.ts';
-import type { Analyse } from './rollout-controller.ts';
+import type { Analyse } from './rollout.ts';
 
 export class AnalysisFeed {
   private readonly context: PoolContext;

@@ -5,7 +5,8 @@ import type { Trace } from '../../../kernel/trace.ts';
 import { isGuided, type ReleaseSpec } from './release.ts';
 import type { ReplaceablePool } from './replace-servers.ts';
 import { type RestartedPool, type RunningReleases, restartInBatches } from './restart-in-batches.ts';
-import { type Analyse, createRolloutController, type ReleaseChange } from './rollout-controller.ts';
+import type { Analyse, ReleaseChange } from './rollout.ts';
+import { createRolloutController } from './rollout-controller.ts';
 
 export interface ReleasesOfPool extends Pick<RunningReleases, 'changed'> {
   versionToStart(): number;
