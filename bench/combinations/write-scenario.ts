@@ -26,17 +26,18 @@ export function writeScenario({ conditions, seed, system }: Experiment, reversed
 }
 
 function layOut(
-  { domains, counts }: Machines,
+  { domains, counts, hasOwnNodes }: Machines,
   inOrder: <T>(items: readonly T[]) => T[],
 ): { topology: Mapping; names: Map<string, string> } {
   const regions: Record<string, { zones: Record<string, { nodes?: number; racks?: Mapping }> }> = {};
   const names = new Map<string, string>();
   for (const [domain, { region, zone, rack }] of inOrder([...domains.entries()])) {
     const nodes = counts[domain];
-    if (nodes === 0) continue;
+    if (nodes === 0 && !hasOwnNodes) continue;
     regions[region] ??= { zones: {} };
     const { zones } = regions[region];
-    zones[zone] = rack === undefined ? { nodes } : { racks: { ...zones[zone]?.racks, [rack]: { nodes } } };
+    zones[zone] =
+      rack === undefined ? { nodes: nodes || undefined } : { racks: { ...zones[zone]?.racks, [rack]: { nodes } } };
     for (const index of inOrder([...new Array(nodes).keys()])) names.set(`<${domain}.${index}>`, `n${names.size + 1}`);
   }
   return { topology: { regions }, names };

@@ -12,8 +12,10 @@ export interface Place {
 
 export interface NodePlan extends Place {
   readonly id: NodeId;
-  /** `n1`, `n2`, … for servers; client machines are named after their client and zone. */
+  /** `n1`, `n2`, … for shared servers, `web-1` for those of a service; client machines are named after their client and zone. */
   readonly name: string;
+  /** The service that this server was created for. Absent: the topology lists it, and any service may run on it. */
+  readonly owner?: string;
   /**
    * Client machines have no CPU or disk model and take no node faults; partitions of their zone cut them off. The machine of the
    * control plane takes faults that name it, and is none of the servers.
@@ -76,6 +78,11 @@ export interface LinkPlan {
 
 export interface Topology {
   readonly nodes: readonly NodePlan[];
+  /**
+   * Every rack in the order of the file, including those without servers. Faults choose among these, so that the placement of a
+   * service does not change which zone fails. Absent: the racks of the servers.
+   */
+  readonly racks?: readonly Place[];
   readonly links: LinkPlan;
 }
 

@@ -2,7 +2,7 @@
  * Who a target means right now. Random choices take a fixed number of draws, whatever the state of the cluster, so that
  * a stream stays aligned between runs that differ in what they run.
  */
-import type { NodePlan, Topology } from '../cluster/topology.ts';
+import type { NodePlan, Place, Topology } from '../cluster/topology.ts';
 import { type RandomStream, randomInteger } from '../core/random/random-stream.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import { shuffled } from './shuffled.ts';
@@ -20,7 +20,7 @@ const serviceNamed = (services: readonly ServiceView[], name: string): ServiceVi
   return service;
 };
 
-const standsIn = (node: NodePlan, level: PlaceLevel, name: string): boolean => node[level] === name;
+const standsIn = (node: Place, level: PlaceLevel, name: string): boolean => node[level] === name;
 
 const serversIn = ({ topology, services }: Surroundings, scope: Scope | undefined): NodePlan[] => {
   const servers = topology.nodes.filter(({ role }) => role === 'server');
@@ -43,11 +43,18 @@ function choose<T>(items: readonly T[], count: number, random: RandomStream): T[
 
 const nodeMember = ({ name }: NodePlan): Target => ({ type: 'node', name });
 
-/** The nodes, zones, racks or regions that have servers in the scope, in the order of the topology. */
+/** The racks that the topology declares within the scope; undefined if the servers in the scope decide. */
+function declaredRacks({ racks }: Topology, scope: Scope | undefined): readonly Place[] | undefined {
+  if (scope === undefined) return racks;
+  return scope.type === 'place' ? racks?.filter((rack) => standsIn(rack, scope.level, scope.name)) : undefined;
+}
+
+/** The nodes, zones, racks or regions in the scope, in the order of the topology. */
 function membersOf(level: Level, scope: Scope | undefined, surroundings: Surroundings): Target[] {
   const servers = serversIn(surroundings, scope);
   if (level === 'node') return servers.map(nodeMember);
-  return [...new Set(servers.map((node) => node[level]))].map((name) => ({ type: 'place', level, name }));
+  const places = declaredRacks(surroundings.topology, scope) ?? servers;
+  return [...new Set(places.map((place) => place[level]))].map((name) => ({ type: 'place', level, name }));
 }
 
 /** What `each …` stands for; any other target stands for itself alone. */

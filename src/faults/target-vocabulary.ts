@@ -4,7 +4,7 @@ import type { TargetVocabulary } from './target.ts';
 
 export function targetVocabularyOf({ topology, services }: Surroundings): TargetVocabulary {
   const distinct = (level: 'zone' | 'rack' | 'region'): string[] => [
-    ...new Set(topology.nodes.map((node) => node[level])),
+    ...new Set([...(topology.racks ?? []), ...topology.nodes].map((place) => place[level])),
   ];
   const named = (areClients: boolean): string[] =>
     topology.nodes.filter(({ role }) => (role === 'client') === areClients).map(({ name }) => name);

@@ -2,7 +2,7 @@
  * Failure domains and the nodes in them. A node is written as `<domain.index>` until the file is written, because its name
  * (n1, n2, …) depends on the order of the file, and one property changes that order.
  */
-import type { Draw } from './draw.ts';
+import type { Draw, Mapping } from './draw.ts';
 
 export interface Domain {
   readonly region: string;
@@ -14,6 +14,8 @@ export interface Machines {
   readonly domains: readonly Domain[];
   /** Number of nodes in each domain. */
   readonly counts: number[];
+  /** A service has nodes of its own, in every domain. */
+  hasOwnNodes?: true;
 }
 
 const LAYOUTS: readonly (readonly Domain[])[] = [
@@ -48,5 +50,30 @@ export function takeNodes({ counts }: Machines, size: number, shared: boolean): 
   });
 }
 
-/** The domains that have a node. */
-export const usedDomains = ({ domains, counts }: Machines): Domain[] => domains.filter((_, i) => counts[i] > 0);
+/** The nodes of a service, and the keys that place it there: `nodes`, or `instances` for nodes of its own. */
+export function placeService(
+  draw: Draw,
+  machines: Machines,
+  name: string,
+  size: number,
+  shared: boolean,
+): { nodes: string[]; keys: Mapping } {
+  // Own nodes take the racks of a zone in the order of the file, which one property changes.
+  if (shared || machines.domains[0].rack !== undefined || !draw.chance(0.35)) {
+    const nodes = takeNodes(machines, size, shared);
+    return { nodes, keys: { nodes } };
+  }
+  machines.hasOwnNodes = true;
+  return {
+    nodes: Array.from({ length: size }, (_, i) => `${name}-${i + 1}`),
+    keys: {
+      instances: size,
+      zones: machines.domains.map(({ zone }) => zone),
+      node: draw.maybe(0.4, () => ({ cores: 8 })),
+    },
+  };
+}
+
+/** The domains that the file lists. */
+export const usedDomains = ({ domains, counts, hasOwnNodes }: Machines): Domain[] =>
+  domains.filter((_, i) => hasOwnNodes || counts[i] > 0);

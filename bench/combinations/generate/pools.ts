@@ -3,7 +3,7 @@ import { autoscalingAlgorithms } from '../../../src/algorithms/autoscaling/regis
 import { balancingAlgorithms } from '../../../src/algorithms/balancing/registry.ts';
 import { DISCIPLINES } from '../../../src/services/pool/queues/disciplines.ts';
 import { type Draw, drawAlgorithm, type Mapping } from './draw.ts';
-import { takeNodes } from './machines.ts';
+import { placeService } from './machines.ts';
 import { type Constraints, callableServices, type Service, type System } from './system.ts';
 
 /** Options with which each autoscaler acts within a run of a few minutes. */
@@ -22,10 +22,10 @@ export function addPool(draw: Draw, system: System, name: string, constraints: C
   const size = draw.integer(fewest, 6);
   // A scenario in which a pool calls a sharded store must be refused.
   const callable = callableServices(system).filter(({ entry }) => entry.shards === undefined || constraints.harsh);
-  const nodes = takeNodes(system.machines, size, draw.chance(0.25));
+  const { nodes, keys: placement } = placeService(draw, system.machines, name, size, draw.chance(0.25));
   const entry = {
     kind: 'pool',
-    nodes,
+    ...placement,
     serviceTime: draw.pick(['5ms', { exponential: '5ms' }, { lognormal: { median: '3ms', p99: '30ms' } }]),
     transport: draw.maybe(0.15, () => 'datagram'),
     queue: draw.maybe(0.3, () => ({ discipline: draw.pick(Object.keys(DISCIPLINES)) })),
@@ -36,7 +36,7 @@ export function addPool(draw: Draw, system: System, name: string, constraints: C
     dropExpired: draw.maybe(0.2, () => true),
     calls: callable.length === 0 ? undefined : draw.list(1, 2, (i) => drawCall(draw, draw.pick(callable), i)),
     ...drawRouting(draw),
-    ...drawCapacity(draw, nodes, fewest),
+    ...drawCapacity(draw, nodes, fewest, placement.nodes === undefined),
     ...draw.maybe(constraints.harsh ? 0.4 : 0, () => drawOverload(draw)),
   };
   system.services.push({ name, kind: 'pool', nodes, entry, hasLeader: false });
@@ -64,12 +64,19 @@ const drawRouting = (draw: Draw): Mapping => ({
 });
 
 /** An autoscaler, or a fixed number of servers that may leave nodes free. */
-function drawCapacity(draw: Draw, nodes: readonly string[], fewest: number): Mapping {
-  if (!draw.chance(0.35)) return { initial: draw.maybe(0.4, () => draw.integer(fewest, nodes.length)) };
+function drawCapacity(draw: Draw, nodes: readonly string[], fewest: number, hasOwnNodes: boolean): Mapping {
+  if (!draw.chance(0.35)) {
+    const initial = draw.maybe(0.4, () => draw.integer(fewest, nodes.length));
+    return hasOwnNodes && initial !== undefined ? { instances: initial, spares: nodes.length - initial } : { initial };
+  }
   return {
     autoscaler: drawAlgorithm(draw, autoscalingAlgorithms, AUTOSCALER_OPTIONS),
-    initial: draw.maybe(0.5, () => nodes.length),
-    scaling: { min: fewest, pools: [{ name: 'on-demand', nodes, provisioning: '10s' }] },
+    [hasOwnNodes ? 'instances' : 'initial']: draw.maybe(0.5, () => nodes.length),
+    scaling: {
+      min: fewest,
+      max: hasOwnNodes ? nodes.length : undefined,
+      pools: [{ name: 'on-demand', nodes, provisioning: '10s' }],
+    },
   };
 }
 

@@ -3,7 +3,7 @@ import { detectionAlgorithms } from '../../../src/algorithms/detection/registry.
 import { electionRecipes } from '../../../src/algorithms/election/registry.ts';
 import { schedulingAlgorithms } from '../../../src/algorithms/scheduling/registry.ts';
 import { type Draw, drawAlgorithm, type Mapping } from './draw.ts';
-import { drawMachines, takeNodes } from './machines.ts';
+import { drawMachines, placeService } from './machines.ts';
 import { addPool } from './pools.ts';
 import { addStore, keeperOf } from './stores.ts';
 import { type Constraints, type System, servicesOf } from './system.ts';
@@ -22,17 +22,31 @@ export function drawServices(draw: Draw, constraints: Constraints, tiers = 0): S
   return system;
 }
 
-function add(system: System, name: string, kind: string, nodes: readonly string[], keys: Mapping): void {
-  system.services.push({ name, kind, nodes, entry: { kind, nodes, ...keys }, hasLeader: kind === 'worker-group' });
+function add(
+  draw: Draw,
+  system: System,
+  name: string,
+  kind: string,
+  size: number,
+  shared: boolean,
+  keys: Mapping,
+): void {
+  const { nodes, keys: placement } = placeService(draw, system.machines, name, size, shared);
+  system.services.push({
+    name,
+    kind,
+    nodes,
+    entry: { kind, ...placement, ...keys },
+    hasLeader: kind === 'worker-group',
+  });
 }
 
 function addMembership(draw: Draw, system: System): void {
-  const nodes = takeNodes(system.machines, draw.integer(2, 5), draw.chance(0.5));
   const keys = {
     detector: drawAlgorithm(draw, detectionAlgorithms),
     ...draw.maybe(0.2, () => ({ transport: 'stream', messageCost: '1ms' })),
   };
-  add(system, 'members', 'membership', nodes, keys);
+  add(draw, system, 'members', 'membership', draw.integer(2, 5), draw.chance(0.5), keys);
 }
 
 /** Short leases, so that a group elects a new leader within the time that the experiments allow for recovery. */
@@ -42,7 +56,7 @@ function addWorkers(draw: Draw, system: System, constraints: Constraints): void 
   // Not every store can keep locks. A scenario that asks for it must then be refused.
   const other = constraints.harsh && draw.chance(0.3) ? servicesOf(system, 'replicated-store').at(0) : undefined;
   const store = other ?? keeperOf(draw, system, constraints);
-  add(system, 'workers', 'worker-group', takeNodes(system.machines, draw.integer(2, 3), draw.chance(0.5)), {
+  add(draw, system, 'workers', 'worker-group', draw.integer(2, 3), draw.chance(0.5), {
     store: store.name,
     election: drawAlgorithm(draw, electionRecipes, RECIPE_OPTIONS),
     writeEvery: draw.pick(['1s', '3s']),
@@ -51,7 +65,7 @@ function addWorkers(draw: Draw, system: System, constraints: Constraints): void 
 }
 
 function addBatch(draw: Draw, system: System, { harsh }: Constraints): void {
-  add(system, 'farm', 'batch', takeNodes(system.machines, draw.integer(2, 4), harsh && draw.chance(0.5)), {
+  add(draw, system, 'farm', 'batch', draw.integer(2, 4), harsh && draw.chance(0.5), {
     scheduler: drawAlgorithm(draw, schedulingAlgorithms),
     memory: draw.maybe(0.2, () => '8GiB'),
     speculation: draw.maybe(0.3, () => ({})),

@@ -5,7 +5,7 @@ import { consensusProtocols } from '../../../src/algorithms/consensus/registry.t
 import { replicationSchemes } from '../../../src/algorithms/replication/registry.ts';
 import { stateMachines } from '../../../src/algorithms/state-machine/registry.ts';
 import { type Draw, drawSwitches, type Mapping } from './draw.ts';
-import { takeNodes } from './machines.ts';
+import { placeService, takeNodes } from './machines.ts';
 import type { Constraints, Service, System } from './system.ts';
 
 export function addStore(draw: Draw, system: System, name: string, constraints: Constraints): Service {
@@ -69,9 +69,9 @@ export function keeperOf(draw: Draw, system: System, constraints: Constraints): 
 
 function add(draw: Draw, system: System, name: string, size: number, keys: Mapping, hasLeader: boolean): Service {
   const kind = 'replicated-store';
-  const nodes = takeNodes(system.machines, size, draw.chance(0.25));
+  const { nodes, keys: placement } = placeService(draw, system.machines, name, size, draw.chance(0.25));
   const entry = {
-    ...{ kind, nodes, ...keys },
+    ...{ kind, ...placement, ...keys },
     transport: draw.maybe(0.25, () => 'datagram'),
     ...draw.maybe(0.1, () => ({
       clientLibrary: draw.pick(clientLibraries.keys()),

@@ -22,8 +22,11 @@ const defined = <T extends object>(value: T | undefined): Partial<T> =>
   Object.fromEntries(Object.entries(value ?? {}).filter(([, held]) => held !== undefined)) as Partial<T>;
 
 /** What is missing in `draft` comes from the machines in `inherited` (nearest first) and then from the defaults. */
-export const compileMachine = (draft: MachineDraft | undefined, ...inherited: readonly MachineDraft[]): MachineSpec => {
-  const layers = [standard().value, ...[...inherited].reverse(), ...(draft === undefined ? [] : [draft])];
+export const compileMachine = (
+  draft: MachineDraft | undefined,
+  ...inherited: readonly (MachineDraft | undefined)[]
+): MachineSpec => {
+  const layers = [standard().value, ...[...inherited].reverse(), draft].filter((layer) => layer !== undefined);
   const merged = Object.assign({}, ...layers.map(defined));
   return {
     cores: merged.cores,

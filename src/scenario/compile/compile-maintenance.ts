@@ -3,6 +3,7 @@
 import { versionsOf } from '../../algorithms/consensus/versions/lineage.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { MaintenanceSpec } from '../../services/maintenance/maintenance.ts';
+import { nodesOf } from '../../services/registry.ts';
 import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { MaintenanceDraft } from '../format/maintenance-shape.ts';
@@ -43,7 +44,8 @@ export const compileMaintenance = (
   services: readonly ServiceSpec[],
   context: MaintenanceContext,
 ): readonly MaintenanceSpec[] | undefined => {
-  const { places, calendar, reporter } = context;
+  const { calendar, reporter } = context;
+  const places = { ...context.places, ofServices: new Map(services.map((spec) => [spec.name, nodesOf(spec)])) };
   const plans = (draft ?? []).flatMap(({ name, key, value }): MaintenanceSpec[] => {
     if (value === undefined) return [];
     const { at, takes, unavailable, order, grace, speed } = value;

@@ -59,6 +59,10 @@ export interface CompiledScenario {
   readonly metrics: ReadonlyMap<string, MetricUnit>;
 }
 
+/** Where to report that there are too many nodes. */
+const sizeInFile = ({ topology, services }: ScenarioDraft): TreeNode | undefined =>
+  topology?.node ?? services?.[0]?.node;
+
 /** Refuses products of sizes that would take minutes to check, before anything is multiplied out. */
 const withinReach = (draft: ScenarioDraft, topology: CompiledTopology, reporter: Reporter): boolean => {
   const { places } = topology;
@@ -69,7 +73,7 @@ const withinReach = (draft: ScenarioDraft, topology: CompiledTopology, reporter:
   const walkers = (draft.services?.length ?? 0) + operations + (draft.faults?.length ?? 0);
   const machines = (draft.clients?.length ?? 0) * places.zones.length;
   if (walkers * places.nodes.length <= NODE_WALKS_MAX && machines <= NODES_MAX) return true;
-  const node = draft.topology?.node;
+  const node = sizeInFile(draft);
   if (node !== undefined) reporter.report(node.key ?? node, sentences.tooManyCombinations());
   return false;
 };
@@ -137,7 +141,7 @@ const checkCost = (scenario: Scenario, draft: ScenarioDraft, reporter: Reporter)
     reporter.warn(node.key ?? node, sentences.takesHours(text, obstacle));
   }
   if (!tooLong && bytesAtStart <= COST_LIMIT.bytesAtStart && bytes <= COST_LIMIT.bytes) return;
-  const blamed = tooLong ? draft.duration?.node : draft.topology?.node;
+  const blamed = tooLong ? draft.duration?.node : sizeInFile(draft);
   if (blamed !== undefined) reporter.report(blamed.key ?? blamed, sentences.tooCostly(text));
 };
 
@@ -150,9 +154,9 @@ export const compileScenario = (
   { source, vocabulary, reporter, force, tryVariant }: CompileContext,
 ): CompiledScenario => {
   if (draft === undefined) return NOTHING;
-  const { name, duration, warmup, runs, seed, topology: place } = draft;
+  const { name, duration, warmup, runs, seed } = draft;
   const calendar = { end: duration?.value ?? Number.POSITIVE_INFINITY };
-  const topology = place && compileTopology(place.value, place.node, reporter);
+  const topology = compileTopology(draft, tree, reporter);
   if (topology !== undefined && !withinReach(draft, topology, reporter)) return NOTHING;
   const places = topology?.places;
   const serviceNames = (draft.services ?? []).map((service) => service.name);
@@ -264,6 +268,7 @@ export const compileScenario = (
     seed,
     topology: {
       nodes: machines,
+      ...(topology.racks === undefined ? {} : { racks: topology.racks }),
       links: topology.links,
     },
     services,

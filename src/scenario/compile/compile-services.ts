@@ -5,6 +5,7 @@ import type { Named } from '../decode/collections.ts';
 import { formatOf, serviceFormats } from '../kinds/registry.ts';
 import type { ServiceDraft } from '../kinds/service-format.ts';
 import type { ServiceContext } from './service-context.ts';
+import { scopeOf } from './topology-index.ts';
 
 /** Those that decoded; what is wrong with the others has been reported. */
 export const compileServices = (
@@ -13,9 +14,10 @@ export const compileServices = (
 ): ServiceSpec[] => {
   const formats = new Map(drafts.map(({ name, value }) => [name, value === undefined ? null : formatOf(value)]));
   const decoded = drafts.flatMap(({ value: draft, ...place }) => (draft === undefined ? [] : [{ ...place, draft }]));
-  const services = decoded.flatMap(
-    (each) => formatOf(each.draft).compile(each, { ...context, formats }) ?? [],
-  ) as ServiceSpec[];
+  const services = decoded.flatMap((each) => {
+    const places = { ...context.places, scope: scopeOf(each.name, context.places.nodes) };
+    return formatOf(each.draft).compile(each, { ...context, places, formats }) ?? [];
+  }) as ServiceSpec[];
   const references = decoded.flatMap(({ draft }) => formatOf(draft).references?.(draft) ?? []);
   for (const [kind, format] of serviceFormats) {
     format.check?.({ ...context, services, references, drafts: decoded.filter(({ draft }) => draft.kind === kind) });

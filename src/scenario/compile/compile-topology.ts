@@ -1,26 +1,32 @@
-/** Servers n1, n2, … in the order in which the topology lists their racks. */
-import type { LinkPlan, NodePlan } from '../../cluster/topology.ts';
+/** The servers: shared ones (n1, n2, …) in the order in which the topology lists their racks, then those of each service. */
+import type { NodePlan, Topology } from '../../cluster/topology.ts';
 import { nearestName } from '../../core/nearest-name.ts';
 import { formatBytes } from '../../core/units/format-quantity.ts';
 import { BYTES_PER_NODE } from '../cost-estimate.ts';
-import type { TopologyDraft } from '../format/topology-shape.ts';
+import { decodeDefault } from '../decode/record.ts';
+import { attempted } from '../decode/shape.ts';
+import type { ScenarioDraft } from '../format/scenario-shape.ts';
+import { type TopologyDraft, topologyShape } from '../format/topology-shape.ts';
 import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { TreeNode } from '../yaml/tree.ts';
 import { compileLinks } from './compile-links.ts';
 import { compileMachine } from './compile-machines.ts';
 import { type Layout, layOut } from './layout.ts';
+import { hasPlacement, type NodeRequest, racksFor, requestNodes, zonesNamedBy } from './own-nodes.ts';
+import { placementMessages } from './placement-messages.ts';
 import { indexTopology, type TopologyIndex } from './topology-index.ts';
 
 /** More cannot be expanded, whatever the user's patience. */
 export const NODES_MAX = 1_000_000;
 
-export interface CompiledTopology {
+export interface CompiledTopology extends Omit<Topology, 'nodes'> {
   readonly places: TopologyIndex;
-  readonly links: LinkPlan;
 }
 
-const expand = (layout: Layout, draft: TopologyDraft): NodePlan[] => {
+const emptyTopology = decodeDefault(topologyShape, '{}');
+
+const expand = (layout: Layout, requests: readonly NodeRequest[], draft: TopologyDraft): NodePlan[] => {
   const machine = compileMachine(draft.node);
   const nodes: NodePlan[] = [];
   for (const { count, region, zone, rack } of layout.stands) {
@@ -29,38 +35,62 @@ const expand = (layout: Layout, draft: TopologyDraft): NodePlan[] => {
       nodes.push({ id, name: `n${id + 1}`, role: 'server', region, zone, rack, machine });
     }
   }
+  for (const request of requests) {
+    const owner = request.service;
+    const own = compileMachine(request.machine, draft.node);
+    for (const [index, place] of racksFor(request, layout).entries()) {
+      nodes.push({ id: nodes.length, name: `${owner}-${index + 1}`, owner, role: 'server', ...place, machine: own });
+    }
+  }
   return nodes;
 };
 
-const applyOverrides = (nodes: NodePlan[], draft: TopologyDraft, reporter: Reporter) => {
+const applyOverrides = (
+  nodes: NodePlan[],
+  requests: readonly NodeRequest[],
+  draft: TopologyDraft,
+  reporter: Reporter,
+) => {
   if (draft.nodes === undefined || 'value' in draft.nodes) return;
-  const inherited = draft.node === undefined ? [] : [draft.node];
   const names = nodes.map((node) => node.name);
   const indexes = new Map(names.map((name, index) => [name, index]));
   for (const { name, key, value } of draft.nodes) {
     const index = indexes.get(name);
     if (index === undefined) {
       reporter.report(key, sentences.unknownReference('node', name, nearestName(name, names), names));
-    } else nodes[index] = { ...nodes[index], machine: compileMachine(value, ...inherited) };
+      continue;
+    }
+    const ofService = requests.find(({ service }) => service === nodes[index].owner)?.machine;
+    nodes[index] = { ...nodes[index], machine: compileMachine(value, ofService, draft.node) };
   }
 };
 
-/** Undefined where there is nothing to stand on; that has been reported. `node` is the `topology` of the file. */
+/** Undefined where there is nothing to stand on; that has been reported. `tree` is the whole file. */
 export const compileTopology = (
-  draft: TopologyDraft,
-  node: TreeNode,
+  { topology, services = [] }: ScenarioDraft,
+  tree: TreeNode,
   reporter: Reporter,
 ): CompiledTopology | undefined => {
-  const layout = layOut(draft, node, reporter);
+  const isPlaced = services.some(hasPlacement);
+  if (topology === undefined && attempted(tree, ['topology'])) return undefined;
+  const { value: draft, node } = topology ?? { value: emptyTopology().value, node: { ...tree, end: tree.start + 1 } };
+  if (topology === undefined && !isPlaced) {
+    reporter.report(node, placementMessages.noTopology());
+    return undefined;
+  }
+  const layout = layOut(draft, node, isPlaced ? zonesNamedBy(services) : undefined, reporter);
   if (layout === undefined) return undefined;
   const links = compileLinks(draft.links, layout.regions, reporter);
-  const count = layout.stands.reduce((sum, stand) => sum + stand.count, 0);
+  const requests = isPlaced ? requestNodes(services, layout, reporter) : [];
+  const count = [...layout.stands, ...requests].reduce((sum, each) => sum + each.count, 0);
   if (count > NODES_MAX) {
     reporter.report(node.key ?? node, sentences.tooManyNodes(count, NODES_MAX, formatBytes(count * BYTES_PER_NODE)));
     return undefined;
   }
-  if (count === 0) return undefined;
-  const nodes = expand(layout, draft);
-  applyOverrides(nodes, draft, reporter);
-  return { places: indexTopology(layout, nodes), links };
+  if (count === 0 && !isPlaced) return undefined;
+  const nodes = expand(layout, requests, draft);
+  applyOverrides(nodes, requests, draft, reporter);
+  const places = indexTopology(layout, nodes);
+  if (requests.length === 0 && layout.stands.every((stand) => stand.count > 0)) return { places, links };
+  return { places, racks: layout.stands.map(({ region, zone, rack }) => ({ region, zone, rack })), links };
 };

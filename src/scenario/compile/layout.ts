@@ -32,49 +32,61 @@ interface ZonePlan {
   readonly racks: readonly { readonly name: string; readonly count: number }[];
 }
 
-const zonePlan = (region: string, name: string, zone: ZoneDraft, node: TreeNode, reporter: Reporter): ZonePlan => {
+interface LayoutContext {
+  readonly reporter: Reporter;
+  /** Services bring nodes of their own, so a place may have none. */
+  readonly mayBeEmpty: boolean;
+}
+
+const oneRack = (region: string, short: string, count: number): ZonePlan => ({
+  region,
+  short,
+  racks: [{ name: ONLY_RACK, count }],
+});
+
+/** Reports a place that has none of the `keys`, unless it may be empty. */
+const requireNodes = (node: TreeNode, keys: string[], example: string, { reporter, mayBeEmpty }: LayoutContext) => {
+  if (mayBeEmpty || attempted(node, keys)) return;
+  reporter.report(node.key ?? node, sentences.placeWithoutNodes(node.path, example));
+};
+
+const zonePlan = (region: string, name: string, zone: ZoneDraft, node: TreeNode, context: LayoutContext): ZonePlan => {
   const { nodes, racks } = zone;
-  if (nodes !== undefined && racks !== undefined) reporter.report(node.key ?? node, sentences.nodesOrRacks(node.path));
-  const tried = attempted(node, ['nodes', 'racks']);
-  if (nodes === undefined && (racks === undefined ? !tried : racks.length === 0)) {
-    reporter.report(
-      node.key ?? node,
-      sentences.placeWithoutNodes(node.path, '{nodes: 2} or {racks: {r1: {nodes: 2}}}'),
-    );
+  if (nodes !== undefined && racks !== undefined) {
+    context.reporter.report(node.key ?? node, sentences.nodesOrRacks(node.path));
   }
-  const stands =
-    racks === undefined
-      ? [{ name: ONLY_RACK, count: nodes?.value ?? 0 }]
-      : racks.map((rack) => ({ name: rack.name, count: rack.value?.nodes.value ?? 0 }));
-  return { region, short: name, racks: stands };
+  if (racks === undefined || racks.length === 0) {
+    const keys = racks === undefined ? ['nodes', 'racks'] : ['nodes'];
+    requireNodes(node, keys, '{nodes: 2} or {racks: {r1: {nodes: 2}}}', context);
+    return oneRack(region, name, nodes?.value ?? 0);
+  }
+  for (const rack of racks) if (rack.value !== undefined) requireNodes(rack.node, ['nodes'], '{nodes: 2}', context);
+  return {
+    region,
+    short: name,
+    racks: racks.map((rack) => ({ name: rack.name, count: rack.value?.nodes?.value ?? 0 })),
+  };
 };
 
 type Zones = NonNullable<TopologyDraft['zones']>;
 
-const zonePlans = (region: string, zones: Zones, reporter: Reporter): ZonePlan[] =>
+const zonePlans = (region: string, zones: Zones, context: LayoutContext): ZonePlan[] =>
   zones.map(({ name, value, node }) =>
-    value === undefined ? { region, short: name, racks: [] } : zonePlan(region, name, value, node, reporter),
+    value === undefined ? { region, short: name, racks: [] } : zonePlan(region, name, value, node, context),
   );
 
-const regionPlans = (regions: NonNullable<TopologyDraft['regions']>, reporter: Reporter): ZonePlan[] =>
+const regionPlans = (regions: NonNullable<TopologyDraft['regions']>, context: LayoutContext): ZonePlan[] =>
   regions.flatMap(({ name, value, node }) => {
-    if (value?.zones !== undefined && value.nodes !== undefined) {
-      reporter.report(node.key ?? node, sentences.oneOfNodesZonesRegions('zones'));
+    if (value === undefined) return [];
+    if (value.zones !== undefined && value.nodes !== undefined) {
+      context.reporter.report(node.key ?? node, sentences.oneOfNodesZonesRegions('zones'));
     }
-    if (value?.zones !== undefined) return zonePlans(name, value.zones, reporter);
-    if (value?.nodes !== undefined) {
-      return [{ region: name, short: ONLY_ZONE, racks: [{ name: ONLY_RACK, count: value.nodes.value }] }];
-    }
-    if (value !== undefined && !attempted(node, ['nodes', 'zones'])) {
-      reporter.report(
-        node.key ?? node,
-        sentences.placeWithoutNodes(node.path, '{nodes: 3} or {zones: {a: {nodes: 3}}}'),
-      );
-    }
-    return [];
+    if (value.zones !== undefined) return zonePlans(name, value.zones, context);
+    requireNodes(node, ['nodes', 'zones'], '{nodes: 3} or {zones: {a: {nodes: 3}}}', context);
+    return value.nodes !== undefined || context.mayBeEmpty ? [oneRack(name, ONLY_ZONE, value.nodes?.value ?? 0)] : [];
   });
 
-const plans = (draft: TopologyDraft, node: TreeNode, reporter: Reporter): ZonePlan[] | undefined => {
+const plans = (draft: TopologyDraft, node: TreeNode, context: LayoutContext): ZonePlan[] | undefined => {
   const { nodes, zones, regions } = draft;
   const count = nodes !== undefined && 'value' in nodes ? nodes : undefined;
   const keys = ['nodes', 'zones', 'regions'].filter(
@@ -82,19 +94,26 @@ const plans = (draft: TopologyDraft, node: TreeNode, reporter: Reporter): ZonePl
   );
   if (keys.length > 1) {
     const second = node.type === 'map' ? node.entries.find(({ key }) => key.text === keys[1]) : undefined;
-    reporter.report(second?.key ?? node, sentences.oneOfNodesZonesRegions(keys[0]));
+    context.reporter.report(second?.key ?? node, sentences.oneOfNodesZonesRegions(keys[0]));
   }
-  if (regions !== undefined) return regionPlans(regions, reporter);
-  if (zones !== undefined) return zonePlans(ONLY_REGION, zones, reporter);
-  if (count !== undefined) {
-    return [{ region: ONLY_REGION, short: ONLY_ZONE, racks: [{ name: ONLY_RACK, count: count.value }] }];
-  }
-  return undefined;
+  if (regions !== undefined) return regionPlans(regions, context);
+  if (zones !== undefined) return zonePlans(ONLY_REGION, zones, context);
+  return count && [oneRack(ONLY_REGION, ONLY_ZONE, count.value)];
 };
 
-/** Undefined where the topology does not say how many nodes there are; that has been reported. */
-export const layOut = (draft: TopologyDraft, node: TreeNode, reporter: Reporter): Layout | undefined => {
-  const planned = plans(draft, node, reporter);
+/**
+ * Undefined where the topology does not say how many nodes there are; that has been reported. `serviceZones`: the zones if the
+ * topology lists no places; undefined unless services bring nodes of their own.
+ */
+export const layOut = (
+  draft: TopologyDraft,
+  node: TreeNode,
+  serviceZones: readonly string[] | undefined,
+  reporter: Reporter,
+): Layout | undefined => {
+  const planned =
+    plans(draft, node, { reporter, mayBeEmpty: serviceZones !== undefined }) ??
+    serviceZones?.map((zone) => oneRack(ONLY_REGION, zone, 0));
   if (planned === undefined || planned.length === 0) {
     // A mapping under `nodes` holds overrides, and says nothing of how many there are.
     const overrides = draft.nodes !== undefined && !('value' in draft.nodes);

@@ -31,7 +31,7 @@ export interface DraftOf<D> {
 }
 
 /**
- * The nodes that a service runs on: all of them unless it says which. None is reported, unless what is written is wrong and
+ * The nodes that a service runs on: all in its scope unless it says which. None is reported, unless what is written is wrong and
  * has been.
  */
 export const serviceNodes = (
@@ -41,7 +41,7 @@ export const serviceNodes = (
   places: TopologyIndex,
   reporter: Reporter,
 ): readonly NodeId[] => {
-  if (written === undefined) return places.nodes.map(({ id }) => id);
+  if (written === undefined) return places.scope.map(({ id }) => id);
   const before = reporter.problems.length;
   const nodes = selectNodes(written, places, reporter);
   if (nodes.length === 0 && reporter.problems.length === before) {

@@ -1,4 +1,5 @@
 /** What a topology defines, by name, and what is meant by nodes and zones that the rest of the file names. */
+
 import type { NodePlan } from '../../cluster/topology.ts';
 import { nearestName } from '../../core/nearest-name.ts';
 import type { NodeId } from '../../kernel/observation.ts';
@@ -6,21 +7,34 @@ import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { type ScalarNode, spanWithin } from '../yaml/tree.ts';
 import type { Layout } from './layout.ts';
+import { placementMessages } from './placement-messages.ts';
 
 export interface TopologyIndex extends Layout {
   /** Servers; ids are positions. */
   readonly nodes: readonly NodePlan[];
+  /** The servers that `all nodes` and `zone a` select from. */
+  readonly scope: readonly NodePlan[];
   readonly nodeNames: readonly string[];
   readonly nodeIds: ReadonlyMap<string, NodeId>;
+  /** The nodes of every service, once the services are compiled. Until then `nodes of web` needs a service with nodes of its own. */
+  readonly ofServices?: ReadonlyMap<string, readonly NodeId[]>;
 }
 
 /** What a topology defines, by name: what every reference in the rest of the file is checked against. */
 export const indexTopology = (layout: Layout, nodes: readonly NodePlan[]): TopologyIndex => ({
   ...layout,
   nodes,
+  scope: nodes,
   nodeNames: nodes.map(({ name }) => name),
   nodeIds: new Map(nodes.map(({ name, id }) => [name, id])),
 });
+
+/** The nodes on which a service runs unless it names others: its own, or else the shared ones. */
+export function scopeOf(service: string, servers: readonly NodePlan[]): readonly NodePlan[] {
+  if (servers.at(-1)?.owner === undefined) return servers;
+  const own = servers.filter(({ owner }) => owner === service);
+  return own.length > 0 ? own : servers.filter(({ owner }) => owner === undefined);
+}
 
 const LEVELS = ['zone', 'rack', 'region'] as const;
 const FIRST_WORDS = ['zone', 'rack', 'region', 'all nodes'];
@@ -54,7 +68,26 @@ const selectPlace = (part: Part, places: TopologyIndex, reporter: Reporter): rea
     reporter.report(spanOf(part), sentences.unknownReference(level, name, nearestName(name, known), known));
     return [];
   }
-  return places.nodes.filter((node) => node[level] === name).map(({ id }) => id);
+  return places.scope.filter((node) => node[level] === name).map(({ id }) => id);
+};
+
+const selectOwned = (part: Part, places: TopologyIndex, reporter: Reporter): readonly NodeId[] | undefined => {
+  const service = /^nodes\s+of\s+(\S+)$/.exec(part.text)?.[1];
+  if (service === undefined) return undefined;
+  const ids =
+    places.ofServices?.get(service) ?? places.nodes.filter(({ owner }) => owner === service).map(({ id }) => id);
+  if (ids.length > 0) return ids;
+  const known = [...(places.ofServices?.keys() ?? new Set(places.nodes.flatMap(({ owner }) => owner ?? [])))];
+  reporter.report(
+    spanOf(part),
+    places.ofServices === undefined || known.includes(service)
+      ? placementMessages.noOwnNodes(
+          service,
+          known.filter((name) => name !== service),
+        )
+      : sentences.unknownReference('service', service, nearestName(service, known), known),
+  );
+  return [];
 };
 
 const selectRange = (part: Part, places: TopologyIndex, reporter: Reporter): readonly NodeId[] | undefined => {
@@ -76,8 +109,8 @@ const selectNode = (part: Part, places: TopologyIndex, reporter: Reporter): read
 };
 
 /**
- * Which nodes an expression in `services` means: `n1`, `n1..n5`, `zone a`, `rack a/r1`, `region eu`, `all nodes`. In the
- * order written, each once; what is unknown or repeated is reported.
+ * Which nodes an expression in `services` means: `n1`, `n1..n5`, `zone a`, `rack a/r1`, `region eu`, `nodes of web`,
+ * `all nodes`. In the order written, each once; what is unknown or repeated is reported.
  */
 export const selectNodes = (
   written: readonly ScalarNode[],
@@ -88,8 +121,9 @@ export const selectNodes = (
   for (const part of written.flatMap(partsOf)) {
     const ids =
       part.text === 'all nodes'
-        ? places.nodes.map(({ id }) => id)
+        ? places.scope.map(({ id }) => id)
         : (selectPlace(part, places, reporter) ??
+          selectOwned(part, places, reporter) ??
           selectRange(part, places, reporter) ??
           selectNode(part, places, reporter));
     for (const id of ids) {
@@ -100,7 +134,7 @@ export const selectNodes = (
   return [...selected];
 };
 
-const selectOne = (written: ScalarNode, places: TopologyIndex, reporter: Reporter): readonly string[] => {
+const selectOne = (written: ScalarNode, places: Layout, reporter: Reporter): readonly string[] => {
   const text = written.text.trim();
   if (text === 'each zone') return places.zones.map(({ name }) => name);
   const region = /^region\s+(\S+)$/.exec(text)?.[1];
@@ -131,7 +165,7 @@ const selectOne = (written: ScalarNode, places: TopologyIndex, reporter: Reporte
  */
 export const selectZones = (
   written: readonly ScalarNode[] | undefined,
-  places: TopologyIndex,
+  places: Layout,
   reporter: Reporter,
 ): readonly string[] => {
   if (written === undefined) return places.zones.map(({ name }) => name);

@@ -2,10 +2,10 @@
 
 import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { isNothing, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
+import { childPath, isNothing, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 import { orNone } from './alternatives.ts';
 import { isName, NAME_PATTERN } from './scalars.ts';
-import { expectList, expectMap, refine, reportWrongType, type Shape } from './shape.ts';
+import { expectList, expectMap, expectScalar, refine, reportWrongType, type Shape } from './shape.ts';
 
 /** Items that do not decode are reported and left out. */
 export const listOf = <T>(what: string, item: Shape<T>): Shape<readonly T[]> => ({
@@ -46,6 +46,30 @@ export const mapOf = <T>(what: string, value: Shape<T>): Shape<readonly Named<T>
     });
   },
 });
+
+/** As `mapOf`, or a list of names: `[a, b]` means `{a: {}, b: {}}`. */
+export const mapOrNames = <T>(what: string, value: Shape<T>): Shape<readonly Named<T>[]> => {
+  const map = mapOf(what, value);
+  return {
+    what,
+    schema: (definitions) => ({
+      anyOf: [map.schema(definitions), { type: 'array', items: { type: ['string', 'number'] }, uniqueItems: true }],
+    }),
+    decode: (node, reporter) => {
+      if (node.type !== 'list') return map.decode(node, reporter);
+      const keys = new Map<string, ScalarNode>();
+      for (const key of node.items.flatMap((item) => expectScalar(item, 'a name', reporter) ?? [])) {
+        if (keys.has(key.text)) reporter.report(key, sentences.repeatedNode(key.text));
+        keys.set(key.text, key);
+      }
+      const entries = [...keys.values()].map((key) => ({
+        key,
+        value: { ...key, type: 'map' as const, entries: [], key, path: childPath(node.path, key.text) },
+      }));
+      return map.decode({ ...node, type: 'map', entries }, reporter);
+    },
+  };
+};
 
 /** A value for each node of a service: one for all, a list in the order of the nodes, or a mapping by name. */
 export type ForNodes<T> =

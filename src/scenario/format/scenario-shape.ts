@@ -35,7 +35,10 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
     ),
     runs: withDefault(located(quantity('integer', { min: 1, max: RUNS_MAX })), DEFAULTS.runs, 'independent seeds'),
     seed: withDefault(quantity('integer', { min: 0 }), DEFAULTS.seed, 'of the first run; the others count up from it'),
-    topology: required(located(topologyShape), 'where machines stand and what they are made of'),
+    topology: optional(
+      located(topologyShape),
+      'where machines stand and what they are made of; not needed if the services have `instances`',
+    ),
     services: required(
       mapOf('services such as {store: {kind: replicated-store, consensus: raft}}', serviceShape(vocabulary)),
       'what the cluster runs, by name',

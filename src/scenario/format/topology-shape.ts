@@ -1,9 +1,9 @@
 /** `topology`: machines, where they stand, and the links between them. */
 import { either } from '../decode/alternatives.ts';
-import { mapOf } from '../decode/collections.ts';
+import { mapOf, mapOrNames } from '../decode/collections.ts';
 import { quantity, unlimitedOr } from '../decode/quantity.ts';
 import { randomDuration, randomOffset } from '../decode/random-quantity.ts';
-import { inherited, optional, record, required, withDefault } from '../decode/record.ts';
+import { inherited, optional, record, withDefault } from '../decode/record.ts';
 import { truth } from '../decode/scalars.ts';
 import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS, LATENCY_DEFAULTS } from '../defaults.ts';
@@ -77,14 +77,14 @@ export type LinksDraft = Decoded<typeof linksShape>;
 /** How many nodes stand there. Not expanded before `compile-topology.ts` has seen how many there are. */
 const count = located(quantity('integer', { min: 1 }));
 
-const rack = record('a rack such as {nodes: 2}', { nodes: required(count, 'how many nodes stand in the rack') });
+const rack = record('a rack such as {nodes: 2}', { nodes: optional(count, 'how many nodes stand in the rack') });
 
 const zone = record('a zone such as {nodes: 2}', {
   nodes: optional(count, 'how many nodes stand in the zone'),
-  racks: optional(mapOf('racks such as {r1: {nodes: 2}}', rack), 'racks by name, instead of nodes'),
+  racks: optional(mapOrNames('racks such as {r1: {nodes: 2}}', rack), 'racks by name, instead of nodes'),
 });
 
-const zones = mapOf('zones such as {a: {nodes: 2}, b: {nodes: 1}}', zone);
+const zones = mapOrNames('zones such as [a, b] or {a: {nodes: 2}, b: {nodes: 1}}', zone);
 
 const region = record('a region such as {zones: {a: {nodes: 2}}}', {
   zones: optional(zones, 'zones by name'),
@@ -97,8 +97,8 @@ export const topologyShape = record('a topology: nodes, zones or regions, and li
     either(count, mapOf('overrides by node such as {n3: {cores: 1}}', machineShape)),
     'a number: so many nodes in one zone. A mapping: machines that differ from `node`, by name (n1, n2, …)',
   ),
-  zones: optional(zones, 'shorthand for one region with these zones'),
-  regions: optional(mapOf('regions such as {eu: {zones: {a: {nodes: 2}}}}', region), 'regions by name'),
+  zones: optional(zones, 'shorthand for one region with these zones; a list of names if the services have `instances`'),
+  regions: optional(mapOrNames('regions such as {eu: {zones: {a: {nodes: 2}}}}', region), 'regions by name'),
   links: optional(linksShape, 'how messages fare between two places'),
   node: optional(machineShape, 'what every node is made of'),
 });

@@ -8,6 +8,7 @@ import { idleInPools } from './pool/idle-settings.ts';
 import { poolCost } from './pool/pool-cost.ts';
 import type { PoolDraft } from './pool/pool-shape.ts';
 import { poolShape } from './pool/pool-shape.ts';
+import { poolNodeCount } from './pool/pool-size.ts';
 import { printPool } from './pool/print-pool.ts';
 import type { ServiceFormat } from './service-format.ts';
 
@@ -20,6 +21,8 @@ export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
   shape: poolShape,
   references: callTargets,
   nodeSelections: ({ scaling }) => scaling?.value.pools?.value.length ?? 0,
+  nodeCount: poolNodeCount,
+  instances: ({ initial }) => initial,
   compile: compilePool,
   check(file) {
     checkCallCycles(file);

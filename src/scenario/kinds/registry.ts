@@ -21,7 +21,7 @@ for (const format of [storeFormat, poolFormat, batchFormat, workerGroupFormat, m
   addServiceFormat(format);
 
 /** RangeError for an unknown kind. */
-export function formatOf({ kind }: ServiceDraft): ServiceFormat {
+export function formatOf({ kind }: Pick<ServiceDraft, 'kind'>): ServiceFormat {
   const format = formats.get(kind);
   if (format === undefined) throw new RangeError(`unknown kind of service: ${kind}`);
   return format;

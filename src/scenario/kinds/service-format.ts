@@ -14,6 +14,7 @@ import type { MeasuredService } from '../compile/known-metrics.ts';
 import type { DraftOf, ServiceContext } from '../compile/service-context.ts';
 import type { TopologyIndex } from '../compile/topology-index.ts';
 import type { Shape } from '../decode/shape.ts';
+import type { PlacementDraft } from '../format/placement-fields.ts';
 import { sentences } from '../messages.ts';
 import type { ServiceKinds } from '../print/print-call-policy.ts';
 import type { Mapping } from '../print/yaml-layout.ts';
@@ -24,8 +25,9 @@ import type { Vocabulary } from '../vocabulary.ts';
 import type { ScalarNode, TreeNode } from '../yaml/tree.ts';
 
 /** What every decoded service has. */
-export interface ServiceDraft {
+export interface ServiceDraft extends Partial<PlacementDraft> {
   readonly kind: string;
+  readonly nodes?: readonly ScalarNode[];
 }
 
 export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends ServiceDraft = ServiceDraft> {
@@ -44,6 +46,10 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
   references?(draft: Draft): readonly ScalarNode[];
   /** How many further expressions it has that may each select all nodes. Files with too many are refused. */
   nodeSelections?(draft: Draft): number;
+  /** How many nodes of its own it needs. Absent or undefined: `instances`. */
+  nodeCount?(draft: Draft): number | undefined;
+  /** The `instances` of a service with nodes of its own. Absent: the number of these nodes. */
+  instances?(spec: Spec): number;
   compile(service: DraftOf<Draft>, context: ServiceContext): Spec | undefined;
   /** Checks between services. Called once for each file, after all services are compiled. */
   check?(file: CompiledServices<Draft>): void;
@@ -81,6 +87,8 @@ export interface OfferedLoad extends Pick<Scenario, 'services' | 'jobs'> {
 
 export interface PrintContext {
   readonly servers: readonly NodePlan[];
+  /** The nodes on which the service runs unless it names others: its own, or else the shared ones. */
+  readonly scope: readonly NodePlan[];
   readonly kinds: ServiceKinds;
   readonly vocabulary: Vocabulary;
 }

@@ -11,7 +11,8 @@ export const nodeList = (ids: readonly NodeId[], servers: readonly NodePlan[]): 
   const parts: string[] = [];
   for (let start = 0; start < ids.length; ) {
     let end = start + 1;
-    while (end < ids.length && ids[end] === ids[end - 1] + 1) end++;
+    while (end < ids.length && ids[end] === ids[end - 1] + 1 && servers[ids[end]].owner === servers[ids[start]].owner)
+      end++;
     const names = ids.slice(start, end).map((id) => servers[id].name);
     parts.push(...(names.length < RUN_MIN ? names : [`${names[0]}..${names[names.length - 1]}`]));
     start = end;
@@ -19,11 +20,13 @@ export const nodeList = (ids: readonly NodeId[], servers: readonly NodePlan[]): 
   return oneOrMore(parts);
 };
 
-/** Undefined for all servers in their order, where services run unless told otherwise. */
-export const unlessEverywhere = (ids: readonly NodeId[], servers: readonly NodePlan[]): Written | undefined =>
-  ids.length === servers.length && ids.every((id, index) => id === servers[index].id)
-    ? undefined
-    : nodeList(ids, servers);
+/** Undefined for all servers of `scope` in their order, where services run unless told otherwise. */
+export const unlessEverywhere = (
+  ids: readonly NodeId[],
+  servers: readonly NodePlan[],
+  scope = servers,
+): Written | undefined =>
+  ids.length === scope.length && ids.every((id, index) => id === scope[index].id) ? undefined : nodeList(ids, servers);
 
 /** Values for the nodes of a service: one where all are alike, else those that differ from the default, by name. */
 export const printForNodes = (

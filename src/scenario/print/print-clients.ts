@@ -78,8 +78,12 @@ const printDrawn = (client: ClientSpec): [string, Written | undefined][] => {
 const printPriorities = (priorities: NonNullable<ClientSpec['priorities']>): Mapping =>
   mapping(...priorities.map((each): WrittenField => [String(each.priority), share(each.share)]));
 
-export const printClient = (client: ClientSpec, servers: readonly NodePlan[], kinds: ServiceKinds): Mapping => {
-  const zones = [...new Set(servers.map(({ zone }) => zone))];
+export const printClient = (
+  client: ClientSpec,
+  servers: readonly NodePlan[],
+  zones: readonly string[],
+  kinds: ServiceKinds,
+): Mapping => {
   const standard = unspokenClient(client.kind);
   const everywhere = client.kind === 'scripted' ? zones.slice(0, 1) : zones;
   return mapping(

@@ -3,12 +3,14 @@
  * roundest units, a fault or a call to a line. Exact: read again, it is the same scenario but for the hash of its bytes.
  */
 
+import type { Topology } from '../../cluster/topology.ts';
 import { SECOND } from '../../core/time.ts';
 import { metricInfo } from '../../measure/metric-info.ts';
 import { isMovable } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { VerifySpec } from '../../verify/verify-spec.ts';
 import type { CompareAxis, CompareSpec, CompareUntil } from '../compare-spec.ts';
+import { scopeOf } from '../compile/topology-index.ts';
 import { formatOf } from '../kinds/registry.ts';
 import type { PrintContext } from '../kinds/service-format.ts';
 import type { RareEventsSpec, Scenario } from '../scenario.ts';
@@ -23,7 +25,7 @@ import { printMaintenance } from './print-maintenance.ts';
 import { printQuantity } from './print-quantity.ts';
 import { printRepair } from './print-repair.ts';
 import { printProse, printText } from './print-text.ts';
-import { printTopology } from './print-topology.ts';
+import { printPlacement, printTopology, zonesOf } from './print-topology.ts';
 import {
   differing,
   layOut,
@@ -72,9 +74,14 @@ const printRareEvents = (spec: RareEventsSpec | undefined): Mapping =>
   mapping(['cycles', spec && String(spec.cycles)], ['bias', spec && printQuantity('share', spec.bias)]);
 
 /** What the cluster runs. RangeError if the vocabulary does not know an algorithm. */
-const printService = (service: ServiceSpec, context: PrintContext): Mapping => {
+const printService = (service: ServiceSpec, topology: Topology, context: Omit<PrintContext, 'scope'>): Mapping => {
   const format = formatOf(service);
-  return format.print(service, unspokenService(format.kind), context);
+  const scope = scopeOf(service.name, context.servers);
+  const printed = format.print(service, unspokenService(format.kind), { ...context, scope });
+  if (scope[0]?.owner !== service.name) return printed;
+  const [kind, ...others] = printed.fields;
+  const instances = String(format.instances?.(service) ?? scope.length);
+  return mapping(kind, ['instances', instances], ...printPlacement(scope, topology).fields, ...others);
 };
 
 /** What runs are checked for. */
@@ -138,6 +145,7 @@ export const printScenario = (scenario: Scenario, options: PrintOptions = {}): s
   const { topology, services, clients, jobs = [], faults, repair, monitoring, maintenance } = scenario;
   const { expect, rareEvents, verify, compare } = scenario;
   const servers = topology.nodes.filter(({ role }) => role === 'server');
+  const zones = zonesOf(topology);
   const kinds = new Map(services.map(({ name, kind }) => [name, kind]));
   const rare = printRareEvents(rareEvents);
   const checks = printVerify(verify);
@@ -149,7 +157,7 @@ export const printScenario = (scenario: Scenario, options: PrintOptions = {}): s
       'services',
       mapping(
         ...services.map(
-          (service): WrittenField => [service.name, printService(service, { servers, kinds, vocabulary })],
+          (service): WrittenField => [service.name, printService(service, topology, { servers, kinds, vocabulary })],
         ),
       ),
     ),
@@ -157,7 +165,7 @@ export const printScenario = (scenario: Scenario, options: PrintOptions = {}): s
       ? []
       : layOutSection(
           'clients',
-          mapping(...clients.map((client): WrittenField => [client.name, printClient(client, servers, kinds)])),
+          mapping(...clients.map((client): WrittenField => [client.name, printClient(client, servers, zones, kinds)])),
         ),
     jobs.length === 0
       ? []

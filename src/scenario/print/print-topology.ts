@@ -1,10 +1,15 @@
 /** Where machines stand and what they are made of, told from the list of servers. */
-import type { MachineSpec, NodePlan, Topology } from '../../cluster/topology.ts';
+
+import type { MachineSpec, NodePlan, Place, Topology } from '../../cluster/topology.ts';
+import { getOrCreate } from '../../core/get-or-create.ts';
+import type { Stand } from '../compile/layout.ts';
+import { alternateRegions } from '../compile/own-nodes.ts';
 import { unspoken } from './default-values.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printLinks } from './print-links.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';
-import { differing, type Mapping, mapping, same, unlessEmpty, type WrittenField } from './yaml-layout.ts';
+import { printText } from './print-text.ts';
+import { differing, type Mapping, mapping, same, unlessEmpty, type Written, type WrittenField } from './yaml-layout.ts';
 
 /** What machines are made of, as far as it differs from what they would be anyway. */
 const number = (value: number): string => printQuantity('number', value);
@@ -39,26 +44,34 @@ const printMachine = (machine: MachineSpec, standard: MachineSpec): Mapping => {
   );
 };
 
-const groupBy = (nodes: readonly NodePlan[], level: 'region' | 'zone' | 'rack'): [string, NodePlan[]][] => {
-  const groups = new Map<string, NodePlan[]>();
-  for (const node of nodes) {
-    const group = groups.get(node[level]);
-    if (group === undefined) groups.set(node[level], [node]);
-    else group.push(node);
-  }
+const groupBy = <T extends Place>(places: readonly T[], level: keyof Place): [string, T[]][] => {
+  const groups = new Map<string, T[]>();
+  for (const place of places) getOrCreate(groups, place[level], () => []).push(place);
   return [...groups];
 };
 
+/** Every rack, with the number of its shared servers. */
+const standsOf = ({ nodes, racks }: Topology): Stand[] => {
+  const shared = groupBy(nodes.filter(isShared), 'rack');
+  const counts = new Map(shared.map(([rack, inside]) => [rack, inside.length]));
+  const places = racks ?? shared.map(([, [first]]) => first);
+  return places.map(({ region, zone, rack }) => ({ region, zone, rack, count: counts.get(rack) ?? 0 }));
+};
+
+const isShared = ({ role, owner }: NodePlan): boolean => role === 'server' && owner === undefined;
+
 /** `eu/a` within its region. */
 const shortName = (zone: string): string => zone.slice(zone.indexOf('/') + 1);
-const standing = (nodes: readonly NodePlan[]): Mapping => mapping(['nodes', String(nodes.length)]);
+const standing = ({ count }: Stand): Mapping => mapping(['nodes', count === 0 ? undefined : String(count)]);
 
-const printZone = ([zone, nodes]: [string, NodePlan[]], onlyRack: string): WrittenField => {
-  const racks = groupBy(nodes, 'rack').map(
-    ([rack, inside]): WrittenField => [rack.slice(zone.length + 1), standing(inside)],
-  );
+/** Only the names if nothing else is said of any of them. */
+const namedPlaces = (fields: readonly (readonly [string, Mapping])[]): Written =>
+  fields.every(([, place]) => place.fields.length === 0) ? fields.map(([name]) => printText(name)) : mapping(...fields);
+
+const printZone = ([zone, stands]: [string, Stand[]], onlyRack: string): [string, Mapping] => {
+  const racks = stands.map((stand) => [stand.rack.slice(zone.length + 1), standing(stand)] as const);
   const simple = racks.length === 1 && racks[0][0] === onlyRack;
-  return [shortName(zone), simple ? standing(nodes) : mapping(['racks', mapping(...racks)])];
+  return [shortName(zone), simple ? racks[0][1] : mapping(['racks', namedPlaces(racks)])];
 };
 
 /** The names that a topology has where it gives none. */
@@ -68,20 +81,21 @@ const unnamed = (): { readonly region: string; readonly zone: string; readonly r
 };
 
 /** As shortly as it can be said: a number of nodes, zones or regions. `overrides`: a number alone is not enough. */
-const printPlaces = (servers: readonly NodePlan[], overrides: boolean): WrittenField => {
+const printPlaces = (stands: readonly Stand[], overrides: boolean): WrittenField => {
   const only = unnamed();
-  const regions = groupBy(servers, 'region');
-  const zonesOf = (nodes: readonly NodePlan[]): Mapping =>
-    mapping(...groupBy(nodes, 'zone').map((zone) => printZone(zone, only.rack)));
+  const regions = groupBy(stands, 'region');
+  const printZones = (inside: readonly Stand[]): Written =>
+    namedPlaces(groupBy(inside, 'zone').map((zone) => printZone(zone, only.rack)));
   const [[region]] = regions;
   if (regions.length > 1 || region !== only.region) {
     return [
       'regions',
-      mapping(...regions.map(([name, nodes]): WrittenField => [name, mapping(['zones', zonesOf(nodes)])])),
+      mapping(...regions.map(([name, inside]): WrittenField => [name, mapping(['zones', printZones(inside)])])),
     ];
   }
-  const nameless = servers.every(({ zone, rack }) => zone === only.zone && rack === `${zone}/${only.rack}`);
-  return nameless && !overrides ? ['nodes', String(servers.length)] : ['zones', zonesOf(servers)];
+  const [{ count }] = stands;
+  const nameless = stands.every(({ zone, rack }) => zone === only.zone && rack === `${zone}/${only.rack}`);
+  return nameless && !overrides && count > 0 ? ['nodes', String(count)] : ['zones', printZones(stands)];
 };
 
 /** The machine that most servers are. */
@@ -95,19 +109,43 @@ const commonMachine = (servers: readonly NodePlan[]): NodePlan['machine'] => {
   return kinds.reduce((most, kind) => (kind.count > most.count ? kind : most)).machine;
 };
 
-/** Client machines are not written: they follow from the clients. */
-export const printTopology = ({ nodes, links }: Topology): Mapping => {
-  const servers = nodes.filter(({ role }) => role === 'server');
-  const machine = commonMachine(servers);
-  const overrides = servers.flatMap((node): WrittenField[] => {
-    const differences = unlessEmpty(printMachine(node.machine, machine));
-    return differences === undefined ? [] : [[node.name, differences]];
-  });
-  const regions = groupBy(servers, 'region').map(([name]) => name);
+/** What `topology.node` says. */
+const standardMachine = (nodes: readonly NodePlan[]): MachineSpec => {
+  const shared = nodes.filter(isShared);
+  return shared.length === 0 ? unspoken().topology.nodes[0].machine : commonMachine(shared);
+};
+
+/** The names of the zones, in the order of the file. */
+export const zonesOf = (topology: Topology): string[] => groupBy(standsOf(topology), 'zone').map(([zone]) => zone);
+
+/** The keys `zones` and `node` of a service with these nodes of its own. */
+export const printPlacement = (own: readonly NodePlan[], topology: Topology): Mapping => {
+  const all = alternateRegions(groupBy(standsOf(topology), 'zone').map(([, [first]]) => first));
+  const used = groupBy(own, 'zone').map(([zone]) => zone);
   return mapping(
-    printPlaces(servers, overrides.length > 0),
+    ['zones', same(used, all.slice(0, own.length)) ? undefined : used.map(printText)],
+    ['node', unlessEmpty(printMachine(commonMachine(own), standardMachine(topology.nodes)))],
+  );
+};
+
+/** Client machines are not written: they follow from the clients. */
+export const printTopology = (topology: Topology): Mapping => {
+  const { nodes, links } = topology;
+  const byOwner = new Map<string | undefined, NodePlan[]>();
+  for (const node of nodes) if (node.role === 'server') getOrCreate(byOwner, node.owner, () => []).push(node);
+  const overrides = [...byOwner.values()].flatMap((servers) => {
+    const machine = commonMachine(servers);
+    return servers.flatMap((node): WrittenField[] => {
+      const differences = unlessEmpty(printMachine(node.machine, machine));
+      return differences === undefined ? [] : [[node.name, differences]];
+    });
+  });
+  const stands = standsOf(topology);
+  const regions = groupBy(stands, 'region').map(([name]) => name);
+  return mapping(
+    printPlaces(stands, overrides.length > 0),
     ['links', unlessEmpty(printLinks(links, regions))],
-    ['node', unlessEmpty(printMachine(machine, unspoken().topology.nodes[0].machine))],
+    ['node', unlessEmpty(printMachine(standardMachine(nodes), unspoken().topology.nodes[0].machine))],
     ['nodes', unlessEmpty(mapping(...overrides))],
   );
 };

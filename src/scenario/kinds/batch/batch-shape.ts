@@ -7,6 +7,7 @@ import { quantity } from '../../decode/quantity.ts';
 import { optional, record, required, withDefault } from '../../decode/record.ts';
 import { type Decoded, located } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
+import { placementFields } from '../../format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../format/service-fields.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
 
@@ -26,6 +27,7 @@ export const batchShape = (vocabulary: Vocabulary) =>
   record('a batch cluster such as {kind: batch, scheduler: dominant-resource-fairness}', {
     kind: serviceKindField('batch', 'a cluster that runs jobs made of tasks'),
     nodes: optional(nodesShape, 'machines that run tasks; all nodes by default'),
+    ...placementFields,
     memory: withDefault(
       located(forNodes(quantity('size', { min: 1, max: 1e15 }), '{n1: 64GiB}')),
       DEFAULTS.memory,

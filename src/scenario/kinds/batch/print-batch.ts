@@ -24,13 +24,13 @@ const printSpeculation = (
 export const printBatch = (
   batch: BatchSpec,
   standard: BatchSpec,
-  { servers, vocabulary: { scheduling } }: PrintContext,
+  { servers, scope, vocabulary: { scheduling } }: PrintContext,
 ): Mapping => {
   const { kind, nodes, memory, scheduler, options, speculation } = batch;
   const [standardMemory] = standard.memory;
   return mapping(
     ['kind', kind],
-    ['nodes', unlessEverywhere(nodes, servers)],
+    ['nodes', unlessEverywhere(nodes, servers, scope)],
     ['memory', printForNodes(memory, nodes, servers, standardMemory, (size) => printQuantity('size', size))],
     ['scheduler', printAlgorithm('scheduler', scheduler, options, scheduling)],
     ['speculation', speculation && printSpeculation(speculation, standard.speculation)],

@@ -6,6 +6,7 @@ import { optional, record, required, withDefault } from '../../decode/record.ts'
 import { choice } from '../../decode/scalars.ts';
 import type { Decoded } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
+import { placementFields } from '../../format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../format/service-fields.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
 
@@ -28,6 +29,7 @@ export const membershipShape = (vocabulary: Vocabulary) =>
   record('a group of members such as {kind: membership, detector: swim}', {
     kind: serviceKindField('membership', 'members that find out which of them have failed'),
     nodes: optional(nodesShape, 'one member on each; all nodes by default'),
+    ...placementFields,
     ...detectorFields(vocabulary),
   });
 

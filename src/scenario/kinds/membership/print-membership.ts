@@ -24,10 +24,10 @@ export const printDetector = (
 export const printMembership = (
   spec: MembershipSpec,
   standard: MembershipSpec,
-  { servers, vocabulary }: PrintContext,
+  { servers, scope, vocabulary }: PrintContext,
 ): Mapping =>
   mapping(
     ['kind', spec.kind],
-    ['nodes', unlessEverywhere(spec.nodes, servers)],
+    ['nodes', unlessEverywhere(spec.nodes, servers, scope)],
     ...printDetector(spec, standard, vocabulary),
   );

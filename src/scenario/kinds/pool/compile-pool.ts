@@ -20,6 +20,7 @@ import { compileRelease } from './compile-release.ts';
 import { compileScaling } from './compile-scaling.ts';
 import { poolMessages } from './messages.ts';
 import type { PoolDraft } from './pool-shape.ts';
+import { initialServers } from './pool-size.ts';
 
 const compileCall = ({ value: draft, node }: CallDraft, context: ServiceContext): CallSpec | undefined => {
   const { formats, reporter } = context;
@@ -61,14 +62,17 @@ const warnOfWeights = ({ weights, balancer }: PoolDraft, { vocabulary, reporter 
   }
 };
 
-export const compilePool = ({ name, key, draft }: DraftOf<PoolDraft>, context: ServiceContext): PoolSpec => {
+export const compilePool = (service: DraftOf<PoolDraft>, context: ServiceContext): PoolSpec => {
+  const { name, key, draft } = service;
   const { places, calendar, reporter } = context;
   const nodes = serviceNodes(name, key, draft.nodes, places, reporter);
   const scaling = compileScaling(draft, key, nodes, places, reporter);
-  const initial = draft.initial?.value ?? (scaling === undefined ? nodes.length : Math.min(scaling.min, nodes.length));
+  const written = initialServers(service, context);
+  const usable = Math.max(1, nodes.length - (draft.spares?.value ?? 0));
+  const initial = written?.value ?? (scaling === undefined ? usable : Math.min(scaling.min, nodes.length));
   const [least, most] = scaling === undefined ? [1, nodes.length] : [scaling.min, scaling.max];
-  if (draft.initial !== undefined && nodes.length > 0 && (initial > most || initial < least)) {
-    reporter.report(draft.initial.node, poolMessages.initialOutside(initial, least, most, scaling !== undefined));
+  if (written !== undefined && nodes.length > 0 && (initial > most || initial < least)) {
+    reporter.report(written.node, poolMessages.initialOutside(initial, least, most, scaling !== undefined));
   }
   const { outlierEjection } = draft;
   const share = outlierEjection && 'maxShare' in outlierEjection.value ? outlierEjection.value.maxShare : undefined;

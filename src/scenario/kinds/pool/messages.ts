@@ -14,6 +14,18 @@ export const poolMessages = {
     say('questionable', `${balancer} counts no weights`, {
       expected: 'a balancer that does, such as round-robin or least-connections',
     }),
+  sparesWithoutInstances: () =>
+    say('conflict', 'only a pool with nodes of its own has spares', {
+      expected: 'instances beside spares, or more nodes than initial',
+    }),
+  initialBesideInstances: () =>
+    say('conflict', 'a pool with nodes of its own starts with `instances` servers', {
+      expected: 'instances, and spares for free nodes',
+    }),
+  noMaximum: (service: string) =>
+    say('missing-key', `${service} has an autoscaler and nodes of its own, so it needs a maximum`, {
+      expected: 'scaling: {min: 2, max: 10}',
+    }),
   // Pools and batch clusters.
   callCycle: (services: readonly string[]) =>
     say('conflict', `services call each other in a circle: ${list(services)}`, {

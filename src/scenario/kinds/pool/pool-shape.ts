@@ -12,6 +12,7 @@ import { choice, truth } from '../../decode/scalars.ts';
 import { type Decoded, expectScalar, located, type Shape } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
 import { callShape } from '../../format/call-policy-shape.ts';
+import { placementFields } from '../../format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../format/service-fields.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
 import { releaseShape } from './release-shape.ts';
@@ -95,6 +96,11 @@ export const poolShape = (vocabulary: Vocabulary) =>
   longRecord('pool', 'a pool such as {kind: pool, serviceTime: {exponential: 10ms}, balancer: power-of-two}', {
     kind: serviceKindField('pool', 'servers that queue and serve requests'),
     nodes: optional(nodesShape, 'machines that may run a server, one each; all nodes by default'),
+    ...placementFields,
+    spares: optional(
+      located(quantity('integer', { min: 0, max: 1e6 })),
+      'with nodes of its own: further nodes that stay free for replacements and drains (default: none)',
+    ),
     initial: optional(
       located(quantity('integer', { min: 0, max: 1e6 })),
       'servers that are on at the start, ready and warm, spread over regions, zones and racks (default: all, or scaling.min with an autoscaler)',

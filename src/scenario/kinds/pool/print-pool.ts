@@ -66,17 +66,20 @@ const printShedding = ({ expectedWait, exempt }: NonNullable<PoolSpec['shedding'
 export const printPool = (
   pool: PoolSpec,
   standard: PoolSpec,
-  { servers, kinds, vocabulary }: PrintContext,
+  { servers, scope, kinds, vocabulary }: PrintContext,
 ): Mapping => {
   const { nodes, hiccup, calls, routing, scaling, releases } = pool;
   const cores = mostCores(nodes, { nodes: servers });
   const initial = scaling === undefined ? nodes.length : Math.min(scaling.min, nodes.length);
+  const hasOwnNodes = scope[0]?.owner === pool.name;
   const { balancer, options } = routing;
   const [standardCall] = standard.calls;
   return mapping(
     ['kind', pool.kind],
-    ['nodes', unlessEverywhere(nodes, servers)],
-    ['initial', differing(pool.initial, initial, count)],
+    ['nodes', unlessEverywhere(nodes, servers, scope)],
+    hasOwnNodes
+      ? ['spares', differing(nodes.length - (scaling?.max ?? pool.initial), 0, count)]
+      : ['initial', differing(pool.initial, initial, count)],
     ['weights', printForNodes(pool.weights, nodes, servers, 1, number)],
     ['serviceTime', printDistribution(pool.serviceTime)],
     ['hiccup', hiccup && mapping(['chance', share(hiccup.chance)], ['time', printDistribution(hiccup.time)])],

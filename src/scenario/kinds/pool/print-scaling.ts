@@ -25,7 +25,7 @@ const printNodePool = (pool: NodePoolSpec, standard: NodePoolSpec, servers: read
 const printBounds = (
   scaling: ScalingSpec,
   standard: ScalingSpec,
-  { nodes, pricePerHour }: PoolSpec,
+  { name, nodes, pricePerHour }: PoolSpec,
   cores: number,
   servers: readonly NodePlan[],
 ): Mapping | undefined => {
@@ -34,7 +34,7 @@ const printBounds = (
   return unlessEmpty(
     mapping(
       ['min', differing(min, standard.min, count)],
-      ['max', differing(max, nodes.length, count)],
+      ['max', servers[nodes[0]].owner === name ? count(max) : differing(max, nodes.length, count)],
       ['every', differing(every, standard.every, duration)],
       [
         'metrics',

@@ -108,7 +108,7 @@ const place = (draft: StoreDraft, key: ScalarNode, places: TopologyIndex, report
     if (draft.nodes !== undefined) reporter.report(draft.voters?.node.key ?? key, storeMessages.nodesAndVoters());
     return { voters: explicit, learners, spares };
   }
-  const everywhere = draft.nodes === undefined ? places.nodes.map(({ id }) => id) : select(draft.nodes);
+  const everywhere = draft.nodes === undefined ? places.scope.map(({ id }) => id) : select(draft.nodes);
   return { voters: everywhere.filter((id) => !taken.has(id)), learners, spares };
 };
 

@@ -42,7 +42,7 @@ const printOperation = (operation: ServiceOperation, servers: readonly NodePlan[
 export const printStore = (
   service: ReplicatedStoreSpec,
   standard: ReplicatedStoreSpec,
-  { servers, vocabulary }: PrintContext,
+  { servers, scope, vocabulary }: PrintContext,
 ): Mapping => {
   const { consensus, replication, stateMachines, clientLibraries } = vocabulary;
   const protocol = consensus.get(service.consensus) ?? replication.get(service.consensus);
@@ -50,7 +50,7 @@ export const printStore = (
     throw new RangeError(`there is no consensus protocol or replication scheme ${service.consensus}`);
   const { stateMachine, clientLibrary, voters, learners, spares, operations } = service;
   const list = (ids: readonly NodeId[]) => (ids.length === 0 ? undefined : nodeList(ids, servers));
-  const others = servers.map(({ id }) => id).filter((id) => !learners.includes(id) && !spares.includes(id));
+  const others = scope.map(({ id }) => id).filter((id) => !learners.includes(id) && !spares.includes(id));
   const cpu = mapping(
     ['request', differing(service.requestCost, standard.requestCost, printDistribution)],
     ['message', differing(service.messageCost, standard.messageCost, printDistribution)],

@@ -14,6 +14,7 @@ import { optional, record, required, withDefault } from '../../decode/record.ts'
 import { choice, references, text } from '../../decode/scalars.ts';
 import { type Decoded, type Definitions, type JsonSchema, located, type Shape } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
+import { placementFields } from '../../format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../format/service-fields.ts';
 import { sentences } from '../../messages.ts';
 import type { Reporter } from '../../problems/reporter.ts';
@@ -98,6 +99,7 @@ export const storeRecord = (vocabulary: Vocabulary) =>
       'groups of replicas on the same machines, each with a leader and a part of the keys of its own, by hash [1]',
     ),
     nodes: optional(nodesShape, 'where it runs; all nodes by default'),
+    ...placementFields,
     voters: optional(
       located(nodesShape),
       'replicas that vote; by default all of `nodes` that are not learners or spares',

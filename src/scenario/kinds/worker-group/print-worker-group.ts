@@ -12,11 +12,11 @@ import type { PrintContext } from '../service-format.ts';
 export const printWorkerGroup = (
   { kind, nodes, store, election, options, writeEvery, fence }: WorkerGroupSpec,
   standard: WorkerGroupSpec,
-  { servers, vocabulary: { elections } }: PrintContext,
+  { servers, scope, vocabulary: { elections } }: PrintContext,
 ): Mapping => {
   return mapping(
     ['kind', kind],
-    ['nodes', unlessEverywhere(nodes, servers)],
+    ['nodes', unlessEverywhere(nodes, servers, scope)],
     ['store', printText(store)],
     ['election', printAlgorithm('election recipe', election, options, elections)],
     ['writeEvery', differing(writeEvery, standard.writeEvery, printDistribution)],

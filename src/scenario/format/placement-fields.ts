@@ -1,0 +1,21 @@
+/** The keys with which a service of any kind asks for nodes of its own. */
+
+import { quantity } from '../decode/quantity.ts';
+import { optional, type RecordOf } from '../decode/record.ts';
+import { references } from '../decode/scalars.ts';
+import { located } from '../decode/shape.ts';
+import { machineShape } from './topology-shape.ts';
+
+export const placementFields = {
+  instances: optional(
+    located(quantity('integer', { min: 0, max: 1e6 })),
+    'in place of `nodes`: so many nodes of its own, named <service>-1, <service>-2, …',
+  ),
+  zones: optional(
+    located(references('a list of zones, region eu, or a number of zones')),
+    'the zones over which its own nodes are spread evenly (default: all)',
+  ),
+  node: optional(located(machineShape), 'what its own nodes are made of, as far as it differs from topology.node'),
+};
+
+export type PlacementDraft = RecordOf<typeof placementFields>;
