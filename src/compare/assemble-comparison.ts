@@ -1,8 +1,9 @@
 /** From finished runs to the contents of comparison.json; pure, and the same in whatever order the runs come. */
 import { confidenceInterval } from '../core/statistics/confidence-interval.ts';
+import { toSeconds } from '../core/time.ts';
 import type { IncidentSizes } from '../measure/intervals/run-losses.ts';
 import { metricInfo } from '../measure/metric-info.ts';
-import type { CompareAxis } from '../scenario/compare-spec.ts';
+import type { CompareAxis, CompareChange } from '../scenario/compare-spec.ts';
 import type { Expectation, Scenario } from '../scenario/scenario.ts';
 import { isScripted } from '../simulation/fault-schedule/interval-context.ts';
 import { availabilitiesOf, stepOf, withEstimate } from './availability-intervals.ts';
@@ -11,6 +12,7 @@ import type { Comparison, Interval, MetricInfo, UntilOutcome } from './compariso
 import { gridOf } from './grid.ts';
 import { judgeExpectations } from './judge-expectations.ts';
 import { rank } from './rank.ts';
+import { COST_METRIC, rankChanges } from './rank-changes.ts';
 import { usualMetrics } from './run-metrics.ts';
 import { SEEDS_ALIKE } from './sequential.ts';
 
@@ -30,6 +32,8 @@ export interface ComparisonContext {
   readonly scenario: Comparison['scenario'];
   readonly text: string;
   readonly axes: readonly CompareAxis[];
+  /** Present if the variants are the baseline and these changes. `axes` is then their `axisOfChanges`. */
+  readonly changes?: readonly CompareChange[];
   /** Names of the metrics asked for; none: those of `run-metrics.ts`. */
   readonly metrics: readonly string[];
   /** Of the file. */
@@ -41,6 +45,24 @@ export interface ComparisonContext {
 }
 
 export function assembleComparison(runs: readonly ComparedRun[], context: ComparisonContext): Comparison {
+  const comparison = compareVariants(runs, context);
+  const { changes, scenarios } = context;
+  if (changes === undefined) return comparison;
+  const ranking = rankChanges(comparison, {
+    changes,
+    step: stepOf(comparison.metrics[0].name, scenarios, runs),
+    scriptedSeconds: scenarios && comparison.scenario.scripted ? toSeconds(scenarios[0].duration) : undefined,
+  });
+  return ranking === undefined ? comparison : { ...comparison, changes: ranking };
+}
+
+/** Changes are ranked by one metric, against their cost. */
+function wantedMetrics({ metrics, changes }: ComparisonContext, measured: readonly string[]): readonly string[] {
+  if (changes === undefined) return metrics.length > 0 ? metrics : usualMetrics(measured);
+  return [...(metrics.length > 0 ? metrics : usualMetrics(measured).slice(0, 1)), COST_METRIC];
+}
+
+function compareVariants(runs: readonly ComparedRun[], context: ComparisonContext): Comparison {
   const { version, scenario, text, axes, interrupted, until, scenarios } = context;
   const sizes = axes.map(({ values }) => values.length);
   const described = describeAxes(axes);
@@ -48,7 +70,7 @@ export function assembleComparison(runs: readonly ComparedRun[], context: Compar
   const seeds = [...new Set(runs.map(({ seed }) => seed))].sort((a, b) => a - b);
   const table = tabulate(runs, points.length, seeds);
   const measured = namesOf(table);
-  const wanted = context.metrics.length > 0 ? context.metrics : usualMetrics(measured);
+  const wanted = wantedMetrics(context, measured);
   const metrics = metricsOf(measured, until === undefined ? wanted : [...wanted, until.metric]);
   const values = table.map((row) => row.map((run) => metrics.map(({ name }) => figure(run, name))));
   const byMetric = metrics.map((_, metric) => values.map((row) => row.map((figures) => figures[metric])));

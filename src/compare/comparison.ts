@@ -33,6 +33,37 @@ export interface Comparison {
   readonly expectations: readonly VariantExpectation[];
   /** Where seeds were added until the intervals were narrow enough. */
   readonly until?: UntilOutcome;
+  /** Of a comparison of named changes. Its variants are the baseline and then each change, on one axis. */
+  readonly changes?: ChangeRanking;
+}
+
+/** Which change gains the most over the baseline by the first metric, and what each costs. */
+export interface ChangeRanking {
+  readonly metric: string;
+  /** What values and gains measure. An availability becomes seconds of downtime: per run if no fault recurs. */
+  readonly quantity: 'downtime per year' | 'downtime per run' | 'metric';
+  readonly unit: MetricInfo['unit'];
+  readonly better: 'lower' | 'higher';
+  /** Costs are in US dollars. */
+  readonly baseline: { readonly value: Interval; readonly costPerYear: number | null };
+  /** The largest mean gain first. */
+  readonly ranked: readonly RankedChange[];
+}
+
+export interface RankedChange {
+  readonly name: string;
+  readonly variant: number;
+  /** `path=value`, as `--set` takes them. */
+  readonly settings: readonly string[];
+  readonly value: Interval | null;
+  /** The paired difference to the baseline, positive if the change is better. Null without a seed that both measured. */
+  readonly gain: Interval | null;
+  /** Corrected for the number of changes (Holm). */
+  readonly adjustedP: number;
+  readonly significant: boolean;
+  /** As in `PairedDifference`. */
+  readonly seedsNeeded: number | null;
+  readonly costAddedPerYear: Interval | null;
 }
 
 export interface VariantExpectation {

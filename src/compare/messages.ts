@@ -17,6 +17,14 @@ export const sentences = {
   nothingVaried: () =>
     'nothing to compare: name two values or more, as in --vary services.store.consensus=raft,multi-paxos, ' +
     'or write `compare:` into the file',
+  changeForm: (text: string) =>
+    `--change takes [NAME:]path=value, such as 'pre-vote:services.store.options.preVote=true', not "${text}"`,
+  reservedChangeName: (name: string) => `--change: "${name}" is the scenario without any change; choose another name`,
+  commonToChanges: (key: string) => `--change cannot set ${key}: the baseline and all changes share it. Use --set`,
+  varyAndChange: () =>
+    '--vary tries all combinations of values, and --change tries each change alone: use one of the two',
+  noDirection: (metric: string) =>
+    `changes are ranked by the first metric, and ${metric} is neither better when higher nor when lower: name another first`,
   untilForm: (text: string) =>
     `--until takes a metric and half a width, such as 'availability.time ± 0.01%', not "${text}"`,
   untilWidth: (metric: string, message: string) => `--until ${metric}: ${message}`,

@@ -4,7 +4,7 @@ import type { Parsed } from '../core/units/messages.ts';
 import { parseLinearRange } from '../core/units/parse-linear-range.ts';
 import { parseQuantity, type QuantityKind } from '../core/units/parse-quantity.ts';
 import { metricInfo, suggestMetrics } from '../measure/metric-info.ts';
-import type { CompareAxis, CompareUntil } from '../scenario/compare-spec.ts';
+import { COMMON_TO_VARIANTS, type CompareAxis, type CompareUntil } from '../scenario/compare-spec.ts';
 import type { MetricInfo } from './comparison.ts';
 import { sentences } from './messages.ts';
 import { isLeftOut } from './run-metrics.ts';
@@ -55,9 +55,6 @@ function splitList(text: string): string[] {
   return [...parts, text.slice(start)];
 }
 
-/** Variants must have these in common: pairs are runs with the same seed, and one file tells how many there are. */
-const COMMON: readonly string[] = ['seed', 'runs', 'compare', 'name', 'description', 'expect'];
-
 /**
  * What is varied in the end: the file's axes and those of the command line. As with `--set`, the command line replaces what
  * the file says of the same path, in its place, and otherwise adds to it, at the end.
@@ -70,7 +67,7 @@ export function mergeAxes(file: readonly CompareAxis[], added: readonly CompareA
     if (seen.has(path)) return { ok: false, message: sentences.varyTwice(path) };
     seen.add(path);
     const [first] = path.split(/[.[]/);
-    if (COMMON.includes(first)) return { ok: false, message: sentences.commonToAll(first) };
+    if (COMMON_TO_VARIANTS.includes(first)) return { ok: false, message: sentences.commonToAll(first) };
     const index = axes.findIndex((each) => each.path === path);
     if (index < 0) axes.push(axis);
     else axes[index] = { ...axis, label: axes[index].label };

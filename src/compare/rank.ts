@@ -39,7 +39,7 @@ export function rank({ info, values, means, step }: RankedMetric, sizes: readonl
       }),
     ),
   );
-  const judged = judge(pairs.map(({ raw }) => raw));
+  const judged = judgeDifferences(pairs.map(({ raw }) => raw));
   return lines.map(({ axis, at, order }, line) => {
     const own = pairs.flatMap(({ line: of, a, b }, i) => (of === line ? [{ a, b, ...judged[i] }] : []));
     const told = own.filter(({ distinguishable }) => distinguishable);
@@ -86,7 +86,8 @@ function byMean({ better }: MetricInfo, a: Interval | null, b: Interval | null):
   return better === 'higher' ? b.mean - a.mean : a.mean - b.mean;
 }
 
-function judge(raws: readonly RawDifference[]): Omit<PairedDifference, 'a' | 'b'>[] {
+/** Tests the differences together, with Holm's correction. */
+export function judgeDifferences(raws: readonly RawDifference[]): Omit<PairedDifference, 'a' | 'b'>[] {
   const adjusted = holm(raws.map(({ p }) => p));
   const judged = raws.map(({ difference, p, varianceReduction }, i) => ({
     difference,

@@ -30,6 +30,7 @@ const MEANINGS: readonly (readonly [pattern: RegExp, meaning: MetricMeaning])[] 
   [/^downtime\..*share$/, means('share', 'neither')],
   [/^downtime\./, means('seconds', 'lower')],
   [/^(incidents|violations|errors)$/, means('count', 'lower')],
+  [/^cost\./, means('money', 'lower')],
   [/^errors\./, means('count', 'lower')],
   [/^(virtual|skipped)Seconds$/, means('seconds', 'neither')],
 ];

@@ -18,6 +18,7 @@
  * | `repair.<figure>`, `repair.<action>.<figure>` | see `repair/repair-metrics.ts`; downtime over all runs |
  * | `changes.<change>.<figure>` | see `changes/change-metrics.ts`; means over runs; changes are named as in `services/planned-changes.ts` |
  * | `downtime.seconds`, `downtime.<cause>.seconds`, `.share`, `.incidents` | over all runs; causes with hyphens (`loss-of-quorum`) |
+ * | `cost.perYear` | US dollars for all machines; see `simulation/system-cost.ts` |
  * | `incidents`, `violations`, `errors`, `errors.<reason>`, `virtualSeconds`, `skippedSeconds` | over all runs |
  * | `rareEvents.<figure>`, `rareEvents.<cause>.<figure>` | `unavailability`, `unavailability.ci95.lo`, `.hi`, `.relativeError`, `nines`, `downtimeSecondsPerYear`, `incidentsPerYear`; a cause never seen has none |
  *
@@ -81,6 +82,7 @@ export function metricsOf(summary: Summary): ReadonlyMap<string, number> {
       if (value !== undefined) metrics.set(`changes.${change}.${name}`, value);
     }
   }
+  if (summary.cost !== undefined) addAll(metrics, 'cost', summary.cost);
   addDowntime(metrics, summary);
   addErrors(metrics, summary);
   if (summary.rareEvents !== undefined) {

@@ -80,6 +80,8 @@ export interface RunResult {
   readonly virtualSeconds: number;
   readonly skippedSeconds: number;
   readonly events: number;
+  /** US dollars for all machines in the measured period. Absent in results of earlier releases. */
+  readonly cost?: number;
   readonly availability: {
     /** undefined without probes. */
     readonly time: number | undefined;
@@ -140,6 +142,8 @@ export interface LoadSummary {
 export interface Summary {
   readonly virtualSeconds: number;
   readonly skippedSeconds: number;
+  /** US dollars for all machines, extrapolated to a year. Absent in results of earlier releases. */
+  readonly cost?: { readonly perYear: number };
   readonly availability: {
     /**
      * Share of the calendar in which a write probed from a zone succeeds within its timeout, averaged over the zones: if one of

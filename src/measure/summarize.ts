@@ -15,6 +15,7 @@
 import { getOrCreate } from '../core/get-or-create.ts';
 import { createHistogram, type Histogram } from '../core/statistics/histogram.ts';
 import { loadBalance, lorenzCurve } from '../core/statistics/load-balance.ts';
+import { toSeconds, YEAR } from '../core/time.ts';
 import { groupByName, quantilesOf } from './aggregate-runs.ts';
 import { summarizeAlerts } from './alerts/alert-metrics.ts';
 import { summarizeChanges } from './changes/change-metrics.ts';
@@ -36,6 +37,7 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
   return {
     virtualSeconds: total(runs.map((run) => run.virtualSeconds)),
     skippedSeconds: total(runs.map((run) => run.skippedSeconds)),
+    ...costOf(runs),
     availability: availabilityOf(runs, context),
     windowedUserUptime: meanWindows(runs),
     downtime: downtimeByCause(runs),
@@ -68,6 +70,11 @@ function serviceSections(runs: readonly RunResult[]): Record<string, unknown> {
     sections[family.section] = Object.fromEntries(services.map(([name, of]) => [name, family.summarize(of, seconds)]));
   }
   return sections;
+}
+
+function costOf(runs: readonly RunResult[]): Pick<Summary, 'cost'> {
+  const rates = runs.flatMap(({ cost, virtualSeconds }) => (cost === undefined ? [] : [cost / virtualSeconds]));
+  return rates.length === 0 ? {} : { cost: { perYear: (total(rates) / rates.length) * toSeconds(YEAR) } };
 }
 
 function repairOf(runs: readonly RunResult[]): Pick<Summary, 'repair'> {

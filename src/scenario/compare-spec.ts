@@ -1,8 +1,10 @@
 /** What `fivenines compare` varies and looks at, as a scenario's `compare:` says it: plain data. */
 
 export interface CompareSpec {
-  /** One variant for every combination of values, the last axis varying fastest. At least one axis; none has no values. */
+  /** One variant for every combination of values, the last axis varying fastest. Empty only beside `changes`. */
   readonly vary: readonly CompareAxis[];
+  /** Each is tried alone against the baseline. At least one, with different names. */
+  readonly changes?: readonly CompareChange[];
   /** Names of metrics, as expectations have them, in the order in which they matter. */
   readonly metrics: readonly string[];
   /** What to look at, what one should see, and the literature; empty for none. */
@@ -21,6 +23,20 @@ export interface CompareAxis {
   /** What people call each of them; absent: as they are written. */
   readonly names?: readonly string[];
 }
+
+export interface CompareChange {
+  readonly name: string;
+  /** Applied in this order. Each value is one line of YAML, as in `--set`. */
+  readonly settings: readonly (readonly [path: string, value: string])[];
+}
+
+/** The name of the variant without any change. */
+export const BASELINE = 'baseline';
+
+/** Top-level keys that no variant may set: pairs are runs with the same seed, and one file says how many there are. */
+export const COMMON_TO_VARIANTS: readonly string[] = ['seed', 'runs', 'compare', 'name', 'description', 'expect'];
+/** A change is also measured over the same period as the baseline. */
+export const COMMON_TO_CHANGES: readonly string[] = [...COMMON_TO_VARIANTS, 'duration', 'warmup'];
 
 /** `availability.time ± 0.01%`, parsed. */
 export interface CompareUntil {

@@ -19,7 +19,7 @@ import type { Scenario } from './scenario.ts';
 import { builtInVocabulary, type Vocabulary } from './vocabulary.ts';
 import { applyOverrides, placeValue } from './yaml/apply-overrides.ts';
 import { readYaml } from './yaml/read-yaml.ts';
-import { isNothing, type ScalarNode, startOf, type TreeNode } from './yaml/tree.ts';
+import { isNothing, type MapEntry, startOf, type TreeNode } from './yaml/tree.ts';
 
 /**
  * A value that replaces the one in the file: path and YAML text, as in `--set services.store.consensus=raft`, and what
@@ -95,10 +95,11 @@ const readAll = (source: ScenarioSource, options: ParseOptions, reporter: Report
   const edited = applyOverrides(tree, options.overrides ?? [], reporter);
   const shape = shapeFor(vocabulary);
   const context = { source, vocabulary, force: options.force ?? false };
-  const tryVariant = (path: ScalarNode, value: TreeNode): TriedVariant => {
+  const tryVariant = (settings: readonly MapEntry[]): TriedVariant => {
     const own = createReporter();
     const compiled = unlessTooMany(() => {
-      const variant = placeValue(edited, path, value, own);
+      let variant: TreeNode | undefined = edited;
+      for (const { key, value } of settings) variant &&= placeValue(variant, key, value, own);
       return variant && compileScenario(shape.decode(variant, own), variant, { ...context, reporter: own });
     });
     return { problems: own.problems, metrics: compiled?.metrics ?? new Map() };

@@ -18,6 +18,7 @@ import { observeSimulation } from './observe-simulation.ts';
 import { simulateCycles } from './rare-events/simulate-cycles.ts';
 import { createTimeSkipper } from './skipping/time-skipper.ts';
 import { type UnskippedTime, watchUnskippedTime } from './skipping/unskipped-time.ts';
+import { systemCost } from './system-cost.ts';
 
 export interface RunOptions {
   /** Skip calendar at rest (default). */
@@ -79,7 +80,8 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   };
   const goesOn = (): boolean => options.onProgress?.(rareEvents === undefined ? 1 : PLAIN_SHARE) !== false;
   if (!finishRequests(simulation, () => observed.underWay, goesOn)) return undefined;
-  const result = observed.finish(facts);
+  const measured = observed.finish(facts);
+  const result = { ...measured, cost: systemCost(scenario, measured) };
   if (rareEvents === undefined) return result;
   const cycles = simulateCycles(scenario, seed, rareEvents, {
     skip: options.skip,

@@ -48,11 +48,24 @@ const together = (warnings: readonly Problem[]): Problem[] => {
   });
 };
 
-/** `origin`: what messages call the place where the values of a path were written. */
-export function loadVariants(
+/** By variant. `origin`: what messages call the place where the values of a path were written. */
+export const overridesOfGrid = (axes: readonly CompareAxis[], origin: (path: string) => string): Override[][] =>
+  gridOf(axes.map(({ values }) => values.length)).map((point) =>
+    point.map((value, axis): Override => [axes[axis].path, axes[axis].values[value], origin(axes[axis].path)]),
+  );
+
+/** One variant for each combination of values. */
+export const loadVariants = (
   source: ScenarioSource,
   axes: readonly CompareAxis[],
   origin: (path: string) => string,
+  options: ParseOptions,
+): Variants => loadVariantsWith(source, overridesOfGrid(axes, origin), options);
+
+/** One variant for each list of overrides. */
+export function loadVariantsWith(
+  source: ScenarioSource,
+  overridesByVariant: readonly (readonly Override[])[],
   options: ParseOptions,
 ): Variants {
   const scenarios: Scenario[] = [];
@@ -60,11 +73,8 @@ export function loadVariants(
   const warnings = new Map<string, { readonly warning: Problem; readonly variants: number }>();
   let tried = 0;
   const metrics = new Set<string>();
-  for (const point of gridOf(axes.map(({ values }) => values.length))) {
+  for (const values of overridesByVariant) {
     if (problems.size >= PROBLEMS_MAX) break;
-    const values = point.map(
-      (value, axis): Override => [axes[axis].path, axes[axis].values[value], origin(axes[axis].path)],
-    );
     const overrides = [...(options.overrides ?? []), ...values];
     const parsed = parseScenario(source, { ...options, overrides, variant: true });
     tried++;

@@ -6,6 +6,7 @@
 import type { Comparison, MetricInfo, PairedDifference } from '../../compare/comparison.ts';
 import { type Conclusion, drawConclusions } from '../../compare/conclusions.ts';
 import { UNBROKEN } from '../../compare/judge-expectations.ts';
+import { changeSentence } from '../changes/change-sentence.ts';
 import { formatCount, formatFigure, formatSpread } from '../format.ts';
 import { plain } from '../text/typeset.ts';
 
@@ -22,6 +23,7 @@ export function answerSentence(comparison: Comparison): string {
   if (variants.every(({ runs }) => runs < 2)) {
     return 'One seed cannot tell a difference from luck: take ten or more with --runs.';
   }
+  if (comparison.changes !== undefined) return changeSentence(comparison, comparison.changes);
   const answers = drawConclusions(comparison);
   if (answers.length === 0) return 'Nothing that was asked for was measured in two variants with the same seed.';
   const [first, ...others] = answers;

@@ -59,10 +59,7 @@ ${await mainSection(comparison, data, first, mainChart(data, metric, templates))
 ${textSection(comparison)}
 ${await rankingSection(comparison, data, metric, differencesChart(data, metric, templates))}
 ${await tradeOffSection(comparison, data, tradeOffChart(comparison, data, templates))}
-<section><h2>All values</h2>
-<p class="quiet">Means over seeds ± half of the 95 % interval, or with its ends where the figure can go no further.</p>
-<div class="tools" id="downloads">${(options.beside ?? []).map((file) => html`<a href="${file}">${file}</a>`)}</div>
-${valuesTable(comparison)}</section>
+${valuesSection(comparison, options.beside)}
 ${reproduce(comparison, options.command)}`,
     footer: `Written by fivenines ${version}. Times are virtual unless they say otherwise.`,
     scripts,
@@ -84,7 +81,7 @@ function fewerRankings(data: PageData): PageData {
   return { ...data, rankings };
 }
 
-function header(comparison: Comparison): Html {
+export function header(comparison: Comparison): Html {
   const { scenario, interrupted, until, metrics, version } = comparison;
   const unit = until === undefined ? 'number' : (metrics.find(({ name }) => name === until.metric)?.unit ?? 'number');
   return html`<header><p class="eyebrow">fivenines ${version}, a comparison</p>
@@ -98,7 +95,7 @@ ${missedSentences(comparison).map((sentence) => html`<p class="bad">${sentence}<
 }
 
 /** Behind the first chart: whoever is in a hurry has the answer by then. */
-function textSection({ text, scenario }: Comparison): Html | undefined {
+export function textSection({ text, scenario }: Comparison): Html | undefined {
   const parts = paragraphs(text === '' ? scenario.description : text);
   return parts.length === 0
     ? undefined
@@ -205,7 +202,13 @@ ${controls(
 ${figure.html}</section>`;
 }
 
-function reproduce({ scenario, seeds }: Comparison, command: string | undefined): Html {
+export const valuesSection = (comparison: Comparison, beside: readonly string[] = []): Html =>
+  html`<section><h2>All values</h2>
+<p class="quiet">Means over seeds ± half of the 95 % interval, or with its ends where the figure can go no further.</p>
+<div class="tools" id="downloads">${beside.map((file) => html`<a href="${file}">${file}</a>`)}</div>
+${valuesTable(comparison)}</section>`;
+
+export function reproduce({ scenario, seeds }: Comparison, command: string | undefined): Html {
   const range = seeds.length === 1 ? `seed ${seeds[0]}` : `${seeds.length} seeds from ${seeds[0]}`;
   return html`<section><h2>Reproduce</h2>
 <p>The same file and the same seeds give the same figures, on any machine: ${range}.</p>

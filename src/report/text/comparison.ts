@@ -4,7 +4,9 @@
  * comparison.json.
  */
 import { questionAxis } from '../../compare/axes.ts';
-import type { Comparison, Interval, MetricInfo, Ranking } from '../../compare/comparison.ts';
+import type { ChangeRanking, Comparison, Interval, MetricInfo, Ranking } from '../../compare/comparison.ts';
+import { COST_METRIC } from '../../compare/rank-changes.ts';
+import { baselineSentence, changeTable, gainName, METHOD_NOTE } from '../changes/change-rows.ts';
 import { answerSentence } from '../comparison/answer-sentence.ts';
 import {
   answeredSentence,
@@ -33,7 +35,7 @@ const ALIGNMENTS: readonly Alignment[] = ['right', 'left', 'right', 'left', 'rig
 
 /** Ends with a line feed. */
 export function renderComparison(comparison: Comparison, { color, width }: ComparisonStyle): string {
-  const { scenario, seeds, metrics, interrupted, until } = comparison;
+  const { scenario, seeds, metrics, interrupted, until, changes } = comparison;
   const paint = createPaint(color);
   const state = interrupted ? `  ${paint('yellow', 'interrupted')}` : '';
   const sections: string[][] = [
@@ -47,10 +49,11 @@ export function renderComparison(comparison: Comparison, { color, width }: Compa
       paint('dim', countVariants(comparison)),
     ],
   ];
-  for (const [index, info] of metrics.entries()) {
-    if (info.asked) sections.push(...metricSections(comparison, info, index, paint));
-  }
-  sections.push(closing(comparison).flatMap((text) => wrap(text, width)));
+  if (changes !== undefined) sections.push(...changeSections(changes, paint, width));
+  const inChanges = changes === undefined ? [] : [changes.metric, COST_METRIC];
+  const ranked = metrics.filter(({ name, asked }) => asked && !inChanges.includes(name));
+  for (const info of ranked) sections.push(...metricSections(comparison, info, metrics.indexOf(info), paint));
+  if (ranked.length > 0) sections.push(closing(comparison).flatMap((text) => wrap(text, width)));
   if (until !== undefined) {
     const unit = metrics.find(({ name }) => name === until.metric)!.unit;
     const widest = until.widest === null ? 'not known' : `± ${formatFigure(unit, until.widest)}`;
@@ -64,6 +67,15 @@ export function renderComparison(comparison: Comparison, { color, width }: Compa
     .filter((section) => section.length > 0)
     .map((section) => section.join('\n'))
     .join('\n\n')}\n`;
+}
+
+function changeSections(ranking: ChangeRanking, paint: Paint, width: number): string[][] {
+  const rows = changeTable(ranking).map(([name, ...cells]) => [`  ${plain(name, 32)}`, ...cells]);
+  const [header, ...lines] = align(rows, ['left', 'right', 'left', 'left', 'right', 'right']);
+  return [
+    [paint('bold', `Changes by ${gainName(ranking)}`), paint('dim', header), ...lines],
+    wrap(`${baselineSentence(ranking)} ${METHOD_NOTE}`, width),
+  ];
 }
 
 const DIRECTIONS: Readonly<Record<MetricInfo['better'], string>> = {

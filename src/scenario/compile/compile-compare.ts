@@ -3,19 +3,27 @@
  * reported where it stands. Combinations of values are for whoever makes the variants.
  */
 import { nearestName } from '../../core/nearest-name.ts';
-import { COMPARE_LIMITS, type CompareSpec, type CompareUntil } from '../compare-spec.ts';
+import {
+  BASELINE,
+  COMMON_TO_CHANGES,
+  COMMON_TO_VARIANTS,
+  COMPARE_LIMITS,
+  type CompareSpec,
+  type CompareUntil,
+} from '../compare-spec.ts';
 import { COST_LIMIT, estimateCost } from '../cost-estimate.ts';
 import type { Located } from '../decode/shape.ts';
-import type { AxisDraft, CompareDraft } from '../format/compare-shape.ts';
+import type { AxisDraft, ChangeDraft, CompareDraft } from '../format/compare-shape.ts';
 import { sentences } from '../messages.ts';
 import type { Problem } from '../problems/problem.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
-import { entryOf, type ScalarNode, spanWithin, type TreeNode } from '../yaml/tree.ts';
+import { entryOf, type MapEntry, type ScalarNode, spanWithin, type TreeNode } from '../yaml/tree.ts';
+import { changeMessages, compileChange, reportChangeProblems } from './compile-changes.ts';
 import { reportUnknownMetric } from './compile-expectations.ts';
 import { type MetricUnit, readMetricValue } from './known-metrics.ts';
 
-/** The scenario with one value in its place, and what is wrong with it. */
+/** The scenario with other values in place, and what is wrong with it. */
 export interface TriedVariant {
   readonly problems: readonly Problem[];
   readonly metrics: ReadonlyMap<string, MetricUnit>;
@@ -26,13 +34,11 @@ export interface CompareContext {
   /** Undefined where it has problems of its own. */
   readonly scenario: Scenario | undefined;
   readonly metrics: ReadonlyMap<string, MetricUnit>;
-  readonly tryVariant: (path: ScalarNode, value: TreeNode) => TriedVariant;
+  readonly tryVariant: (settings: readonly MapEntry[]) => TriedVariant;
   readonly force: boolean;
   readonly reporter: Reporter;
 }
 
-/** Variants have these in common: pairs are runs with the same seed, and one file tells how many there are. */
-const COMMON: readonly string[] = ['seed', 'runs', 'compare', 'name', 'description', 'expect'];
 /** Sections whose names the user chooses: a path to a stranger would make a new one. */
 const NAMED: Readonly<Record<string, string>> = { services: 'service', clients: 'client', jobs: 'class of jobs' };
 /** Values that are tried at most, and the work that may take: the rest is left to whoever makes the variants. */
@@ -41,9 +47,9 @@ const TRIED_NODES_MAX = 5e5;
 const TRIED_TREE_MAX = 1e5;
 const UNTIL = /^(\s*)(\S+?)(\s*(?:±|\+\/?-)\s*)(\S.*?)\s*$/s;
 
-const checkPath = ({ path, key }: AxisDraft, tree: TreeNode, reporter: Reporter): boolean => {
-  const [section, name] = path.replace(/\[(\d+)\]/g, '.$1').split('.');
-  if (COMMON.includes(section)) {
+const checkPath = (key: ScalarNode, tree: TreeNode, reporter: Reporter): boolean => {
+  const [section, name] = key.text.replace(/\[(\d+)\]/g, '.$1').split('.');
+  if (COMMON_TO_VARIANTS.includes(section)) {
     reporter.report(key, sentences.commonToVariants(section));
     return false;
   }
@@ -54,6 +60,22 @@ const checkPath = ({ path, key }: AxisDraft, tree: TreeNode, reporter: Reporter)
   const at = spanWithin(key, section.length + 1, name.length);
   reporter.report(at, sentences.unknownReference(what, name, nearestName(name, names), names));
   return false;
+};
+
+/** Unlike an axis, a change may add a whole service, client or class of jobs, and then set values in it. */
+const checkChange = ({ key: name, settings }: ChangeDraft, { tree, reporter }: CompareContext): boolean => {
+  if (name.text === BASELINE) reporter.report(name, changeMessages.reservedName());
+  const added = settings.filter(
+    ({ key, value }) => /^(services|clients|jobs)(\.[^.]+)?$/.test(key.text) && value.type === 'map',
+  );
+  const sound = settings.filter(({ key }) => {
+    const [section] = key.text.split('.');
+    if (added.some((each) => `${key.text}.`.startsWith(`${each.key.text}.`))) return true;
+    if (!checkPath(key, tree, reporter)) return false;
+    if (COMMON_TO_CHANGES.includes(section)) reporter.report(key, changeMessages.period(section));
+    return !COMMON_TO_CHANGES.includes(section);
+  });
+  return sound.length === settings.length;
 };
 
 /** One path within another: which of the two values holds would depend on their order. */
@@ -111,7 +133,11 @@ const sizeOf = (node: TreeNode): number => {
 };
 
 /** What is wrong with a value is reported where it stands, `spaced` ones at most once. Answers what the variants measure. */
-const tryValues = (axes: readonly AxisDraft[], context: CompareContext): ReadonlyMap<string, MetricUnit> => {
+const tryValues = (
+  axes: readonly AxisDraft[],
+  changes: readonly ChangeDraft[],
+  context: CompareContext,
+): ReadonlyMap<string, MetricUnit> => {
   const { scenario, reporter } = context;
   const metrics = new Map(context.metrics);
   const nodes = scenario?.topology.nodes.length ?? 1;
@@ -119,10 +145,15 @@ const tryValues = (axes: readonly AxisDraft[], context: CompareContext): Readonl
   for (const { key, values } of axes) {
     for (const { node } of values) {
       if (left-- <= 0) return metrics;
-      const tried = context.tryVariant(key, node);
+      const tried = context.tryVariant([{ key, value: node }]);
       for (const problem of tried.problems) reporter.adopt(problem);
       for (const [name, unit] of tried.metrics) metrics.set(name, unit);
     }
+  }
+  for (const change of changes.slice(0, Math.max(0, left))) {
+    const tried = context.tryVariant(change.settings);
+    reportChangeProblems(change, tried.problems, reporter);
+    for (const [name, unit] of tried.metrics) metrics.set(name, unit);
   }
   return metrics;
 };
@@ -134,12 +165,14 @@ export const compileCompare = (
 ): CompareSpec | undefined => {
   if (draft === undefined) return undefined;
   const { reporter } = context;
-  const { vary: axes, metrics: asked = [], text = '', until } = draft.value;
-  if (axes.length === 0) reporter.report(draft.node.key ?? draft.node, sentences.nothingVaried());
+  const { vary: axes = [], changes, metrics: asked = [], text = '', until } = draft.value;
+  const at = draft.node.key ?? draft.node;
+  if (axes.length === 0 && changes === undefined) reporter.report(at, sentences.nothingVaried());
+  if (axes.length > 0 && changes !== undefined) reporter.report(at, changeMessages.besideVary());
   checkOverlap(axes, reporter);
-  checkSize(axes, draft.node, context);
-  const sound = axes.filter((axis) => checkPath(axis, context.tree, reporter));
-  const metrics = tryValues(sound, context);
+  if (axes.length > 0) checkSize(axes, draft.node, context);
+  const sound = axes.filter((axis) => checkPath(axis.key, context.tree, reporter));
+  const metrics = tryValues(sound, changes?.filter((change) => checkChange(change, context)) ?? [], context);
   for (const { value, node } of asked) {
     if (!metrics.has(value)) reportUnknownMetric(value, node, metrics, reporter);
   }
@@ -151,6 +184,7 @@ export const compileCompare = (
       values: values.map((value) => value.text),
       ...(values.some(({ name }) => name !== undefined) ? { names: values.map(({ name, text }) => name ?? text) } : {}),
     })),
+    ...(changes === undefined ? {} : { changes: changes.map(compileChange) }),
     metrics: asked.map(({ value }) => value),
     text,
     ...(narrow === undefined ? {} : { until: narrow }),

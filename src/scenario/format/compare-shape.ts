@@ -6,8 +6,9 @@ import { text } from '../decode/scalars.ts';
 import { type Decoded, expectMap, type JsonSchema, located, reportWrongType, type Shape } from '../decode/shape.ts';
 import { sentences } from '../messages.ts';
 import { printTree } from '../print/print-text.ts';
+import { say } from '../problems/phrases.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import type { ScalarNode, TreeNode } from '../yaml/tree.ts';
+import type { MapEntry, ScalarNode, TreeNode } from '../yaml/tree.ts';
 
 export interface DraftValue {
   readonly text: string;
@@ -102,10 +103,41 @@ const varyShape: Shape<readonly AxisDraft[]> = {
   },
 };
 
+export interface ChangeDraft {
+  /** The name. */
+  readonly key: ScalarNode;
+  readonly node: TreeNode;
+  /** Values by path. */
+  readonly settings: readonly MapEntry[];
+}
+
+const CHANGE = 'at least one value by path, such as {services.web.balancer: power-of-two}';
+
+const isEmpty = ({ path }: TreeNode, expected: string) => say('missing-key', `${path} is empty`, { expected });
+
+const changesShape: Shape<readonly ChangeDraft[]> = {
+  what: 'changes by name such as {better balancer: {services.web.balancer: power-of-two}}',
+  schema: () => ({ type: 'object', minProperties: 1, additionalProperties: { type: 'object', minProperties: 1 } }),
+  decode: (node, reporter) => {
+    const map = expectMap(node, changesShape.what, reporter);
+    if (map?.entries.length === 0) reporter.report(node, isEmpty(node, changesShape.what));
+    return map?.entries.map(({ key, value }) => {
+      const settings = expectMap(value, CHANGE, reporter)?.entries;
+      if (settings?.length === 0) reporter.report(value, isEmpty(value, CHANGE));
+      return { key, node: value, settings: settings ?? [] };
+    });
+  },
+};
+
 export const compareShape = record('a comparison such as {vary: {services.web.balancer: [random, power-of-two]}}', {
-  vary: required(
+  vary: optional(
     varyShape,
     'paths of this file, as in --set, each with the values to compare; one variant for every combination',
+  ),
+  changes: optional(
+    changesShape,
+    'instead of vary: named changes, each with values by path. Each is tried alone against the baseline, and they are ' +
+      'ranked by downtime saved (or by the first of metrics) against cost added',
   ),
   metrics: optional(
     listOf('a list of metrics such as latency.web.call.p99', located(text('a metric such as latency.web.call.p99'))),

@@ -1,0 +1,171 @@
+/** From the command line and the scenario file to the variants that are to run. Every error of input is found here. */
+import { availableParallelism } from 'node:os';
+import type { ComparisonContext } from '../../compare/assemble-comparison.ts';
+import { axisOfChanges, mergeChanges } from '../../compare/changes.ts';
+import { gridSize, tooLarge } from '../../compare/grid.ts';
+import { sentences } from '../../compare/messages.ts';
+import { checkMetrics, mergeAxes, parseUntil, parseVary } from '../../compare/parse-options.ts';
+import type { Parsed } from '../../core/units/messages.ts';
+import { metricInfo } from '../../measure/metric-info.ts';
+import { loadVariantsWith, overridesOfGrid, type Variants } from '../../node/compare/load-variants.ts';
+import { STANDARD_INPUT } from '../../node/input.ts';
+import { readSource } from '../../node/load-scenario.ts';
+import { usedPlugins } from '../../node/plugins/plugin-files.ts';
+import type { Shard } from '../../node/shards/shard.ts';
+import { CHART_FORMATS, type ChartFormat } from '../../node/write-report.ts';
+import type { CompareSpec } from '../../scenario/compare-spec.ts';
+import { COST_LIMIT, estimateCost } from '../../scenario/cost-estimate.ts';
+import { RUNS_MAX } from '../../scenario/format/scenario-shape.ts';
+import { type Override, parseScenario } from '../../scenario/parse-scenario.ts';
+import { formatProblem } from '../../scenario/problems/problem.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { currentBuild } from '../command-line.ts';
+import { UsageError } from '../exit.ts';
+import { choices, last, loadNamedPlugins, settings, wholeNumber } from '../options.ts';
+import { readQueue } from '../queueing.ts';
+import { reportProblems, reportWarnings } from '../report-problems.ts';
+import { readShard } from '../sharding.ts';
+import { colorWanted } from '../terminal.ts';
+import { type CompareArguments, USUAL_MAX_RUNS } from './compare-arguments.ts';
+
+const JOBS_MAX = 512;
+
+export interface ComparisonPlan {
+  /** By variant. They have `seed` and `runs` in common. */
+  readonly scenarios: readonly Scenario[];
+  /** By variant: what it sets in the file. */
+  readonly overrides: readonly (readonly Override[])[];
+  readonly context: Omit<ComparisonContext, 'interrupted'>;
+  readonly jobs: number;
+  readonly plugins: readonly string[];
+  readonly out: string | undefined;
+  /** Empty: the default formats. */
+  readonly chartFormats: readonly ChartFormat[];
+  readonly shard: Shard | undefined;
+  readonly queue: ReturnType<typeof readQueue>;
+}
+
+/** Undefined after it has reported problems of the scenario. Throws a UsageError for a wrong command line. */
+export async function planComparison(args: CompareArguments): Promise<ComparisonPlan | undefined> {
+  const { runs, maxRuns, common, ...flags } = readFlags(args);
+  const plugins = await loadNamedPlugins(args);
+  const read = readSource(args.file);
+  if (!read.ok) return void reportProblems(read);
+  const options = { overrides: common, force: args.force };
+  const parsed = parseScenario(read.source, options);
+  if (!parsed.ok) return void reportProblems(parsed);
+  const { name, description, sha256, expect, compare: spec } = parsed.scenario;
+  const { overrides, ...design } = chooseVariants(args, spec, parsed.scenario.runs);
+  const until = readUntil(args, spec, runs, maxRuns);
+  const shard = readShard(args, {
+    'a scenario from standard input: merge reads it again': args.file === STANDARD_INPUT,
+    'until, which adds seeds by what all runs say: --runs says how many': until !== undefined,
+    '--json: merge has the result': args.json,
+    '--csv: merge writes it': args.csv,
+  });
+  const queue = readQueue(args, { '--shard: a queue deals by itself': shard !== undefined });
+  const metrics = metricNames(last(args.metrics)) ?? spec?.metrics ?? [];
+
+  const variants = loadVariantsWith(read.source, overrides, options);
+  if (variants.problems.length > 0) return void reportVariantProblems(variants);
+  const unfit = checkMetrics(until === undefined ? metrics : [...metrics, until.metric], variants.metrics);
+  if (unfit !== undefined) throw new UsageError(unfit);
+  if (design.changes !== undefined && metrics.length > 0 && metricInfo(metrics[0]).better === 'neither') {
+    throw new UsageError(sentences.noDirection(metrics[0]));
+  }
+  if (!args.force) checkEvents(variants.scenarios);
+  reportWarnings(variants.warnings);
+
+  const scenario = {
+    ...{ name, description, sha256, text: read.source.text },
+    overrides: common.map(([path, value]) => `${path}=${value}`),
+    plugins: usedPlugins(args.plugin),
+  };
+  const text = spec?.text ?? '';
+  const context = { ...currentBuild(), scenario, text, ...design, metrics, expect, ...(until && { until }) };
+  return { ...flags, scenarios: variants.scenarios, overrides, context, plugins, shard, queue };
+}
+
+function readFlags(args: CompareArguments) {
+  const runs = wholeNumber('runs', last(args.runs), 1, RUNS_MAX);
+  const seed = wholeNumber('seed', last(args.seed), 0, Number.MAX_SAFE_INTEGER - RUNS_MAX);
+  const maxRuns = wholeNumber('max-runs', last(args.maxRuns), 2, RUNS_MAX);
+  const jobs = wholeNumber('jobs', last(args.jobs), 1, JOBS_MAX) ?? availableParallelism();
+  const out = last(args.out);
+  const chartFormats = choices('charts', last(args.charts), CHART_FORMATS);
+  if (out === '') throw new UsageError('--out takes the name of a folder');
+  if (args.json && args.csv) throw new UsageError('--json and --csv both want standard output: take one');
+  const common = settings(args.set);
+  if (runs !== undefined) common.push(['runs', String(runs)]);
+  if (seed !== undefined) common.push(['seed', String(seed)]);
+  return { runs, maxRuns, jobs, out, chartFormats, common };
+}
+
+type Design = Pick<ComparisonContext, 'axes' | 'changes'> & Pick<ComparisonPlan, 'overrides'>;
+
+/** A grid of axes, or the baseline and named changes. A flag of one sort replaces what the file says of the other. */
+function chooseVariants(args: CompareArguments, spec: CompareSpec | undefined, seeds: number): Design {
+  const { file, vary, change = [] } = args;
+  if (vary.length > 0 && change.length > 0) throw new UsageError(sentences.varyAndChange());
+  const changes = vary.length > 0 ? [] : usable(mergeChanges(spec?.changes ?? [], change));
+  const added = vary.map((text) => usable(parseVary(text)));
+  const axes = changes.length > 0 ? [axisOfChanges(changes)] : usable(mergeAxes(spec?.vary ?? [], added));
+  const size = gridSize(
+    axes.map(({ values }) => values.length),
+    seeds,
+  );
+  const absurd = size.variants < 2 ? sentences.nothingVaried() : tooLarge(size);
+  if (absurd !== undefined) throw new UsageError(absurd);
+  if (changes.length === 0) {
+    const origin = (path: string) => (added.some((axis) => axis.path === path) ? '--vary' : `${file}, compare.vary`);
+    return { axes, overrides: overridesOfGrid(axes, origin) };
+  }
+  const overrides = changes.map((each) => {
+    const origin = spec?.changes?.includes(each) ? `${file}, compare.changes` : '--change';
+    return each.settings.map(([path, value]): Override => [path, value, origin]);
+  });
+  return { axes, changes, overrides: [[], ...overrides] };
+}
+
+function readUntil(
+  args: CompareArguments,
+  spec: CompareSpec | undefined,
+  runs: number | undefined,
+  maxRuns: number | undefined,
+): ComparisonContext['until'] {
+  const until = args.until === undefined ? spec?.until : usable(parseUntil(last(args.until) ?? ''));
+  if (maxRuns !== undefined && until === undefined) throw new UsageError('--max-runs is for --until');
+  const most = maxRuns ?? USUAL_MAX_RUNS;
+  if (until !== undefined && runs !== undefined && runs > most) {
+    throw new UsageError(`--until gives up at ${most} seeds, before --runs ${runs}: say more with --max-runs`);
+  }
+  return until && { ...until, most };
+}
+
+function checkEvents(scenarios: readonly Scenario[]): void {
+  const events = scenarios.reduce((sum, each) => sum + estimateCost(each).events, 0);
+  if (events <= COST_LIMIT.events) return;
+  throw new UsageError(sentences.tooCostly(scenarios.length, scenarios.length * scenarios[0].runs, events));
+}
+
+function reportVariantProblems({ problems }: Variants): void {
+  const color = colorWanted(process.stderr);
+  const texts = problems.map(({ problem, first, variants }) => {
+    const others = variants === 1 ? '' : `, and in ${variants - 1} more`;
+    return `${formatProblem(problem, { color })}\n   in the variant ${first.join(', ')}${others}`;
+  });
+  process.stderr.write(`${texts.join('\n\n')}\n`);
+}
+
+function usable<T>(parsed: Parsed<T>): T {
+  if (!parsed.ok) throw new UsageError(parsed.message);
+  return parsed.value;
+}
+
+/** undefined if nothing is said. */
+function metricNames(text: string | undefined): string[] | undefined {
+  if (text === undefined) return undefined;
+  const names = text.split(',').map((name) => name.trim());
+  if (names.includes('')) throw new UsageError(`--metrics takes names such as availability.time, not "${text}"`);
+  return [...new Set(names)];
+}

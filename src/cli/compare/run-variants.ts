@@ -1,0 +1,128 @@
+/** Runs the variants of a planned comparison through the journal: in this process, as one shard, or on a queue. */
+import { join } from 'node:path';
+import { commandText } from '../../node/command-text.ts';
+import { compareAll } from '../../node/compare/compare-all.ts';
+import {
+  type JournaledRun,
+  type RanComparison,
+  runComparison,
+  throughJournal,
+} from '../../node/compare/run-comparison.ts';
+import { type FinishedRuns, openFinishedRuns, scenarioKeys } from '../../node/journal/finished-runs.ts';
+import { collectVariants } from '../../node/queue/collect-results.ts';
+import type { QueueConnection } from '../../node/queue/connection.ts';
+import { isOwn, pieceOf, type Shard } from '../../node/shards/shard.ts';
+import { currentBuild } from '../command-line.ts';
+import type { ExitCode } from '../exit.ts';
+import { reportJournaledRuns } from '../journal-notices.ts';
+import { followed, tellCampaign } from '../queueing.ts';
+import { checkFinished, checkMerging, noteShard, tellShard } from '../sharding.ts';
+import { createProgress, type ProgressLine } from '../terminal.ts';
+import type { CompareArguments } from './compare-arguments.ts';
+import type { ComparisonPlan } from './plan-comparison.ts';
+
+/** One call of `compare`, once it holds its output folder. */
+export interface CompareCall {
+  readonly args: CompareArguments;
+  readonly plan: ComparisonPlan;
+  readonly label: string;
+  readonly folder: string;
+  readonly signal: AbortSignal;
+}
+
+interface OpenJournal {
+  readonly journal: FinishedRuns<JournaledRun>;
+  /** By variant. */
+  readonly keys: readonly string[];
+  readonly seeds: readonly number[];
+  /** The number of runs that this call is responsible for. */
+  readonly wanted: number;
+}
+
+/** Says which runs are finished already. For `merge`, throws a UsageError unless all are. */
+function openJournal({ args, plan, folder }: CompareCall): OpenJournal {
+  const { scenarios, plugins, shard } = plan;
+  const { skip, resume, merging } = args;
+  const file = join(folder, 'runs.jsonl');
+  const build = currentBuild();
+  const keys = scenarioKeys(scenarios, { ...build, plugins, skip });
+  if (shard !== undefined) noteShard(folder, shard, { command: 'compare', keys, args });
+  if (merging !== undefined) checkMerging(merging, args.file, keys, folder);
+  const journal = openFinishedRuns<JournaledRun>({
+    ...{ file, keys, resume, shards: merging?.shards.map((each) => join(each.folder, 'runs.jsonl')) },
+    about: { fivenines: 'compare', ...build },
+    nameOf: ({ seed }) => seed,
+  });
+  const seeds = Array.from({ length: scenarios[0].runs }, (_, i) => scenarios[0].seed + i);
+  const wanted = seeds.flatMap((seed, i) =>
+    keys.flatMap((key, variant) => {
+      const piece = pieceOf(i, variant, keys.length);
+      return isOwn(shard, piece) ? [{ piece, isThere: journal.has(key, seed) }] : [];
+    }),
+  );
+  const missing = wanted.filter(({ isThere }) => !isThere).map(({ piece }) => piece);
+  if (merging !== undefined) checkFinished(merging, missing, 'runs');
+  else {
+    const there = wanted.length - missing.length;
+    reportJournaledRuns({ ...journal, file, there, wanted: wanted.length }, build, resume);
+  }
+  return { journal, keys, seeds, wanted: wanted.length };
+}
+
+export async function runShard(call: CompareCall, shard: Shard): Promise<ExitCode> {
+  const { args, plan, label, folder, signal } = call;
+  const { scenarios, jobs, plugins } = plan;
+  const { journal, keys, seeds, wanted } = openJournal(call);
+  const progress = createProgress(label, wanted);
+  const { runs, needed, interrupted } = await compareAll({
+    ...{ scenarios, seeds, shard, jobs, plugins, skip: args.skip, signal },
+    ...throughJournal(journal, keys),
+    onProgress: progress.update,
+  }).finally(progress.end);
+  return tellShard(folder, shard, { runs: runs.length, of: needed, interrupted });
+}
+
+export interface RanVariants extends RanComparison {
+  /** Whether workers of the queue gave different results for the same run. */
+  readonly workersDiffer: boolean;
+}
+
+export async function runVariants(call: CompareCall, connection: QueueConnection | undefined): Promise<RanVariants> {
+  const { args, plan, label, folder, signal } = call;
+  const { scenarios, context, jobs, plugins } = plan;
+  const { skip, resume } = args;
+  const { journal, keys, wanted } = openJournal(call);
+  let progress: ProgressLine | undefined;
+  const campaign =
+    connection &&
+    tellCampaign(
+      { of: 'compare', scenarios, skip },
+      {
+        ...{ connection, label, folder, plugins, resume, line: () => progress },
+        ...(context.until === undefined ? { wanted } : {}),
+        commandOf({ by }) {
+          const { seed = scenarios[0].seed, variant = 0 } = 'seed' in by ? by : {};
+          return commandOfRun(call, variant, seed);
+        },
+      },
+    );
+  const ran = await runComparison({
+    ...(campaign && { all: (options) => followed(campaign, collectVariants(options, campaign)) }),
+    ...{ scenarios, context, keys, journal, jobs, plugins, skip, signal },
+    onLook(needed) {
+      progress?.end();
+      progress = createProgress(label, needed);
+    },
+    onProgress: (share, finished) => progress?.update(share, finished),
+  }).finally(() => progress?.end());
+  if (ran.comparison !== undefined) await campaign?.page.end(ran.comparison.interrupted ? 'interrupted' : 'finished');
+  return { ...ran, workersDiffer: campaign !== undefined && campaign.repeats.differing.length > 0 };
+}
+
+/** The command that repeats one run of a variant. */
+function commandOfRun({ args, plan }: CompareCall, variant: number, seed: number): string {
+  const values = plan.overrides[variant].map(([path, value]) => `${path}=${value}`);
+  const settings = [...args.set, ...values].flatMap((value) => ['--set', value]);
+  const plugins = args.plugin.flatMap((each) => ['--plugin', each]);
+  return commandText(['run', args.file, ...settings, ...plugins, '--seed', String(seed), '--runs', '1']);
+}

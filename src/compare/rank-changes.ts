@@ -1,0 +1,76 @@
+/**
+ * Ranks named changes by what each gains over the baseline (variant 0), and sets that against the cost that it adds. Differences
+ * are paired by seed. Holm's correction covers the comparisons with the baseline, so the chance of even one false "significant"
+ * is at most 5 %.
+ */
+import { toSeconds, YEAR } from '../core/time.ts';
+import type { CompareChange } from '../scenario/compare-spec.ts';
+import { measureOfMetric } from '../simulation/expectation.ts';
+import type { ChangeRanking, Comparison, Interval, MetricInfo, RankedChange } from './comparison.ts';
+import { pairedDifference } from './paired-difference.ts';
+import { judgeDifferences } from './rank.ts';
+
+export const COST_METRIC = 'cost.perYear';
+
+export interface ChangeContext {
+  readonly changes: readonly CompareChange[];
+  /** The smallest change of the first metric in one run, where it is known. */
+  readonly step: number | undefined;
+  /** Seconds measured in one run, if no fault recurs and downtime therefore cannot be extrapolated to a year. */
+  readonly scriptedSeconds: number | undefined;
+}
+
+/** How a metric becomes what is ranked, which is `offset + factor × metric`. */
+type Scale = Pick<ChangeRanking, 'quantity' | 'unit' | 'better'> & { readonly offset: number; readonly factor: number };
+
+function scaleOf({ name, unit, better }: MetricInfo, scriptedSeconds: number | undefined): Scale {
+  if (measureOfMetric(name) === undefined || unit !== 'share') {
+    return { quantity: 'metric', unit, better: better === 'higher' ? 'higher' : 'lower', offset: 0, factor: 1 };
+  }
+  const seconds = scriptedSeconds ?? toSeconds(YEAR);
+  const quantity = scriptedSeconds === undefined ? 'downtime per year' : 'downtime per run';
+  return { quantity, unit: 'seconds', better: 'lower', offset: seconds, factor: -seconds };
+}
+
+function scaled({ mean, ci95, runs }: Interval, factor: number, offset = 0): Interval {
+  const ends = ci95?.map((end) => offset + factor * end);
+  return { mean: offset + factor * mean, ci95: ends ? [Math.min(...ends), Math.max(...ends)] : null, runs };
+}
+
+/** By the first metric of the comparison. Undefined if the baseline did not measure it. */
+export function rankChanges(
+  { metrics, values, variants }: Pick<Comparison, 'metrics' | 'values' | 'variants'>,
+  { changes, step, scriptedSeconds }: ChangeContext,
+): ChangeRanking | undefined {
+  const baseline = variants[0].means[0];
+  if (!baseline) return undefined;
+  const { offset, factor, ...scale } = scaleOf(metrics[0], scriptedSeconds);
+  const cost = metrics.findIndex(({ name }) => name === COST_METRIC);
+  const column = (variant: number, metric: number) => values[variant].map((run) => run[metric] ?? null);
+  const raws = changes.map((_, i) => pairedDifference(column(i + 1, 0), column(0, 0), step));
+  const measured = raws.filter((raw) => raw !== undefined);
+  const judged = judgeDifferences(measured);
+  const ranked = changes.map(({ name, settings }, i): RankedChange => {
+    const [variant, raw] = [i + 1, raws[i]];
+    const test = raw && judged[measured.indexOf(raw)];
+    const mean = variants[variant].means[0];
+    return {
+      name,
+      variant,
+      settings: settings.map((each) => each.join('=')),
+      value: mean && scaled(mean, factor, offset),
+      gain: test ? scaled(test.difference, scale.better === 'higher' ? factor : -factor) : null,
+      adjustedP: test?.adjusted ?? 1,
+      significant: test?.distinguishable ?? false,
+      seedsNeeded: test?.seedsNeeded ?? null,
+      costAddedPerYear: pairedDifference(column(variant, cost), column(0, cost))?.difference ?? null,
+    };
+  });
+  const gainOf = ({ gain }: RankedChange): number => gain?.mean ?? -Number.MAX_VALUE;
+  return {
+    metric: metrics[0].name,
+    ...scale,
+    baseline: { value: scaled(baseline, factor, offset), costPerYear: variants[0].means[cost]?.mean ?? null },
+    ranked: ranked.sort((a, b) => gainOf(b) - gainOf(a) || a.variant - b.variant),
+  };
+}

@@ -1,0 +1,82 @@
+/** The ranking of named changes in words, as the terminal, the page and the chart show it. */
+import type { ChangeRanking, Interval, RankedChange } from '../../compare/comparison.ts';
+import { formatCount, formatFigure, formatSpread } from '../format.ts';
+
+export type ChangeVerdict = 'better' | 'worse' | 'not significant' | 'no effect seen' | 'not measured';
+
+export function verdictOf({ gain, significant }: RankedChange): ChangeVerdict {
+  if (gain === null) return 'not measured';
+  if (significant) return gain.mean > 0 ? 'better' : 'worse';
+  return gain.mean === 0 && gain.ci95?.[0] === gain.ci95?.[1] ? 'no effect seen' : 'not significant';
+}
+
+/** `downtime a year`, or the name of the metric. */
+export const quantityName = ({ quantity, metric }: ChangeRanking): string =>
+  quantity === 'metric' ? metric : quantity === 'downtime per year' ? 'downtime a year' : 'downtime a run';
+
+/** The title of the gains. */
+export const gainName = (ranking: ChangeRanking): string =>
+  ranking.quantity === 'metric'
+    ? `${ranking.better === 'lower' ? 'reduction' : 'increase'} of ${ranking.metric}`
+    : quantityName(ranking).replace('downtime', 'downtime saved');
+
+/** Negative where a change makes things worse. */
+export const formatGain = ({ unit }: ChangeRanking, value: number): string =>
+  `${value < 0 ? '−' : ''}${formatSpread(unit, Math.abs(value))}`;
+
+export const formatGainInterval = (ranking: ChangeRanking, gain: Interval | null): string =>
+  gain?.ci95?.map((end) => formatGain(ranking, end)).join(' to ') ?? '';
+
+/** Whole dollars. */
+export const formatDollars = (dollars: number): string => `$${formatCount(Math.round(Math.abs(dollars)), ',')}`;
+
+export function formatCostAdded({ costAddedPerYear: cost }: RankedChange): string {
+  if (cost === null) return '—';
+  return `${Math.abs(cost.mean) < 0.5 ? '' : cost.mean > 0 ? '+' : '−'}${formatDollars(cost.mean)}`;
+}
+
+/** Dollars for each hour of downtime saved. Null unless a change significantly saves yearly downtime and adds cost. */
+export function costPerHourSaved({ quantity }: ChangeRanking, change: RankedChange): number | null {
+  const { gain, costAddedPerYear: cost } = change;
+  if (quantity !== 'downtime per year' || gain === null || verdictOf(change) !== 'better') return null;
+  return cost === null || cost.mean < 0.5 ? null : cost.mean / (gain.mean / 3600);
+}
+
+function significance(change: RankedChange): string {
+  const verdict = verdictOf(change);
+  if (verdict === 'better') return 'yes';
+  if (verdict === 'worse') return 'yes, worse';
+  if (verdict !== 'not significant') return verdict;
+  return change.seedsNeeded === null ? 'no' : `no (+${formatCount(change.seedsNeeded, ',')} seeds)`;
+}
+
+/** A header and a row for each change, the largest gain first. */
+export function changeTable(ranking: ChangeRanking): string[][] {
+  const prices = ranking.ranked.map((change) => costPerHourSaved(ranking, change));
+  const hasPrices = prices.some((price) => price !== null);
+  const saved = ranking.quantity === 'metric' ? 'gain' : 'saved';
+  return [
+    ['change', saved, '95 % interval', 'significant', 'cost a year', ...(hasPrices ? ['per hour saved'] : [])],
+    ...ranking.ranked.map((change, i) => [
+      change.name,
+      change.gain === null ? '—' : formatGain(ranking, change.gain.mean),
+      formatGainInterval(ranking, change.gain),
+      significance(change),
+      formatCostAdded(change),
+      ...(hasPrices ? [prices[i] === null ? '' : formatDollars(prices[i])] : []),
+    ]),
+  ];
+}
+
+export function baselineSentence(ranking: ChangeRanking): string {
+  const { unit, quantity, metric, baseline } = ranking;
+  const value = formatFigure(unit, baseline.value.mean);
+  const has = quantity === 'metric' ? `a ${metric} of ${value}` : `${value} of ${quantityName(ranking)} (${metric})`;
+  const costs = baseline.costPerYear === null ? '' : ` and costs ${formatDollars(baseline.costPerYear)} a year`;
+  return `The baseline has ${has}${costs}.`;
+}
+
+export const METHOD_NOTE =
+  'Each change ran alone with the seeds of the baseline, and differences are paired by seed. The chance that even one change ' +
+  'is falsely called significant is at most 5 % (Holm); the intervals are not corrected. "+12 seeds" estimates how many more ' +
+  'seeds would show a difference of that size. Gains of several changes do not add up. Cost counts machines only.';

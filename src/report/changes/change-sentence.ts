@@ -1,0 +1,63 @@
+/** Which change buys the most, in one sentence. It calls a change better only if its paired difference is significant. */
+import type { ChangeRanking, Comparison, RankedChange } from '../../compare/comparison.ts';
+import { UNBROKEN } from '../../compare/judge-expectations.ts';
+import { formatCount } from '../format.ts';
+import { plain } from '../text/typeset.ts';
+import { formatDollars, formatGain, formatGainInterval, quantityName, verdictOf } from './change-rows.ts';
+
+const NAME_MAX = 60;
+
+const nameOf = ({ name }: RankedChange): string => `"${plain(name, NAME_MAX)}"`;
+const sizeOf = (ranking: ChangeRanking, { gain }: RankedChange): string =>
+  formatGain(ranking, Math.abs(gain?.mean ?? 0));
+
+function costPhrase({ costAddedPerYear: cost }: RankedChange): string {
+  if (cost === null) return '';
+  if (Math.abs(cost.mean) < 0.5) return ' at no added cost';
+  return ` for ${formatDollars(cost.mean)} ${cost.mean > 0 ? 'more' : 'less'} a year`;
+}
+
+function gainPhrase(ranking: ChangeRanking, change: RankedChange): string {
+  const size = sizeOf(ranking, change);
+  if (ranking.quantity !== 'metric') return `saves ${size} of ${quantityName(ranking)}`;
+  return `${ranking.better === 'lower' ? 'lowers' : 'raises'} ${ranking.metric} by ${size}`;
+}
+
+/** The changes that are significantly better than the baseline, but for `best`, which gain about as much or cost nothing. */
+function runnerUp(comparison: Comparison, ranking: ChangeRanking, [best, ...others]: readonly RankedChange[]): string {
+  const isFree = ({ costAddedPerYear: cost }: RankedChange): boolean => cost !== null && cost.mean < 0.5;
+  const pairs = comparison.rankings.find(({ metric }) => metric === ranking.metric)?.pairs ?? [];
+  const isClose = ({ variant }: RankedChange): boolean =>
+    pairs.some(({ a, b, distinguishable }) => a === best.variant && b === variant && !distinguishable);
+  const other = (isFree(best) ? undefined : others.find(isFree)) ?? others.find(isClose);
+  if (other === undefined) return '';
+  const close = isClose(other) ? ', which is not significantly less' : '';
+  const verb = ranking.quantity === 'metric' ? 'gains' : 'saves';
+  return `; ${nameOf(other)} ${verb} ${sizeOf(ranking, other)}${costPhrase(other)}${close}`;
+}
+
+function noWinner(ranking: ChangeRanking): string {
+  const [first] = ranking.ranked;
+  const begin = `No change significantly ${ranking.better === 'lower' ? 'lowers' : 'raises'} ${
+    ranking.quantity === 'metric' ? ranking.metric : 'downtime'
+  }`;
+  if (first.gain === null || first.gain.mean <= 0) return begin;
+  const seeds = first.seedsNeeded === null ? 'more' : `about ${formatCount(first.seedsNeeded, ',')} more`;
+  return `${begin}; ${nameOf(first)} ${gainPhrase(ranking, first)} in these runs, which ${seeds} seeds could confirm`;
+}
+
+/** Ends with a full stop. */
+export function changeSentence(comparison: Comparison, ranking: ChangeRanking): string {
+  const { variants, expectations } = comparison;
+  const better = ranking.ranked.filter((change) => verdictOf(change) === 'better');
+  const [best] = better;
+  const isIncomplete = variants.some(({ means }) => means[0]?.unvisitedStates !== undefined);
+  const caveat = isIncomplete ? ', but the runs missed failure states that may change the answer' : '';
+  if (best === undefined) return `${noWinner(ranking)}${caveat}.`;
+  const rank = best === ranking.ranked[0] ? 'buys the most' : 'has the largest significant gain';
+  const interval = `(95 % interval ${formatGainInterval(ranking, best.gain)})`;
+  const claim = `${nameOf(best)} ${rank}: it ${gainPhrase(ranking, best)} ${interval}${costPhrase(best)}`;
+  const invariants = expectations.find(({ expression }) => expression === UNBROKEN.expression);
+  if (invariants?.missedBy.includes(best.variant)) return `${claim}, but it violates an invariant.`;
+  return `${claim}${caveat || runnerUp(comparison, ranking, better)}.`;
+}

@@ -1,0 +1,52 @@
+/** The page of a comparison of named changes: the answer, the ranked chart, its table, and what each change sets. */
+import type { ChangeRanking, Comparison } from '../../compare/comparison.ts';
+import { COMPARISON_STYLE } from '../comparison/comparison-style.ts';
+import {
+  type ComparisonPageOptions,
+  header,
+  reproduce,
+  textSection,
+  valuesSection,
+} from '../comparison/render-comparison-page.ts';
+import { interpreterAsClassicScript, renderDocument } from '../html/document.ts';
+import { renderFigure } from '../html/figure.ts';
+import { type Html, html, numbers, renderTable } from '../html/html.ts';
+import { PAGE_SCRIPT } from '../html/page-script.ts';
+import { PAGE_STYLE } from '../html/page-style.ts';
+import { baselineSentence, changeTable, METHOD_NOTE } from './change-rows.ts';
+import { changesChart } from './changes-chart.ts';
+
+const STYLE = `
+.settings dt { font-weight: 560; margin-top: 0.7rem; overflow-wrap: anywhere; }
+.settings dd { margin: 0.15rem 0 0; overflow-wrap: anywhere; color: var(--quiet); }
+`;
+
+const settingsList = ({ ranked }: ChangeRanking): Html =>
+  html`<dl class="settings">${ranked.map(
+    ({ name, settings }) => html`<dt>${name}</dt>${settings.map((each) => html`<dd><code>${each}</code></dd>`)}`,
+  )}</dl>`;
+
+export async function renderChangesPage(
+  comparison: Comparison,
+  ranking: ChangeRanking,
+  { assets, command, beside }: ComparisonPageOptions,
+): Promise<string> {
+  const figure = await renderFigure(changesChart(ranking));
+  const [[first, ...titles], ...rows] = changeTable(ranking);
+  return renderDocument({
+    title: comparison.scenario.name,
+    style: PAGE_STYLE + COMPARISON_STYLE + STYLE,
+    content: html`${header(comparison)}
+<section class="first"><h2>Changes</h2>${figure.html}</section>
+<section><h2>Ranking</h2><p>${baselineSentence(ranking)}</p>
+${renderTable([{ title: first }, ...numbers(...titles)], rows)}
+<p class="quiet">${METHOD_NOTE}</p></section>
+<section><h2>What each change sets</h2>${settingsList(ranking)}</section>
+${textSection(comparison)}
+${valuesSection(comparison, beside)}
+${reproduce(comparison, command)}`,
+    footer: `Written by fivenines ${comparison.version}. All times are simulated.`,
+    scripts: [assets.vega, interpreterAsClassicScript(assets.interpreter), PAGE_SCRIPT],
+    data: { id: 'charts', value: [figure.data] },
+  });
+}
