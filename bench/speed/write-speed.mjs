@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 const PAGE = new URL('../../docs/speed.md', import.meta.url);
 const BEGIN = '<!-- bench:begin -->';
 const END = '<!-- bench:end -->';
-const HEAD = '| Measured | Subject | Figure | Relative | Wanted |\n| --- | --- | --- | --- | --- |';
+const HEAD = '| Measured | Subject | Value | Relative | Wanted |\n| --- | --- | --- | --- | --- |';
 
 /** `titles`: of all sections that there are, in order. */
 export function writeSpeed({ sections }, titles) {

@@ -9,7 +9,7 @@ export interface CheckResult {
   readonly wallSeconds: number;
 }
 
-const HEAD = ['What', 'Figure', 'Source', 'Expected', 'Simulated', 'Tolerance', 'Verdict', 'Exercised'];
+const HEAD = ['What', 'Metric', 'Source', 'Expected', 'Simulated', 'Tolerance', 'Verdict', 'Exercised'];
 
 /** `notYet`: what cannot be checked, listed below. */
 export function markdownTable(results: readonly CheckResult[], notYet: readonly string[]): string {
@@ -17,7 +17,7 @@ export function markdownTable(results: readonly CheckResult[], notYet: readonly 
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
   const passed = results.flatMap(({ verdicts }) => verdicts).filter(({ pass }) => pass).length;
   return [
-    `${passed} of ${rows.length} figures are within their tolerance.`,
+    `${passed} of ${rows.length} values are within their tolerance.`,
     '',
     ...[line(HEAD), line(HEAD.map(() => '---')), ...rows.map(line)],
     '',

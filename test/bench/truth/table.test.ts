@@ -29,9 +29,9 @@ const tableOf = (values: readonly number[]): string =>
 
 describe('the table', () => {
   it('has a row for each figure, and what is missing', () => {
-    expect(tableOf([433.04, 0.19])).toBe(`2 of 2 figures are within their tolerance.
+    expect(tableOf([433.04, 0.19])).toBe(`2 of 2 values are within their tolerance.
 
-| What | Figure | Source | Expected | Simulated | Tolerance | Verdict | Exercised |
+| What | Metric | Source | Expected | Simulated | Tolerance | Verdict | Exercised |
 | --- | --- | --- | --- | --- | --- | --- | --- |
 | A thing | mean, ms | a paper | 430 | 433 | ±2 % | pass | core |
 | A thing | distance | a paper | < 0.21 | 0.19 | below | pass | core |
