@@ -5,21 +5,16 @@ import { explain } from '../node/input.ts';
 import { OutOfMemory } from '../node/memory.ts';
 import { QueueUnusable } from '../node/queue/connection.ts';
 
-/** What every command ends with. */
-export const EXIT = {
-  /** All well. */
-  ok: 0,
-  /** It worked, and found what was looked for: an expectation missed, an invariant broken. */
-  found: 1,
-  /** The input or the usage is wrong. */
-  usage: 2,
-  /** No verdict within the budget. */
-  undecided: 3,
-  /** A fault of the program's own. */
-  internal: 70,
-  /** Stopped by the user (Ctrl-C); what was finished is kept. */
-  interrupted: 130,
-} as const;
+export const EXIT = { ok: 0, found: 1, usage: 2, undecided: 3, internal: 70, interrupted: 130 } as const;
+
+export const EXIT_MEANINGS: Readonly<Record<ExitCode, string>> = {
+  0: 'success',
+  1: 'an expectation failed or an invariant was violated',
+  2: 'invalid input or usage',
+  3: 'inconclusive within the budget of runs or time',
+  70: 'internal error',
+  130: 'interrupted (finished runs are saved)',
+};
 
 export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
 
@@ -36,19 +31,19 @@ const MIB = 1 << 20;
  */
 export function explainFailure(error: unknown, folder: string | undefined): unknown {
   if (error instanceof OutOfMemory) {
-    const limit = `${formatBytes(error.bytes)} of memory that a thread may have`;
+    const limit = `${formatBytes(error.bytes)} memory limit of a thread`;
     const more = `NODE_OPTIONS=--max-old-space-size=${Math.round((2 * error.bytes) / MIB)}`;
-    const kept = folder === undefined ? '' : `. What was finished is kept in ${folder}: --resume goes on from there`;
+    const kept = folder === undefined ? '' : `. Finished runs are saved in ${folder}: continue with --resume`;
     return new UsageError(
-      `${error.message} needs more than the ${limit}: make it smaller (fewer requests that wait, a shorter duration, ` +
-        `fewer runs), or allow more, as in ${more}${kept}`,
+      `${error.message} exceeded the ${limit}: reduce the scenario (fewer queued requests, a shorter duration, ` +
+        `fewer runs), or raise the limit with ${more}${kept}`,
     );
   }
   if (error instanceof QueueUnusable) return new UsageError(error.message);
   const { syscall, code, path } = error as NodeJS.ErrnoException;
   if (syscall === undefined) return error;
   // Of a file system that is read-only, Node says that the folder to be made does not exist.
-  const reason = syscall === 'mkdir' && code === 'ENOENT' ? 'the folder cannot be made' : explain(error);
+  const reason = syscall === 'mkdir' && code === 'ENOENT' ? 'the folder cannot be created' : explain(error);
   return new UsageError(`cannot write to ${path ?? folder ?? 'a file'}: ${reason}`);
 }
 
@@ -67,12 +62,17 @@ export function explainUsage(message: string, parser: unknown, commands: readonl
   }
   const unknown = /^Unknown arguments?: (.+)$/.exec(message)?.[1].split(', ')[0];
   if (unknown === undefined) return message;
+  if (unknown === 'set')
+    return 'this command has no --set: `fivenines validate --print --set …` prints the changed scenario';
   const known = Object.keys((parser as { getOptions(): { key: Record<string, unknown> } }).getOptions().key);
   const option = nearestName(unknown, known);
   if (option !== undefined) return `unknown option --${unknown}: did you mean --${option}?`;
   // A stray word and an unknown option arrive alike: only the command line tells them apart.
   if (process.argv.some((word) => word === `--${unknown}` || word.startsWith(`--${unknown}=`))) {
-    return `unknown option --${unknown}: values of a scenario are set by --set ${unknown}=…`;
+    const hint = known.includes('set')
+      ? `to override a scenario value, use --set ${unknown}=…`
+      : '--help lists the options of this command';
+    return `unknown option --${unknown}: ${hint}`;
   }
   const command = nearestName(unknown, commands);
   return command !== undefined

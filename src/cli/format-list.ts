@@ -19,18 +19,15 @@ export interface ListEntry {
   readonly parameters?: readonly ({ readonly name: string } & Parameter)[];
 }
 
-/** `brief`: one line an entry. `sources`: its source below. `full`: further its example, cost and parameters. */
-export type ListDetail = 'brief' | 'sources' | 'full';
+/** `brief`: one line per entry. `full`: also its example, source, cost and parameters. */
+export type ListDetail = 'brief' | 'full';
 
 export function formatEntries(entries: readonly ListEntry[], detail: ListDetail): string {
   const width = Math.max(...entries.map(({ name }) => name.length)) + 2;
   return entries
     .map((entry) => {
       const head = `  ${entry.name.padEnd(width)}${entry.summary ?? ''}\n`;
-      if (detail === 'full') return head + details(entry);
-      return detail === 'sources' && entry.source !== undefined
-        ? `${head}  ${''.padEnd(width)}${entry.source}\n`
-        : head;
+      return detail === 'full' ? head + details(entry) : head;
     })
     .join(detail === 'full' ? '\n' : '');
 }

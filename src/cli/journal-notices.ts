@@ -21,21 +21,21 @@ export function reportJournaledRuns(finished: Finished, build: Build, resume: bo
   const { file, own, others, foreign, movedTo, bytes, there, wanted } = finished;
   const say = (text: string) => process.stderr.write(`${text}\n`);
   if (others.runs > 0 || foreign.length > 0) tellSize(file, bytes, say);
-  if (movedTo !== undefined) say(`${file} was no journal of finished runs: it is called ${movedTo} now`);
+  if (movedTo !== undefined) say(`${file} is not a run journal: renamed it to ${movedTo}`);
   tellForeign(file, foreign, build, resume, (runs) => `${formatCount(runs)} finished run${runs === 1 ? '' : 's'}`);
   if (resume && own.runs === 0 && others.runs > 0) {
     say(
-      `--resume: none of the ${formatCount(others.runs)} finished runs in ${file} serves here. They are of another scenario, ` +
-        'or of other --set or --plugin; they stay there, and all runs are made anew',
+      `--resume: none of the ${formatCount(others.runs)} finished runs in ${file} can be reused. They belong to another scenario, ` +
+        'or to other --set or --plugin options; they are kept, and all runs are simulated again',
     );
   }
   if (resume) return;
   if (there > 0 && (there < wanted || own.seconds >= WORTH_SECONDS)) {
     const which = `${formatCount(there)} of these ${formatCount(wanted)} runs`;
-    say(`${file} has ${which} already, which took ${told(own)}: --resume takes them up`);
+    say(`${file} has ${which} already, which took ${told(own)}: --resume reuses them`);
   } else if (own.runs === 0 && others.seconds >= OTHERS_WORTH_SECONDS) {
     const which = `${formatCount(others.runs)} finished runs of other scenarios or settings`;
-    say(`${file} keeps ${which}, which took ${told(others)}: with those, --resume takes them up`);
+    say(`${file} keeps ${which}, which took ${told(others)}: --resume reuses them with the same scenario and settings`);
   }
 }
 
@@ -47,18 +47,14 @@ export function reportJournaledHunt(file: string, journal: HuntJournal, build: B
   const { there, foreign, hasOtherHunts, movedTo, bytes } = journal;
   const { runs, seconds, findings } = there;
   tellSize(file, bytes, say);
-  if (movedTo !== undefined) say(`${file} was no journal of a hunt: it is called ${movedTo} now`);
+  if (movedTo !== undefined) say(`${file} is not a hunt journal: renamed it to ${movedTo}`);
   tellForeign(file, foreign, build, resume, () => 'hunts');
   if (resume && hasOtherHunts && runs === 0 && findings.length === 0 && journal.chunks().length === 0) {
-    say(
-      `--resume: ${file} has nothing of this hunt, only of others: it begins with its first run, and they stay there`,
-    );
+    say(`--resume: ${file} contains only other hunts: they are kept, and this hunt starts from its first run`);
   }
   if (!resume && seconds >= WORTH_SECONDS) {
     const took = formatDuration(Math.round(seconds) * 1e6);
-    say(
-      `${file} has the first ${formatCount(runs)} runs of this hunt, which took ${took}: --resume goes on from there`,
-    );
+    say(`${file} has the first ${formatCount(runs)} runs of this hunt, which took ${took}: continue with --resume`);
   }
 }
 
@@ -75,10 +71,10 @@ function tellForeign(
 ): void {
   const relevant = foreign.filter(({ isLast }) => resume || isLast);
   if (relevant.length === 0) return;
-  const named = relevant.slice(-BUILDS_NAMED_MAX).map((each) => `${describeWork(each.records)} of ${each.build}`);
-  if (relevant.length > named.length) named.push(`more of ${relevant.length - named.length} other builds`);
+  const named = relevant.slice(-BUILDS_NAMED_MAX).map((each) => `${describeWork(each.records)} from ${each.build}`);
+  if (relevant.length > named.length) named.push(`more from ${relevant.length - named.length} other builds`);
   process.stderr.write(
-    `${file} has ${named.join(' and ')}. They stay there and are not used: this is ${describeBuild(build)}, ` +
+    `${file} has ${named.join(' and ')}. They are kept but not reused: this is ${describeBuild(build)}, ` +
       'whose results may differ\n',
   );
 }
@@ -89,5 +85,7 @@ const LARGE = 256 * 1024 * 1024;
 /** Journals only grow: whoever has a large one is told how to be rid of it. */
 function tellSize(file: string, bytes: number, say: (text: string) => void): void {
   if (bytes < LARGE) return;
-  say(`${file} has ${formatBytes(bytes)}: it keeps what was finished for other calls. Delete it if nobody needs that`);
+  say(
+    `${file} has grown to ${formatBytes(bytes)} because it keeps the runs of earlier commands. Delete it if you will not resume them`,
+  );
 }

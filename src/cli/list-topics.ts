@@ -43,12 +43,10 @@ type Algorithm = Omit<ListEntry, 'parameters'> & { readonly options: Parameters 
 export interface Topic {
   readonly summary: string;
   readonly entries: () => ListEntry[];
-  /** Every entry has a source, and it is always shown. */
-  readonly sources?: boolean;
-  /** An entry is one line, with no more to tell. */
+  /** Entries have a name and a summary only. */
   readonly flat?: boolean;
-  /** Names are paths; among all topics, only the first level is shown. */
-  readonly nested?: boolean;
+  /** The part of a scenario file whose keys are the entries. Absent for a registry. */
+  readonly section?: FileSection;
 }
 
 const describeAlgorithms = (algorithms: ReadonlyMap<string, Algorithm>): ListEntry[] =>
@@ -64,10 +62,14 @@ function withoutOptionsOfBefore(entry: ListEntry): ListEntry {
 /** What may be written in one part of a file. */
 const describeKeys = (section: FileSection, summary: string): Topic => ({
   summary,
-  entries: () =>
-    fileKeys(section).map(({ path, required, doc }) => ({ name: path, summary: required ? `${doc} (required)` : doc })),
+  section,
+  entries() {
+    const registries = Object.values(TOPICS).filter(({ flat }) => !flat);
+    const registered = new Set(registries.flatMap(({ entries }) => entries().map(({ name }) => name)));
+    const keys = fileKeys(section, undefined, (name) => registered.has(name));
+    return keys.map(({ path, required, doc }) => ({ name: path, summary: required ? `${doc} (required)` : doc }));
+  },
   flat: true,
-  nested: true,
 });
 
 export const TOPICS: Readonly<Record<string, Topic>> = {
@@ -77,72 +79,59 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
     [...serviceFormats.keys()].map((kind) => [kind, describeKeys(kind, `the keys of a service of kind ${kind}`)]),
   ),
   clients: describeKeys('clients', 'the keys of each client'),
-  jobs: describeKeys('jobs', 'the keys of each class of jobs'),
+  jobs: describeKeys('jobs', 'the keys of each job class'),
   faults: {
-    summary: 'what can break, with the parameters of each kind',
+    summary: 'fault kinds and their parameters',
     entries: () => [...faultKinds.values()].map((kind) => ({ ...kind, parameters: parametersOf(kind.parameters) })),
   },
-  targets: { summary: 'where a fault strikes', entries: () => [...TARGET_FORMS], flat: true },
-  timing: {
-    ...describeKeys('timing', 'when a fault strikes, and for how long: the keys of every kind'),
-    nested: false,
-  },
+  targets: { summary: 'ways to select the nodes that a fault affects', entries: () => [...TARGET_FORMS], flat: true },
+  timing: describeKeys('timing', 'the keys that set when a fault is injected and how long it lasts'),
   consensus: {
     summary: 'consensus protocols and their options',
     entries: () => describeAlgorithms(consensusProtocols).map(withoutOptionsOfBefore),
   },
   replication: {
-    summary: 'how copies are kept without consensus: replication schemes and their options',
+    summary: 'replication schemes without consensus, and their options',
     entries: () => describeAlgorithms(replicationSchemes),
-    sources: true,
   },
   'state-machines': {
-    summary: 'what replicated stores apply their logs to, with its sessions',
+    summary: 'state machines of replicated stores, with client sessions',
     entries: () => describeAlgorithms(stateMachines),
-    sources: true,
   },
   'client-libraries': {
-    summary: 'how clients of replicated stores ask, and what they do when it fails',
+    summary: 'client libraries of replicated stores: request routing and retries',
     entries: () => describeAlgorithms(clientLibraries),
-    sources: true,
   },
   balancers: {
-    summary: 'which server of a pool gets the next request',
+    summary: 'load-balancing algorithms of pools',
     entries: () => describeAlgorithms(balancingAlgorithms),
-    sources: true,
   },
   autoscalers: {
-    summary: 'how many servers a pool has',
+    summary: 'autoscaling algorithms of pools',
     entries: () => describeAlgorithms(autoscalingAlgorithms),
-    sources: true,
   },
   'control-planes': {
-    summary: 'platforms that learn which machines are dead, and start elsewhere what ran there',
+    summary: 'platforms that detect failed nodes and reschedule their instances',
     entries: () => describeAlgorithms(platforms),
-    sources: true,
   },
   'repair-actions': {
-    summary: 'who repairs machines, by a word (repair: people), and what a rule of one’s own can do about them',
+    summary: 'repair presets (repair: people) and the actions of custom repair rules',
     entries: () => [...repairPresets.values(), ...describeAlgorithms(repairActions)],
   },
   schedulers: {
-    summary: 'which task of a batch cluster goes where, and when',
+    summary: 'task schedulers of batch clusters',
     entries: () => describeAlgorithms(schedulingAlgorithms),
-    sources: true,
   },
   'election-recipes': {
-    summary: 'how a group of workers agrees, by a lock in a replicated store, on the one that leads',
+    summary: 'leader election for worker groups, using a lock in a replicated store',
     entries: () => describeAlgorithms(electionRecipes),
-    sources: true,
   },
   detection: {
-    summary: 'how members of a group find out which of them have failed',
+    summary: 'failure detectors of membership groups',
     entries: () => describeAlgorithms(detectionAlgorithms),
-    sources: true,
   },
   alerts: {
-    summary:
-      'what makes somebody look: sets of alerts by name (alerts: sre-workbook), and the rules of one of your own',
+    summary: 'alert presets (alerts: sre-workbook) and the rule kinds of custom alerts',
     entries: () => [
       ...[...alertPresets.values()].map((preset) => ({ ...preset, example: preset.example.replace(/\s+/g, ' ') })),
       ...[...alertingRules.values()].map((rule) => ({
@@ -150,21 +139,20 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
         parameters: parametersOf({ ...rule.options, ...ALERT_OPTIONS }),
       })),
     ],
-    sources: true,
   },
   quantities: {
     summary: 'numbers and their units',
     entries: () =>
       Object.entries(quantityKinds).map(([name, { schema, example, rangeExample }]) => ({
         name,
-        summary: `${((schema.examples as string[] | undefined) ?? [example]).join(', ')}; where a range is meant, ${rangeExample}`,
+        summary: `${((schema.examples as string[] | undefined) ?? [example]).join(', ')}; as a range: ${rangeExample}`,
       })),
     flat: true,
   },
-  distributions: { summary: 'random quantities', entries: () => describe(DISTRIBUTION_KINDS) },
-  arrivals: { summary: 'how requests arrive at open-loop clients', entries: () => describe(ARRIVAL_KINDS) },
+  distributions: { summary: 'probability distributions of random values', entries: () => describe(DISTRIBUTION_KINDS) },
+  arrivals: { summary: 'arrival processes of open-loop clients', entries: () => describe(ARRIVAL_KINDS) },
   recordings: {
-    summary: 'how recorded files are read: arrivals: {timestamps: {file: …, …}} or {rates: {file: …, …}}',
+    summary: 'options for reading recorded traffic: arrivals: {timestamps: {file: …, …}} or {rates: {file: …, …}}',
     entries: () =>
       Object.entries({ ...RECORDING_PARAMETERS, ...RATE_PARAMETERS, ...JOB_PARAMETERS }).map(([name, parameter]) => ({
         name,
@@ -173,7 +161,7 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
     flat: true,
   },
   traces: {
-    summary: 'recordings of tools and public traces, with the lines that read them',
+    summary: 'supported formats of recorded traffic: tool output and public traces',
     entries: () =>
       RECORDING_FORMATS.map(({ name, summary, source, kind, reading, fixed }) => ({
         name,
@@ -183,23 +171,23 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
         example: recordingLine(kind, 'FILE', fixed ? reading : {}),
       })),
   },
-  keys: { summary: 'which keys requests go to', entries: () => describe(KEY_KINDS) },
+  keys: { summary: 'distributions of requests over keys', entries: () => describe(KEY_KINDS) },
   invariants: {
-    summary: 'what is checked in every run',
+    summary: 'invariants that are checked during runs',
     entries: () => INVARIANTS.map(({ name, statement, source }) => ({ name, summary: statement, source })),
   },
   models: {
-    summary: 'what histories are checked against by fivenines linearizable',
+    summary: 'sequential models for the linearizability checker (fivenines linearizable)',
     entries: () =>
       [...MODELS.values()].map(({ name, summary, source, example }) => ({ name, summary, source, example })),
   },
   metrics: {
-    summary: 'what expectations, --metrics and --until can name, and which way is better',
+    summary: 'metrics for expectations, --metrics and --until, with their units',
     entries: metricEntries,
     flat: true,
   },
   causes: {
-    summary: 'what downtime is attributed to',
+    summary: 'causes that downtime is attributed to',
     entries: () => Object.entries(CAUSES).map(([name, summary]) => ({ name, summary })),
   },
 };

@@ -38,6 +38,16 @@ export function settings(pairs: readonly string[]): [path: string, value: string
   });
 }
 
+export const SET_OPTION = {
+  set: {
+    array: true,
+    string: true,
+    nargs: 1,
+    default: [] as string[],
+    describe: 'Override a scenario value, as path=value; repeatable',
+  },
+} as const;
+
 export interface PluginArguments {
   readonly plugin: readonly string[];
 }
@@ -49,7 +59,7 @@ export const PLUGIN_OPTION = {
     nargs: 1,
     default: [] as string[],
     describe:
-      'Load algorithms, protocols, faults, invariants and models from a module, .js or .ts (this runs its code)',
+      'Load algorithms, protocols, faults, invariants and models from a .js or .ts module (executes its code); repeatable',
   },
 } as const;
 
@@ -70,5 +80,9 @@ export async function loadNamedPlugins({ plugin }: PluginArguments): Promise<rea
 }
 
 export const PAGE_OPTION = {
-  page: { boolean: true, default: true, describe: 'Draw index.html (--no-page: only the figures, for scripts)' },
+  page: {
+    boolean: true,
+    default: true,
+    describe: 'Write the HTML report, index.html (--no-page writes only the data files)',
+  },
 } as const;

@@ -54,12 +54,12 @@ async function holdFolder(folder: string, signal: AbortSignal | undefined): Prom
     signal,
     onWait(holder, remainingMs) {
       const wait = `taking over in ${Math.round(remainingMs / 1000)} s unless its heartbeat returns`;
-      process.stderr.write(`${describeHolder(holder)} has locked ${folder} and is silent: ${wait}\n`);
+      process.stderr.write(`${describeHolder(holder)} has locked ${folder} and is not responding: ${wait}\n`);
     },
     // Unwinding would run clean-up code that writes into the folder.
     onLost(successor) {
       const cause = successor === undefined ? 'was removed' : `now belongs to ${describeHolder(successor)}`;
-      process.stderr.write(`fivenines: the lock of ${folder} ${cause}, so this process writes nothing more there\n`);
+      process.stderr.write(`fivenines: the lock of ${folder} ${cause}, so this process has stopped writing there\n`);
       process.exit(EXIT.usage);
     },
   });
@@ -67,8 +67,8 @@ async function holdFolder(folder: string, signal: AbortSignal | undefined): Prom
   const { holder, file } = lock;
   const mayBeDead = !isLocal(holder) && holder.lease === undefined;
   throw new UsageError(
-    `${describeHolder(holder)} writes to ${folder}: wait for it, or name another folder with --out` +
-      (mayBeDead ? `, or delete ${file} if it has ended` : ''),
+    `${describeHolder(holder)} is writing to ${folder}: wait for it, or choose another folder with --out` +
+      (mayBeDead ? `, or delete ${file} if that process has exited` : ''),
   );
 }
 

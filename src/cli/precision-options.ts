@@ -12,8 +12,14 @@ export interface PrecisionArguments {
 const USUAL_MAX_RUNS = 1000;
 
 export const PRECISION_OPTIONS = {
-  precision: { string: true, describe: 'Add runs until the number of nines is known to within this, such as 0.1' },
-  'max-runs': { string: true, describe: `Runs at which --precision gives up, with exit code 3 [${USUAL_MAX_RUNS}]` },
+  precision: {
+    string: true,
+    describe: 'Add runs until the number of nines is known to within this margin, such as 0.1',
+  },
+  'max-runs': {
+    string: true,
+    describe: `Maximum number of runs for --precision; exit code 3 if they are not enough [${USUAL_MAX_RUNS}]`,
+  },
 } as const;
 
 /** `conflicts` says which of the options that cannot be combined with `--precision` were given. */
@@ -25,7 +31,7 @@ export function readPrecision(
   const text = last(args.precision);
   const limit = wholeNumber('max-runs', last(args.maxRuns), 2, RUNS_MAX);
   if (text === undefined) {
-    if (limit !== undefined) throw new UsageError('--max-runs is for --precision');
+    if (limit !== undefined) throw new UsageError('--max-runs requires --precision');
     return undefined;
   }
   const wanted = /^(\d+\.?\d*|\.\d+)(e-?\d+)?$/.test(text) ? Number(text) : 0;
@@ -41,7 +47,7 @@ export function readPrecision(
   const maxRuns = limit ?? USUAL_MAX_RUNS;
   if (runs !== undefined && runs > maxRuns) {
     throw new UsageError(
-      `--precision gives up at ${maxRuns} runs, before --runs ${runs}: raise the limit with --max-runs`,
+      `--precision stops at ${maxRuns} runs, fewer than --runs ${runs}: raise the limit with --max-runs`,
     );
   }
   return { wanted, maxRuns };

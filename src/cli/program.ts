@@ -5,7 +5,7 @@ import { explain, STANDARD_INPUT } from '../node/input.ts';
 import { hideSecrets } from '../node/queue/redis-address.ts';
 import { tuneEngine } from '../node/tune-engine.ts';
 import { packageVersion } from './command-line.ts';
-import { EXIT, explainUsage, UsageError } from './exit.ts';
+import { EXIT, EXIT_MEANINGS, explainUsage, UsageError } from './exit.ts';
 import { COMMAND_NAMES, loadCommands } from './load-commands.ts';
 
 // A reader that closes the pipe early (`| head`) has had enough; that is no error, and the report is still written.
@@ -22,11 +22,15 @@ const words = hideBin(process.argv).map((word) => (word === '-' ? STANDARD_INPUT
 const commands = await loadCommands(words);
 // Not before: under other flags, Node cannot use what it has compiled of its own modules.
 tuneEngine();
+const exitCodes = Object.entries(EXIT_MEANINGS).map(([code, meaning]) => `${code} ${meaning}`);
 const parser = yargs(words)
   .scriptName('fivenines')
-  .usage('$0 <command>\n\nA cluster in a bottle: real consensus code on a virtual clock, through faults and load.')
+  .usage(
+    '$0 <command>\n\nDeterministic simulation of distributed systems with fault injection. Runs real consensus, ' +
+      'replication and load-balancing code on a virtual clock, checks invariants and measures availability.',
+  )
   .command(commands)
-  .demandCommand(1, 'Name a command; `fivenines --help` lists them.')
+  .demandCommand(1, 'missing command: `fivenines --help` lists the commands')
   .strict()
   .recommendCommands()
   .parserConfiguration({ 'duplicate-arguments-array': true })
@@ -34,12 +38,9 @@ const parser = yargs(words)
   .help()
   .alias('help', 'h')
   .wrap(Math.min(100, process.stdout.columns ?? 100))
-  .example('$0 run scenarios/five-nines.yaml', 'simulate, print the verdict, write a report')
-  .example('$0 list faults', 'what can break, with all parameters')
-  .epilogue(
-    'Exit codes: 0 all well, 1 an expectation missed or an invariant broken, 2 wrong input or usage, 3 no verdict, ' +
-      '70 a bug of ours, 130 interrupted.',
-  )
+  .example('$0 run scenarios/five-nines.yaml', 'Simulate a scenario and write a report')
+  .example('$0 list faults', 'List the fault kinds and their parameters')
+  .epilogue(`Exit codes: ${exitCodes.join(', ')}.`)
   .exitProcess(false)
   .fail((message, error) => {
     throw error ?? new UsageError(message);
@@ -48,7 +49,8 @@ const parser = yargs(words)
 try {
   // yargs would ignore them.
   const behind = words.includes('--') ? words.slice(words.indexOf('--') + 1) : [];
-  if (behind.length > 0) throw new UsageError(`nothing is read behind "--": write ${behind.join(' ')} without it`);
+  if (behind.length > 0)
+    throw new UsageError(`arguments after "--" are not supported: pass ${behind.join(' ')} without it`);
   await parser.parseAsync();
 } catch (error) {
   if (error instanceof UsageError || (error as Error)?.name === 'YError') {
@@ -57,7 +59,7 @@ try {
     process.exitCode = EXIT.usage;
   } else {
     const plugins = words.some((word) => word.startsWith('--plugin'));
-    const whose = plugins ? 'an error in a plug-in, or a fault of its own' : 'a fault of its own, please report it';
+    const whose = plugins ? 'error in a plug-in, or internal error' : 'internal error, please report it';
     process.stderr.write(`fivenines: ${whose}:\n${hideSecrets((error as Error)?.stack ?? String(error))}\n`);
     process.exitCode = EXIT.internal;
   }

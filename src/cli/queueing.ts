@@ -34,7 +34,7 @@ export function readQueue(
   const parsed = parseAddress(text);
   if (!parsed.ok) throw new UsageError(`--queue ${parsed.fault}`);
   const [option] = Object.keys(refused).filter((name) => refused[name]);
-  if (option !== undefined) throw new UsageError(`--queue does not go with ${option}`);
+  if (option !== undefined) throw new UsageError(`--queue cannot be combined with ${option}`);
   return parsed.address;
 }
 
@@ -92,7 +92,7 @@ export function tellCampaign(work: CampaignWork, call: CampaignCall): ToldCampai
     process.stderr.write(`${label}: ${text}\n`);
   };
   // Whoever reads it later finds it in the folder.
-  if (process.stderr.isTTY) say(`${join(folder, 'campaign.html')} shows how it goes`);
+  if (process.stderr.isTTY) say(`${join(folder, 'campaign.html')} shows the progress`);
   const begin = performance.now();
   const repeats = { same: 0, differing: [] as string[] };
   return {
@@ -109,9 +109,9 @@ export function tellCampaign(work: CampaignWork, call: CampaignCall): ToldCampai
       const threads = workers.reduce((sum, worker) => sum + worker.threads, 0);
       const plural = (count: number, what: string) => `${count} ${what}${count === 1 ? '' : 's'}`;
       line()?.beside(`${plural(workers.length, 'worker')}, ${plural(threads, 'thread')}`);
-      for (const [worker, reason] of Object.entries(refusals)) say(`${worker} does not help: ${reason}`);
+      for (const [worker, reason] of Object.entries(refusals)) say(`${worker} cannot join: ${reason}`);
       if (workers.length > 0 || performance.now() - begin < LONELY_MS) return;
-      say(`nobody is there to work: npx fivenines worker --queue ${connection.address} helps, on any machine`);
+      say(`no workers are connected: start one on any machine with npx fivenines worker --queue ${connection.address}`);
     },
     onRepeat({ name, differs }) {
       if (differs === undefined) {
@@ -120,10 +120,8 @@ export function tellCampaign(work: CampaignWork, call: CampaignCall): ToldCampai
       }
       repeats.differing.push(name);
       page.update({ differing: repeats.differing });
-      if (repeats.differing.length > 1) return say('other runs came out differently as well: campaign.html names them');
-      say(
-        `${name} came out differently on ${differs}: it is not deterministic, and what was found is not to be trusted`,
-      );
+      if (repeats.differing.length > 1) return say('other runs also gave different results: campaign.html lists them');
+      say(`${name} gave different results on ${differs}: it is not deterministic, so the results cannot be trusted`);
     },
   };
 }
@@ -150,8 +148,8 @@ export function tellGathered(
   }
   if (canary === false) {
     say(
-      `${CANARY.runs} runs of a Raft with a planted mistake broke nothing, and they should have: these hunters would not ` +
-        'find anything, so that nothing was found means nothing',
+      `self-test failed: ${CANARY.runs} runs of Raft with a planted bug found no violation. These workers cannot ` +
+        'detect bugs, so a hunt without findings is inconclusive',
     );
   }
   if (repeats.differing.length > 0) return EXIT.internal;

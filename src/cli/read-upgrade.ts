@@ -15,10 +15,10 @@ export function readUpgrade(text: string | undefined): Upgrade | undefined {
     const known = [...consensusProtocols.keys()];
     const nearest = nearestName(from, known);
     const hint = nearest === undefined ? `protocols are ${known.join(', ')}` : `did you mean ${nearest}?`;
-    throw new UsageError(`--upgrade: no consensus protocol is called "${from}": ${hint}`);
+    throw new UsageError(`--upgrade: unknown consensus protocol "${from}": ${hint}`);
   }
   const next = nextVersionsOf(from, consensusProtocols);
   if (next.includes(to)) return [from, to];
-  const hint = next.length === 0 ? 'there is none' : `that is ${next.join(' or ')}`;
+  const hint = next.length === 0 ? 'there is none' : `use ${next.join(' or ')}`;
   throw new UsageError(`--upgrade: "${to}" is not the next version of ${from}: ${hint}`);
 }

@@ -26,7 +26,7 @@ export function reportProblems(loaded: Extract<ParsedScenario | ReadSource, { ok
 export function sayStandstill({ seed, reason, since, until, secondsLeft }: SlowRunNotice): string {
   const left = formatDuration(Math.round(secondsLeft) * 1e6);
   return (
-    `the run with seed ${seed} has skipped nothing since ${formatDuration(since)}, for ${reason}; ` +
-    `to simulate every second up to ${formatDuration(until)} takes about ${left}`
+    `the run with seed ${seed} has not fast-forwarded since ${formatDuration(since)} (reason: ${reason}); ` +
+    `simulating every second up to ${formatDuration(until)} will take about ${left}`
   );
 }

@@ -29,7 +29,7 @@ export interface Merging {
 export const SHARD_OPTION = {
   shard: {
     string: true,
-    describe: 'Make share i of n only, as in 3/8, for as many machines; `fivenines merge` puts them together',
+    describe: 'Run only shard i of n, such as 3/8, to split the work across machines; `fivenines merge` combines them',
   },
 } as const;
 
@@ -41,12 +41,10 @@ export function readShard(args: ShardArguments, refused: Readonly<Record<string,
   if (text === undefined) return undefined;
   const [, index, of] = /^(\d+)\/(\d+)$/.exec(text)?.map(Number) ?? [];
   if (!(index >= 1 && index <= of && of <= SHARDS_MAX)) {
-    throw new UsageError(
-      `--shard takes i/n, the number of this machine and how many there are, as in 3/8, not "${text}"`,
-    );
+    throw new UsageError(`--shard takes i/n, the shard number and the number of shards, such as 3/8, not "${text}"`);
   }
   const [option] = Object.keys(refused).filter((name) => refused[name]);
-  if (option !== undefined) throw new UsageError(`--shard does not go with ${option}`);
+  if (option !== undefined) throw new UsageError(`--shard cannot be combined with ${option}`);
   return { index, of };
 }
 
@@ -72,12 +70,12 @@ export function checkMerging({ shards }: Merging, file: string, keys: readonly s
   const [{ folder, note }] = shards;
   if (`${note.keys}` !== `${keys}`) {
     throw new UsageError(
-      `${file} is not what ${folder} simulated: the file, a recording that it names or a plug-in has changed since. ` +
-        'Merge with what the shards had',
+      `${file} differs from the scenario that ${folder} simulated: the file, one of its recordings or a plug-in has changed. ` +
+        'Restore the versions that the shards used, then merge again',
     );
   }
   const same = shards.find((each) => resolve(each.folder) === resolve(out));
-  if (same !== undefined) throw new UsageError(`${out} is the folder of a shard: name another one with --out`);
+  if (same !== undefined) throw new UsageError(`${out} is the folder of a shard: choose another one with --out`);
 }
 
 /** Throws a UsageError that says which shards have not finished what is missing, and how they do. */
@@ -87,7 +85,7 @@ export function checkFinished({ shards }: Merging, missing: readonly number[], w
     const { index, of } = note.shard;
     const count = missing.filter((piece) => shardOf(piece, of) === index).length;
     const call = commandText([...note.words, '--shard', `${index}/${of}`, '--out', folder, '--resume']);
-    return count === 0 ? [] : [`${folder} lacks ${count} of its ${what}: ${call} makes them`];
+    return count === 0 ? [] : [`${folder} is missing ${count} of its ${what}: finish them with ${call}`];
   });
   throw new UsageError(lines.join('\n'));
 }
@@ -106,12 +104,12 @@ export function tellShard(folder: string, shard: Shard, { runs, of, interrupted,
   const whole = of ?? runs;
   const count = `${formatCount(runs)}${whole === runs ? '' : ` of ${formatCount(whole)}`} run${whole === 1 ? '' : 's'}`;
   if (interrupted) {
-    process.stderr.write(`interrupted: kept ${count}; the same call with --resume goes on from there\n`);
+    process.stderr.write(`interrupted: kept ${count}; repeat the command with --resume to continue\n`);
     return EXIT.interrupted;
   }
   const broken = Object.entries(failures).map(([property, times]) => `${property} in ${formatCount(times)}`);
-  if (broken.length > 0) process.stdout.write(`Runs that broke a property: ${broken.join(', ')}\n`);
+  if (broken.length > 0) process.stdout.write(`Runs with a violation: ${broken.join(', ')}\n`);
   const all = shard.of === 1 ? 'it' : `all ${shard.of}`;
-  process.stdout.write(`Shard ${printShard(shard)}: ${count} in ${folder}; \`fivenines merge\` takes ${all}\n`);
+  process.stdout.write(`Shard ${printShard(shard)}: ${count} in ${folder}; pass ${all} to \`fivenines merge\`\n`);
   return EXIT.ok;
 }

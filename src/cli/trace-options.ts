@@ -25,12 +25,12 @@ export const TRACE_OPTIONS = {
   },
   'trace-from': {
     string: true,
-    describe: 'Trace from this time of the calendar on, such as 3h12min [the start of the warm-up]',
+    describe: 'Start the trace at this simulated time, such as 3h12min [the start of the warm-up]',
   },
-  'trace-to': { string: true, describe: 'Trace up to this time of the calendar [the end]' },
+  'trace-to': { string: true, describe: 'End the trace at this simulated time [the end of the run]' },
   'trace-limit': {
     string: true,
-    describe: `End the trace at this size, or "unlimited" [${formatBytes(BROWSER_LIMIT)}, what a browser opens]`,
+    describe: `Maximum size of the trace file, or "unlimited" [${formatBytes(BROWSER_LIMIT)}, the most that a browser can open]`,
   },
 } as const;
 
@@ -43,7 +43,7 @@ export function readTraceOptions(args: TraceArguments): TraceRequest | undefined
   const limit = size === 'unlimited' ? Infinity : read('trace-limit', size, parseSize);
   if (file === undefined) {
     if (from !== undefined || to !== undefined || size !== undefined)
-      throw new UsageError('--trace-from, --trace-to and --trace-limit say what --trace FILE has: give it, too');
+      throw new UsageError('--trace-from, --trace-to and --trace-limit require --trace FILE');
     return undefined;
   }
   if (!['.json', '.jsonl'].includes(extname(file)))
@@ -78,13 +78,13 @@ const sizeOf = ({ limit = BROWSER_LIMIT }: TraceRequest): string => formatBytes(
 
 /** While the run goes on. `fullAt`: about, on the calendar. */
 export const sayFilling = (request: TraceRequest, fullAt: Micros): string =>
-  `the trace will reach its limit of ${sizeOf(request)} at about ${formatDuration(fullAt)} of the calendar, and ends there; ` +
-  '--trace-from and --trace-to choose a part, --trace-limit another size';
+  `the trace will reach its limit of ${sizeOf(request)} at about ${formatDuration(fullAt)} of simulated time and end there; ` +
+  'select a time range with --trace-from and --trace-to, or raise --trace-limit';
 
 /** What there is to know of a trace that is not all that was asked for. */
 export function sayOutcome(request: TraceRequest, { fullAt, isSkipped }: TraceOutcome): string | undefined {
   if (fullAt !== undefined)
-    return `ends at ${formatDuration(fullAt)}, full with ${sizeOf(request)}; --trace-from=${say(fullAt)} has what follows`;
-  if (isSkipped) return 'shows skipped time only, as the cluster was at rest; --no-skip simulates it';
+    return `ends at ${formatDuration(fullAt)}, at its size limit of ${sizeOf(request)}; --trace-from=${say(fullAt)} traces the rest`;
+  if (isSkipped) return 'covers only fast-forwarded time, because the cluster was idle; --no-skip simulates it';
   return undefined;
 }

@@ -4,29 +4,24 @@
  */
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { stripVTControlCharacters } from 'node:util';
 
 /** Modules of the built package, seen from the joined program, from dist/node/ and from the sources. */
 const PLACES = ['../', '../../dist/'];
 
 const builtModule = (path: string): string => {
   const place = PLACES.map((up) => fileURLToPath(new URL(up + path, import.meta.url))).find((file) => existsSync(file));
-  if (place === undefined) throw new Error(`${path} is not there: npm run build makes it`);
+  if (place === undefined) throw new Error(`${path} is missing: run npm run build`);
   return place;
 };
 
-export class NoBundler extends Error {}
-
-/** Whether rolldown is installed. */
-export const canBundle = (): Promise<boolean> =>
-  import('rolldown').then(
-    () => true,
-    () => false,
-  );
+/** The plug-ins cannot be put into a page. The message says why. */
+export class BundleError extends Error {}
 
 const ENTRY = 'playground-with-plugins';
 const engines = new Map<string, Promise<string>>();
 
-/** `plugins`: absolute paths. Rejects with `NoBundler` without rolldown, and with what rolldown says is wrong with them. */
+/** `plugins`: absolute paths. Rejects with `BundleError` without rolldown, or if they cannot run in a browser. */
 export function engineWith(plugins: readonly string[]): Promise<string> {
   const key = plugins.join('\n');
   const known = engines.get(key) ?? bundle(plugins);
@@ -36,32 +31,38 @@ export function engineWith(plugins: readonly string[]): Promise<string> {
 
 async function bundle(plugins: readonly string[]): Promise<string> {
   const rolldown = await import('rolldown').catch(() => {
-    throw new NoBundler('plug-ins in a page need rolldown, which joins their modules: npm install rolldown');
+    throw new BundleError('a playground with plug-ins needs the bundler rolldown: npm install rolldown');
   });
   const entry = [
     `import { REGISTRIES } from ${JSON.stringify(builtModule('node/plugins/plugin.js'))};`,
     `import ${JSON.stringify(builtModule('playground/engine/worker.js'))};`,
     ...plugins.map((file, i) => `import plugin${i} from ${JSON.stringify(file)};\nplugin${i}(REGISTRIES);`),
   ].join('\n');
-  const { output } = await rolldown.build({
-    input: ENTRY,
-    platform: 'browser',
-    write: false,
-    logLevel: 'silent',
-    resolve: {
-      alias: {
-        'fivenines/algorithms': builtModule('algorithms/index.js'),
-        fivenines: builtModule('index.js'),
+  const { output } = await rolldown
+    .build({
+      input: ENTRY,
+      platform: 'browser',
+      write: false,
+      logLevel: 'silent',
+      resolve: {
+        alias: {
+          'fivenines/algorithms': builtModule('algorithms/index.js'),
+          fivenines: builtModule('index.js'),
+        },
       },
-    },
-    plugins: [
-      {
-        name: 'entry',
-        resolveId: (id) => (id === ENTRY ? id : undefined),
-        load: (id) => (id === ENTRY ? entry : undefined),
-      },
-    ],
-    output: { format: 'iife', minify: true, codeSplitting: false },
-  });
-  return output[0].code;
+      plugins: [
+        {
+          name: 'entry',
+          resolveId: (id) => (id === ENTRY ? id : undefined),
+          load: (id) => (id === ENTRY ? entry : undefined),
+        },
+      ],
+      output: { format: 'iife', minify: true, codeSplitting: false },
+    })
+    .catch((error: Error) => {
+      throw new BundleError(`the plug-ins cannot be bundled: ${stripVTControlCharacters(error.message)}`);
+    });
+  const { code, imports } = output[0];
+  if (imports.length > 0) throw new BundleError(`a plug-in imports ${imports.join(', ')}, which a browser cannot load`);
+  return code;
 }

@@ -7,7 +7,10 @@ export const commandText = (words: readonly string[]): string =>
 
 /** What replays a scenario. `plugins`: the modules that bring what it names. */
 export const replayCommand = (file: string, plugins: readonly string[]): string =>
-  commandText(['run', file, ...plugins.flatMap((plugin) => ['--plugin', plugin])]);
+  commandText(['run', asPath(file), ...plugins.flatMap((plugin) => ['--plugin', asPath(plugin)])]);
+
+/** A path that begins with a dash would be read as an option. */
+const asPath = (path: string): string => (path.startsWith('-') ? `./${path}` : path);
 
 /** The words of a call but for some options. `options`: their names, and whether a value follows them. */
 export function wordsWithout(words: readonly string[], options: Readonly<Record<string, boolean>>): string[] {

@@ -68,7 +68,7 @@ const REASONS: Readonly<Record<string, string>> = {
   EROFS: 'the file system is read-only',
   ENOSPC: 'no space left on the device',
   ENOTDIR: 'a part of the path is not a folder',
-  EEXIST: 'a file of that name is in the way',
+  EEXIST: 'a file with that name already exists',
 };
 
 /** A system error in plain words. */

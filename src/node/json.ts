@@ -15,7 +15,7 @@ export function parseJson(text: Buffer, longest: number = constants.MAX_STRING_L
     for (const { start, end } of membersOf(bytes)) list.push(parseJson(bytes.subarray(start, end), longest));
     return list;
   }
-  if (bytes[0] !== OPEN_RECORD) throw new SyntaxError('a single value that is longer than any string');
+  if (bytes[0] !== OPEN_RECORD) throw new SyntaxError('a JSON value exceeds the maximum string length');
   const record: Record<string, unknown> = {};
   for (const { start, colon, end } of membersOf(bytes)) {
     const name = JSON.parse(bytes.toString('utf8', start, colon)) as string;
@@ -65,7 +65,7 @@ function* membersOf(bytes: Buffer): Generator<Member> {
       colon = -1;
     } else if (at > 0) empty = false;
   }
-  throw new SyntaxError('it does not end where it should');
+  throw new SyntaxError('unexpected end of a JSON object or array');
 }
 
 /** The place of the closing quote. */
@@ -75,7 +75,7 @@ function endOfString(bytes: Buffer, open: number): number {
     while (bytes[at - 1 - escapes] === BACKSLASH) escapes++;
     if (escapes % 2 === 0) return at;
   }
-  throw new SyntaxError('a string without an end');
+  throw new SyntaxError('unterminated JSON string');
 }
 
 /**

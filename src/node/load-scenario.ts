@@ -41,7 +41,7 @@ function readBeside(folder: string, path: string): ReturnType<ReadFile> {
     const target = realpathSync(resolve(folder, path));
     const inside = relative(realpathSync(folder), target);
     if (inside.startsWith(`..${sep}`) || inside === '..' || resolve(inside) === inside) {
-      return { ok: false, message: 'lies outside the folder of the scenario' };
+      return { ok: false, message: 'is outside the folder of the scenario' };
     }
     return readRecordingFile(target);
   } catch (error) {

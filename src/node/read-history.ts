@@ -54,10 +54,10 @@ function readText(file: string): { readonly text: string } | { readonly reason: 
 
 function nothingIn(ignored: number, format: HistoryFormat | undefined): string {
   const others = ignored === 0 ? '' : ` of a client, only ${ignored} of the nemesis`;
-  return `holds no operation${others} (read as ${format})`;
+  return `contains no operation${others} (read as ${format})`;
 }
 
-const TOO_LARGE = `is larger than ${HISTORY_BYTES_MAX / 1024 / 1024} MiB, the most that is read`;
+const TOO_LARGE = `is larger than ${HISTORY_BYTES_MAX / 1024 / 1024} MiB, the size limit for a history`;
 
 /** With the line that each is about. */
 function placed(problems: readonly HistoryProblem[], file: string, text: string): Problem[] {

@@ -15,9 +15,9 @@ const PIECE_BYTES = 1024 ** 2;
 const OTHERS: readonly (readonly [bytes: string, what: string])[] = [
   ['504b0304', 'is a spreadsheet or a zip archive: save its table as CSV'],
   ['d0cf11e0', 'is a spreadsheet: save its table as CSV'],
-  ['fd377a58', 'is packed with xz: unpack it first'],
-  ['28b52ffd', 'is packed with zstd: unpack it first'],
-  ['425a68', 'is packed with bzip2: unpack it first'],
+  ['fd377a58', 'is compressed with xz: decompress it first'],
+  ['28b52ffd', 'is compressed with zstd: decompress it first'],
+  ['425a68', 'is compressed with bzip2: decompress it first'],
   ['50415231', 'is a Parquet file: save its columns as CSV'],
   ['53514c69', 'is an SQLite database: save its table as CSV'],
 ];
@@ -34,7 +34,7 @@ const BINARY_RESULTS: readonly (readonly [signature: RegExp, what: string])[] = 
   [
     // Go's gob encoding begins with the names of the type and its fields: `Result` in vegeta's lib/results.go.
     /^.{1,12}Result.*\0.*Code.*Timestamp/s,
-    'holds the binary results of vegeta: convert them with `vegeta encode --to csv`',
+    'contains binary vegeta results: convert them with `vegeta encode --to csv`',
   ],
 ];
 
@@ -42,7 +42,7 @@ const BINARY_RESULTS: readonly (readonly [signature: RegExp, what: string])[] = 
 export function readRecordingFile(path: string): ReturnType<ReadFile> {
   const { size } = statSync(path);
   if (size > BYTES_MAX)
-    return { ok: false, message: `has ${formatBytes(size)}; at most ${formatBytes(BYTES_MAX)} are read` };
+    return { ok: false, message: `is ${formatBytes(size)}; the size limit is ${formatBytes(BYTES_MAX)}` };
   const file = openSync(path, 'r');
   const head = new Uint8Array(HEAD_BYTES);
   const length = readSync(file, head, 0, HEAD_BYTES, 0);
@@ -64,8 +64,8 @@ function unpack(packed: Uint8Array): ReturnType<ReadFile> {
   } catch (error) {
     const large = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE';
     const message = large
-      ? `is packed, and larger than ${formatBytes(UNPACKED_BYTES_MAX)}: unpack it first`
-      : 'is packed, and damaged';
+      ? `is compressed and expands to more than ${formatBytes(UNPACKED_BYTES_MAX)}: decompress it first`
+      : 'is a corrupt gzip file';
     return { ok: false, message };
   }
 }

@@ -94,7 +94,7 @@ export async function simulateAll(scenario: Scenario, options: SimulateOptions):
         finished.set(seed, run);
         if (traced !== undefined) options.onTraced?.(traced);
         if (!known?.has(seed)) options.onRun?.(run);
-        ensureRoom(`what ${finished.size} finished runs say`);
+        ensureRoom(`the results of ${finished.size} finished runs`);
       },
       onTick(underWay) {
         lookAtTrace();

@@ -119,7 +119,7 @@ export function openTraceFile(
       buffer += format.footer(
         fullAt === undefined
           ? undefined
-          : `full with ${formatBytes(limit)}, --trace-from=${printQuantity('duration', fullAt)} has what follows`,
+          : `size limit of ${formatBytes(limit)} reached, --trace-from=${printQuantity('duration', fullAt)} traces the rest`,
       );
       flush();
       shut();

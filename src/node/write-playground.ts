@@ -34,7 +34,7 @@ const PLACES = ['./', '../program/', '../../dist/program/'];
 
 function readBuilt(name: string): string {
   const place = PLACES.map((path) => new URL(path + name, import.meta.url)).find((url) => existsSync(url));
-  if (place === undefined) throw new Error(`${name} is not there: npm run build makes it`);
+  if (place === undefined) throw new Error(`${name} is missing: run npm run build`);
   return readFileSync(place, 'utf8');
 }
 

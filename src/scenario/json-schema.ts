@@ -54,27 +54,35 @@ const shapeOf = (section: FileSection, vocabulary: Vocabulary): Shape<unknown> =
 const ELSEWHERE = ['topology', 'services', 'clients', 'jobs', 'faults', 'alerts'];
 
 /** Where a key can have one value only, that comes first: `kind` of a service. */
-const docOf = ({ const: value, description }: JsonSchema): string =>
+const docOf = ({ const: value, description = 'selects this alternative; its keys follow' }: JsonSchema): string =>
   value === undefined ? String(description) : `${value}: ${description}`;
 
-/** What names one thing out of many (`oneOf`, `$ref`) is not opened: registries describe those. */
-const keysIn = (schema: JsonSchema, path: string): FileKey[] => {
+/** Whether a registry describes the algorithm, distribution or other alternative with this name. */
+type IsInRegistry = (name: string) => boolean;
+
+/** A `$ref` is not expanded, and neither is a `oneOf` whose alternatives are in a registry. */
+const keysIn = (schema: JsonSchema, path: string, isInRegistry: IsInRegistry): FileKey[] => {
+  const alternatives = (schema.oneOf ?? []) as readonly JsonSchema[];
+  const isRegistered = alternatives.some(({ properties }) => Object.keys(properties ?? {}).some(isInRegistry));
   const { properties, required, additionalProperties, items, anyOf } = schema;
   const names = Object.entries((properties ?? {}) as Readonly<Record<string, JsonSchema>>);
   const inside = (part: unknown, name: string): FileKey[] =>
-    typeof part === 'object' ? keysIn(part as JsonSchema, `${path}${name}.`) : [];
+    typeof part === 'object' ? keysIn(part as JsonSchema, `${path}${name}.`, isInRegistry) : [];
   return [
     ...names.flatMap(([name, value]) => [
       {
         path: path + name,
-        required: ((required ?? []) as readonly string[]).includes(name),
+        // The key that selects an alternative has no description, and is required only within that alternative.
+        required: value.description !== undefined && ((required ?? []) as readonly string[]).includes(name),
         doc: docOf(value),
       },
       ...(path === '' && ELSEWHERE.includes(name) ? [] : inside(value, name)),
     ]),
     ...inside(additionalProperties, '<name>'),
     ...inside(items, '<index>'),
-    ...((anyOf ?? []) as readonly JsonSchema[]).flatMap((each) => keysIn(each, path)),
+    ...[...((anyOf ?? []) as readonly JsonSchema[]), ...(isRegistered ? [] : alternatives)].flatMap((each) =>
+      keysIn(each, path, isInRegistry),
+    ),
   ];
 };
 
@@ -82,7 +90,11 @@ const keysIn = (schema: JsonSchema, path: string): FileKey[] => {
  * The keys of the file format by section, for people: read off the JSON Schema of the shapes that decode them. What alternatives
  * have in common is told once.
  */
-export const fileKeys = (section: FileSection, vocabulary: Vocabulary = builtInVocabulary): readonly FileKey[] => {
-  const keys = keysIn(shapeOf(section, vocabulary).schema(new Map()), '');
+export const fileKeys = (
+  section: FileSection,
+  vocabulary: Vocabulary = builtInVocabulary,
+  isInRegistry: IsInRegistry = () => true,
+): readonly FileKey[] => {
+  const keys = keysIn(shapeOf(section, vocabulary).schema(new Map()), '', isInRegistry);
   return keys.filter(({ path, doc }, i) => keys.findIndex((other) => other.path === path && other.doc === doc) === i);
 };

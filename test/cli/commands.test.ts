@@ -36,17 +36,31 @@ describe('fivenines', () => {
     expect(`# good.yaml\n${printed}`).toBe(stdout);
   });
 
+  it('validate applies --set', () => {
+    const cwd = folderWith();
+    const printed = fivenines(['validate', '--print', '--set', 'duration=3h', 'small.yaml'], { cwd });
+    expect(printed).toMatchObject({ status: 0, stdout: expect.stringContaining('\nduration: 3h\n') });
+    const wrong = fivenines(['validate', 'small.yaml', '--set', 'services.store.consensus=rafft'], { cwd });
+    expect(wrong).toMatchObject({ status: 2, stderr: expect.stringContaining('rafft') });
+  });
+
+  it('suggests --set only where the command has it', () => {
+    expect(fivenines(['validate', 'a.yaml', '--duration', '1h']).stderr).toContain('use --set duration=');
+    expect(fivenines(['play', 'a.yaml', '--duration', '1h']).stderr).not.toContain('--set');
+    expect(fivenines(['play', 'a.yaml', '--set', 'duration=1h']).stderr).toContain('this command has no --set');
+  });
+
   it('list knows its topics', () => {
     const all = fivenines(['list']);
     expect(all.status).toBe(0);
-    for (const word of ['partition', 'raft', 'lognormal', 'poisson', 'zipf']) expect(all.stdout).toContain(word);
+    for (const word of ['faults', 'consensus', 'distributions', 'arrivals', 'keys']) expect(all.stdout).toContain(word);
     const faults = fivenines(['list', 'faults']);
     expect(faults.stdout).toMatch(/slow-disk[\s\S]*factor/);
     expect(JSON.parse(fivenines(['list', 'faults', '--json']).stdout)).toBeInstanceOf(Array);
     const typo = fivenines(['list', 'fautls']);
     expect(typo).toMatchObject({
       status: 2,
-      stderr: 'fivenines: nothing to list under "fautls": did you mean faults?\n',
+      stderr: 'fivenines: unknown topic "fautls": did you mean faults?\n',
     });
   });
 

@@ -121,7 +121,9 @@ describe('fivenines compare', () => {
     expect(journal()).toBe(4);
     const other = fivenines([...call, '--resume', '--set', 'duration=15s'], { cwd });
     expect(other.status).toBe(0);
-    expect(other.stderr).toMatch(/^--resume: none of the 4 finished runs in .*runs\.jsonl serves here\. They are of/);
+    expect(other.stderr).toMatch(
+      /^--resume: none of the 4 finished runs in .*runs\.jsonl can be reused\. They belong to/,
+    );
     expect(journal()).toBe(8);
     // They are still there for whoever goes back. Words and expectations change no run.
     writeFileSync(join(cwd, 'small.yaml'), `# rewritten\n${SMALL.replace('violations == 0', 'violations < 1')}`);

@@ -32,7 +32,7 @@ describe('finished runs', () => {
 
   it('are not mixed with those of somebody else in the same folder', () => {
     expect(second.stderr).toMatch(
-      /^fivenines: process \d+ \(npx fivenines run a\.yaml --jobs 1\) writes to reports\/a: wait for it, or name another folder with --out\n$/,
+      /^fivenines: process \d+ \(npx fivenines run a\.yaml --jobs 1\) is writing to reports\/a: wait for it, or choose another folder with --out\n$/,
     );
     expect(second).toMatchObject({ status: 2, stdout: '' });
   });
@@ -43,7 +43,7 @@ describe('finished runs', () => {
     const runs = String(finished + 1);
     const anew = fivenines(['run', 'a.yaml', '--json', '--runs', runs], { cwd });
     expect(anew.stderr).toMatch(
-      new RegExp(`^reports/a/runs\\.jsonl has ${finished} of these ${runs} runs already, .*--resume takes them up\\n$`),
+      new RegExp(`^reports/a/runs\\.jsonl has ${finished} of these ${runs} runs already, .*--resume reuses them\\n$`),
     );
     expect(linesOf(cwd).slice(0, before.length)).toEqual(before);
     expect(linesOf(cwd)).toHaveLength(before.length + 1);
@@ -88,8 +88,8 @@ clients: {users: {target: web, arrivals: {poisson: 5000/s}, timeout: 10min}}
     const cwd = folderWith({ 'a.yaml': queue });
     const env = { ...process.env, NODE_OPTIONS: '--max-old-space-size=80' };
     const { status, stderr } = spawnSync(process.execPath, [MAIN, 'run', 'a.yaml'], { cwd, env, encoding: 'utf8' });
-    expect(stderr).toMatch(/the run with seed \d+ needs more than the \d+ MiB of memory that a thread may have: make/);
-    expect(stderr).toMatch(/NODE_OPTIONS=--max-old-space-size=\d+\. What was finished is kept in reports\/a/);
+    expect(stderr).toMatch(/the run with seed \d+ exceeded the \d+ MiB memory limit of a thread: reduce/);
+    expect(stderr).toMatch(/NODE_OPTIONS=--max-old-space-size=\d+\. Finished runs are saved in reports\/a/);
     expect(status).toBe(2);
   });
 });

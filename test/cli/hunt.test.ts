@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -76,6 +76,36 @@ describe('fivenines hunt', () => {
     expect(JSON.parse(again.stdout).violations[0]).toMatchObject({
       ...{ property: finding.property, detail: finding.detail, atSeconds: finding.atSeconds },
     });
+  });
+
+  it('prints the pages of a finding, and a command that replays it in a shell', () => {
+    const plugin = "it's $mine.js";
+    const cwd = folderWith({ 'raft.yaml': HUNT, [plugin]: readFileSync(plugins.get('R9') ?? '', 'utf8') });
+    const args = ['--runs', '8', '--stop-after', '1', '--plugin', plugin, '--protocol', 'my-raft', '--out=-a b'];
+    const { stdout } = fivenines(['hunt', 'raft.yaml', ...args], { cwd });
+    const [page, play, replay] = ['page', 'play', 'replay'].map(
+      (label) => new RegExp(`^  ${label} +(.*)$`, 'm').exec(stdout)?.[1] ?? 'missing',
+    );
+    expect([page, play].map((file) => existsSync(join(cwd, file)))).toEqual([true, true]);
+    const script = `npx() { shift; "$NODE" "$MAIN" "$@" --no-report; }; ${replay}`;
+    const replayed = spawnSync('/bin/sh', ['-c', script], {
+      cwd,
+      env: { NODE: process.execPath, MAIN },
+      encoding: 'utf8',
+    });
+    expect(replayed).toMatchObject({ status: 1, stdout: expect.stringContaining('commit-quorum') });
+  });
+
+  it('says why it wrote no playable page for a plug-in that needs Node', () => {
+    const needsNode = `import { hostname } from 'node:os';
+      hostname();
+      export { default } from ${JSON.stringify(plugins.get('R9'))};`;
+    const cwd = folderWith({ 'raft.yaml': HUNT, 'mine.mjs': needsNode });
+    const args = ['--runs', '8', '--stop-after', '1', '--plugin', 'mine.mjs', '--protocol', 'my-raft'];
+    const { status, stdout } = fivenines(['hunt', 'raft.yaml', ...args], { cwd });
+    expect(status).toBe(1);
+    expect(stdout).toContain('no playable page was written: a plug-in imports node:os');
+    expect(readFileSync(join(cwd, /^ {2}page +(.*)$/m.exec(stdout)?.[1] ?? ''), 'utf8')).not.toContain('.play.html');
   });
 
   it('finds the same, however many threads look', () => {

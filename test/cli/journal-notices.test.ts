@@ -21,16 +21,18 @@ it('says nothing of a journal that is new, or of runs that are soon made again',
 
 it('names what is there and not taken up', () => {
   const minutes = { runs: 4, seconds: 90 };
-  expect(told({ own: minutes, there: 4 })).toMatch(/has 4 of these 5 runs already, .*: --resume takes them up\n$/);
+  expect(told({ own: minutes, there: 4 })).toMatch(/has 4 of these 5 runs already, .*: --resume reuses them\n$/);
   expect(told({ others: minutes })).toMatch(
     /keeps 4 finished runs of other scenarios or settings, which took 1 min 30 s/,
   );
-  expect(told({ others: minutes }, true)).toMatch(/^--resume: none of the 4 finished runs in runs\.jsonl serves here/);
+  expect(told({ others: minutes }, true)).toMatch(
+    /^--resume: none of the 4 finished runs in runs\.jsonl can be reused/,
+  );
 });
 
 it.each([false, true])('names the build that wrote last (resume: %s)', (resume) => {
   expect(told({ foreign: [{ build: 'fivenines 1.9.0', records: 4, isLast: true }] }, resume)).toBe(
-    'runs.jsonl has 4 finished runs of fivenines 1.9.0. They stay there and are not used: ' +
+    'runs.jsonl has 4 finished runs from fivenines 1.9.0. They are kept but not reused: ' +
       'this is fivenines 2.0.0 (engine e), whose results may differ\n',
   );
 });
@@ -38,5 +40,5 @@ it.each([false, true])('names the build that wrote last (resume: %s)', (resume) 
 it('names earlier builds at --resume only, and at most three', () => {
   const foreign = ['A', 'B', 'C', 'D', 'E'].map((build) => ({ build, records: 1, isLast: false }));
   expect(told({ foreign })).toBe('');
-  expect(told({ foreign }, true)).toContain('of D and 1 finished run of E and more of 2 other builds.');
+  expect(told({ foreign }, true)).toContain('from D and 1 finished run from E and more from 2 other builds.');
 });

@@ -33,7 +33,7 @@ describe('fivenines linearizable', () => {
       stderr: 'missing.jsonl: no such file\n',
     });
     expect(fivenines(['linearizable', 'empty.jsonl'], { cwd }).stderr).toBe(
-      'empty.jsonl: holds no operation (read as jsonl)\n',
+      'empty.jsonl: contains no operation (read as jsonl)\n',
     );
   });
 
@@ -105,7 +105,7 @@ describe('fivenines linearizable', () => {
     expect(typo.stderr).toContain('did you mean read?');
     expect(fivenines(['linearizable', 'good.jsonl', '--model', 'regster'], { cwd })).toMatchObject({
       status: 2,
-      stderr: 'fivenines: no model is called "regster": did you mean register?\n',
+      stderr: 'fivenines: unknown model "regster": did you mean register?\n',
     });
     expect(fivenines(['linearizable', 'good.jsonl', '--time-budget', '3'], { cwd }).status).toBe(2);
   });

@@ -3,6 +3,8 @@ import { autoscalingAlgorithms } from '../../src/algorithms/autoscaling/registry
 import { balancingAlgorithms } from '../../src/algorithms/balancing/registry.ts';
 import { electionRecipes } from '../../src/algorithms/election/registry.ts';
 import { schedulingAlgorithms } from '../../src/algorithms/scheduling/registry.ts';
+import { TOPICS } from '../../src/cli/list-topics.ts';
+import { findTopic } from '../../src/cli/topic-index.ts';
 import { BATCH_METRICS } from '../../src/measure/batches/batch-metrics.ts';
 import { fivenines, folderWith } from './fivenines.ts';
 
@@ -14,18 +16,20 @@ const ALGORITHMS = [
 ] as const;
 
 describe('fivenines list', () => {
-  it('shows every algorithm of load with one line and its source', () => {
+  it('prints one line per topic when no topic is given, and all entries as JSON', () => {
     const { stdout } = fivenines(['list']);
-    for (const [topic, algorithms] of ALGORITHMS) {
-      expect(stdout).toContain(`\n${topic}: `);
-      for (const { name, summary, source } of algorithms.values()) {
-        const lines = stdout.split('\n');
-        const at = lines.findIndex((line) => line.startsWith(`  ${name} `) && line.trimEnd().endsWith(summary));
-        expect(at, `${name} of ${topic}`).toBeGreaterThan(0);
-        expect(lines[at + 1].trim()).toBe(source);
-        expect(lines[at + 1].indexOf(source)).toBe(lines[at].indexOf(summary));
-      }
-    }
+    const topics = [...stdout.matchAll(/^ {2}(\S+) {2,}\S/gm)].map(([, topic]) => topic);
+    expect(topics.sort()).toEqual(Object.keys(TOPICS).sort());
+    expect(stdout.split('\n').length).toBeLessThan(topics.length + 25);
+    const json = JSON.parse(fivenines(['list', '--json']).stdout) as Record<string, unknown[]>;
+    expect(Object.keys(json)).toEqual(Object.keys(TOPICS));
+    expect(json.faults).toContainEqual(expect.objectContaining({ name: 'crash' }));
+  });
+
+  it.each(ALGORITHMS)('shows all %s with their sources', (topic, algorithms) => {
+    const { stdout } = fivenines(['list', topic]);
+    for (const { summary, source } of algorithms.values())
+      expect(stdout).toContain(`${summary}\n    source: ${source}\n`);
   });
 
   it('shows the cost and the options of each, also as JSON', () => {
@@ -54,7 +58,7 @@ describe('fivenines list', () => {
     const { status, stderr } = fivenines(['list', 'constructor']);
     expect({ status, stderr }).toEqual({
       status: 2,
-      stderr: expect.stringContaining('nothing to list under "constructor"'),
+      stderr: expect.stringContaining('unknown topic "constructor"'),
     });
   });
 
@@ -68,12 +72,35 @@ describe('fivenines list', () => {
     for (const topic of topics) expect(fivenines(['list', topic]).stdout).toMatch(/\n {2}\S+ .*\(required\)\n/);
   });
 
-  it('shows only the first level of keys among all topics', () => {
-    expect(fivenines(['list']).stdout).not.toMatch(/^ {2}circuitBreaker\./m);
+  it('shows nested keys by their paths', () => {
     expect(fivenines(['list', 'pool']).stdout).toMatch(/^ {2}circuitBreaker\.window /m);
   });
 
-  it('knows a topic by what is nearly its name', () => {
-    expect(fivenines(['list', 'balancer']).stderr).toContain('did you mean balancers?');
+  it.each([
+    ['elections', 'election-recipes'],
+    ['election', 'election-recipes'],
+    ['detectors', 'detection'],
+    ['Failure_Detector', 'detection'],
+    ['balancer', 'balancers'],
+    ['load-balancers', 'balancers'],
+    ['pools', 'pool'],
+    ['stores', 'replicated-store'],
+    ['workers', 'worker-group'],
+    ['members', 'membership'],
+    ['batches', 'batch'],
+    ['quantity', 'quantities'],
+    ['controlPlane', 'control-planes'],
+    ['cause', 'causes'],
+  ])('takes %s for %s', (name, topic) => {
+    expect(findTopic(name)).toBe(topic);
+  });
+
+  it('accepts synonyms and groups, and points from an entry to its topic', () => {
+    expect(fivenines(['list', 'detectors', '--json'])).toEqual(fivenines(['list', 'detection', '--json']));
+    expect(fivenines(['list', 'services']).stdout).toMatch(/^Services\n {2}replicated-store /);
+    expect(fivenines(['list', 'raft'])).toMatchObject({
+      status: 2,
+      stderr: 'fivenines: unknown topic "raft": see `fivenines list consensus`\n',
+    });
   });
 });

@@ -44,9 +44,9 @@ Time      "timestamp", Unix time in seconds, from 2026-03-02 09:30:00 UTC
 Rows      4
 Left out  1: metric_name is not http_reqs
 
-Read as k6; \`fivenines list traces\` has others.
+Read as k6; \`fivenines list traces\` lists the other formats.
 
-Its clock counts whole seconds: the requests of each are spread over it.
+The timestamps have a resolution of one second, so requests are spread within each second.
 
 In a scenario, as a key of a client:
 

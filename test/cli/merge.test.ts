@@ -21,11 +21,11 @@ describe('what shards make', () => {
   it('is a run, byte for byte but for wall times, once all are there', () => {
     expect(shard(run, 1, 2)).toEqual({
       ...{ status: 0, stderr: '' },
-      stdout: 'Shard 1/2: 2 runs in reports/small-1-of-2; `fivenines merge` takes all 2\n',
+      stdout: 'Shard 1/2: 2 runs in reports/small-1-of-2; pass all 2 to `fivenines merge`\n',
     });
     expect(merge('reports/small-1-of-2')).toEqual({
       ...{ status: 2, stdout: '' },
-      stderr: 'fivenines: shard 2/2 is missing: npx fivenines run small.yaml --shard 2/2 makes it\n',
+      stderr: 'fivenines: shard 2/2 is missing: run npx fivenines run small.yaml --shard 2/2\n',
     });
     shard(run, 2, 2);
     const merged = merge('reports/small-2-of-2', 'reports/small-1-of-2', '--json');
@@ -54,9 +54,9 @@ describe('what shards make', () => {
     const lacking = merge(...folders, '--out', 'lacking');
     expect(lacking.status).toBe(2);
     expect(lacking.stderr).toMatch(
-      /^fivenines: reports\/small-1-of-2 lacks 1 of its runs: npx .* --resume makes them\n$/,
+      /^fivenines: reports\/small-1-of-2 is missing 1 of its runs: finish them with npx .* --resume\n$/,
     );
-    const [, call] = /: npx fivenines (.*) makes them/.exec(lacking.stderr) ?? [];
+    const [, call] = /with npx fivenines (.*)/.exec(lacking.stderr) ?? [];
     expect(fivenines(call.split(' '), { cwd })).toMatchObject({ status: 0, stderr: '' });
     expect(merge(...folders, '--out', 'lacking').status).toBe(0);
 
@@ -64,7 +64,9 @@ describe('what shards make', () => {
     expect(merge(...folders, '--out', 'worded').status).toBe(0);
     writeFileSync(join(cwd, 'small.yaml'), SMALL.replace('duration: 20s', 'duration: 21s'));
     const changed = merge(...folders, '--out', 'changed');
-    expect(changed.stderr).toMatch(/^fivenines: small\.yaml is not what reports\/small-1-of-2 simulated/);
+    expect(changed.stderr).toMatch(
+      /^fivenines: small\.yaml differs from the scenario that reports\/small-1-of-2 simulated/,
+    );
     expect(changed.status).toBe(2);
   });
 });

@@ -19,16 +19,16 @@ function copyOfStored() {
 
 describe('--resume in a folder of version 0.1.0', () => {
   it.each([
-    ['run', 'run/runs.jsonl', '2 finished runs of fivenines 0.1.0', 2],
-    ['run', 'format-3/run/runs.jsonl', '2 finished runs of fivenines 0.1.0', 2],
-    ['compare', 'compare/runs.jsonl', '4 finished runs of an earlier version of fivenines', 4],
-    ['compare', 'format-3/compare/runs.jsonl', '4 finished runs of fivenines 0.1.0', 4],
-    ['hunt --runs 2', 'hunt/hunt.jsonl', 'hunts of fivenines 0.1.0', 1],
+    ['run', 'run/runs.jsonl', '2 finished runs from fivenines 0.1.0', 2],
+    ['run', 'format-3/run/runs.jsonl', '2 finished runs from fivenines 0.1.0', 2],
+    ['compare', 'compare/runs.jsonl', '4 finished runs from an earlier version of fivenines', 4],
+    ['compare', 'format-3/compare/runs.jsonl', '4 finished runs from fivenines 0.1.0', 4],
+    ['hunt --runs 2', 'hunt/hunt.jsonl', 'hunts from fivenines 0.1.0', 1],
   ])('%s keeps %s, names its build and makes all runs again', (command, journal, named, newLines) => {
     const { call, read } = copyOfStored();
     const before = read(journal);
     const { status, stdout, stderr } = call(`${command} stored.yaml --out ${join(journal, '..')} --resume --json`);
-    expect(stderr).toContain(`${journal} has ${named}. They stay there and are not used`);
+    expect(stderr).toContain(`${journal} has ${named}. They are kept but not reused`);
     expect(status).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject(currentBuild());
     expect(read(journal).slice(0, before.length)).toBe(before);
@@ -41,14 +41,16 @@ describe('--resume in a folder of version 0.1.0', () => {
 describe('merge of shards of version 0.1.0', () => {
   it.each(['run', 'compare', 'hunt'])('refuses those of %s and names both builds', (command) => {
     const { status, stderr } = copyOfStored().call(`merge format-3/${command}`);
-    expect(stderr).toContain(`is of fivenines 0.1.0, and this is fivenines ${currentBuild().version} (engine `);
+    expect(stderr).toContain(
+      `was written by fivenines 0.1.0, and this is fivenines ${currentBuild().version} (engine `,
+    );
     expect(status).toBe(2);
   });
 
   it('works after the command that the refusal gives', () => {
     const { call } = copyOfStored();
     const [, again] = /again with npx fivenines (.+)/.exec(call('merge format-3/hunt').stderr) ?? [];
-    expect(call(again).stderr).toContain('has hunts of fivenines 0.1.0');
+    expect(call(again).stderr).toContain('has hunts from fivenines 0.1.0');
     expect(JSON.parse(call('merge format-3/hunt --json --jobs 1').stdout)).toMatchObject({
       ...currentBuild(),
       runs: 2,

@@ -59,8 +59,8 @@ describe('fivenines play', () => {
     [['play', 'nowhere.yaml'], /nowhere.yaml: /],
     [['play', SCENE, '--at', 'noon'], /--at: /],
     [['play', SCENE, '--seed', 'x'], /--seed takes a whole number/],
-    [['play', '--at', '1s'], /--at is for a scenario: name its file, too/],
-    [['play', SCENE, '--out', ''], /--out takes the name of a folder/],
+    [['play', '--at', '1s'], /--at requires a scenario file/],
+    [['play', SCENE, '--out', ''], /--out takes a folder name/],
   ])('%j: exits with 2 and writes nothing', (args, message) => {
     const folder = temporaryFolder();
     const { status, stderr } = fivenines(args, { cwd: folder });

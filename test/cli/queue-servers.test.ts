@@ -70,7 +70,7 @@ describe.skipIf(!redisInstalled)('with redis-server, if it is on the PATH', () =
       worker('ada', PASSWORD),
     ]);
     expect(ended.map(({ status }) => status)).toEqual([0, 0, 2]);
-    expect(ended[2].stderr).toContain('it wants another user name or password');
+    expect(ended[2].stderr).toContain('wrong or missing user name or password');
   });
 
   it('refuses a node of a Redis Cluster', async () => {

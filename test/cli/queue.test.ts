@@ -85,7 +85,7 @@ describe.skipIf(!redisInstalled)('campaigns over Redis (redis-server, if it is o
     const titles = [coordinator, ...workers].map(({ process: { pid } }) => titleOf(pid!));
     const queued = await coordinator.ended;
     expect(queued).toMatchObject({ status: 0, stderr: '' });
-    expect(queued.stdout).toContain('Repeated  3 runs by workers: same fingerprints, same results');
+    expect(queued.stdout).toContain('Repeated  3 runs on workers: same fingerprints, same results');
     await alone(...RUN);
     expect(fileOf('reports/mine/result.json')).toBe(fileOf('alone/result.json'));
     const page = (name: string) => fileOf(name).replace(/<summary>Seeds and fingerprints.*?<\/details>/s, '');
@@ -96,7 +96,7 @@ describe.skipIf(!redisInstalled)('campaigns over Redis (redis-server, if it is o
     const told = [...files, ...titles, ...workers.map(({ said }) => said()), queued.stdout].join('\n');
     expect(files.length).toBeGreaterThan(5);
     for (const secret of [PASSWORD, encodeURIComponent(PASSWORD)]) expect(told.includes(secret)).toBe(false);
-    await until(() => workers.every(({ said }) => said().includes('Helps with') === said().includes('Done with')));
+    await until(() => workers.every(({ said }) => said().includes('Joined') === said().includes('Done with')));
     for (const key of await redis.keys('*')) expect(await redis.pttl(key), key).toBeGreaterThan(0);
   });
 
@@ -124,7 +124,7 @@ describe.skipIf(!redisInstalled)('campaigns over Redis (redis-server, if it is o
 
   it('notice what is not deterministic', async () => {
     const { status, stderr } = await call('run', 'mine.yaml', '--runs', '1', '--verify-determinism', ...ON('dice'));
-    expect(stderr).toMatch(/^mine: seed 7.* came out differently on .*: it is not deterministic/);
+    expect(stderr).toMatch(/^mine: seed 7.* gave different results on .*: it is not deterministic/);
     expect(status).toBe(70);
   });
 
@@ -140,16 +140,16 @@ describe.skipIf(!redisInstalled)('campaigns over Redis (redis-server, if it is o
     for (const { process } of fitting) process.kill('SIGSTOP');
     const words = ['compare', 'mine.yaml', '--vary', 'topology.nodes=3,5', '--runs', '1', '--no-page'];
     const coordinator = start([...words, ...queue], cwd);
-    await until(() => /does not help.*\n/.test(coordinator.said()));
+    await until(() => /cannot join.*\n/.test(coordinator.said()));
     for (const { process } of fitting) process.kill('SIGCONT');
     const { status, stderr } = await coordinator.ended;
     worker.process.kill('SIGINT');
     expect((await worker.ended).status).toBe(130);
     expect(status).toBe(0);
     expect(stderr).toMatch(
-      /^mine: .* does not help: it needs fivenines .*, and this is fivenines \S+ \(engine other\)$/m,
+      /^mine: .* cannot join: it needs fivenines .*, and this is fivenines \S+ \(engine other\)$/m,
     );
-    expect(worker.said()).toContain('Cannot help with the comparison mine: it needs fivenines');
+    expect(worker.said()).toContain('Cannot join the comparison mine: it needs fivenines');
   });
 
   it('hunt as shards do, and say whether the hunters are awake', async () => {
@@ -169,14 +169,14 @@ describe.skipIf(!redisInstalled)('campaigns over Redis (redis-server, if it is o
     const evicting = await call('run', 'mine.yaml');
     await redis.config('SET', 'maxmemory-policy', 'noeviction');
     expect(evicting.stderr).toMatch(
-      /^fivenines: redis:\/\/127\.0\.0\.1:\d+ throws keys away .* maxmemory-policy noeviction/,
+      /^fivenines: redis:\/\/127\.0\.0\.1:\d+ evicts keys .* maxmemory-policy noeviction/,
     );
     expect(evicting.status).toBe(2);
     const address = `redis://:${encodeURIComponent(PASSWORD)}@127.0.0.1:${await freePort()}`;
     const nobody = await start(['worker', '--queue', address], cwd).ended;
     expect(nobody).toEqual({
       ...{ status: 2, stdout: '' },
-      stderr: `fivenines: no connection to redis://127.0.0.1:${address.split(':').at(-1)}: nothing listens there\n`,
+      stderr: `fivenines: no connection to redis://127.0.0.1:${address.split(':').at(-1)}: connection refused\n`,
     });
   });
 });

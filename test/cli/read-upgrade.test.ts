@@ -11,8 +11,8 @@ describe('--upgrade', () => {
     ['raft', 'takes two versions of a protocol, such as raft..raft-2'],
     ['raft..', 'takes two versions'],
     ['raft..raft-2..raft-3', 'takes two versions'],
-    ['rafft..raft-2', 'no consensus protocol is called "rafft": did you mean raft?'],
-    ['raft..raft2', '"raft2" is not the next version of raft: that is raft-2'],
+    ['rafft..raft-2', 'unknown consensus protocol "rafft": did you mean raft?'],
+    ['raft..raft2', '"raft2" is not the next version of raft: use raft-2'],
     ['raft-2..raft', '"raft" is not the next version of raft-2: there is none'],
     ['raft..multi-paxos', '"multi-paxos" is not the next version of raft'],
   ])('%s is refused', (text, reason) => expect(() => readUpgrade(text)).toThrow(reason));

@@ -36,7 +36,7 @@ describe('a trace file', () => {
       expect(size).toBeLessThanOrEqual(limit);
       lines.push(...linesOf(text).filter((line) => !line.startsWith('{"kind":"end"')));
       if (outcome.fullAt === undefined) break;
-      expect(linesOf(text).at(-1)).toMatch(/"reason":"full with .* --trace-from=.* has what follows"/);
+      expect(linesOf(text).at(-1)).toMatch(/"reason":"size limit of .* --trace-from=.* traces the rest"/);
       expect(foreseen).toHaveLength(1);
       expect(foreseen[0]).toBeLessThan(scenario.duration);
       from = outcome.fullAt;
@@ -71,7 +71,7 @@ describe('a trace file', () => {
     expect(size).toBeLessThanOrEqual(200_000);
     expect(outcome.fullAt).toBeLessThan(scenario.duration);
     const { traceEvents } = JSON.parse(text) as { traceEvents: { name: string }[] };
-    expect(traceEvents.filter(({ name }) => name.startsWith('the trace ends here: full with'))).toHaveLength(1);
+    expect(traceEvents.filter(({ name }) => name.startsWith('the trace ends here: size limit of'))).toHaveLength(1);
   });
 });
 
@@ -81,8 +81,10 @@ describe('fivenines run --trace', () => {
     const args = ['run', 'small.yaml', '--no-report', '--runs', '1', '--trace', 't.json', '--trace-limit', '300kB'];
     const { status, stdout, stderr } = fivenines(args, { cwd });
     expect(status).toBe(0);
-    expect(stdout).toMatch(/\nTrace {5}t\.json ends at .*, full with 292\.97 KiB; --trace-from=\S+ has what follows\n/);
-    expect(stderr).toMatch(/^small: the trace will reach its limit of 292\.97 KiB at about .* of the calendar/);
+    expect(stdout).toMatch(
+      /\nTrace {5}t\.json ends at .*, at its size limit of 292\.97 KiB; --trace-from=\S+ traces the rest\n/,
+    );
+    expect(stderr).toMatch(/^small: the trace will reach its limit of 292\.97 KiB at about .* of simulated time/);
   });
 
   it('writes the trace of a run that was known already', () => {
@@ -96,7 +98,7 @@ describe('fivenines run --trace', () => {
   });
 
   it.each([
-    [['--trace-from', '1h'], /--trace-from, --trace-to and --trace-limit say what --trace FILE has/],
+    [['--trace-from', '1h'], /--trace-from, --trace-to and --trace-limit require --trace FILE/],
     [['--trace', 't.json', '--trace-from', '1h'], /--trace-from 1h: the run ends at 20s/],
     [['--trace', 't.json', '--trace-from', '3s', '--trace-to', '2s'], /--trace-to 2s is not after --trace-from 3s/],
     [['--trace', 't.json', '--trace-from', '3'], /--trace-from: a duration needs a unit/],

@@ -42,7 +42,7 @@ describe('fivenines run --verify-determinism', () => {
     expect(status).toBe(70);
     expect(stdout).toBe('');
     expect(existsSync(join(cwd, 'reports/small/result.json'))).toBe(false);
-    expect(stderr).toMatch(/^small: seed 7 does not repeat: two runs of it differ$/m);
+    expect(stderr).toMatch(/^small: seed 7 is not deterministic: two runs with this seed differ$/m);
     expect(stderr).toMatch(/in the result {4}fingerprint: "[0-9a-f]{16}" and "[0-9a-f]{16}"/);
     // Timers wait from the 40th on: what came before agrees, so the first difference is not at the start.
     const number = Number(/first difference event ([\d,]+)/.exec(stderr)?.[1].replaceAll(',', ''));
@@ -51,14 +51,14 @@ describe('fivenines run --verify-determinism', () => {
     expect(either.length).toBe(2);
     // What a person has to see: the same timer at two times, or another event that overtook it.
     expect(either[0].slice(1)).not.toEqual(either[1].slice(1));
-    expect(stderr).toMatch(/a fault of the program, or of a plug-in/);
+    expect(stderr).toMatch(/a bug in fivenines, or in a plug-in/);
     expect(stderr).not.toMatch(/^ +at /m);
   });
 
   it('finds what a run leaves behind for the next in the same thread, with both payloads', () => {
     const { status, stderr } = verify('global-counter', 2, ['--jobs', '1', '--no-report']);
     expect(status).toBe(70);
-    expect(stderr).toMatch(/It shows only after seed 8 has run in the same thread/);
+    expect(stderr).toMatch(/The difference appears only after seed 8 has run in the same thread/);
     expect(stderr).toMatch(/2 of 2 seeds differ/);
     const payloads = [...stderr.matchAll(/"kind":"message".*"bytes":(\d+)|^ +….*"bytes":(\d+)/gm)];
     expect(payloads.length).toBe(2);
@@ -69,7 +69,7 @@ describe('fivenines run --verify-determinism', () => {
   it('does not go with --resume', () => {
     expect(verify('steady', 1, ['--resume'])).toMatchObject({
       status: 2,
-      stderr: 'fivenines: --verify-determinism runs every seed twice: leave --resume out\n',
+      stderr: 'fivenines: --verify-determinism cannot be combined with --resume: it runs every seed twice\n',
     });
   });
 });

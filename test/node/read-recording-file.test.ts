@@ -43,7 +43,7 @@ describe('a recorded file', () => {
       expect.stringContaining('vegeta encode --to csv'),
     ],
     ['time\n\u0000\u0001', 'is not a text file in UTF-8 or UTF-16'],
-    ['\u001f\u008bxx', 'is packed, and damaged'],
+    ['\u001f\u008bxx', 'is a corrupt gzip file'],
   ])('is refused where it is none: %j', (bytes, message) => {
     expect(read(Buffer.from(bytes, 'latin1'))).toEqual(message);
   });

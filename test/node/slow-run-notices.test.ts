@@ -42,8 +42,8 @@ describe('a run that has to simulate every second for long', () => {
       until: 890 * HOUR,
     };
     expect(sayStandstill({ ...standstill, secondsLeft: 40.2 })).toBe(
-      'the run with seed 4 has skipped nothing since 36 d 12 h, for store has no leader; ' +
-        'to simulate every second up to 37 d 2 h takes about 40 s',
+      'the run with seed 4 has not fast-forwarded since 36 d 12 h (reason: store has no leader); ' +
+        'simulating every second up to 37 d 2 h will take about 40 s',
     );
   });
 });

@@ -11,24 +11,28 @@ const HUNTED = ['consensus', 'replication', 'state-machine', 'client-library'];
 
 export const ejectCommand: CommandModule<object, { algorithm: string; folder: string }> = {
   command: 'eject <algorithm> <folder>',
-  describe: 'Write the sources of an algorithm into a folder, as a plug-in to change',
+  describe: 'Copy the source of a built-in algorithm into a folder, as a plug-in that you can edit',
   builder: (yargs) =>
     yargs
-      .positional('algorithm', { type: 'string', demandOption: true, describe: 'As scenarios name it: raft' })
+      .positional('algorithm', {
+        type: 'string',
+        demandOption: true,
+        describe: 'Algorithm name as used in scenarios, such as raft',
+      })
       .positional('folder', {
         type: 'string',
         demandOption: true,
-        describe: 'A new one; the variant is named after it',
+        describe: 'New or empty folder; the plug-in is registered under its name',
       })
-      .example('$0 eject raft my-raft', 'a Raft of your own, ready to hunt')
-      .example('$0 eject balancing/random my-random', 'where schedulers have one of that name, too') as never,
+      .example('$0 eject raft my-raft', 'Copy Raft to edit and fuzz it')
+      .example('$0 eject balancing/random my-random', 'Add the kind if the name is ambiguous') as never,
   handler({ algorithm, folder }) {
     const { kind, name, files, packages } = ejected(algorithm, folder);
     const scenario = `${folder}/scenario.yaml --plugin ${folder}/index.ts`;
     const hunt = HUNTED.includes(kind.folder) ? `  fivenines hunt ${scenario}\n` : '';
-    const needs = packages.length === 0 ? '' : ` It needs ${packages.join(' and ')}, from npm.`;
+    const needs = packages.length === 0 ? '' : ` It needs ${packages.join(' and ')} from npm.`;
     process.stdout.write(
-      `${folder}: ${files.length} files, registered as ${name}.${needs} Change a rule, then:\n\n` +
+      `${folder}: ${files.length} files, registered as ${name}.${needs} Edit the code, then run:\n\n` +
         `${hunt}  fivenines run ${scenario}\n  fivenines compare ${scenario}\n`,
     );
   },

@@ -1,4 +1,4 @@
-/** `fivenines hunt FILE`: draw runs, check everything, shrink what breaks. */
+/** `fivenines hunt FILE`: coverage-guided fuzzing of fault schedules. Checks every run and shrinks the failures. */
 
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -11,7 +11,6 @@ import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import { deepEqual } from '../../core/deep-equal.ts';
 import { nearestName } from '../../core/nearest-name.ts';
 import { defaultValues, type ParameterValues } from '../../core/parameters.ts';
-import { formatCount } from '../../core/units/format-quantity.ts';
 import { parseDuration } from '../../core/units/parse-duration.ts';
 import type { HuntSpace } from '../../hunt/hunt-space.ts';
 import { findHunted, isDetector } from '../../hunt/hunted-algorithm.ts';
@@ -20,7 +19,7 @@ import { electionSpace } from '../../node/hunt/election-space.ts';
 import { fixedOptions } from '../../node/hunt/fixed-options.ts';
 import { huntAll } from '../../node/hunt/hunt-all.ts';
 import { CHUNK_RUNS, type HuntedChunk } from '../../node/hunt/hunt-chunk.ts';
-import { type HuntResult, huntResult, openFindingFiles, writeFound } from '../../node/hunt/hunt-files.ts';
+import { huntResult, openFindingFiles, writeFound } from '../../node/hunt/hunt-files.ts';
 import { type ChunksOptions, concludeChunks, huntShard, runsOfChunk } from '../../node/hunt/hunt-in-chunks.ts';
 import { learnInThread, openHuntThreads } from '../../node/hunt/hunt-threads.ts';
 import { STANDARD_INPUT } from '../../node/input.ts';
@@ -35,6 +34,7 @@ import { isMembership } from '../../services/membership/membership.ts';
 import { isStore } from '../../services/replicated-store/store-spec.ts';
 import { currentBuild } from '../command-line.ts';
 import { EXIT, explainFailure, interruptSignal, UsageError } from '../exit.ts';
+import { huntSummary, missingPlaygrounds } from '../hunt-summary.ts';
 import { reportJournaledHunt } from '../journal-notices.ts';
 import { last, loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, wholeNumber } from '../options.ts';
 import { holdFolders, labelFiles } from '../output-folders.ts';
@@ -83,43 +83,45 @@ const USUAL_TIME = '60s';
 
 export const huntCommand: CommandModule<object, HuntArguments> = {
   command: 'hunt <file>',
-  describe: 'Look for runs that break a protocol, and shrink them',
+  describe: 'Find protocol bugs by coverage-guided fuzzing of fault schedules, and shrink each failure',
   builder: (yargs) =>
     yargs
       .positional('file', {
         type: 'string',
         demandOption: true,
         describe:
-          'Scenario file: says which protocol, state machine and client library, or which failure detector or election recipe, and which options are fixed',
+          'Scenario file. It selects the protocol, state machine and client library (or the failure detector or election recipe) to test, and the options to keep fixed',
       })
       .options({
-        runs: { string: true, describe: 'How many runs to make: the same ones every time' },
-        time: { string: true, describe: `How long to look [${USUAL_TIME}, unless --runs says how many]` },
-        jobs: { string: true, describe: 'Worker threads [all cores]; what the runs are does not depend on it' },
-        seed: { string: true, default: '1', describe: 'Of the campaign' },
-        protocol: { string: true, describe: 'Another protocol than the scenario has' },
+        runs: { string: true, describe: 'Number of runs; the same seed always generates the same runs' },
+        time: { string: true, describe: `Wall-clock time limit [${USUAL_TIME}; none with --runs]` },
+        jobs: {
+          string: true,
+          describe: 'Number of worker threads; does not affect which runs are generated [all cores]',
+        },
+        seed: { string: true, default: '1', describe: 'Seed from which all runs are generated' },
+        protocol: { string: true, describe: 'Test this protocol instead of the one in the scenario' },
         upgrade: {
           string: true,
-          describe:
-            'Two versions of a protocol, such as raft..raft-2: machines get the next one, and go back, in every run',
+          describe: 'Upgrade and roll back nodes between two protocol versions in every run, such as raft..raft-2',
         },
         ...PLUGIN_OPTION,
-        out: { string: true, describe: 'Folder to write to [reports/hunts/<name of the file>]' },
-        'stop-after': { string: true, describe: 'Stop once so many different bugs are found' },
+        out: { string: true, describe: 'Output folder [reports/hunts/<file name>]' },
+        'stop-after': { string: true, describe: 'Stop after this many distinct bugs' },
         beyond: {
           boolean: true,
           default: false,
-          describe: 'Draw disks that lie, rot or are replaced, too, which no protocol bears',
+          describe: 'Also inject lost fsyncs, bit rot and disk wipes (outside the fault model)',
         },
-        resume: { boolean: true, default: false, describe: 'Go on from where an earlier call with this seed ended' },
+        resume: { boolean: true, default: false, describe: 'Continue an earlier hunt with the same seed' },
         ...SHARD_OPTION,
         ...QUEUE_OPTION,
-        json: { boolean: true, default: false, describe: 'hunt.json on standard output' },
+        json: { boolean: true, default: false, describe: 'Print hunt.json to standard output' },
       })
-      .example('$0 hunt scenarios/hunt/raft.yaml --time 10min', 'two threads, ten minutes')
+      .example('$0 hunt scenarios/hunt/raft.yaml --time 10min', 'Fuzz Raft for ten minutes')
       .example(
         '$0 hunt scenarios/hunt/raft.yaml --plugin ./my-raft.js --protocol my-raft --stop-after 1',
-        'your own',
+        'Fuzz your own protocol until the first bug',
       ) as never,
   handler: hunt,
 };
@@ -131,15 +133,15 @@ async function hunt(args: HuntArguments): Promise<void> {
   const seed = wholeNumber('seed', last(args.seed), 0, Number.MAX_SAFE_INTEGER) ?? 1;
   const stopAfter = wholeNumber('stop-after', last(args.stopAfter), 1, RUNS_MAX);
   const out = last(args.out);
-  if (out === '') throw new UsageError('--out takes the name of a folder');
-  if (args.file === STANDARD_INPUT) throw new UsageError('hunt takes a scenario from a file');
+  if (out === '') throw new UsageError('--out takes a folder name');
+  if (args.file === STANDARD_INPUT) throw new UsageError('hunt needs a scenario file and cannot read standard input');
   const shard = readShard(args, {
-    '--stop-after: no shard knows what the others find': stopAfter !== undefined,
-    '--json: merge has the result': args.json,
+    '--stop-after: a shard cannot see the findings of other shards': stopAfter !== undefined,
+    '--json: pass it to merge instead': args.json,
   });
   const queue = readQueue(args, {
-    '--shard: a queue deals by itself': shard !== undefined,
-    '--stop-after: bugs are told apart once all chunks are there': stopAfter !== undefined,
+    '--shard: the queue already distributes the work': shard !== undefined,
+    '--stop-after: findings are deduplicated only after all runs have finished': stopAfter !== undefined,
   });
   const { merging } = args;
   const plugins = await loadNamedPlugins(args);
@@ -194,7 +196,7 @@ async function hunt(args: HuntArguments): Promise<void> {
       ...{ version, plugins: args.plugin, isOfOthers: journal.isOfOthers },
       onMoved(from, to) {
         ticker.end();
-        process.stderr.write(`${from} was found by another hunt: it is called ${to} now\n`);
+        process.stderr.write(`${from} belongs to another hunt: renamed it to ${to}\n`);
       },
     });
     const campaign =
@@ -231,8 +233,9 @@ async function hunt(args: HuntArguments): Promise<void> {
     await campaign?.page.end(hunted.interrupted ? 'interrupted' : 'finished');
     const text = `${JSON.stringify(result, null, 2)}\n`;
     writeFileWhole(join(folder, 'hunt.json'), text);
-    process.stdout.write(args.json ? text : summary(result, args.plugin));
-    if (hunted.interrupted) process.stderr.write('interrupted; the same call with --resume goes on from there\n');
+    if (args.json) process.stderr.write(await missingPlaygrounds(result, args.plugin));
+    process.stdout.write(args.json ? text : await huntSummary(result, args.plugin));
+    if (hunted.interrupted) process.stderr.write('interrupted; repeat the command with --resume to continue\n');
     const verdict = result.findings.length > 0 ? EXIT.found : EXIT.ok;
     process.exitCode = hunted.interrupted
       ? EXIT.interrupted
@@ -277,14 +280,17 @@ function spaceOf(scenario: Scenario, { file, beyond, ...args }: HuntArguments) {
   const upgrade = readUpgrade(last(args.upgrade));
   const wanted = last(args.protocol);
   if (upgrade !== undefined && wanted !== undefined && wanted !== upgrade[0])
-    throw new UsageError(`--upgrade begins with ${upgrade[0]}, and --protocol says ${wanted}: one of them is enough`);
+    throw new UsageError(
+      `--upgrade starts from ${upgrade[0]}, but --protocol is ${wanted}: remove one of the two options`,
+    );
   const election = electionSpace(scenario, () => readFileSync(file, 'utf8'), upgrade?.[0] ?? wanted);
   if (election !== undefined) return { ...election, beyond };
   const name = upgrade?.[0] ?? wanted ?? service?.consensus ?? members?.detector;
-  if (name === undefined) throw new UsageError(`${file} has neither a replicated store nor members to hunt in`);
+  if (name === undefined)
+    throw new UsageError(`${file} has nothing to fuzz: hunt needs a replicated-store or membership service`);
   const protocol = findHunted(name);
   if (protocol !== undefined && (isDetector(name) || service === undefined)) {
-    if (!isDetector(name)) throw new UsageError(`${file} has no replicated store to hunt ${name} in`);
+    if (!isDetector(name)) throw new UsageError(`${file} has no replicated store, which a hunt of ${name} needs`);
     const usual = defaultValues(protocol.options);
     const written = Object.entries(members?.detector === name ? members.options : {});
     return {
@@ -302,7 +308,7 @@ function spaceOf(scenario: Scenario, { file, beyond, ...args }: HuntArguments) {
     ];
     const nearest = nearestName(name, names);
     const hint = nearest === undefined ? `protocols are ${names.join(', ')}` : `did you mean ${nearest}?`;
-    throw new UsageError(`no protocol is called "${name}": ${hint}`);
+    throw new UsageError(`unknown protocol "${name}": ${hint}`);
   }
   const fixed = fixedOptions(readFileSync(file, 'utf8'), service.name).filter((option) => option in protocol.options);
   const options: ParameterValues = Object.fromEntries(fixed.map((option) => [option, service.options[option]]));
@@ -313,23 +319,4 @@ function spaceOf(scenario: Scenario, { file, beyond, ...args }: HuntArguments) {
     ...(stateMachine === undefined ? {} : { stateMachine }),
     ...(clientLibrary === undefined ? {} : { clientLibrary }),
   };
-}
-
-function summary(result: HuntResult, plugins: readonly string[]): string {
-  const { runs, seconds, runsPerSecond, states, protocol, upgrade = [protocol], failures, findings } = result;
-  const pace = `${formatCount(runs)} runs of ${upgrade.join(' to ')} in ${Math.round(seconds)} s (${Math.round(runsPerSecond)} a second)`;
-  const lines = [`${pace}, ${formatCount(states)} states`];
-  if (findings.length === 0) lines.push('Nothing found');
-  for (const { property, detail, file, decisions, shape } of findings) {
-    const [first] = detail.split('\n');
-    lines.push(
-      '',
-      `${property}  ${first}`,
-      `  shape   ${shape}; ${decisions} decision${decisions === 1 ? '' : 's'}`,
-      `  replay  ${replayCommand(file, plugins)}`,
-    );
-  }
-  const broken = Object.entries(failures).map(([property, count]) => `${property} in ${formatCount(count)}`);
-  if (broken.length > 0) lines.push('', `Runs that broke a property: ${broken.join(', ')}`);
-  return `${lines.join('\n')}\n`;
 }

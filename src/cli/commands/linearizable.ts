@@ -36,37 +36,44 @@ type JudgedHistory = ExplainedHistory & Judgement;
 
 export const linearizableCommand: CommandModule<object, LinearizableArguments> = {
   command: 'linearizable <files..>',
-  describe: 'Check histories for linearizability',
+  describe: 'Check operation histories for linearizability',
   builder: (yargs) =>
     yargs
       .positional('files', {
         type: 'string',
         array: true,
         demandOption: true,
-        describe: `Histories of up to ${HISTORY_BYTES_MAX / 1024 / 1024} MiB, their lines in the order of events (- for standard input)`,
+        describe: `History files of up to ${HISTORY_BYTES_MAX / 1024 / 1024} MiB, with lines in event order (- for standard input)`,
       })
       .options({
         model: {
           string: true,
           default: 'kv',
-          describe: `What the history is of: ${[...MODELS.keys()].join(', ')}; see fivenines list models`,
+          describe: `Sequential model to check against: ${[...MODELS.keys()].join(', ')}; see fivenines list models`,
         },
-        format: { string: true, describe: `${HISTORY_FORMATS.join(', ')} [told from the content]` },
-        initial: { string: true, describe: 'What was there at first, such as 0; unknown for any value [nothing]' },
+        format: { string: true, describe: `File format: ${HISTORY_FORMATS.join(', ')} [detected from the content]` },
+        initial: { string: true, describe: 'Initial value, such as 0; "unknown" allows any value [empty]' },
         nil: {
           string: true,
-          describe: `${NIL_READS.join(' or ')}: whether a read of nil found nothing there, or tells as little as in Knossos [knossos for its models and Jepsen's files]`,
+          describe: `Meaning of a read that returns nil, ${NIL_READS.join(' or ')}: the object was empty, or the value is unknown, as in Knossos [knossos for Knossos models and Jepsen files]`,
         },
-        'time-budget': { string: true, default: '60s', describe: 'For each history; then the verdict is unknown' },
-        html: { string: true, describe: 'Write a page with a timeline (one history at a time)' },
+        'time-budget': {
+          string: true,
+          default: '60s',
+          describe: 'Time limit per history; the verdict is unknown if it is exceeded',
+        },
+        html: { string: true, describe: 'Write an HTML timeline to this file (one history at a time)' },
         ...PLUGIN_OPTION,
-        json: { boolean: true, default: false, describe: 'Verdicts as JSON on standard output' },
+        json: { boolean: true, default: false, describe: 'Print verdicts as JSON to standard output' },
       })
-      .example('$0 linearizable history.jsonl', 'of a key-value store')
-      .example('$0 linearizable store/history.edn --model cas-register', 'from Jepsen')
-      .example('$0 linearizable history.txt --model register --initial 0', 'of registers that begin at 0')
-      .example('$0 linearizable history.jsonl --html why.html', 'with a page that shows why not')
-      .example('$0 linearizable history.jsonl --plugin ./stack.ts --model stack', 'of objects of your own') as never,
+      .example('$0 linearizable history.jsonl', 'Check a key-value history')
+      .example('$0 linearizable store/history.edn --model cas-register', 'Check a Jepsen history')
+      .example('$0 linearizable history.txt --model register --initial 0', 'Check registers whose initial value is 0')
+      .example('$0 linearizable history.jsonl --html why.html', 'Also write a page that explains a violation')
+      .example(
+        '$0 linearizable history.jsonl --plugin ./stack.ts --model stack',
+        'Check against your own model',
+      ) as never,
   async handler(args) {
     await loadNamedPlugins(args);
     const model = modelNamed(last(args.model) ?? '');
@@ -75,7 +82,7 @@ export const linearizableCommand: CommandModule<object, LinearizableArguments> =
     const assumed: Assumptions = { initial: initialOf(last(args.initial), model), nil };
     const budget = budgetOf(last(args.timeBudget) ?? '');
     const html = last(args.html);
-    if (html === '') throw new UsageError('--html takes the name of a file');
+    if (html === '') throw new UsageError('--html takes a file name');
     if (html !== undefined && args.files.length > 1) throw new UsageError('--html takes one history at a time');
     const outcomes: { file: string; loaded: LoadedHistory; checked?: JudgedHistory }[] = [];
     for (const file of args.files) {
@@ -98,13 +105,13 @@ function modelNamed(name: string): Model {
   if (model !== undefined) return model;
   const nearest = nearestName(name, [...MODELS.keys()]);
   const hint = nearest === undefined ? `models are ${[...MODELS.keys()].join(', ')}` : `did you mean ${nearest}?`;
-  throw new UsageError(`no model is called "${name}": ${hint}`);
+  throw new UsageError(`unknown model "${name}": ${hint}`);
 }
 
 /** JSON or EDN, or a word as it is. */
 function initialOf(text: string | undefined, model: Model): HistoryValue | undefined {
   if (text === undefined) return undefined;
-  if (text.trim() === '') throw new UsageError(`--initial takes a value, such as 0, or '""' for an empty text`);
+  if (text.trim() === '') throw new UsageError(`--initial takes a value, such as 0, or '""' for an empty string`);
   const initial = readValue(text);
   const fault = valueFault(initial) ?? initialStateProblem(model, initial);
   if (fault !== undefined) throw new UsageError(`--initial: ${fault}`);

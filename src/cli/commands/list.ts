@@ -1,44 +1,69 @@
-/** `fivenines list [topic]`: what scenario files can name. */
+/** `fivenines list [topic]`: the keys, algorithms, faults and metrics that scenario files can use. */
 import type { CommandModule } from 'yargs';
 import { nearestName } from '../../core/nearest-name.ts';
 import { UsageError } from '../exit.ts';
 import { formatEntries, type ListEntry } from '../format-list.ts';
 import { TOPICS } from '../list-topics.ts';
 import { loadNamedPlugins, PLUGIN_OPTION, type PluginArguments } from '../options.ts';
+import { findGroup, findTopic, type TopicGroup, topicGroups } from '../topic-index.ts';
 
 export const listCommand: CommandModule<object, PluginArguments & { topic?: string; json: boolean }> = {
   command: 'list [topic]',
-  describe: 'List what scenarios can name',
+  describe: 'List the keys, algorithms, faults and metrics that scenarios can use',
   builder: (yargs) =>
     yargs
-      .positional('topic', { type: 'string', describe: Object.keys(TOPICS).join(', ') })
+      .positional('topic', { type: 'string', describe: 'Topic to show, such as faults [list the topics]' })
       .options(PLUGIN_OPTION)
-      .option('json', { type: 'boolean', default: false, describe: 'JSON on standard output' })
-      .example('$0 list faults', 'every kind of fault with its parameters')
-      .example('$0 list pool', 'every key of a pool with its default')
-      .example('$0 list balancers', 'every balancer with its source, its cost and its options') as never,
+      .option('json', {
+        type: 'boolean',
+        default: false,
+        describe: 'Print JSON to standard output; without a topic, the entries of all topics',
+      })
+      .example('$0 list', 'Show the topics')
+      .example('$0 list faults', 'Show every fault kind with its parameters')
+      .example('$0 list pool', 'Show every key of a pool with its default')
+      .example('$0 list balancers', 'Show every balancer with its source, cost and options') as never,
   async handler({ topic, json, ...args }) {
     await loadNamedPlugins(args);
-    if (topic !== undefined && !Object.hasOwn(TOPICS, topic)) {
-      const nearest = nearestName(topic, Object.keys(TOPICS));
-      const hint = nearest === undefined ? `topics are ${Object.keys(TOPICS).join(', ')}` : `did you mean ${nearest}?`;
-      throw new UsageError(`nothing to list under "${topic}": ${hint}`);
-    }
-    const chosen = topic === undefined ? Object.keys(TOPICS) : [topic];
-    if (json) {
-      const value = Object.fromEntries(chosen.map((name) => [name, TOPICS[name].entries().map(plain)]));
-      process.stdout.write(`${JSON.stringify(topic === undefined ? value : value[topic], null, 2)}\n`);
-      return;
-    }
-    for (const name of chosen) {
-      const { summary, entries, sources, flat, nested } = TOPICS[name];
-      const shown = entries().filter((entry) => topic !== undefined || !nested || !entry.name.includes('.'));
-      const detail = topic !== undefined && !flat ? 'full' : sources ? 'sources' : 'brief';
-      process.stdout.write(`${name}: ${summary}\n\n${formatEntries(shown, detail)}\n`);
-    }
-    if (topic === undefined) process.stdout.write('`fivenines list <topic>` shows more of each.\n');
+    process.stdout.write(topic === undefined ? listAll(json) : listNamed(topic, json));
   },
 };
+
+const listAll = (json: boolean): string => (json ? topicsAsJson(Object.keys(TOPICS)) : formatGroups(topicGroups()));
+
+function listNamed(name: string, json: boolean): string {
+  const topic = findTopic(name);
+  if (topic !== undefined) {
+    const { summary, entries, flat } = TOPICS[topic];
+    if (json) return toJson(entries().map(plain));
+    return `${topic}: ${summary}\n\n${formatEntries(entries(), flat ? 'brief' : 'full')}\n`;
+  }
+  const group = findGroup(name);
+  if (group === undefined) throw new UsageError(`unknown topic "${name}": ${hintFor(name)}`);
+  return json ? topicsAsJson(group.topics) : formatGroups([group]);
+}
+
+function hintFor(name: string): string {
+  const topics = Object.keys(TOPICS);
+  const owners = topics.filter((topic) => TOPICS[topic].entries().some((entry) => entry.name === name));
+  if (owners.length > 0) return `see ${owners.map((topic) => `\`fivenines list ${topic}\``).join(' or ')}`;
+  const nearest = nearestName(name, topics);
+  return nearest === undefined ? `topics are ${topics.join(', ')}` : `did you mean ${nearest}?`;
+}
+
+function formatGroups(groups: readonly TopicGroup[]): string {
+  const width = Math.max(...groups.flatMap(({ topics }) => topics.map((topic) => topic.length))) + 2;
+  const sections = groups.map(
+    ({ title, topics }) =>
+      `${title}\n${topics.map((name) => `  ${name.padEnd(width)}${TOPICS[name].summary}\n`).join('')}`,
+  );
+  return `${sections.join('\n')}\n\`fivenines list <topic>\` shows the entries of a topic.\n`;
+}
+
+const toJson = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
+
+const topicsAsJson = (topics: readonly string[]): string =>
+  toJson(Object.fromEntries(topics.map((name) => [name, TOPICS[name].entries().map(plain)])));
 
 const plain = ({ name, summary, source, complexity, example, parameters, unit, better }: ListEntry): ListEntry => ({
   name,

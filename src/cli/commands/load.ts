@@ -42,14 +42,14 @@ const optionOf = (key: Key): Options => {
       array: true,
       string: true,
       nargs: 1,
-      describe: 'rows that count: status=200, or "status>=400"; more than once: all of them',
+      describe: 'Row filter, such as status=200 or "status>=400"; repeatable, and a row must match all filters',
     };
   return { string: true, describe: docWithChoices(PARAMETERS[key]) };
 };
 
 export const loadCommand: CommandModule<object, LoadArguments> = {
   command: 'load <file>',
-  describe: 'Show a recorded load, and the lines that make it part of a scenario',
+  describe: 'Summarize recorded traffic and print the YAML that replays it in a scenario',
   builder: (yargs) =>
     yargs
       .positional('file', {
@@ -59,24 +59,30 @@ export const loadCommand: CommandModule<object, LoadArguments> = {
           'An access log, the results of a load test, a monitoring export or a table; may be gzipped (- for standard input)',
       })
       .options({
-        kind: { string: true, describe: `${KINDS.join(' or ')} [found from the format and the columns]` },
+        kind: {
+          string: true,
+          describe: `Kind of recording: ${KINDS.join(' or ')} [detected from the format and the columns]`,
+        },
         ...Object.fromEntries(KEYS.map((key) => [key, optionOf(key)])),
         json: {
           boolean: true,
           default: false,
-          describe: 'Figures, and the load over time, as JSON on standard output',
+          describe: 'Print summary statistics and the load over time as JSON to standard output',
         },
       })
-      .example('$0 load access.log', 'requests by the time in an access log')
-      .example('$0 load k6.csv --time timestamp --where metric_name=http_reqs', 'columns and rows of choice')
-      .example('$0 load views.csv --rate views --per 1h', 'counts of an hour each')
+      .example('$0 load access.log', 'Read request times from an access log')
+      .example(
+        '$0 load k6.csv --time timestamp --where metric_name=http_reqs',
+        'Choose the time column and filter rows',
+      )
+      .example('$0 load views.csv --rate views --per 1h', 'Read hourly request counts')
       .epilogue(
-        '`fivenines list recordings` explains the options, which are keys in scenarios; `fivenines list traces` has the known formats.',
+        '`fivenines list recordings` explains the options, which are also scenario keys; `fivenines list traces` lists the supported formats.',
       ) as never,
   handler(args) {
     const { file } = args;
     if (/\.ya?ml$/i.test(file))
-      throw new UsageError(`${file} looks like a scenario: load shows the recorded files that scenarios name`);
+      throw new UsageError(`${file} looks like a scenario: load reads recorded traffic, such as an access log`);
     const text = read(file);
     const reporter = createReporter();
     const given = optionsOf(args, file, reporter);
@@ -178,7 +184,7 @@ const linesOf = (file: string, { kind, reading }: Recording): string[] =>
 function hintsOf(file: string, { times, rates, step = 0, reading, understood }: Recording, options: MapNode): string[] {
   const hints: string[] = [];
   if (understood.format !== undefined)
-    hints.push(`Read as ${understood.format}; \`fivenines list traces\` has others.`);
+    hints.push(`Read as ${understood.format}; \`fivenines list traces\` lists the other formats.`);
   if (
     rates !== undefined &&
     (reading.per ?? reading.values) === undefined &&
@@ -187,15 +193,16 @@ function hintsOf(file: string, { times, rates, step = 0, reading, understood }: 
   ) {
     const flag = `--per ${printQuantity('duration', step)}`;
     hints.push(
-      `Values without a unit are taken as requests per second. If they are the requests of ${formatDuration(step)} each: ${flag}`,
+      `Values without a unit are taken as requests per second. If they are request counts per ${formatDuration(step)}, add ${flag}`,
     );
   }
   if (reading.spread !== undefined && entryOf(options, 'spread') === undefined) {
-    hints.push('Its clock counts whole seconds: the requests of each are spread over it.');
+    hints.push('The timestamps have a resolution of one second, so requests are spread within each second.');
     const isCoarser = times[times.length - 1] >= 2 * MINUTE && times.every((time) => time % MINUTE < SECOND);
-    if (isCoarser) hints.push('All of its times are whole minutes. If its clock counts minutes: --spread 1min');
+    if (isCoarser) hints.push('All timestamps are whole minutes. If their resolution is one minute, add --spread 1min');
   }
-  if (nameInScenario(file) !== file) hints.push('Scenarios name files in their own folder: put this one there.');
+  if (nameInScenario(file) !== file)
+    hints.push('A scenario can only read files inside its own folder: copy this file there.');
   return hints;
 }
 

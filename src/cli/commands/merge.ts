@@ -20,22 +20,22 @@ interface MergeArguments {
 
 export const mergeCommand: CommandModule<object, MergeArguments> = {
   command: 'merge <folders..>',
-  describe: 'Put together what --shard made on several machines',
+  describe: 'Combine the results of --shard commands from several machines',
   builder: (yargs) =>
     yargs
       .positional('folders', {
         type: 'string',
         array: true,
         demandOption: true,
-        describe: 'Of all shards of one call, in any order',
+        describe: 'Output folders of all shards of one command, in any order',
       })
       .options({
-        out: { string: true, describe: 'Folder to write to [where the call writes to without --shard]' },
-        jobs: { string: true, describe: 'Worker threads, which shrink what hunts found [all cores]' },
-        json: { boolean: true, default: false, describe: 'The result as JSON on standard output' },
+        out: { string: true, describe: 'Output folder [the folder that the command uses without --shard]' },
+        jobs: { string: true, describe: 'Number of worker threads for shrinking the findings of a hunt [all cores]' },
+        json: { boolean: true, default: false, describe: 'Print the result as JSON to standard output' },
       })
-      .example('$0 merge reports/five-nines-*-of-8', 'into reports/five-nines')
-      .example('$0 merge shards/* --out merged', 'into a folder of your choice') as never,
+      .example('$0 merge reports/five-nines-*-of-8', 'Merge into reports/five-nines')
+      .example('$0 merge shards/* --out merged', 'Merge into another folder') as never,
   async handler({ folders, out, jobs, json }) {
     const shards = readShards([...new Set(folders)]);
     const { command, words, args } = shards[0].note;

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { CommandModule } from 'yargs';
 import { parseSignedDuration } from '../../core/units/parse-duration.ts';
-import { NoBundler } from '../../node/bundle-engine.ts';
+import { BundleError } from '../../node/bundle-engine.ts';
 import { readSource } from '../../node/load-scenario.ts';
 import { type ReadScene, readScene, readScenes, writePlayground } from '../../node/write-playground.ts';
 import type { Scene } from '../../playground/embedded-data.ts';
@@ -24,18 +24,21 @@ const SCENES = 'scenarios/scenes';
 
 export const playCommand: CommandModule<object, PlayArguments> = {
   command: 'play [file]',
-  describe: 'Write a page that runs a scenario: watch it, step back, interfere',
+  describe: 'Write an interactive page that runs a scenario: watch it, step back and inject faults',
   builder: (yargs) =>
     yargs
-      .positional('file', { type: 'string', describe: 'Scenario file, or a finding of a hunt [a menu of scenes]' })
-      .options({
-        seed: { string: true, describe: "In place of the scenario's own" },
-        at: { string: true, describe: 'Open the page at this time of the calendar, such as 12.5s [the beginning]' },
-        ...PLUGIN_OPTION,
-        out: { string: true, describe: 'Folder to write to [reports/play/<name of the file>]' },
+      .positional('file', {
+        type: 'string',
+        describe: 'Scenario file, or a finding of a hunt [a menu of example scenes]',
       })
-      .example('$0 play', 'scenes for a start: elections, log repair, a retry storm')
-      .example('$0 play scenarios/leader-crash.yaml --at 2min', 'the first crash of the leader') as never,
+      .options({
+        seed: { string: true, describe: 'Seed of the run [from the scenario]' },
+        at: { string: true, describe: 'Open the page at this simulated time, such as 12.5s [the start]' },
+        ...PLUGIN_OPTION,
+        out: { string: true, describe: 'Output folder [reports/play/<file name>]' },
+      })
+      .example('$0 play', 'Example scenes: elections, log repair, a retry storm')
+      .example('$0 play scenarios/leader-crash.yaml --at 2min', 'Open at the first leader crash') as never,
   handler: play,
 };
 
@@ -45,21 +48,21 @@ async function play(args: PlayArguments): Promise<void> {
   const { file } = args;
   const plugins = await loadNamedPlugins(args);
   if (file === undefined && (seed !== undefined || time !== undefined))
-    throw new UsageError(`--${seed === undefined ? 'at' : 'seed'} is for a scenario: name its file, too`);
+    throw new UsageError(`--${seed === undefined ? 'at' : 'seed'} requires a scenario file`);
   const scenes = file === undefined ? scenesOf(readScenes(fileURLToPath(packagePlace(SCENES)))) : readOne(file);
   if (scenes === undefined) {
     process.exitCode = EXIT.usage;
     return;
   }
   const folder = last(args.out) ?? join('reports', 'play', file === undefined ? 'scenes' : labelFiles([file])[0]);
-  if (folder === '') throw new UsageError('--out takes the name of a folder');
+  if (folder === '') throw new UsageError('--out takes a folder name');
   const release = await holdFolders([folder]);
   try {
     const page = join(folder, 'index.html');
     await writePlayground(page, { version: packageVersion(), scenes, start: { seed, time }, plugins });
     process.stdout.write(`Written   ${page}\nOpen      ${pathToFileURL(resolve(page)).href}\n`);
   } catch (error) {
-    throw error instanceof NoBundler ? new UsageError(error.message) : explainFailure(error, folder);
+    throw error instanceof BundleError ? new UsageError(error.message) : explainFailure(error, folder);
   } finally {
     release();
   }

@@ -40,6 +40,7 @@ import {
   PAGE_OPTION,
   PLUGIN_OPTION,
   type PluginArguments,
+  SET_OPTION,
   settings,
   wholeNumber,
 } from '../options.ts';
@@ -92,7 +93,7 @@ const JOBS_MAX = 512;
 
 export const runCommand: CommandModule<object, RunArguments> = {
   command: 'run <files..>',
-  describe: 'Simulate scenarios and report their availability',
+  describe: 'Simulate scenarios with fault injection and report their availability',
   builder: (yargs) =>
     yargs
       .positional('files', {
@@ -102,63 +103,70 @@ export const runCommand: CommandModule<object, RunArguments> = {
         describe: 'Scenario files (- for standard input)',
       })
       .options({
-        runs: { string: true, describe: 'Independent runs, one seed each [the scenario says how many]' },
+        runs: { string: true, describe: 'Number of independent runs, one seed each [from the scenario]' },
         seed: {
           string: true,
-          describe: 'The first seed; the others count up, so 1 and 2 share all runs but one [the scenario says which]',
+          describe:
+            'Seed of the first run. Seeds are consecutive, so --seed 1 and --seed 2 share all runs but one [from the scenario]',
         },
         ...PRECISION_OPTIONS,
         'rare-events': {
           string: true,
-          describe: 'Also simulate so many cycles per run with failures made likely, for what is too rare to be seen',
+          describe:
+            'Estimate outages too rare for ordinary runs: simulate this many importance-sampled failure cycles per run',
         },
         'auto-rare-events': {
           boolean: true,
           default: true,
-          describe: 'Simulate a few such cycles if the runs missed a dominant outage (--no-auto-rare-events: never)',
+          describe:
+            'Add a few rare-event cycles if the runs missed a dominant outage state (disable with --no-auto-rare-events)',
         },
-        jobs: { string: true, describe: 'Worker threads [all cores]; the result does not depend on it' },
-        out: { string: true, describe: 'Folder to write to [reports/<name of the file>]' },
-        set: {
-          array: true,
-          string: true,
-          nargs: 1,
-          default: [],
-          describe: 'Override a value: path=value, any number of times',
-        },
+        jobs: { string: true, describe: 'Number of worker threads; does not affect the result [all cores]' },
+        out: { string: true, describe: 'Output folder [reports/<file name>]' },
+        ...SET_OPTION,
         report: {
           boolean: true,
           default: true,
-          describe: 'Write result.json, runs.jsonl and index.html (--no-report: nothing)',
+          describe: 'Write result.json, runs.jsonl and index.html (--no-report writes no files)',
         },
         ...PAGE_OPTION,
         charts: { string: true, describe: `Also write each chart as ${CHART_FORMATS.join(', ')} (comma-separated)` },
         ...TRACE_OPTIONS,
-        'timeline-seed': { string: true, describe: 'The run shown in the timeline and traced [the first one]' },
+        'timeline-seed': {
+          string: true,
+          describe: 'Seed of the run that the timeline and --trace show [the first seed]',
+        },
         ...PLUGIN_OPTION,
         skip: {
           boolean: true,
           default: true,
-          describe: 'Skip calendar while the cluster is at rest (--no-skip: simulate every second)',
+          describe: 'Fast-forward while the cluster is idle (--no-skip simulates every second)',
         },
-        resume: { boolean: true, default: false, describe: 'Keep the finished runs of an interrupted call' },
+        resume: {
+          boolean: true,
+          default: false,
+          describe: 'Reuse the finished runs of an earlier or interrupted command',
+        },
         ...SHARD_OPTION,
         ...QUEUE_OPTION,
         'verify-determinism': {
           boolean: true,
           default: false,
-          describe: 'Run every seed twice and say where the first difference lies; exit code 70 if there is one',
+          describe: 'Run every seed twice and report the first difference; exit code 70 if there is one',
         },
         json: {
           boolean: true,
           default: false,
-          describe: 'result.json on standard output (an array for several files)',
+          describe: 'Print result.json to standard output (an array for several files)',
         },
-        force: { boolean: true, default: false, describe: 'Run even if the estimate says that it takes far too long' },
+        force: { boolean: true, default: false, describe: 'Run even if the estimated run time exceeds the limit' },
       })
-      .example('$0 run scenarios/five-nines.yaml', 'the main job')
-      .example('$0 run a.yaml --runs 100 --set services.store.options.preVote=false', 'another question')
-      .example("$0 run a.yaml --json | jq '.summary.availability.time'", 'for other programs') as never,
+      .example('$0 run scenarios/five-nines.yaml', 'Simulate a scenario and write a report')
+      .example(
+        '$0 run a.yaml --runs 100 --set services.store.options.preVote=false',
+        'Override the number of runs and one option',
+      )
+      .example("$0 run a.yaml --json | jq '.summary.availability.time'", 'Read one metric in a script') as never,
   handler: run,
 };
 
@@ -174,12 +182,13 @@ async function run(args: RunArguments): Promise<void> {
   const cycles = wholeNumber('rare-events', last(args.rareEvents), 1, CYCLES_MAX);
   const overrides = settings(args.set);
   if (cycles !== undefined) overrides.push(['rareEvents.cycles', String(cycles)]);
-  if (out === '') throw new UsageError('--out takes the name of a folder');
-  if (args.resume && !args.report) throw new UsageError('--resume needs the journal that --no-report leaves out');
+  if (out === '') throw new UsageError('--out takes a folder name');
+  if (args.resume && !args.report)
+    throw new UsageError('--resume cannot be combined with --no-report, which disables the run journal');
   if (formats.length > 0 && !args.report)
-    throw new UsageError('--charts writes into the report that --no-report leaves out');
+    throw new UsageError('--charts cannot be combined with --no-report, which writes no files');
   if (args.resume && args.verifyDeterminism) {
-    throw new UsageError('--verify-determinism runs every seed twice: leave --resume out');
+    throw new UsageError('--verify-determinism cannot be combined with --resume: it runs every seed twice');
   }
   const precision = readPrecision(args, runs, {
     '--shard': args.shard !== undefined,
@@ -187,17 +196,17 @@ async function run(args: RunArguments): Promise<void> {
     '--verify-determinism': args.verifyDeterminism,
   });
   const shard = readShard(args, {
-    'several scenarios: one at a time': args.files.length > 1,
-    'a scenario from standard input: merge reads it again': args.files.includes(STANDARD_INPUT),
+    'several scenarios: shard one at a time': args.files.length > 1,
+    'a scenario from standard input: merge has to read the file again': args.files.includes(STANDARD_INPUT),
     '--no-report: merge needs the finished runs': !args.report,
-    '--trace: run the seed by itself': trace !== undefined,
+    '--trace: trace the seed in a separate run': trace !== undefined,
     '--verify-determinism': args.verifyDeterminism,
-    '--json: merge has the result': args.json,
+    '--json: pass it to merge instead': args.json,
   });
   const queue = readQueue(args, {
-    '--shard: a queue deals by itself': shard !== undefined,
-    '--no-report: what is finished is to be kept': !args.report,
-    '--trace: run the seed by itself': trace !== undefined,
+    '--shard: the queue already distributes the work': shard !== undefined,
+    '--no-report: finished runs must be saved': !args.report,
+    '--trace: trace the seed in a separate run': trace !== undefined,
   });
   if (trace !== undefined && args.files.length > 1) throw new UsageError('--trace takes one scenario at a time');
   const plugins = await loadNamedPlugins(args);
@@ -229,7 +238,7 @@ async function run(args: RunArguments): Promise<void> {
     const timelineSeed = chosenSeed ?? scenario.seed;
     if (timelineSeed < scenario.seed || timelineSeed >= scenario.seed + scenario.runs) {
       const range = `${scenario.seed} to ${scenario.seed + scenario.runs - 1}`;
-      throw new UsageError(`--timeline-seed ${timelineSeed} is not among the seeds of this call, ${range}`);
+      throw new UsageError(`--timeline-seed ${timelineSeed} is outside the seed range, ${range}`);
     }
     const usual = shardFolder(join('reports', label), shard);
     const folder = out === undefined ? usual : args.files.length > 1 ? join(out, label) : out;
@@ -382,7 +391,7 @@ async function runOne(job: Job, connection?: QueueConnection): Promise<{ result?
       say(`Repeated  ${determinism.runs} runs in other threads: same fingerprints, same results\n`);
     }
     if (!args.json && args.verifyDeterminism && campaign !== undefined) {
-      say(`Repeated  ${campaign.repeats.same} runs by workers: same fingerprints, same results\n`);
+      say(`Repeated  ${campaign.repeats.same} runs on workers: same fingerprints, same results\n`);
     }
     if (job.trace !== undefined && traced !== undefined) {
       const note = sayOutcome(job.trace, traced);
@@ -394,7 +403,7 @@ async function runOne(job: Job, connection?: QueueConnection): Promise<{ result?
       return { result, exit: EXIT.interrupted };
     }
     if (interrupted) {
-      const hint = args.report ? '; the same call with --resume goes on from there' : '';
+      const hint = args.report ? '; repeat the command with --resume to continue' : '';
       process.stderr.write(`interrupted: kept ${runs.length} of ${planned} runs${hint}\n`);
       return { result, exit: EXIT.interrupted };
     }

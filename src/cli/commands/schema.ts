@@ -8,9 +8,9 @@ export const schemaCommand: CommandModule<object, PluginArguments & { json: bool
   describe: 'Print the JSON Schema of scenario files',
   builder: (yargs) =>
     yargs
-      .option('json', { type: 'boolean', default: true, describe: 'JSON (there is no other form)' })
+      .option('json', { type: 'boolean', default: true, describe: 'Print JSON (the only output format)' })
       .options(PLUGIN_OPTION)
-      .example('$0 schema > scenario.schema.json', 'for completion in an editor') as never,
+      .example('$0 schema > scenario.schema.json', 'Save the schema for completion in an editor') as never,
   async handler(args) {
     await loadNamedPlugins(args);
     process.stdout.write(`${JSON.stringify(jsonSchema(), null, 2)}\n`);

@@ -1,15 +1,16 @@
-/** `fivenines validate FILE…`: is it a scenario? All errors at once, nothing is run. With `--print`, how it was understood. */
+/** `fivenines validate FILE…`: reports all errors of a scenario without running it. `--print` shows its normalized form. */
 import type { CommandModule } from 'yargs';
 import { loadScenario } from '../../node/load-scenario.ts';
 import { printScenario } from '../../scenario/print/print-scenario.ts';
 import { EXIT } from '../exit.ts';
-import { loadNamedPlugins, PLUGIN_OPTION, type PluginArguments } from '../options.ts';
+import { loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, SET_OPTION, settings } from '../options.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
 
 interface ValidateArguments extends PluginArguments {
   files: string[];
   json: boolean;
   print: boolean;
+  set: string[];
 }
 
 export const validateCommand: CommandModule<object, ValidateArguments> = {
@@ -23,18 +24,25 @@ export const validateCommand: CommandModule<object, ValidateArguments> = {
         demandOption: true,
         describe: 'Scenario files (- for standard input)',
       })
-      .option('json', { type: 'boolean', default: false, describe: 'Problems as JSON on standard output' })
+      .option('json', {
+        type: 'boolean',
+        default: false,
+        describe: 'Print errors and warnings as JSON to standard output',
+      })
       .option('print', {
         type: 'boolean',
         default: false,
-        describe: 'Show each scenario as it was understood, without what is default',
+        describe: 'Print each scenario in normalized form, omitting default values',
       })
+      .options(SET_OPTION)
       .options(PLUGIN_OPTION)
-      .example('$0 validate scenarios/*.yaml', 'check all scenarios')
-      .example('$0 validate --print mine.yaml', 'with aliases, places and units resolved') as never,
-  async handler({ files, json, print, ...args }) {
+      .example('$0 validate scenarios/*.yaml', 'Check several scenarios')
+      .example('$0 validate mine.yaml --set duration=30d', 'Check it with an override')
+      .example('$0 validate --print mine.yaml', 'Print it with aliases, node sets and units resolved') as never,
+  async handler({ files, json, print, set, ...args }) {
+    const overrides = settings(set);
     await loadNamedPlugins(args);
-    const outcomes = files.map((file) => ({ file, loaded: loadScenario(file, {}) }));
+    const outcomes = files.map((file) => ({ file, loaded: loadScenario(file, { overrides }) }));
     if (json) {
       process.stdout.write(
         `${JSON.stringify(

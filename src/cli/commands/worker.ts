@@ -17,22 +17,22 @@ const JOBS_MAX = 512;
 
 export const workerCommand: CommandModule<object, WorkerArguments> = {
   command: 'worker',
-  describe: 'Help with every run, compare and hunt that has the same --queue',
+  describe: 'Execute runs for any run, compare or hunt command that uses the same --queue',
   builder: (yargs) =>
     yargs
       .options({
-        queue: { string: true, describe: 'Its Redis: redis://[user:password@]host:port' },
-        jobs: { string: true, describe: 'Worker threads [all cores]' },
+        queue: { string: true, describe: 'Redis URL of the queue: redis://[user:password@]host:port' },
+        jobs: { string: true, describe: 'Number of worker threads [all cores]' },
         ...PLUGIN_OPTION,
-        idle: { string: true, describe: 'End after so long without work, as in 10min [never]' },
+        idle: { string: true, describe: 'Exit after this long without work, such as 10min [never]' },
       })
-      .example('$0 worker --queue redis://queue.example:6379', 'on as many machines as you have') as never,
+      .example('$0 worker --queue redis://queue.example:6379', 'Start one worker on each machine') as never,
   async handler(args) {
     const signal = interruptSignal();
     const build = currentBuild();
     const address = readQueue(args);
     if (address === undefined) {
-      throw new UsageError('worker needs the Redis of those who call: fivenines worker --queue redis://localhost:6379');
+      throw new UsageError('worker needs the Redis URL of the queue: fivenines worker --queue redis://localhost:6379');
     }
     const threads = wholeNumber('jobs', last(args.jobs), 1, JOBS_MAX) ?? availableParallelism();
     const idle = secondsOf(last(args.idle));
@@ -62,7 +62,7 @@ function tell(event: ServeEvent): void {
   }
   const { label, of } = event.note;
   const name = `the ${of === 'compare' ? 'comparison' : of} ${label}`;
-  if (event.type === 'refused') process.stderr.write(`Cannot help with ${name}: ${event.reason}\n`);
-  else if (event.type === 'joined') process.stdout.write(`Helps with ${name}\n`);
-  else process.stdout.write(`Done with ${name}: made ${event.made} of its ${of === 'hunt' ? 'chunks' : 'runs'}\n`);
+  if (event.type === 'refused') process.stderr.write(`Cannot join ${name}: ${event.reason}\n`);
+  else if (event.type === 'joined') process.stdout.write(`Joined ${name}\n`);
+  else process.stdout.write(`Done with ${name}: executed ${event.made} of its ${of === 'hunt' ? 'chunks' : 'runs'}\n`);
 }

@@ -16,13 +16,13 @@ export function formatDifference(
   const { seed, differing, runs, result, events, after } = found;
 
   const lines = [
-    `${label}: seed ${seed} does not repeat: two runs of it differ`,
+    `${label}: seed ${seed} is not deterministic: two runs with this seed differ`,
     `  in the result    ${result.path}: ${window(toText(result.first), toText(result.second)).join(' and ')}`,
   ];
   if (events === undefined) {
     lines.push(
       '  in the events    no difference was found: further runs, compared event by event, agree. The difference is rare,',
-      '                   or lies in what was measured and not in what happened.',
+      '                   or it is in the measurement and not in the simulated events.',
     );
   } else {
     const { first, second } = events;
@@ -32,13 +32,15 @@ export function formatDifference(
     lines.push(`    one run        ${heading(first, nodes)}`, ...one.map((text) => `                   ${text}`));
     lines.push(`    the other      ${heading(second, nodes)}`, ...two.map((text) => `                   ${text}`));
     if (after !== undefined) {
-      lines.push(`  It shows only after seed ${after} has run in the same thread: a run leaves something behind.`);
+      lines.push(
+        `  The difference appears only after seed ${after} has run in the same thread: state leaks between runs.`,
+      );
     }
   }
   lines.push(
     `${differing} of ${runs} seeds differ.`,
-    'Runs of one seed must not differ: this is a fault of the program, or of a plug-in that uses clocks, Math.random or',
-    'state of its own between runs. Results of this scenario cannot be trusted until it is found.',
+    'Runs with one seed must be identical. This is a bug in fivenines, or in a plug-in that uses the wall clock, Math.random',
+    'or state shared between runs. Results of this scenario cannot be trusted until the bug is fixed.',
   );
   return `${lines.join('\n')}\n`;
 }

@@ -29,7 +29,7 @@ export function eject(algorithm: string, folder: string, sources: string): Eject
   const there = statSync(target, { throwIfNoEntry: false });
   if (there?.isFile()) throw new Error(`${folder} is a file: name a new folder`);
   if (there !== undefined && readdirSync(target).length > 0) {
-    throw new Error(`${folder} is not empty: name a new folder, and nothing is overwritten`);
+    throw new Error(`${folder} is not empty: name a new folder (eject never overwrites files)`);
   }
   const [entry] = readdirSync(join(sources, kind.folder), { recursive: true, encoding: 'utf8' })
     .filter((path) => basename(path) === `${original}.ts`)
@@ -106,7 +106,7 @@ function pluginText(
   const isMade = source.includes(`export const ${identifier} = (`);
   const needed = isMade ? `import { ${registry} } from 'fivenines/algorithms';\n` : '';
   const algorithm = isMade ? `${identifier}(${registry})` : identifier;
-  return `/** A variant of ${original}, ${called}. It is ${name} wherever names are asked for. */
+  return `/** A variant of ${original}, ${called}. Scenarios and commands refer to it as ${name}. */
 import type { Plugin } from 'fivenines';
 ${needed}import { ${identifier} } from './${original}.ts';
 

@@ -26,7 +26,7 @@ export function moduleClosure(entry: string, types: PublicTypes): ReadonlyMap<st
     if (known !== undefined) return known;
     const beside = relative(home, file);
     const place = beside.startsWith('..') ? join(SHARED, basename(file)) : beside;
-    if ([...places.values()].includes(place)) throw new Error(`two modules would be ${place}`);
+    if ([...places.values()].includes(place)) throw new Error(`two modules would be written to ${place}`);
     places.set(file, place);
     const text = readFileSync(file, 'utf8').replace(STATEMENT, (_, verb: string, names: string, path: string) => {
       const needed = resolve(dirname(file), path);

@@ -52,7 +52,7 @@ export async function buildGallery(options: GalleryOptions): Promise<BuiltGaller
     const entry = entryOf(label, folder, end);
     entries.push(entry);
     const took = Math.round((performance.now() - begin) / 1000);
-    const state = entry.trouble === '' ? 'built' : entry.comparison === undefined ? 'FAILED' : 'NOT SOUND';
+    const state = entry.trouble === '' ? 'built' : entry.comparison === undefined ? 'FAILED' : 'INVARIANT VIOLATED';
     say(`[${i + 1}/${found.length}] ${label}: ${state}, ${took} s`);
     if (entry.trouble !== '') say(entry.trouble.replace(/^/gm, '    '));
   }
@@ -80,7 +80,7 @@ function entryOf(label: string, folder: string, { code, said }: CompareEnd): Gal
     return { label, comparison: undefined, href, trouble };
   }
   const comparison = parseJson(readFileSync(join(folder, 'comparison.json'))) as Comparison;
-  return { label, comparison, href, trouble: code === 1 ? said || 'a variant breaks an invariant' : '' };
+  return { label, comparison, href, trouble: code === 1 ? said || 'a variant violates an invariant' : '' };
 }
 
 /** What is wrong with a file, `compare` says. */

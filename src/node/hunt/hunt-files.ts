@@ -1,5 +1,5 @@
-/** What a hunt leaves in its folder: hunt.json, and for each finding the scenario that replays it, its story and a page. */
-import { existsSync, readFileSync, renameSync } from 'node:fs';
+/** What a hunt leaves in its folder: hunt.json, and for each finding the scenario that replays it, its annotated trace and its pages. */
+import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { SECOND } from '../../core/time.ts';
 import { renderFinding } from '../../hunt/explain/render-finding.ts';
@@ -9,7 +9,7 @@ import { planToScenario } from '../../hunt/plan-to-scenario.ts';
 import { describeShape } from '../../hunt/shrink/describe-shape.ts';
 import type { UsedPlugin } from '../../measure/result.ts';
 import { printScenario } from '../../scenario/print/print-scenario.ts';
-import { canBundle } from '../bundle-engine.ts';
+import { BundleError, engineWith } from '../bundle-engine.ts';
 import { replayCommand } from '../command-text.ts';
 import { freeName, writeFileWhole } from '../write-file.ts';
 import { readScene, writePlayground } from '../write-playground.ts';
@@ -23,6 +23,9 @@ const PLAY = '.play.html';
 /** The scenario file of a group. */
 const findingFile = (folder: string, { property, number }: FindingGroup): string =>
   join(folder, `${property}-${number}.yaml`);
+
+/** The file beside a finding's scenario that has another ending. */
+const sibling = (file: string, ending: string): string => file.replace(/\.yaml$/, ending);
 
 export interface FindingFiles {
   /** Replaces what an earlier, larger finding of the group left. Findings of other hunts get another name before. */
@@ -64,13 +67,16 @@ export function openFindingFiles(folder: string, options: FindingFilesOptions): 
 function moveAside(file: string): string {
   const name = freeName(file);
   for (const ending of ['.yaml', '.txt', '.html', PLAY]) {
-    const [from, to] = [file, name].map((each) => each.replace(/\.yaml$/, ending));
+    const [from, to] = [file, name].map((each) => sibling(each, ending));
     if (existsSync(from)) renameSync(from, to);
   }
-  const page = name.replace(/\.yaml$/, '.html');
-  if (existsSync(page)) {
-    const [was, is] = [file, name].map((each) => `${basename(each, '.yaml')}${PLAY}`);
-    writeFileWhole(page, readFileSync(page, 'utf8').replaceAll(was, is));
+  // The replay command and the link to the playground name the files.
+  const [was, is] = [file, name].map((each) => basename(each, '.yaml'));
+  for (const ending of ['.yaml', '.txt', '.html']) {
+    const moved = sibling(name, ending);
+    if (!existsSync(moved)) continue;
+    const text = readFileSync(moved, 'utf8');
+    writeFileWhole(moved, text.replaceAll(`${was}${PLAY}`, `${is}${PLAY}`).replaceAll(`${was}.yaml`, `${is}.yaml`));
   }
   return name;
 }
@@ -84,22 +90,52 @@ async function writeFinding(
   const command = replayCommand(file, plugins);
   const { plan, detail } = group.best;
   if (group.property === HANG) {
-    // To tell its story it would have to be run.
+    // A trace would require running it to its end.
     const comment = `Found by fivenines ${version}: ${detail}\nReplay: ${command}`;
     writeFileWhole(file, printScenario(planToScenario(plan), { comment }));
     return;
   }
-  const stem = file.slice(0, -'.yaml'.length);
-  const play = plugins.length === 0 || (await canBundle()) ? `${basename(stem)}${PLAY}` : undefined;
-  const { yaml, text, html } = await renderFinding({ plan, command, version, play });
-  writeFileWhole(file, yaml);
-  writeFileWhole(`${stem}.txt`, text);
-  writeFileWhole(`${stem}.html`, html);
-  if (play === undefined) return;
-  const read = readScene({ name: file, text: yaml, sha256: '' });
+  const playground = sibling(file, PLAY);
+  const canPlay = (await whyNotBundled(plugins)) === undefined;
+  const rendered = await renderFinding({ plan, command, version, play: canPlay ? basename(playground) : undefined });
+  writeFileWhole(file, rendered.yaml);
+  writeFileWhole(sibling(file, '.txt'), rendered.text);
+  writeFileWhole(sibling(file, '.html'), rendered.html);
+  const read = canPlay ? readScene({ name: file, text: rendered.yaml, sha256: '' }) : undefined;
+  // A playground that is already there shows an earlier finding.
+  if (!read?.ok) return rmSync(playground, { force: true });
   const start = { time: Math.round(group.best.atSeconds * SECOND) };
-  const modules = plugins.map((plugin) => resolve(plugin));
-  if (read.ok) await writePlayground(`${stem}${PLAY}`, { version, scenes: [read.scene], start, plugins: modules });
+  await writePlayground(playground, { version, scenes: [read.scene], start, plugins: absolute(plugins) });
+}
+
+const absolute = (paths: readonly string[]): string[] => paths.map((path) => resolve(path));
+
+/** Undefined if a playground can include these plug-ins. */
+async function whyNotBundled(plugins: readonly string[]): Promise<string | undefined> {
+  try {
+    if (plugins.length > 0) await engineWith(absolute(plugins));
+    return undefined;
+  } catch (error) {
+    if (error instanceof BundleError) return error.message;
+    throw error;
+  }
+}
+
+export interface FindingPages {
+  /** The page with the space-time diagram and the annotated trace. Absent if it was not written. */
+  readonly page?: string;
+  readonly playground: { readonly file: string } | { readonly missing: string };
+}
+
+/** The pages that exist for a finding, or the reason why it has no playground. */
+export async function findingPages({ file, property }: HuntFinding, plugins: readonly string[]): Promise<FindingPages> {
+  if (property === HANG) return { playground: { missing: 'the run never ends' } };
+  const [page, playground] = [sibling(file, '.html'), sibling(file, PLAY)];
+  const missing = async () => (await whyNotBundled(plugins)) ?? '`fivenines play` on the scenario file can try again';
+  return {
+    ...(existsSync(page) && { page }),
+    playground: existsSync(playground) ? { file: playground } : { missing: await missing() },
+  };
 }
 
 /** A finding as it is before anybody has shrunk it, for whoever cannot wait. Answers the scenario that replays it. */

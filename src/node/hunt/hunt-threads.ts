@@ -74,17 +74,27 @@ export async function learnInThread(
   signal: AbortSignal,
 ): Promise<DiscoveredMessages> {
   const patience = { patience: LEARNING_MS, threads: 1, signal };
-  const learnt = await runPatiently(pool, { type: 'learn', space }, `learning what ${space.protocol} sends`, patience);
+  const learnt = await runPatiently(
+    pool,
+    { type: 'learn', space },
+    `discovering the message types of ${space.protocol}`,
+    patience,
+  );
   return 'answer' in learnt ? learnt.answer : NO_MESSAGES;
 }
 
 /** The property that a run breaks which does not end. */
 export const HANG = 'hang';
 
-/** `patience`: how long it was given, milliseconds of real time. */
+/** `patience`: how long it was given, milliseconds of wall-clock time. */
 export const hungOutcome = (seed: number, patience: number): PlanOutcome => ({
   violations: [
-    { property: HANG, seed, atSeconds: 0, detail: `the run did not end within ${patience / 1000} s of real time` },
+    {
+      property: HANG,
+      seed,
+      atSeconds: 0,
+      detail: `the run did not end within ${patience / 1000} s of wall-clock time`,
+    },
   ],
   states: [],
   fingerprint: '',

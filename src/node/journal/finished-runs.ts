@@ -68,7 +68,7 @@ export function openFinishedRuns<Run extends TimedWork>(options: FinishedRunsOpt
     amount.runs++;
     amount.seconds += run.wallSeconds ?? 0;
     if (serves) known.set(id, resume ? run : undefined);
-    if (resume) ensureRoom(`what ${known.size} finished runs say`);
+    if (resume) ensureRoom(`the results of ${known.size} finished runs`);
   });
   const append = (key: string, run: Run): void => {
     const id = `${key} ${nameOf(run)}`;
@@ -79,7 +79,7 @@ export function openFinishedRuns<Run extends TimedWork>(options: FinishedRunsOpt
     const { scenario, ...run } = record;
     if (!isWrittenBy(header, about) || !isWanted(scenario, header)) continue;
     append(String(scenario), run as unknown as Run);
-    ensureRoom(`what ${known.size} finished runs say`);
+    ensureRoom(`the results of ${known.size} finished runs`);
   }
   return {
     has: (key, name) => known.has(`${key} ${name}`),

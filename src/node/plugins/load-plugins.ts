@@ -23,7 +23,7 @@ export async function loadPlugins(files: readonly string[]): Promise<void> {
       const module = (await import(pathToFileURL(file).href)) as { readonly default?: unknown };
       if (typeof module.default !== 'function') {
         throw new TypeError(
-          'its default export is no function, such as ({ registerBalancing }) => registerBalancing(mine)',
+          'its default export must be a function, such as ({ registerBalancing }) => registerBalancing(mine)',
         );
       }
       await (module.default as Plugin)(REGISTRIES);
@@ -97,10 +97,10 @@ function hint(message: string): string {
     return nearest === undefined ? `: there are ${names.join(', ')}` : `: did you mean ${nearest}?`;
   }
   if (message.startsWith("Cannot find package 'fivenines'")) {
-    return ': install it there, or import nothing but types (import type …), which needs no package';
+    return ': install it in the project of the plug-in, or import only types (import type …), which needs no package';
   }
   const [, missing] = /^Cannot find module '(.*)\.m?js'/.exec(message) ?? [];
   return missing !== undefined && existsSync(`${missing}.ts`)
-    ? `: import it as it is called, ${short(missing)}.ts`
+    ? `: import it by its file name, ${short(missing)}.ts`
     : '';
 }

@@ -83,8 +83,8 @@ function refuseLost(lost: readonly Failure[]): void {
   const others = lost.length === 1 ? '' : ` and ${lost.length - 1} more`;
   const [reason] = text.split('\n');
   throw new QueueUnusable(
-    `${nameOfPiece(piece)}${others} needs more memory than workers have (last on ${worker}: ${reason}). The others are kept: ` +
-      '--resume makes what is missing, once a worker has more, as by NODE_OPTIONS=--max-old-space-size=8192',
+    `${nameOfPiece(piece)}${others} needs more memory than workers have (last on ${worker}: ${reason}). Finished runs are saved: ` +
+      'start a worker with more memory, such as NODE_OPTIONS=--max-old-space-size=8192, then continue with --resume',
   );
 }
 

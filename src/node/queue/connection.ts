@@ -39,7 +39,7 @@ async function loadPackages() {
     return { bullmq, ioredis };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_MODULE_NOT_FOUND') throw error;
-    throw new QueueUnusable('campaigns over Redis need two packages more: npm install bullmq ioredis');
+    throw new QueueUnusable('--queue needs two optional packages: npm install bullmq ioredis');
   }
 }
 
@@ -118,15 +118,15 @@ function whyUnfit(info: string): string | undefined {
   const policy = field('maxmemory_policy') ?? 'noeviction';
   if (policy === 'noeviction') return undefined;
   return (
-    `throws keys away when its memory is full (maxmemory-policy is ${policy}), and with them work: ` +
-    '`redis-cli config set maxmemory-policy noeviction` changes it, and `maxmemory-policy noeviction` in redis.conf for good'
+    `evicts keys when its memory is full (maxmemory-policy is ${policy}), which would lose work: ` +
+    '`redis-cli config set maxmemory-policy noeviction` fixes this now, and `maxmemory-policy noeviction` in redis.conf permanently'
   );
 }
 
 function explainRefusal({ message, code }: NodeJS.ErrnoException): string {
-  if (code === 'ECONNREFUSED') return 'nothing listens there';
+  if (code === 'ECONNREFUSED') return 'connection refused';
   if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return 'no such host';
-  if (/^(WRONGPASS|NOAUTH|ERR invalid password)/.test(message)) return 'it wants another user name or password';
+  if (/^(WRONGPASS|NOAUTH|ERR invalid password)/.test(message)) return 'wrong or missing user name or password';
   return message;
 }
 

@@ -177,7 +177,7 @@ export async function coordinate<P extends CampaignPiece>(
     for (const { id, pieces: chunk, kills } of there) {
       for (const piece of chunk) covered.add(nameOfPiece(piece));
       if (kills < KILLS_MAX || !(await jobs.remove(id))) continue;
-      const text = `${kills} workers ended while they worked on it`;
+      const text = `${kills} workers died while executing it`;
       for (const piece of chunk) {
         // One of several: each is to have its own chance.
         if (chunk.length > 1) covered.delete(nameOfPiece(piece));
@@ -197,7 +197,7 @@ export async function coordinate<P extends CampaignPiece>(
   };
   const tell = async (): Promise<void> => {
     const other = await store.claim(owner);
-    if (other !== undefined) throw new QueueUnusable(`this campaign is coordinated already, by ${other}`);
+    if (other !== undefined) throw new QueueUnusable(`this campaign already has a coordinator: ${other}`);
     owned = true;
     await store.announce(note, work);
     const crowd = await store.crowd();

@@ -22,14 +22,14 @@ export type ParsedAddress =
 const DEFAULT_PORT = 6379;
 const PARAMETERS = ['db', 'username', 'password', 'family'];
 const ESCAPES = 'in a password, characters such as / @ : # ? and % are written as %2F %40 %3A %23 %3F and %25';
-const MALFORMED = `takes an address such as redis://localhost:6379, with user:password@ before the host if need be; ${ESCAPES}`;
+const MALFORMED = `takes an address such as redis://localhost:6379, with user:password@ before the host if needed; ${ESCAPES}`;
 /** Not with the punctuation behind it. */
 const ADDRESS = /\brediss?:\/\/[^\s"'`]*[^\s"'`:;,.)]/gi;
 
 /** `redis[s]://[user][:password]@host[:port][/db]`, with the scheme in either case. */
 export function parseAddress(text: string): ParsedAddress {
   const refuse = (fault: string): ParsedAddress => ({ ok: false, fault });
-  if (!/^rediss?:\/\//i.test(text)) return refuse('takes the address of a Redis, such as redis://localhost:6379');
+  if (!/^rediss?:\/\//i.test(text)) return refuse('takes a Redis URL, such as redis://localhost:6379');
   if (!URL.canParse(text)) return refuse(MALFORMED);
   const url = new URL(text);
   const { protocol, host, hostname, port, pathname, hash, searchParams: query } = url;
@@ -37,7 +37,9 @@ export function parseAddress(text: string): ParsedAddress {
   if (hostname === '' || hash !== '' || !/^(\/\d*)?$/.test(pathname)) return refuse(MALFORMED);
   // An ignored `?tls=true` would send the password in the clear.
   if ([...query.keys()].some((name) => !PARAMETERS.includes(name))) {
-    return refuse(`takes no parameters but ${PARAMETERS.join(', ')} after "?"; for TLS write rediss://; ${ESCAPES}`);
+    return refuse(
+      `accepts only the parameters ${PARAMETERS.join(', ')} after "?"; for TLS write rediss://; ${ESCAPES}`,
+    );
   }
   const [username, password] = [url.username, url.password].map(decode);
   if (username === undefined || password === undefined) return refuse(MALFORMED);

@@ -83,7 +83,7 @@ export async function serveCampaigns(options: ServeOptions): Promise<number> {
     const work = await store.work();
     if (work === undefined) return;
     if (campaignId(work, { ...build, plugins: found.files }) !== id) {
-      return refuse('what it is to simulate is something else here: is this the same build of fivenines?');
+      return refuse('the campaign id differs on this worker: check that it runs the same build of fivenines');
     }
     const maker = openTaskRunner(work, { threads, plugins: found.files });
     const campaign: Joined = { note, store, maker, made: 0 };
@@ -236,7 +236,7 @@ function findPlugins({ plugins }: CampaignNote, own: readonly string[]): FoundPl
     if (file === undefined) {
       return {
         ok: false,
-        reason: `it needs the plug-in ${name} as its coordinator has it: start a worker with --plugin ${name}`,
+        reason: `it needs the same version of the plug-in ${name} as the coordinator: start a worker with --plugin ${name}`,
       };
     }
     files.push(file);

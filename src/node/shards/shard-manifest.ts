@@ -43,10 +43,13 @@ export function readShardManifest(folder: string): ReadShardManifest {
   try {
     const note = JSON.parse(readFileSync(file, 'utf8')) as ShardManifest;
     if ([1, 2].includes(note.schema) && Array.isArray(note.keys) && note.shard?.index >= 1) return { ok: true, note };
-    return { ok: false, message: `${file} was not written by \`fivenines … --shard\`, or by a newer version` };
+    return {
+      ok: false,
+      message: `${file} was not written by \`fivenines … --shard\`, or was written by a newer version`,
+    };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') {
-      return { ok: false, message: `${folder} is no folder of a shard: it has no ${FILE}, which \`--shard\` writes` };
+      return { ok: false, message: `${folder} is not a shard folder: it has no ${FILE}, which \`--shard\` writes` };
     }
     return { ok: false, message: `${file}: ${explain(error)}` };
   }
@@ -65,20 +68,22 @@ export function whyNotWhole(shards: readonly ShardFolder[], build: Build): strin
     if (isSameBuild(note, build)) continue;
     const call = commandText([...note.words, '--shard', printShard(note.shard), '--out', folder, '--resume']);
     reasons.push(
-      `${folder} is of ${describeBuild(note)}, and this is ${describeBuild(build)}, whose results may differ: ` +
-        `merge with the fivenines that made it, or make it again with ${call}`,
+      `${folder} was written by ${describeBuild(note)}, and this is ${describeBuild(build)}, whose results may differ: ` +
+        `merge with that build, or run the shard again with ${call}`,
     );
   }
   const callOf = ({ note }: ShardFolder) => commandText(note.words);
   for (const other of others) {
     if (callOf(other) !== callOf(first)) {
-      reasons.push(`${other.folder} is of another call than ${first.folder}: ${callOf(other)}, not ${callOf(first)}`);
+      reasons.push(
+        `${other.folder} comes from a different command than ${first.folder}: ${callOf(other)}, not ${callOf(first)}`,
+      );
     } else if (other.note.shard.of !== first.note.shard.of) {
       const [a, b] = [other, first].map(({ folder, note }) => `${folder} is shard ${printShard(note.shard)}`);
       reasons.push(`${a}, but ${b}: they overlap`);
     } else if (isSameBuild(other.note, first.note) && `${other.note.keys}` !== `${first.note.keys}`) {
-      const what = 'the file, a recording that it names or a plug-in was not the same there';
-      reasons.push(`${other.folder} simulated another scenario than ${first.folder}: ${what}`);
+      const what = 'the file, one of its recordings or a plug-in differed';
+      reasons.push(`${other.folder} simulated a different scenario than ${first.folder}: ${what}`);
     }
   }
   if (reasons.length > 0) return reasons;
@@ -86,10 +91,10 @@ export function whyNotWhole(shards: readonly ShardFolder[], build: Build): strin
   const { of } = first.note.shard;
   for (let index = 1; index <= of; index++) {
     const same = shards.filter(({ note }) => note.shard.index === index).map(({ folder }) => folder);
-    if (same.length > 1) reasons.push(`${same.join(' and ')} are both shard ${index}/${of}: name one of them`);
+    if (same.length > 1) reasons.push(`${same.join(' and ')} are both shard ${index}/${of}: pass only one of them`);
     if (same.length > 0) continue;
     const call = commandText([...first.note.words, '--shard', `${index}/${of}`]);
-    reasons.push(`shard ${index}/${of} is missing: ${call} makes it`);
+    reasons.push(`shard ${index}/${of} is missing: run ${call}`);
   }
   return reasons;
 }

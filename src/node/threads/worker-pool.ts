@@ -79,7 +79,7 @@ export function openWorkerPool<Task, Answer>(
     const death = cause === undefined ? `with exit code ${code}` : `by ${(cause as Error)?.stack ?? cause}`;
     if (isOutOfMemory(cause)) job.reject(new OutOfMemory(job.name));
     else if (job.death === undefined) {
-      process.emitWarning(`the thread for ${job.name} ended ${death}; another one begins it anew`);
+      process.emitWarning(`the thread for ${job.name} ended ${death}; retrying on a new thread`);
       job.death = death;
       job.shared[PROGRESS] = 0;
       waiting.unshift(job);

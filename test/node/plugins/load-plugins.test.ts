@@ -11,8 +11,8 @@ const fault = (members: string): string =>
   `export default ({ registerFault }) =>\n  registerFault({ name: 'a', groups: {}, parameters: {}, strike() {}, describe() {}, ${members} });`;
 
 const CASES: readonly (readonly [name: string, text: string, message: string | RegExp])[] = [
-  ['no-function.mjs', 'export default 1;', /^no-function\.mjs: its default export is no function, such as /],
-  ['nothing.ts', '', /^nothing\.ts: its default export is no function/],
+  ['no-function.mjs', 'export default 1;', /^no-function\.mjs: its default export must be a function, such as /],
+  ['nothing.ts', '', /^nothing\.ts: its default export must be a function/],
   ['nameless.ts', balancer('options: {}'), /^nameless\.ts:2:3: a balancing algorithm needs a name/],
   ['without-options.ts', balancer("name: 'a'"), 'without-options.ts:2:3: the balancing algorithm "a" has no options'],
   [
@@ -61,12 +61,12 @@ const CASES: readonly (readonly [name: string, text: string, message: string | R
   [
     'package.ts',
     "import { raft } from 'fivenines/algorithms';\nexport default () => raft;",
-    /: install it there, or import /,
+    /: install it in the project of the plug-in, or import /,
   ],
   [
     'renamed.ts',
     "import { a } from './nothing.js';\nexport default () => a;",
-    /: import it as it is called, nothing\.ts$/,
+    /: import it by its file name, nothing\.ts$/,
   ],
   [
     'late.mjs',

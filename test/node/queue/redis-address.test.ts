@@ -49,7 +49,7 @@ describe('an address of Redis', () => {
   });
 
   it('is asked for where something else stands', () => {
-    expect(addressFault('secret@localhost')).toBe('takes the address of a Redis, such as redis://localhost:6379');
+    expect(addressFault('secret@localhost')).toBe('takes a Redis URL, such as redis://localhost:6379');
   });
 
   it('has no secrets in texts of others, with blanks in them or without', () => {

@@ -27,32 +27,32 @@ describe('the shards of a call', () => {
   });
 
   it.each([
+    ['missing', [shard('b', 2, 3)], /^shard 1\/3 is missing: run npx fivenines run a\.yaml --shard 1\/3\nshard 3\/3/],
     [
-      'missing',
-      [shard('b', 2, 3)],
-      /^shard 1\/3 is missing: npx fivenines run a\.yaml --shard 1\/3 makes it\nshard 3\/3/,
+      'twice there',
+      [shard('a', 1, 2), shard('b', 2, 2), shard('c', 2, 2)],
+      /^b and c are both shard 2\/2: pass only one/,
     ],
-    ['twice there', [shard('a', 1, 2), shard('b', 2, 2), shard('c', 2, 2)], /^b and c are both shard 2\/2: name one/],
     ['of other cuts', [shard('a', 1, 2), shard('b', 1, 3)], /^b is shard 1\/3, but a is shard 1\/2: they overlap$/],
     [
       'of another call',
       [shard('a', 1, 2), shard('b', 2, 2, { words: ['run', 'b.yaml'] })],
-      /^b is of another call than a/,
+      /^b comes from a different command than a/,
     ],
     [
       'of another scenario',
       [shard('a', 1, 2), shard('b', 2, 2, { keys: ['l'] })],
-      /^b simulated another scenario than a/,
+      /^b simulated a different scenario than a/,
     ],
     [
       'of another version',
       [shard('a', 1, 2), shard('b', 2, 2, { version: '2' })],
-      /^b is of fivenines 2 \(engine e\), and this is fivenines 1 \(engine e\)/,
+      /^b was written by fivenines 2 \(engine e\), and this is fivenines 1 \(engine e\)/,
     ],
     [
       'of another engine with the same version',
       [shard('a', 1, 2), shard('b', 2, 2, { engine: 'f', keys: ['l'] })],
-      /^b is of fivenines 1 \(engine f\), .* again with npx fivenines run a\.yaml --shard 2\/2 --out b --resume$/,
+      /^b was written by fivenines 1 \(engine f\), .* again with npx fivenines run a\.yaml --shard 2\/2 --out b --resume$/,
     ],
   ])('are told where they are %s', (_, shards, message) => {
     expect(whyNotWhole(shards, BUILD).join('\n')).toMatch(message);
@@ -64,7 +64,7 @@ describe('the note of a shard', () => {
     const folder = mkdtempSync(join(tmpdir(), 'fivenines-'));
     expect(readShardManifest(folder)).toMatchObject({
       ok: false,
-      message: expect.stringContaining('is no folder of a shard'),
+      message: expect.stringContaining('is not a shard folder'),
     });
     writeShardManifest(folder, NOTE);
     expect(readShardManifest(folder)).toEqual({ ok: true, note: NOTE });
@@ -90,7 +90,9 @@ describe('--shard', () => {
     expect(() => readShard({ shard: text }, {})).toThrow(`--shard takes i/n`);
   });
 
-  it('says what it does not go with', () => {
-    expect(() => readShard({ shard: '1/2' }, { '--csv': false, '--json': true })).toThrow('does not go with --json');
+  it('says what it cannot be combined with', () => {
+    expect(() => readShard({ shard: '1/2' }, { '--csv': false, '--json': true })).toThrow(
+      'cannot be combined with --json',
+    );
   });
 });

@@ -47,7 +47,7 @@ describe('a pool of threads', () => {
     const once = join(temporaryFolder(), 'done');
     expect(await run({ say: 'exit', once }, 'the run with seed 7').answer).toBe('the second time');
     expect(warnings).toHaveBeenCalledExactlyOnceWith(
-      'the thread for the run with seed 7 ended with exit code 3; another one begins it anew',
+      'the thread for the run with seed 7 ended with exit code 3; retrying on a new thread',
     );
   });
 

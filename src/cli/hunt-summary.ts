@@ -1,0 +1,40 @@
+/** The terminal summary of a hunt: its throughput, and the pages and replay command of each finding. */
+import { formatCount } from '../core/units/format-quantity.ts';
+import { replayCommand } from '../node/command-text.ts';
+import { findingPages, type HuntFinding, type HuntResult } from '../node/hunt/hunt-files.ts';
+
+/** `plugins`: as given on the command line. */
+export async function huntSummary(result: HuntResult, plugins: readonly string[]): Promise<string> {
+  const { runs, seconds, runsPerSecond, states, protocol, upgrade = [protocol], failures, findings } = result;
+  const pace = `${Math.round(seconds)} s (${Math.round(runsPerSecond)} runs/s)`;
+  const lines = [
+    `${formatCount(runs)} runs of ${upgrade.join(' to ')} in ${pace}, ${formatCount(states)} states covered`,
+  ];
+  if (findings.length === 0) lines.push('No violations found');
+  for (const finding of findings) lines.push('', ...(await findingLines(finding, plugins)));
+  const broken = Object.entries(failures).map(([property, count]) => `${property} in ${formatCount(count)}`);
+  if (broken.length > 0) lines.push('', `Runs with a violation: ${broken.join(', ')}`);
+  return `${lines.join('\n')}\n`;
+}
+
+async function findingLines(finding: HuntFinding, plugins: readonly string[]): Promise<string[]> {
+  const { property, detail, file, decisions, shape } = finding;
+  const { page, playground } = await findingPages(finding, plugins);
+  return [
+    `${property}  ${detail.split('\n')[0]}`,
+    `  shape   ${shape}; ${decisions} step${decisions === 1 ? '' : 's'} (faults and operations)`,
+    ...(page === undefined ? [] : [`  page    ${page}`]),
+    `  play    ${'file' in playground ? playground.file : `no playable page was written: ${playground.missing}`}`,
+    `  replay  ${replayCommand(file, plugins)}`,
+  ];
+}
+
+/** One line per finding without a playground, for `--json`, which prints no summary. */
+export async function missingPlaygrounds({ findings }: HuntResult, plugins: readonly string[]): Promise<string> {
+  let text = '';
+  for (const finding of findings) {
+    const { playground } = await findingPages(finding, plugins);
+    if ('missing' in playground) text += `${finding.file}: no playable page was written: ${playground.missing}\n`;
+  }
+  return text;
+}
