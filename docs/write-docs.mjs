@@ -1,6 +1,7 @@
 /**
- * `npm run docs`: writes what the docs take from the program: docs/format.md, the reference of scenario files, from what it
- * says of itself; the pictures of its pages; and, where a page has a `text` block after a single command, what that prints.
+ * `npm run docs` writes the parts of the docs that come from the program: docs/reference/, the pictures of its pages, and the
+ * output of each command that a page follows with a `text` block. `--reference` writes only docs/reference/ and runs no
+ * scenario. `--no-pictures` needs no browser.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -8,79 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { argv, execPath } from 'node:process';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { describeValues } from '../dist/cli/format-list.js';
-import { TOPICS } from '../dist/cli/list-topics.js';
-
-const CHAPTERS = {
-  'The file': ['file', 'quantities', 'distributions'],
-  'Machines and links': ['topology'],
-  Services: [
-    'replicated-store',
-    'consensus',
-    'replication',
-    'state-machines',
-    'client-libraries',
-    'pool',
-    'balancers',
-    'autoscalers',
-    'batch',
-    'schedulers',
-    'worker-group',
-    'election-recipes',
-    'membership',
-    'detection',
-  ],
-  Operations: ['control-planes', 'alerts', 'repair-actions'],
-  'Who calls': ['clients', 'arrivals', 'recordings', 'traces', 'keys', 'jobs'],
-  'What breaks': ['timing', 'targets', 'faults'],
-  'What is checked and measured': ['invariants', 'models', 'metrics', 'causes'],
-};
-
-const INTRO = `# The scenario format
-
-A scenario is a YAML file. [Scenarios](scenarios.md) has examples; this page is for looking things up, and
-\`fivenines list TOPIC\` prints the same. Words that are not known here are errors, each with its place and what comes near.
-\`fivenines schema > scenario.schema.json\` is for editors that complete and check while you write.
-
-In paths, \`<name>\` stands for a name that you give, \`<index>\` for an entry of a list. \`--set\` takes the same paths.
-`;
-
-const cell = (text) => text.replaceAll('|', '\\|').replaceAll('<', '&lt;').replaceAll('\n', ' ');
-const code = (text) => `\`${text.replaceAll('|', '\\|')}\``;
-
-const table = (head, rows) =>
-  [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
-
-function detailed({ name, summary, example, source, complexity, parameters = [] }) {
-  const facts = [
-    example && `example: ${code(example)}`,
-    source && `source: ${cell(source)}`,
-    complexity && `cost of a decision: ${cell(complexity)}`,
-    ...parameters.map(
-      (parameter) => `${code(parameter.name)} (${cell(describeValues(parameter))}): ${cell(parameter.doc)}`,
-    ),
-  ].filter(Boolean);
-  return [`- **${name}**: ${cell(summary)}`, ...facts.map((fact) => `  - ${fact}`)].join('\n');
-}
-
-function section(topic) {
-  const { summary, entries, flat } = TOPICS[topic];
-  const rows = entries();
-  const body = flat
-    ? table(
-        ['', ''],
-        rows.map((entry) => [code(entry.name), cell(entry.summary)]),
-      )
-    : rows.map(detailed).join('\n');
-  return `### ${topic}\n\n${cell(summary)[0].toUpperCase()}${cell(summary).slice(1)}.\n\n${body}`;
-}
-
-export function formatPage() {
-  const chapters = Object.entries(CHAPTERS).map(
-    ([title, topics]) => `## ${title}\n\n${topics.map(section).join('\n\n')}`,
-  );
-  return `${INTRO}\n${chapters.join('\n\n')}\n`;
-}
+import { referencePages } from './generator/reference.mjs';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 /** A single command, and what it prints. */
@@ -150,13 +79,27 @@ async function takePictures(readme) {
   }
 }
 
-if (argv[1] === fileURLToPath(import.meta.url)) {
-  writeFileSync(join(ROOT, 'docs/format.md'), formatPage());
-  const pages = ['README.md', ...readdirSync(join(ROOT, 'docs')).map((name) => `docs/${name}`)];
+async function writeReference() {
+  const folder = join(ROOT, 'docs/reference');
+  const pages = await referencePages();
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder);
+  for (const [name, text] of Object.entries(pages)) writeFileSync(join(folder, name), text);
+}
+
+function writeOutputs() {
+  const pages = ['README.md', ...readdirSync(join(ROOT, 'docs'), { recursive: true }).map((name) => `docs/${name}`)];
   for (const page of pages.filter((name) => name.endsWith('.md'))) {
     const text = readFileSync(join(ROOT, page), 'utf8');
     const fresh = withOutputs(text);
     if (fresh !== text) writeFileSync(join(ROOT, page), fresh);
   }
-  if (!argv.includes('--no-pictures')) await takePictures(readFileSync(join(ROOT, 'README.md'), 'utf8'));
+}
+
+if (argv[1] === fileURLToPath(import.meta.url)) {
+  await writeReference();
+  if (!argv.includes('--reference')) {
+    writeOutputs();
+    if (!argv.includes('--no-pictures')) await takePictures(readFileSync(join(ROOT, 'README.md'), 'utf8'));
+  }
 }

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFil
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 // @ts-expect-error: a plain module
-import { COMMAND_AND_OUTPUT, formatPage, withOutputs } from '../docs/write-docs.mjs';
+import { COMMAND_AND_OUTPUT, withOutputs } from '../docs/write-docs.mjs';
 import { fivenines, PROJECT, temporaryFolder } from './cli/fivenines.ts';
 
 const pagesIn = (folder: string): string[] =>
@@ -82,7 +82,7 @@ describe.each(PAGES.filter((page) => commandsOf(page).length > 0))('%s', (page) 
     const page = command === firstRun || command === firstComparison;
     const { status, stdout, stderr } = fivenines(fewer(command, command === firstRun), { cwd, page });
     const finds = command.startsWith('hunt') && command.includes('--stop-after');
-    expect({ status, stderr: stderr.replace(/^.*: --resume takes them up\n/, '') }).toEqual({
+    expect({ status, stderr: stderr.replace(/^.*: --resume reuses them\n/, '') }).toEqual({
       status: finds ? 1 : 0,
       stderr: '',
     });
@@ -95,10 +95,6 @@ describe('the docs', () => {
     const [script] = blocks('README.md', 'sh');
     expect(script).toContain('npm ci && npm start ');
     expect(script).toContain('npm ci && npm test ');
-  });
-
-  it('have the reference of the format as the program tells it', () => {
-    expect(textOf('docs/format.md'), 'npm run docs writes it').toBe(formatPage());
   });
 
   it.each(PAGES.filter((page) => /```\n\n```text/.test(textOf(page))))('%s shows what its commands print', (page) => {

@@ -1,0 +1,111 @@
+/** The pages of docs/reference/: one per topic of `fivenines list`, one for the command line, and an index. */
+import { describeValues } from '../../dist/cli/format-list.js';
+import { TOPICS } from '../../dist/cli/list-topics.js';
+import { topicGroups } from '../../dist/cli/topic-index.js';
+import { commandsPage } from './commands-page.mjs';
+import { EXAMPLES } from './examples.mjs';
+import { code, fence, page, sentence, table, text } from './markdown.mjs';
+
+const link = (topic) => `[${code(topic)}](${topic}.md)`;
+
+function exampleSection({ about, scenario, files = {}, command }) {
+  return [
+    'Example',
+    about,
+    ...Object.entries(files).flatMap(([name, content]) => [`${code(name)}:`, fence(name.split('.').at(-1), content)]),
+    scenario && fence('yaml', scenario),
+    command && fence('sh', `fivenines ${command}`),
+  ];
+}
+
+function entrySection({ name, summary, example, source, complexity, parameters = [] }) {
+  const facts = [
+    example && `- Example: ${code(example)}`,
+    source && `- Source: ${text(source)}`,
+    complexity && `- Cost per decision: ${text(complexity)}`,
+  ];
+  const rows = parameters.map((each) => [code(each.name), text(each.doc), text(describeValues(each))]);
+  return [
+    name,
+    summary && sentence(summary),
+    facts.filter(Boolean).join('\n'),
+    rows.length > 0 && table(['Parameter', 'Description', 'Type and default'], rows),
+  ];
+}
+
+/** A family of dotted names gets a section of its own if it has at least this many. */
+const FAMILY_MIN = 4;
+
+/** Entries without details, as tables: first the single names, then each family such as `healthChecks.*`. */
+function tableSections(entries, noun) {
+  const familyOf = ({ name }) => name.split('.')[0];
+  const families = [...new Set(entries.map(familyOf))].filter(
+    (family) => entries.filter((entry) => familyOf(entry) === family).length >= FAMILY_MIN,
+  );
+  const section = (heading, rows) => [
+    heading,
+    table(
+      [noun, 'Description'],
+      rows.map(({ name, summary }) => [code(name), text(summary)]),
+    ),
+  ];
+  const single = entries.filter((entry) => !families.includes(familyOf(entry)));
+  return [
+    ...(single.length > 0 ? [section(`${noun}s`, single)] : []),
+    ...families.map((family) =>
+      section(
+        family,
+        entries.filter((entry) => familyOf(entry) === family),
+      ),
+    ),
+  ];
+}
+
+function topicPage(topic, group) {
+  const { summary, entries, flat, section } = TOPICS[topic];
+  const related = group.topics.filter((other) => other !== topic).map(link);
+  return page(
+    topic,
+    [
+      `${sentence(summary)} ${code(`fivenines list ${topic}`)} prints the same entries.`,
+      `See also ${[...related, 'the [index](index.md)'].join(', ')}.`,
+    ],
+    [
+      ...(topic in EXAMPLES ? [exampleSection(EXAMPLES[topic])] : []),
+      ...(flat ? tableSections(entries(), section === undefined ? 'Name' : 'Key') : entries().map(entrySection)),
+    ],
+  );
+}
+
+const INTRODUCTION = [
+  'A scenario is a YAML file that describes a system, its workload and the faults to inject. These pages list every key, ' +
+    'algorithm, fault and metric. [Scenarios](../scenarios.md) explains how to write and run one.',
+  'In a key path, `<name>` stands for a name that you choose and `<index>` for a position in a list. `--set` takes the same ' +
+    'paths. A default is followed by its source; "own" marks a value that this project chose.',
+  'An unknown key or name is an error, reported with its position and the closest valid name. For completion and checks in ' +
+    'an editor, save the JSON Schema with `fivenines schema > scenario.schema.json`.',
+];
+
+const indexPage = (groups) =>
+  page('Reference', INTRODUCTION, [
+    ['Command line', '[Command line](commands.md) lists the commands, their options and the exit codes.'],
+    ...groups.map(({ title, topics }) => [
+      title,
+      table(
+        ['Topic', 'Contents'],
+        topics.map((topic) => [link(topic), sentence(TOPICS[topic].summary)]),
+      ),
+    ]),
+  ]);
+
+/** The text of each page, by file name. */
+export async function referencePages() {
+  const groups = topicGroups();
+  return {
+    'index.md': indexPage(groups),
+    'commands.md': await commandsPage(),
+    ...Object.fromEntries(
+      groups.flatMap((group) => group.topics.map((topic) => [`${topic}.md`, topicPage(topic, group)])),
+    ),
+  };
+}
