@@ -12,7 +12,13 @@ export const withMemory: BalancingAlgorithm = {
   source: 'Mitzenmacher, Prabhakar & Shah, FOCS 2002',
   complexity: 'pick O(n), update O(1)',
   options: {
-    draws: { type: 'integer', doc: 'backends that are drawn anew for each request', default: 1, min: 1, max: 100 },
+    draws: {
+      type: 'integer',
+      doc: 'the number of backends sampled anew for each request',
+      default: 1,
+      min: 1,
+      max: 100,
+    },
   },
   ignoresWeights: () => true,
   create(environment, options) {

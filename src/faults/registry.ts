@@ -64,7 +64,7 @@ export function registerFault(kind: FaultKind): void {
       `${known} has the degradation ${JSON.stringify(degradation)}: causes are ${Object.keys(CAUSES).join(', ')}`,
     );
   if (typeof lasting !== 'boolean')
-    throw new TypeError(`${known} does not say whether it is lasting: false for what is over as soon as it has struck`);
+    throw new TypeError(`${known} does not say whether it is lasting: false for an instantaneous fault`);
   const taken = [name, ...Object.keys(parameters)].find((key) => (TIMING_KEYS as readonly string[]).includes(key));
   if (taken !== undefined) throw new TypeError(`${known}: every fault has a key ${taken}, which says something else`);
   addToRegistry(kinds, kind, { called, needs });

@@ -14,7 +14,7 @@ export interface Route {
 /** The parameter that link faults share. */
 export const ONE_WAY: Parameter = {
   type: 'boolean',
-  doc: 'only what the first group sends: to the second group, or to everybody if there is one group',
+  doc: 'affect only messages from the first group: to the second group, or to any node if there is only one group',
   default: false,
 };
 

@@ -12,11 +12,11 @@ export interface WorkloadKind<Name extends string> {
   readonly example: string;
 }
 
-const RATE = { type: 'rate', doc: 'arrivals per second over the whole client', min: 0 } as const;
+const RATE = { type: 'rate', doc: "arrivals per second, summed over the client's machines", min: 0 } as const;
 
 const kinds: Readonly<Record<ArrivalSpec['kind'], Omit<WorkloadKind<string>, 'name'>>> = {
   poisson: {
-    summary: 'independent callers: exponential gaps',
+    summary: 'a Poisson process: independent arrivals with exponential gaps',
     parameters: { rate: RATE },
     example: 'arrivals: {poisson: 200/s}',
   },
@@ -36,7 +36,7 @@ const kinds: Readonly<Record<ArrivalSpec['kind'], Omit<WorkloadKind<string>, 'na
     example: 'arrivals: {on-off: {rate: 500/s, on: {exponential: 10s}, off: {exponential: 50s}}}',
   },
   diurnal: {
-    summary: 'day and night: Poisson with a sine wave for a rate',
+    summary: 'a daily cycle: Poisson arrivals whose rate follows a sine wave',
     source: 'thinning, Lewis & Shedler 1979',
     parameters: {
       low: { ...RATE, doc: 'lowest rate' },
@@ -57,7 +57,7 @@ const kinds: Readonly<Record<ArrivalSpec['kind'], Omit<WorkloadKind<string>, 'na
     example: 'arrivals: {timestamps: arrivals.csv}',
   },
   rates: {
-    summary: 'Poisson with recorded rates, each until the next; the last one for ever',
+    summary: 'Poisson arrivals at recorded rates; each rate holds until the next, and the last one until the run ends',
     parameters: {
       file: {
         type: 'text',

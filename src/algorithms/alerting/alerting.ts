@@ -58,25 +58,29 @@ export interface AlertingRule {
 
 /** What every alert has, whatever its rule: as in Prometheus' rule files. */
 export const ALERT_OPTIONS: Parameters = {
-  service: { type: 'text', doc: 'the service it watches (absent: each service, by itself)', optional: true },
+  service: {
+    type: 'text',
+    doc: 'the service that the alert watches (default: each service separately)',
+    optional: true,
+  },
   for: {
     type: 'duration',
-    doc: 'it fires once its expression has held at every evaluation for so long',
+    doc: 'the alert fires once its expression has been true at every evaluation for this long',
     default: 0,
     source: 'Prometheus 3: for',
     min: 0,
   },
   keepFiringFor: {
     type: 'duration',
-    doc: 'it fires for so long after its expression held last',
+    doc: 'the alert keeps firing for this long after its expression was last true',
     default: 0,
     source: 'Prometheus 3: keep_firing_for',
     min: 0,
   },
   severity: {
     type: { oneOf: ['page', 'ticket'] },
-    doc: 'whether it wakes somebody, or waits until the morning',
+    doc: 'whether the alert pages an operator at once, or can wait until the morning',
     default: 'page',
-    source: 'what nobody has to act on at once is no alert',
+    source: 'own: an alert normally needs immediate action',
   },
 };

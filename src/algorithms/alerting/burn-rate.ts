@@ -22,27 +22,36 @@ const windowsOf = ({ longWindow, shortWindow }: ParameterValues): readonly [long
 
 export const burnRate: AlertingRule = {
   name: 'burnRate',
-  summary: 'the error budget of an objective is spent too fast, over a long window and still over a short one',
+  summary: "fires when an objective's error budget burns too fast over both a long and a short window",
   source: 'Google, "The Site Reliability Workbook", 2018, chapter 5',
   example: '{burnRate: 14.4, longWindow: 1h, shortWindow: 5min}',
   options: {
-    burnRate: { type: 'number', doc: 'so many times as fast as the budget allows', min: 0.001, max: 1e9 },
+    burnRate: {
+      type: 'number',
+      doc: 'the alert fires when the budget burns this many times faster than the objective allows',
+      min: 0.001,
+      max: 1e9,
+    },
     longWindow: {
       type: 'duration',
-      doc: 'the window that shows that it matters. Before the run, the usual load is taken to have had no errors',
+      doc:
+        'the long window, which shows that the errors are significant. Time before the run counts as normal load ' +
+        'without errors',
       default: HOUR,
       source: 'the workbook, table 5-8, first line',
       min: 1,
     },
     shortWindow: {
       type: 'duration',
-      doc: 'and over so much: that it still goes on (absent: a twelfth of the long one, as in the workbook). It must hold two samples',
+      doc:
+        'the short window, which shows that the errors continue (default: a twelfth of the long one, as in the ' +
+        'workbook). It must contain two samples',
       optional: true,
       min: 1,
     },
     objective: {
       type: 'share',
-      doc: 'share of the requests that are to be answered (absent: monitoring.objective)',
+      doc: 'the share of requests that must succeed (default: monitoring.objective)',
       optional: true,
       min: 0,
       max: 0.999_999_999_999,

@@ -15,7 +15,7 @@ export interface MonitoredMetric {
 const latency = (name: string, quantile: number): [string, MonitoredMetric] => [
   name,
   {
-    summary: `time that ${formatShare(quantile)} of the answers take at most`,
+    summary: `the latency within which ${formatShare(quantile)} of the responses arrive`,
     unit: 'duration',
     reads: 'load',
     of: (service, window) => service.latency(quantile, window),
@@ -49,7 +49,7 @@ export const MONITORED_METRICS: ReadonlyMap<string, MonitoredMetric> = new Map<s
   [
     'utilization',
     {
-      summary: 'cores in use over cores there are',
+      summary: 'busy cores as a share of all cores',
       unit: 'share',
       reads: 'load',
       of: (service, window) => service.utilization(window),
@@ -58,7 +58,7 @@ export const MONITORED_METRICS: ReadonlyMap<string, MonitoredMetric> = new Map<s
   [
     'queue',
     {
-      summary: 'requests that wait at its servers',
+      summary: "requests queued at the service's servers",
       unit: 'number',
       reads: 'load',
       of: (service, window) => service.queue(window),
@@ -67,7 +67,7 @@ export const MONITORED_METRICS: ReadonlyMap<string, MonitoredMetric> = new Map<s
   [
     'ready',
     {
-      summary: 'servers that take requests',
+      summary: 'servers that accept requests',
       unit: 'number',
       reads: 'machines',
       of: (service) => service.ready(),

@@ -11,7 +11,7 @@ export interface AlertPreset {
 const presets: readonly AlertPreset[] = [
   {
     name: 'sre-workbook',
-    summary: 'burn rates over two windows each: two that page, and one that can wait',
+    summary: 'three multi-window burn-rate alerts: two that page, and one that opens a ticket',
     source: 'Google, "The Site Reliability Workbook", 2018, table 5-8',
     example: `{burn-1h: {burnRate: 14.4, longWindow: 1h, shortWindow: 5min},
       burn-6h: {burnRate: 6, longWindow: 6h, shortWindow: 30min},
@@ -19,7 +19,7 @@ const presets: readonly AlertPreset[] = [
   },
   {
     name: 'prometheus',
-    summary: 'a machine that is silent, and requests that take long',
+    summary: 'two alerts: a node is down, and request latency is high',
     source: 'Prometheus 3, documentation of alerting rules: InstanceDown and APIHighRequestLatency',
     example: `{instance-down: {expr: up == 0, for: 5min},
       high-latency: {expr: p50 > 1s, for: 10min}}`,

@@ -35,13 +35,13 @@ const names = [...MONITORED_METRICS.keys()];
 function read(text: string): Comparison | Mistake {
   const match = FORM.exec(text);
   if (match === null) {
-    return { message: `cannot read "${text}"`, expected: 'a figure, a comparison and a value: errors > 5%' };
+    return { message: `cannot read "${text}"`, expected: 'a metric, a comparison and a value: errors > 5%' };
   }
   const [, name, operator, value] = match;
   const figure = MONITORED_METRICS.get(name);
   if (figure === undefined) {
     const nearest = nearestName(name, names);
-    const message = `monitoring has no figure "${name}"`;
+    const message = `monitoring has no metric "${name}"`;
     return { message, expected: nearest === undefined ? `one of ${names.join(', ')}` : `"${nearest}"` };
   }
   if (!Object.hasOwn(COMPARISONS, operator)) {
@@ -77,7 +77,7 @@ export const threshold: AlertingRule = {
   options: {
     expr: {
       type: 'text',
-      doc: `a figure, a comparison and a value: ${[...MONITORED_METRICS].map(([name, { summary }]) => `${name} (${summary})`).join(', ')}`,
+      doc: `a metric, a comparison and a value: ${[...MONITORED_METRICS].map(([name, { summary }]) => `${name} (${summary})`).join(', ')}`,
     },
     window: {
       type: 'duration',

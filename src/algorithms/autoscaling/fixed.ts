@@ -4,7 +4,7 @@ import { decide } from './parts/decide.ts';
 
 export const fixed: AutoscalingAlgorithm = {
   name: 'fixed',
-  summary: 'as many instances as there are, whatever happens',
+  summary: 'keeps the initial number of instances',
   source: 'own: the baseline',
   options: {},
   decides: 'nothing',

@@ -53,12 +53,12 @@ const weight = (doc: string, usual: number, swarm: readonly number[]) =>
 
 export const predictive: AutoscalingAlgorithm = {
   name: 'predictive',
-  summary: 'instances for the load that the seasons so far make likely by the time they are ready',
+  summary: 'forecasts the load from earlier seasons, and starts instances in time to be ready for it',
   source: 'Holt–Winters (Hyndman & Athanasopoulos, §8.3); AWS predictive scaling',
   options: {
     cpu: {
       type: 'share',
-      doc: 'share of its cores that an instance is to use; 60 % if no target is given',
+      doc: 'target CPU utilisation of an instance; 60 % if no target is given',
       optional: true,
       source: 'own: 40 % for errors of the forecast',
       min: 0.01,
@@ -67,7 +67,7 @@ export const predictive: AutoscalingAlgorithm = {
     },
     requests: {
       type: 'rate',
-      doc: 'requests that an instance is to get, instead of CPU',
+      doc: 'target request rate per instance, instead of CPU',
       optional: true,
       min: 0.001,
       max: 1e9,
@@ -82,7 +82,7 @@ export const predictive: AutoscalingAlgorithm = {
     },
     step: {
       type: 'duration',
-      doc: 'averages over this long are what is forecast; divides the season',
+      doc: 'the load is averaged and forecast in steps of this length, which must divide the season',
       default: 5 * MINUTE,
       source: 'own',
       min: 1,
@@ -90,7 +90,7 @@ export const predictive: AutoscalingAlgorithm = {
     },
     horizon: {
       type: 'duration',
-      doc: 'how far ahead: what it takes to provision an instance and get it ready',
+      doc: 'how far ahead to forecast: the time to provision an instance and get it ready',
       default: 10 * MINUTE,
       source: 'own',
       min: 0,
@@ -108,7 +108,7 @@ export const predictive: AutoscalingAlgorithm = {
     },
     reactive: {
       type: 'boolean',
-      doc: 'never fewer instances than the present load asks for',
+      doc: 'never run fewer instances than the current load needs',
       default: true,
       source: 'AWS: predictive scaling with a dynamic policy beside it',
       swarm: [true, false],
@@ -145,7 +145,7 @@ export const predictive: AutoscalingAlgorithm = {
         const under = Math.floor(now / step);
         if (index === undefined && demand !== undefined) index = under;
         for (; index !== undefined && index < under; index++) close();
-        if (demand === undefined) return decide(observation, bounds, current, 'load: nothing has arrived');
+        if (demand === undefined) return decide(observation, bounds, current, 'load: no metrics yet');
         sum += demand.total;
         seen++;
 

@@ -15,12 +15,12 @@ import { decide, say } from './parts/decide.ts';
 
 export const queueLength: AutoscalingAlgorithm = {
   name: 'queue-length',
-  summary: 'instances in proportion to the backlog; none while there is no backlog, if the bounds allow',
+  summary: 'scales instances in proportion to the backlog, down to zero if there is none and the bounds allow it',
   source: 'KEDA 2, queue scalers over the HorizontalPodAutoscaler of Kubernetes 1.37',
   options: {
     target: {
       type: 'number',
-      doc: 'requests, waiting or in progress, that an instance is there for',
+      doc: 'target number of queued and in-progress requests per instance',
       default: 5,
       source: 'KEDA 2, aws-sqs-queue: queueLength',
       min: 0.001,
@@ -29,7 +29,7 @@ export const queueLength: AutoscalingAlgorithm = {
     },
     activation: {
       type: 'number',
-      doc: 'backlog above which there is anything to do at all',
+      doc: 'the backlog above which the service is scaled up from zero',
       default: 0,
       source: 'KEDA 2: activationQueueLength',
       min: 0,
@@ -38,7 +38,7 @@ export const queueLength: AutoscalingAlgorithm = {
     },
     cooldown: {
       type: 'duration',
-      doc: 'how long there must have been nothing to do before the last instances go',
+      doc: 'how long the service must be idle before it is scaled to zero',
       default: 5 * MINUTE,
       source: 'KEDA 2: cooldownPeriod',
       min: 0,
@@ -46,7 +46,7 @@ export const queueLength: AutoscalingAlgorithm = {
     },
     tolerance: {
       type: 'share',
-      doc: 'backlog over target may be this far from 1 before anything changes',
+      doc: 'no scaling happens while the ratio of backlog to target is within this distance of 1',
       default: 0.1,
       source: 'Kubernetes 1.37: --horizontal-pod-autoscaler-tolerance',
       min: 0,
@@ -64,7 +64,7 @@ export const queueLength: AutoscalingAlgorithm = {
       decide(observation) {
         const { now, replicas: current, queueLength: backlog } = observation;
         lastActive ??= now;
-        if (backlog === undefined) return decide(observation, bounds, current, 'backlog: nothing has arrived');
+        if (backlog === undefined) return decide(observation, bounds, current, 'backlog: no metrics yet');
         const because = `backlog ${say.count(backlog)}, ${say.count(options.target as number)} per instance`;
         const active = backlog > (options.activation as number);
         if (active) lastActive = now;

@@ -19,7 +19,7 @@ export const scheduled: AutoscalingAlgorithm = {
     },
     starts: {
       type: 'text',
-      doc: 'day and time at which the calendar of the run starts',
+      doc: 'the day of the week and the time at which the run starts',
       default: 'mon 00:00',
       source: 'own',
       swarm: ['mon 00:00', 'fri 18:30'],

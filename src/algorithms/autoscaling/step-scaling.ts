@@ -43,32 +43,34 @@ function stepsOf(options: ParameterValues, option: 'up' | 'down'): readonly Step
 
 export const stepScaling: AutoscalingAlgorithm = {
   name: 'step-scaling',
-  summary: 'adds or removes fixed amounts at levels of a metric, with alarms and warm-up',
+  summary: 'adds or removes a fixed amount when a metric crosses a threshold, with alarms and a warm-up',
   source: 'AWS EC2 Auto Scaling, step scaling policies',
   options: {
     metric: {
       type: { oneOf: METRICS },
-      doc: 'what the levels are of: cpu in use over requested; requests per second or requests under way, per instance; p99 latency',
+      doc:
+        'the metric that the thresholds apply to: CPU utilisation, requests per second per instance, in-flight ' +
+        'requests per instance, or p99 latency',
       default: 'cpu',
       source: 'AWS: ASGAverageCPUUtilization',
     },
     up: {
       type: 'text',
-      doc: 'levels and what is added from each on: "70% +1, 85% +30%", "=20" sets the number',
+      doc: 'thresholds, and how much to add at or above each: "70% +1, 85% +30%"; "=20" sets the number',
       default: '70% +1, 85% +30%',
       source: 'own',
       swarm: ['70% +1, 85% +30%', '60% +50%'],
     },
     down: {
       type: 'text',
-      doc: 'levels and what is removed at each and below: "40% -1, 20% -30%"',
+      doc: 'thresholds, and how much to remove at or below each: "40% -1, 20% -30%"',
       default: '40% -1',
       source: 'own',
       swarm: ['40% -1', '30% -10%, 10% -50%', ''],
     },
     minAdjustment: {
       type: 'integer',
-      doc: 'instances that a step in per cent changes at least',
+      doc: 'the minimum number of instances that a percentage step adds or removes',
       default: 1,
       source: 'AWS: MinAdjustmentMagnitude',
       min: 1,
@@ -76,7 +78,7 @@ export const stepScaling: AutoscalingAlgorithm = {
     },
     upAfter: {
       type: 'duration',
-      doc: 'how long the metric must have been high',
+      doc: 'how long the metric must be above a threshold before scaling out',
       default: MINUTE,
       source: 'own: one period of detailed monitoring',
       min: 0,
@@ -84,7 +86,7 @@ export const stepScaling: AutoscalingAlgorithm = {
     },
     downAfter: {
       type: 'duration',
-      doc: 'how long it must have been low',
+      doc: 'how long the metric must be below a threshold before scaling in',
       default: 5 * MINUTE,
       source: 'own',
       min: 0,
@@ -100,7 +102,7 @@ export const stepScaling: AutoscalingAlgorithm = {
     },
     downCooldown: {
       type: 'duration',
-      doc: 'nothing is removed for this long after something was',
+      doc: 'after a scale-in, no further scale-in happens for this long',
       default: 5 * MINUTE,
       source: 'AWS Application Auto Scaling, 300 s',
       min: 0,
@@ -130,7 +132,7 @@ export const stepScaling: AutoscalingAlgorithm = {
         const stepDown = value === undefined ? undefined : stepDownFor(down, value);
         const isHigh = high.look(now, value === undefined ? undefined : stepUp !== undefined);
         const isLow = low.look(now, value === undefined ? undefined : stepDown !== undefined);
-        if (value === undefined) return decide(observation, bounds, current, `${name}: nothing has arrived`);
+        if (value === undefined) return decide(observation, bounds, current, `${name}: no metrics yet`);
 
         const because = `${name} ${format(value)}`;
         if (stepUp !== undefined && isHigh) {

@@ -38,7 +38,7 @@ function policiesOf(options: ParameterValues): Policy[] {
 
 export const targetTracking: AutoscalingAlgorithm = {
   name: 'target-tracking',
-  summary: 'keeps a metric at its target with alarms and cooldowns: out fast, in slowly',
+  summary: 'keeps a metric at its target with alarms and cooldowns; scales out quickly and in slowly',
   source: 'AWS Application Auto Scaling, target tracking',
   options: {
     cpu: {
@@ -68,7 +68,7 @@ export const targetTracking: AutoscalingAlgorithm = {
     },
     inAfter: {
       type: 'duration',
-      doc: 'how long it must have been below its target by `gap`',
+      doc: 'how long the metric must have been below its target by `gap`',
       default: 15 * MINUTE,
       source: 'AWS: 15 data points of a minute',
       min: 0,
@@ -85,7 +85,7 @@ export const targetTracking: AutoscalingAlgorithm = {
     },
     outCooldown: {
       type: 'duration',
-      doc: 'how long what was added is taken not to help yet',
+      doc: 'how long added instances are assumed not to have affected the metric yet',
       default: 5 * MINUTE,
       source: 'AWS Application Auto Scaling, 300 s',
       min: 0,
@@ -93,7 +93,7 @@ export const targetTracking: AutoscalingAlgorithm = {
     },
     inCooldown: {
       type: 'duration',
-      doc: 'nothing is removed for this long after something was',
+      doc: 'after a scale-in, no further scale-in happens for this long',
       default: 5 * MINUTE,
       source: 'AWS Application Auto Scaling, 300 s',
       min: 0,
@@ -101,7 +101,7 @@ export const targetTracking: AutoscalingAlgorithm = {
     },
     scaleIn: {
       type: 'boolean',
-      doc: 'whether anything is ever removed',
+      doc: 'whether the autoscaler may remove instances',
       default: true,
       source: 'AWS: DisableScaleIn, inverted',
       swarm: [true, false],
@@ -129,7 +129,7 @@ export const targetTracking: AutoscalingAlgorithm = {
           const isLow = low.look(now, value === undefined ? undefined : value < target * (1 - (options.gap as number)));
           allLow &&= isLow;
           if (value === undefined) {
-            quiet ||= `${name}: nothing has arrived`;
+            quiet ||= `${name}: no metrics yet`;
             continue;
           }
           const because = say.ofTarget(name, format(value), format(target));

@@ -72,13 +72,14 @@ export function createRecommender(options: ParameterValues): {
 
 export const vertical: AutoscalingAlgorithm = {
   name: 'vertical',
-  summary: 'cores for each instance by a percentile of what it has used lately; the number stays',
+  summary:
+    'sets the cores of each instance from a percentile of its recent use; the number of instances stays the same',
   source: 'Kubernetes, VerticalPodAutoscaler 1.5',
   decides: 'size',
   options: {
     percentile: {
       type: 'share',
-      doc: 'of the cores in use: what is recommended, but for the margin',
+      doc: 'the percentile of CPU use that is recommended, before the margin is added',
       default: 0.9,
       source: 'VPA 1.5: --target-cpu-percentile',
       min: 0,
@@ -87,7 +88,7 @@ export const vertical: AutoscalingAlgorithm = {
     },
     lowerPercentile: {
       type: 'share',
-      doc: 'of the cores in use: a request below is raised at once',
+      doc: 'the percentile of CPU use that is the lower bound; a smaller CPU request is raised at once',
       default: 0.5,
       source: 'VPA 1.5: --recommendation-lower-bound-cpu-percentile',
       min: 0,
@@ -95,7 +96,7 @@ export const vertical: AutoscalingAlgorithm = {
     },
     upperPercentile: {
       type: 'share',
-      doc: 'of the cores in use: a request above is lowered at once',
+      doc: 'the percentile of CPU use that is the upper bound; a larger CPU request is lowered at once',
       default: 0.95,
       source: 'VPA 1.5: --recommendation-upper-bound-cpu-percentile',
       min: 0,
@@ -103,7 +104,7 @@ export const vertical: AutoscalingAlgorithm = {
     },
     margin: {
       type: 'share',
-      doc: 'added to what was used',
+      doc: 'the safety margin that is added to the measured use',
       default: 0.15,
       source: 'VPA 1.5: --recommendation-margin-fraction',
       min: 0,
@@ -112,7 +113,7 @@ export const vertical: AutoscalingAlgorithm = {
     },
     halfLife: {
       type: 'duration',
-      doc: 'after this time a sample counts half',
+      doc: "the half-life of a sample's weight",
       default: DAY,
       source: 'VPA 1.5: --cpu-histogram-decay-half-life',
       min: 1,
@@ -120,7 +121,7 @@ export const vertical: AutoscalingAlgorithm = {
     },
     confidenceInterval: {
       type: 'duration',
-      doc: 'after this time the upper bound is twice its percentile, and later ever nearer to it',
+      doc: 'after this much history the upper bound is twice its percentile; with more history it approaches the percentile',
       default: DAY,
       source: 'VPA 1.5: --confidence-interval-cpu',
       min: MINUTE,
@@ -136,14 +137,14 @@ export const vertical: AutoscalingAlgorithm = {
     },
     maxCores: {
       type: 'number',
-      doc: 'largest request; absent: what a machine has',
+      doc: 'the largest CPU request (default: all cores of a node)',
       optional: true,
       min: 0.001,
       max: 1e6,
     },
     minChange: {
       type: 'share',
-      doc: 'within the bounds, smaller changes are not made',
+      doc: 'changes smaller than this are not made while the request is within the bounds',
       default: 0.1,
       source: 'VPA 1.5, updater: --pod-update-threshold',
       min: 0,
@@ -152,7 +153,7 @@ export const vertical: AutoscalingAlgorithm = {
     },
     minReplicas: {
       type: 'integer',
-      doc: 'with fewer instances in service none is restarted',
+      doc: 'no instance is restarted if fewer than this many are in service',
       default: 2,
       source: 'VPA 1.5, updater: --min-replicas',
       min: 1,
@@ -161,7 +162,7 @@ export const vertical: AutoscalingAlgorithm = {
     },
     minLifetime: {
       type: 'duration',
-      doc: 'within the bounds, instances that have run for less are left alone',
+      doc: 'instances younger than this are not resized while their request is within the bounds',
       default: 12 * HOUR,
       source: 'VPA 1.5, updater: --in-recommendation-bounds-eviction-lifetime-threshold',
       min: 0,
@@ -185,7 +186,7 @@ export const vertical: AutoscalingAlgorithm = {
         sampled = seen;
 
         const recommendation = recommender.recommend();
-        if (recommendation === undefined) return decide(observation, bounds, current, 'cpu: nothing has arrived');
+        if (recommendation === undefined) return decide(observation, bounds, current, 'cpu: no metrics yet');
         const { target, lower, upper } = recommendation;
         const changes = ({ request, startedAt }: ObservedInstance): boolean => {
           if (request < lower || request > upper) return true;

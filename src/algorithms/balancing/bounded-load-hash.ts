@@ -12,13 +12,13 @@ import { buildRing, type HashRing, ringIndex, virtualNodesOption } from './parts
 
 export const boundedLoadHash: BalancingAlgorithm = {
   name: 'bounded-load-hash',
-  summary: 'consistent hashing on a ring where nobody gets more than c times the average',
+  summary: 'consistent hashing on a ring in which no backend gets more than c times the average load',
   source: 'Mirrokni, Thorup & Zadimoghaddam, SODA 2018; HAProxy hash-balance-factor',
   complexity: 'pick O(n + log vn) and 1/(c − 1)² steps on the ring, update O(vn log vn) for v virtual nodes',
   options: {
     balance: {
       type: 'number',
-      doc: 'c: the load of a backend over the average at most',
+      doc: 'c: the maximum load of a backend, as a multiple of the average',
       default: 1.25,
       source: 'A. Rodland, Vimeo 2016; HAProxy 3.2 documents 125 to 200 %',
       min: 1,

@@ -13,7 +13,7 @@ import { randomAvailable } from './parts/choose-available.ts';
 const options = {
   choices: {
     type: 'integer',
-    doc: 'draws, of which the same backend may win several',
+    doc: 'the number of backends sampled, with replacement',
     default: 2,
     source: 'Envoy API v3: choice_count',
     min: 2,
@@ -22,7 +22,7 @@ const options = {
   },
   bias: {
     type: 'number',
-    doc: 'with unequal weights: how much active requests put off the next turn; 0: not at all',
+    doc: "with unequal weights: how strongly active requests lower a backend's weight; 0 for not at all",
     default: 1,
     source: 'Envoy API v3: active_request_bias',
     min: 0,
@@ -33,7 +33,9 @@ const options = {
 
 export const envoyLeastRequest: BalancingAlgorithm = {
   name: 'envoy-least-request',
-  summary: 'the less busy of two draws, which may be the same backend; by deadlines where weights differ',
+  summary:
+    'picks the less busy of two backends sampled with replacement; uses earliest-deadline-first round robin if ' +
+    'weights differ',
   source: 'Envoy LEAST_REQUEST',
   complexity: 'pick O(choices), O(n) with unequal weights; update O(n)',
   panicThreshold: 0.5,

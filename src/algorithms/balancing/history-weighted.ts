@@ -16,13 +16,13 @@ import { createResponseWindow } from './parts/response-window.ts';
 
 export const historyWeighted: BalancingAlgorithm = {
   name: 'history-weighted',
-  summary: 'a random backend by weights from recent latencies and failures',
+  summary: 'picks a random backend, weighted by its recent latencies and failures',
   source: 'Netflix Ribbon, WeightedResponseTimeRule; gRPC gRFC A58',
   complexity: 'pick O(1), O(n) ten times per window; update O(n)',
   options: {
     window: {
       type: 'duration',
-      doc: 'how far back answers count',
+      doc: 'the window of responses that the weights are computed from',
       default: 10 * SECOND,
       source: 'own; gRFC A58 smooths over 10 s in its blackout period',
       min: 10,
@@ -30,7 +30,7 @@ export const historyWeighted: BalancingAlgorithm = {
     },
     errorPenalty: {
       type: 'number',
-      doc: 'how many times its latency a failure per success costs',
+      doc: 'the penalty for failures: the latency is raised by this factor times the ratio of failures to successes',
       default: 1,
       source: 'gRFC A58 errorUtilizationPenalty',
       min: 0,
@@ -39,7 +39,7 @@ export const historyWeighted: BalancingAlgorithm = {
     },
     floor: {
       type: 'share',
-      doc: 'of the average, what a backend gets at least',
+      doc: 'the minimum weight of a backend, as a share of the average',
       default: 0.05,
       source: 'own: enough requests to notice a recovery',
       min: 0.0001,

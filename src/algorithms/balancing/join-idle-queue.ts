@@ -12,7 +12,7 @@ import { createIdleQueue } from './parts/idle-queue.ts';
 
 export const joinIdleQueue: BalancingAlgorithm = {
   name: 'join-idle-queue',
-  summary: 'the backend that has reported itself idle the longest ago, else a random one',
+  summary: 'picks the backend that reported itself idle first, or a random one if none is idle',
   source: 'Lu et al., Performance Evaluation 68 (2011)',
   complexity: 'pick O(1), O(n) past unavailable ones; update O(n)',
   options: {},

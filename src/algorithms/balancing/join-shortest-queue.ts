@@ -10,7 +10,7 @@ import { leastLoaded } from './parts/choose-available.ts';
 
 export const joinShortestQueue: BalancingAlgorithm = {
   name: 'join-shortest-queue',
-  summary: 'the backend with the shortest queue of all',
+  summary: 'picks the backend with the shortest queue',
   source: 'Winston, J. Appl. Prob. 14 (1977)',
   complexity: 'pick O(n), update O(n)',
   options: { load: loadOption('reported', 'Winston 1977: the length of the queue') },

@@ -9,7 +9,7 @@ import { type SmoothWeights, smoothPick } from './parts/smooth-pick.ts';
 
 export const leastConnections: BalancingAlgorithm = {
   name: 'least-connections',
-  summary: 'the backend with the fewest own requests under way for its weight',
+  summary: 'picks the backend with the fewest in-flight requests from this balancer, relative to its weight',
   source: 'nginx least_conn, HAProxy leastconn',
   complexity: 'pick O(n), update O(n)',
   options: {},

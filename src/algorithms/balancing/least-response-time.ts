@@ -11,7 +11,7 @@ import { leastLoaded } from './parts/choose-available.ts';
 
 export const leastResponseTime: BalancingAlgorithm = {
   name: 'least-response-time',
-  summary: 'the backend with the least mean latency times requests under way',
+  summary: 'picks the backend with the lowest product of mean latency and in-flight requests',
   source: 'NGINX Plus least_time, NetScaler least response time',
   complexity: 'pick O(n), update O(n)',
   options: {
@@ -19,7 +19,7 @@ export const leastResponseTime: BalancingAlgorithm = {
       type: 'share',
       doc: 'weight of the latest latency in the moving average',
       default: 0.1,
-      source: 'own: an answer counts for about ten further ones',
+      source: 'own: the average covers about the last ten responses',
       min: 0.001,
       max: 1,
       swarm: [0.1, 0.5],

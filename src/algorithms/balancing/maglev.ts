@@ -12,13 +12,13 @@ import { maglevTable, nextPrime } from './parts/maglev-table.ts';
 
 export const maglev: BalancingAlgorithm = {
   name: 'maglev',
-  summary: 'consistent hashing by a table with even shares',
+  summary: 'consistent hashing with a lookup table that gives the backends equal shares',
   source: 'Eisenbud et al., NSDI 2016; Envoy MAGLEV (weights)',
-  complexity: 'pick O(1), update O(m log m) for m places',
+  complexity: 'pick O(1), update O(m log m) for a table of m entries',
   options: {
     tableSize: {
       type: 'integer',
-      doc: 'places in the table, raised to the next prime; at least a hundred times the backends keep shares within 1 %',
+      doc: 'the size of the lookup table, rounded up to a prime; at least 100 entries per backend keep the shares within 1 %',
       default: 65_537,
       source: 'Maglev paper §5.3, Envoy API v3: table_size',
       min: 2,

@@ -14,13 +14,15 @@ import { leastOfSample, randomAvailable, sampleOf } from './parts/choose-availab
 
 export const peakEwma: BalancingAlgorithm = {
   name: 'peak-ewma',
-  summary: 'the less loaded of two random backends by peak-sensitive latency times requests under way',
+  summary:
+    'picks the less loaded of two random backends; load is the peak-sensitive moving average of latency times ' +
+    'the in-flight requests',
   source: 'Finagle, PeakEwma.scala; Linkerd',
   complexity: 'pick O(d), update O(n)',
   options: {
     d: {
       type: 'integer',
-      doc: 'backends that are drawn',
+      doc: 'the number of backends sampled',
       default: 2,
       source: 'Finagle 24: p2cPeakEwma',
       min: 1,

@@ -16,7 +16,7 @@ import { leastOfSample, sampleOf, weightedAvailable } from './parts/choose-avail
 const options = {
   d: {
     type: 'integer',
-    doc: 'backends that are drawn',
+    doc: 'the number of backends sampled',
     default: 2,
     source: 'Mitzenmacher 2001; Envoy API v3: choice_count',
     min: 1,
@@ -28,7 +28,7 @@ const options = {
 
 export const powerOfDChoices: BalancingAlgorithm = {
   name: 'power-of-d-choices',
-  summary: 'the least loaded of d backends drawn at random',
+  summary: 'picks the least loaded of d random backends',
   source: 'Mitzenmacher, IEEE TPDS 12 (2001); Envoy LEAST_REQUEST, nginx random two',
   complexity: 'pick O(d), update O(n)',
   options,

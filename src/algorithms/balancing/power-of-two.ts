@@ -4,7 +4,7 @@ import { powerOfDChoices } from './power-of-d-choices.ts';
 
 export const powerOfTwo: BalancingAlgorithm = {
   name: 'power-of-two',
-  summary: 'the less loaded of two backends drawn at random',
+  summary: 'picks the less loaded of two random backends',
   source: powerOfDChoices.source,
   complexity: 'pick O(1), update O(n)',
   options: { load: powerOfDChoices.options.load },

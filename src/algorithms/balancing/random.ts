@@ -7,7 +7,7 @@ import { randomAvailable } from './parts/choose-available.ts';
 
 export const random: BalancingAlgorithm = {
   name: 'random',
-  summary: 'a backend drawn uniformly',
+  summary: 'picks a backend uniformly at random',
   source: 'Mitzenmacher & Upfal, Probability and Computing (2005), ch. 5; Envoy RANDOM',
   complexity: 'pick O(1), update O(1)',
   options: {},

@@ -16,7 +16,7 @@ const TWO_TO_MINUS_32 = 2.3283064365386963e-10;
 
 export const rendezvous: BalancingAlgorithm = {
   name: 'rendezvous',
-  summary: 'highest random weight: the backend whose hash with the key is highest, by weight',
+  summary: 'highest random weight hashing: picks the backend with the highest weighted hash of backend and key',
   source: 'Thaler & Ravishankar, IEEE/ACM ToN 6 (1998); Schindelhauer & Schomaker, SPAA 2005',
   complexity: 'pick O(n), update O(n)',
   options: {},

@@ -12,13 +12,13 @@ import { type SmoothWeights, smoothPick } from './parts/smooth-pick.ts';
 
 export const roundRobin: BalancingAlgorithm = {
   name: 'round-robin',
-  summary: 'one backend after the other, by weight',
+  summary: 'picks the backends in turn, in proportion to their weights',
   source: 'nginx, Envoy ROUND_ROBIN, gRPC round_robin',
   complexity: 'pick O(1), O(n) with unequal weights or past unavailable ones; update O(n)',
   options: {
     start: {
       type: { oneOf: ['random', 'first'] },
-      doc: 'where the first round of an instance begins',
+      doc: 'the backend at which each balancer instance starts',
       default: 'random',
       source: 'gRPC round_robin, Envoy API v3; nginx 1.28 begins at the first',
       swarm: ['random', 'first'],

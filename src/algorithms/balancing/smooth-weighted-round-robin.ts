@@ -12,13 +12,13 @@ import { type SmoothWeights, smoothPick } from './parts/smooth-pick.ts';
 
 export const smoothWeightedRoundRobin: BalancingAlgorithm = {
   name: 'smooth-weighted-round-robin',
-  summary: 'round robin by weight, each turn as far from the last as can be',
+  summary: "weighted round robin that spreads each backend's turns as evenly as possible",
   source: 'nginx, ngx_http_upstream_round_robin.c',
   complexity: 'pick O(n), update O(n)',
   options: {
     maxFails: {
       type: 'integer',
-      doc: 'failures in a row that take the whole effective weight of a backend; 0 for no effect',
+      doc: "the number of consecutive failures that reduce a backend's effective weight to zero; 0 for no effect",
       default: 1,
       source: 'nginx 1.28: max_fails',
       min: 0,

@@ -15,7 +15,7 @@ import { createSessionTable } from './parts/session-table.ts';
 /** `inner`: by name, what may choose for new sessions; `round-robin` among them. More may come. */
 export const stickySessions = (inner: ReadonlyMap<string, BalancingAlgorithm>): BalancingAlgorithm => ({
   name: 'sticky-sessions',
-  summary: 'the backend that had the session before',
+  summary: 'sends each session to the backend that served it before',
   source: 'NGINX Plus sticky learn, HAProxy stick-table',
   complexity: 'pick O(1) for a known session, else that of the wrapped algorithm; update O(n + sessions)',
   options: {
@@ -30,7 +30,7 @@ export const stickySessions = (inner: ReadonlyMap<string, BalancingAlgorithm>): 
     },
     expiry: {
       type: 'duration',
-      doc: 'a session that has not been used for this long is bound anew',
+      doc: 'a session that is unused for this long is assigned to a backend again',
       default: 10 * MINUTE,
       source: 'NGINX Plus R33, sticky learn: timeout',
       min: 1,
@@ -38,7 +38,7 @@ export const stickySessions = (inner: ReadonlyMap<string, BalancingAlgorithm>): 
     },
     sessions: {
       type: 'integer',
-      doc: 'sessions that an instance remembers; the one used the longest ago makes room',
+      doc: 'the number of sessions that a balancer instance remembers; the least recently used one is evicted',
       default: 100_000,
       source: 'own: about 10 MB',
       min: 1,

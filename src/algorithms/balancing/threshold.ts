@@ -10,13 +10,13 @@ import { randomAvailable } from './parts/choose-available.ts';
 
 export const threshold: BalancingAlgorithm = {
   name: 'threshold',
-  summary: 'a random backend, drawn again while its load is at the threshold',
+  summary: "picks a random backend, and samples again while that backend's load is at the threshold",
   source: 'Eager, Lazowska & Zahorjan, IEEE TSE 12 (1986)',
   complexity: 'pick O(probes), update O(n)',
   options: {
     threshold: {
       type: 'integer',
-      doc: 'requests that a backend may have with the new one counted in',
+      doc: 'the maximum number of requests at a backend, including the new one',
       default: 2,
       source: 'own: one in service and one waiting; the paper varies it with the load',
       min: 1,
@@ -25,14 +25,14 @@ export const threshold: BalancingAlgorithm = {
     },
     probes: {
       type: 'integer',
-      doc: 'backends that are asked at most; the last one is taken as it is',
+      doc: 'the maximum number of backends probed; the last one is used whatever its load',
       default: 3,
       source: 'own: the paper finds a small limit to do almost as well as a large one',
       min: 1,
       max: 1000,
       swarm: [3, 1, 10],
     },
-    load: loadOption('reported', 'the paper: the length of the queue, asked for'),
+    load: loadOption('reported', 'the paper probes the length of the queue'),
   },
   ignoresWeights: () => true,
   create(environment, { threshold: bound, probes, load: option }) {

@@ -9,7 +9,7 @@ import { weightedAvailable } from './parts/choose-available.ts';
 
 export const weightedRandom: BalancingAlgorithm = {
   name: 'weighted-random',
-  summary: 'a backend drawn by weight',
+  summary: 'picks a random backend, in proportion to its weight',
   source: 'Walker, ACM TOMS 3 (1977); Vose, IEEE TSE 17 (1991)',
   complexity: 'pick O(1), update O(n)',
   options: {},

@@ -16,7 +16,7 @@ import { chooseZone, createZoneView, type ZoneView } from './parts/zones.ts';
 /** `inner`: by name, what may choose within a zone; `round-robin` among them. More may come. */
 export const zoneAware = (inner: ReadonlyMap<string, BalancingAlgorithm>): BalancingAlgorithm => ({
   name: 'zone-aware',
-  summary: 'the own zone as far as it can carry the load, then zones with capacity to spare',
+  summary: "prefers the caller's zone as far as it can carry the load, then zones with spare capacity",
   source: 'Envoy, zone aware routing',
   panicThreshold: 0.5,
   complexity: 'pick O(n) and the pick of the wrapped algorithm, update O(n) and its update',
@@ -32,7 +32,7 @@ export const zoneAware = (inner: ReadonlyMap<string, BalancingAlgorithm>): Balan
     },
     minBackends: {
       type: 'integer',
-      doc: 'available backends below which zones do not count',
+      doc: 'zones are ignored if fewer backends than this are available',
       default: 6,
       source: 'Envoy API v3: min_cluster_size',
       min: 1,

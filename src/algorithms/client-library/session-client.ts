@@ -339,7 +339,8 @@ function historyValue({ op, value = null, expected = null }: KeyValueCommand): V
 
 export const sessionClient: ClientLibrary = {
   name: 'session-client',
-  summary: 'asks whoever leads, follows hints, and repeats writes within their session',
+  summary:
+    'sends requests to the leader, follows redirects, and retries writes within a session so that each is applied once',
   source: 'Ongaro 2014, §6.2 and §6.3',
   options: {},
   create: createSessionClient,

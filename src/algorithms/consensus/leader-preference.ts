@@ -21,14 +21,19 @@ export type LeaderPreference = (typeof LEADER_PREFERENCES)[number];
 export const leaderPreferenceOptions = {
   leaderPreference: {
     type: { oneOf: LEADER_PREFERENCES },
-    doc: 'to whom a leader hands over once it is caught up. voter-order: the first of the voters. weight: as leaderWeights say. nearest: where clients wait least, by the load of late. none: whoever wins leads',
+    doc:
+      'the replica to which a leader transfers leadership once that replica has caught up. voter-order: the ' +
+      'first voter. weight: according to leaderWeights. nearest: the one with the lowest latency for the recent ' +
+      'load. none: the winner of an election stays leader',
     default: 'none',
     source: 'Raft dissertation §3.10 (preferred leaders)',
     swarm: ['none', 'voter-order', 'weight'],
   },
   leaderPreferenceDelay: {
     type: 'duration',
-    doc: 'how long a preferred replica must have been caught up before the leader hands over to it, and so the least time between two moves',
+    doc:
+      'how long a preferred replica must have been caught up before leadership moves to it; also the minimum ' +
+      'time between two moves',
     default: 10 * SECOND,
     source: 'own: longer than several elections, so that a flapping replica does not get the lead',
     min: 1,
@@ -36,15 +41,17 @@ export const leaderPreferenceOptions = {
   },
   leaderPreferenceGain: {
     type: 'share',
-    doc: 'with nearest: by how much less clients must have to wait elsewhere for the leader to move',
+    doc: "with nearest: the minimum reduction of the clients' latency for which leadership moves",
     default: 0.1,
-    source: 'own: more than chance makes of a load that is the same everywhere',
+    source: 'own: more than the random variation of an evenly spread load',
     min: 0,
     max: 1,
   },
   leaderWeights: {
     type: 'text',
-    doc: 'with weight: how many shards each machine leads beside the others, in the order of the first voters, such as 3 1 1; whoever is not named has 1, and 0 leads only if nobody else can',
+    doc:
+      "with weight: each node's relative number of shard leaders, in the order of the initial voters, such as 3 " +
+      '1 1. Omitted nodes have 1; a node with 0 leads only if no other can',
     default: '',
     source: 'as leader-weight in TiKV; the priority of MongoDB where there is one shard',
     swarm: ['', '1 3 2', '0 1'],

@@ -13,14 +13,14 @@ import { createHeartbeats } from './parts/heartbeats.ts';
 const options = {
   heartbeatInterval: {
     type: 'duration',
-    doc: 'from one heartbeat to the next',
+    doc: 'the time between heartbeats',
     default: 2 * SECOND,
     source: 'MongoDB: heartbeatIntervalMillis',
     min: 1000,
   },
   timeout: {
     type: 'duration',
-    doc: 'who is silent for so long has failed',
+    doc: 'a member that is silent for this long is marked failed',
     default: 10 * SECOND,
     source: 'MongoDB: heartbeatTimeoutSecs',
     min: 1000,
@@ -31,7 +31,7 @@ type Options = Readonly<Record<keyof typeof options, number>>;
 
 export const fixedTimeout: DetectionAlgorithm = {
   name: 'fixed-timeout',
-  summary: 'heartbeats, and a timeout that is the same for all',
+  summary: 'heartbeats with one fixed timeout for all members',
   source: 'MongoDB, replica sets',
   options,
   pairwise: true,
@@ -41,7 +41,7 @@ export const fixedTimeout: DetectionAlgorithm = {
     if (timeout > heartbeatInterval) return undefined;
     return {
       option: 'timeout',
-      message: 'everybody would fail before his next heartbeat',
+      message: 'every member would be marked failed before its next heartbeat',
       expected: 'a timeout above the heartbeatInterval',
     };
   },

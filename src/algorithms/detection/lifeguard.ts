@@ -13,7 +13,9 @@ const on = { default: true, source: 'Dadgar et al. 2018' } as const;
 export const lifeguard: DetectionAlgorithm = {
   ...swim,
   name: 'lifeguard',
-  summary: 'SWIM whose members doubt their own health before they accuse others, and need witnesses',
+  summary:
+    'SWIM with local health awareness: a member that may be slow itself waits longer, and a suspicion needs ' +
+    'independent confirmations',
   source: 'Dadgar, Phillips and Currey, DSN 2018; hashicorp/memberlist',
   options: {
     ...swimOptions,

@@ -16,7 +16,7 @@ import { createSession } from './parts/session.ts';
 const options = {
   lease: {
     type: 'duration',
-    doc: 'the store ends a session that was not renewed for so long',
+    doc: 'the store expires a session that is not renewed for this long',
     default: 12 * SECOND,
     source: 'Burrows 2006, §2.8',
     min: SECOND,
@@ -24,7 +24,7 @@ const options = {
   },
   grace: {
     type: 'duration',
-    doc: 'a worker that reaches nobody gives its session up so long after the lease',
+    doc: 'a worker that cannot reach the store gives up its session this long after the lease has expired',
     default: 45 * SECOND,
     source: 'Burrows 2006, §2.8',
     min: 0,
@@ -32,7 +32,7 @@ const options = {
   },
   lockDelay: {
     type: 'duration',
-    doc: 'a lock whose holder vanished stays taken for so long',
+    doc: "a lock stays unavailable for this long after its holder's session has expired",
     default: MINUTE,
     source: 'Burrows 2006, §2.4: the most that clients may ask for',
     min: 0,

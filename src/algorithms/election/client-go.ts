@@ -18,7 +18,7 @@ import type { Candidate, CandidateEnvironment, ElectionRecipe } from './election
 const options = {
   leaseDuration: {
     type: 'duration',
-    doc: 'others wait for so long after the last change of the record that they have seen',
+    doc: 'candidates wait this long after the last change of the lease record that they have seen',
     default: 15 * SECOND,
     source: 'Kubernetes 1.37: what core clients use',
     min: 1,
@@ -26,7 +26,7 @@ const options = {
   },
   renewDeadline: {
     type: 'duration',
-    doc: 'the leader gives up when it could not renew for so long',
+    doc: 'the leader steps down if it cannot renew the lease for this long',
     default: 10 * SECOND,
     source: 'Kubernetes 1.37: what core clients use',
     min: 1,
@@ -34,7 +34,7 @@ const options = {
   },
   retryPeriod: {
     type: 'duration',
-    doc: 'between two renewals, and between two attempts',
+    doc: 'the time between two renewals, and between two attempts to acquire the lease',
     default: 2 * SECOND,
     source: 'Kubernetes 1.37: what core clients use',
     min: 1,
@@ -42,7 +42,7 @@ const options = {
   },
   jitter: {
     type: 'number',
-    doc: 'candidates wait longer than the retry period by a random part of so many times as much',
+    doc: 'candidates add a random delay of up to this factor times the retry period',
     default: 1.2,
     source: 'client-go: JitterFactor',
     min: 0,
@@ -189,7 +189,8 @@ function createCandidate(environment: CandidateEnvironment, options: Options): C
 
 export const clientGo: ElectionRecipe = {
   name: 'client-go',
-  summary: 'a lease that its holder renews by compare-and-set, and that others take over when it has stood still',
+  summary:
+    'a lease that its holder renews by compare-and-set, and that candidates take over once it is no longer renewed',
   source: 'Kubernetes, client-go: tools/leaderelection',
   options,
   check(values) {

@@ -15,7 +15,7 @@ import { createSession } from './parts/session.ts';
 const options = {
   sessionTimeout: {
     type: 'duration',
-    doc: 'the store ends a session that was not renewed for so long',
+    doc: 'the store expires a session that is not renewed for this long',
     default: 18 * SECOND,
     source: 'Kafka 2.8: zookeeper.session.timeout.ms',
     min: SECOND,
@@ -88,7 +88,8 @@ function createCandidate(environment: CandidateEnvironment, sessionTimeout: numb
 export const zookeeper: ElectionRecipe = {
   name: 'zookeeper',
   summary:
-    "a line of nodes that vanish with their sessions: the first leads, each watches the one before it. Simplified: a simulated stop takes no time, so the group's storage machine closes the session of a stopped worker",
+    'ephemeral sequential nodes: the owner of the first one leads, and each candidate watches its predecessor. ' +
+    "Simplified: a simulated stop takes no time, so the group's storage machine closes the session of a stopped worker",
   source: 'Apache ZooKeeper, recipes: Leader Election',
   options,
   sessions: true,

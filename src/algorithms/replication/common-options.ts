@@ -7,7 +7,7 @@ const KIBIBYTE = 1024;
 export const groupOptions = {
   heartbeatInterval: {
     type: 'duration',
-    doc: 'time between the beacons that the first replica sends to the others',
+    doc: 'the time between the heartbeats that the primary or head sends to the other replicas',
     default: 2 * SECOND,
     source: 'MongoDB 8: heartbeatIntervalMillis',
     min: 10 * MILLISECOND,
@@ -15,7 +15,9 @@ export const groupOptions = {
   },
   failureTimeout: {
     type: 'duration',
-    doc: 'silence after which the others go on without a replica. One that comes first stops acting a tenth earlier, and gives up on silent ones after half of it',
+    doc:
+      'the silence after which a replica is removed from the group. The primary or head stops serving a tenth ' +
+      'earlier, and drops silent replicas after half of this time',
     default: 10 * SECOND,
     source: 'MongoDB 8: electionTimeoutMillis',
     min: 1,
@@ -23,7 +25,7 @@ export const groupOptions = {
   },
   failover: {
     type: { oneOf: ['automatic', 'manual'] },
-    doc: 'manual: a first replica that is gone is replaced by order of an operator only (`operations`, transfer-leadership)',
+    doc: 'manual: a failed primary or head is replaced only by an admin operation (`operations`, transfer-leadership)',
     default: 'automatic',
     source: 'PacificA §2.4',
   },
@@ -32,7 +34,7 @@ export const groupOptions = {
 export const logOptions = {
   snapshotEvery: {
     type: 'integer',
-    doc: 'updates after which the log on disk begins anew with a copy of the state',
+    doc: 'the number of updates after which the log on disk is replaced by a snapshot',
     default: 10_000,
     source: 'as etcd 3.6: --snapshot-count',
     min: 1,
@@ -40,7 +42,7 @@ export const logOptions = {
   },
   logKept: {
     type: 'integer',
-    doc: 'updates that are kept all the same for replicas that lag; who lags more gets a full copy',
+    doc: 'the number of updates kept after a snapshot for lagging replicas; a replica that lags more gets a full copy',
     default: 5000,
     source: 'as etcd 3.6',
     min: 0,
@@ -48,7 +50,7 @@ export const logOptions = {
   },
   copyChunk: {
     type: 'size',
-    doc: 'bytes of a message that carries part of a full copy',
+    doc: 'the size of each message of a full copy',
     default: 512 * KIBIBYTE,
     source: 'a choice: a few milliseconds of a gigabit link',
     min: KIBIBYTE,
@@ -71,7 +73,7 @@ export function checkGroupOptions(values: ParameterValues): OptionConflict | und
   if (failureTimeout >= 3 * heartbeatInterval) return undefined;
   return {
     option: 'failureTimeout',
-    message: 'failureTimeout leaves no time for three beacons, so replicas that are well are given up',
+    message: 'failureTimeout is shorter than three heartbeats, so healthy replicas would be removed',
     expected: 'at least three times heartbeatInterval',
   };
 }

@@ -4,7 +4,7 @@ import { balancedAllocationScore, byScore } from './placement-scores.ts';
 export const balancedAllocation = byScore(
   {
     name: 'balanced-allocation',
-    summary: 'the machine whose balance between cores and memory it does most for',
+    summary: 'places a task on the node where it most improves the balance between CPU and memory use',
     source: 'Kubernetes 1.37 NodeResourcesBalancedAllocation; Huang et al.',
   },
   () => balancedAllocationScore,

@@ -14,7 +14,7 @@ const options = { placement: PLACEMENT, backfill: BACKFILL } satisfies Parameter
 
 export const dominantResourceFairness: SchedulingAlgorithm = {
   name: 'dominant-resource-fairness',
-  summary: 'the user with the least dominant share first',
+  summary: 'serves the user with the smallest dominant resource share first',
   source: 'Ghodsi et al., "Dominant resource fairness", NSDI 2011',
   options,
   create: ({ machines }, { placement, backfill }) =>

@@ -10,7 +10,7 @@ const options = { placement: PLACEMENT, backfill: BACKFILL } satisfies Parameter
 
 export const firstComeFirstServed: SchedulingAlgorithm = {
   name: 'first-come-first-served',
-  summary: 'in the order of submission, whatever the priority',
+  summary: 'starts tasks in the order of submission, ignoring priorities',
   source: 'Feitelson & Weil, IPPS 1998 (FCFS and backfilling)',
   options,
   create: ({ machines }, { placement, backfill }) =>

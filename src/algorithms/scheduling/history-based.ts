@@ -12,7 +12,7 @@ import type { SchedulingAlgorithm } from './scheduler.ts';
 const options = {
   window: {
     type: 'integer',
-    doc: 'latest runtimes of a class that the expectation is the mean of',
+    doc: "the number of a class's latest runtimes that are averaged to predict the next",
     default: 20,
     source: 'Tsafrir et al. take 2, of users whose jobs resemble each other more',
     min: 1,
@@ -25,7 +25,7 @@ const options = {
 
 export const historyBased: SchedulingAlgorithm = {
   name: 'history-based',
-  summary: 'shortest expected runtime first, by what the class took before',
+  summary: "starts the task with the shortest predicted runtime first, predicted from its class's history",
   source:
     'Tsafrir, Etsion & Feitelson, "Backfilling using system-generated predictions", IEEE TPDS 18 (2007); Smith, Foster & Taylor 1998',
   options,

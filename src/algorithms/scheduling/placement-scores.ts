@@ -126,7 +126,7 @@ const SCORES: ReadonlyMap<string, PlacementScore> = new Map([
 
 export const PLACEMENT: Parameter = {
   type: { oneOf: [...SCORES.keys()] },
-  doc: 'where tasks go: the first machine with room, the tightest, the emptiest, the fullest, the most balanced',
+  doc: 'how a node is chosen: first fit, best fit, the emptiest, the fullest, or the most balanced',
   default: 'first-fit',
   source: 'Johnson 1973',
   swarm: [...SCORES.keys()],

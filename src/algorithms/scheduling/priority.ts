@@ -11,7 +11,7 @@ const options = { preemption: PREEMPTION, placement: PLACEMENT, backfill: BACKFI
 
 export const priority: SchedulingAlgorithm = {
   name: 'priority',
-  summary: 'the highest priority first, which displaces lower ones',
+  summary: 'starts the task with the highest priority first, and preempts lower priorities',
   source:
     'Verma et al., "Large-scale cluster management at Google with Borg", EuroSys 2015, §2.5; Kubernetes PrioritySort, DefaultPreemption',
   options,

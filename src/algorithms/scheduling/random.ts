@@ -4,7 +4,7 @@ import { byScore, randomScore } from './placement-scores.ts';
 export const random = byScore(
   {
     name: 'random',
-    summary: 'any machine with room',
+    summary: 'places a task on a random node with enough capacity',
     source: 'uniform among the machines that fit',
   },
   (environment) => randomScore(() => environment.random()),

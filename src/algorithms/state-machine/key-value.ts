@@ -124,9 +124,9 @@ export const keyValue: ReplicatedStateMachine<KeyValueState, KeyValueSnapshot> =
   options: {
     sessions: {
       type: 'integer',
-      doc: 'sessions that are remembered; with more calls under way than that, repeated ones are refused as expired',
+      doc: 'the size of the session table; with more concurrent calls than this, retries are rejected as expired',
       default: SESSIONS_MAX,
-      source: 'a choice: more than clients have calls under way',
+      source: 'own: more than the concurrent calls of the clients',
       min: 1,
       max: 1e9,
       swarm: [SESSIONS_MAX, 1, 2],

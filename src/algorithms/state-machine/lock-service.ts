@@ -90,7 +90,7 @@ function* leases({ cells }: KeyValueState): Iterable<Lease> {
 export const lockService: ReplicatedStateMachine<KeyValueState, KeyValueSnapshot> = {
   ...keyValue,
   name: 'lock-service',
-  summary: 'key-value with sessions that end unless they are renewed, and with what they hold',
+  summary: 'key-value with sessions that expire unless renewed, and with locks and ephemeral keys that belong to them',
   source: 'Hunt et al., ZooKeeper (USENIX ATC 2010), §2.2; Burrows, Chubby (OSDI 2006), §2.4',
   apply: applyLockService,
   leases,

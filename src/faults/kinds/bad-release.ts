@@ -14,7 +14,7 @@ import { createUndoSet } from '../undo-set.ts';
 
 export const badRelease: FaultKind = {
   name: 'bad-release',
-  summary: 'node after node restarts and comes back slow, or crashing again and again, until rolled back',
+  summary: 'the nodes restart one by one and come back slow or in a crash loop, until the release is rolled back',
   example: '{bad-release: nodes of store, effect: crash-loop, share: 40%, at: 1d, for: 20min}',
   targets: 'nodes',
   groups: { min: 1, max: 1 },
@@ -22,15 +22,15 @@ export const badRelease: FaultKind = {
   degradation: 'overload',
   simpler: 'crash',
   parameters: {
-    effect: { type: { oneOf: ['slow', 'crash-loop'] }, doc: 'what is wrong with it', default: 'slow' },
+    effect: { type: { oneOf: ['slow', 'crash-loop'] }, doc: 'the defect of the new version', default: 'slow' },
     factor: { type: 'number', doc: 'slow: how many times as long CPU work takes', default: 4, min: 1, max: 1_000_000 },
     uptime: {
       type: 'random-duration',
-      doc: 'crash-loop: how long a process lives',
+      doc: 'crash-loop: how long a process runs before it crashes',
       default: { kind: 'exponential', mean: 30 * SECOND },
     },
     restart: { type: 'duration', doc: 'how long a restart takes', default: 5 * SECOND, min: 1 },
-    gap: { type: 'duration', doc: 'from one node being started to the next being stopped', default: MINUTE, min: 0 },
+    gap: { type: 'duration', doc: 'the time from starting one node to stopping the next', default: MINUTE, min: 0 },
     share: {
       type: 'share',
       doc: 'the roll-out stops after this share of the nodes, rounded up',

@@ -7,7 +7,7 @@ import { read } from '../parameter-values.ts';
 
 export const bitRot: FaultKind = {
   name: 'bit-rot',
-  summary: 'a bit of a durable record flips, for good; found at the next recovery',
+  summary: 'a bit of a durable record flips permanently; the process detects it at its next restart',
   example: '{bit-rot: a follower of store, record: tail, at: 5min}',
   targets: 'nodes',
   groups: { min: 1, max: 1 },

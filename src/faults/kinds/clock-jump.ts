@@ -5,7 +5,7 @@ import { read } from '../parameter-values.ts';
 
 export const clockJump: FaultKind = {
   name: 'clock-jump',
-  summary: 'the wall clock jumps by `by`, for good',
+  summary: 'the wall clock jumps by `by`, permanently',
   example: '{clock-jump: leader of store, by: -2s, every: {exponential: 1d}}',
   targets: 'nodes',
   groups: { min: 1, max: 1 },

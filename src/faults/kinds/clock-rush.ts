@@ -9,7 +9,7 @@ import { read } from '../parameter-values.ts';
 
 export const clockRush: FaultKind = {
   name: 'clock-rush',
-  summary: 'all clocks of the node run `by` ahead in an instant: timers that are due by then go off now',
+  summary: 'all clocks of the node advance by `by` at once, so timers that are due by then fire now',
   example: '{clock-rush: a follower of store, by: 500ms, at: 2s}',
   targets: 'nodes',
   groups: { min: 1, max: 1 },
@@ -17,7 +17,7 @@ export const clockRush: FaultKind = {
   audible: true,
   degradation: 'clock',
   strains: { what: 'clock', parameter: 'by' },
-  parameters: { by: { type: 'duration', doc: 'how far they run ahead', min: 0, max: DAY } },
+  parameters: { by: { type: 'duration', doc: 'how far the clocks advance', min: 0, max: DAY } },
   strike({ servers, cluster, parameters }) {
     for (const node of servers) cluster.rushClock(node, read.number(parameters, 'by'));
     return undefined;

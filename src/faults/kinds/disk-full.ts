@@ -5,7 +5,7 @@ import type { FaultKind } from '../fault-kind.ts';
 
 export const diskFull: FaultKind = {
   name: 'disk-full',
-  summary: 'writes fail; when healed, a process that gave up over it is started again',
+  summary: 'writes to the disk fail; when the fault heals, a process that halted because of it is restarted',
   example: '{disk-full: n3, at: 10min, for: 5min}',
   targets: 'nodes',
   groups: { min: 1, max: 1 },

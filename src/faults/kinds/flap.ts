@@ -6,7 +6,7 @@ import { createUndoSet } from '../undo-set.ts';
 
 export const flap: FaultKind = {
   name: 'flap',
-  summary: 'links go down and up again, a share of every period down',
+  summary: 'the links go down and up repeatedly, and are down for a share of each period',
   example: '{flap: n2, period: 2s, down: 50%, at: 1min, for: 1min}',
   targets: 'groups',
   groups: { min: 1, max: 2 },
@@ -14,8 +14,8 @@ export const flap: FaultKind = {
   degradation: 'network degradation',
   simpler: 'partition',
   parameters: {
-    period: { type: 'duration', doc: 'from one time down to the next', default: 2_000_000, min: 2 },
-    down: { type: 'share', doc: 'share of the period that nothing gets through', default: 0.5, min: 0, max: 1 },
+    period: { type: 'duration', doc: 'the length of one cycle', default: 2_000_000, min: 2 },
+    down: { type: 'share', doc: 'the share of each period in which the links are down', default: 0.5, min: 0, max: 1 },
     oneWay: ONE_WAY,
   },
   strike(strike) {

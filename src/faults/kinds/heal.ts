@@ -4,7 +4,7 @@ import { read } from '../parameter-values.ts';
 
 export const heal: FaultKind = {
   name: 'heal',
-  summary: 'ends the active occurrences of a named fault, or of all',
+  summary: 'ends the active occurrences of a named fault, or of all faults',
   example: '{heal: split, at: 50s}',
   targets: 'none',
   groups: { min: 0, max: 0 },

@@ -15,7 +15,7 @@ export const isolate: FaultKind = {
   degradation: 'partition',
   obscurity: 2,
   parameters: {
-    clients: { type: 'boolean', doc: 'cut off from client machines as well', default: true },
+    clients: { type: 'boolean', doc: 'also isolate the node from client machines', default: true },
   },
   strike({ cluster, servers, parameters }) {
     const clients = read.boolean(parameters, 'clients');

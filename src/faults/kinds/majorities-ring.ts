@@ -9,7 +9,7 @@ import { shuffled } from '../shuffled.ts';
 
 export const majoritiesRing: FaultKind = {
   name: 'majorities-ring',
-  summary: 'partial mesh: every server of the target sees a majority of them, each another one',
+  summary: 'a partial partition in which every server of the target reaches a different majority',
   example: '{majorities-ring: nodes of store, at: 1min, for: 1min}',
   targets: 'nodes',
   groups: { min: 1, max: 1 },

@@ -4,7 +4,7 @@ import { impairRoutes, othersThan } from '../routes.ts';
 
 export const oneWayPartition: FaultKind = {
   name: 'one-way-partition',
-  summary: 'messages from the first group to the second (or to the rest) are lost, answers get through',
+  summary: 'messages from the first group to the second (or to all other nodes) are lost; the opposite direction works',
   example: '{one-way-partition: [leader of store, followers of store], at: 1min, for: 20s}',
   targets: 'groups',
   groups: { min: 1, max: 2 },

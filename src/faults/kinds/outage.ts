@@ -9,7 +9,7 @@ import { createUndoSet } from '../undo-set.ts';
 
 export const outage: FaultKind = {
   name: 'outage',
-  summary: 'the servers of a rack, zone or region crash together; with `network` it is cut off as well',
+  summary: 'the servers of a rack, zone or region crash together; with `network`, its network is cut off too',
   example: '{outage: each zone, network: true, mtbf: {exponential: 1y}, repair: {lognormal: {median: 30min, p99: 6h}}}',
   targets: 'groups',
   groups: { min: 1, max: 1 },
@@ -19,7 +19,12 @@ export const outage: FaultKind = {
   obscurity: 8,
   parameters: {
     network: { type: 'boolean', doc: 'cut off its network too, client machines included', default: false },
-    spread: { type: 'duration', doc: 'each server goes down at a random time within this', default: 0, min: 0 },
+    spread: {
+      type: 'duration',
+      doc: 'each server goes down at a random time within this interval',
+      default: 0,
+      min: 0,
+    },
   },
   strike({ cluster, holds, groups: [place], servers, parameters, random, after }) {
     const undos = createUndoSet();

@@ -7,7 +7,9 @@ import { othersThan } from '../routes.ts';
 
 export const reset: FaultKind = {
   name: 'reset',
-  summary: 'the connections between two groups, or all of one, break at once: what is under way on them is lost',
+  summary:
+    'the connections between two groups, or all connections of one group, are reset, and their in-flight ' +
+    'messages are lost',
   example: '{reset: [leader of store, n2], at: 1min}',
   targets: 'groups',
   groups: { min: 1, max: 2 },

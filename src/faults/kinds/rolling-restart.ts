@@ -6,7 +6,7 @@ import { createUndoSet } from '../undo-set.ts';
 
 export const rollingRestart: FaultKind = {
   name: 'rolling-restart',
-  summary: 'orderly restart of every node in turn; over by itself',
+  summary: 'stops and restarts each node in turn, and ends after the last one',
   example: '{rolling-restart: nodes of store, down: 5s, gap: 30s, every: 7d}',
   targets: 'nodes',
   groups: { min: 1, max: 1 },
@@ -16,7 +16,7 @@ export const rollingRestart: FaultKind = {
     down: { type: 'duration', doc: 'how long each node is down', default: 5 * SECOND, min: 1 },
     gap: {
       type: 'duration',
-      doc: 'from one node being started to the next being stopped',
+      doc: 'the time from starting one node to stopping the next',
       default: 30 * SECOND,
       min: 0,
     },

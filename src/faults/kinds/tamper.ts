@@ -16,7 +16,7 @@ const DRAWN = ACTIONS.slice(0, 3);
 
 export const tamper: FaultKind = {
   name: 'tamper',
-  summary: 'single messages from the first group to the second (or to everybody) are lost, held up, hurried or doubled',
+  summary: 'drops, delays, speeds up or duplicates single messages from the first group to the second (or to any node)',
   example: '{tamper: [n1, n2], messages: raft/vote-response, action: hold, by: 300ms, skip: 1, count: 2, at: 1.2s}',
   targets: 'groups',
   groups: { min: 1, max: 2 },
@@ -27,27 +27,29 @@ export const tamper: FaultKind = {
     messages: { type: 'text', doc: 'kind of message, as traces name it; absent: every kind', optional: true },
     action: {
       type: { oneOf: ACTIONS },
-      doc: 'drop: lost for good, on a stream too; hold: later ones overtake it; duplicate: a copy follows; deliver: arrives `by` after it was sent',
+      doc:
+        'drop: the message is lost, even on a stream; hold: it is delayed, and later ones overtake it; duplicate: ' +
+        'a copy follows; deliver: it arrives `by` after it was sent',
       default: 'drop',
       swarm: DRAWN,
     },
     by: {
       type: 'duration',
-      doc: 'how much later what is held up, or the copy, arrives; how soon what is delivered does',
+      doc: 'the delay of a held message or of the copy, or the total latency of a delivered one',
       default: 0,
       min: 0,
       swarm: [0, 1, 5, 20, 50, 100, 200, 500].map((time) => time * MILLISECOND),
     },
     skip: {
       type: 'integer',
-      doc: 'matching messages of each link that pass first',
+      doc: 'the number of matching messages on each link that pass unaffected first',
       default: 0,
       min: 0,
       swarm: [0, 1, 2, 3],
     },
     count: {
       type: 'integer',
-      doc: 'matching messages of each link that are struck then',
+      doc: 'the number of matching messages on each link that are affected after those',
       default: 1,
       min: 1,
       swarm: [1, 2, 3],

@@ -5,7 +5,7 @@ import type { FaultKind } from '../fault-kind.ts';
 
 export const wipe: FaultKind = {
   name: 'wipe',
-  summary: 'crash, and a restart with a blank disk when healed: the data are gone for good',
+  summary: 'a crash after which the node restarts with a blank disk; its data is lost permanently',
   example: '{wipe: n2, at: 1d, for: 30min}',
   targets: 'nodes',
   groups: { min: 1, max: 1 },

@@ -11,17 +11,17 @@ export const RECORDING_PARAMETERS = {
   },
   unit: {
     type: { oneOf: TIME_UNITS },
-    doc: 'of times without a unit (default s; Unix times are told by their size)',
+    doc: 'the unit of times that have none (default s; Unix times are recognised by their magnitude)',
     optional: true,
   },
   dates: {
     type: { oneOf: DATE_ORDERS },
-    doc: 'how 03/02/2026 is meant; dates that can be read in one way only need no word',
+    doc: 'how to read a date such as 03/02/2026; not needed if the dates are unambiguous',
     optional: true,
   },
   where: {
     type: 'text',
-    doc: 'rows that count, by column: {status: 200}, {method: [GET, HEAD]}, {priority: ">= 9"}, {user: "!= probe"}',
+    doc: 'a filter on rows, by column: {status: 200}, {method: [GET, HEAD]}, {priority: ">= 9"}, {user: "!= probe"}',
     optional: true,
   },
   start: {
@@ -36,15 +36,21 @@ export const RECORDING_PARAMETERS = {
     optional: true,
     min: 0,
   },
-  share: { type: 'share', doc: 'how much of the load is taken (default all)', optional: true, min: 0, max: 1 },
+  share: {
+    type: 'share',
+    doc: 'the share of the recorded load that is used (default all)',
+    optional: true,
+    min: 0,
+    max: 1,
+  },
   separator: {
     type: { oneOf: SEPARATORS },
-    doc: 'between columns (default: what the first rows have)',
+    doc: 'the column separator (default: detected from the first rows)',
     optional: true,
   },
   decimal: {
     type: { oneOf: DECIMAL_MARKS },
-    doc: 'what stands before decimals, where 1.250 could be 1250 as well',
+    doc: 'the decimal mark, needed if 1.250 could also mean 1250',
     optional: true,
   },
 } as const satisfies Parameters;
@@ -63,13 +69,17 @@ export const RATE_PARAMETERS = {
   },
   per: {
     type: 'duration',
-    doc: 'what rates without a unit and counts are counted over (default 1s for rates, and the step between the rows for counts)',
+    doc:
+      'the interval that counts, and rates without a unit, refer to (default 1s for rates, and the step between ' +
+      'rows for counts)',
     optional: true,
     min: 1,
   },
   counts: {
     type: 'text',
-    doc: 'columns with the requests of one stretch of `per` each, such as 1..1440: instead of time and rate. Rows add up',
+    doc:
+      'a range of columns such as 1..1440, each with the requests of one interval of length `per`; replaces time ' +
+      'and rate. The rows are summed',
     optional: true,
   },
   sum: {
@@ -83,18 +93,18 @@ export const RATE_PARAMETERS = {
 export const JOB_PARAMETERS = {
   runtime: {
     type: 'text',
-    doc: 'of jobs: column of how long their tasks run, instead of runtime in the class',
+    doc: 'for jobs: the column with the runtime of their tasks, instead of runtime in the class',
     optional: true,
   },
   runtimeUnit: {
     type: { oneOf: TIME_UNITS },
-    doc: 'of runtimes without a unit (default: as of the times)',
+    doc: 'the unit of runtimes that have none (default: the unit of the times)',
     optional: true,
   },
-  end: { type: 'text', doc: 'of jobs: column of the times at which they ended, instead of a runtime', optional: true },
+  end: { type: 'text', doc: 'for jobs: the column with their end times, instead of a runtime', optional: true },
   tasks: {
     type: 'text',
-    doc: 'of jobs: column of how many tasks they have, instead of tasks in the class',
+    doc: 'for jobs: the column with their number of tasks, instead of tasks in the class',
     optional: true,
   },
 } as const satisfies Parameters;

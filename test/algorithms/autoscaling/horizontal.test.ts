@@ -86,7 +86,7 @@ describe('several targets', () => {
   it('without one of the metrics the number may rise and not fall', () => {
     expect(create(options).decide(observed([1, 1])).replicas).toBe(4);
     const decision = create(options).decide(observed([0.1, 0.1, 0.1]));
-    expect(decision).toEqual({ replicas: 3, reason: 'requests per instance: nothing has arrived: stays at 3' });
+    expect(decision).toEqual({ replicas: 3, reason: 'requests per instance: no metrics yet: stays at 3' });
   });
 });
 

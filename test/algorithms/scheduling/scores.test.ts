@@ -51,7 +51,7 @@ describe('Kubernetes scores', () => {
 });
 
 describe('best fit', () => {
-  it('prefers the machine with the least left over', () => {
+  it('prefers places a task on the node that has the least capacity left afterwards', () => {
     expect(bestFitScore([10], [3], [2])).toBeGreaterThan(bestFitScore([10], [4], [2]));
     expect(bestFitScore([10, 10], [3, 3], [2, 2])).toBeGreaterThan(bestFitScore([10, 10], [2, 6], [2, 2]));
     expect(bestFitScore([10, 0], [2, 0], [2, 0])).toBe(-0);

@@ -40,7 +40,7 @@ const filledIn = (value: string): string => `Kubernetes 1.37: ${value} if any ot
 export const behaviourOptions: Parameters = {
   upWindow: {
     type: 'duration',
-    doc: 'scales up no higher than the lowest recommendation of this long',
+    doc: 'scale-up goes no higher than the lowest recommendation in this window',
     optional: true,
     source: filledIn('0 s'),
     min: 0,
@@ -49,21 +49,25 @@ export const behaviourOptions: Parameters = {
   },
   upPolicies: {
     type: 'text',
-    doc: 'how much may be added within a time; without any up… or down…, to twice as many or to 4 at each look',
+    doc:
+      'how many instances may be added per period. If no up… or down… option is set, each evaluation may double ' +
+      'the number or raise it to 4',
     optional: true,
     source: filledIn('100 % or 4 in 15 s'),
     swarm: ['100% per 15s, 4 per 15s', '1 per 1min'],
   },
   upSelect: {
     type: { oneOf: SELECTIONS },
-    doc: 'which of the policies holds: max, the one that allows most; min, least; disabled, never up',
+    doc:
+      'which scale-up policy applies: max, the one that allows the largest change; min, the smallest; disabled, ' +
+      'never scale up',
     optional: true,
     source: filledIn('max'),
     swarm: SELECTIONS,
   },
   downWindow: {
     type: 'duration',
-    doc: 'scales down no lower than the highest recommendation of this long; without any up… or down…, 5 min',
+    doc: 'scale-down goes no lower than the highest recommendation in this window; 5 min if no up… or down… option is set',
     optional: true,
     source: filledIn('5 min'),
     min: 0,
@@ -72,14 +76,16 @@ export const behaviourOptions: Parameters = {
   },
   downPolicies: {
     type: 'text',
-    doc: 'how much may be removed within a time',
+    doc: 'how many instances may be removed per period',
     optional: true,
     source: filledIn('100 % in 15 s'),
     swarm: ['100% per 15s', '10% per 1min, 1 per 1min'],
   },
   downSelect: {
     type: { oneOf: SELECTIONS },
-    doc: 'which of the policies holds: max, the one that allows most; min, least; disabled, never down',
+    doc:
+      'which scale-down policy applies: max, the one that allows the largest change; min, the smallest; ' +
+      'disabled, never scale down',
     optional: true,
     source: filledIn('max'),
     swarm: SELECTIONS,

@@ -30,7 +30,7 @@ interface MetricTarget {
   format(value: number): string;
 }
 
-const NO_METRIC: ReplicaProposal = { ok: false, message: 'nothing has arrived' };
+const NO_METRIC: ReplicaProposal = { ok: false, message: 'no metrics yet' };
 
 function targetsOf(options: ParameterValues): MetricTarget[] {
   const tolerance = options.tolerance as number;
@@ -98,7 +98,9 @@ function targetsOf(options: ParameterValues): MetricTarget[] {
 
 export const horizontal: AutoscalingAlgorithm = {
   name: 'horizontal',
-  summary: 'instances in proportion to metric over target, with tolerance, stabilisation and scaling policies',
+  summary:
+    'scales the number of instances by the ratio of a metric to its target, with a tolerance, stabilisation ' +
+    'windows and scaling policies',
   source: 'Kubernetes 1.37, HorizontalPodAutoscaler (autoscaling/v2)',
   options: {
     cpu: {
@@ -127,7 +129,7 @@ export const horizontal: AutoscalingAlgorithm = {
     },
     tolerance: {
       type: 'share',
-      doc: 'metric over target may be this far from 1 before anything changes',
+      doc: 'no scaling happens while the ratio of metric to target is within this distance of 1',
       default: 0.1,
       source: 'Kubernetes 1.37: --horizontal-pod-autoscaler-tolerance',
       min: 0,
@@ -136,7 +138,9 @@ export const horizontal: AutoscalingAlgorithm = {
     },
     cpuInitializationPeriod: {
       type: 'duration',
-      doc: 'after its start, CPU of an instance counts only while it is ready, in windows since it became so',
+      doc:
+        'for this long after an instance starts, its CPU counts only while it is ready, and only in metric windows ' +
+        'that began after it became ready',
       default: 5 * MINUTE,
       source: 'Kubernetes 1.37: --horizontal-pod-autoscaler-cpu-initialization-period',
       min: 0,
@@ -144,7 +148,7 @@ export const horizontal: AutoscalingAlgorithm = {
     },
     initialReadinessDelay: {
       type: 'duration',
-      doc: 'an instance that turns unready this soon after its start has never been ready',
+      doc: 'an instance that becomes unready this soon after its start is treated as never having been ready',
       default: 30 * SECOND,
       source: 'Kubernetes 1.37: --horizontal-pod-autoscaler-initial-readiness-delay',
       min: 0,

@@ -57,7 +57,9 @@ const LOADS = ['in-flight', 'reported'] as const;
  */
 export const loadOption = (loadDefault: (typeof LOADS)[number], source: string): Parameter => ({
   type: { oneOf: LOADS },
-  doc: 'load that counts: in-flight, the requests of this instance that are under way; reported, all requests there as of the last poll',
+  doc:
+    "which load to compare: in-flight, this balancer's own in-flight requests; reported, all requests at the " +
+    'backend as of the last poll',
   default: loadDefault,
   source,
   swarm: LOADS,

@@ -37,7 +37,7 @@ function candidateAwaits(paxos: Paxos, name: Name): string {
   const { state } = paxos;
   const phase1 = state.phase1!;
   if (state.askedAt === undefined) return promises(paxos, name, 'promises of', phase1.promises);
-  return `slots ${state.commitIndex + 1} to ${phase1.sourceCommit}, which are chosen, from ${phase1.source === undefined ? 'nobody' : name(phase1.source)}`;
+  return `slots ${state.commitIndex + 1} to ${phase1.sourceCommit}, which are chosen, from ${phase1.source === undefined ? 'another replica' : name(phase1.source)}`;
 }
 
 function leaderAwaits(paxos: Paxos, leadership: Leadership, name: Name): string | undefined {

@@ -56,7 +56,7 @@ import { abortTransfer, continueTransfer, onPreferenceTimer, startTransfer } fro
 
 export const multiPaxos: ConsensusProtocol = {
   name: 'multi-paxos',
-  summary: 'Multi-Paxos: a distinguished proposer has values chosen, slot by slot',
+  summary: 'Multi-Paxos: a stable leader runs Paxos for each slot of a replicated log',
   source: 'Lamport, Paxos Made Simple, 2001; van Renesse & Altinbuken, ACM Computing Surveys 47:3, 2015',
   options: multiPaxosOptions,
   check: checkOptions,

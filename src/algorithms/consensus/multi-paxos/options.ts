@@ -22,7 +22,9 @@ const range = (min: number, max: number): Range => ({ min: min * MILLISECOND, ma
 export const multiPaxosOptions = {
   electionTimeout: {
     type: 'duration-range',
-    doc: 'silence of the leader after which a replica begins a ballot of its own, drawn uniformly per attempt (ends included)',
+    doc:
+      'how long a replica waits without hearing from the leader before it starts its own ballot; drawn uniformly ' +
+      'for each attempt, ends included',
     default: { min: SECOND, max: 2 * SECOND },
     source: 'as Raft here (etcd 3.6): 1000 ms, randomised in [1, 2) of it',
     swarm: [range(1000, 2000), range(150, 300), range(100, 200), range(300, 600)],
@@ -59,7 +61,9 @@ export const multiPaxosOptions = {
   },
   alpha: {
     type: 'integer',
-    doc: 'slots that may be proposed for beyond the last that is known to be chosen; a new configuration decides from this many slots after its own on',
+    doc:
+      'how many slots beyond the last chosen one may have proposals in flight; a new configuration takes effect ' +
+      'this many slots after its own',
     default: 1024,
     source: 'Paxos Made Simple §3 (α, left open); Paxos Made Moderately Complex §2.1 (WINDOW)',
     min: 1,
@@ -68,7 +72,9 @@ export const multiPaxosOptions = {
   },
   phase1Quorum: {
     type: 'integer',
-    doc: 'acceptors that must promise before a proposer leads; 0 for a majority. After a change of the membership at least what |Q1| + |Q2| > n then demands',
+    doc:
+      'the number of acceptors that must promise before a proposer leads; 0 for a majority. After a membership ' +
+      'change it is raised if |Q1| + |Q2| > n requires that',
     default: 0,
     source: 'Flexible Paxos (OPODIS 2016) §5; majorities in Paxos Made Simple §2.2',
     min: 0,
@@ -100,7 +106,7 @@ export const multiPaxosOptions = {
   },
   maxEntriesPerMessage: {
     type: 'integer',
-    doc: 'slots that one message carries at most; a promise carries all that is not known to be chosen',
+    doc: 'the maximum number of slots in one message; a promise always carries all slots that are not known to be chosen',
     default: 4096,
     source: 'as Raft here',
     min: 1,
@@ -108,7 +114,7 @@ export const multiPaxosOptions = {
   },
   maxBytesPerMessage: {
     type: 'size',
-    doc: 'bytes of values that one message carries at most (always at least one value)',
+    doc: 'the maximum bytes of values in one message, which always carries at least one value',
     default: MEBIBYTE,
     source: 'as Raft here (etcd 3.6: maxSizePerMsg)',
     min: 1,
@@ -116,7 +122,7 @@ export const multiPaxosOptions = {
   },
   maxInflight: {
     type: 'integer',
-    doc: 'accept requests that may be unanswered per acceptor',
+    doc: 'the maximum number of unacknowledged accept requests per acceptor',
     default: 512,
     source: 'as Raft here (etcd 3.6: maxInflightMsgs = 4096 / 8)',
     min: 1,
@@ -124,7 +130,7 @@ export const multiPaxosOptions = {
   },
   batchDelay: {
     type: 'duration',
-    doc: 'how long a leader gathers proposals before it sends them; 0 sends each at once',
+    doc: 'how long a leader batches proposals before it sends them; 0 sends each at once',
     default: 0,
     source: 'as Raft here (etcd 3.6 sends at once)',
     min: 0,
@@ -165,7 +171,7 @@ export const multiPaxosOptions = {
   votes: votesOption,
   transferTimeout: {
     type: 'duration',
-    doc: 'after this long a leadership transfer is given up; 0 for the minimum election timeout',
+    doc: 'the timeout of a leadership transfer; 0 for the minimum election timeout',
     default: 0,
     source: 'Raft dissertation §3.10: about an election timeout',
     min: 0,

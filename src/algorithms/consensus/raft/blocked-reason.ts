@@ -26,7 +26,9 @@ export function blockedReason(raft: Raft, name: Name = String): string | undefin
   if (receiving !== undefined) return `byte ${receiving.offset} of the snapshot up to index ${receiving.index}`;
   if (state.answerDue) return `its disk: entries up to index ${state.matchedIndex}`;
   if (leader === undefined) {
-    return mayCampaign(raft) ? 'a leader, or its election timeout' : 'a leader: it is no voter and cannot stand itself';
+    return mayCampaign(raft)
+      ? 'a leader, or its election timeout'
+      : 'a leader: this replica is not a voter and cannot start an election';
   }
   const silence = state.lastContact === undefined ? 0 : environment.now() - state.lastContact;
   return silence < raft.options.electionTimeout.min ? undefined : `a message of leader ${name(leader)}`;

@@ -23,7 +23,9 @@ const range = (min: number, max: number): Range => ({ min: min * MILLISECOND, ma
 export const raftOptions = {
   electionTimeout: {
     type: 'duration-range',
-    doc: 'silence of the leader after which a follower stands for election, drawn uniformly per attempt (ends included)',
+    doc:
+      'how long a follower waits without hearing from the leader before it starts an election; drawn uniformly ' +
+      'for each attempt, ends included',
     default: { min: SECOND, max: 2 * SECOND },
     source: 'etcd 3.6: 1000 ms, randomised in [1, 2) of it',
     swarm: [range(1000, 2000), range(150, 300), range(100, 200), range(300, 600)],
@@ -53,7 +55,9 @@ export const raftOptions = {
   },
   checkQuorum: {
     type: 'boolean',
-    doc: 'a leader that hears from no majority for a minimum election timeout steps down, and votes are refused to others while a leader is heard',
+    doc:
+      'a leader steps down if it hears from no majority for a minimum election timeout, and a follower rejects ' +
+      'vote requests while it hears from a leader',
     default: true,
     source: 'dissertation §6.2 and §4.2.3; always on in etcd 3.6',
     swarm: [true, false],
@@ -76,7 +80,7 @@ export const raftOptions = {
   },
   maxEntriesPerMessage: {
     type: 'integer',
-    doc: 'entries that one AppendEntries carries at most',
+    doc: 'the maximum number of entries in one AppendEntries',
     default: 4096,
     source: 'own: etcd 3.6 bounds bytes only',
     min: 1,
@@ -84,7 +88,7 @@ export const raftOptions = {
   },
   maxBytesPerMessage: {
     type: 'size',
-    doc: 'bytes of entries that one AppendEntries carries at most (always at least one entry)',
+    doc: 'the maximum bytes of entries in one AppendEntries, which always carries at least one entry',
     default: MEBIBYTE,
     source: 'etcd 3.6: maxSizePerMsg',
     min: 1,
@@ -92,7 +96,7 @@ export const raftOptions = {
   },
   maxInflight: {
     type: 'integer',
-    doc: 'AppendEntries with entries that may be unanswered per follower',
+    doc: 'the maximum number of unacknowledged AppendEntries with entries per follower',
     default: 512,
     source: 'etcd 3.6: maxInflightMsgs = 4096 / 8',
     min: 1,
@@ -100,7 +104,7 @@ export const raftOptions = {
   },
   batchDelay: {
     type: 'duration',
-    doc: 'how long a leader gathers proposals before it sends them; 0 sends each at once',
+    doc: 'how long a leader batches proposals before it sends them; 0 sends each at once',
     default: 0,
     source: 'etcd 3.6 sends at once',
     min: 0,
@@ -141,7 +145,7 @@ export const raftOptions = {
   votes: votesOption,
   transferTimeout: {
     type: 'duration',
-    doc: 'after this long a leadership transfer is given up; 0 for the minimum election timeout',
+    doc: 'the timeout of a leadership transfer; 0 for the minimum election timeout',
     default: 0,
     source: 'dissertation §3.10: about an election timeout',
     min: 0,

@@ -53,7 +53,7 @@ import { abortTransfer, continueTransfer, onPreferenceTimer, startTransfer } fro
 
 export const raft: ConsensusProtocol = {
   name: 'raft',
-  summary: 'Raft: a strong leader, elected by terms, replicates its log',
+  summary: 'Raft: a leader, elected for a term, replicates its log to the followers',
   source: 'Ongaro & Ousterhout, USENIX ATC 2014 (extended version); Ongaro, dissertation, Stanford 2014',
   options: raftOptions,
   check: checkOptions,

@@ -21,20 +21,20 @@ import { deviationsAt } from './phi.ts';
 const options = {
   heartbeatInterval: {
     type: 'duration',
-    doc: 'from one heartbeat to the next',
+    doc: 'the time between heartbeats',
     default: SECOND,
     source: 'Akka: heartbeat-interval; Cassandra gossips as often',
     min: 1000,
   },
   estimate: {
     type: { oneOf: ['normal', 'exponential'] },
-    doc: 'how intervals are taken to be distributed: normal as in Akka, exponential as in Cassandra',
+    doc: 'the assumed distribution of heartbeat intervals: normal as in Akka, exponential as in Cassandra',
     default: 'normal',
     source: 'Akka, as the paper has it',
   },
   threshold: {
     type: 'number',
-    doc: 'whose φ exceeds this has failed',
+    doc: 'a member whose φ exceeds this is marked failed',
     default: 8,
     source: 'Akka: threshold; Cassandra: phi_convict_threshold',
     min: 0.5,
@@ -42,7 +42,7 @@ const options = {
   },
   window: {
     type: 'integer',
-    doc: 'intervals that are remembered',
+    doc: 'the number of recent intervals from which the distribution is estimated',
     default: 1000,
     source: 'Akka: max-sample-size; Cassandra: SAMPLE_SIZE',
     min: 2,
@@ -50,14 +50,14 @@ const options = {
   },
   minDeviation: {
     type: 'duration',
-    doc: 'normal: the intervals are taken to vary at least so much',
+    doc: 'normal: the minimum standard deviation of the intervals',
     default: 100 * MILLISECOND,
     source: 'Akka: min-std-deviation',
     min: 1000,
   },
   acceptablePause: {
     type: 'duration',
-    doc: 'normal: a silence counts only from so long after the expected heartbeat',
+    doc: 'normal: a heartbeat may be this late before φ starts to rise',
     default: 3 * SECOND,
     source: 'Akka: acceptable-heartbeat-pause',
     min: 0,
@@ -90,7 +90,7 @@ const LONGEST = 2;
 
 export const phiAccrual: DetectionAlgorithm = {
   name: 'phi-accrual',
-  summary: 'heartbeats, and a timeout for each peer that follows from how regular its heartbeats are',
+  summary: "heartbeats with a timeout that adapts to the regularity of each peer's heartbeats",
   source: 'Hayashibara et al., SRDS 2004; Akka and Cassandra',
   options,
   pairwise: true,

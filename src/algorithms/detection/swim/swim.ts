@@ -12,26 +12,26 @@ import { MILLISECOND, SECOND } from '../../../core/time.ts';
 import type { DetectionAlgorithm } from '../detector.ts';
 import { createMember } from './member.ts';
 
-const OFF = { default: false, source: 'Das et al. 2002 do without' } as const;
+const OFF = { default: false, source: 'not in Das et al. 2002' } as const;
 
 export const swimOptions = {
   probeInterval: {
     type: 'duration',
-    doc: 'the protocol period: each member probes one other in it',
+    doc: 'the protocol period, in which each member probes one other member',
     default: SECOND,
     source: 'memberlist, LAN: ProbeInterval; 5 s for WAN',
     min: 1000,
   },
   probeTimeout: {
     type: 'duration',
-    doc: 'after so long without an answer others are asked to probe',
+    doc: 'after this long without an acknowledgement, other members are asked to probe indirectly',
     default: 500 * MILLISECOND,
     source: 'memberlist, LAN: ProbeTimeout; 3 s for WAN',
     min: 1000,
   },
   indirectProbes: {
     type: 'integer',
-    doc: 'how many others are asked',
+    doc: 'the number of members that are asked to probe indirectly',
     default: 3,
     source: 'memberlist: IndirectChecks',
     min: 0,
@@ -39,13 +39,13 @@ export const swimOptions = {
   },
   targets: {
     type: { oneOf: ['round-robin', 'random'] },
-    doc: 'whom to probe: everybody once, in an order drawn anew each time, or whoever is drawn',
+    doc: 'how probe targets are chosen: each member once per round in shuffled order, or independently at random',
     default: 'round-robin',
     source: 'Das et al. 2002, §4.3: detected after 2n − 1 periods at most',
   },
   suspicionMultiplier: {
     type: 'number',
-    doc: 'a suspected member has so many periods, times log10 of the group, to refute it',
+    doc: 'a suspected member has this many periods, times log10 of the group size, to refute the suspicion',
     default: 4,
     source: 'memberlist, LAN: SuspicionMult; 6 for WAN',
     min: 0,
@@ -53,14 +53,14 @@ export const swimOptions = {
   },
   gossipInterval: {
     type: 'duration',
-    doc: 'news that no probe has carried away is sent by itself this often',
+    doc: 'the interval at which pending updates are gossiped, in addition to being piggybacked on probes',
     default: 200 * MILLISECOND,
     source: 'memberlist, LAN: GossipInterval; 500 ms for WAN',
     min: 1000,
   },
   gossipNodes: {
     type: 'integer',
-    doc: 'to so many members each time',
+    doc: 'the number of members that each gossip round goes to',
     default: 3,
     source: 'memberlist, LAN: GossipNodes; 4 for WAN',
     min: 0,
@@ -68,14 +68,14 @@ export const swimOptions = {
   },
   gossipToTheDead: {
     type: 'duration',
-    doc: 'also to those that failed up to so long ago, so that they can refute it',
+    doc: 'failed members still get gossip for this long, so that they can refute their failure',
     default: 30 * SECOND,
     source: 'memberlist, LAN: GossipToTheDeadTime; 60 s for WAN',
     min: 0,
   },
   retransmitMultiplier: {
     type: 'integer',
-    doc: 'each member passes a piece of news on so many times, times log10 of the group',
+    doc: 'each member retransmits an update this many times, times log10 of the group size',
     default: 4,
     source: 'memberlist: RetransmitMult',
     min: 1,
@@ -83,21 +83,21 @@ export const swimOptions = {
   },
   exchangeInterval: {
     type: 'duration',
-    doc: 'from one exchange of all that is known with some member to the next; longer in groups above 32',
+    doc: 'the time between full state exchanges with a random member; longer in groups of more than 32',
     default: 30 * SECOND,
     source: 'memberlist, LAN: PushPullInterval; 60 s for WAN',
     min: 1000,
   },
   reconnectInterval: {
     type: 'duration',
-    doc: 'how often a failed member is looked for again',
+    doc: 'the interval at which a member tries to reconnect to a failed one',
     default: 30 * SECOND,
     source: 'Serf: ReconnectInterval',
     min: 1000,
   },
   tags: {
     type: 'size',
-    doc: 'what a member says about itself whenever it says that it is alive: less news fits into a packet',
+    doc: 'the size of the metadata in each alive message; with more metadata, fewer updates fit into a packet',
     default: 0,
     source: 'memberlist: NodeMeta, 512 B at most; 115 B of an agent of Consul 1.7',
     min: 0,
@@ -105,13 +105,13 @@ export const swimOptions = {
   },
   lhaProbe: {
     type: 'boolean',
-    doc: "Lifeguard's LHA-Probe: who misses answers that were due gives others more time",
+    doc: "Lifeguard's LHA-Probe: a member that misses expected acknowledgements lengthens its own probe timeouts",
     ...OFF,
     swarm: [false, true],
   },
   lhaSuspicion: {
     type: 'boolean',
-    doc: "Lifeguard's LHA-Suspicion: suspicion lasts long, unless independent accusers confirm it",
+    doc: "Lifeguard's LHA-Suspicion: a suspicion starts with a long timeout, which independent confirmations shorten",
     ...OFF,
     swarm: [false, true],
   },
@@ -123,7 +123,7 @@ export const swimOptions = {
   },
   maxAwareness: {
     type: 'integer',
-    doc: 'LHA-Probe: periods are stretched up to so many times',
+    doc: 'LHA-Probe: the maximum factor by which probe periods are lengthened',
     default: 8,
     source: 'memberlist: AwarenessMaxMultiplier',
     min: 1,
@@ -131,7 +131,7 @@ export const swimOptions = {
   },
   suspicionMaxMultiplier: {
     type: 'number',
-    doc: 'LHA-Suspicion: how many times as long it lasts while nobody confirms it',
+    doc: 'LHA-Suspicion: the factor by which an unconfirmed suspicion lasts longer',
     default: 6,
     source: 'memberlist: SuspicionMaxTimeoutMult',
     min: 1,
@@ -145,7 +145,7 @@ export type SwimOptions = Readonly<Record<Exclude<keyof typeof swimOptions, Flag
 
 export const swim: DetectionAlgorithm = {
   name: 'swim',
-  summary: 'each member probes one other in a period, directly and through others, and gossips what it finds',
+  summary: 'each member probes one other per period, directly and then through other members, and gossips the results',
   source: 'Das, Gupta and Motivala, DSN 2002; hashicorp/memberlist',
   options: swimOptions,
   rhythm: (values) => (values as SwimOptions).probeInterval,
@@ -154,7 +154,7 @@ export const swim: DetectionAlgorithm = {
     if (probeTimeout < probeInterval) return undefined;
     return {
       option: 'probeTimeout',
-      message: 'the period would be over before others are asked',
+      message: 'the protocol period would end before the indirect probes start',
       expected: 'a probeTimeout below the probeInterval',
     };
   },

@@ -11,7 +11,7 @@ import { createDirtyState } from './dirty-state.ts';
 const options = {
   reads: {
     type: { oneOf: ['tail', 'any'] },
-    doc: 'who answers reads. any: each replica what it has, which may be older or newer than what the tail has',
+    doc: "which replicas serve reads. any: each replica serves its own value, which may be older or newer than the tail's",
     default: 'tail',
     source: 'OSDI ’04, §2; any: §5.2',
   },
@@ -23,7 +23,7 @@ const readsAnywhere = ({ reads }: ParameterValues): boolean => reads === 'any';
 
 export const chain: ReplicationScheme = {
   name: 'chain',
-  summary: 'updates pass from replica to replica; the last one answers them, and reads',
+  summary: 'chain replication: writes pass from the head to the tail, which acknowledges them and serves reads',
   source: 'van Renesse and Schneider, OSDI 2004',
   options,
   check: checkGroupOptions,

@@ -9,7 +9,9 @@ export type Acknowledgement = (typeof ACKNOWLEDGEMENTS)[number];
 export const primaryBackupOptions = {
   acknowledge: {
     type: { oneOf: ACKNOWLEDGEMENTS },
-    doc: 'when a write is acknowledged. synchronous: every replica that belongs to the store has it on disk; semi-synchronous: so many backups have; asynchronous: the primary has',
+    doc:
+      'when a write is acknowledged. synchronous: when every member has it on disk; semi-synchronous: when ' +
+      '`replicas` backups have it; asynchronous: when the primary has it',
     default: 'synchronous',
     source: 'PacificA §2.2; Kafka: acks=all. MySQL and PostgreSQL are asynchronous unless told otherwise',
     swarm: ACKNOWLEDGEMENTS,
@@ -32,7 +34,7 @@ export const primaryBackupOptions = {
   },
   reads: {
     type: { oneOf: ['primary', 'any'] },
-    doc: 'who answers reads. any: each replica from what it has, however old',
+    doc: 'which replicas serve reads. any: each replica serves its own value, however stale',
     default: 'primary',
     source: 'PacificA §2.2',
     swarm: ['primary', 'any'],

@@ -14,7 +14,7 @@ export const quorumOptions = {
   },
   readQuorum: {
     type: 'integer',
-    doc: 'R: answers that a read waits for',
+    doc: 'R: the number of responses that a read waits for',
     default: 2,
     source: 'Dynamo §6; Cassandra 5 waits for 1 unless told otherwise',
     min: 1,
@@ -32,14 +32,18 @@ export const quorumOptions = {
   },
   conflicts: {
     type: { oneOf: ['last-write-wins', 'siblings'] },
-    doc: 'of two writes that did not know of each other. last-write-wins: the one that has the later time on the clock of the replica that took it up stands; siblings: both do, and a read answers a list of their values until the next write',
+    doc:
+      'how concurrent writes are resolved. last-write-wins: the write with the later timestamp on its ' +
+      "coordinator's clock wins; siblings: both are kept, and reads return all values until the next write",
     default: 'last-write-wins',
     source: 'Cassandra 5. Dynamo §4.4 has both',
     swarm: ['last-write-wins', 'siblings'],
   },
   handoff: {
     type: { oneOf: ['sloppy', 'strict', 'off'] },
-    doc: 'of a write for a replica that is away. sloppy: another replica keeps it, hands it on later and counts towards W; strict: whoever took the write up keeps it and hands it on, and does not count; off: it is missing there',
+    doc:
+      'hinted handoff of a write for an unreachable replica. sloppy: a fallback replica stores the hint and ' +
+      'counts towards W; strict: the coordinator stores the hint, which does not count; off: the replica misses the write',
     default: 'sloppy',
     source: 'Dynamo §4.6; strict: Cassandra 5',
     swarm: ['sloppy', 'strict'],
@@ -53,7 +57,7 @@ export const quorumOptions = {
   },
   readRepair: {
     type: 'boolean',
-    doc: 'a read brings replicas up to date that answered something older',
+    doc: 'a read updates the replicas that returned an older value',
     default: true,
     source: 'Dynamo §5',
   },
@@ -66,7 +70,7 @@ export const quorumOptions = {
   },
   antiEntropyInterval: {
     type: 'duration',
-    doc: 'time after which a replica compares all it has with the next other one; 0 for never',
+    doc: 'the interval at which a replica compares all its data with the next replica (anti-entropy); 0 for never',
     default: MINUTE,
     source: 'a choice: Dynamo §4.7 does not say',
     min: 0,
@@ -74,7 +78,7 @@ export const quorumOptions = {
   },
   tombstoneGrace: {
     type: 'duration',
-    doc: 'age at which the mark of a deletion is collected. Who is away for longer brings back what was deleted',
+    doc: 'the age at which tombstones are deleted. A replica that was away for longer resurrects deleted keys',
     default: 10 * DAY,
     source: 'Cassandra 5: gc_grace_seconds',
     min: 1,
@@ -82,7 +86,7 @@ export const quorumOptions = {
   },
   replicaTimeout: {
     type: 'duration',
-    doc: 'silence after which a replica counts as away, until it is heard again',
+    doc: 'the silence after which a replica is considered unreachable, until it is heard from again',
     default: 300 * MILLISECOND,
     source: 'a choice: what Dynamo §2.2 promises for 99.9 % of its requests',
     min: 1,
@@ -90,14 +94,14 @@ export const quorumOptions = {
   },
   requestTimeout: {
     type: 'duration',
-    doc: 'time after which a request that has too few answers is given up. The client hears nothing',
+    doc: 'the coordinator abandons a request that has too few responses after this time. The client gets no response',
     default: 2 * SECOND,
     source: 'Cassandra 5: write_request_timeout',
     min: 1,
   },
   compactEvery: {
     type: 'integer',
-    doc: 'records after which the log on disk begins anew with what is held',
+    doc: 'the number of records after which the log on disk is replaced by a snapshot',
     default: 10_000,
     source: 'as etcd 3.6: --snapshot-count',
     min: 1,

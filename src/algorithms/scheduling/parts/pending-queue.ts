@@ -133,7 +133,9 @@ export type Backfill = 'none' | 'reserve' | 'any';
 
 export const BACKFILL: Parameter = {
   type: { oneOf: ['none', 'reserve', 'any'] },
-  doc: 'while the first in line does not fit: others wait (none), start but not on the machines that it waits for (reserve), start wherever they fit, which may starve it (any)',
+  doc:
+    'what later tasks do while the first in the queue does not fit. none: they wait; reserve: they start, ' +
+    'except on the nodes reserved for it; any: they start wherever they fit, which may starve it',
   default: 'reserve',
   source: 'Feitelson & Weil, IPPS 1998 (backfilling); reservations without estimates of runtimes',
   swarm: ['reserve', 'none', 'any'],

@@ -93,7 +93,7 @@ function isLess(a: readonly number[], b: readonly number[]): boolean {
 /** Whether higher priorities displace lower ones, for algorithms that heed priorities. */
 export const PREEMPTION: Parameter = {
   type: 'boolean',
-  doc: 'stops tasks of lower priority where that lets a higher one start; they wait anew',
+  doc: 'preempts tasks of lower priority if that lets a task of higher priority start; preempted tasks are queued again',
   default: true,
   source: 'Kubernetes 1.37: preemptionPolicy PreemptLowerPriority',
   swarm: [true, false],

@@ -144,6 +144,8 @@ describe('what a replica waits for', () => {
   });
 
   it('outside the membership', () => {
-    expect(awaited(createReplica({ self: 7 }))).toBe('a leader: it is no voter and cannot stand itself');
+    expect(awaited(createReplica({ self: 7 }))).toBe(
+      'a leader: this replica is not a voter and cannot start an election',
+    );
   });
 });
