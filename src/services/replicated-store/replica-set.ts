@@ -1,0 +1,206 @@
+/**
+ * The processes of a replicated store and which of them run. There is one replica per node: voters first, then learners, spares and
+ * reserves. `host-replica.ts` describes what a replica runs.
+ */
+import type { Consensus } from '../../algorithms/consensus/consensus.ts';
+import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
+import { createConfigurationService } from '../../algorithms/replication/configuration/configuration.ts';
+import type { SchemeReplica } from '../../algorithms/replication/replication.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { Trace } from '../../kernel/trace.ts';
+import { createConfigurationAgent } from './configuration-agent.ts';
+import { medianRoundTrips } from './expected-latency.ts';
+import { hostReplicas, messageCost, refuseRequest, type StoreMembers } from './host-replica.ts';
+import type { ReplicatedStore } from './replicated-store.ts';
+import type { StoreReplica } from './store-replica.ts';
+import type { ReplicatedStoreSpec } from './store-spec.ts';
+import type { StoreVersions } from './store-versions.ts';
+
+/** What all parts of a store are installed with. */
+export interface StoreContext {
+  readonly cluster: Cluster;
+  readonly kernel: Kernel;
+  readonly trace: Trace;
+  readonly spec: ReplicatedStoreSpec;
+  readonly seed: number;
+  readonly versions: StoreVersions | undefined;
+}
+
+export class ReplicaSet {
+  readonly nodes: readonly NodeId[];
+  /** In the order of `nodes`. */
+  readonly processes: readonly ProcessId[];
+  readonly members: StoreMembers;
+  /** Nodes whose replica should run: not reserves before a reconfiguration needs them, nor replicas that have left. */
+  readonly started: Set<NodeId>;
+  /** Nodes whose replica has halted itself, and that nothing else keeps down. */
+  readonly halted = new Set<NodeId>();
+  /** Nodes whose replica has announced a shutdown and not started again. */
+  readonly shuttingDown = new Set<NodeId>();
+  /** The environment of each node's latest incarnation. */
+  readonly environments = new Map<NodeId, Environment<Message, unknown>>();
+  /** For a replication scheme: each node's latest incarnation, running or not, until its disk is wiped. */
+  readonly latest = new Map<NodeId, SchemeReplica>();
+
+  private readonly context: StoreContext;
+  private readonly cluster: Cluster;
+  /** In the order of `nodes`; empty unless another store holds the configuration. */
+  private readonly agents: readonly ProcessId[];
+
+  /** Adds the processes to the cluster. See `installReplicatedStore` for `configurationNode` and `storeOf`. */
+  constructor(context: StoreContext, configurationNode?: NodeId, storeOf?: (name: string) => ReplicatedStore) {
+    const { cluster, trace, spec } = context;
+    const { voters, learners, spares, reserves = [] } = spec;
+    this.context = context;
+    this.cluster = cluster;
+    this.nodes = [...voters, ...learners, ...spares, ...reserves];
+    this.started = new Set(this.nodes.filter((node) => !reserves.includes(node)));
+    this.processes = this.addReplicas();
+    trace.subscribe('node', ({ node, change }) => {
+      if (change === 'wipe') this.latest.delete(node);
+      if (change === 'halt') this.halted.add(node);
+      else this.halted.delete(node);
+    });
+    const { configuration } = spec;
+    this.agents = configuration === undefined ? [] : this.addConfigurationAgents(() => storeOf!(configuration));
+    const ownService = configurationNode === undefined ? undefined : this.addConfigurationService(configurationNode);
+    this.members = {
+      roundTrip: medianRoundTrips(cluster),
+      voters: this.processes.slice(0, voters.length),
+      domains: voters.map((node) => cluster.topology.nodes[node]),
+      learners: this.processes.slice(voters.length, voters.length + learners.length),
+      configurationService: (node) => this.agents[this.nodes.indexOf(node)] ?? ownService,
+    };
+    cluster.switchOff(reserves.flatMap((node) => this.allProcessesOn(node)));
+  }
+
+  /** The running replica at this index of `nodes`, if there is one. */
+  at(index: number): StoreReplica | SchemeReplica | undefined {
+    return index >= 0 && this.cluster.isRunning(this.nodes[index])
+      ? (this.cluster.processAt(this.processes[index]) as StoreReplica | SchemeReplica | undefined)
+      : undefined;
+  }
+
+  /** The running replica on this node, if there is one. */
+  on(node: NodeId): StoreReplica | SchemeReplica | undefined {
+    return this.at(this.nodes.indexOf(node));
+  }
+
+  /** Throws a RangeError if the node hosts no replica. */
+  processOn(node: NodeId): ProcessId {
+    const index = this.nodes.indexOf(node);
+    if (index >= 0) return this.processes[index];
+    throw new RangeError(`${this.context.spec.name} has no replica on ${this.nameOf(node) ?? `node ${node}`}`);
+  }
+
+  /** The node of the running leader with the highest term. */
+  leader(): NodeId | undefined {
+    let leader: NodeId | undefined;
+    let term = -1;
+    for (let i = 0; i < this.nodes.length; i++) {
+      const status = this.at(i)?.status();
+      if (status?.role !== 'leader' || status.term <= term) continue;
+      leader = this.nodes[i];
+      term = status.term;
+    }
+    return leader;
+  }
+
+  /** The leader's consensus instance; undefined for a replication scheme. */
+  leaderConsensus(): Consensus | undefined {
+    const node = this.leader();
+    const leader = node === undefined ? undefined : this.on(node);
+    return leader !== undefined && 'consensus' in leader ? leader.consensus : undefined;
+  }
+
+  /** The nodes whose replica runs and is connected to the leader in both directions, including the leader. */
+  connectedToLeader(): NodeId[] {
+    const leader = this.leader();
+    if (leader === undefined) return [];
+    const { connected } = this.cluster;
+    return this.nodes.filter(
+      (node, i) => this.at(i) !== undefined && connected(leader, node) && connected(node, leader),
+    );
+  }
+
+  start(node: NodeId): void {
+    const { cluster, kernel, trace, versions } = this.context;
+    this.started.add(node);
+    // A replica that joins runs the leader's protocol version.
+    const leader = this.leader();
+    if (leader !== undefined) versions?.install(node, versions.runs(leader));
+    // A node that is already up publishes no start, and observers have to know that this is a new incarnation.
+    if (cluster.isUp(node)) {
+      trace.publish({ kind: 'node', time: kernel.now, node, change: 'start', processes: [this.processOn(node)] });
+    }
+    cluster.switchOn(this.allProcessesOn(node));
+  }
+
+  stop(node: NodeId): void {
+    this.started.delete(node);
+    this.cluster.switchOff(this.allProcessesOn(node));
+  }
+
+  private allProcessesOn(node: NodeId): ProcessId[] {
+    return [this.processes, this.agents].flatMap((all) => all[this.nodes.indexOf(node)] ?? []);
+  }
+
+  private nameOf(node: NodeId): string | undefined {
+    return this.cluster.topology.nodes[node]?.name;
+  }
+
+  private addReplicas(): ProcessId[] {
+    const { cluster, kernel, trace, spec, seed, versions } = this.context;
+    const factoryFor = hostReplicas(kernel, trace, spec, () => this.members, versions);
+    return this.nodes.map((node) => {
+      const name = `${spec.name}@${this.nameOf(node)}`;
+      const createReplica = factoryFor(node);
+      return cluster.addProcess({
+        name,
+        service: spec.name,
+        node,
+        transport: spec.transport,
+        create: (environment) => {
+          const replica = createReplica(environment);
+          this.shuttingDown.delete(node);
+          this.environments.set(node, environment);
+          if ('request' in replica) this.latest.set(node, replica);
+          return replica;
+        },
+        cost: messageCost(spec, seed, name),
+        queueLimit: spec.queueLimit,
+        refuse: refuseRequest,
+      });
+    });
+  }
+
+  /** `keeper` returns the store that holds the configuration, once all stores are installed. */
+  private addConfigurationAgents(keeper: () => ReplicatedStore): ProcessId[] {
+    const { cluster, spec, seed } = this.context;
+    const { name } = spec;
+    const { processes: replicas } = this;
+    return this.nodes.map((node, i) =>
+      cluster.addProcess({
+        name: `${name}/configuration@${this.nameOf(node)}`,
+        service: name,
+        node,
+        transport: 'stream',
+        create: (environment) =>
+          createConfigurationAgent(environment, { name, replicas, beside: replicas[i], seed, keeper: keeper() }),
+      }),
+    );
+  }
+
+  private addConfigurationService(node: NodeId): ProcessId {
+    const { name } = this.context.spec;
+    return this.cluster.addProcess({
+      name: this.nameOf(node) ?? `${name}/configuration`,
+      service: name,
+      node,
+      transport: 'stream',
+      create: (environment) => createConfigurationService(environment, this.processes),
+    });
+  }
+}

@@ -1,0 +1,46 @@
+/** A store's side of its clients: creates their client library, and tells them when a replica is about to shut down. */
+import { type ClientFactory, clientFactory } from '../../algorithms/client-library/registry.ts';
+import { responseBytes, SHUTDOWN_NOTICE } from '../../algorithms/client-library/store-messages.ts';
+import type { ProcessId } from '../../algorithms/environment.ts';
+import { replicationSchemes } from '../../algorithms/replication/registry.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { ReplicaControl } from './reconfiguration/reconfigure.ts';
+import type { ReplicaSet, StoreContext } from './replica-set.ts';
+import type { HostedSchemeReplica } from './scheme-replica.ts';
+
+export interface StoreClients {
+  /** Creates one incarnation of the store's client library on any machine. */
+  readonly createClient: ClientFactory;
+  /** The steps of an orderly stop of a running replica. */
+  readonly shutdown: Pick<ReplicaControl, 'dismiss' | 'announce'>;
+}
+
+/** Throws a RangeError for an unknown client library. */
+export function storeClients({ cluster, spec }: StoreContext, replicas: ReplicaSet): StoreClients {
+  const createLibrary = clientFactory(spec.clientLibrary);
+  const scheme = replicationSchemes.get(spec.consensus);
+  const entryPoints = scheme?.entryPoints(spec.options);
+  const clients = new Set<ProcessId>();
+  const schemeReplicaOn = (node: NodeId) => replicas.on(node) as HostedSchemeReplica | undefined;
+  const isStandby = (node: NodeId): boolean =>
+    !replicas.started.has(node) || replicas.shuttingDown.has(node) || spec.spares.includes(node);
+  const zoneOf = (process: ProcessId): string => cluster.topology.nodes[cluster.nodeOf(process)].zone;
+  return {
+    createClient(environment, plan, observer) {
+      const standby = plan.replicas.filter((replica) => isStandby(cluster.nodeOf(replica)));
+      clients.add(environment.self);
+      if (entryPoints === undefined) return createLibrary(environment, { ...plan, standby }, observer);
+      const near = plan.replicas.filter((replica) => zoneOf(replica) === zoneOf(environment.self));
+      return createLibrary(environment, { ...plan, entryPoints, near, standby }, observer);
+    },
+    shutdown: {
+      dismiss: scheme && ((node) => schemeReplicaOn(node)?.leave?.()),
+      announce(node) {
+        if (replicas.shuttingDown.has(node) || replicas.on(node) === undefined) return;
+        replicas.shuttingDown.add(node);
+        if (scheme !== undefined) schemeReplicaOn(node)?.beginShutdown();
+        for (const client of clients) replicas.environments.get(node)?.send(client, SHUTDOWN_NOTICE, responseBytes(0));
+      },
+    },
+  };
+}
