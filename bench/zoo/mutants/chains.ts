@@ -3,6 +3,7 @@ import type { Mutant, Patch } from '../mutant.ts';
 
 const FOLDER = 'algorithms/replication';
 const CHAIN = `${FOLDER}/chain/chain-replica.ts`;
+const DOWNSTREAM = `${FOLDER}/chain/downstream.ts`;
 const CRAQ = `${FOLDER}/chain/craq.ts`;
 const TAKE = `${FOLDER}/receive-log.ts`;
 
@@ -32,9 +33,8 @@ export const chains: readonly Mutant[] = [
     2,
     {
       file: CHAIN,
-      find: 'const isTail = tail() === self;\n    if (group.state.lostDisk) {',
-      replace:
-        'const isTail = tail() === self || (group.isMember() && successor() === tail());\n    if (group.state.lostDisk) {',
+      find: 'const atTail = isTail(group);',
+      replace: 'const atTail = isTail(group) || (group.isMember() && successorOf(group) === tailOf(group));',
     },
   ),
   inChain(
@@ -43,7 +43,7 @@ export const chains: readonly Mutant[] = [
     'OSDI ’04, §3: fail-stop, which no network is',
     'cut off the tail, write, read there',
     3,
-    { file: CHAIN, find: '} else if (isTail && group.holdsPlace()) {', replace: '} else if (isTail) {' },
+    { file: CHAIN, find: '} else if (atTail && group.holdsMemberLease()) {', replace: '} else if (atTail) {' },
   ),
   inChain(
     'C3',
@@ -51,8 +51,8 @@ export const chains: readonly Mutant[] = [
     'OSDI ’04, §3.3, extending a chain',
     'the old tail is not told that another one follows it, and is asked',
     4,
-    { file: CHAIN, find: 'if (tail() === self && !state.resigns) {', replace: 'if (tail() === self) {' },
-    { file: CHAIN, find: '} else if (isTail && state.resigns) {', replace: '} else if (false) {' },
+    { file: CHAIN, find: 'if (isTail(this.group) && !downstream.state.resigned)', replace: 'if (isTail(this.group))' },
+    { file: CHAIN, find: '} else if (atTail && this.downstream.state.resigned) {', replace: '} else if (false) {' },
   ),
   inChain(
     'C4',
@@ -60,12 +60,12 @@ export const chains: readonly Mutant[] = [
     'OSDI ’04, §3.1, update propagation invariant',
     'the head loses its power before its disk is done, and is back at once',
     2,
-    { file: CHAIN, find: 'ready: () => log.state.durable,', replace: 'ready: () => log.last.index,' },
+    { file: DOWNSTREAM, find: 'ready: () => log.state.durable,', replace: 'ready: () => log.last.index,' },
     {
       file: CHAIN,
-      find: 'log.write([{ index: log.last.index + 1, term: term(), request }]);\n      log.flush();',
+      find: 'log.write([{ index: log.last.index + 1, term: group.term(), request }]);\n      log.flush();',
       replace:
-        'log.write([{ index: log.last.index + 1, term: term(), request }]);\n      log.flush();\n      passOn();',
+        'log.write([{ index: log.last.index + 1, term: group.term(), request }]);\n      log.flush();\n      this.forward();',
     },
     // Nor does an acknowledgement wait for the disk. One that overtook it would be forgotten: another mistake, which stalls the chain.
     {
@@ -81,7 +81,7 @@ export const chains: readonly Mutant[] = [
     'the head has a write that nobody else gets, and comes back to others that have gone on',
     3,
     {
-      file: CHAIN,
+      file: DOWNSTREAM,
       find: 'log.termAt(position.index) === position.term && position.index <= log.state.durable;',
       replace: 'position.index <= log.state.durable;',
     },
@@ -99,13 +99,13 @@ export const chains: readonly Mutant[] = [
     2,
     {
       file: CHAIN,
-      find: 'if (previous !== undefined) taken.tell(previous, log.last.index + 1);',
+      find: 'if (predecessor !== undefined) receiver.tell(predecessor, log.last.index + 1);',
       replace: '',
     },
     {
       file: CHAIN,
-      find: 'if (from === successor()) commit(Math.min(shipment.durable, log.state.durable), false);',
-      replace: 'if (from === successor()) commit(log.state.durable, false);',
+      find: 'if (from === successorOf(this.group)) this.commit(Math.min(shipment.durable, log.state.durable), false);',
+      replace: 'if (from === successorOf(this.group)) this.commit(log.state.durable, false);',
     },
   ),
   inChain(
@@ -115,8 +115,8 @@ export const chains: readonly Mutant[] = [
     'writes while a replica comes back, and a read there',
     3,
     {
-      file: CHAIN,
-      find: 'if (state.newcomer?.process !== process || shipment.durable < committed()) return;',
+      file: DOWNSTREAM,
+      find: 'if (state.newcomer?.process !== process || shipment.durable < this.store.committed()) return;',
       replace: 'if (state.newcomer?.process !== process) return;',
     },
   ),
@@ -142,7 +142,7 @@ export const chains: readonly Mutant[] = [
     'ATC ’09, §5.3: who has lost its place has to know it',
     'cut off a replica, write, read there',
     3,
-    { file: CRAQ, find: 'if (!holdsPlace) return false;', replace: '' },
+    { file: CRAQ, find: 'if (!holdsMemberLease) return false;', replace: '' },
   ),
   inCraq(
     'A4',

@@ -2,10 +2,11 @@
 import type { Mutant, Patch } from '../mutant.ts';
 
 const FOLDER = 'algorithms/replication';
-const PRIMARY = `${FOLDER}/primary-backup/primary-backup.ts`;
+const PRIMARY = `${FOLDER}/primary-backup/primary.ts`;
+const BACKUP = `${FOLDER}/primary-backup/backup.ts`;
 const TAKE = `${FOLDER}/receive-log.ts`;
 const ACKNOWLEDGE = `${FOLDER}/primary-backup/acknowledge.ts`;
-const GROUP = `${FOLDER}/configuration/group.ts`;
+const GROUP = `${FOLDER}/configuration/group-view.ts`;
 
 /** The last two see what the others follow from. */
 const LOST = ['acknowledged-writes-kept', 'linearizability', 'update-propagation', 'log-matching'];
@@ -50,7 +51,11 @@ export const copies: readonly Mutant[] = [
     'cilium PR#42920; PacificA §2.4',
     'cut off the primary and read there what was overwritten elsewhere',
     2,
-    { file: GROUP, find: 'others().every((other) => silence(other) < LEASE_SHARE * failureTimeout)', replace: 'true' },
+    {
+      file: GROUP,
+      find: 'this.others().every((other) => this.silence(other) < LEASE_SHARE * failureTimeout)',
+      replace: 'true',
+    },
   ),
   mutant(
     'B4',
@@ -60,8 +65,8 @@ export const copies: readonly Mutant[] = [
     2,
     {
       file: GROUP,
-      find: 'others().every((other) => silence(other) < LEASE_SHARE * failureTimeout)',
-      replace: 'membersBut(self).every((other) => silence(other) < LEASE_SHARE * failureTimeout)',
+      find: 'this.others().every((other) => this.silence(other) < LEASE_SHARE * failureTimeout)',
+      replace: 'this.membersBut(this.self).every((other) => this.silence(other) < LEASE_SHARE * failureTimeout)',
     },
   ),
   mutant(
@@ -76,9 +81,9 @@ export const copies: readonly Mutant[] = [
       replace: 'durable: () => state.matched,',
     },
     {
-      file: PRIMARY,
-      find: 'if (log.state.durable >= taken.state.matched) taken.tell(from);',
-      replace: 'taken.tell(from);',
+      file: BACKUP,
+      find: 'if (log.state.durable >= receiver.state.matched) receiver.tell(from);',
+      replace: 'receiver.tell(from);',
     },
   ),
   mutant(
@@ -89,8 +94,8 @@ export const copies: readonly Mutant[] = [
     3,
     {
       file: PRIMARY,
-      find: 'if (committed() < inherited) reads.push(request);',
-      replace: 'if (false) reads.push(request);',
+      find: 'if (store.committed() < this.state.inherited) this.reads.push(request);',
+      replace: 'if (false) this.reads.push(request);',
     },
   ),
   mutant(
@@ -126,12 +131,12 @@ export const copies: readonly Mutant[] = [
     2,
     {
       file: PRIMARY,
-      find: "const isRead = command.op === 'read';",
-      replace: `const isRead = command.op === 'read';
-    for (const [index, { from, operation, attempt }] of writes) {
+      find: "const isRead = request.command.op === 'read';",
+      replace: `const isRead = request.command.op === 'read';
+    for (const [index, { from, operation, attempt }] of this.writes) {
       if (from !== request.from || operation !== request.operation || attempt >= request.attempt) continue;
-      writes.delete(index);
-      apply(Math.min(index, log.state.durable));
+      this.writes.delete(index);
+      this.apply(Math.min(index, store.log.state.durable));
     }`,
     },
   ),

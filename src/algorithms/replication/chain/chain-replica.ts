@@ -1,76 +1,34 @@
 /**
- * Chain replication: the members of a store stand in a row. Updates enter at the head, are passed on by each replica to its
- * successor, and are answered by the tail, which thereby *commits* them: everybody has them.
+ * Chain replication: the members of a store form a chain. An update enters at the head, and each replica forwards it to its
+ * successor. The tail *commits* the update and answers the client, because every member has the update by then.
  *
- * Source: van Renesse and Schneider, "Chain Replication for Supporting High Throughput and Availability", OSDI '04. What
- * rests on it is the *update propagation invariant* (§3.1): whoever stands nearer to the head has every update that the
- * others have. So any of them may be left out, in whatever order the rest stays, and nothing that was answered is lost.
+ * Source: van Renesse and Schneider, "Chain Replication for Supporting High Throughput and Availability", OSDI '04. Safety rests on
+ * the *update propagation invariant* (§3.1): a replica has every update that its successors have. Any members can therefore be
+ * removed without losing an acknowledged update.
  *
- * A replica passes on what it has on disk; Hist, its history, is its log. Sent (§3.2) is what follows the last committed
- * update there: what its successors may lack. The tail's acknowledgements come back up the row and shorten it.
+ * A replica forwards only updates that are on its disk. The paper's Hist is the log. Sent (§3.2) is the part of the log after the
+ * commit index, which the successors may lack. The tail's acknowledgements travel back up the chain and shorten it.
  *
- * What the paper's master does is split: a configuration service holds the row and leases places in it, and the replicas find
- * out among themselves who has failed (`../configuration/group.ts`). Reads are the affair of each scheme: `Reads`.
+ * The paper's master is split in two: a configuration service stores the chain and grants member leases, and the replicas detect
+ * failures among themselves (`../configuration/group.ts`). `downstream.ts` ships the log and extends the chain. Each scheme has its
+ * own read protocol (`chain-reads.ts`).
  */
-import type { Micros } from '../../../core/time.ts';
-import type { ConsensusStatus, LogPosition } from '../../consensus/consensus.ts';
-import type { Environment, Message, ProcessId } from '../../environment.ts';
-import type { Cell } from '../../state-machine/state-machine.ts';
-import { createAppliedState } from '../applied-state.ts';
+import type { LogPosition } from '../../consensus/consensus.ts';
+import type { Environment, Message, ProcessId, Recovered } from '../../environment.ts';
 import type { ClientRequest } from '../client-request.ts';
 import type { CommonOptions } from '../common-options.ts';
 import type { StoreConfiguration } from '../configuration/configuration.ts';
-import { createGroup, roleOf } from '../configuration/group.ts';
-import { createLogReceiver } from '../receive-log.ts';
+import { ReplicaGroup } from '../configuration/group.ts';
+import type { Member } from '../configuration/group-contract.ts';
+import { statusOf } from '../configuration/role-reporter.ts';
+import { LocalStore } from '../local-store.ts';
+import { createLogReceiver, type LogReceiver } from '../receive-log.ts';
 import type { Clients, ReplicationConfig, SchemeReplica } from '../replication.ts';
-import {
-  handleAppended,
-  handleCopied,
-  keepsUp,
-  type LogMessage,
-  newShipment,
-  resend,
-  type Shipment,
-  type Shipping,
-  ship,
-  tellCaughtUp,
-} from '../ship-log.ts';
-import { createUpdateLog, storageFailure, type UpdateLog } from '../update-log.ts';
-
-/** A replica as its reads see it. */
-export interface ChainLink {
-  readonly environment: Environment<Message, unknown>;
-  readonly log: UpdateLog;
-  /** Of the configuration that it knows. */
-  epoch(): number;
-  tail(): ProcessId | undefined;
-  /** What it knows to be committed. */
-  read(key: string): Cell | undefined;
-  committed(): number;
-  /** The tail has said so. */
-  commit(index: number): void;
-  answer(request: ClientRequest, cell: Cell | undefined): void;
-}
-
-/** Every message between replicas says which configuration it belongs to. */
-export interface Stamped extends Message {
-  readonly stamp: number;
-  /** To a newcomer: which of its lives has asked for it. What an earlier one was sent would cut its log too short. */
-  readonly life?: number;
-}
-
-/** How a scheme reads. */
-export interface Reads {
-  /** This replica is the tail, and has its place. */
-  atTail(request: ClientRequest): void;
-  /** It is another one. `holdsPlace`: nobody can have gone on without it. Answers whether it takes the request up. */
-  elsewhere(request: ClientRequest, holdsPlace: boolean): boolean;
-  /** A message of the scheme's own, between replicas that know the same configuration. Answers whether it is one. */
-  receive?(from: ProcessId, message: Message, isTail: boolean): boolean;
-  /** Requests that wait for the tail, which may have changed or not have heard: they are asked anew. */
-  release?(): readonly ClientRequest[];
-  pending?(): number;
-}
+import type { LogMessage } from '../ship-log.ts';
+import type { UpdateLog } from '../update-log.ts';
+import { isTail, predecessorOf, successorOf, tailOf } from './chain-order.ts';
+import type { ChainLink, Reads } from './chain-reads.ts';
+import { Downstream, type LogReply, type Stamped } from './downstream.ts';
 
 const TIMER = { group: 1 } as const;
 
@@ -80,336 +38,290 @@ export function createChainReplica(
   config: ReplicationConfig,
   createReads: (link: ChainLink) => Reads,
 ): SchemeReplica {
-  const { self } = environment;
-  const options = config.options as unknown as CommonOptions;
-  const log = createUpdateLog(environment, config.log);
-  const applied = createAppliedState(config);
-  const state = {
-    /** Updates up to here were found on its disk: whoever waited for their answers has asked again since. */
+  const replica = new ChainReplica(environment, clients, config, createReads);
+  const { store, group, receiver, downstream } = replica;
+  return {
+    start: (recovered) => replica.start(recovered),
+    receive(from, message) {
+      if (!store.state.failed && !group.receive(from, message)) replica.receive(from, message as Stamped);
+    },
+    request: (request) => replica.request(request),
+    timeout: () => replica.timeout(),
+    synced: (token) => replica.synced(token),
+    storageFailed: (_, error) => store.fail(error),
+    pending: () => replica.pending(),
+    takeOver: () => group.takeOver(),
+    leave: () => group.leave(),
+    awaiting: (name = String) => replica.awaiting(name),
+    status: () => statusOf(group, store.committed(), store.log.last.index),
+    quiescence: () => undefined,
+    state: {
+      group: group.state,
+      log: store.log.state,
+      store: store.state,
+      receiver: receiver.state,
+      downstream: downstream.state,
+      own: replica.state,
+    },
+  };
+}
+
+class ChainReplica {
+  readonly state = {
+    /** Updates up to this index were recovered from disk. The tail does not answer them: their clients have retried since. */
     recovered: 0,
-    /** Of the tail: who is about to follow it. Nothing is committed without it. */
-    newcomer: undefined as { readonly process: ProcessId; readonly since: Micros } | undefined,
-    /** It has proposed that one, or may have proposed any in an earlier life: its successor may be in office already. */
-    resigns: false,
-    /** See `Member.settled`. */
-    begun: false,
-    failed: false,
   };
-  /** To the successor; of the tail, to newcomers. */
-  const shipments = new Map<ProcessId, Shipment>();
-  /** Of newcomers, see `Stamped.life`. */
-  const lives = new Map<ProcessId, number>();
-  /** Messages of a configuration that is not known here yet. */
-  const early: { readonly from: ProcessId; readonly message: Stamped }[] = [];
-  /** Reads of a tail that may have a successor already, and updates during a hand-over. */
-  const held: ClientRequest[] = [];
+  readonly store: LocalStore;
+  readonly group: ReplicaGroup;
+  readonly receiver: LogReceiver;
+  readonly downstream: Downstream;
+  private readonly log: UpdateLog;
+  private readonly clients: Clients;
+  private readonly config: ReplicationConfig;
+  private readonly reads: Reads;
+  /** Messages of an epoch that this replica does not know yet. */
+  private readonly postponed: { readonly from: ProcessId; readonly message: Stamped }[] = [];
+  /** Requests that wait for the next configuration: reads at a resigned tail, and updates during a leadership transfer. */
+  private readonly held: ClientRequest[] = [];
 
-  const members = (): readonly ProcessId[] => group.state.configuration.members;
-  const epoch = (): number => group.state.configuration.epoch;
-  const term = (): number => group.state.configuration.term;
-  const tail = (): ProcessId | undefined => members()[members().length - 1];
-  const predecessor = (): ProcessId | undefined => members()[members().indexOf(self) - 1];
-  const successor = (): ProcessId | undefined =>
-    group.isMember() ? members()[members().indexOf(self) + 1] : undefined;
-  const committed = (): number => applied.position.index;
-
-  const group = createGroup(
-    environment,
-    config,
-    { ...options, automatic: options.failover === 'automatic', places: true },
-    TIMER.group,
-    {
-      settled() {
-        if (!state.begun) log.flush();
-        return state.begun;
+  constructor(
+    environment: Environment<Message, unknown>,
+    clients: Clients,
+    config: ReplicationConfig,
+    createReads: (link: ChainLink) => Reads,
+  ) {
+    const options = config.options as unknown as CommonOptions;
+    const store = new LocalStore(environment, config);
+    const { log, applied } = store;
+    this.store = store;
+    this.log = log;
+    this.clients = clients;
+    this.config = config;
+    const groupOptions = { ...options, automatic: options.failover === 'automatic', memberLeases: true };
+    const group = new ReplicaGroup(environment, config, groupOptions, TIMER.group, this.groupCallbacks());
+    const epoch = (): number => group.epoch();
+    this.group = group;
+    this.downstream = new Downstream(group, store, options);
+    this.receiver = createLogReceiver(
+      environment,
+      { log, applied, stamp: epoch, term: () => group.term() },
+      {
+        acknowledged: () => (group.isMember() ? store.committed() : this.receiver.durable()),
+        keepsRest: () => group.isMember(),
       },
-      position: () => log.last,
-      news: committed,
-      heard() {},
-      reconfigured,
-      sponsor: (members) => members[members.length - 1],
-      asked: sponsor,
-      heir: ([, second]) => second,
-      successors(answers, preferred) {
-        const [, ...others] = members();
-        const known = others[0] === self ? others : others.filter((each) => answers.has(each));
-        const furthest = Math.max(...[...answers.values()].map(({ index }) => index));
-        const moves = preferred !== undefined && answers.get(preferred)?.index === furthest;
-        return moves ? [preferred, ...known.filter((each) => each !== preferred)] : known;
-      },
-      hasEverything: () => committed() === log.last.index,
-    },
-  );
-
-  const shipping: Shipping = {
-    log,
-    options,
-    stamp: epoch,
-    ready: () => log.state.durable,
-    committed,
-    now: () => environment.now(),
-    send(to, message, bytes) {
-      const stamped: Stamped = lives.has(to) ? { ...message, life: lives.get(to) } : message;
-      environment.send(to, stamped, bytes);
-    },
-    copying(peer, { position }) {
-      environment.observe({ type: 'snapshot', action: 'sent', index: position.index, term: position.term, peer });
-    },
-  };
-
-  const taken = createLogReceiver(
-    environment,
-    { log, applied, stamp: epoch, term },
-    { acknowledged: () => (group.isMember() ? committed() : taken.durable()), keepsRest: group.isMember },
-  );
-
-  const reads = createReads({
-    environment,
-    log,
-    epoch,
-    tail,
-    read: applied.read,
-    committed,
-    commit: (index) => commit(index, false),
-    answer: (request, cell) => clients.answer(request, { status: 'ok', value: cell?.value ?? null }, cell?.bytes),
-  });
-
-  function request(request: ClientRequest): void {
-    if (request.command.op === 'read') read(request);
-    else update(request);
+    );
+    this.reads = createReads({
+      environment,
+      log,
+      epoch,
+      tail: () => tailOf(group),
+      read: applied.read,
+      committed: () => store.committed(),
+      commit: (index) => this.commit(index, false),
+      answer: (request, cell) => clients.answer(request, { status: 'ok', value: cell?.value ?? null }, cell?.bytes),
+    });
   }
 
-  /** §2: the head takes updates up. */
-  function update(request: ClientRequest): void {
-    if (!group.leads() || !group.holdsPlace()) {
-      const leader = group.isFirst() ? undefined : members()[0];
-      if (group.isInTransfer()) held.push(request);
-      else clients.answer(request, { status: 'not-leader', leader });
-    } else if (group.state.heir !== undefined) {
-      held.push(request);
+  private groupCallbacks(): Member {
+    const { store, log } = this;
+    return {
+      ensureInitialized: () => store.ensureInitialized(),
+      position: () => log.last,
+      commitIndex: () => store.committed(),
+      reconfigured: (before) => this.reconfigured(before),
+      sponsor: (members) => members[members.length - 1],
+      joinRequested: (process, position, incarnation) => this.downstream.beginCatchUp(process, position, incarnation),
+      fixedSuccessor: ([, second]) => second,
+      successors: (positions, preferred) => this.chainWithoutHead(positions, preferred),
+      hasEverything: () => store.committed() === log.last.index,
+    };
+  }
+
+  start(recovered: Recovered): void {
+    if (!this.store.recover(recovered)) return;
+    this.state.recovered = this.log.last.index;
+    this.group.start(!this.store.state.initialized);
+  }
+
+  // Client requests
+
+  request(request: ClientRequest): void {
+    if (request.command.op === 'read') this.read(request);
+    else this.update(request);
+  }
+
+  /** §2: the head accepts updates. */
+  private update(request: ClientRequest): void {
+    const { group, log } = this;
+    if (!group.leads() || !group.holdsMemberLease()) {
+      if (group.isInTransfer()) this.held.push(request);
+      else this.redirect(request, group.first());
+    } else if (group.state.transferee !== undefined) {
+      this.held.push(request);
     } else {
-      log.write([{ index: log.last.index + 1, term: term(), request }]);
+      log.write([{ index: log.last.index + 1, term: group.term(), request }]);
       log.flush();
     }
   }
 
-  function read(request: ClientRequest): void {
-    const isTail = tail() === self;
+  /** §2: the tail answers reads. The scheme decides whether other members do too. */
+  private read(request: ClientRequest): void {
+    const { group } = this;
+    const atTail = isTail(group);
     if (group.state.lostDisk) {
-      clients.answer(request, { status: 'not-leader', leader: undefined });
-    } else if (isTail && state.resigns) {
-      held.push(request);
-    } else if (group.state.leaves && group.isMember() && !group.holdsPlace()) {
-      // Its lease ends shortly before the configuration without it comes into force, which names the replica to ask.
-      held.push(request);
-    } else if (isTail && group.holdsPlace()) {
-      reads.atTail(request);
-    } else if (!group.isMember() || !reads.elsewhere(request, group.holdsPlace())) {
-      clients.answer(request, { status: 'not-leader', leader: isTail ? undefined : tail() });
+      this.redirect(request, undefined);
+    } else if (atTail && this.downstream.state.resigned) {
+      this.held.push(request);
+    } else if (group.state.leaves && group.isMember() && !group.holdsMemberLease()) {
+      // The lease of a leaving member ends shortly before the next configuration, which names the replica to ask.
+      this.held.push(request);
+    } else if (atTail && group.holdsMemberLease()) {
+      this.reads.atTail(request);
+    } else if (!group.isMember() || !this.reads.elsewhere(request, group.holdsMemberLease())) {
+      this.redirect(request, tailOf(group));
     }
   }
 
-  /** What is on disk is passed on, or committed by the tail. */
-  function passOn(): void {
-    if (tail() === self && !state.resigns) {
-      const { newcomer } = state;
-      const there = newcomer === undefined ? log.state.durable : (shipments.get(newcomer.process)?.durable ?? 0);
-      commit(Math.min(log.state.durable, there), true);
-    }
-    for (const [peer, shipment] of shipments) ship(shipping, peer, shipment);
+  private redirect(request: ClientRequest, to: ProcessId | undefined): void {
+    this.clients.answer(request, { status: 'not-leader', leader: to === this.group.self ? undefined : to });
   }
 
-  /** Everybody has the updates up to `index`. The tail `answers` them. */
-  function commit(index: number, answers: boolean): void {
-    if (index <= committed()) return;
-    config.log?.committed(index);
-    while (committed() < index) {
-      const update = log.at(committed() + 1);
-      const answer = applied.apply(update);
-      if (answers && update.index > state.recovered) clients.answer(update.request, answer);
-    }
-    const previous = predecessor();
-    if (previous !== undefined) taken.tell(previous);
-    group.handOver();
-    if (index - log.state.copy.position.index < options.snapshotEvery) return;
-    const copy = applied.copy();
-    log.compact(copy, options.logKept);
-    log.flush();
-    environment.observe({ type: 'snapshot', action: 'taken', index, term: copy.position.term });
+  private retryRequests(): void {
+    for (const request of this.held.splice(0)) this.request(request);
+    for (const request of this.reads.release?.() ?? []) this.read(request);
   }
 
-  /**
-   * §3.2: whoever has another successor passes on what that one lacks. It says so itself, since it may stand further down than
-   * the one before.
-   */
-  function reconfigured(before: StoreConfiguration): void {
-    const joins = before.epoch > 0 && !before.members.includes(self);
-    if (joins) state.recovered = Math.min(state.recovered, committed());
-    if (group.isFirst() && !group.state.lostDisk && term() !== before.term) {
-      environment.observe({ type: 'takeover', term: term(), index: log.last.index });
-    }
-    tellCaughtUp(environment, shipments, before.members, members());
-    state.newcomer = undefined;
-    const isFound = before.epoch === 0 && epoch() <= group.state.idleUpTo;
-    state.resigns = isFound && tail() === self && members().length < config.replicas.length;
-    if (state.resigns) group.renew();
-    shipments.clear();
-    lives.clear();
-    const next = successor();
-    if (next !== undefined) {
-      shipments.set(next, newShipment(log.state.durable + 1, environment.now()));
-    }
-    taken.state.matched = group.isMember() ? log.last.index : 0;
-    const previous = predecessor();
-    if (previous !== undefined) taken.tell(previous, log.last.index + 1);
-    passOn();
-    for (const { from, message } of early.splice(0)) receive(from, message);
-    for (const each of held.splice(0)) request(each);
-    askAnew();
+  // Updates travel down the chain, and acknowledgements travel up (§3.1)
+
+  receive(from: ProcessId, stamped: Stamped): void {
+    const { group } = this;
+    if (stamped.stamp > group.epoch()) this.postponed.push({ from, message: stamped });
+    if (stamped.stamp !== group.epoch() || group.hasWithdrawn()) return;
+    if (stamped.life !== undefined && stamped.life !== group.state.incarnation) return;
+    // A tail whose lease has ended may have been dropped, and the new tail may have committed later versions.
+    const actsAsTail = isTail(group) && !this.downstream.state.resigned && group.holdsMemberLease();
+    if (this.reads.receive?.(from, stamped, actsAsTail) === true) return;
+    const message = stamped as LogMessage;
+    if (message.kind === 'log/append' || message.kind === 'log/copy') this.receiveUpdates(from, message);
+    else this.receiveAcknowledgement(from, message);
   }
 
-  const askAnew = (): void => {
-    for (const each of reads.release?.() ?? []) read(each);
-  };
-
-  /** §3.3: the tail brings whoever is to follow it up to date, and answers meanwhile. */
-  function sponsor(process: ProcessId, position: LogPosition, life: number): void {
-    if (tail() !== self) return;
-    lives.set(process, life);
-    const known = log.termAt(position.index) === position.term && position.index <= log.state.durable;
-    const next = (known ? position.index : log.state.durable) + 1;
-    const shipment = shipments.get(process) ?? newShipment(next, environment.now());
-    shipments.set(process, shipment);
-    ship(shipping, process, shipment, true);
-  }
-
-  /**
-   * Once a newcomer has nearly everything, the tail waits for it, and proposes it when nothing that is committed is missing there.
-   * From then on the newcomer may be the tail, for all that this replica knows.
-   */
-  function takeIn(process: ProcessId, shipment: Shipment): void {
-    // Once it is proposed, that is asked for again at each beat, and not at each answer.
-    if (tail() !== self || shipment.copy !== undefined || state.resigns) return;
-    if (state.newcomer === undefined && keepsUp(shipping, shipment, options.failureTimeout / 2)) {
-      state.newcomer = { process, since: environment.now() };
-    }
-    if (state.newcomer?.process !== process || shipment.durable < committed()) return;
-    if (group.isFirst() && !group.leads()) return;
-    ship(shipping, process, shipment, true);
-    state.resigns = true;
-    group.invite(process);
-    group.admit(process);
-  }
-
-  /** What is on its way to a newcomer, or to the configuration service, may be lost. */
-  function lookAfter({ process, since }: NonNullable<typeof state.newcomer>): void {
-    if (state.resigns) {
-      group.admit(process);
-    } else if (environment.now() - since > options.failureTimeout / 2) {
-      state.newcomer = undefined;
-      passOn();
+  /** A member accepts updates from its predecessor, and a joining replica from the tail. */
+  private receiveUpdates(from: ProcessId, message: Exclude<LogMessage, LogReply>): void {
+    const { group, receiver } = this;
+    if (from !== (group.isMember() ? predecessorOf(group) : tailOf(group))) return;
+    if (message.kind === 'log/copy') {
+      receiver.copy(from, message);
+    } else if (receiver.append(from, message)) {
+      this.commit(Math.min(message.committed, receiver.durable()), false);
+      const last = message.before.index + message.updates.length;
+      const isAcknowledged = group.isMember()
+        ? last <= this.store.committed()
+        : last <= this.log.state.durable && this.isPrefixOfTail();
+      if (isAcknowledged) receiver.tell(from);
     }
   }
 
-  function receive(from: ProcessId, message: Stamped): void {
-    if (message.stamp > epoch()) early.push({ from, message });
-    if (message.stamp !== epoch() || group.hasLeftOff()) return;
-    if (message.life !== undefined && message.life !== group.state.life) return;
-    // A tail whose lease has ended may have been dropped, and its successor may have committed later versions.
-    const isTail = tail() === self && !state.resigns && group.holdsPlace();
-    if (reads.receive?.(from, message, isTail) !== true) receiveLog(from, message as LogMessage);
+  /** A joining replica acknowledges nothing until its log holds nothing that the tail lacks, even after a crash. */
+  private isPrefixOfTail(): boolean {
+    return this.receiver.state.matched === this.log.last.index && this.log.state.dropsAt === 0;
   }
 
-  function receiveLog(from: ProcessId, message: LogMessage): void {
-    if (message.kind === 'log/append' || message.kind === 'log/copy') {
-      if (from !== (group.isMember() ? predecessor() : tail())) return;
-      if (message.kind === 'log/copy') {
-        taken.copy(from, message);
-      } else if (taken.append(from, message)) {
-        commit(Math.min(message.committed, taken.durable()), false);
-        const known = message.before.index + message.updates.length;
-        if (group.isMember() ? known <= committed() : known <= log.state.durable && fitsTail()) taken.tell(from);
-      }
-      return;
+  synced(token: number): void {
+    const durable = this.store.synced(token);
+    if (durable === 'first record') this.group.act();
+    if (durable !== 'updates') return;
+    const sponsor = this.group.isMember() ? undefined : tailOf(this.group);
+    if (sponsor !== undefined) {
+      this.receiver.synced(sponsor);
+      if (this.isPrefixOfTail()) this.receiver.tell(sponsor);
     }
-    const shipment = shipments.get(from);
+    this.forward();
+  }
+
+  /** Forwards durable updates to the successor. The tail commits them. */
+  private forward(): void {
+    const { downstream } = this;
+    if (isTail(this.group) && !downstream.state.resigned) this.commit(downstream.committable(), true);
+    downstream.shipAll();
+  }
+
+  private receiveAcknowledgement(from: ProcessId, message: LogReply): void {
+    const { downstream, log } = this;
+    const shipment = downstream.acknowledged(from, message);
     if (shipment === undefined) return;
-    if (message.kind === 'log/appended') handleAppended(shipping, from, shipment, message);
-    else handleCopied(shipping, from, shipment, message);
-    if (from === successor()) commit(Math.min(shipment.durable, log.state.durable), false);
-    else if (message.kind === 'log/appended' && message.wants === undefined) takeIn(from, shipment);
-    passOn();
+    if (from === successorOf(this.group)) this.commit(Math.min(shipment.durable, log.state.durable), false);
+    else if (message.kind === 'log/appended' && message.wants === undefined) downstream.admitIfCaughtUp(from, shipment);
+    this.forward();
   }
 
-  /** A newcomer holds nothing that the tail lacks, not even after a crash. Until then it does not say how far it has come. */
-  const fitsTail = (): boolean => taken.state.matched === log.last.index && log.state.dropsAt === 0;
-
-  function synced(): void {
-    const before = group.isMember() ? undefined : tail();
-    if (before !== undefined) {
-      taken.synced(before);
-      if (fitsTail()) taken.tell(before);
+  /** Applies the updates up to `index`, which every member has, and acknowledges them to the predecessor. */
+  private commit(index: number, answersClients: boolean): void {
+    const { store, group } = this;
+    if (index <= store.committed()) return;
+    this.config.log?.committed(index);
+    while (store.committed() < index) {
+      const update = this.log.at(store.committed() + 1);
+      const answer = store.applied.apply(update);
+      if (answersClients && update.index > this.state.recovered) this.clients.answer(update.request, answer);
     }
-    passOn();
+    const predecessor = predecessorOf(group);
+    if (predecessor !== undefined) this.receiver.tell(predecessor);
+    group.handOver();
+    store.snapshotIfDue();
   }
 
-  return {
-    start({ records, integrity }) {
-      if (integrity === 'corrupt') {
-        environment.halt('its log is damaged');
-        return;
-      }
-      const blank = log.recover(records);
-      applied.restore(log.state.copy);
-      state.recovered = log.last.index;
-      state.begun = !blank;
-      group.start(blank);
-    },
-    receive(from, message) {
-      if (!state.failed && !group.receive(from, message)) receive(from, message as Stamped);
-    },
-    request,
-    timeout() {
-      group.timeout();
-      if (state.newcomer !== undefined) lookAfter(state.newcomer);
-      else if (state.resigns) group.renew();
-      for (const each of held.splice(0)) request(each);
-      askAnew();
-      for (const [peer, shipment] of shipments) resend(shipping, peer, shipment, options.heartbeatInterval);
-    },
-    synced(token) {
-      if (!log.synced(token)) return;
-      if (state.begun) {
-        synced();
-      } else {
-        state.begun = true;
-        group.act();
-      }
-    },
-    storageFailed(_, error) {
-      state.failed = true;
-      environment.halt(storageFailure(error));
-    },
-    pending: () => (group.isFirst() ? log.last.index - committed() : 0) + held.length + (reads.pending?.() ?? 0),
-    takeOver: group.takeOver,
-    leave: group.leave,
-    awaiting(name = String) {
-      const next = successor();
-      if (!group.isMember()) return `${tail() === undefined ? 'a configuration' : name(tail()!)}, to take it in`;
-      if (log.state.durable < log.last.index) return `its disk: entries up to ${log.last.index}`;
-      if (committed() === log.last.index || next === undefined) return undefined;
-      return `${name(next)} to say that all after it have entry ${committed() + 1}`;
-    },
-    status: (): ConsensusStatus => ({
-      role: roleOf(self, members()),
-      term: term(),
-      leader: members()[0],
-      commitIndex: committed(),
-      appliedIndex: committed(),
-      lastIndex: log.last.index,
-      membership: { voters: members(), outgoing: [], learners: [] },
-    }),
-    quiescence: () => undefined,
-    state: { group: group.state, log: log.state, taken: taken.state, own: state },
-  };
+  // Failures (§3.2)
+
+  /** The chain after the head has failed. The second member keeps all others; a later member keeps those that replied. */
+  private chainWithoutHead(positions: ReadonlyMap<ProcessId, LogPosition>, preferred?: ProcessId): ProcessId[] {
+    const [, ...others] = this.group.members();
+    const staying = others[0] === this.group.self ? others : others.filter((each) => positions.has(each));
+    const furthest = Math.max(...[...positions.values()].map(({ index }) => index));
+    const mayLead = preferred !== undefined && positions.get(preferred)?.index === furthest;
+    return mayLead ? [preferred, ...staying.filter((each) => each !== preferred)] : staying;
+  }
+
+  /** Each member tells its predecessor which update it needs next, because a new predecessor must send the missing ones. */
+  private reconfigured(before: StoreConfiguration): void {
+    const { group, state, log, receiver } = this;
+    const wasOutside = before.epoch > 0 && !before.members.includes(group.self);
+    if (wasOutside) state.recovered = Math.min(state.recovered, this.store.committed());
+    if (group.isFirst() && !group.state.lostDisk && group.term() !== before.term) {
+      group.environment.observe({ type: 'takeover', term: group.term(), index: log.last.index });
+    }
+    this.downstream.reconfigured(before, this.config.replicas.length);
+    receiver.state.matched = group.isMember() ? log.last.index : 0;
+    const predecessor = predecessorOf(group);
+    if (predecessor !== undefined) receiver.tell(predecessor, log.last.index + 1);
+    this.forward();
+    for (const { from, message } of this.postponed.splice(0)) this.receive(from, message);
+    this.retryRequests();
+  }
+
+  /** Runs about once per heartbeat interval, and repeats whatever may have been lost. */
+  timeout(): void {
+    this.group.timeout();
+    this.downstream.retryAdmission();
+    if (this.downstream.dropSlowNewcomer()) this.forward();
+    this.retryRequests();
+    this.downstream.resendAll();
+  }
+
+  // Inspection
+
+  pending(): number {
+    const updates = this.group.isFirst() ? this.log.last.index - this.store.committed() : 0;
+    return updates + this.held.length + (this.reads.pending?.() ?? 0);
+  }
+
+  awaiting(name: (process: ProcessId) => string): string | undefined {
+    const { group, log, store } = this;
+    const tail = tailOf(group);
+    const next = successorOf(group);
+    if (!group.isMember()) return `${tail === undefined ? 'a configuration' : name(tail)}, to take it in`;
+    if (log.state.durable < log.last.index) return `its disk: entries up to ${log.last.index}`;
+    if (store.committed() === log.last.index || next === undefined) return undefined;
+    return `${name(next)} to say that all after it have entry ${store.committed() + 1}`;
+  }
 }

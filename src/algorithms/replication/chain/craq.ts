@@ -15,7 +15,8 @@ import type { ClientRequest } from '../client-request.ts';
 import { checkGroupOptions, groupOptions, logOptions } from '../common-options.ts';
 import type { ReplicationConfig, ReplicationScheme } from '../replication.ts';
 import { HEADER_BYTES } from '../ship-log.ts';
-import { type ChainLink, createChainReplica, type Reads } from './chain-replica.ts';
+import type { ChainLink, Reads } from './chain-reads.ts';
+import { createChainReplica } from './chain-replica.ts';
 import { createDirtyState } from './dirty-state.ts';
 import { createDirtyVersions } from './dirty-versions.ts';
 
@@ -87,13 +88,13 @@ function createApportionedReads(link: ChainLink, config: ReplicationConfig): Rea
 
   return {
     atTail: (request) => answer(request, link.read(request.command.key)),
-    elsewhere(request, holdsPlace) {
+    elsewhere(request, holdsMemberLease) {
       const { key } = request.command;
       if (consistency === 'eventual') {
         answer(request, newest(key));
         return true;
       }
-      if (!holdsPlace) return false;
+      if (!holdsMemberLease) return false;
       const versions = dirtyVersions(key);
       if (versions === 0) answer(request, link.read(key));
       else if (consistency === 'bounded' && versions <= versionsAhead) answer(request, newest(key));

@@ -1,7 +1,7 @@
 /**
- * The replica that a client asks carries its request out: Dynamo §4.5. It sends a write to the N homes of the
- * key, or to others for those that are away, and answers once W have it on disk; it asks the same N for what they have
- * and answers once R have told, with what stands of it.
+ * The replica that receives a client's request coordinates it: Dynamo §4.5. It sends a write to the key's N home replicas, or to
+ * substitutes for those that are down, and answers once W have it on disk. It sends a read to the same N, and answers with the
+ * reconciled versions once R have replied.
  */
 import type { Micros } from '../../../core/time.ts';
 import type { Environment, ProcessId } from '../../environment.ts';
@@ -17,92 +17,101 @@ import { bytesOf, contentOf, nextVersion, reconcile, type Versions } from './ver
 interface Operation {
   readonly request: ClientRequest;
   readonly startedAt: Micros;
-  /** When those that have not answered count as away. */
+  /** When the replicas that have not replied count as down. */
   dueAt: Micros;
-  /** What is written, or what was found so far. */
+  /** The version to write, or the reconciled versions that a read has found so far. */
   versions: Versions;
-  /** Whose answers are due; for which home, if it is not one itself. */
+  /** The replicas whose replies are outstanding. A substitute maps to the home replica that it stands in for. */
   readonly waiting: Map<ProcessId, ProcessId | undefined>;
-  /** Of a read: what each has. */
+  /** For a read: the versions that each replica has returned. */
   readonly found: Map<ProcessId, Versions>;
   /** The result of a read with blocking repair, fixed when R replicas have answered. */
   result: Versions | undefined;
-  /** Those that were given up in this operation. */
+  /** The replicas that this operation has given up on. */
   readonly missing: Set<ProcessId>;
-  /** Answers that count towards R or W. */
+  /** The number of replies that count towards R or W. */
   answers: number;
+  /** The client has its answer. */
   answered: boolean;
 }
 
-export interface Coordinator {
-  request(request: ClientRequest): void;
-  /** `versions`: what was found; absent: it is written. Answers whether somebody waits for it. */
-  receive(from: ProcessId, token: number, versions?: Versions): boolean;
-  timeout(): void;
-  pending(): number;
-  /** See `Consensus.awaiting`. */
-  awaiting(name?: (process: ProcessId) => string): string | undefined;
-  readonly state: unknown;
+/** The other parts of the replica that the coordinator uses. */
+export interface CoordinatorParts {
+  readonly ring: Ring;
+  readonly copies: Copies;
+  readonly handoff: HintedHandoff;
+  /** Returns an id that matches replies to their operation. */
+  readonly newToken: () => number;
+  readonly send: (to: ProcessId, message: QuorumMessage) => void;
 }
 
-export function createCoordinator(
-  environment: Environment,
-  clients: Clients,
-  { ring, copies, handoff }: { readonly ring: Ring; readonly copies: Copies; readonly handoff: HintedHandoff },
-  options: QuorumOptions,
-  timer: number,
-  newToken: () => number,
-  send: (to: ProcessId, message: QuorumMessage) => void,
-): Coordinator {
-  const { self } = environment;
-  const siblings = options.conflicts === 'siblings';
-  const sloppy = options.handoff === 'sloppy';
-  /** By token. Those that are due first come first. */
-  const operations = new Map<number, Operation>();
-  const state = { lastTime: 0, armed: false };
-
-  /** As Cassandra has it: the wall clock, but never the same time twice. */
-  const nextTime = (): Micros => {
-    state.lastTime = Math.max(environment.wallClock(), state.lastTime + 1);
-    return state.lastTime;
+export class Coordinator {
+  readonly state = {
+    /** In-flight operations by token, in the order of `dueAt`. */
+    operations: new Map<number, Operation>(),
+    lastTimestamp: 0,
+    isTimerSet: false,
   };
+  private readonly environment: Environment;
+  private readonly self: ProcessId;
+  private readonly clients: Clients;
+  private readonly parts: CoordinatorParts;
+  private readonly options: QuorumOptions;
+  private readonly timer: number;
 
-  /** A replica that is not away and has not been asked, to take the place of `home`. */
-  function standIn(home: ProcessId, { request, waiting, found, missing }: Operation): ProcessId | undefined {
-    if (!sloppy || !handoff.takesHints(home)) return undefined;
-    const { key } = request.command;
-    const isThere = (peer: ProcessId): boolean => !handoff.isAway(peer) && !missing.has(peer);
-    const holders = [...new Set([...ring.homes(key), ...waiting.keys(), ...found.keys()])].filter(isThere);
-    return ring.standIn(key, holders, (peer) => isThere(peer) && !holders.includes(peer));
+  constructor(
+    environment: Environment,
+    clients: Clients,
+    parts: CoordinatorParts,
+    options: QuorumOptions,
+    timer: number,
+  ) {
+    this.environment = environment;
+    this.self = environment.self;
+    this.clients = clients;
+    this.parts = parts;
+    this.options = options;
+    this.timer = timer;
   }
 
-  const arm = (): void => {
-    const [first] = operations.values();
-    if (state.armed || first === undefined) return;
-    state.armed = true;
-    environment.setTimer(timer, Math.max(1, first.dueAt - environment.now()));
-  };
+  // Requests (§4.5)
 
-  function request(request: ClientRequest): void {
-    const { command } = request;
-    const homes = ring.homes(command.key);
-    const isWrite = command.op !== 'read';
-    const writesForHomes = isWrite && siblings && !homes.includes(self);
-    if (writesForHomes) {
+  request(request: ClientRequest): void {
+    const { ring, handoff, newToken, send } = this.parts;
+    const { key, op } = request.command;
+    const homes = ring.homes(key);
+    const needsHome = op !== 'read' && this.options.conflicts === 'siblings' && !homes.includes(this.self);
+    if (needsHome) {
       // Only a replica that holds the key knows which versions a write replaces. Without hints no other replica may hold it.
-      const home = homes.find((peer) => !handoff.isAway(peer)) ?? (options.handoff === 'off' ? homes[0] : undefined);
+      const home =
+        homes.find((peer) => !handoff.isAway(peer)) ?? (this.options.handoff === 'off' ? homes[0] : undefined);
       if (home !== undefined) {
         send(home, { kind: 'quorum/request', request });
         return;
       }
     }
-    const now = environment.now();
+    const operation = this.newOperation(request);
+    const token = newToken();
+    this.state.operations.set(token, operation);
+    // A version replaces all earlier versions of its writer, so the writer must hold them: see `CopiesState.writer`.
+    if (needsHome) this.storeLocally(key, operation.versions, homes[0]);
+    this.chooseReplicas(homes, operation);
+    for (const [peer, home] of [...operation.waiting]) this.ask(peer, token, operation, home);
+    this.setTimer();
+  }
+
+  private newOperation(request: ClientRequest): Operation {
+    const { copies } = this.parts;
+    const { command } = request;
+    const siblings = this.options.conflicts === 'siblings';
+    const now = this.environment.now();
     const held = copies.get(command.key);
-    const operation: Operation = {
+    return {
       request,
       startedAt: now,
-      dueAt: now + options.replicaTimeout,
-      versions: isWrite ? [nextVersion(command, held, copies.state.writer, nextTime(), siblings)] : [],
+      dueAt: now + this.options.replicaTimeout,
+      versions:
+        command.op === 'read' ? [] : [nextVersion(command, held, copies.state.writer, this.nextTimestamp(), siblings)],
       waiting: new Map(),
       found: new Map(),
       result: undefined,
@@ -110,49 +119,40 @@ export function createCoordinator(
       answers: 0,
       answered: false,
     };
-    const token = newToken();
-    operations.set(token, operation);
-    // A version replaces all earlier versions of its writer, so the writer must hold them: see `CopiesState.writer`.
-    if (writesForHomes) hold(command.key, operation.versions, homes[0]);
-    for (const home of homes) {
-      const other = handoff.isAway(home) ? standIn(home, operation) : undefined;
-      operation.waiting.set(other ?? home, other === undefined ? undefined : home);
-      if (other !== undefined || !handoff.isAway(home)) continue;
-      operation.missing.add(home);
-      keepHere(home, operation);
-    }
-    for (const [peer, home] of [...operation.waiting]) ask(peer, token, operation, home);
-    arm();
   }
 
-  function ask(peer: ProcessId, token: number, { request, versions }: Operation, home: ProcessId | undefined): void {
+  /** As in Cassandra, a timestamp is the wall clock, but never the same twice. */
+  private nextTimestamp(): Micros {
+    this.state.lastTimestamp = Math.max(this.environment.wallClock(), this.state.lastTimestamp + 1);
+    return this.state.lastTimestamp;
+  }
+
+  private ask(peer: ProcessId, token: number, { request, versions }: Operation, home: ProcessId | undefined): void {
     const { key, op } = request.command;
-    if (op !== 'read') write(peer, token, [key, versions], home);
-    else if (peer === self) receive(self, token, copies.get(key));
-    else send(peer, { kind: 'quorum/read', token, key });
+    if (op !== 'read') this.write(peer, token, [key, versions], home);
+    else if (peer === this.self) this.receive(peer, token, this.parts.copies.get(key));
+    else this.parts.send(peer, { kind: 'quorum/read', token, key });
   }
 
-  function write(peer: ProcessId, token: number, entry: KeyEntry, home: ProcessId | undefined): void {
-    if (peer !== self) {
-      send(peer, { kind: 'quorum/write', entries: [entry], token, home });
+  private write(peer: ProcessId, token: number, entry: KeyEntry, home: ProcessId | undefined): void {
+    if (peer !== this.self) {
+      this.parts.send(peer, { kind: 'quorum/write', entries: [entry], token, home });
       return;
     }
-    hold(...entry, home);
-    if (copies.confirm({ to: self, token })) receive(self, token);
+    this.storeLocally(...entry, home);
+    if (this.parts.copies.confirm({ to: peer, token })) this.receive(peer, token);
   }
 
-  function hold(key: string, versions: Versions, home: ProcessId | undefined): void {
-    copies.take(key, versions);
-    if (home !== undefined) handoff.keepFor(home, key);
+  /** Stores `versions` on this replica, with a hint for `home` if one is given. */
+  private storeLocally(key: string, versions: Versions, home: ProcessId | undefined): void {
+    this.parts.copies.take(key, versions);
+    if (home !== undefined) this.parts.handoff.keepFor(home, key);
   }
 
-  /** Nobody stands in for `home`: this replica keeps a write for it, which does not count. */
-  function keepHere(home: ProcessId, { request, versions }: Operation): void {
-    if (request.command.op === 'read' || options.handoff === 'off' || !handoff.takesHints(home)) return;
-    hold(request.command.key, versions, home);
-  }
-
-  function receive(from: ProcessId, token: number, versions?: Versions): boolean {
+  /** Handles the reply to a read, which has `versions`, or to a write. Returns whether an operation was waiting for it. */
+  receive(from: ProcessId, token: number, versions?: Versions): boolean {
+    const { options } = this;
+    const { operations } = this.state;
     const operation = operations.get(token);
     if (operation === undefined || !operation.waiting.has(from)) return false;
     operation.waiting.delete(from);
@@ -161,22 +161,38 @@ export function createCoordinator(
       operation.versions = reconcile(operation.versions, versions);
     }
     const isRead = operation.request.command.op === 'read';
-    if (isRead && options.blockingReadRepair && !operation.answered)
-      repair(token, operation, from, versions === undefined);
-    else operation.answers++;
-    const enough = operation.answers >= (isRead ? options.readQuorum : options.writeQuorum);
-    if (enough && !operation.answered) answer(operation);
-    if (operation.waiting.size === 0 && operations.has(token)) finish(token, operation);
+    if (isRead && options.blockingReadRepair && !operation.answered) {
+      this.repairBeforeAnswer(token, operation, from, versions === undefined);
+    } else {
+      operation.answers++;
+    }
+    const hasQuorum = operation.answers >= (isRead ? options.readQuorum : options.writeQuorum);
+    if (hasQuorum && !operation.answered) this.answer(operation);
+    if (operation.waiting.size === 0 && operations.has(token)) this.finish(token, operation);
     return true;
   }
+
+  private answer(operation: Operation): void {
+    const { request, result: versions = operation.versions } = operation;
+    operation.answered = true;
+    if (request.command.op !== 'read') this.clients.answer(request, { status: 'ok', value: null });
+    else this.clients.answer(request, { status: 'ok', value: contentOf(versions) }, bytesOf(versions));
+  }
+
+  private finish(token: number, operation: Operation): void {
+    this.state.operations.delete(token);
+    if (this.options.readRepair) this.repairInBackground(operation);
+  }
+
+  // Read repair
 
   /**
    * Blocking read repair: a replica counts towards R only once it has the result of the read. `repaired`: `from` has acknowledged the
    * repair. Source: Cassandra documentation, "Read repair", on monotonic quorum reads.
    */
-  function repair(token: number, operation: Operation, from: ProcessId, repaired: boolean): void {
+  private repairBeforeAnswer(token: number, operation: Operation, from: ProcessId, repaired: boolean): void {
     const { request, found, waiting } = operation;
-    if (found.size < options.readQuorum) return;
+    if (found.size < this.options.readQuorum) return;
     const peers = operation.result === undefined ? [...found.keys()] : [from];
     operation.result ??= operation.versions;
     const { result } = operation;
@@ -184,85 +200,116 @@ export function createCoordinator(
     const stale = peers.filter((peer) => reconcile(found.get(peer)!, result) !== found.get(peer));
     operation.answers += peers.length - stale.length;
     const { key } = request.command;
-    const homes = ring.homes(key);
-    const absent = homes.find(handoff.isAway) ?? homes[0];
+    const homes = this.parts.ring.homes(key);
+    const absent = homes.find(this.parts.handoff.isAway) ?? homes[0];
     for (const peer of stale) waiting.set(peer, homes.includes(peer) ? undefined : absent);
-    for (const peer of stale) write(peer, token, [key, result], waiting.get(peer));
+    for (const peer of stale) this.write(peer, token, [key, result], waiting.get(peer));
   }
 
-  function answer(operation: Operation): void {
-    const { request, result: versions = operation.versions } = operation;
-    operation.answered = true;
-    if (request.command.op !== 'read') clients.answer(request, { status: 'ok', value: null });
-    else clients.answer(request, { status: 'ok', value: contentOf(versions) }, bytesOf(versions));
-  }
-
-  function finish(token: number, { request, versions, found }: Operation): void {
-    operations.delete(token);
-    if (!options.readRepair) return;
+  /** Sends the reconciled versions to the home replicas that returned stale ones, and does not wait for replies. */
+  private repairInBackground({ request, versions, found }: Operation): void {
+    const { ring, copies, send } = this.parts;
     const { key } = request.command;
     const homes = ring.homes(key);
-    for (const [peer, has] of found) {
-      if (!homes.includes(peer) || reconcile(has, versions) === has) continue;
-      if (peer === self) copies.take(key, versions);
+    for (const [peer, returned] of found) {
+      if (!homes.includes(peer) || reconcile(returned, versions) === returned) continue;
+      if (peer === this.self) copies.take(key, versions);
       else send(peer, { kind: 'quorum/write', entries: [[key, versions]] });
     }
   }
 
-  /** Gives up those that have not answered, and has others stand in for them if that is still of use. */
-  function giveUpSilent(token: number, operation: Operation): void {
-    const { request, waiting, missing, answered } = operation;
-    for (const [peer, standsFor] of [...waiting]) {
-      if (peer === self || missing.has(peer)) continue;
-      missing.add(peer);
-      handoff.missed(peer);
-      if (answered && request.command.op === 'read') continue;
-      const home = standsFor ?? peer;
-      const other = standIn(home, operation);
-      if (other === undefined) {
-        keepHere(home, operation);
-      } else {
-        waiting.set(other, home);
-        ask(other, token, operation, home);
-      }
+  // Sloppy quorums and hinted handoff (§4.6)
+
+  /** Fills `operation.waiting` with the home replicas, or with substitutes for those that are down. */
+  private chooseReplicas(homes: readonly ProcessId[], operation: Operation): void {
+    for (const home of homes) {
+      const isDown = this.parts.handoff.isAway(home);
+      const substitute = isDown ? this.substituteFor(home, operation) : undefined;
+      operation.waiting.set(substitute ?? home, substitute === undefined ? undefined : home);
+      if (!isDown || substitute !== undefined) continue;
+      operation.missing.add(home);
+      this.keepHint(home, operation);
     }
   }
 
-  function timeout(): void {
-    state.armed = false;
-    const now = environment.now();
+  /** A replica that is up and has not been asked yet, to stand in for `home`. */
+  private substituteFor(home: ProcessId, { request, waiting, found, missing }: Operation): ProcessId | undefined {
+    const { ring, handoff } = this.parts;
+    if (this.options.handoff !== 'sloppy' || !handoff.takesHints(home)) return undefined;
+    const { key } = request.command;
+    const isUp = (peer: ProcessId): boolean => !handoff.isAway(peer) && !missing.has(peer);
+    const holders = [...new Set([...ring.homes(key), ...waiting.keys(), ...found.keys()])].filter(isUp);
+    return ring.standIn(key, holders, (peer) => isUp(peer) && !holders.includes(peer));
+  }
+
+  /** Without a substitute, the coordinator keeps a write as a hint for `home`. The hint does not count towards W. */
+  private keepHint(home: ProcessId, { request, versions }: Operation): void {
+    if (request.command.op === 'read' || this.options.handoff === 'off' || !this.parts.handoff.takesHints(home)) return;
+    this.storeLocally(request.command.key, versions, home);
+  }
+
+  // Timeouts
+
+  private setTimer(): void {
+    const [first] = this.state.operations.values();
+    if (this.state.isTimerSet || first === undefined) return;
+    this.state.isTimerSet = true;
+    this.environment.setTimer(this.timer, Math.max(1, first.dueAt - this.environment.now()));
+  }
+
+  timeout(): void {
+    const { operations } = this.state;
+    const now = this.environment.now();
+    this.state.isTimerSet = false;
     for (const [token, operation] of operations) {
       if (operation.dueAt > now) break;
-      giveUpSilent(token, operation);
+      this.replaceSilent(token, operation);
       const { startedAt, answered, waiting, missing } = operation;
       if (answered && [...waiting.keys()].every((peer) => missing.has(peer))) {
-        finish(token, operation);
-      } else if (operations.delete(token) && now - startedAt < options.requestTimeout) {
-        operation.dueAt = now + options.replicaTimeout;
+        this.finish(token, operation);
+      } else if (operations.delete(token) && now - startedAt < this.options.requestTimeout) {
+        operation.dueAt = now + this.options.replicaTimeout;
         operations.set(token, operation);
       }
     }
-    arm();
+    this.setTimer();
   }
 
-  return {
-    request,
-    receive,
-    timeout,
-    pending() {
-      let count = 0;
-      for (const { answered } of operations.values()) if (!answered) count++;
-      return count;
-    },
-    awaiting(name = String) {
-      const operation = [...operations.values()].find(({ answered }) => !answered);
-      if (operation === undefined) return undefined;
-      const { request, answers, waiting } = operation;
-      const { op, key } = request.command;
-      const needed = op === 'read' ? options.readQuorum : options.writeQuorum;
-      const others = [...waiting.keys()].map((peer) => name(peer)).join(', ');
-      return `answers about ${key}: has ${answers} of ${needed}, not from ${others}`;
-    },
-    state: { operations, own: state },
-  };
+  /** Marks the replicas that have not replied as down, and asks substitutes unless a read has been answered already. */
+  private replaceSilent(token: number, operation: Operation): void {
+    const { request, waiting, missing, answered } = operation;
+    for (const [peer, standsFor] of [...waiting]) {
+      if (peer === this.self || missing.has(peer)) continue;
+      missing.add(peer);
+      this.parts.handoff.missed(peer);
+      if (answered && request.command.op === 'read') continue;
+      const home = standsFor ?? peer;
+      const substitute = this.substituteFor(home, operation);
+      if (substitute === undefined) {
+        this.keepHint(home, operation);
+      } else {
+        waiting.set(substitute, home);
+        this.ask(substitute, token, operation, home);
+      }
+    }
+  }
+
+  // Inspection
+
+  pending(): number {
+    let count = 0;
+    for (const { answered } of this.state.operations.values()) if (!answered) count++;
+    return count;
+  }
+
+  /** See `Consensus.awaiting`. */
+  awaiting(name: (process: ProcessId) => string = String): string | undefined {
+    const operation = [...this.state.operations.values()].find(({ answered }) => !answered);
+    if (operation === undefined) return undefined;
+    const { request, answers, waiting } = operation;
+    const { op, key } = request.command;
+    const needed = op === 'read' ? this.options.readQuorum : this.options.writeQuorum;
+    const others = [...waiting.keys()].map((peer) => name(peer)).join(', ');
+    return `answers about ${key}: has ${answers} of ${needed}, not from ${others}`;
+  }
 }

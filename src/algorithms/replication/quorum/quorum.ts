@@ -21,7 +21,7 @@ import type {
 } from '../replication.ts';
 import { storageFailure } from '../update-log.ts';
 import { createAntiEntropy } from './anti-entropy.ts';
-import { createCoordinator } from './coordinator.ts';
+import { Coordinator } from './coordinator.ts';
 import { type CopiesState, createCopies } from './copies.ts';
 import { createHintedHandoff } from './hinted-handoff.ts';
 import { messageBytes, type QuorumMessage } from './messages.ts';
@@ -116,8 +116,8 @@ function createQuorumReplica(
   const newToken = (): number => ++state.token;
   const send = (to: ProcessId, message: QuorumMessage): void => environment.send(to, message, messageBytes(message));
   const handoff = createHintedHandoff(environment, copies, options, TIMER.handoff, newToken, send);
-  const parts = { ring, copies, handoff };
-  const coordinator = createCoordinator(environment, clients, parts, options, TIMER.requests, newToken, send);
+  const parts = { ring, copies, handoff, newToken, send };
+  const coordinator = new Coordinator(environment, clients, parts, options, TIMER.requests);
   const antiEntropy = createAntiEntropy(self, replicas, ring, copies, send);
   /** Deletions are looked through ten times while they age. */
   const sweepInterval: Micros = Math.ceil(tombstoneGrace / 10);
@@ -174,7 +174,7 @@ function createQuorumReplica(
       handoff.heard(from);
       receive(from, message as QuorumMessage);
     },
-    request: coordinator.request,
+    request: (request) => coordinator.request(request),
     timeout(timer) {
       if (timer === TIMER.requests) coordinator.timeout();
       else if (timer === TIMER.handoff) handoff.tick();
@@ -197,8 +197,8 @@ function createQuorumReplica(
       environment.halt(storageFailure(error));
     },
     disconnected: handoff.missed,
-    pending: coordinator.pending,
-    awaiting: coordinator.awaiting,
+    pending: () => coordinator.pending(),
+    awaiting: (name) => coordinator.awaiting(name),
     status: (): ConsensusStatus => ({
       role: 'follower',
       term: 0,

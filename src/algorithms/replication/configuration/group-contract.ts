@@ -1,0 +1,78 @@
+/** The messages, options and callbacks of a replica group. `group.ts` describes the protocol. */
+import type { Micros } from '../../../core/time.ts';
+import type { LogPosition } from '../../consensus/consensus.ts';
+import type { ProcessId } from '../../environment.ts';
+import type { ConfigurationMessage, StoreConfiguration } from './configuration.ts';
+
+export type GroupMessage =
+  | ConfigurationMessage
+  /** The leader's heartbeat. `sentAt` is on the leader's clock and is echoed in the reply. `news` is its commit index. */
+  | {
+      readonly kind: 'group/beacon';
+      readonly configuration: StoreConfiguration;
+      readonly sentAt: Micros;
+      readonly news: number;
+    }
+  | { readonly kind: 'group/heard'; readonly epoch: number; readonly sentAt: Micros }
+  /** Asks for the receiver's log position. A member that replies no longer obeys the leader of that epoch. */
+  | { readonly kind: 'group/inquire'; readonly epoch: number }
+  | { readonly kind: 'group/position'; readonly epoch: number; readonly position: LogPosition }
+  /** `life` is the sender's incarnation. */
+  | { readonly kind: 'group/join'; readonly epoch: number; readonly position: LogPosition; readonly life: number }
+  /** An operator wants the sender to become the leader. */
+  | { readonly kind: 'group/hand-over'; readonly epoch: number }
+  /** An operator wants the sender to leave. */
+  | { readonly kind: 'group/leave'; readonly epoch: number };
+
+export type GroupMessageOf<Kind extends GroupMessage['kind']> = Extract<GroupMessage, { kind: Kind }>;
+
+export interface GroupOptions {
+  readonly heartbeatInterval: Micros;
+  /** How long the leader may be silent before the other members replace it. */
+  readonly failureTimeout: Micros;
+  /** False: only an operator starts a failover. */
+  readonly automatic: boolean;
+  /** Whether each member holds a member lease from the configuration service. */
+  readonly memberLeases: boolean;
+  /** False: the leader acts only while it holds a member lease, as a primary of Patroni does. Default: true. */
+  readonly failsafeMode?: boolean;
+}
+
+/** The callbacks that a replication scheme gives to its group. */
+export interface Member {
+  /**
+   * Whether the disk has a first record, so that a member that later finds an empty disk knows that it has lost data. If not, the
+   * scheme writes one, and calls `ReplicaGroup.act` when it is durable.
+   */
+  ensureInitialized(): boolean;
+  /** The last entry of the log, durable or not. */
+  position(): LogPosition;
+  /** Whether a failover may rely on that position now. It may not if a crash could still shorten the log. Default: true. */
+  isPositionReliable?(): boolean;
+  /** The leader's commit index, which every beacon carries. */
+  commitIndex(): number;
+  /** Called on a follower with the commit index of a beacon. */
+  leaderCommitted?(index: number): void;
+  /** Called when a new configuration has taken effect. */
+  reconfigured(before: StoreConfiguration): void;
+  /** The member that brings joining replicas up to date. */
+  sponsor(members: readonly ProcessId[]): ProcessId;
+  /** Called on the sponsor. Once `process` has caught up, the scheme calls `ReplicaGroup.admit`. */
+  joinRequested(process: ProcessId, position: LogPosition, incarnation: number): void;
+  /**
+   * The members after a failover, leader first, given the log positions of the members that replied. Undefined if too few replied
+   * to know what was acknowledged. `preferred` is the operator's choice of leader, which applies if its log is complete.
+   */
+  successors(
+    positions: ReadonlyMap<ProcessId, LogPosition>,
+    preferred: ProcessId | undefined,
+  ): readonly ProcessId[] | undefined;
+  /** The member that succeeds the leader whatever the other logs hold, and so need not wait for replies. Default: none. */
+  fixedSuccessor?(members: readonly ProcessId[]): ProcessId | undefined;
+  /** Whether `process` has every acknowledged update. */
+  hasEverything(process: ProcessId): boolean;
+  /** Called on the leader: whether `members`, leader first, hold enough copies to go on without the others. Default: true. */
+  canShrinkTo?(members: readonly ProcessId[]): boolean;
+  /** Whether the second member may lack an acknowledged update that a later member has. Default: false. */
+  backupsMayDiffer?(): boolean;
+}

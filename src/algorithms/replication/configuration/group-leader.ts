@@ -1,0 +1,59 @@
+/** The leader's part of the group protocol: beacons, the removal of silent members, and leadership transfer. */
+import type { Micros } from '../../../core/time.ts';
+import type { ProcessId } from '../../environment.ts';
+import type { GroupMessageOf } from './group-contract.ts';
+import { EVICTION_SHARE, type GroupView } from './group-view.ts';
+
+/** Sends a round of beacons, and proposes to go on without the members that are silent or want to leave. */
+export function lead(group: GroupView): void {
+  const { state, member } = group;
+  const { configuration } = state;
+  const peers = group.others();
+  const sentAt = group.environment.now();
+  for (const peer of peers) {
+    group.send(peer, { kind: 'group/beacon', configuration, sentAt, news: member.commitIndex() });
+  }
+  const timeout = EVICTION_SHARE * group.options.failureTimeout;
+  const watchedSince = (peer: ProcessId): Micros => Math.max(state.firstSince, state.memberSince.get(peer) ?? 0);
+  const dropped = peers.filter(
+    (peer) => state.leavers.has(peer) || Math.min(group.silence(peer), sentAt - watchedSince(peer)) > timeout,
+  );
+  const staying = configuration.members.filter((each) => !dropped.includes(each));
+  if (!group.leads()) {
+    // After a restart, the first member does not know yet which updates the others have.
+    group.propose(member.canShrinkTo === undefined ? staying : configuration.members);
+  } else if (dropped.length > 0) {
+    if (member.canShrinkTo?.(staying) === false) return;
+    state.proposedSubsets.set(staying.join(), staying);
+    group.propose(staying);
+  } else {
+    completeTransfer(group);
+  }
+}
+
+/** An acknowledged beacon extends the leader's lease from the time at which the beacon was sent. */
+export function handleHeard(group: GroupView, from: ProcessId, { epoch, sentAt }: GroupMessageOf<'group/heard'>): void {
+  const { heardAt } = group.state;
+  if (epoch === group.epoch()) heardAt.set(from, Math.max(sentAt, heardAt.get(from) ?? sentAt));
+}
+
+export function beginTransfer(group: GroupView, transferee: ProcessId): void {
+  const { state } = group;
+  // A pending removal would win the next epoch, and the leader would have stopped serving in vain. The transferee asks again.
+  if (state.leavers.size > 0 && state.proposedSubsets.size > 0) return;
+  if (state.transferee !== transferee)
+    group.environment.observe({ type: 'transfer', to: transferee, phase: 'started' });
+  state.transferee = transferee;
+  completeTransfer(group);
+}
+
+/** Once the transferee has caught up, the leader stops acting and proposes the transferee as the first member. */
+export function completeTransfer(group: GroupView): void {
+  const { state } = group;
+  const { transferee } = state;
+  if (transferee === undefined || !group.leads()) return;
+  if (!group.members().includes(transferee) || !group.member.hasEverything(transferee)) return;
+  state.passiveUpTo = group.epoch();
+  state.transferUntil = group.environment.now() + group.options.heartbeatInterval;
+  group.propose([transferee, ...group.membersBut(transferee)]);
+}

@@ -1,0 +1,25 @@
+/** A member's lease from the configuration service. No configuration without the member takes effect while it lasts. */
+import type { Micros } from '../../../core/time.ts';
+import { EVICTION_SHARE, type GroupView, LEASE_SHARE } from './group-view.ts';
+
+const shareOf = (share: number, duration: Micros): Micros => Math.floor(share * duration);
+
+/** Asks the configuration service for the current configuration and, if the scheme needs one, for a lease. */
+export function fetchConfiguration(group: GroupView): void {
+  const { memberLeases, failureTimeout } = group.options;
+  const lease = memberLeases
+    ? { from: group.environment.now(), lasts: shareOf(EVICTION_SHARE, failureTimeout) }
+    : undefined;
+  group.send(group.addresses.configurationService, { kind: 'configuration/get', lease });
+}
+
+/** The lease counts from the time of the request, because the member does not know when the service granted it. */
+export function extendMemberLease({ state }: GroupView, requestedAt: Micros, duration: Micros): void {
+  state.memberLeaseUntil = Math.max(state.memberLeaseUntil, requestedAt + shareOf(LEASE_SHARE, duration));
+}
+
+/** Renewal begins when a quarter of the lease has passed, which leaves time for two more attempts. */
+export function isRenewalDue({ state, options, environment }: GroupView): boolean {
+  const duration = shareOf(LEASE_SHARE * EVICTION_SHARE, options.failureTimeout);
+  return options.memberLeases && state.memberLeaseUntil - environment.now() < 0.75 * duration;
+}
