@@ -17,7 +17,7 @@ const RETIRED: readonly (readonly [RegExp, string])[] = [
   [/\b(strikes?|struck|striking)\b/i, 'inject'],
   [/\b(bears?|borne|bearing)\b/i, 'tolerate'],
   [/\bpatience\b/i, 'timeout'],
-  [/\b(life|lives)\b(?! cycle)/i, 'incarnation'],
+  [/(?<!half-)\b(life|lives)\b(?! cycle)/i, 'incarnation'],
   [/\boperator['’]s orders?\b|\borders (of|to) (an|the) operator/i, 'admin operation'],
   [/\b(owes?|owed)\b/i, 'must satisfy, is required'],
   [/\b(held|holds?) (\w+ )?against\b|\bheld to\b/i, 'checked against'],
@@ -60,7 +60,8 @@ function phrasesOf(file: string): string[] {
     Literal: ({ value }) => typeof value === 'string' && phrases.push(value),
     TemplateLiteral: ({ quasis }) => phrases.push(quasis.map(({ value }) => value.raw).join('X')),
   }).visit(parseAst(read(file), { lang: 'ts' }));
-  return phrases.filter((text) => /\S \S/.test(text) && !/\{\s*[\w-]+: ?[^{}]*;/.test(text));
+  // A string that starts with a slash is part of the name of a random stream.
+  return phrases.filter((text) => !text.startsWith('/') && /\S \S/.test(text) && !/\{\s*[\w-]+: ?[^{}]*;/.test(text));
 }
 
 const found = (files: readonly string[], textsOf: (file: string) => string[]): string[] =>

@@ -30,7 +30,7 @@ function openBench(seed: number): Bench {
       phase = (phase + 0.618_034) % 1;
       kernel.run(kernel.now + SETTLE + Math.round(2 * SECOND * phase));
       const leader = workerGroups[0].leader();
-      if (leader === undefined) throw new Error(`nobody leads after ${toSeconds(SETTLE)} s (seed ${seed})`);
+      if (leader === undefined) throw new Error(`no leader after ${toSeconds(SETTLE)} s (seed ${seed})`);
       return leader;
     },
   };

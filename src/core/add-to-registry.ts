@@ -33,7 +33,7 @@ export function checkMembers(entry: Registered, { called, needs }: RegisteredKin
   if (typeof entry !== 'object' || entry === null) throw new TypeError(`${called} is an object, not ${entry}`);
   const { name, options, parameters } = entry;
   if (typeof name !== 'string' || name === '')
-    throw new TypeError(`${called} needs a name: a text, by which it is asked for`);
+    throw new TypeError(`${called} needs a name: a string that scenarios use to refer to it`);
   const known = `${called.replace(/^an? /, 'the ')} "${name}"`;
   for (const need of needs) {
     const [member] = need.split('(');

@@ -36,7 +36,8 @@ const FORMS: Readonly<Record<Extract<ParameterType, string>, Form>> = {
 
 /** One sentence without a full stop; undefined if nothing is wrong. */
 export function parameterFault(parameter: Parameter): string | undefined {
-  if (typeof parameter !== 'object' || parameter === null) return "is no record such as { type: 'integer', doc: '…' }";
+  if (typeof parameter !== 'object' || parameter === null)
+    return "is not a record such as { type: 'integer', doc: '…' }";
   const { type, default: usual, doc } = parameter;
   const oneOf = typeof type === 'object' && type !== null ? type.oneOf : undefined;
   if (oneOf === undefined && !(typeof type === 'string' && type in FORMS)) {
@@ -48,5 +49,5 @@ export function parameterFault(parameter: Parameter): string | undefined {
     oneOf === undefined
       ? FORMS[type as keyof typeof FORMS]
       : { form: `one of ${oneOf.join(', ')}`, fits: (value: ParameterValue) => oneOf.includes(value as string) };
-  return fits(usual) ? undefined : `has the default ${JSON.stringify(usual)}, which is to be ${form}`;
+  return fits(usual) ? undefined : `has the default ${JSON.stringify(usual)}, which must be ${form}`;
 }

@@ -14,7 +14,7 @@ import { withAlgorithm } from './hunted-algorithm.ts';
 const canary: ConsensusProtocol = {
   ...raft,
   name: 'canary',
-  summary: 'Raft in which everybody votes for whoever asks',
+  summary: 'Raft with a planted bug: replicas vote for every candidate that asks',
   create: (environment, machine, config) =>
     raft.create(
       overrideEnvironment(environment, {

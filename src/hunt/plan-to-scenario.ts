@@ -208,7 +208,7 @@ function linksOf(latency: Range): Topology['links'] {
 function toOperation({ type, nodes, version, ...when }: PlannedAdminOperation): ServiceOperation {
   if (type === 'restart') return { ...when, type, node: nodes[0], ...(version === undefined ? {} : { version }) };
   if (type === 'finalize') {
-    if (version === undefined) throw new RangeError('an order to finalize says which version');
+    if (version === undefined) throw new RangeError('the admin operation finalize needs a version');
     return { ...when, type, version };
   }
   return type === 'replace' ? { ...when, type, voters: nodes, learners: [] } : { ...when, type, node: nodes[0] };

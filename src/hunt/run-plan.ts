@@ -240,7 +240,7 @@ function cutOff(
   const reached = `${events} events by ${atSeconds} s`;
   if (healing !== undefined && counts('liveness'))
     return [
-      { property: 'liveness', seed, atSeconds, detail: `a storm of messages or timers: ${reached}, and no end of it` },
+      { property: 'liveness', seed, atSeconds, detail: `a storm of messages or timers that does not end: ${reached}` },
     ];
   const detail = `cut off after ${reached} of ${toSeconds(duration)} s: a storm of messages or timers, or a plan too long for the limit, \`storm\``;
   return [{ property: UNFINISHED, seed, atSeconds, detail }];

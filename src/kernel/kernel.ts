@@ -158,7 +158,7 @@ export class Kernel {
   /** Lets the calendar jump by `duration` (not past its next event) while machine time stands still. O(1). */
   skip(duration: Micros): void {
     if (!(duration >= 0) || this.now + duration > this.calendar.peekTime()) {
-      throw new RangeError(`cannot skip ${duration} µs at ${this.now}: the calendar has an event before that`);
+      throw new RangeError(`cannot skip ${duration} µs at ${this.now}: an event is scheduled before that`);
     }
     this.offset += duration;
     this.now += duration;

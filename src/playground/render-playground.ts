@@ -16,7 +16,7 @@ export function renderPlayground(data: EmbeddedData, script: string): Promise<st
     style: PAGE_STYLE + PLAYGROUND_STYLE,
     content: html`<div id="play"><h1>${scenes.length === 1 ? scenes[0].title : 'fivenines'}</h1>
 <p>This page simulates a cluster, and needs scripts for that.</p></div>`,
-    footer: `Written by fivenines ${version}. It runs in this page; nothing leaves this machine.`,
+    footer: `Written by fivenines ${version}. The simulation runs in this page and makes no network requests.`,
     scripts: [script],
     data: { id: EMBEDDED_DATA_ID, value: data },
     worker: true,

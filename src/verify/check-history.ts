@@ -48,7 +48,7 @@ export function watchHistory(trace: Trace, service: string | undefined, steps = 
 }
 
 function told({ partition, operations, last, prefixes }: Refutation): string {
-  const what = `key ${partition}: ${kv.describe(last)} fits no order of the ${operations.length} operations begun by then`;
+  const what = `key ${partition}: ${kv.describe(last)} cannot be linearized with the ${operations.length} operations begun by then`;
   const [longest] = prefixes;
   if (longest === undefined) return what;
   const { order, state } = longest;

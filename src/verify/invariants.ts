@@ -49,7 +49,7 @@ export function registerInvariant(invariant: Invariant): void {
   checkMembers(invariant, { called: 'an invariant', needs: ['watch(trace, context)'] });
   const { name, statement, cost } = invariant;
   if (typeof statement !== 'string')
-    throw new TypeError(`the invariant "${name}" has no statement: what it says of runs`);
+    throw new TypeError(`the invariant "${name}" has no statement: a sentence that says what must hold`);
   if (cost !== 'always' && cost !== 'logs')
     throw new TypeError(`the invariant "${name}" has the cost ${JSON.stringify(cost)}: it is always or logs`);
   if (invariants.some((other) => other.name === name))

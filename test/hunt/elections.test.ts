@@ -71,7 +71,7 @@ describe('a recipe owes', () => {
 
   it.each([
     [{ stop() {} }, 'n1, n2 still lead at once'],
-    [{ lead() {} }, 'nobody leads'],
+    [{ lead() {} }, 'no replica leads'],
   ])('exactly one leader in the end (%#)', (wrong, said) =>
     withElection(clientGoWith(wrong), () => {
       const { violations } = runPlan(paused);

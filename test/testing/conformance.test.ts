@@ -51,12 +51,12 @@ describe('a balancer', () => {
     [
       'is blind',
       picking((_, count) => count - 1),
-      /^mine breaks the law of availability: picked 0 where no backend is available, not −1/,
+      /^mine fails the conformance test of availability: picked 0 where no backend is available, not −1/,
     ],
     [
       'counts from 1',
       picking((_, count) => count || -1),
-      /^mine breaks the law of availability: picked 1 of 1 backends/,
+      /^mine fails the conformance test of availability: picked 1 of 1 backends/,
     ],
     [
       'keeps a count for all',
@@ -64,9 +64,13 @@ describe('a balancer', () => {
         const up = Array.from({ length: count }, (_, i) => i).filter(available);
         return up.length === 0 ? -1 : up[turn++ % up.length];
       }),
-      /^mine breaks the law of repeatability: request \d+ went to backend/,
+      /^mine fails the conformance test of repeatability: request \d+ went to backend/,
     ],
-    ['has a favourite', first, /^mine breaks the law of reachability: backends 1, 2, .* got none of 6000 requests$/],
+    [
+      'has a favourite',
+      first,
+      /^mine fails the conformance test of reachability: backends 1, 2, .* got none of 6000 requests$/,
+    ],
   ])('that %s', (_, algorithm, message) => {
     expect(() => checkBalancer(algorithm)).toThrow(message);
   });
@@ -80,7 +84,7 @@ it('tells what an autoscaler does wrong', () => {
     create: () => ({ decide: () => ({ replicas, reason: 'so' }) }),
   });
   expect(() => checkAutoscaler(wanting(2.5))).toThrow(
-    /breaks the law of bounds: wants 2\.5 instances, where \d+ to \d+ are/,
+    /fails the conformance test of bounds: wants 2\.5 instances, where \d+ to \d+ are/,
   );
   const { beta } = squareRootStaffing.options;
   const asking = { ...squareRootStaffing, options: { beta: { ...beta, default: undefined } } };
@@ -90,7 +94,9 @@ it('tells what an autoscaler does wrong', () => {
 
 it('tells what a scheduler does wrong', () => {
   const greedy = { ...alignment, create: () => greedily() };
-  expect(() => checkScheduler(greedy)).toThrow(/breaks the law of capacity: (has started more on|starts task)/);
+  expect(() => checkScheduler(greedy)).toThrow(
+    /fails the conformance test of capacity: (has started more on|starts task)/,
+  );
 });
 
 it('tells what an election recipe does wrong', () => {
@@ -99,7 +105,7 @@ it('tells what an election recipe does wrong', () => {
     name: 'alike',
     create: (environment, options) => clientGo.create({ ...environment, lead: () => environment.lead(1) }, options),
   };
-  expect(() => checkElection(alike)).toThrow(/alike breaks the law of fencing: \S+ is violated/);
+  expect(() => checkElection(alike)).toThrow(/alike fails the conformance test of fencing: \S+ is violated/);
 });
 
 it('tells what a failure detector does wrong', () => {
@@ -112,9 +118,9 @@ it('tells what a failure detector does wrong', () => {
         options,
       ),
   });
-  expect(() => checkDetector(judging('cleared'))).toThrow(/^mine breaks the law of completeness: /);
+  expect(() => checkDetector(judging('cleared'))).toThrow(/^mine fails the conformance test of completeness: /);
   expect(() => checkDetector(judging('failed'))).toThrow(
-    /^mine breaks the law of recovery: n\d is still held for failed/,
+    /^mine fails the conformance test of recovery: n\d is still held for failed/,
   );
 });
 
@@ -145,12 +151,12 @@ describe('a state machine', () => {
     [
       'carries out what is repeated',
       { apply: (state, { session: _, ...command }) => sortedRows.apply(state, command) },
-      /^sorted-rows breaks the law of sessions: .* was carried out once more when it was repeated/,
+      /^sorted-rows fails the conformance test of sessions: .* was carried out once more when it was repeated/,
     ],
     [
       'loses its sessions in snapshots',
       { restore: ({ cells }) => sortedRows.restore({ cells, sessions: [] }) },
-      /^sorted-rows breaks the law of snapshots: .* was answered/,
+      /^sorted-rows fails the conformance test of snapshots: .* was answered/,
     ],
     [
       'shares its keys with its snapshots',
@@ -158,7 +164,7 @@ describe('a state machine', () => {
         snapshot: (state) => ({ data: state as never, bytes: 0 }),
         restore: (data) => ({ ...(data as unknown as State) }),
       },
-      /^sorted-rows breaks the law of snapshots: .* was answered/,
+      /^sorted-rows fails the conformance test of snapshots: .* was answered/,
     ],
     [
       'swaps whatever it finds',
@@ -166,7 +172,7 @@ describe('a state machine', () => {
         apply: (state, command) =>
           sortedRows.apply(state, { ...command, op: command.op === 'cas' ? 'write' : command.op }),
       },
-      /^sorted-rows breaks the law of meaning: \{"op":"cas",.* was answered \{"status":"ok",.*, not \{"status":"mismatch",/,
+      /^sorted-rows fails the conformance test of meaning: \{"op":"cas",.* was answered \{"status":"ok",.*, not \{"status":"mismatch",/,
     ],
   ])('that %s', (_, slip, message) => {
     expect(() => checkStateMachine({ ...sortedRows, ...slip })).toThrow(message);
@@ -202,17 +208,17 @@ describe('a client library', () => {
           return { ...request, command: { ...command, session: session && { ...session, sequence: request.attempt } } };
         },
       }),
-      /^session-client breaks the law of (outcomes|sessions): /,
+      /^session-client fails the conformance test of (outcomes|sessions): /,
     ],
     [
       'takes silence for a no',
       slip({ told: (outcome) => (outcome.type === 'info' ? { ...outcome, type: 'fail' } : outcome) }),
-      /^session-client breaks the law of outcomes: \w+ of \w, operation \d+, ended as fail, and took effect/,
+      /^session-client fails the conformance test of outcomes: \w+ of \w, operation \d+, ended as fail, and took effect/,
     ],
     [
       'forgets its sessions',
       slip({ sent: ({ command: { session: _, ...command }, ...request }) => ({ ...request, command }) }),
-      /^session-client breaks the law of outcomes: cas of \w, operation \d+, ended as fail, and took effect/,
+      /^session-client fails the conformance test of outcomes: cas of \w, operation \d+, ended as fail, and took effect/,
     ],
   ])('that %s', (_, library, message) => {
     expect(() => checkClientLibrary(library)).toThrow(message);
@@ -221,12 +227,16 @@ describe('a client library', () => {
 
 it('tells what a fault does wrong', () => {
   const changed = (more: Partial<FaultKind>) => () => checkFault({ ...raidRebuild, ...more }, { numRuns: 20 });
-  expect(changed({ example: '{raid-rebuild: n9, at: 1s}' })).toThrow(/^raid-rebuild breaks the law of example: .*n9/);
+  expect(changed({ example: '{raid-rebuild: n9, at: 1s}' })).toThrow(
+    /^raid-rebuild fails the conformance test of example: .*n9/,
+  );
   const forEver: FaultKind['strike'] = ({ cluster, servers }) => {
     for (const node of servers) cluster.faultDisk(node, { type: 'full' });
     return undefined;
   };
-  expect(changed({ strike: forEver })).toThrow('raid-rebuild breaks the law of undoing: liveness is violated');
+  expect(changed({ strike: forEver })).toThrow(
+    'raid-rebuild fails the conformance test of undoing: liveness is violated',
+  );
   const stalled: FaultKind['strike'] = ({ cluster, servers }) => {
     const ends = servers.map((node) => cluster.faultDisk(node, { type: 'slow', factor: 1, stall: 10_000_000 }));
     return () => {
@@ -244,13 +254,15 @@ it('tells what an invariant does wrong', () => {
     return () => {};
   };
   const strict = { ...realTimeOrder, name: 'no-crash', watch };
-  expect(() => checkInvariant(strict)).toThrow(/^no-crash breaks the law of truth: \S+ breaks it after .* a crash/);
+  expect(() => checkInvariant(strict)).toThrow(
+    /^no-crash fails the conformance test of truth: \S+ breaks it after .* a crash/,
+  );
 });
 
 it('tells what a model does wrong', () => {
   let count = 0;
   const counting = { ...stack, queries: { top: () => count++ } };
-  expect(() => checkModel(counting)).toThrow(/^stack breaks the law of repeatability: top answered/);
+  expect(() => checkModel(counting)).toThrow(/^stack fails the conformance test of repeatability: top answered/);
   const changing = { ...stack, operations: { push: (items: unknown[]) => ({ state: [], answer: items.push(1) }) } };
   expect(() => checkModel(changing as never)).toThrow('object is not extensible');
 });

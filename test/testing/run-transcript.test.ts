@@ -127,7 +127,7 @@ describe('runTranscript', () => {
     ['set prevote=false', 'did you mean "preVote"?'],
     ['set electionTimeout=5', 'line 1'],
     ['set fast', 'name=value'],
-    ['boot 0', 'somebody has to vote'],
+    ['boot 0', 'at least one voter is needed'],
     ['boot many', 'a whole number, not "many"'],
     ['toString', 'unknown directive "toString"'],
   ])('refuses "%s" at the start', (line, message) => {

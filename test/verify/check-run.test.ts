@@ -77,7 +77,7 @@ describe('a checked run', () => {
         property: 'linearizability',
         seed: 1,
         atSeconds: 4,
-        detail: expect.stringContaining('key k: read → null fits no order of the 2 operations begun by then'),
+        detail: expect.stringContaining('key k: read → null cannot be linearized with the 2 operations begun by then'),
       },
     ]);
   });

@@ -70,6 +70,6 @@ describe('validity', () => {
       script.proposal(1, 2, 77);
       script.apply(2, 0, 2, 1, 78);
     });
-    expect(told).toEqual(['store: n1 applied command 1/1/78 at index 2 of term 1 that nobody proposed']);
+    expect(told).toEqual(['store: n1 applied command 1/1/78 at index 2 of term 1 that no client proposed']);
   });
 });

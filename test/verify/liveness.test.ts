@@ -33,8 +33,8 @@ describe('liveness', () => {
     ).toEqual([]);
   });
 
-  it('is broken when nobody led, and when no write was acknowledged, and says what everybody waits for', () => {
-    expect(told((script) => script.operation('info', 6, 10))).toEqual([`liveness 8: nobody led ${SPAN}`]);
+  it('is broken when no replica led, and when no write was acknowledged, and says what everybody waits for', () => {
+    expect(told((script) => script.operation('info', 6, 10))).toEqual([`liveness 8: no replica led ${SPAN}`]);
     expect(
       told((script) => {
         script.role(1, 0, 'leader', 1);
@@ -51,7 +51,7 @@ describe('liveness', () => {
       script.fault(5, 0, 'end', 'crash', [0], 'crash of n1');
       script.fault(5, 1, 'start', 'isolate', [2], 'isolation of n3');
     });
-    expect(detail).toContain('nobody led from 5 s, when all faults but isolation of n3 had ended, to 8 s');
+    expect(detail).toContain('no replica led from 5 s, when all faults but isolation of n3 had ended, to 8 s');
   });
 
   it('is broken when a replica does not catch up with what was acknowledged in the first half of the time', () => {
@@ -74,13 +74,13 @@ describe('liveness', () => {
 
   it('needs no more than a leader where nobody writes', () => {
     expect(told((script) => script.role(6, 0, 'leader', 1))).toEqual([]);
-    expect(told(() => {})).toEqual([`liveness 8: nobody led ${SPAN}`]);
+    expect(told(() => {})).toEqual([`liveness 8: no replica led ${SPAN}`]);
     expect(
       told((script) => {
         script.role(1, 0, 'leader', 1);
         script.node(2, 0, 'crash');
       }),
-    ).toEqual([`liveness 8: nobody led ${SPAN}`]);
+    ).toEqual([`liveness 8: no replica led ${SPAN}`]);
   });
 
   it('covers each kind of call that was made once the cluster worked again', () => {

@@ -326,14 +326,14 @@ describe('quorum intersection', () => {
 
   it('reports a swap without a joint phase, and joint consensus that is left too soon', () => {
     expect(change(members([0, 1, 2]), members([0, 3, 4]))).toEqual([
-      'store: n1 replaced {n1, n2, n3} of index 0 by {n1, n4, n5} at index 1: {n2, n3} and {n1, n4, n5} can decide apart',
+      'store: n1 replaced {n1, n2, n3} of index 0 by {n1, n4, n5} at index 1: {n2, n3} and {n1, n4, n5} can decide independently',
     ]);
     expect(change(members([0, 1, 2]), members([0, 3, 4], [0, 1, 2]), members([0, 3, 4]))).toHaveLength(1);
   });
 
   it('reports two changes at once, whose majorities are apart', () => {
     expect(change(members([0, 1, 2]), members([0, 1]), members([0]))).toEqual([
-      'store: n1 replaced {n1, n2, n3} of index 0 by {n1} at index 2: {n2, n3} and {n1} can decide apart',
+      'store: n1 replaced {n1, n2, n3} of index 0 by {n1} at index 2: {n2, n3} and {n1} can decide independently',
     ]);
   });
 
@@ -384,7 +384,7 @@ describe('configuration agreement', () => {
       removal(script);
       membership(script, 4, 2, 1, two, true);
     });
-    expect(told).toEqual(['store: n3 goes by {n1, n2} at index 1; committed there is {n1, n2, n3} of index 0']);
+    expect(told).toEqual(['store: n3 goes by {n1, n2} at index 1; the committed one is {n1, n2, n3} of index 0']);
   });
 
   it('reports a configuration that outlives its entry', () => {

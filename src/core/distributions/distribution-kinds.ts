@@ -21,13 +21,13 @@ export interface DistributionKind {
 
 const kinds: Readonly<Record<DistributionSpec['kind'], Omit<DistributionKind, 'name'>>> = {
   constant: {
-    summary: 'always the same value; {constant: 150ms} says the same',
+    summary: 'always the same value; 150ms is short for {constant: 150ms}',
     syntax: 'bare',
     parameters: { value: { type: 'duration', doc: 'the value' } },
     example: '150ms',
   },
   uniform: {
-    summary: 'every value between two bounds alike',
+    summary: 'all values between two bounds are equally likely',
     syntax: 'value',
     parameters: { range: { type: 'duration-range', doc: 'smallest and largest value' } },
     example: '{uniform: 1ms..2ms}',
@@ -39,7 +39,7 @@ const kinds: Readonly<Record<DistributionSpec['kind'], Omit<DistributionKind, 'n
     example: '{exponential: 30d}',
   },
   normal: {
-    summary: 'bell-shaped, truncated at zero: draws below it are drawn again',
+    summary: 'the normal distribution, truncated at zero: negative samples are drawn again',
     syntax: 'mapping',
     parameters: {
       mean: { type: 'duration', doc: 'mean before truncation' },
@@ -48,7 +48,7 @@ const kinds: Readonly<Record<DistributionSpec['kind'], Omit<DistributionKind, 'n
     example: '{normal: {mean: 10ms, sd: 2ms}}',
   },
   lognormal: {
-    summary: 'skewed to the right, as latencies and repairs are; by what people measure',
+    summary: 'right-skewed, as latencies and repair times are; given by its median and p99',
     syntax: 'mapping',
     parameters: {
       median: { type: 'duration', doc: 'half of all values are below', min: 1 },
@@ -66,7 +66,7 @@ const kinds: Readonly<Record<DistributionSpec['kind'], Omit<DistributionKind, 'n
     example: '{pareto: {min: 1ms, shape: 2.5}}',
   },
   weibull: {
-    summary: 'lifetimes: shape below 1 fails young, 1 is exponential, above 1 wears out',
+    summary: 'lifetimes: a shape below 1 gives early failures, 1 is exponential, and above 1 gives wear-out',
     syntax: 'mapping',
     parameters: {
       scale: { type: 'duration', doc: '63.2 % of all values are below', min: 1 },
@@ -84,7 +84,7 @@ const kinds: Readonly<Record<DistributionSpec['kind'], Omit<DistributionKind, 'n
     example: '{gamma: {shape: 3, scale: 5ms}}',
   },
   empirical: {
-    summary: 'measured percentiles with straight lines between them',
+    summary: 'measured percentiles, interpolated linearly',
     syntax: 'points',
     parameters: {
       p0: { type: 'duration', doc: 'smallest value' },

@@ -36,7 +36,7 @@ export function trackForReseed(places: StreamPositions): void {
  * What is built within `act` is not to be used after it. Not to be called within itself.
  */
 export function withReseed<T>(act: (change: (next: number) => void) => T): T {
-  if (open !== undefined) throw new Error('luck is being changed already');
+  if (open !== undefined) throw new Error('a reseed is already in progress');
   const all: StreamPositions[] = [];
   open = all;
   try {

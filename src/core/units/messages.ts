@@ -27,7 +27,7 @@ export const sentences = {
   percentMissing: (text: string) => `a share cannot be more than 1: did you mean ${text}%?`,
   shareTooLarge: (text: string) => `a share cannot be more than 100%, not ${text}`,
   spacedEnds: (text: string) =>
-    `the ends of "${text}" are one number and one unit each, the same unit: expected such as 100/s..900/s:9`,
+    `each end of "${text}" must be one number with a unit, and both the same unit: for example 100/s..900/s:9`,
   spacedAlike: (text: string) => `both ends of "${text}" are the same`,
   spacedCount: (count: string, most: number) => `a range is cut into 2 to ${most} values, not ${count}`,
 };

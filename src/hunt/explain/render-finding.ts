@@ -27,7 +27,7 @@ export interface RenderedFinding {
 /** RangeError if the run of the plan breaks nothing. */
 export async function renderFinding({ plan, command, version, play }: FindingToRender): Promise<RenderedFinding> {
   const run = recordRun(plan);
-  if (run === undefined) throw new RangeError('the run of this plan breaks nothing');
+  if (run === undefined) throw new RangeError('the run of this plan violates no property');
   const { property, detail, atSeconds } = run.violation;
   const lines = narrate(run);
   const title = `${property} is violated`;

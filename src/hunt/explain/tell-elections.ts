@@ -86,7 +86,7 @@ function tellEvent(known: Known, observation: ProtocolObservation): TraceLine[] 
       return line(turn(known, observation, event.role, event.term), vain);
     }
     case 'suspect':
-      return line(event.reason === 'check-quorum' ? 'has lost touch with a majority' : undefined);
+      return line(event.reason === 'check-quorum' ? 'has lost contact with a majority' : undefined);
     case 'transfer':
       return line(TRANSFER[event.phase](who(event.to)));
     default:
@@ -95,9 +95,9 @@ function tellEvent(known: Known, observation: ProtocolObservation): TraceLine[] 
 }
 
 const TRANSFER = {
-  started: (to: string) => `begins to hand its leadership over to ${to}`,
-  sent: (to: string) => `tells ${to} to stand for election at once`,
-  aborted: (to: string) => `gives up handing its leadership over to ${to}`,
+  started: (to: string) => `starts to transfer its leadership to ${to}`,
+  sent: (to: string) => `tells ${to} to start an election at once`,
+  aborted: (to: string) => `abandons the transfer of its leadership to ${to}`,
 } as const;
 
 /** The sentence, and whether it is routine: a vote that was given before is given again. */

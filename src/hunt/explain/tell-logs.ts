@@ -31,7 +31,7 @@ export function tellLogs(run: RecordedRun): TraceLine[] {
       return line(change, `replaces ${old} by one of ${run.epoch} ${change.entry.term}`, false);
     }
     const first = getOrCreate(agreed, index, () => change);
-    const verb = type === 'applied' ? 'applies' : 'takes as committed:';
+    const verb = type === 'applied' ? 'applies' : 'commits:';
     if (!sameEntry(first.entry, change.entry)) {
       const other = `where ${nameOf(run, first.about.node)} has one of ${run.epoch} ${first.entry.term}`;
       return line(change, `${verb} ${entry(change)}, ${other}`, false);
@@ -73,7 +73,7 @@ function tellMembership(run: RecordedRun): TraceLine[] {
       first = false;
       told.add(key);
       return line(
-        `${committed ? 'knows as committed' : 'goes by'} the configuration of entry ${index}: ${text}`,
+        `${committed ? 'knows as committed' : 'adopts'} the configuration of entry ${index}: ${text}`,
         committed,
       );
     }

@@ -41,7 +41,7 @@ function textOf(run: RecordedRun, observation: NodeObservation, place: number): 
     case 'crash':
       return `${name} crashes${lossOf(run, neighbours(run, observation, place))}`;
     case 'stop':
-      return `${name} stops in order; everything is synced`;
+      return `${name} stops cleanly; all its data is synced`;
     case 'restart':
       return `${name} restarts${foundBy(neighbours(run, observation, place))}`;
     case 'pause':

@@ -51,7 +51,7 @@ export function tellMessages(run: RecordedRun): TraceLine[] {
   const losses = [...lost.values()].map((all): TraceLine => {
     const [about] = all;
     const to = listed(all.map(({ toNode }) => nameOf(run, toNode)));
-    const text = `${unaddressed(run, about)} to ${to} is lost on the way`;
+    const text = `${unaddressed(run, about)} to ${to} is lost in the network`;
     return { time: about.time, about, node: about.fromNode, subject: 'message', text, routine: false };
   });
   return [...lines, ...losses, ...held];

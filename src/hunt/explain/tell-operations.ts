@@ -125,7 +125,7 @@ function outcomeOf(
   const why = reason === undefined ? '' : ` (${reason})`;
   return type === 'fail'
     ? `${call} fails, without effect${why}`
-    : `${call} stays without an answer; it may take effect${why}`;
+    : `${call} gets no response; it may still take effect${why}`;
 }
 
 /** Who said that the replica which answered still led. */
@@ -133,7 +133,7 @@ function confirmed(run: RecordedRun, { node, grounds }: Partial<GroundsObservati
   if (node === undefined || grounds?.of !== 'read') return '';
   const who = processNames(run);
   const others = grounds.by.map(who).filter((name) => name !== nameOf(run, node));
-  if (others.length === 0) return `, on ${nameOf(run, node)}'s word alone`;
+  if (others.length === 0) return `, by ${nameOf(run, node)} without confirming its leadership`;
   return grounds.lease
     ? `, by its lease from ${listed(others)}`
     : `, after ${listed(others)} had confirmed that it leads`;

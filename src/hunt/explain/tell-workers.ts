@@ -28,7 +28,7 @@ function tellWrites(run: RecordedRun): TraceLine[] {
     const key = `${node}/${token}/${stale}`;
     if (told.has(key)) return [];
     told.add(key);
-    const text = `the storage ${taken ? 'takes' : 'refuses'} a write of ${nameOf(run, node)} with token ${token}`;
+    const text = `the storage ${taken ? 'accepts' : 'rejects'} a write of ${nameOf(run, node)} with token ${token}`;
     return [{ time, about, node, subject: 'log', text, routine: !stale }];
   });
 }

@@ -34,7 +34,7 @@ export function openRecorder(scenario: Scenario, seed: number): Recorder {
       if (replay === undefined || replay.events > first) replay = startReplay(scenario, seed, list);
       if (replay.events < first) replay.advance(first);
       if (replay.events < first)
-        throw new RangeError(`the run ends after ${replay.events} events, before reel ${number}`);
+        throw new RangeError(`the run ends after ${replay.events} events, before trace segment ${number}`);
       return replay.record(number);
     },
   };

@@ -11,10 +11,10 @@ import type { TraceLine } from '../../hunt/explain/trace-line.ts';
 const ROUTING: Readonly<Record<string, string>> = {
   'breaker-open': 'opens its circuit breaker',
   'breaker-closed': 'closes its circuit breaker',
-  ejected: 'sends nothing more to',
+  ejected: 'stops sending requests to',
   returned: 'sends requests again to',
-  unhealthy: 'takes for ill:',
-  healthy: 'takes for well again:',
+  unhealthy: 'marks as unhealthy:',
+  healthy: 'marks as healthy again:',
 };
 
 /** Where something is violated, the story tells of the entries that matter. */
@@ -39,10 +39,7 @@ export function tellServices(run: RecordedRun): TraceLine[] {
     ];
     switch (about.kind) {
       case 'scaling':
-        return line(
-          undefined,
-          `${about.service} is to have ${about.to} servers instead of ${about.from}: ${about.reason}`,
-        );
+        return line(undefined, `${about.service} scales to ${about.to} servers from ${about.from}: ${about.reason}`);
       case 'instance':
         // What a pool begins with is no news.
         if (about.time < 0 || about.change === 'started') return [];

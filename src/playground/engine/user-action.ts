@@ -100,7 +100,7 @@ const DONE: Readonly<Record<UserAction['do'], string>> = {
   write: 'is written',
   read: 'is read',
   'add-replica': 'joins',
-  'transfer-leadership': 'is to lead',
+  'transfer-leadership': 'is to become leader',
   'add-voter': 'gets a vote',
   remove: 'loses its vote',
 };
@@ -127,11 +127,11 @@ const isOfMessage = (action: UserAction): action is MessageAction => ['drop', 'h
 /** The scenario with the action in it. */
 export function addAction(text: string, action: UserAction): Edited {
   if (action.at < (isOfMessage(action) ? 1 : 0))
-    return { ok: false, message: 'the cluster warms up until 0 s: nothing can be done to it before' };
+    return { ok: false, message: 'the cluster warms up until 0 s; actions are possible only after that' };
   const line = lineOf(action.do === 'write' ? { value: nextValue(text), ...action } : action);
   const added = placed(text, action, line);
   if (added !== undefined) return { ok: true, text: added, line, words: wordsOf(action) };
-  return { ok: false, message: `this scenario is written in a way that nobody can tell where ${line} belongs` };
+  return { ok: false, message: `${line} cannot be inserted, because of the way this scenario is formatted` };
 }
 
 /** One more than what is written so far: short enough for the picture of a log. */

@@ -26,7 +26,7 @@ export interface AppliedAction {
   readonly line?: string;
 }
 
-export const titleOf = ({ action }: Pick<Branch, 'action'>): string => action?.words ?? 'as it was written';
+export const titleOf = ({ action }: Pick<Branch, 'action'>): string => action?.words ?? 'original';
 
 export class Branch {
   readonly script: PlayedScenario;

@@ -19,11 +19,11 @@ const button = (icon: string, label: string, key: string, act: () => void, kind 
 export function controls(show: Show): TemplateResult {
   return html`<div class="controls" role="toolbar" aria-label="Time">
     <span class="buttons">
-    ${button('back', 'Back to what happened before', 'Shift+ArrowLeft', () => show.toInterest(-1))}
+    ${button('back', 'Previous notable event', 'Shift+ArrowLeft', () => show.toInterest(-1))}
     ${button('stepBack', 'One event back', 'ArrowLeft', () => show.step(-1))}
     ${show.playing ? button('pause', 'Pause', 'Space', () => show.play(false), 'main') : button('play', 'Play', 'Space', () => show.play(true), 'main')}
-    ${button('step', 'One event on', 'ArrowRight', () => show.step(1))}
-    ${button('next', 'On to what happens next', 'Shift+ArrowRight', () => show.toInterest(1))}
+    ${button('step', 'One event forward', 'ArrowRight', () => show.step(1))}
+    ${button('next', 'Next notable event', 'Shift+ArrowRight', () => show.toInterest(1))}
     </span>
     <span class="clock">${formatTime(show.moment.time)}</span>
     ${moreOrLess(
@@ -43,8 +43,8 @@ export function settings(show: Show, zoom: number, zoomBy: (factor: number) => v
   };
   return html`<div class="controls settings"><label class="switch"><input type="checkbox" .checked=${live(show.shorten)} @change=${shorten}> shorten waits</label>
     ${moreOrLess(
-      'See more of the time',
-      'See less of the time, larger',
+      'Zoom out',
+      'Zoom in',
       zoom === 1 ? 'the whole run' : `${formatCount(zoom)} × closer`,
       () => zoomBy(0.1),
       () => zoomBy(10),
@@ -62,11 +62,11 @@ const moreOrLess = (
 
 const KEYS: readonly (readonly [string, string])[] = [
   ['space', 'play, pause'],
-  ['→ ←', 'one event on, back'],
-  ['shift → ←', 'on to what happens next, back to what happened before'],
-  ['home, end', 'the beginning, the end'],
+  ['→ ←', 'one event forward, back'],
+  ['shift → ←', 'next, previous notable event'],
+  ['home, end', 'start, end'],
   ['+ −', 'faster, slower'],
-  ['z, shift z', 'see more of the time, less of it'],
+  ['z, shift z', 'zoom out, in'],
   ['escape', 'choose nothing'],
 ];
 

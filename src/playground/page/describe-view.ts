@@ -42,7 +42,7 @@ export function describe({ opened }: Branch, { views, flights }: Frame): string 
     ([state, names]) => `${names.length > 6 ? `${names.length} machines` : names.join(', ')}: ${state}`,
   );
   const inFlight = flights.filter(({ fading }) => fading === undefined).length;
-  return `${told.join('. ')}. ${inFlight === 1 ? '1 message is' : `${inFlight} messages are`} on the way.`;
+  return `${told.join('. ')}. ${inFlight === 1 ? '1 message is' : `${inFlight} messages are`} in flight.`;
 }
 
 const endOf = ({ log }: ServiceStatus): string => {

@@ -27,11 +27,11 @@ export function drawViolationProbability(show: Show, zoom: number): TemplateResu
 
 function sentence(show: Show, { property, points, isDone }: ViolationProbability): TemplateResult {
   const [first] = points;
-  const about = `Had luck been different from there on, ${property} would have been violated in so many of ${first.runs} futures`;
+  const about = `Share of ${first.runs} continuations with new random numbers from each moment that violate ${property}`;
   const step = steepest(points);
-  if (step === undefined) return html`${about}: it was settled from the beginning.${isDone ? '' : ' …'}`;
+  if (step === undefined) return html`${about}: the outcome was decided from the start.${isDone ? '' : ' …'}`;
   const [from, to] = step;
   const lines = show.current!.lines.filter(({ event, routine }) => !routine && event > from.event && event <= to.event);
   const between = html`<button @click=${() => show.seek({ event: to.event })}>between ${formatTime(from.time)} and ${formatTime(to.time)}</button>`;
-  return html`${about}: ${percent(shareOf(first))} at the beginning. The most was decided ${between}, from ${percent(shareOf(from))} to ${percent(shareOf(to))}${lines.length === 0 ? '' : `: “${lines[lines.length - 1].text}”`}.${isDone ? '' : ' …'}`;
+  return html`${about}: ${percent(shareOf(first))} at the start. The largest step is ${between}, from ${percent(shareOf(from))} to ${percent(shareOf(to))}${lines.length === 0 ? '' : `: “${lines[lines.length - 1].text}”`}.${isDone ? '' : ' …'}`;
 }

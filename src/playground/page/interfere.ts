@@ -33,12 +33,12 @@ function nothingChosen(show: Show, { flights, views }: Frame): TemplateResult {
   const votes = views.some(({ parts }) => parts.some((part) => part.votes !== undefined));
   const next = `n${servers + 1}`;
   return html`<section class="chosen"><h2>Interfere</h2>
-    <p class="quiet">Choose a machine or a message. Whatever you do begins another future; this one is kept.</p>
+    <p class="quiet">Select a node or a message. Each action starts a new branch of the run, and this branch is kept.</p>
     ${
       store === undefined
         ? nothing
         : html`<p class="deeds">${actionButton(show, 'Write x', { do: 'write', store, key: 'x', at })}${actionButton(show, 'Read x', { do: 'read', store, key: 'x', at })}
-      ${votes && layout.unseen === 0 && layout.stores.length === 1 ? actionButton(show, 'Add a replica', { do: 'add-replica', store, machine: next, at }, `${next}, a machine that is not there yet`) : nothing}</p>`
+      ${votes && layout.unseen === 0 && layout.stores.length === 1 ? actionButton(show, 'Add a replica', { do: 'add-replica', store, machine: next, at }, `${next}, a new node`) : nothing}</p>`
     }
     ${show.playing ? nothing : underWay(show, flights)}</section>`;
 }
@@ -52,7 +52,7 @@ function underWay(show: Show, flights: readonly VisibleMessage[]): TemplateResul
     .sort((a, b) => (a.endedBy ?? Infinity) - (b.endedBy ?? Infinity));
   if (left.length === 0) return nothing;
   const more = left.length - LISTED;
-  return html`<h3>On the way, the next to arrive first</h3><ul class="way messages">${left
+  return html`<h3>In flight, in order of arrival</h3><ul class="way messages">${left
     .slice(0, LISTED)
     .map(
       (flight) =>
@@ -61,7 +61,7 @@ function underWay(show: Show, flights: readonly VisibleMessage[]): TemplateResul
 }
 
 /** What ends a fault that makes a machine look so. */
-const UNDO = { crash: 'Restart', stop: 'Restart', pause: 'Go on', isolate: 'Connect again' } as const;
+const UNDO = { crash: 'Restart', stop: 'Restart', pause: 'Resume', isolate: 'Connect again' } as const;
 
 function machine(show: Show, { views, faultState, calls: made }: Frame, place: number): TemplateResult {
   const { machines, stores } = show.current!.opened.layout;
@@ -71,7 +71,7 @@ function machine(show: Show, { views, faultState, calls: made }: Frame, place: n
   const [store] = stores;
   if (!isServer) {
     const own = made.filter(({ from }) => from === place).slice(-6);
-    return html`<section class="chosen">${title(show, shortName(name))}<p class="quiet">A client. What it sends and is told can be lost or held up like any message.</p>
+    return html`<section class="chosen">${title(show, shortName(name))}<p class="quiet">A client. You can drop or delay its requests and their responses like any other message.</p>
       <ul class="way">${own.map((call) => html`<li>${call.text}${answerOf(call)}</li>`)}</ul></section>`;
   }
   const part = look.parts.find(({ service }) => service === store);
@@ -79,16 +79,16 @@ function machine(show: Show, { views, faultState, calls: made }: Frame, place: n
   const isUp = look.power === 'up';
   return html`<section class="chosen">${title(show, name)}<p class="quiet">${stateOf(look)}${part?.waits === undefined || !isUp ? '' : html`; waits for ${part.waits}`}</p>
     <p class="deeds">${undo(show, faultState, place)}
-      ${isUp ? html`${actionButton(show, 'Crash', { do: 'crash', machine: name, at }, 'power failure: what was not synced is lost')}${actionButton(show, 'Pause', { do: 'pause', machine: name, at }, 'it stands still and does not know')}` : nothing}
-      ${isCutOff ? nothing : actionButton(show, 'Cut off', { do: 'isolate', machine: name, at }, 'nothing gets to it or away from it')}
-      ${part !== undefined && isUp && part.state !== 'leader' ? action('Let it time out', () => void show.fireTimer(place), 'its clock runs ahead, to the timer that makes it act') : nothing}</p>
+      ${isUp ? html`${actionButton(show, 'Crash', { do: 'crash', machine: name, at }, 'power failure: unsynced data is lost')}${actionButton(show, 'Pause', { do: 'pause', machine: name, at }, 'the process freezes without noticing')}` : nothing}
+      ${isCutOff ? nothing : actionButton(show, 'Cut off', { do: 'isolate', machine: name, at }, 'no message reaches the node or leaves it')}
+      ${part !== undefined && isUp && part.state !== 'leader' ? action('Let it time out', () => void show.fireTimer(place), 'advances its clock until a timer fires that makes it act') : nothing}</p>
     ${part === undefined || !isUp ? nothing : html`<p class="deeds">${calls(show, store, name)}${part.log === undefined ? nothing : orders(show, store, name, part)}</p>`}
     ${part === undefined ? nothing : everything(show, place)}</section>`;
 }
 
 /** With a way back to the list of what can be chosen. */
 const title = (show: Show, name: TemplateResult | string): TemplateResult =>
-  html`<div class="heading"><h2>${name}</h2><button class="small" aria-label="Choose nothing" title="Choose nothing (Escape)" @click=${() => show.select(undefined)}>×</button></div>`;
+  html`<div class="heading"><h2>${name}</h2><button class="small" aria-label="Clear selection" title="Clear selection (Escape)" @click=${() => show.select(undefined)}>×</button></div>`;
 
 const calls = (show: Show, store: string, via: string): TemplateResult =>
   html`${(['write', 'read'] as const).map((one) => actionButton(show, one === 'write' ? 'Write here' : 'Read here', { do: one, store, key: 'x', via, at: show.now() }))}`;
@@ -97,8 +97,8 @@ const calls = (show: Show, store: string, via: string): TemplateResult =>
 function orders(show: Show, store: string, name: string, { state, votes }: ServiceStatus): TemplateResult {
   const order = (label: string, what: 'transfer-leadership' | 'add-voter' | 'remove'): TemplateResult =>
     actionButton(show, label, { do: what, store, machine: name, at: show.now() });
-  if (votes === false) return order('Give it a vote', 'add-voter');
-  return html`${state === 'leader' ? nothing : order('Let it lead', 'transfer-leadership')}${votes ? order('Take its vote', 'remove') : nothing}`;
+  if (votes === false) return order('Promote to voter', 'add-voter');
+  return html`${state === 'leader' ? nothing : order('Transfer leadership to it', 'transfer-leadership')}${votes ? order('Remove its vote', 'remove') : nothing}`;
 }
 
 /** Its whole state; asked for when somebody looks. */
@@ -106,7 +106,7 @@ function everything(show: Show, place: number): TemplateResult {
   const toggle = (event: Event): void => {
     show.inspect((event.target as HTMLDetailsElement).open ? place : undefined);
   };
-  return html`<details @toggle=${toggle}><summary>Everything it knows</summary><pre class="state">${show.inspected}</pre></details>`;
+  return html`<details @toggle=${toggle}><summary>Full state</summary><pre class="state">${show.inspected}</pre></details>`;
 }
 
 const undo = (show: Show, { faults }: FaultState, place: number): TemplateResult[] =>
@@ -124,7 +124,7 @@ function message(show: Show, frame: Frame, id: number): TemplateResult {
   const { machines } = show.current!.opened.layout;
   const flight = show.current!.segmentOf(show.moment.event)?.flights.find((one) => one.id === id);
   if (flight === undefined)
-    return html`<section class="chosen">${title(show, 'A message')}<p class="quiet">It is not there any more.</p></section>`;
+    return html`<section class="chosen">${title(show, 'A message')}<p class="quiet">It is no longer in flight.</p></section>`;
   const { kind, text, lost, endedBy } = flight;
   const [from, to] = [machines[flight.from], machines[flight.to]];
   const isUnderWay = (endedBy ?? Infinity) > show.moment.event;

@@ -15,5 +15,5 @@ export function legend(segment: TraceSegment): TemplateResult {
   const kinds = kindsOf.get(segment) ?? [...new Set(segment.flights.map(({ kind }) => kind))];
   kindsOf.set(segment, kinds);
   const asked = kinds.filter((kind) => !isAnswer(kind)).slice(0, NAMED);
-  return html`<p class="legend">${asked.map((kind) => html`<span>${swatch(kindColour(kind))}${shortKind(kind)}</span> `)}${kinds.some(isAnswer) ? html`<span>${swatch('currentColor', true)}the answer</span>` : nothing}</p>`;
+  return html`<p class="legend">${asked.map((kind) => html`<span>${swatch(kindColour(kind))}${shortKind(kind)}</span> `)}${kinds.some(isAnswer) ? html`<span>${swatch('currentColor', true)}response</span>` : nothing}</p>`;
 }

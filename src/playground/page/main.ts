@@ -110,7 +110,7 @@ function pictures(current: Branch, frame: Frame | undefined): TemplateResult {
   ];
   return html`<div class="picture two">
     <figure>${drawCluster({ layout, frame, label, hands: show, marked })}<figcaption><b>${titleOf(current)}</b></figcaption></figure>
-    <figure class="other" @click=${() => show.turnTo(other)}>${drawCluster({ layout: other.opened.layout, frame: beside, label: 'The other future', marked: markedThere })}
+    <figure class="other" @click=${() => show.turnTo(other)}>${drawCluster({ layout: other.opened.layout, frame: beside, label: 'The other branch', marked: markedThere })}
       <figcaption><button>${titleOf(other)}</button></figcaption></figure></div>`;
 }
 
@@ -134,7 +134,7 @@ function panels(): TemplateResult {
 
 function menu(): TemplateResult {
   return html`<header><p class="eyebrow">fivenines ${version}</p><h1>A cluster to play with</h1>
-  <p class="about">Real algorithms on a virtual clock, in this page. Watch, go back, break something, and see what would have happened.</p></header>
+  <p class="about">Real algorithms run on a virtual clock in this page. Watch a run, step back, inject a fault, and compare the outcomes.</p></header>
   <ul class="scenes">${scenes.map(
     ({ title, description, preview }, i) =>
       html`<li>${preview === undefined ? nothing : html`<img alt="" src="data:image/svg+xml,${encodeURIComponent(preview)}">`}<h2><a href="#scene=${i}">${title}</a></h2><p>${description}</p></li>`,

@@ -16,9 +16,9 @@ export function branchList(show: Show): TemplateResult | typeof nothing {
     if (parting === undefined) return '';
     const { a, b, time } = parting;
     if (a !== undefined && a.text === b?.text)
-      return `parts at ${formatTime(time)}: “${a.text}” at ${formatTime(a.time)} instead of ${formatTime(b.time)}`;
+      return `diverges at ${formatTime(time)}: “${a.text}” at ${formatTime(a.time)} instead of ${formatTime(b.time)}`;
     const there = b === undefined ? 'nothing more' : `“${b.text}”`;
-    return `parts at ${formatTime(time)}: “${a?.text ?? 'nothing more'}” instead of ${there}`;
+    return `diverges at ${formatTime(time)}: “${a?.text ?? 'nothing more'}” instead of ${there}`;
   };
   return html`<ul class="futures" aria-label="Futures">${show.branches.map(
     (branch) =>
@@ -52,7 +52,7 @@ export function scenario(
     <div class="paper"><svg class="marks" aria-hidden="true" height=${text.split('\n').length * LINE}>${own.map((i) => svg`<rect width="100%" y=${i * LINE} height=${LINE}></rect>`)}</svg>
     <textarea spellcheck="false" aria-label="Scenario" rows="20" .value=${live(text)} @scroll=${scrollMarks} @input=${(event: Event) => edit((event.target as HTMLTextAreaElement).value)}></textarea></div>
     <p class="deeds"><button class="deed" ?disabled=${!changed} @click=${run}>Run the changed text</button><button class="deed" @click=${save}>Save</button></p>
-    <p class="quiet">All that was done is in it. Saved, it is the same run on the command line: <code>fivenines run FILE --seed ${opened.seed} --runs 1 --no-skip</code></p></div>`;
+    <p class="quiet">This scenario includes all your actions. Save it to repeat the run on the command line: <code>fivenines run FILE --seed ${opened.seed} --runs 1 --no-skip</code></p></div>`;
 }
 
 /** The marks lie behind the text. */

@@ -255,7 +255,7 @@ export class Show {
     this.lookedAt = key;
     const text = await current.inspect(event, place);
     if (key !== this.lookedAt) return;
-    this.inspected = text === '' ? 'Nothing: it does not run.' : text;
+    this.inspected = text === '' ? 'No state: the process is not running.' : text;
     this.changed();
   }
 

@@ -28,7 +28,7 @@ export function story(show: Show): TemplateResult {
           html`<li class="${line.subject} ${i === present ? 'present' : i > present ? 'to-come' : ''}"><button @click=${() => show.seek({ event: line.event })} aria-current=${i === present ? 'step' : nothing}><time>${(line.time / 1e6).toFixed(3)}</time><span>${line.text}</span></button></li>`,
       ),
     )}</ol>
-    ${overview?.end === 'patience' ? html`<p class="quiet">The run goes on after ${formatTime(overview.time)}; the story ends here.</p>` : nothing}</div>`;
+    ${overview?.end === 'patience' ? html`<p class="quiet">The run continues after ${formatTime(overview.time)}; the annotated trace ends here.</p>` : nothing}</div>`;
 }
 
 /** One violation often brings others of the same property. */
@@ -41,7 +41,7 @@ function violation(show: Show, rule: ViolatedInvariant): TemplateResult {
     show.current?.estimateProbability(rule);
   };
   return html`<p class="broken"><button @click=${() => show.seek({ event })}><b>${property} is violated</b> at ${formatTime(time)}</button>: ${detail}.
-    ${event > PROBABILITY_EVENTS_MAX ? nothing : html`<button class="deed" @click=${ask}>When was it lost?</button>`}</p>`;
+    ${event > PROBABILITY_EVENTS_MAX ? nothing : html`<button class="deed" @click=${ask}>When did it become likely?</button>`}</p>`;
 }
 
 /** What should hold, and whether it does now. */

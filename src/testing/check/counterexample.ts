@@ -44,7 +44,7 @@ export function describeCounterexample(
     ...narrative.map((line) => `  ${line}`),
     '',
     ...(file === undefined
-      ? ['To replay it as a scenario, give writeTo a folder.']
+      ? ['To replay it as a scenario file, set writeTo to a folder.']
       : [`Replay it:   ${replayCommand(file, options.plugin === undefined ? [] : [options.plugin])}`]),
     `Check again: checkCluster(protocol, ${again(options, seed, path)})`,
   ].join('\n');

@@ -122,4 +122,5 @@ function minimized(
 }
 
 const UNREPEATABLE =
-  'a run of this protocol does not repeat itself: it uses a clock, Math.random or state outside of its replicas (see toReplay)';
+  'runs of this protocol are not deterministic: it uses a real clock, Math.random or state outside of its ' +
+  'replicas (see toReplay)';

@@ -58,7 +58,7 @@ export function checkAlertingRule(rule: AlertingRule, options: ConformanceOption
         const elements = rule.create(chosen, OBJECTIVE).holds(service);
         const known = [WHOLE_SERVICE, ...service.silent(), ...service.answering()];
         const stranger = elements.find((element) => !known.includes(element));
-        demand(stranger === undefined, `it fires for ${stranger}, which is no machine of the service`);
+        demand(stranger === undefined, `it fires for ${stranger}, which is not a node of the service`);
         demand(new Set(elements).size === elements.length, 'it fires for the same element twice');
       }),
       explanation: fc.property(values, services, (chosen, service) => {
@@ -70,7 +70,7 @@ export function checkAlertingRule(rule: AlertingRule, options: ConformanceOption
       }),
       repeatability: fc.property(values, services, (chosen, service) => {
         const [once, again] = [1, 2].map(() => rule.create(chosen, OBJECTIVE).holds(service).join());
-        demand(once === again, 'it answered otherwise when it was asked again');
+        demand(once === again, 'it gave a different result for the same input');
       }),
     },
     options,

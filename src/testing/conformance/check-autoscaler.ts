@@ -70,7 +70,7 @@ export function checkAutoscaler(algorithm: AutoscalingAlgorithm, options: Confor
         play(algorithm, chosen, limits, script).map((each) => JSON.stringify(each)),
       );
       const at = once.findIndex((decision, i) => decision !== again[i]);
-      demand(at < 0, `decision ${at} was ${once[at]}, and ${again[at]} when the same was seen again`);
+      demand(at < 0, `decision ${at} was ${once[at]}, and ${again[at]} when the same input was repeated`);
     }),
     caution() {
       const autoscaler = algorithm.create(usualValues(algorithm.options, options.options), { min: 1, max: 10 });
@@ -119,7 +119,7 @@ function play(
     };
     const before = JSON.stringify(observation);
     const decision = autoscaler.decide(observation);
-    demand(JSON.stringify(observation) === before, 'changes what it was shown');
+    demand(JSON.stringify(observation) === before, 'modifies its input');
     replicas = decision.replicas;
     return decision;
   });
@@ -130,5 +130,5 @@ function demandSound({ replicas, request, reason }: ScalingDecision, { min, max 
   demand(within, `wants ${replicas} instances, where ${min} to ${max} are allowed`);
   demand(request === undefined || request > 0, `wants ${request} cores for each instance`);
   const readable = typeof reason === 'string' && reason !== '' && !/NaN|undefined|Infinity|\n/.test(reason);
-  demand(readable, `gives the reason ${JSON.stringify(reason)}, which people cannot read`);
+  demand(readable, `gives the reason ${JSON.stringify(reason)}, which is not readable text`);
 }

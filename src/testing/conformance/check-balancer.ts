@@ -69,7 +69,7 @@ export function checkBalancer(algorithm: BalancingAlgorithm, options: Conformanc
     repeatability: fc.property(...cases, (list, script, values, zone) => {
       const [once, again] = [1, 2].map(() => play(fakeProxy(algorithm, values, { zone }), list, script));
       const at = once.findIndex((backend, i) => backend !== again[i]);
-      demand(at < 0, `request ${at} went to backend ${once[at]}, and to ${again[at]} when the same was done again`);
+      demand(at < 0, `request ${at} went to backend ${once[at]}, and to ${again[at]} when the same input was repeated`);
     }),
     reachability() {
       const values = usualValues(algorithm.options, options.options);
@@ -157,5 +157,5 @@ function leaveNobodyOut(proxy: FakeProxy): void {
     proxy.balancer.sent(backend);
     proxy.balancer.ended(backend, 1000, true);
   }
-  demand(left.size === 0, `backends ${[...left].join(', ')} of 12 that are alike got none of 6000 requests`);
+  demand(left.size === 0, `backends ${[...left].join(', ')} of 12 identical ones got none of 6000 requests`);
 }

@@ -85,7 +85,7 @@ export function checkClientLibrary(library: ClientLibrary, options: ConformanceO
       demand(told.length === script.length, `${script.length} calls were made, and ${told.length} begun`);
       demand(pending === 0, `${pending} calls are pending when all are over`);
       for (const { operation, begun, ended } of told) {
-        demand(ended !== undefined, `${nameOf(operation)} is never over`);
+        demand(ended !== undefined, `${nameOf(operation)} never completes`);
         const took = ended.at - begun;
         demand(took <= TIMEOUT, `${nameOf(operation)} took ${took / 1000} ms of ${TIMEOUT / 1000}`);
       }
@@ -101,7 +101,7 @@ export function checkClientLibrary(library: ClientLibrary, options: ConformanceO
         } else if (type === 'ok') {
           demand(
             found.some((each) => deepEqual(each, value)),
-            `${name} ended with ${JSON.stringify(value)}, which nobody answered`,
+            `${name} ended with ${JSON.stringify(value)}, which no replica returned`,
           );
         }
       }
@@ -206,8 +206,8 @@ function play(library: ClientLibrary, options: ParameterValues, script: readonly
     },
     completed(operation: StoreOperation, outcome: OperationOutcome) {
       const call = told.get(operation.id);
-      demand(call !== undefined, `${nameOf(operation)} is over, and never began`);
-      demand(call.ended === undefined, `${nameOf(operation)} is over a second time`);
+      demand(call !== undefined, `${nameOf(operation)} completes, but never began`);
+      demand(call.ended === undefined, `${nameOf(operation)} completes a second time`);
       call.ended = { at: now, outcome };
     },
   };

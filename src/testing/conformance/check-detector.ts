@@ -23,7 +23,7 @@ const TROUBLE = 60;
 const SECONDS = 300;
 
 const TEXT = `
-name: laws
+name: conformance
 duration: ${SECONDS}s
 topology: {nodes: ${NODES}}
 services:
@@ -74,12 +74,12 @@ export function checkDetector(algorithm: DetectionAlgorithm, options: Conformanc
           const { detection } = run(chosen, [{ kind: 'crash', node: crashed, at, seconds: SECONDS }]);
           demand(
             detection?.members.undetected === 0,
-            `not all know ${SECONDS - at} s after its crash that n${crashed} failed`,
+            `not all members have detected, ${SECONDS - at} s after its crash, that n${crashed} failed`,
           );
         }),
         accuracy: fc.property(values, fc.integer({ min: 1, max: 1000 }), (chosen, seed) => {
           const wrong = run(chosen, [], seed).detection?.members.falsePositives;
-          demand(wrong === 0, `somebody is held for failed, though nothing happens: ${wrong} times`);
+          demand(wrong === 0, `a member is marked failed although there is no fault: ${wrong} times`);
         }),
         recovery: fc.property(values, troubles, (chosen, faults) => {
           const beliefs = run(chosen, faults).detection?.members.timeline?.beliefs ?? [];
@@ -87,12 +87,12 @@ export function checkDetector(algorithm: DetectionAlgorithm, options: Conformanc
           const accused = last.find(({ state }) => state.startsWith('failed'));
           demand(
             accused === undefined,
-            `${accused?.node} is still held for failed, ${SECONDS - TROUBLE} s after the last fault`,
+            `${accused?.node} is still marked failed, ${SECONDS - TROUBLE} s after the last fault`,
           );
         }),
         repeatability: fc.property(values, troubles, (chosen, faults) => {
           const [once, again] = [1, 2].map(() => run(chosen, faults).fingerprint);
-          demand(once === again, 'the same run went another way when it was made again');
+          demand(once === again, 'a second run with the same seed was different');
         }),
       },
       { numRuns: RUNS, ...options },

@@ -22,7 +22,7 @@ const TROUBLE = 100;
 const SECONDS = 200;
 
 const TEXT = `
-name: laws
+name: conformance
 duration: ${SECONDS}s
 warmup: 1min
 topology: {nodes: 6}
@@ -93,7 +93,7 @@ export function checkElection(recipe: ElectionRecipe, options: ConformanceOption
         }),
         repeatability: fc.property(values, any, (chosen, faults) => {
           const [once, again] = [1, 2].map(() => run(chosen, faults).fingerprint);
-          demand(once === again, 'the same run went another way when it was made again');
+          demand(once === again, 'a second run with the same seed was different');
         }),
       },
       { numRuns: RUNS, ...options },

@@ -55,7 +55,7 @@ function lawsOf(kind: FaultKind): ConformanceTests {
     example: () => void scenarioWith(`faults: [${kind.example}]`),
     repeatability: fc.property(planArbitrary(limits), (plan) => {
       const [once, again] = [1, 2].map(() => runPlan(plan).fingerprint);
-      demand(once === again, 'the same run went another way when it was made again');
+      demand(once === again, 'a second run with the same seed was different');
     }),
     undoing: fc.property(planArbitrary(limits), (plan) => {
       const [violation] = runPlan(enforceFaultModel(plan, DURATION, space, raft)).violations;
@@ -80,7 +80,7 @@ function lawsOf(kind: FaultKind): ConformanceTests {
 
 function scenarioWith(line: string): Scenario {
   const text = `
-name: laws
+name: conformance
 duration: 40s
 topology: {regions: {eu: {zones: {a: {nodes: 2}, b: {nodes: 2}, c: {nodes: 1}}}}}
 services: {store: {kind: replicated-store, consensus: raft}}

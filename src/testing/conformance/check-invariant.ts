@@ -36,7 +36,7 @@ export function checkInvariant(invariant: Invariant, options: Omit<ConformanceOp
       // Where it is broken the run ends early, which is no influence.
       const ignored = { counts: () => false };
       const watched = withInvariant(invariant, () => runPlan(planned(run), ignored).fingerprint);
-      demand(watched === runPlan(planned(run), ignored).fingerprint, 'a run went another way while it was watched');
+      demand(watched === runPlan(planned(run), ignored).fingerprint, 'observing a run changed it');
     }),
   };
   runConformanceTests(name, laws, { numRuns: RUNS, ...options });

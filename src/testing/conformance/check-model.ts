@@ -61,11 +61,11 @@ export function checkModel<State extends HistoryValue>(
       const at = once.findIndex(({ result }, i) => JSON.stringify(result) !== JSON.stringify(again[i].result));
       if (at < 0) return;
       const [first, second] = [once, again].map((done) => JSON.stringify(done[at].result));
-      demand(false, `${once[at].f} answered ${first}, and ${second} when the same was done again`);
+      demand(false, `${once[at].f} answered ${first}, and ${second} when the same input was repeated`);
     }),
     acceptance: fc.property(calls, (script) => {
       const { verdict } = checkLinearizability(perform(specification, script), model);
-      demand(verdict === 'linearizable', `what an object did that keeps to it is ${verdict}`);
+      demand(verdict === 'linearizable', `a history that follows the model is judged ${verdict}`);
     }),
   };
   runConformanceTests(name, laws, options);

@@ -17,7 +17,7 @@ const NODES = 4;
 const SECONDS = 1200;
 
 const TEXT = `
-name: laws
+name: conformance
 duration: ${SECONDS}s
 topology: {nodes: ${NODES}}
 services: {store: {kind: replicated-store, consensus: raft, nodes: n1..n3, spares: n4}}
@@ -83,7 +83,7 @@ export function checkRepairAction(action: RepairAction, options: ConformanceOpti
         }),
         repeatability: fc.property(values, troubles, (chosen, faults) => {
           const [once, again] = [1, 2].map(() => run(chosen, faults).fingerprint);
-          demand(once === again, 'the same run went another way when it was made again');
+          demand(once === again, 'a second run with the same seed was different');
         }),
       },
       { numRuns: RUNS, ...options },

@@ -68,7 +68,7 @@ export function checkScheduler(algorithm: SchedulingAlgorithm, options: Conforma
     repeatability: fc.property(values, steps, (chosen, script) => {
       const [once, again] = [1, 2].map(() => play(algorithm, chosen, script).log);
       const at = once.findIndex((started, i) => started !== again[i]);
-      demand(at < 0, `start ${at} was ${once[at]} (task@machine), and ${again[at]} when the same was done again`);
+      demand(at < 0, `start ${at} was ${once[at]} (task@machine), and ${again[at]} when the same input was repeated`);
     }),
   };
   runConformanceTests(algorithm.name, laws, options);

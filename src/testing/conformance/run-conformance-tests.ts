@@ -1,4 +1,4 @@
-/** Runs the conformance tests of an algorithm's kind, one after another. Failure messages call each test a "law". */
+/** Runs the conformance tests of an algorithm's kind, one after another. */
 import * as fc from 'fast-check';
 import type { ParameterValue } from '../../core/parameters.ts';
 
@@ -24,7 +24,9 @@ export function runConformanceTests(
     if (!failed) continue;
     const what = errorInstance instanceof Error ? errorInstance.message : 'no case for it was found';
     const story = typeof held === 'function' || counterexample === null ? [] : ['', ...linesOf(counterexample)];
-    throw new Error([`${name} breaks the law of ${law}: ${what}`, ...story].join('\n'), { cause: errorInstance });
+    throw new Error([`${name} fails the conformance test of ${law}: ${what}`, ...story].join('\n'), {
+      cause: errorInstance,
+    });
   }
 }
 

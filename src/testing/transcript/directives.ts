@@ -71,7 +71,7 @@ export const DIRECTIVES: Readonly<Record<string, DirectiveKind>> = {
       const voters = words.count('the number of voters');
       const learners = words.takes('learners') ? words.count('the number of learners') : 0;
       const spares = words.takes('spares') ? words.count('the number of spares') : 0;
-      if (voters < 1) throw new BadDirective('somebody has to vote');
+      if (voters < 1) throw new BadDirective('at least one voter is needed');
       bootScript(script, { voters, learners, spares });
     }),
   },
@@ -93,7 +93,7 @@ export const DIRECTIVES: Readonly<Record<string, DirectiveKind>> = {
   },
   tick: {
     usage: 'n1 [election]',
-    doc: 'fires a timer, the one that is due next unless named, until something comes of it; time moves on to when it is due',
+    doc: 'fires a timer (by default the next one due) until it has an effect; time advances to when it is due',
     run: onBench((bench, words, { options }) => {
       const replica = running(words.replica(bench.replicas));
       const name = words.peek() === undefined ? undefined : words.next('a timer');
@@ -115,7 +115,7 @@ export const DIRECTIVES: Readonly<Record<string, DirectiveKind>> = {
       const what = words.next('what to wait for');
       if (what !== 'leader') throw new BadDirective(`time can advance until leader, not until "${what}"`);
       bench.advance(PATIENCE, () => bench.leader() !== undefined);
-      if (bench.leader() === undefined) throw new BadDirective(`nobody leads after ${formatDuration(PATIENCE)}`);
+      if (bench.leader() === undefined) throw new BadDirective(`no leader after ${formatDuration(PATIENCE)}`);
     }),
   },
   deliver: {
@@ -157,7 +157,7 @@ export const DIRECTIVES: Readonly<Record<string, DirectiveKind>> = {
   },
   partition: {
     usage: 'n1 n2 | n3',
-    doc: 'messages pass within a group only; whoever is in none is alone',
+    doc: 'messages pass only within a group; a replica in no group is isolated',
     run: onBench((bench, words) => {
       const groups = [words.replicas(bench.replicas)];
       while (words.takes('|')) groups.push(words.replicas(bench.replicas));
@@ -166,7 +166,7 @@ export const DIRECTIVES: Readonly<Record<string, DirectiveKind>> = {
   },
   isolate: {
     usage: 'n1',
-    doc: 'nobody reaches it, and it reaches nobody',
+    doc: 'cuts a replica off from all others',
     run: onBench((bench, words) => {
       const alone = words.replica(bench.replicas);
       bench.network.partition([bench.replicas.filter((replica) => replica !== alone).map(({ id }) => id)]);
@@ -179,7 +179,7 @@ export const DIRECTIVES: Readonly<Record<string, DirectiveKind>> = {
   },
   crash: {
     usage: 'n1 [keeping 1]',
-    doc: 'loses what was not synced, but for the first so many writes',
+    doc: 'crashes a replica; its unsynced writes are lost, except for the given number of first ones',
     run: onBench((bench, words) => {
       const replica = running(words.replica(bench.replicas));
       const { unsynced } = replica.disk;
@@ -193,7 +193,7 @@ export const DIRECTIVES: Readonly<Record<string, DirectiveKind>> = {
   },
   restart: {
     usage: 'n1 [torn | corrupt]',
-    doc: 'a new life with what the disk kept',
+    doc: 'restarts a replica with the data that its disk kept',
     run: onBench((bench, words) => {
       const replica = words.replica(bench.replicas);
       if (replica.up) throw new BadDirective(`${replicaName(replica.id)} runs: crash comes first`);
@@ -311,7 +311,7 @@ function stabilize(bench: Bench, among: readonly BenchReplica[]): void {
     else if (flight !== undefined) bench.deliver(flight);
     else return;
   }
-  throw new BadDirective(`it does not come to rest within ${STEPS_MAX} messages`);
+  throw new BadDirective(`the replicas do not become idle within ${STEPS_MAX} messages`);
 }
 
 function answer(
@@ -337,7 +337,7 @@ function answer(
 
 function leaderOf(bench: Bench): BenchReplica {
   const leader = bench.leader();
-  if (leader === undefined) throw new BadDirective('nobody leads');
+  if (leader === undefined) throw new BadDirective('no replica leads');
   return leader;
 }
 

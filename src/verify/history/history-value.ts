@@ -28,7 +28,7 @@ export const isList = (value: HistoryValue | undefined): value is readonly Histo
 export function valueFault(value: HistoryValue, depth = 0): string | undefined {
   if (typeof value === 'number') {
     return Number.isInteger(value) && !Number.isSafeInteger(value)
-      ? 'an integer beyond 2^53 cannot be told from its neighbours; write it as a string'
+      ? 'an integer beyond 2^53 loses precision; write it as a string'
       : undefined;
   }
   if (typeof value !== 'object' || value === null) return undefined;

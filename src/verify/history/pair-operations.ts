@@ -66,7 +66,7 @@ const named = ({ f, key }: HistoryEvent): string => (key === undefined ? f : `${
 const whereOf = ({ line }: HistoryEvent): string => (line === undefined ? '' : ` (line ${line})`);
 
 const busy = (event: HistoryEvent, { event: earlier }: Open): string =>
-  `process ${event.process} begins a ${named(event)} while its ${named(earlier)}${whereOf(earlier)} is under way`;
+  `process ${event.process} begins a ${named(event)} while its ${named(earlier)}${whereOf(earlier)} is in flight`;
 
 const mismatch = (event: HistoryEvent, { event: earlier }: Open): string =>
   `process ${event.process} completes a ${named(event)}, but what it began is a ${named(earlier)}${whereOf(earlier)}`;

@@ -37,7 +37,7 @@ function readOperation({ number }: TextLine, text: string): ReadEvent {
     return { fault: { message: 'the value is not EDN' } };
   }
   if (read === undefined) {
-    return { fault: { message: 'this is no operation', expected: 'such as 0 :invoke :read nil' } };
+    return { fault: { message: 'this is not an operation', expected: 'such as 0 :invoke :read nil' } };
   }
   const { type, f, value } = read;
   const failed = type === 'fail' || type === 'info';

@@ -47,7 +47,7 @@ function readForm({ text, line }: EdnForm, syntax: FormSyntax): ReadEvent {
     return { fault: { message: `this is not ${syntax.name}` } };
   }
   if (typeof value !== 'object' || value === null || isList(value)) {
-    return { fault: { message: 'this is no operation', expected: syntax.expected } };
+    return { fault: { message: 'this is not an operation', expected: syntax.expected } };
   }
   return readEvent(value as Members, line);
 }

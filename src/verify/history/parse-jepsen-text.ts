@@ -41,7 +41,7 @@ export function parseJepsenText(text: string): ParsedHistory {
 }
 
 const LOOK_AT = 1 << 16;
-const NO_OPERATION: EventFault = { message: 'this is no operation', expected: 'such as 0 :invoke :read nil' };
+const NO_OPERATION: EventFault = { message: 'this is not an operation', expected: 'such as 0 :invoke :read nil' };
 
 function readLine({ text }: TextLine, start: number): OperationLine | { readonly fault: EventFault } | undefined {
   if (text.length > LINE_LENGTH_MAX) {

@@ -47,7 +47,7 @@ function readLine(line: TextLine): ReadEvent | { readonly fault: Fault } {
     };
   }
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    return { fault: { message: 'this is no operation', expected: 'an object with process, type, f and value' } };
+    return { fault: { message: 'this is not an operation', expected: 'an object with process, type, f and value' } };
   }
   // Inherited members, such as those of `Object`, are no members of the line.
   return readEvent(Object.assign(Object.create(null), value) as Members, line.number);

@@ -30,7 +30,7 @@ export function readEvent(members: Members, line: number): ReadEvent {
   const { process, type, f, key, value = null, time } = members;
   if (process === 'nemesis' || process === ':nemesis') return { ignored: true };
   if (!isCount(process)) {
-    const expected = 'a whole number, one process for each operation under way';
+    const expected = 'a whole number; each concurrent operation needs its own process';
     return { fault: { message: `process is ${missingOr(process)}`, expected, member: 'process' } };
   }
   if (!isEventType(type)) return { fault: typeFault(type) };

@@ -13,7 +13,7 @@ import type { Invariant } from '../invariant.ts';
 
 export const acknowledgedKeysKept: Invariant = {
   name: 'acknowledged-writes-kept',
-  statement: 'A write that was acknowledged is replaced by later ones only, where the store promises that.',
+  statement: 'An acknowledged write is replaced only by later writes, if the store guarantees that.',
   source: 'DeCandia et al., Dynamo, SOSP 2007, §4.4',
   cost: 'logs',
   of: 'schemes',

@@ -4,8 +4,7 @@ import type { Invariant } from '../invariant.ts';
 
 export const acknowledgedWritesKept: Invariant = {
   name: 'acknowledged-writes-kept',
-  statement:
-    'A write that was acknowledged is not lost when another replica takes over, where the store promises that.',
+  statement: 'An acknowledged write is not lost in a failover, if the store guarantees that.',
   source: 'Lin et al., PacificA, Microsoft Research 2008, §2.2',
   cost: 'always',
   of: 'schemes',
@@ -13,7 +12,7 @@ export const acknowledgedWritesKept: Invariant = {
     return watchLostWrites(trace, (time, service, count) => {
       if (context.service(service)?.durable !== true) return;
       const writes = count === 1 ? 'an acknowledged write is' : `${count} acknowledged writes are`;
-      context.report(time, `${service}: ${writes} missing in the log that goes on`);
+      context.report(time, `${service}: ${writes} missing from the surviving log`);
     });
   },
 };

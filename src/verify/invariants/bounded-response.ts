@@ -59,7 +59,7 @@ interface Evidence {
 
 export const boundedResponse = (pace: Pace): Invariant => ({
   name: 'bounded-response',
-  statement: 'As long as nothing befalls a cluster, calls take no longer than its delays and its load explain.',
+  statement: 'While there is no fault, calls take no longer than the cluster’s latencies and load explain.',
   source:
     'Koymans, Specifying Real-Time Properties with Metric Temporal Logic (Real-Time Systems 2, 1990), for the form',
   cost: 'always',
@@ -95,7 +95,7 @@ export const boundedResponse = (pace: Pace): Invariant => ({
       const others = evidence.count === 1 ? '' : `; so did ${evidence.count - 1} before it`;
       report(
         end,
-        `a ${f} of ${client}, called at ${toSeconds(invokedAt)} s, waited ${toSeconds(waited)} s for an answer, though nothing was wrong and whoever it asked had answered before${others}`,
+        `a ${f} of ${client}, called at ${toSeconds(invokedAt)} s, waited ${toSeconds(waited)} s for an answer, though there was no fault and the replica had answered before${others}`,
       );
     };
 

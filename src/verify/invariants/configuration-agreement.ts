@@ -50,8 +50,7 @@ export const configurationAgreement: Invariant = {
       const [own, committed] = [tellMembership(membership, name), tellMembership(inForce.membership, name)];
       report(
         time,
-        `${service}: ${nodeName(node)} goes by ${own} at index ${index}; committed there is ${committed} ` +
-          `of index ${inForce.index}`,
+        `${service}: ${nodeName(node)} uses the configuration ${own} at index ${index}; the committed one is ${committed} of index ${inForce.index}`,
       );
     });
     return () => {};

@@ -7,7 +7,7 @@ import { watchStaleWrites } from '../watch-stale-writes.ts';
 
 export const fencing: Invariant = {
   name: 'fencing',
-  statement: 'Storage that checks fencing tokens takes no write of a leader after one of a later leader.',
+  statement: 'Storage that checks fencing tokens accepts no write from a leader after a write from a later leader.',
   source: 'Burrows, "The Chubby lock service for loosely-coupled distributed systems" (OSDI 2006), §2.4: sequencers',
   cost: 'always',
   watch: watchStaleWrites({ fence: true }),

@@ -7,7 +7,7 @@ import type { Invariant } from '../invariant.ts';
 
 export const flowConservation: Invariant = {
   name: 'flow-conservation',
-  statement: 'Of the attempts that have reached a server of a pool, each has ended once or waits or is in progress.',
+  statement: 'Every attempt that has reached a server of a pool is queued, is in progress, or has ended exactly once.',
   source: 'conservation of flow; Denning & Buzen, "The operational analysis of queueing network models" (1978), §3.2',
   cost: 'always',
   watch(trace, { nodeName, report, flows, ends }) {

@@ -18,7 +18,7 @@ const COMMITS_MAX = 2;
 
 export const jointCompletion: Invariant = {
   name: 'joint-completion',
-  statement: 'A leader that has committed a joint configuration goes on to the new one alone.',
+  statement: 'A leader that has committed a joint configuration proceeds to the new configuration.',
   source: 'Ongaro & Ousterhout (extended), §6; Ongaro, dissertation, §4.3',
   cost: 'logs',
   of: 'contiguous',

@@ -8,7 +8,8 @@ import type { Invariant } from '../invariant.ts';
 export const littlesLaw: Invariant = {
   name: 'littles-law',
   statement:
-    'At a server of a pool, the integral of the number of attempts over time is the sum of their times, also of those that wait.',
+    'At a server of a pool, the time integral of the number of attempts equals the sum of their times in the ' +
+    'server. The same holds for its queue.',
   source: 'Little, "A proof for the queuing formula L = λW", Operations Research 9 (1961)',
   cost: 'always',
   watch(_trace, { nodeName, report, flows, ends }) {

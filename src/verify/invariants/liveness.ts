@@ -47,7 +47,9 @@ export interface ReplicaView {
 export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView, leaderless = false): Invariant => ({
   name: 'liveness',
   statement:
-    'After the faults have ended, a leader is elected, each kind of call is answered, calls and changes of the membership that were begun come to an end, and all replicas catch up within a bound, or have equal copies where nobody leads; members that watch over each other know who is there.',
+    'Within a bound after all faults have healed: a leader is elected, each kind of call succeeds, pending ' +
+    'calls and membership changes complete, and all replicas catch up (or converge, without a leader). Failure ' +
+    'detectors have correct views.',
   source: 'Ongaro & Ousterhout (extended), §5.6; Fischer, Lynch & Paterson, JACM 32 (1985) for what cannot be promised',
   cost: 'always',
   watch(trace, { report }) {
@@ -68,7 +70,7 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
     const stuck = (): string[] => {
       const left = faults.size === 0 ? 'the faults' : `all faults but ${[...faults.values()].join(', ')}`;
       const span = `from ${toSeconds(after)} s, when ${left} had ended, to ${toSeconds(deadline)} s`;
-      if (!led && working === undefined) return [`nobody led ${span}`];
+      if (!led && working === undefined) return [`no replica led ${span}`];
       return [...kinds]
         .filter(([, { owed, answers }]) => owed > 0 && answers === 0)
         .map(

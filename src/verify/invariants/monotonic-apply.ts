@@ -10,7 +10,7 @@ import type { Invariant } from '../invariant.ts';
 
 export const monotonicApply: Invariant = {
   name: 'monotonic-apply',
-  statement: 'Within one life, a process applies log entries in ascending order of index, none twice.',
+  statement: 'Within one incarnation, a process applies log entries in ascending order of index, each only once.',
   source: 'Ongaro & Ousterhout (extended), §5.3 and Figure 2 (lastApplied)',
   cost: 'always',
   of: 'logs',

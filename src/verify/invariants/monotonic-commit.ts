@@ -6,7 +6,7 @@ import type { Invariant } from '../invariant.ts';
 
 export const monotonicCommit: Invariant = {
   name: 'monotonic-commit',
-  statement: 'Within one life, the index up to which a process knows its log to be committed never falls.',
+  statement: 'Within one incarnation, the commit index of a process never decreases.',
   source: 'Ongaro & Ousterhout (extended), Figure 2 (commitIndex: "increases monotonically")',
   cost: 'logs',
   of: 'logs',

@@ -10,7 +10,8 @@ import { watchLeaderTerms } from '../watch-leader-terms.ts';
 
 export const promisedQuorum: Invariant = {
   name: 'election-safety',
-  statement: 'Those who promised a leader its ballot, durably, meet every quorum that decides on what it proposes.',
+  statement:
+    'The acceptors that durably promised a leader its ballot intersect every quorum that decides on its proposals.',
   source: 'Lamport, Paxos Made Simple (2001), §2.2, P2c; Howard, Malkhi & Spiegelman, Flexible Paxos (2016), §5',
   cost: 'logs',
   of: 'slots',

@@ -12,7 +12,8 @@ import { tellMembership } from '../tell-membership.ts';
 
 export const quorumIntersection: Invariant = {
   name: 'quorum-intersection',
-  statement: 'Any quorum of a configuration that a leader begins meets any quorum of those that it may still replace.',
+  statement:
+    'Every quorum of a new configuration intersects every quorum of the configurations that may still be in force.',
   source: 'Ongaro & Ousterhout (extended), §6; Ongaro, dissertation (2014), §4.1 and §4.3',
   cost: 'logs',
   of: 'contiguous',
@@ -30,7 +31,10 @@ export const quorumIntersection: Invariant = {
         const before = `${tellMembership(membership, name)} of index ${index}`;
         const after = `${tellMembership(event.membership, name)} at index ${event.index}`;
         const quorums = disjoint.map((quorum) => `{${quorum.map(name).join(', ')}}`).join(' and ');
-        report(time, `${service}: ${nodeName(node)} replaced ${before} by ${after}: ${quorums} can decide apart`);
+        report(
+          time,
+          `${service}: ${nodeName(node)} replaced ${before} by ${after}: ${quorums} can decide independently`,
+        );
       }
     });
     return () => {};

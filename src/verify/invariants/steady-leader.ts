@@ -14,8 +14,7 @@ import type { Invariant } from '../invariant.ts';
 
 export const steadyLeader: Invariant = {
   name: 'steady-leader',
-  statement:
-    'As long as nothing has gone wrong, no replica gives up on the leader that it follows, and no leader on its quorum.',
+  statement: 'While there is no fault, no follower suspects its leader, and no leader steps down for lack of a quorum.',
   source: 'Ongaro & Ousterhout (extended), §5.6: "elect and maintain a steady leader"',
   cost: 'always',
   watch(trace, { nodeName, report }) {

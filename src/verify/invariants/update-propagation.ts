@@ -24,8 +24,7 @@ interface Store {
 
 export const updatePropagation: Invariant = {
   name: 'update-propagation',
-  statement:
-    'Of the replicas that belong to a store, as many as its scheme says have every committed update in their logs.',
+  statement: 'Every committed update is in the logs of as many members as the replication scheme guarantees.',
   source:
     'van Renesse & Schneider, Chain Replication, OSDI ’04, §3.1; Lin et al., PacificA, Microsoft Research 2008, §2.2 (commit invariant)',
   cost: 'logs',

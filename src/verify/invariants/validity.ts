@@ -18,7 +18,7 @@ export const validity: Invariant = {
       const what = command === undefined ? 'a command' : `command ${command}`;
       report(
         time,
-        `${service}: ${nodeName(node)} applied ${what} at index ${index} of term ${term} that nobody proposed`,
+        `${service}: ${nodeName(node)} applied ${what} at index ${index} of term ${term} that no client proposed`,
       );
     });
     return () => {};

@@ -47,7 +47,7 @@ describe('narrate', () => {
       ]);
     const recorded = run('leader-completeness', 'store: n1 leads', [...lost(7010), ...lost(7110), ...lost(7210)]);
     expect(told(recorded)).toMatch(
-      /^\n7\.011 s: n3's append to n1 and n2 is lost on the way \(3 times, until 7\.211 s\)\n7\.211 s: leader-comp/,
+      /^\n7\.011 s: n3's append to n1 and n2 is lost in the network \(3 times, until 7\.211 s\)\n7\.211 s: leader-comp/,
     );
   });
 
@@ -169,7 +169,7 @@ describe('narrate', () => {
 0.160 s: n1 restarts
 0.200 s: n2 replaces entry 5 of term 2 (c1's write of 7 to k1) by one of term 3
 0.210 s: n1 drops entry 5 of term 2 (c1's write of 7 to k1)
-0.220 s: n2 takes as committed: entry 5 of term 3 (command 4/0/1)
+0.220 s: n2 commits: entry 5 of term 3 (command 4/0/1)
 0.220 s: durable-acknowledgement is violated: store: n2 applied term 3 at index 5, which was acknowledged in term 2
 `);
   });
@@ -214,7 +214,7 @@ describe('narrate', () => {
       protocol(400, 0, { type: 'role', role: 'leader', term: 4 }),
     ]);
     expect(told(recorded)).toBe(`
-0.100 s: n2's vote-response of term 3 to n3 is lost on the way
+0.100 s: n2's vote-response of term 3 to n3 is lost in the network
 0.150 s: a second copy of n3's vote-response of term 3 to n1, sent at 0.100 s, arrives
 0.400 s: n2's vote-response of term 3 to n1, sent at 0.100 s, arrives only now
 0.400 s: n1 becomes leader of term 4, on n2's vote-response of term 3 to n1

@@ -48,7 +48,7 @@ const CASES: readonly (readonly [name: string, text: string, message: string | R
   [
     'wrong-default.mjs',
     balancer("name: 'a', create() {}, options: { d: { type: 'duration', doc: '', default: '1s' } }"),
-    /"a": its option d has the default "1s", which is to be a number of microseconds$/,
+    /"a": its option d has the default "1s", which must be a number of microseconds$/,
   ],
   [
     'misspelt.mjs',

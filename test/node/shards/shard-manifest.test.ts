@@ -60,7 +60,7 @@ describe('the shards of a call', () => {
 });
 
 describe('the note of a shard', () => {
-  it('is read as it was written, and nothing else is taken for one', () => {
+  it('is read original, and nothing else is taken for one', () => {
     const folder = mkdtempSync(join(tmpdir(), 'fivenines-'));
     expect(readShardManifest(folder)).toMatchObject({
       ok: false,

@@ -60,12 +60,12 @@ describe('JSON Lines', () => {
     expect(events).toEqual([]);
     expect(problems.map(({ line, message, suggestion }) => [line, message, suggestion])).toEqual([
       [1, 'this is not JSON', undefined],
-      [2, 'this is no operation', undefined],
+      [2, 'this is not an operation', undefined],
       [3, 'process is -1', undefined],
       [4, 'type is "invok"', 'invoke'],
       [5, 'f is missing', undefined],
       [6, 'key is [1]', undefined],
-      [7, 'an integer beyond 2^53 cannot be told from its neighbours; write it as a string', undefined],
+      [7, 'an integer beyond 2^53 loses precision; write it as a string', undefined],
     ]);
     expect(problems[3]).toMatchObject({ column: 14, length: 6 });
   });
@@ -133,7 +133,7 @@ describe('EDN', () => {
     ['[{:a "x]', 1, 6, 'this string is not closed'],
     [`${'['.repeat(70)}`, 1, 65, 'brackets are nested more than 64 deep'],
     ['{:process 0 :type :ok :f :read :value "\\x"}', 1, 1, 'this is not EDN'],
-    ['[1 2]', 1, 2, 'this is no operation'],
+    ['[1 2]', 1, 2, 'this is not an operation'],
     ['{:process 0 :type :okay :f :read}', 1, 13, 'type is "okay"'],
     ['[{:process 0 :type :ok :f :read}] 3', 1, 35, 'the history ended before this'],
   ])('says where %s is wrong', (text, line, column, message) => {
@@ -162,7 +162,7 @@ INFO  jepsen.util - 2\t:info\t:write\t:timed-out
       { process: 2, type: 'info', f: 'write', value: 'timed-out', reason: 'timed-out' },
     ]);
     const [problem] = parseHistory('INFO  jepsen.util - 0 :invoked :read', 'etcd-log').problems;
-    expect(problem).toMatchObject({ line: 1, column: 21, message: 'this is no operation' });
+    expect(problem).toMatchObject({ line: 1, column: 21, message: 'this is not an operation' });
   });
 });
 
@@ -252,7 +252,7 @@ describe('what Jepsen writes for people', () => {
     ]);
     const { problems } = parseHistory('0 :invoke :read nil\nnonsense\nx :ok :read 3\n0 :ok :read "', 'jepsen-text');
     expect(problems.map(({ line, message }) => [line, message])).toEqual([
-      [2, 'this is no operation'],
+      [2, 'this is not an operation'],
       [3, 'process is "x"'],
       [4, 'the value is not EDN'],
     ]);

@@ -223,7 +223,7 @@ describe('every model', () => {
     ['counter', '|-| read -> "x"', 'read has "x", not a whole number'],
     ['set', '|-| read -> 3', 'read found 3, which is no list'],
     ['set', '|-| contains 3 -> 3', 'contains answered 3, not true or false'],
-    ['queue', '|-| enqueue', 'null cannot be told from an empty queue'],
+    ['queue', '|-| enqueue', 'null cannot be distinguished from an empty queue'],
     ['multi-register', '|-| txn 3 -> 3', 'a transaction is 3, not a list of ["r", key, null] and ["w", key, value]'],
     [
       'multi-register',

@@ -40,7 +40,7 @@ export type Appends = 'lists' | 'texts' | 'none';
 
 export function createCellStates(appends: Appends): CellStates {
   /** Of a list, its last element. */
-  const texts = ['nothing', 'a value that nobody saw'];
+  const texts = ['nothing', 'a value that no client read'];
   const parents: (number | undefined)[] = [undefined, undefined];
   const scalars = new Map<string, number>();
   /** By state. Most lists go on in one way only, so that is kept outside of maps. */

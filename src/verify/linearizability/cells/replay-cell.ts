@@ -15,7 +15,7 @@ export function replayCell(order: readonly Operation[], appends: Appends, { star
     else if (f === 'cas') held = (value as readonly HistoryValue[])[1];
     else if (f === 'append' && held !== undefined) held = appended(held, value, appends);
   }
-  if (held === undefined) return 'a value that nobody saw';
+  if (held === undefined) return 'a value that no client read';
   const nothing = held === null || (appends === 'lists' && isList(held) && held.length === 0);
   return nothing ? 'nothing' : valueText(held);
 }

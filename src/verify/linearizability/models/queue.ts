@@ -35,7 +35,8 @@ export const queue: Model = {
   source: 'Herlihy & Wing, "Linearizability" (1990), §2',
   example: '{"process":0,"type":"invoke","f":"enqueue","value":7}',
   operations: ['enqueue', 'dequeue'],
-  fault: ({ f, value }) => (f === 'enqueue' && value === null ? 'null cannot be told from an empty queue' : undefined),
+  fault: ({ f, value }) =>
+    f === 'enqueue' && value === null ? 'null cannot be distinguished from an empty queue' : undefined,
   start: queueStart,
   prepare: (operations, given) => prepareQueue(operations, given, false),
   describe: describeCall,
