@@ -45,7 +45,7 @@ describe.each(files)('%s', (name) => {
     const variants = loadVariants(scenarioSource(folder + name), compare?.vary ?? [], (path) => path, {});
     expect(variants.problems).toEqual([]);
     // What it is about: said once for all variants.
-    const said = name === 'weighted-servers.yaml' ? ['random counts no weights; peak-ewma counts no weights'] : [];
+    const said = name === 'weighted-servers.yaml' ? ['random ignores weights; peak-ewma ignores weights'] : [];
     expect(variants.warnings.map(({ message }) => message)).toEqual(said);
     for (const metric of compare?.metrics ?? []) expect(variants.metrics).toContain(metric);
   });

@@ -72,7 +72,7 @@ describe('drawPlan', () => {
     expect(new Set(plans.map(({ voters }) => voters)).size).toBeGreaterThanOrEqual(4);
   });
 
-  it('draws disks that lie only where it is asked for, and owes no liveness then', () => {
+  it('draws disks that lie off unless the scenario enables it, and owes no liveness then', () => {
     const kinds = (beyond: boolean) =>
       Array.from({ length: 150 }, (_, seed) => drawPlan({ ...RAFT, beyond }, seed)).filter(({ faults }) =>
         faults.some(({ kind }) => ['wipe', 'lost-fsync', 'bit-rot'].includes(kind)),

@@ -59,7 +59,7 @@ describe('overload of a pool', () => {
 
 describe('outlier ejection', () => {
   it('is warned of where it can eject nobody', () => {
-    const said = '4: of the 3 servers of web outlier ejection may eject less than one, so none';
+    const said = '4: of the 3 servers of web, maxShare allows less than one ejection, so no server is ever ejected';
     expect(warnings(web(', outlierEjection: {}'), users('{poisson: 1/s}'))).toEqual([said]);
     expect(warnings(web(', outlierEjection: {maxShare: 34%}'), users('{poisson: 1/s}'))).toEqual([]);
   });
@@ -87,7 +87,7 @@ describe('an autoscaler', () => {
   it('should have its machines to itself', () => {
     const store = (nodes: string) => `store: {kind: replicated-store, consensus: raft, nodes: ${nodes}}`;
     expect(warnings(`${store('n2')}, ${web(', autoscaler: fixed')}`, '')).toEqual([
-      '4: n2 runs store as well: the autoscaler of web takes its use for that of web',
+      '4: n2 runs store as well: the autoscaler of web counts its CPU use as that of web',
     ]);
     expect(warnings(`${store('n2')}, ${web(', nodes: [n1, n3], autoscaler: fixed')}`, '')).toEqual([]);
     expect(warnings(`${store('n2')}, ${web()}`, '')).toEqual([]);

@@ -99,7 +99,7 @@ faults:
   });
 
   it.each([
-    [`{${POOL}}`, 'the scenario says nowhere how many nodes there are'],
+    [`{${POOL}}`, 'the scenario does not say how many nodes there are'],
     [`{${POOL}, zones: [a]}`, 'web does not say how many instances it has'],
     [`{${POOL}, instances: 0}`, 'web has no instances'],
     [

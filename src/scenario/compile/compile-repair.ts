@@ -35,7 +35,7 @@ const compileRule = (
   const signals = [...Object.keys(SIGNALS), ...services.filter(isMembership).map((each) => each.name), ...alerts];
   if (!signals.includes(when.value)) {
     const near = nearestName(when.value, signals);
-    reporter.report(when.node, sentences.unknownName('sign of trouble', when.value, near, signals));
+    reporter.report(when.node, sentences.unknownName('repair trigger', when.value, near, signals));
     return [];
   }
   if (service !== undefined && !serviceNames.includes(service.value)) {

@@ -3,7 +3,7 @@ import { count, say } from '../problems/phrases.ts';
 
 export const placementMessages = {
   noTopology: () =>
-    say('missing-key', 'the scenario says nowhere how many nodes there are', {
+    say('missing-key', 'the scenario does not say how many nodes there are', {
       expected: 'instances: 3 in each service, or topology: {nodes: 5}',
     }),
   noInstances: (service: string) =>

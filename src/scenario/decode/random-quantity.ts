@@ -76,8 +76,8 @@ const empirical = (what: string, value: Shape<number>): Shape<DistributionSpec> 
 
 const mixture = (self: Shape<DistributionSpec>): Shape<DistributionSpec> => {
   const part = record('a part such as {weight: 90%, of: 1ms}', {
-    weight: required(quantity('share', { above: 0, max: 1 }), 'share of the draws that come from this part'),
-    of: required(self, 'what they are drawn from'),
+    weight: required(quantity('share', { above: 0, max: 1 }), 'the probability of this part'),
+    of: required(self, 'the distribution of this part'),
   });
   return refine(listOf('a list of parts such as {weight: 90%, of: 1ms}', part), (parts, node, reporter: Reporter) => {
     if (node.type !== 'list' || parts.length < node.items.length) return undefined;
@@ -110,8 +110,8 @@ const variants = (kind: FileQuantityKind, bounds: Bounds, self: Shape<Distributi
     ),
     lognormal: refine(
       record('{median: …, p99: …}', {
-        median: required(positive, 'half of the draws are below it'),
-        p99: required(positive, '99 % of the draws are below it'),
+        median: required(positive, 'half of the values are below it'),
+        p99: required(positive, '99 % of the values are below it'),
       }),
       ({ median, p99 }, node, reporter): Of<'lognormal'> | undefined => {
         if (p99 >= median) return { kind: 'lognormal', median, p99 };
@@ -128,8 +128,8 @@ const variants = (kind: FileQuantityKind, bounds: Bounds, self: Shape<Distributi
     ),
     weibull: refine(
       record('{scale: …, shape: …}', {
-        scale: required(positive, '63.2 % of the draws are below it'),
-        shape: required(SPREAD_PARAMETER, 'below 1: failures of youth; above: wear'),
+        scale: required(positive, '63.2 % of the values are below it'),
+        shape: required(SPREAD_PARAMETER, 'below 1: early failures; above 1: wear-out'),
       }),
       ({ scale, shape }): Of<'weibull'> => ({ kind: 'weibull', scale, shape }),
     ),

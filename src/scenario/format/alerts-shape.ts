@@ -25,20 +25,24 @@ export const monitoringShape = record('monitoring such as {scrapeInterval: 15s, 
   scrapeInterval: withDefault(
     interval,
     DEFAULTS.scrapeInterval,
-    'services and machines are asked for figures so often',
+    'the interval at which the metrics of services and nodes are scraped',
   ),
-  delay: withDefault(quantity('duration'), DEFAULTS.now, 'from there until alerts can see them'),
-  evaluationInterval: withDefault(interval, DEFAULTS.evaluationInterval, 'alerts are looked at so often'),
+  delay: withDefault(quantity('duration'), DEFAULTS.now, 'the delay from a scrape until alerts can see its values'),
+  evaluationInterval: withDefault(interval, DEFAULTS.evaluationInterval, 'the interval at which alerts are evaluated'),
   objective: withDefault(
     quantity('share', { max: 0.999_999_999_999 }),
     DEFAULTS.objective,
-    'share of the requests that are to be answered: what burn rates are about',
+    'the share of requests that must succeed; burn rates refer to it',
   ),
-  period: withDefault(positive, DEFAULTS.objectivePeriod, 'over so much time'),
+  period: withDefault(
+    positive,
+    DEFAULTS.objectivePeriod,
+    'the period over which the objective and its error budget apply',
+  ),
   significant: withDefault(
     quantity('share'),
     DEFAULTS.significant,
-    'an incident that spends so much of the error budget is worth a page: what precision and recall are told from',
+    'an incident that uses this share of the error budget is significant; precision and recall count only such incidents',
   ),
 });
 

@@ -18,15 +18,15 @@ const lowRate = quantity('rate', { min: 0, max: 1e9 });
 
 const onOff = record('{rate: 100/s, on: 1min, off: 10s}', {
   rate: required(rate, 'Poisson arrivals while on'),
-  on: required(randomGap, 'how long it is on'),
-  off: required(randomGap, 'how long it is off'),
+  on: required(randomGap, 'the length of each burst'),
+  off: required(randomGap, 'the length of each pause between bursts'),
 });
 
 const diurnal = record('{low: 50/s, high: 400/s}', {
   low: required(lowRate, 'rate at the quietest time'),
   high: required(rate, 'rate at the busiest time'),
-  period: withDefault(quantity('duration', { min: 1_000 }), DEFAULTS.period, 'from one peak to the next'),
-  peak: withDefault(quantity('duration'), DEFAULTS.peak, 'when in the period it is busiest'),
+  period: withDefault(quantity('duration', { min: 1_000 }), DEFAULTS.period, 'the time from one peak to the next'),
+  peak: withDefault(quantity('duration'), DEFAULTS.peak, 'the time of the peak within the period'),
 });
 
 const kinds: Readonly<Record<ArrivalSpec['kind'], Shape<ArrivalDraft>>> = {

@@ -12,26 +12,34 @@ import { DEFAULTS } from '../defaults.ts';
 const share = quantity('share', { min: 0, max: 1 });
 
 const budgetInFull = record('a budget such as {share: 20%, minimum: 10/s, ttl: 10s}', {
-  share: withDefault(share, DEFAULTS.budget, 'of the requests of the last ttl that may be made again'),
+  share: withDefault(share, DEFAULTS.budget, 'retries may be this share of the requests of the last ttl'),
   minimum: withDefault(
     quantity('rate', { min: 0, max: 1e9 }),
     DEFAULTS.budgetMinimum,
-    'retries that are allowed on top of that, for callers that have just begun or call rarely',
+    'retries that are always allowed in addition, for callers that have just started or call rarely',
   ),
-  ttl: withDefault(quantity('duration', { min: SECOND }), DEFAULTS.budgetTtl, 'how long a request counts'),
+  ttl: withDefault(
+    quantity('duration', { min: SECOND }),
+    DEFAULTS.budgetTtl,
+    'how long a request counts towards the budget',
+  ),
 });
 
 /** Only a share: with the usual minimum, but none at all for 0 %. */
 const budget: Shape<RetrySpec['budget']> = either(unlimitedOr('share', { min: 0, max: 1 }), budgetInFull);
 
 const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, budget: 10%}', {
-  attempts: inherited(quantity('integer', { min: 1, max: 100_000 }), DEFAULTS.attempts, 'attempts in all, 1 for none'),
+  attempts: inherited(
+    quantity('integer', { min: 1, max: 100_000 }),
+    DEFAULTS.attempts,
+    'the total number of attempts; 1 means no retries',
+  ),
   backoff: inherited(
     quantityRange('duration'),
     DEFAULTS.backoff,
-    'first and longest pause, doubled each time, full jitter',
+    'the initial and the maximum backoff; it doubles with each retry, with full jitter',
   ),
-  budget: inherited(budget, DEFAULTS.budget, 'of the requests of a client machine, how many may be made again'),
+  budget: inherited(budget, DEFAULTS.budget, 'limits the retries of each client machine to a share of its requests'),
 });
 
 export type RetryDraft = Decoded<typeof policy>;
@@ -45,7 +53,8 @@ export const retryShape: Shape<RetryDraft> = refine(
 /** The last attempt is not cut short: nothing would come after it. */
 export const attemptTimeoutField = optional(
   located(quantity('duration', { above: 0 })),
-  'time given to one attempt before the next; the last one has all that is left of timeout (default: so has every one; a client of a store asks the next replica after a third of timeout, and takes the first answer)',
+  'the timeout of each attempt but the last, which gets the rest of timeout. By default every attempt gets ' +
+    'the rest of timeout, and a client of a store also asks the next replica after a third of timeout',
 );
 
 const after = refine(
@@ -57,9 +66,13 @@ export const hedgeShape = record('hedging such as {after: 95%, budget: 5%}', {
   after: withDefault(
     after,
     DEFAULTS.hedgeAfter,
-    'a second attempt after this time, or this quantile of the latencies seen',
+    'a second attempt is sent after this time, or after this quantile of the observed latencies',
   ),
-  budget: withDefault(quantity('share', { min: 0, max: 1 }), DEFAULTS.hedgeBudget, 'hedges allowed per request sent'),
+  budget: withDefault(
+    quantity('share', { min: 0, max: 1 }),
+    DEFAULTS.hedgeBudget,
+    'the maximum share of requests that are hedged',
+  ),
 });
 
 const positive = quantity('duration', { above: 0 });
@@ -67,18 +80,23 @@ const positive = quantity('duration', { above: 0 });
 /** An entry of `services.<pool>.calls`: a service that servers call on the way of a request. */
 export const callShape = located(
   record('a call such as {target: store, timeout: 200ms}', {
-    target: required(references('the name of a pool or a store'), 'the service it calls'),
-    share: withDefault(quantity('share', { min: 0, max: 1 }), DEFAULTS.share, 'of the requests that make this call'),
-    write: withDefault(located(truth), DEFAULTS.no, 'on a store: a write instead of a read'),
-    parallel: withDefault(truth, DEFAULTS.no, 'together with the call before it instead of after it'),
-    required: withDefault(truth, DEFAULTS.required, 'its failure fails the request'),
-    timeout: inherited(positive, DEFAULTS.clientTimeout, 'over all attempts; the caller that gives up sooner ends it'),
-    attemptTimeout: attemptTimeoutField,
-    retry: optional(
-      retryShape,
-      `what happens after an attempt that failed (default ${DEFAULTS.callRetry.text}: ${DEFAULTS.callRetry.source})`,
+    target: required(references('the name of a pool or a store'), 'the service to call'),
+    share: withDefault(
+      quantity('share', { min: 0, max: 1 }),
+      DEFAULTS.share,
+      'the share of requests that make this call',
     ),
-    hedge: optionalPart(located(hedgeShape), 'of a pool: a second attempt while the first is under way'),
+    write: withDefault(located(truth), DEFAULTS.no, 'for a store: write instead of read'),
+    parallel: withDefault(truth, DEFAULTS.no, 'make this call in parallel with the previous one, instead of after it'),
+    required: withDefault(truth, DEFAULTS.required, 'whether a failure of this call fails the request'),
+    timeout: inherited(
+      positive,
+      DEFAULTS.clientTimeout,
+      "the timeout over all attempts; the call ends earlier if the request's own deadline passes",
+    ),
+    attemptTimeout: attemptTimeoutField,
+    retry: optional(retryShape, `the retry policy (default ${DEFAULTS.callRetry.text}: ${DEFAULTS.callRetry.source})`),
+    hedge: optionalPart(located(hedgeShape), 'for a pool: send a second attempt while the first is in flight'),
   }),
 );
 

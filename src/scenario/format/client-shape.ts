@@ -50,7 +50,7 @@ const prioritiesShape: Shape<Priorities> = {
 const key = text('a key such as k1');
 
 const call = record('an operation such as {at: 1.2s, write: k1}', {
-  at: required(quantity('duration'), 'when, counted from the end of the warm-up'),
+  at: required(quantity('duration'), 'the time, counted from the end of the warm-up'),
   read: optional(key, 'reads this key'),
   write: optional(key, 'writes this key'),
   cas: optional(key, 'compares and sets this key'),
@@ -58,13 +58,16 @@ const call = record('an operation such as {at: 1.2s, write: k1}', {
   delete: optional(key, 'deletes this key'),
   value: optional(
     located(scalarValue),
-    'what is written or appended, or set by a cas (default: a number of its own, as other clients write)',
+    'the value to write, append or set (default: a unique number, as other clients write)',
   ),
   expected: optional(
     located(scalarOrNothing),
-    'what a cas must find, null for nothing (default: what the client saw there last)',
+    'the value that a cas expects, or null for a missing key (default: the value that the client last saw)',
   ),
-  via: optional(references('the name of a node'), 'the node asked first (default: whoever the client takes to lead)'),
+  via: optional(
+    references('the name of a node'),
+    'the node that is asked first (default: the node that the client believes to be the leader)',
+  ),
 });
 
 /** `clients.<name>.operations`: the calls of a scripted client. `compile-script.ts` checks what fits the operation. */
@@ -98,39 +101,49 @@ export const mixShape: Shape<Mix> = refine(
 export const clientShape = longRecord('clients', 'a client such as {target: store, arrivals: {poisson: 200/s}}', {
   kind: optional(
     choice('kind of client', ['probe', 'open', 'closed', 'scripted']),
-    'probe: a write per zone at every tick. open: arrivals come whatever happens. closed: callers wait for answers. scripted: calls at set times',
+    'probe: sends a request from each zone at a fixed interval. open: requests arrive independently of ' +
+      'responses. closed: each caller waits for its response. scripted: makes calls at set times',
   ),
-  target: required(references('the name of a service'), 'the service it calls'),
+  target: required(references('the name of a service'), 'the service to call'),
   from: optional(
     references('each zone, zone a, region eu or a list of zones'),
-    'where its machines stand (default each zone); scripted: its one machine (default the first zone)',
+    "the zones of the client's machines (default: each zone); a scripted client has one machine (default: the " +
+      'first zone)',
   ),
-  every: inherited(located(positive), DEFAULTS.probeEvery, 'probe: time between ticks'),
-  arrivals: optional(located(arrivalsShape), 'open: when requests arrive, over all zones together'),
-  concurrency: optional(located(quantity('integer', { min: 1, max: 1e6 })), 'closed: callers, over all zones together'),
-  think: inherited(located(randomDuration), DEFAULTS.think, 'closed: pause of a caller between answer and next call'),
-  operations: optional(located(scriptShape), 'scripted: its calls, at set times, one after the other or overlapping'),
-  timeout: inherited(positive, DEFAULTS.clientTimeout, 'time a caller waits over all attempts; a probe: 1 s'),
+  every: inherited(located(positive), DEFAULTS.probeEvery, 'probe: the time between two requests from a zone'),
+  arrivals: optional(located(arrivalsShape), 'open: the arrival process, summed over all zones'),
+  concurrency: optional(
+    located(quantity('integer', { min: 1, max: 1e6 })),
+    'closed: the number of callers, summed over all zones',
+  ),
+  think: inherited(
+    located(randomDuration),
+    DEFAULTS.think,
+    "closed: the think time between a response and the caller's next request",
+  ),
+  operations: optional(located(scriptShape), 'scripted: the calls and their times; calls may overlap'),
+  timeout: inherited(positive, DEFAULTS.clientTimeout, 'the timeout of a request over all attempts; 1 s for a probe'),
   attemptTimeout: attemptTimeoutField,
   retry: optional(
     retryShape,
-    `what happens after an attempt that failed (default ${DEFAULTS.attempts.text} attempts; a probe tries until its timeout)`,
+    `the retry policy (default ${DEFAULTS.attempts.text} attempts; a probe retries until its timeout)`,
   ),
   hedge: optionalPart(
     located(hedgeShape),
-    'of a pool: a second attempt while the first is under way. It brings the same work, so it helps against slow servers, not against long requests',
+    'for a pool: send a second attempt while the first is in flight. Both need the same work, so hedging helps ' +
+      'against slow servers, not against long requests',
   ),
   mix: inherited(mixShape, DEFAULTS.mix, 'shares of the operations; a probe writes'),
-  keys: inherited(keysShape, DEFAULTS.keys, 'which keys are touched'),
-  valueSize: inherited(quantity('size', { min: 0, max: 1e9 }), DEFAULTS.valueSize, 'size of what is written'),
+  keys: inherited(keysShape, DEFAULTS.keys, 'the distribution of the keys'),
+  valueSize: inherited(quantity('size', { min: 0, max: 1e9 }), DEFAULTS.valueSize, 'the size of a written value'),
   priorities: optional(
     located(prioritiesShape),
-    'of a pool: shares of the requests by priority; higher is more important (default: all 0)',
+    'for a pool: the shares of requests by priority; higher is more important (default: all 0)',
   ),
   users: inherited(
     quantity('integer', { min: 1, max: 1e9 }),
     DEFAULTS.users,
-    'distinct users; closed: its concurrency',
+    'the number of distinct users; a closed client has one per caller',
   ),
 });
 

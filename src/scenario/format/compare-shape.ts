@@ -80,9 +80,9 @@ const namedValuesShape: Shape<AxisDraft['values']> = {
 const full = record(`${WHAT}, or {values: …, label: …}`, {
   values: required(
     namedValuesShape,
-    'the values to compare; with names as in {small: 2, large: 20}, reports use those',
+    'the values to compare; if they have names, as in {small: 2, large: 20}, reports use the names',
   ),
-  label: optional(text('a text'), 'what reports call it (default: the last part of the path)'),
+  label: optional(text('a text'), 'the name of the axis in reports (default: the last part of the path)'),
 });
 
 const varyShape: Shape<readonly AxisDraft[]> = {
@@ -141,12 +141,12 @@ export const compareShape = record('a comparison such as {vary: {services.web.ba
   ),
   metrics: optional(
     listOf('a list of metrics such as latency.web.call.p99', located(text('a metric such as latency.web.call.p99'))),
-    'what to rank the variants by, the most important first; everything else is measured too',
+    'the metrics by which variants are ranked, most important first; all other metrics are measured too',
   ),
-  text: optional(text('a text'), 'what to look at, what one should see, and the literature'),
+  text: optional(text('a text'), 'notes for the reader: what to look at, what to expect, and references'),
   until: optional(
-    located(text('a metric and half a width such as availability.time ± 0.01%')),
-    'further seeds are run until the 95 % intervals are as narrow (default: as many seeds as runs says)',
+    located(text('a metric and the half-width of its interval, such as availability.time ± 0.01%')),
+    'seeds are added until the 95 % intervals are this narrow (default: as many seeds as `runs`)',
   ),
 });
 

@@ -20,7 +20,7 @@ export const controlPlaneShape = (vocabulary: Vocabulary): Shape<ControlPlaneSpe
     platform: withDefault(
       platform,
       DEFAULTS.controlPlane,
-      'its other delays: how soon what ran there is started elsewhere',
+      'the platform that supplies the other delays, such as the time until work is rescheduled',
     ),
   });
   return {

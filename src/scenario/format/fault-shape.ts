@@ -33,30 +33,36 @@ const times: Shape<readonly number[]> = {
 };
 
 const burst = record('a burst such as {share: 37%, within: rack}', {
-  share: required(quantity('share', { min: 0, max: 1 }), 'chance that each neighbour follows'),
-  within: required(choice('kind of place', ['rack', 'zone', 'region']), 'who the neighbours are'),
-  spread: withDefault(time, DEFAULTS.burstSpread, 'they follow within this time'),
+  share: required(quantity('share', { min: 0, max: 1 }), 'the probability that each neighbour fails too'),
+  within: required(
+    choice('kind of place', ['rack', 'zone', 'region']),
+    'the failure domain whose nodes are the neighbours',
+  ),
+  spread: withDefault(time, DEFAULTS.burstSpread, 'the neighbours fail within this time'),
 });
 
 /** The keys that every kind of fault takes. */
 const COMMON = {
-  name: optional(text('a name'), 'for `heal` and for reports (default: the kind and its position)'),
-  at: optional(located(times), 'strikes at this time, or at these times, counted from the end of the warm-up'),
-  every: optional(located(randomGap), 'strikes again and again, so long after the previous strike began'),
-  mtbf: optional(located(randomGap), 'mean time between failures: per member of the target, up for so long'),
+  name: optional(text('a name'), 'a name for `heal` and for reports (default: the kind and its position in the list)'),
+  at: optional(located(times), 'inject the fault at this time or these times, counted from the end of the warm-up'),
+  every: optional(located(randomGap), 'inject the fault repeatedly, with this time from one start to the next'),
+  mtbf: optional(
+    located(randomGap),
+    'mean time between failures: how long each member of the target is up between a repair and its next failure',
+  ),
   repair: optional(
     located(randomDuration),
-    'with mtbf: down for so long (default, where the file says who repairs: until somebody has)',
+    'with mtbf: how long each failure lasts (default if the scenario has repair rules: until it is repaired)',
   ),
   for: optional(
     located(randomDuration),
-    'how long it lasts (default: until healed by name, or repaired where the file says who repairs)',
+    'how long the fault lasts (default: until a `heal` names it, or until a repair rule repairs it)',
   ),
-  until: optional(located(time), 'with a single `at`: when it ends, instead of `for`'),
-  from: optional(located(time), 'no strike before this time'),
-  to: optional(located(time), 'no strike after this time'),
-  limit: optional(quantity('integer', { min: 1, max: 1e9 }), 'at most so many strikes'),
-  burst: optional(located(burst), 'how it spreads to neighbours'),
+  until: optional(located(time), 'with a single `at`: the time at which the fault ends, instead of `for`'),
+  from: optional(located(time), 'no occurrence starts before this time'),
+  to: optional(located(time), 'no occurrence starts after this time'),
+  limit: optional(quantity('integer', { min: 1, max: 1e9 }), 'the maximum number of occurrences'),
+  burst: optional(located(burst), 'correlated failures: how the fault spreads to neighbouring nodes'),
 } as const satisfies Readonly<Record<(typeof TIMING_KEYS)[number], unknown>>;
 
 const common = record('', COMMON);

@@ -26,19 +26,22 @@ const tasksShape: Shape<Range> = {
 };
 
 const straggler = record('stragglers such as {chance: 3%, factor: 8}', {
-  chance: required(quantity('share', { min: 0, max: 1 }), 'of the attempts, drawn anew for each'),
-  factor: required(quantity('number', { min: 1, max: 1e6 }), 'they take so many times as long'),
+  chance: required(
+    quantity('share', { min: 0, max: 1 }),
+    'the probability that an attempt is a straggler, drawn for each attempt',
+  ),
+  factor: required(quantity('number', { min: 1, max: 1e6 }), 'the factor by which a straggler takes longer'),
 });
 
 const fields = {
-  target: required(references('the name of a batch cluster'), 'the batch cluster that runs them'),
+  target: required(references('the name of a batch cluster'), 'the batch cluster that runs the jobs'),
   user: optional(
     located(text('a name')),
-    'who submits them, for schedulers that are fair to users (default: its own name)',
+    'the user who submits the jobs, for fair schedulers (default: the name of the class)',
   ),
   priority: withDefault(quantity('integer', { min: -1000, max: 1000 }), DEFAULTS.priority, 'higher is more important'),
-  arrivals: required(located(arrivalsShape), 'when they are submitted'),
-  tasks: withDefault(tasksShape, DEFAULTS.tasks, 'of a job: a number, or a range from which it is drawn'),
+  arrivals: required(located(arrivalsShape), 'the arrival process of the jobs'),
+  tasks: withDefault(tasksShape, DEFAULTS.tasks, 'the number of tasks of a job, or a range from which it is drawn'),
   cores: withDefault(
     located(quantity('integer', { min: 1, max: 1024 })),
     DEFAULTS.taskCores,
@@ -47,23 +50,24 @@ const fields = {
   memory: withDefault(
     located(quantity('size', { min: 0, max: 1e15 })),
     DEFAULTS.taskMemory,
-    'that a task holds while it runs',
+    'the memory that a task holds while it runs',
   ),
   runtime: optional(
     randomDuration,
-    'of a task on a machine of nominal speed; the same wherever it runs. Only a trace of jobs can say it instead',
+    'the runtime of a task on a node of nominal speed, the same for each of its attempts. Required unless a ' +
+      'trace of jobs gives it',
   ),
   straggler: optional(straggler, 'attempts that take longer; none by default'),
   gang: withDefault(truth, DEFAULTS.no, 'all tasks of a job start together or none'),
   maxFailures: withDefault(
     quantity('integer', { min: 1, max: 1e6 }),
     DEFAULTS.maxFailures,
-    'failures of one task that end its job',
+    'the number of failures of one task after which its job fails',
   ),
   deadline: withDefault(
     unlimitedOr('duration', { above: 0 }),
     DEFAULTS.unlimited,
-    'from submission; jobs that end later are counted as late',
+    'the deadline, counted from submission; jobs that finish later are counted as late',
   ),
 };
 

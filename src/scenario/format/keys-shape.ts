@@ -16,7 +16,7 @@ const DEFAULT_COUNT = Number(DEFAULTS.keyCount.text);
 const written = record('keys such as {zipf: 0.99, count: 10000}', {
   uniform: optional(
     either(count, record('{count: 10000}', { count: required(count, 'how many keys') })),
-    'so many keys, all alike',
+    'this many keys, all equally likely',
   ),
   zipf: optional(quantity('number', { min: 0, max: 10 }), 'exponent; 0 is uniform, 0.99 is what YCSB uses'),
   'hot-set': optional(
@@ -27,7 +27,7 @@ const written = record('keys such as {zipf: 0.99, count: 10000}', {
     }),
     'a few keys take most of the accesses',
   ),
-  count: optional(count, `how many keys, beside zipf (default ${DEFAULTS.keyCount.text})`),
+  count: optional(count, `the number of keys, as a sibling of zipf (default ${DEFAULTS.keyCount.text})`),
 });
 
 export const keysShape: Shape<KeySpec> = refine(written, (value, node, reporter): KeySpec | undefined => {

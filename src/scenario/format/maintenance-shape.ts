@@ -13,13 +13,14 @@ import { SPEED_BOUNDS } from './topology-shape.ts';
 const ORDERS = Object.keys(MAINTENANCE_ORDERS) as (keyof typeof MAINTENANCE_ORDERS)[];
 
 export const maintenanceRecord = record('maintenance such as {at: 10min, takes: 5min}', {
-  at: required(located(quantity('duration')), 'when it begins, counted from the end of the warm-up'),
-  nodes: optional(nodesShape, 'machines that are worked on; all nodes by default'),
+  at: required(located(quantity('duration')), 'the start time, counted from the end of the warm-up'),
+  nodes: optional(nodesShape, 'the nodes to work on; all nodes by default'),
   takes: withDefault(randomDuration, DEFAULTS.maintenanceTakes, 'how long a machine is off'),
   unavailable: withDefault(
     shareOr({ above: 0, max: 1 }, 'integer', { min: 1, max: 1e6 }),
     DEFAULTS.disruptionBudget,
-    'the disruption budget: of each service so many machines may be out at a time, whatever the reason: a number, or a share of them, rounded up',
+    'the disruption budget: how many nodes of each service may be unavailable at once, for any reason. A ' +
+      'number, or a share that is rounded up',
   ),
   order: withDefault(
     choice('order', ORDERS),
@@ -29,19 +30,21 @@ export const maintenanceRecord = record('maintenance such as {at: 10min, takes: 
   grace: withDefault(
     unlimitedOr('duration', {}),
     DEFAULTS.maintenanceGrace,
-    'a machine that is drained gets no new tasks; those of batch clusters that run there have so long to end, then they are started elsewhere. unlimited: they are waited for, as in Slurm',
+    'how long running batch tasks get to finish on a draining node before they are restarted elsewhere. ' +
+      'unlimited: wait for them, as Slurm does',
   ),
   speed: optional(
     quantity('number', SPEED_BOUNDS),
-    'new hardware: speed of the cores from then on, as in topology.node; as before by default',
+    'new hardware: the speed of the cores after the maintenance, as in topology.node; unchanged by default',
   ),
   version: optional(
     located(text('the name of a version')),
-    'the version of its protocol that a store on these machines gets meanwhile, such as raft-2; finalized once all its replicas run it, unless there is a rollback',
+    'the protocol version, such as raft-2, to which stores on these nodes are upgraded. It is finalized once ' +
+      'all replicas run it, unless there is a rollback',
   ),
   rollback: optional(
     located(quantity('duration')),
-    'when that is rolled back: nobody gets the version any more, and who has it gets the former one',
+    'the time at which the upgrade is rolled back: it stops, and upgraded replicas return to the previous version',
   ),
 });
 

@@ -9,13 +9,13 @@ import { machineShape } from './topology-shape.ts';
 export const placementFields = {
   instances: optional(
     located(quantity('integer', { min: 0, max: 1e6 })),
-    'in place of `nodes`: so many nodes of its own, named <service>-1, <service>-2, …',
+    'instead of `nodes`: the number of dedicated nodes, named <service>-1, <service>-2, …',
   ),
   zones: optional(
     located(references('a list of zones, region eu, or a number of zones')),
     'the zones over which its own nodes are spread evenly (default: all)',
   ),
-  node: optional(located(machineShape), 'what its own nodes are made of, as far as it differs from topology.node'),
+  node: optional(located(machineShape), 'the hardware of its dedicated nodes, where it differs from topology.node'),
 };
 
 export type PlacementDraft = RecordOf<typeof placementFields>;

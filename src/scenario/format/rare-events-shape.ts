@@ -13,12 +13,12 @@ export const rareEventsShape = located(
     cycles: withDefault(
       quantity('integer', { min: 1, max: CYCLES_MAX }),
       DEFAULTS.rareEventCycles,
-      'cycles per run, each from everything up to everything up again',
+      'the number of cycles per run; a cycle lasts from a state with all nodes up until all are up again',
     ),
     bias: withDefault(
       quantity('share', { min: 0.01, max: 0.99 }),
       DEFAULTS.rareEventBias,
-      'how likely a further failure is made before a repair of mean length is over',
+      'the biased probability of a further failure before a repair of mean length has finished',
     ),
   }),
 );

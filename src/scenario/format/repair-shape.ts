@@ -33,32 +33,43 @@ const actions: Shape<readonly AlgorithmChoice[]> = {
 };
 
 const budget = record('a budget such as {actions: 5, per: 1h}', {
-  actions: withDefault(quantity('integer', { min: 1, max: 1e6 }), DEFAULTS.repairActions, 'so many at most'),
-  per: withDefault(quantity('duration', { above: 0 }), DEFAULTS.repairPeriod, 'within any time of this length'),
+  actions: withDefault(
+    quantity('integer', { min: 1, max: 1e6 }),
+    DEFAULTS.repairActions,
+    'the maximum number of actions',
+  ),
+  per: withDefault(
+    quantity('duration', { above: 0 }),
+    DEFAULTS.repairPeriod,
+    'the sliding window in which they are counted',
+  ),
 });
 
 const rule = record('a rule such as {when: gone, do: [restart, replace, page]}', {
   when: withDefault(
-    located(text('what says that a machine is not well: silent, gone, unhealthy, an alert or a membership')),
+    located(text('a trigger: silent, gone, unhealthy, an alert or a membership service')),
     DEFAULTS.repairWhen,
-    'what says that a machine is not well: silent, gone (both of the control plane), unhealthy (of those who call it), or the name of an alert or of a membership, half of whose members hold it for failed',
+    'the trigger that marks a node as broken: silent or gone (from the control plane), unhealthy (from the ' +
+      "node's callers), the name of an alert, or the name of a membership service in which half of the members " +
+      'mark the node failed',
   ),
   service: optional(located(text('a service')), 'machines of this service only (default: of all services)'),
   do: withDefault(
     actions,
     DEFAULTS.repairDo,
-    'what is done about it, the next where one has not helped; people who are in it take over where automation may not act',
+    'the actions, each tried if the previous one has not helped; a page in the list also takes over when ' +
+      'automation may not act',
   ),
-  budget: withDefault(budget, DEFAULTS.repairBudget, 'how much automation may do'),
+  budget: withDefault(budget, DEFAULTS.repairBudget, 'limits how many actions automation may take'),
   coolDown: withDefault(
     quantity('duration', { min: SECOND }),
     DEFAULTS.repairCoolDown,
-    'a machine is left alone for so long after an action',
+    'no further action is taken on a node for this long after an action',
   ),
   maxBroken: withDefault(
     quantity('share'),
     DEFAULTS.maxBroken,
-    'automation stops while more of the machines than this look broken or are being repaired, and more than one',
+    'automation stops while more than this share of the nodes, and more than one, look broken or are being repaired',
   ),
 });
 

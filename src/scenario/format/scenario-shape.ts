@@ -26,26 +26,33 @@ export const RUNS_MAX = 1_000_000;
 export const scenarioShape = (vocabulary: Vocabulary) =>
   partialRecord('file', 'a mapping with name, duration, topology, services and clients', {
     name: required(text('a title'), 'title of the scenario'),
-    description: optional(text('a text'), 'what it is about'),
-    duration: required(located(quantity('duration', { above: 0 })), 'calendar time measured, after the warm-up'),
+    description: optional(text('a text'), 'a description for reports'),
+    duration: required(
+      located(quantity('duration', { above: 0 })),
+      'the simulated time that is measured, after the warm-up',
+    ),
     warmup: withDefault(
       quantity('duration'),
       DEFAULTS.warmup,
-      'calendar time before that: under load, but not measured',
+      'the simulated time before measuring starts, under the same load',
     ),
     runs: withDefault(located(quantity('integer', { min: 1, max: RUNS_MAX })), DEFAULTS.runs, 'independent seeds'),
-    seed: withDefault(quantity('integer', { min: 0 }), DEFAULTS.seed, 'of the first run; the others count up from it'),
+    seed: withDefault(
+      quantity('integer', { min: 0 }),
+      DEFAULTS.seed,
+      'the seed of the first run; further runs count up from it',
+    ),
     topology: optional(
       located(topologyShape),
-      'where machines stand and what they are made of; not needed if the services have `instances`',
+      'the nodes, their failure domains, hardware and links; not needed if the services have `instances`',
     ),
     services: required(
       mapOf('services such as {store: {kind: replicated-store, consensus: raft}}', serviceShape(vocabulary)),
-      'what the cluster runs, by name',
+      'the services that run on the nodes, by name',
     ),
     clients: optional(
       mapOf('clients such as {web: {target: store, arrivals: {poisson: 200/s}}}', clientShape),
-      'who calls the services, by name',
+      'the clients that call the services, by name',
     ),
     jobs: optional(
       mapOf('jobs such as {reports: {target: batch, arrivals: {poisson: 2/min}, runtime: 30s}}', jobShape),
@@ -54,35 +61,43 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
     controlPlane: withDefault(
       controlPlaneShape(vocabulary),
       DEFAULTS.controlPlane,
-      'the platform that learns which machines of pools and batch clusters are dead, and replaces what ran there; off: deaths are known at once and nothing is replaced',
+      'the orchestrator that detects failed nodes of pools and batch clusters and reschedules their work; off: ' +
+        'failures are known at once and nothing is rescheduled',
     ),
     repair: optionalPart(
       repairShape,
-      'who repairs machines whose faults have no end: people, automatic, or rules by name. A fault with an end ends by itself and not before, unless its machine is replaced. Without it, what has no end lasts for ever',
+      'how faults without a duration are repaired: people, automatic, or rules by name. Without it, such faults ' +
+        'last for ever. A fault with a duration ends at that time, or earlier only if its node is replaced',
     ),
     maintenance: optionalPart(
       maintenanceShape,
-      'planned work on machines, by name: they are taken out of service one after the other',
+      'planned maintenance, by name: nodes are taken out of service one after another',
     ),
     faults: optional(
       listOfParts('a list of faults such as {crash: n1, at: 10s}', located(faultShape(vocabulary.faults))),
       'what breaks',
     ),
-    alerts: optionalPart(
-      alertsShape,
-      'what makes somebody look, by name, or the name of a set of alerts; see fivenines list alerts',
+    alerts: optionalPart(alertsShape, 'alert rules by name, or the name of a preset; see fivenines list alerts'),
+    monitoring: optional(
+      monitoringShape,
+      'how metrics are collected for alerts, and the availability objective that alerts refer to',
     ),
-    monitoring: optional(monitoringShape, 'how alerts get their figures, and the objective that they are about'),
     expect: optional(
       listOf(
         'a list of expectations such as availability.time >= 99.99%',
         located(text('an expectation such as availability.time >= 99.99%')),
       ),
-      'what must hold of the results',
+      'conditions on the results; a missed one gives exit code 1',
     ),
-    rareEvents: optionalPart(rareEventsShape, 'also look for what is too rare to be seen in the runs'),
-    compare: optional(located(compareShape), 'what fivenines compare varies, and what one should see'),
-    verify: optional(verifyShape, 'what every run is checked for, besides the invariants that are always on'),
+    rareEvents: optionalPart(
+      rareEventsShape,
+      'also estimate outages that are too rare to occur in the runs, by importance sampling',
+    ),
+    compare: optional(
+      located(compareShape),
+      'the variants or changes that fivenines compare tries, and the metrics that it ranks them by',
+    ),
+    verify: optional(verifyShape, 'further checks of every run, in addition to the invariants that are always checked'),
   });
 
 export type ScenarioDraft = Decoded<ReturnType<typeof scenarioShape>>;

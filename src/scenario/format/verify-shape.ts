@@ -7,31 +7,36 @@ import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 
 const liveness = record('{after: 5s, within: 3s}', {
-  after: required(quantity('duration'), 'from when on nothing breaks any more, counted from the end of the warm-up'),
+  after: required(
+    quantity('duration'),
+    'the time by which all faults have healed, counted from the end of the warm-up',
+  ),
   within: required(
     quantity('duration', { above: 0 }),
-    'how long after that a leader may take, a write to be acknowledged, and all replicas to have it',
+    'the time after that within which a leader must be elected, a write acknowledged, and all replicas caught up',
   ),
 });
 
 export const verifyShape = record('checks such as {logs: true, linearizability: true}', {
-  logs: withDefault(truth, DEFAULTS.verifyLogs, 'the invariants that watch every entry of every log'),
+  logs: withDefault(truth, DEFAULTS.verifyLogs, 'also check the invariants that inspect every log entry'),
   linearizability: withDefault(
     truth,
     DEFAULTS.verifyLinearizability,
-    'holds the history of all clients against a key-value store on one machine',
+    'check that the history of all clients is linearizable for a key-value store',
   ),
   liveness: optional(
     located(liveness),
-    'once the faults are over somebody leads, calls of each kind and the orders of the operator end, and all replicas catch up',
+    'check that after the faults have healed a leader is elected, each kind of call and every admin operation ' +
+      'completes, and all replicas catch up',
   ),
   steadyLeader: optional(
     truth,
-    'until something goes wrong, nobody gives up on a leader: for delays well below the timeouts',
+    'check that no replica suspects the leader before the first fault; use it when latencies are well below the timeouts',
   ),
   oneLeader: optional(
     truth,
-    'of workers: no write of a former leader takes effect even without a fence, and with liveness exactly one leads in the end',
+    'for worker groups: check that no write of a former leader takes effect even without fencing, and with ' +
+      'liveness that exactly one worker leads in the end',
   ),
 });
 

@@ -128,7 +128,7 @@ describe('a batch cluster, whatever breaks', () => {
       }),
       { seed: 1, numRuns: 100 },
     );
-    // The property has seen what it is about.
+    // The property has seen a description for reports.
     expect([...marks].filter((mark) => mark !== 'preempted copy').sort()).toEqual([
       'failed',
       'failed copy',

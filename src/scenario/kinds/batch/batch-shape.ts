@@ -17,10 +17,18 @@ const speculation = record('speculation such as {slowerThan: 3, finishedShare: 9
   slowerThan: withDefault(
     quantity('number', { min: 1, max: 1e6 }),
     DEFAULTS.slowerThan,
-    'a task is a straggler when it has run for so many times the median of the finished tasks of its job',
+    "a task is a straggler once it has run for this many times the median runtime of its job's finished tasks",
   ),
-  finishedShare: withDefault(share, DEFAULTS.finishedShare, 'of the tasks of a job that must be finished before'),
-  maxShare: withDefault(share, DEFAULTS.maxCopies, 'of the tasks of a job that may have a copy'),
+  finishedShare: withDefault(
+    share,
+    DEFAULTS.finishedShare,
+    "the share of a job's tasks that must have finished before speculation starts",
+  ),
+  maxShare: withDefault(
+    share,
+    DEFAULTS.maxCopies,
+    "the maximum share of a job's tasks that may have a speculative copy",
+  ),
 });
 
 export const batchShape = (vocabulary: Vocabulary) =>
@@ -31,12 +39,15 @@ export const batchShape = (vocabulary: Vocabulary) =>
     memory: withDefault(
       located(forNodes(quantity('size', { min: 1, max: 1e15 }), '{n1: 64GiB}')),
       DEFAULTS.memory,
-      'of each machine',
+      'the memory of each node',
     ),
-    scheduler: required(algorithmShape('scheduler', vocabulary.scheduling), 'which task goes where, and when'),
+    scheduler: required(
+      algorithmShape('scheduler', vocabulary.scheduling),
+      'the scheduler, which decides when and where each task runs',
+    ),
     speculation: optionalPart(
       speculation,
-      'second copies of tasks that take long, the first to end counts; none by default',
+      'speculative execution: slow tasks get a second copy, and the first to finish counts; off by default',
     ),
   });
 

@@ -3,12 +3,12 @@ import { say } from '../../problems/phrases.ts';
 
 export const batchMessages = {
   callOfBatch: (service: string) =>
-    say('conflict', `${service} is a batch cluster: it runs jobs and answers no calls`, {
+    say('conflict', `${service} is a batch cluster: it runs jobs and cannot be called`, {
       expected: 'a pool or a replicated store',
     }),
   tooManyJobs: (service: string, work: string, capacity: string) =>
     say('questionable', `${service} is offered jobs that keep ${work} busy, and has ${capacity}`, {
-      expected: 'fewer or shorter jobs or more machines, unless overload is what it is about',
+      expected: 'fewer or shorter jobs or more machines, unless the overload is intended',
     }),
   // Clients.
   clientOfBatch: (service: string) =>

@@ -12,7 +12,10 @@ import type { Vocabulary } from '../../vocabulary.ts';
 
 /** A failure detector, and how its messages travel. */
 export const detectorFields = (vocabulary: Vocabulary) => ({
-  detector: required(algorithmShape('failure detector', vocabulary.detection), 'how they find out'),
+  detector: required(
+    algorithmShape('failure detector', vocabulary.detection),
+    'the failure detector that the members run',
+  ),
   transport: withDefault(
     choice('transport', ['stream', 'datagram']),
     DEFAULTS.memberTransport,
@@ -21,14 +24,14 @@ export const detectorFields = (vocabulary: Vocabulary) => ({
   messageCost: withDefault(
     randomDuration,
     DEFAULTS.memberMessageCost,
-    'CPU time for a message, one at a time for each member: on a slow machine they wait',
+    'the CPU time for each message; a member handles one at a time, so messages queue on a slow node',
   ),
 });
 
 export const membershipShape = (vocabulary: Vocabulary) =>
   record('a group of members such as {kind: membership, detector: swim}', {
-    kind: serviceKindField('membership', 'members that find out which of them have failed'),
-    nodes: optional(nodesShape, 'one member on each; all nodes by default'),
+    kind: serviceKindField('membership', 'a group of members that run a failure detector'),
+    nodes: optional(nodesShape, 'the nodes, with one member on each; all nodes by default'),
     ...placementFields,
     ...detectorFields(vocabulary),
   });

@@ -7,12 +7,12 @@ export const poolMessages = {
       expected: 'shares that grow, such as [{share: 5%, for: 5min}, {share: 50%, for: 5min}]',
     }),
   batchesAndMore: () =>
-    say('conflict', 'servers that are restarted in batches have no new ones beside them', {
-      expected: 'either batch and pause, or a strategy and what belongs to it',
+    say('conflict', 'a restart in batches starts no extra servers, so it cannot be combined with a strategy', {
+      expected: 'either batch and pause, or a strategy with its options',
     }),
   weightsUncounted: (balancer: string) =>
-    say('questionable', `${balancer} counts no weights`, {
-      expected: 'a balancer that does, such as round-robin or least-connections',
+    say('questionable', `${balancer} ignores weights`, {
+      expected: 'a balancer that uses them, such as round-robin or least-connections',
     }),
   sparesWithoutInstances: () =>
     say('conflict', 'only a pool with nodes of its own has spares', {
@@ -28,8 +28,8 @@ export const poolMessages = {
     }),
   // Pools and batch clusters.
   callCycle: (services: readonly string[]) =>
-    say('conflict', `services call each other in a circle: ${list(services)}`, {
-      expected: 'calls that end somewhere',
+    say('conflict', `services call each other in a cycle: ${list(services)}`, {
+      expected: 'calls without a cycle',
     }),
   nothingToWrite: (service: string, kind: string) =>
     say('conflict', `${service} is a ${kind}: there is nothing to write`, {
@@ -44,13 +44,13 @@ export const poolMessages = {
       },
     ),
   scalingWithoutAutoscaler: () =>
-    say('conflict', 'scaling means nothing without an autoscaler', {
+    say('conflict', 'scaling has no effect without an autoscaler', {
       expected: 'autoscaler: its name, see fivenines list autoscalers, or none',
     }),
   moreThanNodes: (servers: number, nodes: number) =>
     say(
       'out-of-range',
-      `${count(servers)} servers have no place on ${nodes === 1 ? 'one node' : `${count(nodes)} nodes`}`,
+      `${count(servers)} servers do not fit on ${nodes === 1 ? 'one node' : `${count(nodes)} nodes`}`,
       {
         expected: `at most ${count(nodes)}, one on each node`,
       },
@@ -59,33 +59,37 @@ export const poolMessages = {
     say('out-of-range', `min (${count(min)}) lies above ${written ? 'max' : 'the number of nodes'} (${count(max)})`, {
       expected: 'min at or below max',
     }),
-  noServers: () => say('out-of-range', 'there could never be a server', { expected: 'max: 1 or more' }),
+  noServers: () => say('out-of-range', 'the pool could never have a server', { expected: 'max: 1 or more' }),
   inNoNodePool: (nodes: readonly string[]) =>
     say('missing-key', `${nodes.length === 1 ? `${nodes[0]} is` : `${list(nodes)} are`} in no node pool`, {
       expected: 'every node of the service in one of them',
     }),
   scaledTwice: (node: string, service: string) =>
-    say('conflict', `the autoscaler of ${service} turns ${node} on and off already`, {
+    say('conflict', `the autoscaler of ${service} already turns ${node} on and off`, {
       expected: 'nodes of its own for every service with an autoscaler',
     }),
   scaledBesideOthers: (node: string, other: string, service: string) =>
     say(
       'questionable',
-      `${node} runs ${other} as well: the autoscaler of ${service} takes its use for that of ${service}`,
+      `${node} runs ${other} as well: the autoscaler of ${service} counts its CPU use as that of ${service}`,
       {
         expected: 'nodes of its own for a service with an autoscaler',
       },
     ),
   ejectsNobody: (service: string, servers: number) =>
-    say('questionable', `of the ${servers} servers of ${service} outlier ejection may eject less than one, so none`, {
-      expected: `a maxShare of ${Math.ceil(100 / servers)}% or more`,
-    }),
+    say(
+      'questionable',
+      `with the ${servers} servers of ${service}, maxShare allows less than one ejection, so no server is ever ejected`,
+      {
+        expected: `a maxShare of ${Math.ceil(100 / servers)}% or more`,
+      },
+    ),
   overloaded: (service: string, rate: string, work: string, capacity: string) =>
     say(
       'questionable',
       `${service} is offered ${rate} requests a second, work for ${work} cores, and can use ${capacity}`,
       {
-        expected: 'less load, a shorter serviceTime or more machines, unless overload is what it is about',
+        expected: 'less load, a shorter serviceTime or more machines, unless the overload is intended',
       },
     ),
 };

@@ -31,17 +31,18 @@ const discipline = choice('discipline', NAMES);
 const limit = quantity('integer', { min: 0, max: 1e9 });
 
 const full: Shape<QueueSpec> = record('a queue such as {discipline: codel, limit: 100}', {
-  discipline: withDefault(discipline, DEFAULTS.queue, `who is served next: ${NAMES.join(', ')}`),
+  discipline: withDefault(discipline, DEFAULTS.queue, `the queueing discipline: ${NAMES.join(', ')}`),
   limit: withDefault(
     limit,
     DEFAULTS.poolQueueLimit,
-    'requests that may wait; one more is refused (lifo: the oldest; priority: the lowest)',
+    'the maximum number of queued requests; beyond it the new request is rejected (lifo: the oldest; priority: ' +
+      'the lowest)',
   ),
-  target: withDefault(quantity('duration', { min: 1 }), DEFAULTS.codelTarget, 'codel: a wait that is well'),
+  target: withDefault(quantity('duration', { min: 1 }), DEFAULTS.codelTarget, 'codel: the acceptable queueing delay'),
   interval: withDefault(
     quantity('duration', { min: 1 }),
     DEFAULTS.codelInterval,
-    'codel: drops from the head once the wait has been above the target for so long',
+    'codel: requests are dropped from the head once the delay has been above the target for this long',
   ),
 });
 
@@ -69,12 +70,12 @@ const share = quantity('share', { min: 0, max: 1 });
 const duration = quantity('duration');
 
 const hiccup = record('a hiccup such as {chance: 1%, time: 100ms}', {
-  chance: required(share, 'of the attempts'),
-  time: required(randomDuration, 'CPU time added to them, drawn anew for every attempt'),
+  chance: required(share, 'the probability that an attempt is affected'),
+  time: required(randomDuration, 'the CPU time that is added to an affected attempt'),
 });
 
 const shedding = record('shedding such as {expectedWait: 200ms}', {
-  expectedWait: required(duration, 'what would wait longer is refused on arrival'),
+  expectedWait: required(duration, 'a request whose expected queueing delay is longer is rejected on arrival'),
   exempt: withDefault(
     unlimitedOr('integer', { min: -1000, max: 1000 }),
     DEFAULTS.exempt,
@@ -83,18 +84,22 @@ const shedding = record('shedding such as {expectedWait: 200ms}', {
 });
 
 const startUp = record('a start such as {readiness: 5s, length: 30s, slowdown: 2}', {
-  readiness: withDefault(randomDuration, DEFAULTS.readiness, 'from the start of a server until it takes requests'),
-  length: withDefault(duration, DEFAULTS.now, 'how long it is slower than later, counted from there'),
+  readiness: withDefault(
+    randomDuration,
+    DEFAULTS.readiness,
+    'the time from the start of a server until it accepts requests',
+  ),
+  length: withDefault(duration, DEFAULTS.now, 'the length of the warm-up after that, in which the server is slower'),
   slowdown: withDefault(
     quantity('number', { min: 0, max: 1000 }),
     DEFAULTS.none,
-    'requests take 1 + slowdown times as long at first, and linearly less until then',
+    'requests take 1 + slowdown times as long at first; the factor falls linearly to 1 during the warm-up',
   ),
 });
 
 export const poolShape = (vocabulary: Vocabulary) =>
   longRecord('pool', 'a pool such as {kind: pool, serviceTime: {exponential: 10ms}, balancer: power-of-two}', {
-    kind: serviceKindField('pool', 'servers that queue and serve requests'),
+    kind: serviceKindField('pool', 'a group of interchangeable servers that queue and serve requests'),
     nodes: optional(nodesShape, 'machines that may run a server, one each; all nodes by default'),
     ...placementFields,
     spares: optional(
@@ -107,60 +112,64 @@ export const poolShape = (vocabulary: Vocabulary) =>
     ),
     weights: optional(
       located(forNodes(quantity('number', { min: 1e-6, max: 1e6 }), '{n1: 5}')),
-      'of the servers, for balancers that count them; 1 where nothing is said',
+      'the weights of the servers, for balancers that use them; 1 by default',
     ),
     serviceTime: required(
       randomDuration,
       'CPU time of a request on one core of nominal speed; the same in every attempt',
     ),
-    hiccup: optionalPart(hiccup, 'what a server adds now and then: pauses, cache misses'),
+    hiccup: optionalPart(hiccup, 'occasional extra CPU time, as from pauses or cache misses'),
     concurrency: optional(
       count(),
-      'requests in progress at once on a server, others queue (default: the cores of its largest machine)',
+      'the slots of a server: how many requests it has in progress at once, including those that wait for calls; ' +
+        'further ones queue (default: the cores of its largest machine)',
     ),
     queue: withDefault(
       queueShape,
       { text: DEFAULTS.queue.text, source: DEFAULTS.queue.source },
-      'who is served next, and how many may wait',
+      'the queueing discipline and the maximum queue length',
     ),
-    shedding: optionalPart(shedding, 'refuses on arrival what would wait too long'),
-    dropExpired: withDefault(truth, DEFAULTS.dropExpired, 'drops queued requests whose caller has given up by now'),
-    startUp: withDefault(startUp, { text: '{}', source: 'see its keys' }, 'how a server that has started gets going'),
-    drain: withDefault(duration, DEFAULTS.drain, 'how long a server that is to stop may finish what it has'),
+    shedding: optionalPart(shedding, 'load shedding: rejects requests on arrival if they would wait too long'),
+    dropExpired: withDefault(truth, DEFAULTS.dropExpired, 'drops queued requests whose caller has already timed out'),
+    startUp: withDefault(startUp, { text: '{}', source: 'see its keys' }, 'the start-up and warm-up of a new server'),
+    drain: withDefault(duration, DEFAULTS.drain, 'how long a stopping server may take to finish its requests'),
     calls: withDefault(
       listOfParts('a list of calls such as {target: store, timeout: 200ms}', callShape),
       { text: '[]', source: 'none' },
-      'services that it calls for a request, in this order, after the computing',
+      'the services that a server calls for each request, in this order, after its own service time',
     ),
     balancer: withDefault(
       algorithmShape('balancer', vocabulary.balancing),
       DEFAULTS.balancer,
-      'who gets the next request',
+      'the load balancing algorithm',
     ),
     balancers: withDefault(
       balancersShape,
       { text: '{}', source: 'see its keys' },
-      'how many balancers there are, and what they know',
+      'the number of balancer instances, and how current their information is',
     ),
-    healthChecks: optionalPart(healthChecksShape, 'requests that find out which servers are down; none by default'),
+    healthChecks: optionalPart(healthChecksShape, 'active health checks by the balancers; none by default'),
     outlierEjection: optionalPart(
       located(outlierEjectionShape),
-      'keeps requests from servers that fail again and again; none by default',
+      'passive health checks: ejects servers whose requests keep failing; off by default',
     ),
     slowStart: optionalPart(
       slowStartShape,
-      'new servers get less at first, from balancers that count weights; none by default',
+      'ramps up the weight of a new server, for balancers that use weights; off by default',
     ),
-    circuitBreaker: optionalPart(circuitBreakerShape, 'keeps requests from a pool that fails; none by default'),
+    circuitBreaker: optionalPart(
+      circuitBreakerShape,
+      'stops sending requests to the whole pool while too many fail; off by default',
+    ),
     autoscaler: optional(
       located(orNone(algorithmShape('autoscaler', vocabulary.autoscaling))),
-      'how many servers there are; none by default: `initial`',
+      'the autoscaling algorithm; without one, the pool keeps its `initial` servers',
     ),
-    scaling: optional(located(scalingShape), 'with an autoscaler: its bounds, what it knows, and what machines cost'),
+    scaling: optional(located(scalingShape), 'with an autoscaler: its bounds, its metrics, and the kinds of machines'),
     price: withDefault(
       quantity('number', { min: 0, max: 1e9 }),
       DEFAULTS.price,
-      'US dollars an hour of one of its machines, while it is on or being provisioned',
+      'the price of one machine in US dollars an hour, charged while it is on or being provisioned',
     ),
     releases: withDefault(
       listOfParts('a list of releases such as {at: 1h, batch: 25%}', releaseShape),
@@ -172,8 +181,16 @@ export const poolShape = (vocabulary: Vocabulary) =>
       DEFAULTS.transport,
       'stream: in order, like TCP. datagram: may be lost, duplicated, reordered',
     ),
-    requestSize: withDefault(quantity('size', { max: 1e9 }), DEFAULTS.messageSize, 'on the wire, beside the headers'),
-    responseSize: withDefault(quantity('size', { max: 1e9 }), DEFAULTS.messageSize, 'on the wire, beside the headers'),
+    requestSize: withDefault(
+      quantity('size', { max: 1e9 }),
+      DEFAULTS.messageSize,
+      'the size on the wire, without headers',
+    ),
+    responseSize: withDefault(
+      quantity('size', { max: 1e9 }),
+      DEFAULTS.messageSize,
+      'the size on the wire, without headers',
+    ),
   });
 
 export type PoolDraft = Decoded<ReturnType<typeof poolShape>>;

@@ -19,12 +19,13 @@ const limits = {
   surge: withDefault(
     amount,
     DEFAULTS.releaseSurge,
-    'new servers that there may be in addition, each beside an old one: a number, or a share of the servers, rounded up',
+    'the maximum number of extra servers, each on the node of an old one: a number, or a share of the servers ' +
+      'that is rounded up',
   ),
   unavailable: withDefault(
     amount,
     DEFAULTS.releaseBatch,
-    'servers that may be missing: a number, or a share of them, rounded down; 1 where both are none',
+    'the maximum number of unavailable servers: a number, or a share that is rounded down; 1 if both limits are zero',
   ),
 };
 
@@ -34,9 +35,10 @@ const steps: Shape<readonly CanaryStep[]> = refine(
     record('a step such as {share: 5%, for: 5min}', {
       share: required(
         quantity('share', { above: 0, max: 1 }),
-        'of the servers are new: the nearest share that keeps a server of each version, with one extra server if surge allows it, as in Argo Rollouts; with trafficRouting, of the requests',
+        'the share of servers that run the new version, rounded as in Argo Rollouts: each version keeps a server, ' +
+          'with one extra if surge allows it. With trafficRouting, the share of requests',
       ),
-      for: required(duration, 'until the next step, if the analysis finds nothing'),
+      for: required(duration, 'the time until the next step, unless the analysis fails'),
     }),
   ),
   (value, node, reporter) => {
@@ -54,13 +56,17 @@ const long: Shape<ReleaseStrategy> = oneKey<ReleaseStrategy>('strategy', {
   })),
   'blue-green': refine(
     record('a switch such as {keep: 10min}', {
-      keep: withDefault(duration, DEFAULTS.releaseKeep, 'the old servers stand by for so long, to switch back at once'),
+      keep: withDefault(duration, DEFAULTS.releaseKeep, 'how long the old servers are kept for an immediate rollback'),
     }),
     (value) => ({ kind: 'blue-green', ...value }),
   ),
   canary: refine(
     record('steps such as {steps: [{share: 5%, for: 5min}]}', {
-      steps: withDefault(steps, DEFAULTS.canarySteps, 'how many servers are new, and for how long that is looked at'),
+      steps: withDefault(
+        steps,
+        DEFAULTS.canarySteps,
+        'the steps of the canary: the share of the new version, and how long each step lasts',
+      ),
       trafficRouting: withDefault(
         truth,
         DEFAULTS.no,
@@ -78,45 +84,45 @@ const short: Shape<ReleaseStrategy> = refine(
 );
 
 const defect: Shape<DefectSpec> = record('a fault such as {errors: 5%}', {
-  errors: withDefault(share, DEFAULTS.defectErrors, 'share of the requests concerned that fail'),
+  errors: withDefault(share, DEFAULTS.defectErrors, 'the share of the affected requests that fail'),
   load: withDefault(
     quantity('integer', { min: 0, max: 1e6 }),
     DEFAULTS.none,
-    'only while so many requests at least are at the server',
+    'the defect appears only while the server has at least this many requests',
   ),
-  after: withDefault(duration, DEFAULTS.defectAfter, 'only once the server has run for so long'),
-  keys: withDefault(share, DEFAULTS.defectKeys, 'share of the keys that are concerned'),
+  after: withDefault(duration, DEFAULTS.defectAfter, 'the defect appears only after the server has run for this long'),
+  keys: withDefault(share, DEFAULTS.defectKeys, 'the share of the keys that are affected'),
 });
 
 /** Of keys that must not be there beside others, and so have no value of their own where they are absent. */
 const byDefault = ({ text, source }: WrittenDefault): string => `default ${text}: ${source}`;
 
 export const releaseShape = record('a release such as {at: 1h, strategy: canary}', {
-  at: required(located(duration), 'when it begins, counted from the end of the warm-up'),
+  at: required(located(duration), 'the start time, counted from the end of the warm-up'),
   strategy: optional(
     located(either(short, long)),
     'rolling (the default), blue-green or canary: new servers are started beside old ones, which then stop',
   ),
   batch: optional(
     located(shareOr({ above: 0, max: 1 }, 'integer', { min: 1, max: 1e6 })),
-    'in place of a strategy, servers restarted at a time, with none in addition: a number, or a share of them, rounded down',
+    'instead of a strategy: how many servers are restarted in place at a time; a number, or a share that is rounded down',
   ),
-  pause: optional(located(duration), 'between batches, which are 25% of the servers where nothing is said'),
+  pause: optional(located(duration), 'the pause between batches; a batch is 25% of the servers by default'),
   minReady: optional(
     located(duration),
-    `a new server counts once it has been ready for so long (${byDefault(DEFAULTS.minReady)})`,
+    `a new server counts as available once it has been ready for this long (${byDefault(DEFAULTS.minReady)})`,
   ),
   progressDeadline: optional(
     located(quantity('duration', { min: 1 })),
-    `with no new server available for so long a release is stalled, and is rolled back if it has an analysis (${byDefault(DEFAULTS.progressDeadline)})`,
+    `a release in which no new server becomes available for this long is stalled, and is rolled back if it has an analysis (${byDefault(DEFAULTS.progressDeadline)})`,
   ),
   preStop: optional(
     located(duration),
-    `an old server serves on for so long after it is off the lists (${byDefault(DEFAULTS.preStop)})`,
+    `an old server keeps serving for this long after it has left service discovery (${byDefault(DEFAULTS.preStop)})`,
   ),
   analysis: optionalPart(
     located(alertsShape),
-    'alerts that are about the new servers: if one of them fires, the release is rolled back; none by default',
+    "alerts on the new servers' metrics; the release is rolled back if one fires. None by default",
   ),
-  bad: optionalPart(defect, 'what is wrong with the new version; nothing by default'),
+  bad: optionalPart(defect, 'the defect of the new version; none by default'),
 });

@@ -17,25 +17,33 @@ export const balancersShape = record('{instances: 10, poll: 1s, propagation: 50m
   instances: withDefault(
     quantity('integer', { min: 1, max: 100_000 }),
     DEFAULTS.instances,
-    'balancers on every client machine, each with a share of the requests; servers that call have one each',
+    'the number of balancer instances on each client machine, which share its requests; a calling server has one',
   ),
-  poll: withDefault(duration, DEFAULTS.now, 'how often they are told the load of the servers; 0s: always as it is'),
-  propagation: withDefault(duration, DEFAULTS.now, 'how old the load is that they are told'),
-  discovery: withDefault(duration, DEFAULTS.discovery, 'until they know of servers that came or went'),
+  poll: withDefault(
+    duration,
+    DEFAULTS.now,
+    "the interval at which balancers get the servers' load; 0s: they always know the current load",
+  ),
+  propagation: withDefault(duration, DEFAULTS.now, 'the age of the load information when it reaches the balancers'),
+  discovery: withDefault(
+    duration,
+    DEFAULTS.discovery,
+    'the delay of service discovery: the time until balancers learn that a server has joined or left',
+  ),
   panicThreshold: optional(
     share,
-    `where a smaller share of the servers is healthy, all get requests; 0%: never (default: 0%, and for Envoy's own balancers ${DEFAULTS.panicThreshold.text}: ${DEFAULTS.panicThreshold.source})`,
+    `if a smaller share of the servers is healthy, balancers ignore health and use all; 0%: never (default: 0%, and for Envoy's own balancers ${DEFAULTS.panicThreshold.text}: ${DEFAULTS.panicThreshold.source})`,
   ),
 });
 
 export const slowStartShape = record('a slow start such as {window: 30s}', {
-  window: required(positive, 'until a server that is new to a balancer has its full weight'),
+  window: required(positive, 'the time until a new server has its full weight'),
   aggression: withDefault(
     quantity('number', { above: 0, max: 100 }),
     DEFAULTS.aggression,
-    '1: its share grows in a line; more: faster at first',
+    'the shape of the ramp: 1 is linear, and larger values rise faster at first',
   ),
-  least: withDefault(share, DEFAULTS.leastWeight, 'of its weight that it has from the start'),
+  least: withDefault(share, DEFAULTS.leastWeight, 'the share of its weight that a new server starts with'),
 });
 
 const standardCheckTimeout = decodeDefault(positive, DEFAULTS.healthCheckTimeout.text);
@@ -46,14 +54,22 @@ export const checkTimeoutFor = (every: Micros): Micros => Math.min(every, standa
 export const maxEjectionTimeFor = (baseTime: Micros): Micros => Math.max(baseTime, standardMaxTime().value);
 
 const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
-  every: withDefault(positive, DEFAULTS.healthCheckEvery, 'each balancer asks each server so often'),
+  every: withDefault(positive, DEFAULTS.healthCheckEvery, 'the interval at which each balancer checks each server'),
   timeout: inherited(
     positive,
     DEFAULTS.healthCheckTimeout,
-    'no answer within it is a failure; `every` where that is shorter',
+    'a check without a response within this time fails; limited to `every`',
   ),
-  unhealthyAfter: withDefault(inARow, DEFAULTS.unhealthyAfter, 'failures in a row'),
-  healthyAfter: withDefault(inARow, DEFAULTS.healthyAfter, 'successes in a row'),
+  unhealthyAfter: withDefault(
+    inARow,
+    DEFAULTS.unhealthyAfter,
+    'the number of consecutive failed checks after which a server is unhealthy',
+  ),
+  healthyAfter: withDefault(
+    inARow,
+    DEFAULTS.healthyAfter,
+    'the number of consecutive successful checks after which it is healthy again',
+  ),
 });
 
 export const healthChecksShape = refine(
@@ -62,13 +78,21 @@ export const healthChecksShape = refine(
 );
 
 const outlierEjection = record('outlier ejection such as {consecutiveFailures: 5}', {
-  consecutiveFailures: withDefault(inARow, DEFAULTS.consecutiveFailures, 'requests that fail in a row eject a server'),
-  baseTime: withDefault(positive, DEFAULTS.baseEjectionTime, 'for so long, times how often that has happened'),
-  maxTime: inherited(positive, DEFAULTS.maxEjectionTime, 'and no longer; baseTime where that is longer'),
+  consecutiveFailures: withDefault(
+    inARow,
+    DEFAULTS.consecutiveFailures,
+    'the number of consecutive failed requests after which a server is ejected',
+  ),
+  baseTime: withDefault(
+    positive,
+    DEFAULTS.baseEjectionTime,
+    'an ejection lasts this long, times the number of times that the server has been ejected',
+  ),
+  maxTime: inherited(positive, DEFAULTS.maxEjectionTime, 'the maximum length of an ejection, but at least baseTime'),
   maxShare: withDefault(
     share,
     DEFAULTS.maxEjected,
-    'of the servers that may be ejected at a time; where that is less than one, none is',
+    'the maximum share of servers that are ejected at once; if that is less than one server, none is ejected',
   ),
 });
 
@@ -82,12 +106,14 @@ const maxFailsShape: Shape<MaxFailsSpec> = refine(
     maxFails: withDefault(
       inARow,
       DEFAULTS.maxFails,
-      'failures, each within failTimeout of the last, that leave a server out; timeouts and connection errors always count',
+      'the number of failures, each within failTimeout of the last, that eject a server; timeouts and connection ' +
+        'errors always count',
     ),
     failTimeout: withDefault(
       positive,
       DEFAULTS.failTimeout,
-      'for so long; then one trial request is let through. Simplified: nginx counts whole seconds, so it waits up to 1s longer',
+      'how long a server is ejected; then one trial request is let through. Simplified: nginx counts whole ' +
+        'seconds, so it waits up to 1s longer',
     ),
     http500: withDefault(
       truth,
@@ -130,22 +156,26 @@ export const outlierEjectionShape: Shape<OutlierEjectionSpec | MaxFailsSpec> = {
 };
 
 export const circuitBreakerShape = record('a circuit breaker such as {window: 10s, failures: 50%}', {
-  window: withDefault(positive, DEFAULTS.breakerWindow, 'what answers are counted over'),
-  minimum: withDefault(inARow, DEFAULTS.breakerMinimum, 'answers in the window before it may open'),
+  window: withDefault(positive, DEFAULTS.breakerWindow, 'the sliding window over which responses are counted'),
+  minimum: withDefault(
+    inARow,
+    DEFAULTS.breakerMinimum,
+    'the minimum number of responses in the window before the breaker may open',
+  ),
   failures: withDefault(
     quantity('share', { above: 0, max: 1 }),
     DEFAULTS.breakerFailures,
-    'share of failures in the window at which it opens',
+    'the share of failures in the window at which the breaker opens',
   ),
-  open: withDefault(positive, DEFAULTS.breakerOpen, 'how long it lets nothing through'),
+  open: withDefault(positive, DEFAULTS.breakerOpen, 'how long the breaker stays open and rejects all requests'),
   probes: withDefault(
     inARow,
     DEFAULTS.breakerProbes,
-    'requests that it then lets through; all must succeed to close it',
+    'the number of trial requests after that; all must succeed to close the breaker',
   ),
   maxInFlight: withDefault(
     unlimitedOr('integer', { min: 1, max: 1e9 }),
     DEFAULTS.unlimited,
-    'requests that one balancer may have under way',
+    'the maximum number of in-flight requests of one balancer',
   ),
 });

@@ -12,9 +12,9 @@ const instances = located(quantity('integer', { min: 0, max: 1e6 }));
 const positive = quantity('duration', { above: 0 });
 
 const metrics = record('metrics such as {every: 15s, window: 30s, delay: 10s}', {
-  every: withDefault(positive, DEFAULTS.metricsEvery, 'servers report so often'),
-  window: withDefault(positive, DEFAULTS.metricsWindow, 'an average over this time'),
-  delay: withDefault(quantity('duration'), DEFAULTS.metricsDelay, 'that arrives so much later'),
+  every: withDefault(positive, DEFAULTS.metricsEvery, 'the interval at which servers report their metrics'),
+  window: withDefault(positive, DEFAULTS.metricsWindow, 'each report is an average over this window'),
+  delay: withDefault(quantity('duration'), DEFAULTS.metricsDelay, 'the delay until a report reaches the autoscaler'),
 });
 
 const nodePool = record('a node pool such as {name: on-demand, nodes: n1..n20, price: 0.1}', {
@@ -24,17 +24,26 @@ const nodePool = record('a node pool such as {name: on-demand, nodes: n1..n20, p
     quantity('number', { min: 0, max: 1e9 }),
     'US dollars an hour of one of these machines (default: the price of the service)',
   ),
-  provisioning: withDefault(randomDuration, DEFAULTS.provisioning, 'from the decision to the start of the server'),
+  provisioning: withDefault(
+    randomDuration,
+    DEFAULTS.provisioning,
+    'the provisioning time, from the scaling decision to the start of the server',
+  ),
 });
 
 export const scalingShape = record('scaling such as {min: 2, max: 20}', {
-  min: withDefault(instances, DEFAULTS.minInstances, 'servers that there are at least'),
-  max: optional(instances, 'servers that there are at most (default: one on each of its nodes)'),
+  min: withDefault(instances, DEFAULTS.minInstances, 'the minimum number of servers'),
+  max: optional(instances, 'the maximum number of servers (default: one on each of its nodes)'),
   every: withDefault(positive, DEFAULTS.scalingEvery, 'how often the autoscaler decides'),
-  metrics: withDefault(metrics, { text: '{}', source: 'see its keys' }, 'what it is told'),
+  metrics: withDefault(
+    metrics,
+    { text: '{}', source: 'see its keys' },
+    'the metrics pipeline that feeds the autoscaler',
+  ),
   request: optional(
     quantity('number', { above: 0, max: 1024 }),
-    'cores that a server asks for at first, what its use is compared with (default: the cores of its largest machine)',
+    'the initial CPU request of a server in cores, against which its utilisation is measured (default: the ' +
+      'cores of its largest machine)',
   ),
   pools: optional(
     located(listOf('a list of node pools such as {name: on-demand, nodes: n1..n20, price: 0.1}', located(nodePool))),

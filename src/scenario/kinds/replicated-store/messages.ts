@@ -2,10 +2,9 @@
 import { anyOf, list, quote, say } from '../../problems/phrases.ts';
 
 export const storeMessages = {
-  needsNoConfiguration: (scheme: string) =>
-    say('conflict', `${scheme} needs nobody to keep track of who belongs to the store`),
+  needsNoConfiguration: (scheme: string) => say('conflict', `${scheme} does not use a configuration store`),
   keepsNoConfiguration: (name: string, stores: readonly string[]) =>
-    say('unknown-name', `${quote(name)} cannot keep track of who belongs to the store`, {
+    say('unknown-name', `${quote(name)} cannot be the configuration store`, {
       expected:
         stores.length === 0
           ? 'a store with a consensus protocol'
@@ -14,18 +13,22 @@ export const storeMessages = {
   onlyWithConsensus: (key: string, scheme: string) =>
     say('conflict', `${key}: only with a consensus protocol, not with ${scheme}`),
   staysWhereItIs: (scheme: string) =>
-    say('conflict', `${scheme} cannot be taken to other nodes: which replicas have a key is fixed`, {
+    say('conflict', `${scheme} cannot move to other nodes: the replicas of each key are fixed`, {
       expected: 'no run-on, or a store with consensus, primary-backup, chain or craq',
     }),
-  onlyBeside: (key: string, other: string) => say('conflict', `${key} belongs to ${other}, which is not there`),
+  onlyBeside: (key: string, other: string) => say('conflict', `${key} needs ${other}, which is missing`),
   notAVersion: (version: string, protocol: string, known: readonly string[]) =>
-    say('unknown-name', `${quote(version)} is no version of ${protocol}`, { expected: anyOf(known) }),
+    say('unknown-name', `${quote(version)} is not a version of ${protocol}`, { expected: anyOf(known) }),
   versionWithoutRestart: () =>
     say('conflict', 'a version is installed by a restart', { expected: 'restart: n1 beside it, or finalize' }),
   refusedByScheme: (operation: string, service: string, scheme: string, known: readonly string[]) =>
-    say('conflict', `${service} knows no ${operation}: ${scheme} replication with these options cannot carry it out`, {
-      expected: list(known),
-    }),
+    say(
+      'conflict',
+      `${service} does not support ${operation}: ${scheme} replication with these options cannot carry it out`,
+      {
+        expected: list(known),
+      },
+    ),
   nodesAndVoters: () =>
     say('conflict', 'both nodes and voters are given', {
       expected: 'voters (who votes), or nodes (where it runs, all but learners and spares vote)',

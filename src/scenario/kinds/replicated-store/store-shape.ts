@@ -26,36 +26,38 @@ const oneNode = references('the name of a node');
 const ORDERS = Object.keys(RECONFIGURATION_ORDERS) as ReconfigurationOrder[];
 
 const operation = record('an operation such as {at: 40s, add-voter: n6}', {
-  at: required(quantity('duration'), 'when, counted from the end of the warm-up'),
-  for: optional(quantity('duration'), 'how long the operator insists [until it is carried out]'),
-  'add-voter': optional(oneNode, 'a replica gets a vote'),
-  'add-learner': optional(oneNode, 'a replica follows without a vote'),
+  at: required(quantity('duration'), 'the time, counted from the end of the warm-up'),
+  for: optional(quantity('duration'), 'how long the operator keeps retrying (default: until the operation succeeds)'),
+  'add-voter': optional(oneNode, 'adds this replica as a voter, or promotes it'),
+  'add-learner': optional(oneNode, 'adds this replica as a learner, which follows the log without a vote'),
   remove: optional(oneNode, 'a replica leaves'),
-  'transfer-leadership': optional(oneNode, 'the leader hands over to this replica'),
+  'transfer-leadership': optional(oneNode, 'transfers leadership to this replica'),
   replace: optional(
     record('a membership such as {voters: [n1, n2, n3]}', {
-      voters: required(nodesShape, 'who votes from then on'),
-      learners: optional(nodesShape, 'who follows without a vote from then on'),
+      voters: required(nodesShape, 'the new set of voters'),
+      learners: optional(nodesShape, 'the new set of learners'),
     }),
-    'the whole membership at once, by joint consensus',
+    'replaces the whole membership at once, by joint consensus',
   ),
   'run-on': optional(
     nodesShape,
-    'the store is to run on these nodes, whatever it runs on: it grows, shrinks or moves step by step, replicas are started where they are missing and switched off where they have left',
+    'moves the store to exactly these nodes, step by step: missing replicas are started and added, and the ' +
+      'others are removed and stopped',
   ),
   order: withDefault(
     choice('order', ORDERS),
     DEFAULTS.reconfigurationOrder,
     `of run-on. ${ORDERS.map((order) => `${order}: ${RECONFIGURATION_ORDERS[order]}`).join('. ')}`,
   ),
-  restart: optional(oneNode, 'the machine restarts in order; one that is down gets the version all the same'),
+  restart: optional(oneNode, 'restarts this node cleanly; a node that is down still gets the new version'),
   version: optional(
     located(text('the name of a version')),
-    'with restart: the version of the protocol that the replica runs from then on, such as raft-2 [the one that it has]',
+    'with restart: the protocol version that the replica runs afterwards, such as raft-2 (default: unchanged)',
   ),
   finalize: optional(
     located(text('the name of a version')),
-    'as soon as all replicas run this version, what earlier ones cannot read is written, and nobody can go back',
+    'once all replicas run this version, they may write formats that earlier versions cannot read; no rollback ' +
+      'is possible after that',
   ),
 });
 
@@ -72,55 +74,59 @@ const consensusShape = (vocabulary: Vocabulary) =>
 
 export const storeRecord = (vocabulary: Vocabulary) =>
   record('a service such as {kind: replicated-store, consensus: raft}', {
-    kind: serviceKindField('replicated-store', 'a key-value store replicated by a consensus protocol'),
+    kind: serviceKindField(
+      'replicated-store',
+      'a key-value store that is replicated by a consensus protocol or a replication scheme',
+    ),
     consensus: optional(
       consensusShape(vocabulary),
       'the consensus protocol that replicates it; either this or `replication` is needed',
     ),
     replication: optional(
-      algorithmName('way to replicate', [...vocabulary.replication.keys(), ...vocabulary.consensus.keys()]),
-      'how its copies are kept: by a replication scheme, or by a consensus protocol',
+      algorithmName('replication method', [...vocabulary.replication.keys(), ...vocabulary.consensus.keys()]),
+      'the replication scheme or consensus protocol that keeps its copies',
     ),
     options: optional(later, 'options of the protocol or scheme'),
     configuration: optional(
       references('the name of a replicated store'),
-      'who keeps track of who belongs to the store, for schemes that need it [a service that does not fail]',
+      'the store that keeps the list of members, for schemes that need one (default: a service that never fails)',
     ),
     stateMachine: optional(
       algorithmShape('state machine', vocabulary.stateMachines),
-      'what applies the log, with its sessions [key-value]',
+      'the state machine that applies the log and keeps the client sessions (default: key-value)',
     ),
     clientLibrary: optional(
       algorithmShape('client library', vocabulary.clientLibraries),
-      'how its clients ask: whom, when again, and in which session [session-client]',
+      'the client library, which chooses replicas, retries and keeps sessions (default: session-client)',
     ),
     shards: optional(
       located(quantity('integer', { min: 1, max: 1000 })),
-      'groups of replicas on the same machines, each with a leader and a part of the keys of its own, by hash [1]',
+      'the number of replica groups on the same nodes, each with its own leader and hash partition of the keys ' +
+        '(default: 1)',
     ),
-    nodes: optional(nodesShape, 'where it runs; all nodes by default'),
+    nodes: optional(nodesShape, 'the nodes that it runs on; all nodes by default'),
     ...placementFields,
     voters: optional(
       located(nodesShape),
       'replicas that vote; by default all of `nodes` that are not learners or spares',
     ),
     learners: optional(nodesShape, 'replicas that follow without a vote'),
-    spares: optional(nodesShape, 'replicas outside the first membership, waiting to be added'),
+    spares: optional(nodesShape, 'replicas that are not in the initial membership and wait to be added'),
     transport: withDefault(
       choice('transport', ['stream', 'datagram']),
       DEFAULTS.transport,
       'stream: in order, like TCP. datagram: may be lost, duplicated, reordered',
     ),
-    cpu: withDefault(cpu, { text: '{}', source: 'see its keys' }, 'what work costs'),
+    cpu: withDefault(cpu, { text: '{}', source: 'see its keys' }, 'the CPU cost of requests and messages'),
     queueLimit: withDefault(
       quantity('integer', { min: 1, max: 1e9 }),
       DEFAULTS.queueLimit,
-      'requests that may wait for the CPU before more are refused',
+      'the maximum number of requests that wait for the CPU; further ones are rejected',
     ),
     operations: withDefault(
       listOf('a list of operations such as {at: 40s, add-voter: n6}', located(operation)),
       { text: '[]', source: 'none' },
-      'orders from an operator: where the store is to run, single changes of its membership, leadership transfers, restarts and upgrades',
+      'admin operations: moves to other nodes, membership changes, leadership transfers, restarts and upgrades',
     ),
   });
 
@@ -153,7 +159,7 @@ export const storeShape = (vocabulary: Vocabulary) => {
     if (node.type !== 'map') return undefined;
     const [consensus, replication] = [entryOf(node, 'consensus'), entryOf(node, 'replication')];
     if (consensus !== undefined && replication !== undefined) {
-      reporter.report(replication.key, sentences.onlyOneOf('way to replicate', 'consensus'));
+      reporter.report(replication.key, sentences.onlyOneOf('replication method', 'consensus'));
     } else if (consensus === undefined && replication === undefined) {
       const place = node.key ?? { ...node, end: node.start + 1 };
       reporter.report(place, sentences.missingKey('consensus', node.path, consensusShape(vocabulary).what));

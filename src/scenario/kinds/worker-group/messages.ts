@@ -7,7 +7,7 @@ export const workerGroupMessages = {
       expected: 'a pool or a replicated store',
     }),
   noSessions: (recipe: string, store: string) =>
-    say('conflict', `${recipe} needs sessions, and ${store} ends none`, {
+    say('conflict', `${recipe} needs sessions that expire, and ${store} does not expire any`, {
       expected: `stateMachine: lock-service in ${store}, or an election recipe without sessions: client-go`,
     }),
   locksElsewhere: (service: string, kind: string) =>

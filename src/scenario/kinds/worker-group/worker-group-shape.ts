@@ -12,20 +12,20 @@ import type { Vocabulary } from '../../vocabulary.ts';
 
 export const workerGroupShape = (vocabulary: Vocabulary) =>
   record('a group of workers such as {kind: worker-group, nodes: n4..n6, store: locks, election: client-go}', {
-    kind: serviceKindField('worker-group', 'workers that elect one of them to lead, by a lock in a store'),
-    nodes: optional(nodesShape, 'one worker on each; all nodes by default'),
+    kind: serviceKindField('worker-group', 'workers that elect a leader with a lock in a replicated store'),
+    nodes: optional(nodesShape, 'the nodes, with one worker on each; all nodes by default'),
     ...placementFields,
     store: required(references('the name of a replicated store'), 'the replicated store that holds the lock'),
-    election: required(algorithmShape('election recipe', vocabulary.elections), 'how they agree on who leads'),
+    election: required(algorithmShape('election recipe', vocabulary.elections), 'the leader election recipe'),
     writeEvery: withDefault(
       randomInterval,
       DEFAULTS.leaderWrites,
-      'from one write of the leader to its storage to the next; it asks nobody before whether it still leads',
+      'the interval at which the leader writes to its storage, without first checking that it still leads',
     ),
     fence: withDefault(
       truth,
       DEFAULTS.fence,
-      'the storage checks fencing tokens: it refuses a leader that had a successor',
+      'the storage checks fencing tokens, and rejects writes of a leader that has been succeeded',
     ),
   });
 

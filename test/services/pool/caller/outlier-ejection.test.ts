@@ -14,7 +14,7 @@ const fail = (ejection: OutlierEjection, server: number, now: number): boolean =
   judge(ejection, server, false, 4, now) || judge(ejection, server, false, 4, now);
 
 describe('outlier ejection', () => {
-  it('takes so many failures in a row', () => {
+  it('takes so many the number of consecutive failed checks after which a server is unhealthy', () => {
     const ejection = createOutlierEjection(spec, 4);
     expect([false, true, false, false].map((ok) => judge(ejection, 1, ok, 4, 0))).toEqual([false, false, false, true]);
     expect(nextReturn(ejection)).toBe(3 * SECOND);

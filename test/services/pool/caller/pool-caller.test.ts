@@ -546,7 +546,7 @@ describe('outlier ejection', () => {
     expect(world.events).toEqual([]);
   });
 
-  it('counts only failures in a row', () => {
+  it('counts only the number of consecutive failed checks after which a server is unhealthy', () => {
     const world = createCallerWorld(({ call }) => ({ status: call % 3 === 0 ? 'ok' : 'failed' }), {
       servers: 1,
       routing: { outlierEjection: { ...outlierEjection, maxShare: 1 } },
