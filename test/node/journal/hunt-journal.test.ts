@@ -116,6 +116,9 @@ describe('files of findings', () => {
     expect(await hunt(1, 3)).toEqual(['hang-1-2.yaml']);
     const voters = names().map((name) => /nodes: (\d+)/.exec(readFileSync(join(folder, name), 'utf8'))?.[1]);
     expect(voters).toEqual(['3', '1', '3']);
+    for (const name of names()) {
+      expect(/Replay: (.*)/.exec(readFileSync(join(folder, name), 'utf8'))?.[1]).toContain(name);
+    }
   });
 });
 
