@@ -12,7 +12,7 @@ function exampleSection({ about, scenario, files = {}, command }) {
   return [
     'Example',
     about,
-    ...Object.entries(files).flatMap(([name, content]) => [`${code(name)}:`, fence(name.split('.').at(-1), content)]),
+    ...Object.entries(files).flatMap(([name, content]) => [`${code(name)}:`, fence('text', content)]),
     scenario && fence('yaml', scenario),
     command && fence('sh', `fivenines ${command}`),
   ];

@@ -1,0 +1,45 @@
+/** The configuration of VitePress. Pages are written for GitHub, so its anchors and its treatment of text are reproduced. */
+import { slug } from '../docs/generator/markdown.mjs';
+import { BASE_PLACEHOLDER } from './relocate.mjs';
+
+/** Any other `<word>` in a page is a placeholder in prose, and is shown as text. */
+const KNOWN_HTML =
+  /^\s*<(!--|\/?(a|b|br|code|details|div|em|i|img|kbd|p|picture|source|strong|sub|summary|sup|table)[\s/>])/;
+
+function renderAsText(markdown) {
+  const { rules } = markdown.renderer;
+  // Vue would evaluate {{ … }}.
+  for (const name of ['text', 'code_inline']) {
+    const render = rules[name];
+    rules[name] = (...args) => render(...args).replaceAll('{{', '&#123;&#123;');
+  }
+  rules.html_inline = (tokens, i) =>
+    KNOWN_HTML.test(tokens[i].content) ? tokens[i].content : markdown.utils.escapeHtml(tokens[i].content);
+}
+
+export const siteConfig = ({ description, sidebar }) => ({
+  title: 'fivenines',
+  description,
+  base: BASE_PLACEHOLDER,
+  metaChunk: true,
+  // Without an icon, browsers request /favicon.ico, which is outside a sub-path.
+  head: [['link', { rel: 'icon', href: 'data:,' }]],
+  markdown: {
+    attrs: { disable: true },
+    anchor: { slugify: slug },
+    config: renderAsText,
+  },
+  vite: { logLevel: 'warn', build: { chunkSizeWarningLimit: 4000 } },
+  themeConfig: {
+    search: { provider: 'local', options: { detailedView: true } },
+    outline: [2, 3],
+    nav: [
+      { text: 'Manual', link: '/' },
+      { text: 'Reference', link: '/docs/reference/' },
+      { text: 'API', link: '/api/' },
+      // With a target, the browser loads the page instead of the router of VitePress.
+      { text: 'Gallery', link: '/gallery/index.html', target: '_self' },
+    ],
+    sidebar,
+  },
+});
