@@ -7,7 +7,7 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { BatchSpec, SubmittedJob } from './batch.ts';
-import { type BatchManager, createBatchManager, type TaskCounts } from './batch-manager.ts';
+import { BatchManager, type TaskCounts } from './batch-manager.ts';
 import { createBatchObserver } from './batch-observer.ts';
 import { createExecutor } from './executor.ts';
 
@@ -61,7 +61,7 @@ export function installBatch(
     node: managerNode,
     transport: 'stream',
     create(environment) {
-      living = createBatchManager(environment, {
+      living = new BatchManager(environment, {
         ...{ executors, scheduler, machines, speculation, observer, overseen },
         algorithm: algorithm.name,
       });

@@ -24,9 +24,10 @@ import type { Micros } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { LogObservation, NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
+import { createCheckpoints } from './checkpoints.ts';
 import { noteLoad, watchLoadOfLate } from './expected-latency.ts';
 import { createSchemeReplica } from './scheme-replica.ts';
-import { createCheckpoints, createStoreReplica, type StoreReplica } from './store-replica.ts';
+import { createStoreReplica, type StoreReplica } from './store-replica.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
 import type { StoreVersions } from './store-versions.ts';
 

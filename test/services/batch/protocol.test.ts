@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Environment, Message } from '../../../src/algorithms/environment.ts';
 import { firstComeFirstServed } from '../../../src/algorithms/scheduling/first-come-first-served.ts';
-import { createBatchManager } from '../../../src/services/batch/batch-manager.ts';
+import { BatchManager } from '../../../src/services/batch/batch-manager.ts';
 import type { BatchMessage } from '../../../src/services/batch/batch-messages.ts';
 import type { BatchObserver } from '../../../src/services/batch/batch-observer.ts';
 import { createExecutor } from '../../../src/services/batch/executor.ts';
@@ -65,7 +65,7 @@ describe('a manager', () => {
       { machines, random: () => 0 },
       { placement: 'first-fit', backfill: 'reserve' },
     );
-    const manager = createBatchManager(environment, {
+    const manager = new BatchManager(environment, {
       ...{ executors: [5], scheduler, machines, speculation: undefined, observer, algorithm: 'mine' },
     });
     const hello = (life: number): void => manager.receive(5, { kind: 'batch/hello', life } as BatchMessage);

@@ -1,7 +1,7 @@
 /**
- * Carries out orders that take a store to the machines that it is to run on. It looks at the store once a second, does the
- * next step (`reconfiguration/next-step.ts`), and says what it waits for where there is none. A replica that has left goes on for a while:
- * it tells clients that have not heard of it who leads now. An order that begins during another replaces it.
+ * Runs the `run-on` operations that move a store to other machines. An operator polls the store, takes the next step
+ * (`next-step.ts`, `replica-mover.ts`), and reports what it waits for if there is none. An operation that begins during another
+ * supersedes it.
  */
 import type { Cluster } from '../../../cluster/cluster.ts';
 import { MINUTE, type Micros, SECOND } from '../../../core/time.ts';
@@ -9,41 +9,37 @@ import { type Kernel, PRIORITY } from '../../../kernel/kernel.ts';
 import type { NodeId, ReconfigurationObservation } from '../../../kernel/observation.ts';
 import type { Trace } from '../../../kernel/trace.ts';
 import type { ReplicatedStore } from '../replicated-store.ts';
-import type { SingleOperation } from '../schedule-operations.ts';
 import type { ServiceOperation } from '../store-spec.ts';
-import { type Goal, nextStep, type Step, type StoreNow } from './next-step.ts';
+import { describeStep } from './messages.ts';
+import { nextStep } from './next-step.ts';
+import { ReplicaMover } from './replica-mover.ts';
 
 export type ReconfigurationOperation = Extract<ServiceOperation, { readonly type: 'run-on' }>;
 
-/** What an operator can do to the replicas of a store besides giving orders to its leader. */
+/** What an operator can do to the replicas of a store, besides sending admin operations to its leader. */
 export interface ReplicaControl {
   start(node: NodeId): void;
-  /** In order: what it has written is on its disk. */
+  /** An orderly stop: the replica's writes reach its disk. */
   stop(node: NodeId): void;
-  /** Of a replication scheme, whose replicas join by themselves: this one is to leave, and not to come back. */
+  /** Only for a replication scheme, whose replicas join by themselves: tells this one to leave and not to rejoin. */
   readonly dismiss?: (node: NodeId) => void;
   /** The replica tells its clients that it is about to be stopped. */
   readonly announce: (node: NodeId) => void;
 }
 
-const LOOK_AGAIN = SECOND;
-/** While it waits for the same thing. */
-const LOOK_AT_LEAST: Micros = MINUTE;
-/** An operator insists on a step for so long, then looks again. */
-const INSISTS: Micros = MINUTE;
-/** Of a replica that has left. Kubernetes: terminationGracePeriodSeconds. */
-const LINGERS: Micros = 30 * SECOND;
+const POLL_INTERVAL = SECOND;
+/** The interval doubles up to this while the operator waits for the same thing. */
+const POLL_INTERVAL_MAX: Micros = MINUTE;
 
-interface Running {
+interface Progress {
   /** Counted from 1. */
   readonly number: number;
   readonly operation: ReconfigurationOperation;
-  /** What was last told. */
-  told: string;
-  delay: Micros;
+  lastMessage: string;
+  pollInterval: Micros;
 }
 
-/** Before `cluster.boot`. `operations`: in any order. */
+/** Call before `cluster.boot`. `operations` may be in any order. */
 export function scheduleReconfigurations(
   cluster: Cluster,
   kernel: Kernel,
@@ -53,195 +49,73 @@ export function scheduleReconfigurations(
   replicas: ReplicaControl,
 ): void {
   if (operations.length === 0) return;
-  const orders = [...operations].sort((a, b) => a.at - b.at);
+  const sorted = [...operations].sort((a, b) => a.at - b.at);
   const nameOf = (node: NodeId): string => cluster.topology.nodes[node].name;
-  let running: Running | undefined;
-  /** A step is being carried out. */
-  let busy = false;
-  /** Who has belonged to the store since the first order. */
-  const belonged = new Set<NodeId>();
-  const brought = new Set<NodeId>();
-  /** Of a scheme: who was told to leave in this life, and does not join again. */
-  const dismissed = new Set<NodeId>();
-  /** Until when those go on that have left. */
-  const lingering = new Map<NodeId, Micros>();
-  /** By the leader, at the last look. */
-  let committed: number | undefined;
+  const mover = new ReplicaMover(cluster, kernel, store, replicas);
+  let current: Progress | undefined;
 
-  const isRunning = (node: NodeId): boolean => store.status(node) !== undefined;
-
-  function viewStore({ nodes }: ReconfigurationOperation): StoreNow {
-    const leader = store.leader();
-    const status = leader === undefined ? undefined : store.status(leader);
-    const { voters = [], learners = [], outgoing = [] } = status?.membership ?? {};
-    const members = voters.map(cluster.nodeOf);
-    const joining = nodes.filter((node) => !members.includes(node) && isRunning(node));
-    const seen = committed;
-    committed = status?.commitIndex;
-    return {
-      voters: members,
-      learners: replicas.dismiss === undefined ? learners.map(cluster.nodeOf) : joining,
-      leader,
-      changing: outgoing.length > 0,
-      isStarted: store.isStarted,
-      isRunning,
-      isWell(node) {
-        if (leader === undefined || seen === undefined) return false;
-        // Where replicas join by themselves, they do so when they have caught up.
-        if (replicas.dismiss !== undefined && !members.includes(node)) return false;
-        const applied = store.status(node)?.appliedIndex;
-        return (
-          applied !== undefined &&
-          applied >= seen &&
-          (node === leader || (cluster.connected(leader, node) && cluster.connected(node, leader)))
-        );
-      },
-      votesOf: (node) => store.votes?.(node) ?? 1,
-    };
-  }
-
-  function publish(order: Running, change: ReconfigurationObservation['change'], detail?: string): void {
-    const on = [...belonged, ...brought].filter((node, i, all) => all.indexOf(node) === i && store.isStarted(node));
+  function publish(
+    { number, operation }: Progress,
+    change: ReconfigurationObservation['change'],
+    detail?: string,
+  ): void {
     trace.publish({
-      ...{ kind: 'reconfiguration', time: kernel.now, service: store.name, order: order.number, change },
+      ...{ kind: 'reconfiguration', time: kernel.now, service: store.name, order: number, change },
       running: store.replicas().filter(store.isStarted),
-      surplus: Math.max(0, on.length - order.operation.nodes.length),
+      surplus: Math.max(0, mover.countStarted() - operation.nodes.length),
       ...(detail === undefined ? {} : { detail }),
     });
   }
 
-  /** Answers whether it is over. */
-  function goOn(order: Running): boolean {
-    const { operation } = order;
-    const goal: Goal = { nodes: operation.nodes, order: operation.order, brought };
-    const now = viewStore(operation);
-    for (const node of [...now.voters, ...now.learners]) belonged.add(node);
-    const step = nextStep(now, goal);
-    const isOver = switchOffOthers(now, operation) && step.do === 'nothing';
-    const told = step.do === 'nothing' ? 'what has left is switched off' : tell(step, operation.nodes);
-    const waits = step.do === 'wait' && step.for !== 'catching-up';
-    order.delay = waits && told === order.told ? Math.min(2 * order.delay, LOOK_AT_LEAST) : LOOK_AGAIN;
-    const isNews = told !== order.told;
-    order.told = told;
-    carryOut(step, operation.nodes, now);
-    if (!isOver && isNews) publish(order, waits ? 'waiting' : 'step', told);
-    return isOver;
-  }
-
-  /** Whoever has left is switched off after a while; whether all are. */
-  function switchOffOthers(
-    { leader, voters, learners }: StoreNow,
-    { order, nodes }: ReconfigurationOperation,
-  ): boolean {
-    if (leader === undefined) return false;
-    const gracePeriod = replicas.dismiss === undefined ? LINGERS : LOOK_AGAIN;
-    const lingers = order === 'learner-first' ? gracePeriod : 0;
-    const stays = (node: NodeId): boolean =>
-      voters.includes(node) || (!dismissed.has(node) && (learners.includes(node) || nodes.includes(node)));
-    const left = [...belonged, ...brought].filter((node) => !stays(node) && store.isStarted(node));
-    for (const node of left) {
-      const until = lingering.get(node) ?? kernel.now + lingers;
-      lingering.set(node, until);
-      if (lingers > 0) replicas.announce(node);
-      if (kernel.now < until) continue;
-      lingering.delete(node);
-      dismissed.delete(node);
-      replicas.stop(node);
-      // What is told next says so.
-      if (running !== undefined) running.told = '';
-    }
-    return left.every((node) => !store.isStarted(node));
-  }
-
-  function carryOut(step: Step, nodes: readonly NodeId[], { learners }: StoreNow): void {
-    const order = (operation: WithoutTime<SingleOperation>): void => {
-      busy = true;
-      store.order({ ...operation, at: kernel.now, for: INSISTS }, () => {
-        busy = false;
-      });
-    };
-    switch (step.do) {
-      case 'start':
-        lingering.delete(step.node);
-        brought.add(step.node);
-        replicas.start(step.node);
-        break;
-      case 'stop':
-        replicas.stop(step.node);
-        break;
-      case 'hand-over':
-        order({ type: 'transfer-leadership', node: step.node });
-        break;
-      case 'remove':
-        if (replicas.dismiss === undefined) order({ type: 'remove', node: step.node });
-        else {
-          dismissed.add(step.node);
-          replicas.dismiss(step.node);
-        }
-        break;
-      case 'add-learner':
-      case 'add-voter':
-        brought.add(step.node);
-        order({ type: step.do, node: step.node });
-        break;
-      case 'replace':
-        order({ type: 'replace', voters: nodes, learners: learners.filter((node) => !nodes.includes(node)) });
-        break;
-      default:
-    }
-  }
-
-  function tell(step: Exclude<Step, { do: 'nothing' }>, nodes: readonly NodeId[]): string {
-    if (step.do === 'replace') return `${nodes.map(nameOf).join(', ')} get their votes together`;
-    const { node = nodes[0] } = step;
-    return SENTENCES[step.do === 'wait' ? step.for : step.do](nameOf(node));
-  }
-
-  const look = kernel.register(
+  const poll = kernel.register(
     () => {
-      if (running === undefined) return;
-      const { at, for: insists = Number.POSITIVE_INFINITY } = running.operation;
-      const isLate = kernel.now >= at + insists;
-      if (!busy && (isLate || goOn(running))) {
-        publish(running, isLate ? 'given-up' : 'done');
-        running = undefined;
+      if (current === undefined) return;
+      const { at, for: timeout = Number.POSITIVE_INFINITY } = current.operation;
+      const isLate = kernel.now >= at + timeout;
+      if (!mover.isBusy && (isLate || advance(current, mover, nameOf, publish))) {
+        publish(current, isLate ? 'given-up' : 'done');
+        current = undefined;
         return;
       }
-      kernel.at(kernel.now + running.delay, PRIORITY.workload, look);
+      kernel.at(kernel.now + current.pollInterval, PRIORITY.workload, poll);
     },
     { name: `an operator looks at ${store.name}` },
   );
   const begin = kernel.register(
     (index) => {
-      const before = running;
-      running = { number: index + 1, operation: orders[index], told: '', delay: LOOK_AGAIN };
-      if (before !== undefined) publish(before, 'superseded');
-      publish(running, 'begun', `to ${running.operation.nodes.map(nameOf).join(', ')}`);
-      // Otherwise the next look is due already.
-      if (before === undefined) kernel.at(kernel.now, PRIORITY.workload, look);
+      const previous = current;
+      current = { number: index + 1, operation: sorted[index], lastMessage: '', pollInterval: POLL_INTERVAL };
+      if (previous !== undefined) publish(previous, 'superseded');
+      publish(current, 'begun', `to ${current.operation.nodes.map(nameOf).join(', ')}`);
+      // Otherwise the next poll is already scheduled.
+      if (previous === undefined) kernel.at(kernel.now, PRIORITY.workload, poll);
     },
     { name: `an order to ${store.name}` },
   );
-  orders.forEach(({ at }, index) => {
+  sorted.forEach(({ at }, index) => {
     kernel.at(at, PRIORITY.workload, begin, index);
   });
 }
 
-type WithoutTime<T> = T extends unknown ? Omit<T, 'at' | 'for'> : never;
-
-type Told = Exclude<Step['do'], 'nothing' | 'replace' | 'wait'> | Extract<Step, { do: 'wait' }>['for'];
-
-/** A replica that starts is told of as catching up, which is what takes its time. */
-const SENTENCES: Readonly<Record<Told, (node: string) => string>> = {
-  start: (node) => `${node} catches up`,
-  'add-learner': (node) => `${node} catches up`,
-  'catching-up': (node) => `${node} catches up`,
-  'add-voter': (node) => `${node} gets its vote`,
-  'hand-over': (node) => `${node} takes the lead`,
-  remove: (node) => `${node} leaves`,
-  stop: (node) => `${node} is switched off`,
-  leader: () => 'waits for a leader',
-  membership: () => 'waits until the last change of the membership has taken effect',
-  machine: (node) => `waits for ${node}, which is down`,
-  health: (node) => `waits for ${node}, without which the store would bear fewer failures than it is made for`,
-};
+/** Takes the next step, and publishes it if it is new. Returns whether the reconfiguration is complete. */
+function advance(
+  progress: Progress,
+  mover: ReplicaMover,
+  nameOf: (node: NodeId) => string,
+  publish: (progress: Progress, change: 'waiting' | 'step', detail: string) => void,
+): boolean {
+  const { nodes, order } = progress.operation;
+  const state = mover.observe(nodes);
+  const step = nextStep(state, { nodes, order, brought: mover.added });
+  const { stoppedAny, allStopped } = mover.stopRemoved(state, progress.operation);
+  const isComplete = allStopped && step.do === 'nothing';
+  const message = describeStep(step, nodes, nameOf);
+  // An observation lists the running replicas, so it is published again after one has been stopped.
+  const isNew = stoppedAny || message !== progress.lastMessage;
+  const waits = step.do === 'wait' && step.for !== 'catching-up';
+  progress.pollInterval = waits && !isNew ? Math.min(2 * progress.pollInterval, POLL_INTERVAL_MAX) : POLL_INTERVAL;
+  progress.lastMessage = message;
+  mover.apply(step, nodes, state);
+  if (!isComplete && isNew) publish(progress, waits ? 'waiting' : 'step', message);
+  return isComplete;
+}
