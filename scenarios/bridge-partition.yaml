@@ -1,9 +1,9 @@
 name: A bridge between two halves
 description: >-
-  Five nodes; n3 sees everybody, n1 and n2 do not see n4 and n5. The shape that kept an etcd cluster leaderless
-  (Cloudflare, November 2020). With pre-vote and check-quorum the leader stays and no client notices: n3 hears it
-  and refuses the others their votes. Compare with --set services.store.options.preVote=false, which costs an
-  election in most runs.
+  A partial partition of five nodes: n3 reaches all others, but n1 and n2 cannot reach n4 and n5. This shape kept an
+  etcd cluster leaderless at Cloudflare in November 2020. With pre-vote and check-quorum the leader stays and no
+  client notices, because n3 still hears the leader and denies the others its vote. Compare with --set
+  services.store.options.preVote=false, which causes an election in most runs.
 duration: 3min
 runs: 10
 seed: 1

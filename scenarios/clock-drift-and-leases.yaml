@@ -1,8 +1,8 @@
 name: Clock drift and lease reads
 description: >-
-  Reads are answered from the leader's lease, without a round of messages. Clocks drift by up to 200 ppm and jump;
-  the lease runs on the monotonic clock, shortened by a bound on the drift, so that it is over before anybody else
-  can lead. Only the pauses of the leader cost anything. Compare the latency of reads with --set
+  The leader serves reads under its lease, without a round of messages. Clocks drift by up to 200 ppm and jump. The
+  lease uses the monotonic clock and is shortened by the drift bound, so it expires before another replica can be
+  elected. Only the pauses of the leader cause downtime. Compare the read latency with --set
   services.store.options.readMode=read-index.
 duration: 5min
 runs: 8

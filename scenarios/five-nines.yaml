@@ -1,7 +1,7 @@
 name: Five nines on five machines
 description: >-
-  Five replicas over three zones, ordinary machines that crash, zones that go dark, garbage collection that stops the
-  leader, a network that splits. How many nines does that make, and where do the lost ones go?
+  Five replicas run in three zones. Machines crash, zones lose power, garbage collection pauses the leader, and the
+  network partitions. How many nines does the store reach, and what causes its downtime?
 duration: 1y
 warmup: 30s
 runs: 10

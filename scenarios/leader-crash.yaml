@@ -1,7 +1,7 @@
 name: A leader crashes, again and again
 description: >-
-  Five replicas in one zone. Every two minutes the leader loses power and comes back 20 s later. How long is nobody
-  in charge? Look at the failover times: the shortest of four election timeouts, plus a round of voting.
+  Five replicas run in one zone. Every two minutes the leader crashes, and it restarts 20 s later. How long is the
+  store without a leader? The failover time is the shortest of four election timeouts, plus one round of voting.
 duration: 20min
 runs: 8
 seed: 1

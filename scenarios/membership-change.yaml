@@ -1,8 +1,8 @@
 name: Membership changes under load
 description: >-
-  A three-node cluster grows to five, one server at a time by way of learners; then joint consensus replaces three
-  members at once, and leadership is handed over twice. Clients notice next to nothing: each hand-over leaves a few
-  milliseconds without a leader, shown as its failover time.
+  A three-node cluster grows to five by adding one learner at a time. Then joint consensus replaces three members at
+  once, and leadership is transferred twice. Clients notice almost nothing: each transfer leaves a few milliseconds
+  without a leader, which appear as its failover time.
 duration: 4min
 runs: 8
 seed: 1

@@ -1,8 +1,8 @@
 name: Minority and majority partitions
 description: >-
-  First the leader is cut off with one companion (a minority): the three others elect a new leader. Then the leader
-  stays with the majority and nothing is lost but the two. Last, the cluster falls into pieces of two, two and one:
-  nobody has a majority until it heals.
+  First the leader and one follower are partitioned from the other three, which elect a new leader. Then two followers
+  are cut off, and the leader keeps its majority. Finally the cluster splits into groups of two, two and one, so no
+  group has a majority until the partition heals.
 duration: 5min
 runs: 10
 seed: 1

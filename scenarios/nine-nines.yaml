@@ -1,8 +1,9 @@
 name: Nine nines, and where they end
 description: >-
-  Five replicas on machines that fail every 30 days and are repaired within minutes. All that plain runs see is the few
-  seconds after the crash of a leader; that three of five are down at once happens once in tens of thousands of years.
-  Failure biasing makes it happen, and weighs it back: how much of the downtime is loss of quorum?
+  Five replicas run on machines that fail every 30 days and are repaired within minutes. Plain runs see only the few
+  seconds after each leader crash, because three of five are down at once only once in tens of thousands of years.
+  Failure biasing makes such states frequent and corrects for that with likelihood ratios. How much of the downtime is
+  loss of quorum?
 duration: 1y
 runs: 4
 seed: 1

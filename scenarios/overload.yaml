@@ -1,9 +1,9 @@
 name: Overload
 description: >-
-  Writes arrive in bursts at nearly twice what the leader's CPU can take. Within a quarter of a second the queue is
-  full and stays full: whoever gets in waits for some 400 ms, the others are refused, and a few retry until the
-  budget stops them. Four writes in ten are lost; between bursts the store recovers at once. Probes may retry and
-  wait for a second, so availability by time sees nothing of it: compare the one by request.
+  Writes arrive in bursts at nearly twice the capacity of the leader's CPU. The queue fills within a quarter of a
+  second and stays full. Admitted requests wait about 400 ms, the others are rejected, and a few are retried until the
+  budget runs out. Four writes in ten are lost, and the store recovers at once between bursts. Probes retry for up to
+  a second, so availability by time shows none of this; look at availability by request.
 duration: 3min
 runs: 6
 seed: 1

@@ -1,7 +1,7 @@
 name: A rack goes dark
 description: >-
-  Five replicas in three racks. A rack outage takes two of them at once and leaves a majority: it costs an election
-  at most. A second outage while another lasts takes the quorum, and nobody can write for half a minute.
+  Five replicas run in three racks. A rack outage takes down two of them and leaves a majority, so it costs at most an
+  election. A second outage that overlaps the first breaks the quorum, and no write succeeds for half a minute.
 duration: 10min
 runs: 8
 seed: 1

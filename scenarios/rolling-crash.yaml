@@ -1,7 +1,7 @@
 name: Rolling crashes
 description: >-
-  Each node in turn loses power for 10 s, a minute apart, as in a careless rolling upgrade without a hand-over of
-  leadership. A majority is always there, so every lost second is detection and election.
+  Each node in turn crashes for 10 s, a minute apart, as in a rolling upgrade without leadership transfer. A majority
+  is always up, so all downtime is failure detection and election.
 duration: 10min
 runs: 8
 seed: 1

@@ -1,8 +1,8 @@
 name: A slow disk under the leader
 description: >-
-  The leader's disk turns fifty times slower for a minute, then a follower's. The leader counts its own append only
-  when it is durable, but two followers suffice: a slow leader's disk costs less than a millisecond in the median,
-  as in §10.2.1 of the dissertation, and nobody loses a request.
+  The leader's disk becomes fifty times slower for a minute, and then a follower's does. The leader counts its own
+  append only when it is durable, but two followers are enough to commit. A slow disk at the leader therefore adds
+  less than a millisecond to the median latency, as in §10.2.1 of Ongaro's dissertation, and no request is lost.
 duration: 5min
 runs: 8
 seed: 1

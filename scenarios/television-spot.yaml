@@ -1,10 +1,10 @@
 name: A television spot, replayed
 description: >-
-  Visits to a shop in each minute of an evening, from a table as a web analysis exports it. The autoscaler follows
-  the evening without a loss. At a quarter past eight a spot is shown, and within a minute the load is four times as
-  high. New machines take longer to come than users wait, and long after the load has gone the servers still work
-  through a queue whose callers have given up: that is where most is lost. To see the recording:
-  fivenines load scenarios/recordings/shop-evening.csv
+  The load is a shop's visits per minute on one evening, from a table like a web analytics export. The autoscaler
+  follows the normal curve without losses. At 20:15 a television advert quadruples the load within a minute. New
+  machines arrive later than the users' timeout. Long after the peak, the servers are still working through requests
+  that have timed out, and that causes most of the losses. To see the recording: fivenines load
+  scenarios/recordings/shop-evening.csv
 duration: 2h
 warmup: 5min
 runs: 3

@@ -1,9 +1,9 @@
 name: Three regions
 description: >-
-  One replica pair each in Virginia and Ireland and one in Tokyo, over measured round-trip times. Every write waits
-  for the nearer remote region, and a read for the next round of heartbeats there. Losing Virginia's servers costs
-  an election if the leader was among them, and makes everybody wait for Tokyo; cutting Tokyo off costs its own
-  users all they have, for that long.
+  Virginia and Ireland have two replicas each and Tokyo has one, with measured round-trip times between them. Every
+  write waits for the nearer remote region, and every read for the next heartbeat round. Losing Virginia's servers
+  causes an election if the leader was there, and makes all requests wait for Tokyo. Cutting Tokyo off makes the store
+  unavailable to Tokyo's own users for that time.
 duration: 10min
 runs: 8
 seed: 1

@@ -1,9 +1,9 @@
 name: Two machines die at night
 description: >-
-  At three in the morning one of three machines of a store dies, and nobody notices: the other two go on. Three quarters of an hour
-  later a second one dies, and now nothing can be written. Automation has restarted the first one by then, after seven minutes.
-  People have been woken as well, but need an hour or more for each. To see all of them:
-  fivenines compare scenarios/two-machines-die-at-night.yaml
+  At three in the morning, one of a store's three machines crashes, and the other two keep serving. Forty-five minutes
+  later a second one crashes, which breaks the quorum unless the first has been repaired. Automation restarts the
+  first machine after seven minutes. An operator is paged too, but needs an hour or more for each repair. To compare
+  them: fivenines compare scenarios/two-machines-die-at-night.yaml
 duration: 12h
 runs: 20
 seed: 1
@@ -16,7 +16,7 @@ services:
 clients:
   probes: {kind: probe, target: store, every: 5s, timeout: 1s}
 
-# Neither has an end: they stay down until somebody repairs them.
+# Neither fault has a duration, so the nodes stay down until they are repaired.
 faults:
   - {crash: n1, at: 3h}
   - {crash: n2, at: 3h45min}
@@ -33,10 +33,11 @@ compare:
   vary:
     repair:
       label: who repairs
-      values: {nobody: none, people: people, automation: automatic}
+      values: {no repair: none, people: people, automation: automatic}
   metrics: [availability.time, repair.timeToRepair.mean, repair.downtime.noticing, repair.downtime.deciding, repair.downtime.doing]
   text: |-
-    The first death costs nothing, whoever repairs, and that is the trap: redundancy is gone, and no user tells. What the second one
-    costs is decided by how soon the first was repaired. Most of what people take is neither noticing nor getting up, but doing.
+    The first crash causes no downtime under any repair policy, which hides that the redundancy is gone. The downtime
+    after the second crash depends on how soon the first was repaired. With an operator, most of the time goes into
+    the repair itself, not into detection or response.
 
     Literature: J. Gray, "Why Do Computers Stop and What Can Be Done About It?", 1985.

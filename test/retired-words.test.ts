@@ -53,15 +53,17 @@ const filesIn = (folder: string, pattern: RegExp): string[] =>
     .map((name) => `${folder}/${name}`);
 const read = (file: string): string => readFileSync(join(PROJECT, file), 'utf8');
 
-/** The string literals of a module that have several words. Single words are names, and style sheets are no prose. */
+/** Style sheets, scripts, chart expressions, names of random streams, and a stored value of campaign.json. */
+const NOT_PROSE = /\{\s*[\w-]+: ?[^{}]*;|\) => |floor\(|' \+ |^\/|^under way$/;
+
+/** The string literals of a module that have several words. Single words are names. */
 function phrasesOf(file: string): string[] {
   const phrases: string[] = [];
   new Visitor({
     Literal: ({ value }) => typeof value === 'string' && phrases.push(value),
     TemplateLiteral: ({ quasis }) => phrases.push(quasis.map(({ value }) => value.raw).join('X')),
   }).visit(parseAst(read(file), { lang: 'ts' }));
-  // A string that starts with a slash is part of the name of a random stream.
-  return phrases.filter((text) => !text.startsWith('/') && /\S \S/.test(text) && !/\{\s*[\w-]+: ?[^{}]*;/.test(text));
+  return phrases.filter((text) => /\S \S/.test(text) && !NOT_PROSE.test(text));
 }
 
 const found = (files: readonly string[], textsOf: (file: string) => string[]): string[] =>

@@ -1,7 +1,8 @@
 name: Acknowledged, and kept?
 description: >-
-  A primary in the west and two backups, one 20 ms there and back and one 80 ms. Twice in two minutes the region of the primary loses
-  power and network at once. What had been acknowledged by then, and how long did people wait for it?
+  A primary has two backups, with round-trip times of 20 ms and 80 ms. Twice in two minutes, the primary's region
+  loses power and network. How many acknowledged writes does each acknowledgement mode lose, and what write latency
+  does it have?
 duration: 2min
 warmup: 10s
 runs: 10
@@ -32,14 +33,14 @@ compare:
     services.store.options.acknowledge: [asynchronous, semi-synchronous, synchronous]
   metrics: [stores.store.lostWrites, latency.users.write.p50]
   text: |-
-    When may a write be acknowledged? As soon as the primary has it on disk (asynchronous), when one backup has it too
-    (semi-synchronous), or when all have it (synchronous)? Each step costs a round trip: to the nearer backup, then to
-    the farther one.
+    A write can be acknowledged when the primary has it on disk (asynchronous), when one backup has it too
+    (semi-synchronous), or when all replicas have it (synchronous). The second mode adds the round trip to the nearer
+    backup, and the third that to the farther one.
 
-    What the first step saves is paid for in the outages. The writes that were acknowledged in the last 10 ms had not
-    reached the backup that takes over, and nobody will ever read them: rate × delay, one or two here, on average. That
-    sounds like little until one of them was a payment. One backup that has it is enough as long as whoever takes over is
-    the one that has come furthest; so waiting for all buys nothing more against a single loss, and costs the most.
+    Asynchronous replication loses the writes that were acknowledged in the last 10 ms before an outage, because they
+    have not reached the backup that takes over. That is the write rate times the replication delay: one or two writes
+    here, on average. Semi-synchronous replication loses none, provided that the most up-to-date backup is promoted.
+    Against a single failure, synchronous replication therefore adds latency and no durability.
 
     Literature: W. Lin et al., "PacificA: Replication in Log-Based Distributed Storage Systems", Microsoft Research 2008.
     The MySQL Reference Manual, "Semisynchronous Replication", 2024.

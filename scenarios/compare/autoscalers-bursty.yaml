@@ -1,7 +1,7 @@
 name: Autoscalers and a flash crowd
 description: >-
-  Two requests a second, and every 25 minutes five in which ten more come. Machines take three minutes to arrive, as
-  virtual machines do, or ten seconds, as containers do on machines that are there.
+  The load is two requests a second, plus a burst of ten more for five minutes in every 25. New machines take three
+  minutes to provision (virtual machines) or ten seconds (containers on existing nodes).
 duration: 50min
 warmup: 50min
 runs: 5
@@ -42,17 +42,16 @@ compare:
         10 s: [{name: containers, nodes: n1..n24, provisioning: 10s}]
   metrics: [availability.requests, pools.web.cost, latency.crowd.call.p90]
   text: |-
-    A crowd that is six times the usual load arrives at once and is gone in five minutes. First the virtual
-    machines, which take three minutes: whoever waits to see the load is too late. The queue that builds up in
-    the meantime is older than the callers' patience, and more than half of all requests are lost by horizontal
-    and step scaling, which still save half of the cost: that is the price. Target tracking scales in so slowly
-    that it has servers left over, and the forecast has seen the crowd twice and has machines on the way before
-    it comes: they lose the least of those that save, a third and a fifth all the same.
+    The load jumps to six times its normal level and drops again after five minutes. With virtual machines, a reactive
+    autoscaler is too late. The queueing delay exceeds the clients' timeout, so horizontal and step scaling lose more
+    than half of all requests, although they halve the cost. Target tracking scales in so slowly that it still has
+    servers from the last burst. The predictive autoscaler has seen the burst twice and provisions ahead of it. These
+    two lose the least among the autoscalers, but still a third and a fifth of the requests.
 
-    Then the containers, which take ten seconds: now what counts is how soon one looks. Horizontal and
-    queue-length decide every 15 s and lose one in ten and one in twenty, and the forecast next to nothing; the
-    alarms of target tracking and step scaling take minutes before they ring, and quick machines do not help
-    them. A fixed twenty loses nothing.
+    With containers, the evaluation interval matters most. Horizontal and queue-length decide every 15 s and lose one
+    request in ten and one in twenty, and the predictive autoscaler loses almost none. The alarms of target tracking
+    and step scaling take minutes to fire, so fast provisioning does not help them. A fixed pool of twenty servers
+    loses nothing.
 
     Literature: A. Gandhi et al., "AutoScale: Dynamic, Robust Capacity Management for Multi-Tier Data Centers",
     ACM TOCS 2012. M. Mao and M. Humphrey, "A Performance Study on the VM Startup Time in the Cloud", IEEE CLOUD

@@ -1,8 +1,8 @@
 name: Autoscalers on a diurnal load
 description: >-
-  A day, shortened to two hours, on which the load goes from one request a second to twelve and back. Each keeps a
-  core busy for a second. A machine takes a minute and a half to come, and costs money from the moment that it was
-  asked for.
+  In a daily cycle that is shortened to two hours, the load rises from one request a second to twelve and falls again.
+  Each request needs a core for one second. A machine takes 90 s to provision, and is paid for from the moment that it
+  is requested.
 duration: 2h
 warmup: 2h
 runs: 5
@@ -43,18 +43,17 @@ compare:
         predictive: {predictive: {cpu: 60%, season: 2h, step: 2min, horizon: 4min}}
   metrics: [pools.web.cost, latency.users.call.p99, availability.requests, latency.users.call.mean]
   text: |-
-    Set the cost against the 99th percentile of latency. A fixed twenty servers for the peak is the dearest and
-    the quickest. The horizontal autoscaler of Kubernetes saves three tenths of it and is hardly slower: the
-    load changes over an hour, machines come within two minutes, and the room that a target of 60 % leaves
-    covers the difference. A schedule written by somebody who knows the day costs the same.
+    Plot the cost against the p99 latency. A fixed pool of twenty servers, sized for the peak, is the most expensive
+    and the fastest. The horizontal autoscaler of Kubernetes saves 30 % and is hardly slower: the load changes over an
+    hour, machines arrive within two minutes, and the headroom of a 60 % target covers the gap. A schedule that is
+    written for this load curve costs the same.
 
-    Step scaling follows by small steps and runs hotter, which is cheaper and slower. Target tracking wants its
-    metric high for three minutes before it acts: it saves about as much, and at the steepest of the climb lets
-    requests wait. Scaling by the requests under way, one for each server, saves as much, since it has no
-    reserve. The forecast (Holt–Winters) is cheapest here, as it also sees the evening come, and its tail is as
-    long as that of target tracking.
+    Step scaling runs at a higher utilisation, which is cheaper and slower. Target tracking acts only after its metric
+    has been high for three minutes. It saves about as much, and requests queue during the steepest rise. Scaling to
+    one in-flight request per server saves as much again, because it keeps no headroom. The Holt–Winters forecast is
+    the cheapest here, because it also anticipates the decline; its tail latency equals that of target tracking.
 
-    None is best at both: choose a point of the frontier.
+    No autoscaler is best in both metrics, so choose a point on the Pareto frontier.
 
     Literature: T. Lorido-Botran et al., "A Review of Auto-Scaling Techniques for Elastic Applications in Cloud
     Environments", Journal of Grid Computing 2014. A. Gandhi et al., "AutoScale: Dynamic, Robust Capacity

@@ -1,7 +1,7 @@
 name: Balancers under load
 description: >-
-  Ten servers of one core, requests that take 10 ms each on average, and one balancer that sees every request. Which
-  server gets the next one decides how long requests wait, and the more so the busier the servers are.
+  Ten single-core servers handle requests that take 10 ms on average, and one balancer sees every request. The choice
+  of server determines the queueing delay, and matters more as the utilisation rises.
 duration: 20s
 warmup: 10s
 runs: 5
@@ -34,20 +34,17 @@ compare:
     clients.users.arrivals.poisson: {label: requests, values: 500/s..950/s:4}
   metrics: [latency.users.call.mean, latency.users.call.p99, pools.web.queueMean]
   text: |-
-    Draw the mean latency over the rate: the hockey stick. All curves start near the 10 ms that the work takes
-    and turn up as the rate nears the 1000 requests per second that the servers can do; what differs is how late
-    they turn.
+    Plot the mean latency against the request rate. All curves start near the service time of 10 ms and rise steeply
+    as the rate approaches the capacity of 1000 requests per second. The balancers differ in how late the rise begins.
 
-    A random server is ten queues that know nothing of one another, so requests wait for one server while
-    another idles: at 80 % load about 50 ms, which is what the formula for M/M/1 says, 1/(μ − λ). Round robin
-    makes the arrivals at each server more even, and does better without looking at a single queue. Looking at
-    just two of them, power of two, cuts the time to less than half; a third look adds less than the second did.
-    The shortest queue of all is best of all, and one balancer that counts its own requests, least-connections,
-    comes to the same.
+    A random choice makes ten independent queues, so requests wait at one server while another is idle. At 80 % load
+    the mean is about 50 ms, as the M/M/1 formula 1/(μ − λ) predicts. Round robin makes the arrivals at each server
+    more regular, and does better without inspecting any queue. Comparing two random servers (power of two) cuts the
+    latency to less than half, and a third sample gains less than the second. Joining the shortest queue is best. A
+    single least-connections balancer equals it, because it knows all requests.
 
-    Join-idle-queue needs no look at all, since idle servers report: as good as the best up to middling load,
-    but when hardly anybody is idle it is back to random, and at 95 % power of two has the better 99th
-    percentile.
+    Join-idle-queue inspects no queue, since idle servers report themselves. It equals the best up to medium load, but
+    degrades to random when few servers are idle. At 95 % load, power of two has the better p99.
 
     Literature: M. Mitzenmacher, "The Power of Two Choices in Randomized Load Balancing", IEEE TPDS 2001. N.
     Vvedenskaya, R. Dobrushin and F. Karpelevich, "Queueing System with Selection of the Shortest of Two

@@ -1,7 +1,7 @@
 name: Circuit breakers and outlier ejection
 description: >-
-  Six web servers answer pages; every page also asks billing, which it could do without. First one of the web
-  servers is cut off for twenty seconds. Later all of billing hangs for twenty seconds, and every page waits for it.
+  Six web servers serve pages, and each page makes an optional call to a billing service. First, one web server is cut
+  off for twenty seconds. Later, the whole billing service hangs for twenty seconds, and every page waits for it.
 duration: 90s
 warmup: 10s
 runs: 5
@@ -39,18 +39,17 @@ compare:
       values: {no breaker: {minimum: 1000000}, breaker: {minimum: 10, window: 5s, open: 2s}}
   metrics: [availability.requests, latency.users.call.p99, latency.users.call.mean]
   text: |-
-    The two devices help against different things; look at availability with each, both and neither. While n1 is
-    cut off, round robin goes on giving it every sixth request, and each waits in vain: ejection takes it out
-    after five failures in a row, puts it back after a while to see, and takes it out for longer.
+    The two mechanisms protect against different faults; compare the availability with each, both and neither. While
+    n1 is cut off, round robin keeps sending it every sixth request, and these time out. Outlier ejection removes n1
+    after five consecutive failures, tries it again later, and then ejects it for longer.
 
-    Then billing hangs. A page could do without it, but waits for a second before it does, and sixteen pages at
-    a time on each server come to fewer than a hundred a second: their queues fill, and the web servers, which
-    are well, refuse pages or answer them too late, nearly all of them. A failure downstream has become one of
-    the whole.
+    When billing hangs, each page waits one second for the optional call. With sixteen slots per server, the pool can
+    then serve fewer than a hundred pages a second. The queues fill, and the healthy web servers reject nearly all
+    requests or answer too late. A failure of an optional dependency has become a total outage.
 
-    The breaker counts answers from billing and, once half of them fail, lets no more calls through but a probe
-    now and then, so that pages do without it at once. Ejection does nothing against that, as a server that
-    hangs is none worse than the others; nor does the breaker against the first.
+    The circuit breaker opens when half of the calls to billing fail, and then allows only occasional trial calls, so
+    pages are served at once without billing. Ejection does not help here, because all billing servers are equally
+    broken. The breaker does not help against the first fault.
 
     Literature: M. Nygard, "Release It!", Pragmatic Bookshelf 2007. B. Beyer et al., "Site Reliability
     Engineering", O'Reilly 2016, ch. 22 (cascading failures). Netflix, Hystrix, 2012. Envoy documentation,

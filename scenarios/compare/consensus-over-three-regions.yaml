@@ -1,8 +1,8 @@
 name: Consensus over three regions
 description: >-
-  One replica each in Virginia, Ireland and Tokyo, with callers beside each, over measured round-trip times. The
-  leader leads from the region that is preferred; every write goes to it, and from it to the nearer of the other
-  two.
+  One replica each runs in Virginia, Ireland and Tokyo, with clients in each region and measured round-trip times
+  between them. The leader is in a preferred region. Each write goes to the leader, which waits for the nearer
+  follower.
 duration: 60s
 warmup: 40s
 runs: 10
@@ -40,18 +40,17 @@ compare:
     services.store.options.readMode: {label: reads, values: [read-index, lease]}
   metrics: [latency.us.write.p50, latency.eu.write.p50, latency.ap.write.p50, latency.us.read.p50, latency.eu.read.p50, latency.ap.read.p50]
   text: |-
-    Every write goes to the leader and from there to the nearer of the other two replicas, so its time can be
-    done in the head: the round trip to the leader and the round trip from the leader to its nearest peer. With
-    the leader in Virginia, 71 ms for its neighbours, 71 + 71 in Ireland, 152 + 71 in Tokyo. Ireland is as good
-    a place for itself and worse for Tokyo. Tokyo is bad for everybody but its own: its nearest peer is 152 ms
-    away.
+    The latency of a write is the round trip to the leader plus the round trip from the leader to its nearest
+    follower. With the leader in Virginia, that is 71 ms from Virginia, 71 + 71 ms from Ireland and 152 + 71 ms from
+    Tokyo. A leader in Ireland is equally good for its local clients and worse for Tokyo. A leader in Tokyo is bad for
+    all other regions, because its nearest follower is 152 ms away.
 
-    Raft and Multi-Paxos cannot be told apart by it; they send the same messages while nothing fails, and differ
-    in who may lead after a failure.
+    Raft and Multi-Paxos do not differ here. They send the same messages while nothing fails, and differ in which
+    replica may lead after a failure.
 
-    What does make a difference is how reads are kept linearizable: by asking a majority (read-index) a read
-    costs as much as a write and the wait for the next question to go out; by a lease the leader answers alone,
-    in less than a millisecond for its neighbours, if clocks can be trusted.
+    The read mode does matter. With read-index, a read costs as much as a write, plus the wait for the next heartbeat
+    round. With a lease, the leader answers alone, in under a millisecond for local clients, provided that clock drift
+    is bounded.
 
     Literature: L. Lamport, "Paxos Made Simple", ACM SIGACT News 2001. D. Ongaro and J. Ousterhout, "In Search
     of an Understandable Consensus Algorithm", USENIX ATC 2014. J. Corbett et al., "Spanner: Google's

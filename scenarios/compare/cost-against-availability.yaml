@@ -1,7 +1,7 @@
 name: Cost against availability
 description: >-
-  The same autoscaler with different targets and different least numbers of servers, on a load that goes up and down
-  twice an hour with a crowd in between. Every setting costs something, and loses some requests.
+  One autoscaler runs with different CPU targets and minimum sizes. The load rises and falls twice an hour, with a
+  sudden burst in between. Each setting has a cost and loses some requests.
 duration: 1h
 warmup: 10min
 runs: 5
@@ -30,15 +30,13 @@ compare:
     services.web.scaling.min: {label: least servers, values: [2, 6, 10, 14]}
   metrics: [availability.requests, pools.web.cost]
   text: |-
-    Look at the trade-off of availability and cost: each point is one pair of a target and a least number of
-    servers. Low targets keep servers in reserve and cost most; high targets save, and lose requests when the
-    crowd comes, since new servers take a minute and a half. The points that no other beats in both are the
-    frontier; the rest is money badly spent.
+    Look at the chart of availability against cost, in which each point is a pair of a target and a minimum size. Low
+    targets keep more headroom and cost the most. High targets are cheaper but lose requests in the burst, because new
+    servers take 90 s to arrive. The points that no other point beats in both metrics form the Pareto frontier.
 
-    The surprise is where the frontier runs: fourteen servers at least with a target of 90 % is both cheaper and
-    more available than a target of 60 % with ten, or of 45 % with two. A reserve that is always there is worth
-    more than an eager autoscaler, if what comes is sudden; a low target buys reserve in proportion to the load
-    of now, so there is least of it in the quiet hours.
+    A minimum of fourteen servers with a target of 90 % is both cheaper and more available than a minimum of ten with
+    60 %, or of two with 45 %. Against sudden bursts, a permanent reserve is worth more than a low target. A low
+    target gives headroom in proportion to the current load, so it gives the least during quiet hours.
 
     Literature: A. Gandhi et al., "AutoScale: Dynamic, Robust Capacity Management for Multi-Tier Data Centers",
     ACM TOCS 2012. B. Beyer et al., "Site Reliability Engineering", O'Reilly 2016, ch. 3 (embracing risk).

@@ -1,7 +1,7 @@
 name: Half of the fleet is new
 description: >-
-  Eight servers carry a shop. Four of them get new hardware, one after the other, and are twice as fast from then on. Nobody tells the
-  balancer.
+  Four of a shop's eight servers are replaced, one after another, by machines that are twice as fast. The balancer's
+  weights are not updated.
 duration: 12min
 runs: 3
 seed: 1
@@ -28,15 +28,15 @@ compare:
     services.web.balancer: [round-robin, power-of-two, least-connections, peak-ewma]
   metrics: [latency.users.call.p50, latency.users.call.p99]
   text: |-
-    Together the eight servers have half as much speed again when the work is done, and round robin makes little of it: it goes on sending
-    each of them an eighth of the requests. The old ones are as busy as before, and the new ones wait for work half of the time. What is
-    slow for users is slow on an old machine.
+    After the replacement the pool has 50 % more capacity, but round robin gains little: it still sends each server an
+    eighth of the requests. The old servers are as busy as before and determine the tail latency, while the new ones
+    are idle half of the time.
 
-    The others find out without being told. least-connections sees that the new servers have fewer requests under way, since they are done
-    sooner; power-of-two sees the same of two at a time. peak-ewma goes by how long answers take. Look at the 99th percentile: it is what
-    the old machines make of their share.
+    The other balancers adapt without configuration. least-connections sees that the new servers have fewer in-flight
+    requests, and power-of-two sees the same for two servers at a time. peak-ewma uses the measured latencies. Look at
+    the p99 latency, which depends on the load of the old servers.
 
-    Weights would do as well, if somebody changed them with every machine that is exchanged: see weighted-servers.
+    Weights would work too, if an operator updated them with each replacement: see weighted-servers.
 
     Literature: M. Mitzenmacher, "The Power of Two Choices in Randomized Load Balancing", IEEE TPDS 2001. S. Jenson,
     "Beyond Round Robin: Load Balancing for Latency", Linkerd 2016.

@@ -1,8 +1,8 @@
 name: Hashing while servers come and go
 description: >-
-  Ten servers that keep what they know of a key in memory, so that the same key should go to the same server. A
-  release restarts them one after the other: what was on a server must go elsewhere and come back, and everything
-  else should stay where it is. Some keys are asked for much more than others.
+  Ten servers cache data by key, so each key should always go to the same server. A release restarts them one after
+  another. Ideally, only the keys of the restarting server move, and they move back afterwards. Some keys are much
+  more popular than others.
 duration: 45s
 warmup: 10s
 runs: 5
@@ -31,18 +31,17 @@ compare:
     services.web.balancer: [round-robin, ring-hash, rendezvous, jump-hash, maglev, bounded-load-hash]
   metrics: [pools.web.keysMoved, load.web.peakToMean, latency.users.call.p99, pools.web.affinity]
   text: |-
-    Keys moved is the share of the keys asked for again, after the list of servers changed, that then had
-    another server. Round robin moves nine in ten, which is what no plan at all comes to. With consistent
-    hashing only the tenth that was on a server need move when it leaves or returns, and ring, rendezvous and
-    Maglev stay at or below that; affinity, how often a key came back to its server while the list stood still,
-    is near 100 %.
+    keysMoved is the share of keys that go to a different server after the server list has changed. Round robin moves
+    nine in ten, as expected without any affinity. With consistent hashing, only the tenth that belonged to the
+    leaving or returning server must move; ring, rendezvous and Maglev hashing stay at or below that. Their affinity,
+    the share of requests that reach the key's previous server while the list is unchanged, is near 100 %.
 
-    Jump hash numbers servers from 0 and can only drop the last one cheaply: a release takes them from the
-    middle of the list, and a third of the keys move.
+    Jump hash numbers the servers from 0 and can remove only the last one cheaply. A release removes servers from the
+    middle of the list, so a third of the keys move.
 
-    Now the price, load.web.peakToMean: all of these send every request for a key to one server, and the hottest
-    keys make some server busier than the mean by about a third. Bounded loads let no server have more than 1.25
-    times the average, so load is even, and keys spill over: that is where their affinity goes.
+    The drawback shows in load.web.peakToMean. All requests for a key go to one server, so the hottest keys put one
+    server about a third above the mean. Hashing with bounded loads limits each server to 1.25 times the average. That
+    evens out the load, but keys spill over to other servers, which lowers the affinity.
 
     Literature: D. Karger et al., "Consistent Hashing and Random Trees", STOC 1997. D. Thaler and C.
     Ravishankar, "Using Name-Based Mappings to Increase Hit Rates", IEEE/ACM ToN 1998. J. Lamping and E. Veach,

@@ -1,8 +1,7 @@
 name: Hedged requests
 description: >-
-  One request in a hundred meets a server that pauses, for collecting garbage say, and takes a tenth of a second
-  more. The client may send a second copy to another server when the first takes long, and takes the answer that
-  comes first.
+  One request in a hundred hits a server pause, such as a garbage collection, and takes 100 ms longer. If a request is
+  slow, the client may send a second copy to another server and use the first response.
 duration: 40s
 warmup: 10s
 runs: 5
@@ -33,15 +32,14 @@ compare:
     clients.users.arrivals.poisson: {label: requests, values: [1000/s, 5000/s]}
   metrics: [latency.users.call.p999, latency.users.call.p99, latency.users.call.mean, pools.web.hedges]
   text: |-
-    Without hedging one request in a hundred meets a pause, and the 99.9th percentile is all pause. A second
-    copy after the 95th percentile of the latencies seen costs five requests in a hundred, and takes the
-    99.9th percentile down to a fifth, since now both copies have to meet a pause. Waiting for the 99th
-    percentile costs little more than one in a hundred and gains nearly as much.
+    Without hedging, the p99.9 latency is the length of the pause. Hedging after the p95 latency adds 5 % more
+    requests and cuts the p99.9 to a fifth, because both copies must now hit a pause. Hedging after the p99 adds
+    little more than 1 % and gains nearly as much.
 
-    Hedging half of all requests is better still while the servers have time to spare; at 5000 a second it is
-    too much: copies queue before requests, and the mean is half as high again as without any. Hedge few, hedge
-    late, and keep a budget. And know against what: the copy brings the same work, so it helps where the server
-    was slow, as here, and not where the request itself is long.
+    Hedging half of all requests is better still while the servers have spare capacity. At 5000 requests a second it
+    is harmful: the copies lengthen the queues, and the mean latency is 50 % higher than without hedging. So hedge
+    late and with a budget. The copy needs the same work as the original, so hedging helps when the server is slow, as
+    here, and not when the request itself is long.
 
     Literature: J. Dean and L. A. Barroso, "The Tail at Scale", Communications of the ACM 2013. A. Vulimiri et
     al., "Low Latency via Redundancy", CoNEXT 2013.

@@ -1,7 +1,8 @@
 name: The leader follows the sun
 description: >-
-  One replica each in Virginia, Ireland and Tokyo, whose callers are awake in turn; a day takes twelve minutes. The three
-  shards of the store are led from Virginia, or one from each region, or from wherever clients wait least at the moment.
+  One replica each runs in Virginia, Ireland and Tokyo. The load peaks in each region in turn, in a day that is
+  shortened to twelve minutes. The store's three shards have their leaders all in Virginia, one in each region, or
+  wherever the clients' current latency is lowest.
 duration: 12min
 warmup: 1min
 runs: 3
@@ -42,20 +43,20 @@ compare:
       values: {fixed: voter-order, by weight: weight, nearest: nearest}
   metrics: [latency.ap.read.mean, latency.eu.read.mean, latency.us.read.mean, latency.ap.write.mean, load.store.cv]
   text: |-
-    A read is answered by the leader alone, which holds a lease, so it takes the round trip to the leader and no
-    more. With all leaders in Virginia that is nothing for its neighbours, 71 ms for Ireland and 152 ms for Tokyo,
-    day and night, and one machine does all the work.
+    The leader serves reads under its lease, so a read takes one round trip to the leader. With all leaders in
+    Virginia, that is almost nothing for local clients, 71 ms for Ireland and 152 ms for Tokyo, and one node does all
+    the work.
 
-    Spread by weight, one leader in each region, the machines share the work. But keys belong to shards by hash, so
-    two of three reads go abroad from everywhere, and everybody waits longer than for Virginia alone, but for Tokyo.
+    With one leader in each region, the nodes share the work. But keys are assigned to shards by hash, so two of three
+    reads go to another region. All clients except those in Tokyo wait longer than before.
 
-    Nearest moves the leaders to where callers are awake. Tokyo waits half as long as for Virginia, all callers
-    together a fifth less, and over the day the machines share the work as well. Virginia pays: at night it no
-    longer has the leader next door. What one learns: distance costs more than anything a protocol does, and it is
-    paid by whoever the leader does not follow.
+    The preference `nearest` moves the leaders to the region with the most load. It halves Tokyo's latency, lowers the
+    overall mean by a fifth, and spreads the work over the nodes in the course of a day. Virginia's latency rises,
+    because the leaders are elsewhere during its night. Distance costs more than any protocol overhead, and the
+    clients far from the leader pay it.
 
-    A move needs a gain of a tenth that lasts for two looks, so leaders do not flap between regions that are about as
-    good; between two moves lie at least two looks and as many requests as it takes to know where the load is.
+    A leader moves only if the gain is at least 10 % in two consecutive evaluations, so it does not flap between
+    similar regions. Two moves are separated by at least two evaluations, and by enough requests to estimate the load.
 
     Literature: A. Sharov et al., "Take me to your leader! Online Optimization of Distributed Storage
     Configurations", VLDB 2015. D. Ongaro, "Consensus: Bridging Theory and Practice", Stanford 2014, §3.10.

@@ -1,8 +1,8 @@
 name: Leaders by lock
 description: >-
-  Three workers elect a leader by a lock in a replicated store, as Kubernetes' client-go, as ZooKeeper's recipe and as
-  Chubby do it. Now and then the leader is paused for longer than any lease, or crashes. Its writes go to storage that
-  checks fencing tokens, or does not.
+  Three workers elect a leader with a lock in a replicated store, using the recipe of Kubernetes' client-go, of
+  ZooKeeper or of Chubby. From time to time the leader crashes, or is paused for longer than any lease. It writes to a
+  storage service that either checks fencing tokens or does not.
 duration: 1h
 runs: 10
 seed: 1
@@ -34,13 +34,14 @@ compare:
     - elections.workers.twoLeaders
     - elections.workers.leaderless
   text: |-
-    Look at the stale writes first: those of a paused leader that took effect after its successor had written. With a
-    fence there are none, whatever the recipe. Without one, client-go's leader writes for ten seconds more after each
-    pause, since it gives up only when a round of renewals has failed; ZooKeeper's stops as soon as it wakes, and one
-    write is out by then.
+    Look first at the stale writes: writes of a paused leader that took effect after its successor had written. With
+    fencing tokens there are none, for any recipe. Without them, client-go's leader keeps writing for ten seconds
+    after each pause, because it steps down only when a round of renewals has failed. ZooKeeper's leader stops as soon
+    as it resumes, but has sent one write by then.
 
-    Chubby's has none either way: its lock stays taken for a minute after its holder vanished, and what was under way
-    has arrived when the next one leads. It pays with that minute, each time.
+    Chubby has no stale writes in either case. Its lock stays unavailable for a minute after the holder's session has
+    expired, so in-flight writes arrive before the next leader starts. The cost is that minute without a leader at
+    every failover.
 
     Literature: M. Burrows, "The Chubby lock service for loosely-coupled distributed systems", OSDI 2006. M. Kleppmann,
     "How to do distributed locking", 2016.

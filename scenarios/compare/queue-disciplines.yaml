@@ -1,7 +1,7 @@
 name: Queues under overload
 description: >-
-  Every ten seconds come five in which requests arrive half as fast again as four servers can do. A caller waits for
-  a second; every fifth request is important, says so, and the queue may know what to do about it.
+  For five seconds in every ten, requests arrive 50 % faster than the four servers can handle them. Clients time out
+  after one second. Every fifth request has a high priority, which some queue disciplines use.
 duration: 40s
 warmup: 10s
 runs: 5
@@ -44,17 +44,18 @@ compare:
       values: {all taken: {expectedWait: 1h}, shed: {expectedWait: 100ms, exempt: 1}}
   metrics: [availability.requests, latency.ordinary.call.p99, latency.important.call.p99, pools.web.lateShare]
   text: |-
-    In a burst six requests arrive for every four that can be done, so a third has to fail whatever one does;
-    the question is how many more. An endless queue in order of arrival fails the most: once the wait is longer
-    than the caller's patience, every request is served too late (lateShare), and the servers work for nobody.
+    In a burst, six requests arrive for every four that can be served, so a third must fail under any discipline. An
+    unbounded FIFO queue loses the most. Once the queueing delay exceeds the timeout, every response arrives too late
+    (lateShare), and all the servers' work is wasted.
 
-    A short queue refuses early and answers the rest in time. LIFO serves who came last and can still be
-    waiting; the old ones starve at the bottom, and much work goes to them after the burst. CoDel drops from the
-    head once the wait has been above its target for a while: short waits without a limit to tune. Priority
-    serves the important first: see their 99th percentile, and that the rest is as badly off as under FIFO.
+    A short queue rejects requests early and serves the rest in time. LIFO serves the newest request, whose client is
+    still waiting; old requests starve, and much work is wasted on them after the burst. CoDel drops requests from the
+    head once the delay has been above its target for an interval, which keeps delays short without a tuned limit. The
+    priority queue serves important requests first: compare their p99 with that of the others, which do as badly as
+    under FIFO.
 
-    Shedding refuses on arrival what would wait for more than 100 ms, save the important; with it nearly every
-    discipline comes to the same.
+    Load shedding rejects on arrival any normal request that would wait more than 100 ms. With it, nearly all
+    disciplines give the same result.
 
     Literature: K. Nichols and V. Jacobson, "Controlling Queue Delay", ACM Queue 2012. B. Maurer, "Fail at
     Scale", ACM Queue 2015. H. Zhou et al., "Overload Control for Scaling WeChat Microservices", SoCC 2018.

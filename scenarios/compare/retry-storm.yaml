@@ -1,7 +1,7 @@
 name: A retry storm
 description: >-
-  Ten servers at 70 % load become three times slower for ten seconds. Requests time out and are tried again, up to
-  four times. Then the servers are as fast as before, and the question is whether the service comes back.
+  Ten servers at 70 % load become three times slower for ten seconds. Requests time out, and clients make up to four
+  attempts. Does the service recover when the servers are back at full speed?
 duration: 60s
 warmup: 10s
 runs: 5
@@ -37,20 +37,18 @@ compare:
       values: {no breaker: {minimum: 1000000}, breaker: {failures: 50%, window: 5s, open: 2s, probes: 5}}
   metrics: [availability.requests, pools.web.goodput, pools.web.lateShare, pools.web.retryShare]
   text: |-
-    The trigger lasts ten seconds of the sixty. Without retries about ten seconds' worth of requests is lost,
-    and all is well again.
+    The trigger lasts ten of the sixty seconds. Without retries, about ten seconds of requests are lost, and then the
+    service recovers.
 
-    Now let everybody try four times, with no budget: the servers are up to speed from the 25th second, and yet
-    hardly a request is answered in time until the end of the run. Attempts time out in the queue and are
-    repeated, so that more work arrives than can be done; lateShare says what the servers are busy with, answers
-    that nobody waits for any more. The system is stuck in a bad state that its own load keeps up: a metastable
-    failure.
+    With four attempts and no retry budget, the servers are back at full speed after 25 s, but almost no request
+    succeeds for the rest of the run. Attempts time out in the queue and are retried, so more work arrives than the
+    servers can do. lateShare shows that they work on requests that have already timed out. The overload sustains
+    itself after its trigger is gone: this is a metastable failure.
 
-    What prevents it? A budget, one retry for ten requests, cannot keep the storm from coming, since the queue
-    is full of stale work, but lets it end. A server that drops queued requests whose caller has given up works
-    on what still counts: it makes the most of it, with or without retries. A circuit breaker keeps requests
-    away until the queue is gone; that helps where nothing else does, but it also refuses what could have been
-    done, so that on top of dropping expired requests it does harm.
+    A retry budget of 10 % does not prevent the storm, because the queue is full of expired requests, but it lets the
+    storm end. Dropping queued requests whose client has timed out works best, with or without retries. A circuit
+    breaker rejects requests until the queue has drained. That helps if nothing else is in place, but it also rejects
+    requests that could have been served, so it does harm in combination with dropping expired requests.
 
     Literature: N. Bronson et al., "Metastable Failures in Distributed Systems", HotOS 2021. L. Huang et al.,
     "Metastable Failures in the Wild", OSDI 2022. M. Nygard, "Release It!", Pragmatic Bookshelf 2007 (circuit

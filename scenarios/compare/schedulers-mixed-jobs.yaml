@@ -1,8 +1,8 @@
 name: Schedulers on mixed jobs
 description: >-
-  Four users share ten machines: short reports of high priority, large analyses that come in bursts, jobs that need
-  much memory and few cores, and training that can only start when sixteen tasks fit at once. All together want
-  nearly all there is.
+  Four users share ten machines. They submit short reports of high priority, bursts of large analyses, jobs that need
+  much memory and few cores, and training jobs whose sixteen tasks must start together. The total demand is close to
+  the cluster's capacity.
 duration: 3h
 warmup: 30min
 runs: 5
@@ -41,19 +41,18 @@ compare:
     - batches.grid.fairness
     - batches.grid.wasted
   text: |-
-    Look at each user's response times in turn, as nobody is best at all. When bob's analyses come in a
-    burst, first come, first served makes everybody behind them wait: a report of twenty seconds takes twenty
-    minutes in the 90th percentile. All that heed priorities get it done in less than a minute, and preempt
-    for it (wasted: work thrown away); so do fairness and shortest first, which know no priorities but find
-    that reports are small.
+    Compare the response times user by user, because no scheduler is best for all. With first come, first served, a
+    burst of bob's analyses delays every later job: a report of twenty seconds takes twenty minutes at p90. All
+    schedulers that use priorities finish it within a minute by preempting other tasks, which shows as wasted work.
+    Fair sharing and shortest-first ignore priorities but are just as fast, because reports are small.
 
-    Dominant resource fairness gives to whoever has the least of the resource that he needs most: cleo's
-    genomes, which want memory and no burst of cores, gain by it. History-based, shortest expected runtime
-    first, does them as much good, and is best for the analyses.
+    Dominant resource fairness serves the user with the smallest share of the resource that the user needs most. That
+    helps cleo's genome jobs, which need memory but few cores. The history-based scheduler runs the shortest predicted
+    job first. It helps those jobs as much, and is best for the analyses.
 
-    Where tasks are put (best fit, most, least, balanced, random) makes a difference that a few runs cannot tell
-    from chance: what matters is the order. Gangs wait the longest: sixteen places have to be free at once, kept
-    empty for them meanwhile.
+    The placement rule (best fit, most or least allocated, balanced, random) makes no significant difference in a few
+    runs; the order of the jobs matters more. Gangs wait the longest, because sixteen slots must be reserved until all
+    are free at once.
 
     Literature: A. Ghodsi et al., "Dominant Resource Fairness", NSDI 2011. D. Tsafrir, Y. Etsion and D.
     Feitelson, "Backfilling Using System-Generated Predictions Rather than User Runtime Estimates", IEEE TPDS

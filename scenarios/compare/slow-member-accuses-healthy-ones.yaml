@@ -1,7 +1,7 @@
 name: A slow member accuses healthy ones
 description: >-
-  Of 32 machines that watch over each other one is starved of CPU for 16 seconds out of 20: messages wait, while its timers
-  go off. Another one really crashes, three times.
+  Thirty-two members monitor each other. One is starved of CPU for 16 of every 20 seconds: its incoming messages wait,
+  while its timers still fire. Another member really crashes, three times.
 duration: 5min
 runs: 5
 seed: 1
@@ -34,15 +34,15 @@ compare:
     - detection.members.everybodyKnows.mean
     - detection.members.messages
   text: |-
-    The slow machine probes one healthy member after the other, hears no answer, because it hears nothing at all, and
-    accuses them. They object at once, but it does not hear that either, and so it holds them for dead: 130 false alarms in
-    five minutes, all but a few by the only machine that is ill. Whatever acts on its word moves work away from healthy
-    machines.
+    The slow member probes healthy members, processes none of their acknowledgements in time, and suspects them. It
+    also misses their refutations, and so declares them dead. There are 130 false positives in five minutes, nearly
+    all from this one member. An orchestrator that trusts it would move work away from healthy nodes.
 
-    Lifeguard has it doubt itself. With LHA-Probe it waits longer the more answers it misses, which also halves the messages
-    of the whole group; with LHA-Suspicion the accused have more time to object until others confirm what it says, and nobody
-    does. The crashes are known as soon as before, since there everybody confirms. The Buddy System helps those who are
-    accused, and here they hear of it anyway.
+    Lifeguard makes a member consider that it may be slow itself. With LHA-Probe, it lengthens its timeouts as it
+    misses acknowledgements, which also halves the messages of the whole group. With LHA-Suspicion, a suspect has
+    longer to refute unless other members confirm the suspicion, and here none does. Real crashes are detected as fast
+    as before, because all members confirm them. The Buddy System tells suspects of the suspicion sooner, which
+    changes nothing here.
 
     Literature: A. Dadgar, J. Phillips and J. Currey, "Lifeguard: Local health awareness for more accurate failure detection",
     DSN 2018.

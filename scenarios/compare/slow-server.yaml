@@ -1,7 +1,7 @@
 name: One slow server
 description: >-
-  One of ten servers runs at a tenth of its speed and says nothing of it: it answers, and passes every health check.
-  A gray failure. Nine healthy servers could carry the load easily.
+  One of ten servers runs at a tenth of its speed, but still responds and passes every health check. This is a gray
+  failure. The nine healthy servers could easily carry the load.
 duration: 20s
 warmup: 10s
 runs: 5
@@ -35,18 +35,15 @@ compare:
       - join-shortest-queue
   metrics: [availability.requests, latency.users.call.p99, latency.users.call.mean]
   text: |-
-    Look at availability before latency: latencies are of requests that were answered, and those that timed out
-    are not in them. Random and round robin give the slow server its tenth of the requests, of which it can do a
-    fifth, and when its queue is full they wait in vain: nearly ten per cent of all requests fail, and health
-    checks see nothing, since the server is alive.
+    Look at availability before latency, because the latencies omit requests that timed out. Random and round robin
+    send the slow server a tenth of the requests, of which it can serve a fifth. Once its queue is full, those
+    requests time out, so nearly 10 % of all requests fail. Health checks do not notice, since the server is alive.
 
-    Everybody who looks at queues or latencies notices, though nobody tells them. How much it still costs is a
-    matter of how they choose: power of two takes the slow server whenever the other one drawn has the longer
-    queue, and the threshold when three draws in a row are busy, which shows in their 99th percentile;
-    history-weighted goes by the last ten seconds, and what it loses it loses before that average has moved;
-    least-connections and join-shortest-queue compare all servers and leave it a request now and then.
-    Least-response-time multiplies the queue by the latency, over all servers, and hardly ever sends it
-    anything.
+    Every balancer that looks at queues or latencies avoids the slow server, but not equally well. Power of two picks
+    it whenever the other sampled server has a longer queue, and the threshold balancer when three samples in a row
+    are busy; both show this in their p99. History-weighted averages over ten seconds, and loses requests until that
+    average has moved. Least-connections and join-shortest-queue compare all servers, and send the slow one an
+    occasional request. Least-response-time multiplies the queue length by the latency, and sends it almost none.
 
     Literature: P. Huang et al., "Gray Failure: The Achilles' Heel of Cloud-Scale Systems", HotOS 2017. H.
     Gunawi et al., "Fail-Slow at Scale", FAST 2018.

@@ -1,7 +1,7 @@
 name: Balancers with stale views
 description: >-
-  Twenty servers at 80 % load, and balancers that go by what the servers report. Reports come only so often: between
-  two of them a balancer believes what it was told last.
+  Twenty servers run at 80 % load, and the balancers use the load that the servers report. Reports are periodic, so
+  between two reports a balancer acts on stale information.
 duration: 30s
 warmup: 10s
 runs: 5
@@ -35,17 +35,17 @@ compare:
     services.web.balancers.poll: {label: time between reports, values: [0s, 10ms, 100ms, 1s, 10s]}
   metrics: [latency.users.call.mean, latency.users.call.p99, pools.web.queueMean]
   text: |-
-    Look at the mean latency over the time between two reports. With fresh reports the shortest queue of all
-    is best, and the more servers one looks at the better. At 100 ms, ten times what a request takes, the
-    order turns round: every balancer sends all it has to the server that looked shortest, until the next
-    report shows what came of it, and then to another one. That is herding. The shortest queue of all then
-    does worse than random, which never looks, and from a second on many times worse.
+    Plot the mean latency against the reporting interval. With fresh reports, sampling more servers is better, and
+    joining the shortest queue is best. At 100 ms, ten times the service time, the order reverses. Every balancer
+    sends all requests to the server that looked least loaded, until the next report, and then to another one. This is
+    herding. The shortest queue is then worse than a random choice, and many times worse at intervals of a second or
+    more.
 
-    Two looks leave enough to chance: power of two is ahead of random at 100 ms still, and comes to little
-    more than twice its mean in the end, where the shortest queue of all comes to twenty-five times.
+    Two samples keep enough randomness. Power of two still beats random at 100 ms, and at the longest interval has
+    about twice random's mean latency, while the shortest queue has 25 times.
 
-    The last variant counts its own requests, needs no reports and does not care how old they are, though each
-    of the four balancers sees only a quarter of the traffic.
+    The last variant counts its own in-flight requests and needs no reports. It is unaffected by the interval,
+    although each of the four balancers sees only a quarter of the traffic.
 
     Literature: M. Mitzenmacher, "How Useful Is Old Information?", IEEE TPDS 2000. M. Dahlin, "Interpreting
     Stale Load Information", IEEE TPDS 2000.

@@ -1,7 +1,7 @@
 name: Sessions that stick to their server
 description: >-
-  Eight servers hold the sessions of their users, so a user should come back to the same server. After twenty
-  seconds a release restarts one server after the other, and afterwards the question is who has which users.
+  Eight servers hold their users' sessions, so each user should return to the same server. After twenty seconds, a
+  release restarts the servers one after another. How are the users distributed afterwards?
 duration: 70s
 warmup: 10s
 runs: 5
@@ -35,18 +35,17 @@ compare:
         maglev: maglev
   metrics: [pools.web.affinity, pools.web.keysMoved, load.web.peakToMean, latency.users.call.p99]
   text: |-
-    Stickiness is a promise to old users that new ones pay for. While nothing happens, two thousand sessions
-    over eight servers are shared out well enough.
+    Before the release, two thousand sessions are spread evenly enough over the eight servers.
 
-    The release takes the servers one by one: the sessions of each are bound anew to those that are up, so the
-    one restarted first gathers sessions from all that follow, and the last comes back to nobody. Look at
-    load.web.peakToMean and at the 99th percentile, which with sessions dealt out by turns is many times that of
-    round robin without any; nothing ever evens it out, as long as sessions last. Least-connections for new
-    sessions softens it, since whoever is busy gets none.
+    When a server restarts, its sessions are reassigned to the servers that are up. The first server to restart
+    collects sessions from all later ones, and the last one comes back with none. Look at load.web.peakToMean and the
+    p99 latency: with sessions assigned by round robin, the p99 is many times that of plain round robin. The imbalance
+    lasts as long as the sessions. Assigning new sessions by least-connections reduces it, because busy servers get
+    none.
 
-    A hash of the key (ring, Maglev) sticks too, without a table: keys go back to their server when it is back,
-    keysMoved is the eighth that each restart moves, and affinity near 100 %. Affinity and keysMoved go by keys;
-    sticky-sessions goes by users, so they do not show it.
+    Consistent hashing of the key (ring, Maglev) is also sticky, without a table, and keys return to their server
+    after its restart. keysMoved is the eighth that each restart moves, and affinity is near 100 %. These two metrics
+    count keys, so they do not show the stickiness of sticky-sessions, which works per user.
 
     Literature: D. Karger et al., "Consistent Hashing and Random Trees", STOC 1997. D. Eisenbud et al.,
     "Maglev", NSDI 2016. Documentation of HAProxy (stick tables) and NGINX Plus (sticky learn).

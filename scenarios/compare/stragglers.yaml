@@ -1,8 +1,8 @@
 name: Stragglers
 description: >-
-  Jobs of fifty tasks, of which one in thirty takes eight times as long as it should: a bad disk, a busy neighbour.
-  A job is as slow as its slowest task. The cluster may start a second copy of a task that takes long, and take the
-  one that ends first.
+  Each job has fifty tasks, and one task in thirty is a straggler that takes eight times as long, as with a bad disk
+  or a noisy neighbour. A job finishes with its slowest task. With speculative execution, the cluster starts a second
+  copy of a slow task and uses the one that finishes first.
 duration: 3h
 warmup: 20min
 runs: 5
@@ -31,18 +31,16 @@ compare:
     jobs.etl.arrivals.poisson: {label: jobs, values: [50/h, 120/h]}
   metrics: [batches.grid.response.etl.p90, batches.grid.response.etl.mean, batches.grid.copies, batches.grid.wasted]
   text: |-
-    A task meets a straggler in three cases of a hundred, but a job has fifty tasks, so four jobs in five have
-    one: 1 − 0.97⁵⁰. Without copies a job takes seven minutes on average, for a minute of work. A second copy of
-    whatever takes half as long again as the median, once three quarters of the job are done, brings the mean to
-    little more than a third, for seven per cent of the work thrown away.
+    Only 3 % of the tasks are stragglers, but four jobs in five have one: 1 − 0.97⁵⁰. Without speculation, a job with
+    one minute of work takes seven minutes on average. Copying every task that exceeds 1.5 times the median, once
+    three quarters of the job have finished, cuts the mean to little more than a third and wastes 7 % of the work.
 
-    Waiting until a task has taken three times as long is worse in both, as the straggler has wasted more by
-    then. Leave the number of copies at two per cent of the tasks, one for a job, and most of the gain is gone,
-    since jobs with two stragglers are common. Copies for most tasks are the fastest while the cluster has room,
-    and the dearest.
+    Waiting for three times the median is worse in both metrics, because the straggler has wasted more time by then.
+    Limiting copies to 2 % of the tasks, one per job, loses most of the gain, since many jobs have two stragglers.
+    Copying most tasks is the fastest while the cluster has spare capacity, and wastes the most.
 
-    Now 120 jobs an hour, with the cluster more than three quarters full: the order stays, but with copies the
-    90th percentile grows the most, since they wait for a place like anything else.
+    At 120 jobs an hour the cluster is more than three quarters full. The ranking stays the same, but the p90 grows
+    most with speculation, because copies also have to wait for a slot.
 
     Literature: J. Dean and S. Ghemawat, "MapReduce: Simplified Data Processing on Large Clusters", OSDI 2004
     (backup tasks). M. Zaharia et al., "Improving MapReduce Performance in Heterogeneous Environments", OSDI

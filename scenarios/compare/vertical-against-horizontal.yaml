@@ -1,8 +1,8 @@
 name: Larger servers or more of them
 description: >-
-  Six servers with two cores each, on machines that have four. The load goes from a tenth of its peak to the peak
-  and back within an hour. A horizontal autoscaler changes the number of servers, a vertical one the cores of each
-  of them.
+  Six servers with two cores each run on four-core machines. Within an hour, the load rises from a tenth of its peak
+  to the peak and falls again. A horizontal autoscaler changes the number of servers, and a vertical one the cores of
+  each server.
 duration: 1h
 warmup: 1h
 runs: 5
@@ -40,17 +40,17 @@ compare:
         vertical, 2 cores at least: {vertical: {halfLife: 10min, confidenceInterval: 10min, minLifetime: 10min, minCores: 2}}
   metrics: [availability.requests, latency.users.call.p99, pools.web.serverHours, pools.web.cost]
   text: |-
-    Six servers of two cores can just carry the peak, and are idle off it. The horizontal autoscaler removes and
-    adds servers: a tenth cheaper, as fast, and hardly a request lost.
+    Six two-core servers can just carry the peak, and are mostly idle otherwise. The horizontal autoscaler is 10 %
+    cheaper, as fast, and loses almost no requests.
 
-    The vertical one keeps six machines and changes what each server may use of them, so cost and server hours
-    stay as they are: it saves only where others can use what it leaves, and every change restarts a server.
+    The vertical autoscaler keeps six machines and changes how many cores each server may use, so cost and server
+    hours stay the same. It saves money only if other workloads can use the freed cores, and every change restarts a
+    server.
 
-    With a floor of one core it does worse than nothing. In the quiet half hour it finds that a server needs
-    little, and lowers the request to one core. When the load returns a server cannot use more than it is
-    allowed, so use, which is all that the autoscaler sees, says nothing of what is needed: it grows by its
-    safety margin at a time while the queue runs away, and nearly half of the requests are lost. A floor of
-    two cores prevents that, and then nothing is left to do.
+    With a minimum of one core, it is worse than no autoscaler. In the quiet half hour it lowers the request to one
+    core. When the load returns, a server cannot use more than its request, so the measured use does not show the real
+    demand. The request grows by only the safety margin at each step while the queue explodes, and nearly half of the
+    requests are lost. A minimum of two cores prevents that, but leaves the autoscaler nothing to do.
 
     Literature: K. Rzadca et al., "Autopilot: Workload Autoscaling at Google", EuroSys 2020. Kubernetes
     documentation, "Vertical Pod Autoscaler" (known limitations).

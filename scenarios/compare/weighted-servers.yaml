@@ -1,7 +1,7 @@
 name: Servers of unequal size
 description: >-
-  Two servers are four times as fast as the other four, and together they have twelve times the speed of a slow one.
-  A balancer may be told so by weights, or find out for itself, or treat all alike.
+  Two servers are four times as fast as the other four, so the pool has twelve times the capacity of a slow server. A
+  balancer can be given weights, learn the speeds itself, or treat all servers as equal.
 duration: 30s
 warmup: 10s
 runs: 5
@@ -34,19 +34,19 @@ compare:
       values: {wrong: {n1: 1}, right: {n1: 4, n2: 4}}
   metrics: [availability.requests, latency.users.call.p99, latency.users.call.mean]
   text: |-
-    At 800 requests a second the six servers together are two thirds busy, but a sixth of that is a third
-    more than a slow one can do. A random choice counts no weights, and whatever it sends to a slow one fails in
-    the end, two thirds of all, while the fast machines are two thirds idle; nobody who goes by weights does
-    better as long as these say that all are alike.
+    At 800 requests a second the pool is two thirds utilised, but a sixth of that rate is a third more than a slow
+    server can handle. A random choice ignores weights, so the two thirds of the requests that go to slow servers
+    eventually fail, while the fast servers are two thirds idle. Balancers that rely on weights do no better while the
+    weights are equal.
 
-    With weights of 4 and 1, round robin (Envoy) deals requests out evenly, and so does the smooth one (nginx), which
-    also takes weight from servers that fail; weighted-random hits the same shares by chance, and pays in the
-    tail; Maglev gives keys, not requests, by weight.
+    With weights of 4 and 1, round robin (Envoy) balances the load. So does smooth weighted round robin (nginx), which
+    also lowers the weight of failing servers. Weighted-random reaches the same shares on average, with a longer tail.
+    Maglev distributes keys by weight, not requests.
 
-    Then look at those that get along without: least-connections sends more to the fast since they are done
-    sooner, and gains by the weights; peak-ewma learns from latencies and counts no weights; history-weighted
-    learns from the last ten seconds, and where the weights are wrong its tail is long. Weights are right only
-    as long as somebody keeps them right.
+    Three balancers work without correct weights. Least-connections sends more to the fast servers because they finish
+    sooner, and improves further with weights. Peak-ewma learns from latencies and ignores weights. History-weighted
+    learns from the last ten seconds, and has a long tail if the weights are wrong. Static weights help only as long
+    as an operator keeps them correct.
 
     Literature: A. Walker, "An Efficient Method for Generating Discrete Random Variables with General
     Distributions", ACM TOMS 1977. D. Eisenbud et al., "Maglev", NSDI 2016. nginx, "Upstream: smooth weighted

@@ -1,7 +1,7 @@
 name: Who answers reads?
 description: >-
-  Three copies of the same data, kept in five ways, under more and more requests of which nine in ten are reads. A machine can
-  carry out a thousand requests a second.
+  Three copies of the data are replicated in five different ways, under a rising load of 90 % reads. Each node can
+  execute a thousand requests a second.
 duration: 10s
 warmup: 3s
 runs: 5
@@ -25,15 +25,16 @@ compare:
     services.store.replication: [raft, primary-backup, chain, craq, quorum]
   metrics: [availability.requests, latency.app.read.p99, latency.app.write.p50, load.store.cv]
   text: |-
-    Three machines could carry out three thousand requests a second. How many they do depends on who is asked.
+    Three nodes could execute three thousand requests a second. The actual throughput depends on which replicas serve
+    reads.
 
-    With Raft and with a primary all requests go to one machine, so two more copies add no capacity: at 900 a second it is nine
-    tenths busy and queues form, at 1500 it is lost. A chain takes writes at one end and reads at the other, which
-    frees the tail of one request in ten, and no more. In CRAQ every link answers reads and asks the tail only about
-    keys that are just being written; the load spreads over all three, and nobody reads anything stale. Quorums
-    spread it as well, and are the quickest here, but give up what the others have: one order of all calls.
+    With Raft and primary-backup, all requests go to one node, so further replicas add no capacity. At 900 requests a
+    second that node is 90 % busy and queues form; at 1500 it is overloaded. A chain takes writes at the head and
+    reads at the tail, which relieves the tail of only one request in ten. In CRAQ, every replica serves reads and
+    asks the tail only about keys with uncommitted writes. The load spreads over all three nodes, and no read is
+    stale. Quorum replication also spreads the load and is the fastest here, but it gives up linearizability.
 
-    Writes tell the other half. A chain has three disks one after another, the others two or three side by side.
+    For writes, a chain waits for three disks in sequence, while the other schemes wait for two or three in parallel.
 
     Literature: R. van Renesse and F. Schneider, "Chain Replication for Supporting High Throughput and Availability",
     OSDI 2004. J. Terrace and M. Freedman, "Object Storage on CRAQ", USENIX ATC 2009.

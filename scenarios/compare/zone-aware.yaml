@@ -1,8 +1,8 @@
 name: Three zones and unequal callers
 description: >-
-  Zone a has four servers and two other zones have seven each, with a caller in each zone. A call to another zone
-  takes five milliseconds there and five back. Either all callers send the same, or the one in zone a sends more
-  than half of it all.
+  Zone a has four servers, and zones b and c have seven each. Each zone has one client. A call to another zone adds 5
+  ms in each direction. Either all clients send at the same rate, or the client in zone a sends more than half of the
+  requests.
 duration: 30s
 warmup: 10s
 runs: 5
@@ -33,19 +33,18 @@ compare:
     clients.a.arrivals.poisson: {label: requests from zone a, values: [300/s, 700/s]}
   metrics: [availability.requests, latency.a.call.mean, latency.b.call.mean, latency.b.call.p99, load.web.peakToMean]
   text: |-
-    First look at 300 requests a second from every zone. Round robin sends two thirds of all requests abroad, at
-    ten milliseconds each, and zone-aware routing (Envoy) keeps those of b and c at home: their mean falls by
-    three tenths. Zone a has too few servers for its callers, so its balancer keeps two thirds and spreads the
-    rest: load.web.peakToMean stays at 1, though nobody looks at queues. What chooses within the zone is another
-    matter; with least-connections it is better still.
+    Start with 300 requests a second from each zone. Round robin sends two thirds of the requests to another zone,
+    which adds 10 ms to each. Zone-aware routing (Envoy) keeps the requests of b and c local, and their mean latency
+    falls by 30 %. Zone a has too few servers for its client, so its balancer keeps two thirds local and spreads the
+    rest. load.web.peakToMean stays at 1, although no queue is inspected. Using least-connections within each zone
+    improves the latency further.
 
-    Then let the caller in zone a send 700 a second. Zone-aware routing counts callers and servers, not
-    requests, and takes every caller to send as much as any other: it keeps the same two thirds at home,
-    which is more than four servers can do, and three requests in ten fail while b and c have servers idle.
-    Least-connections knows nothing of zones and is all right.
+    Now let the client in zone a send 700 requests a second. Zone-aware routing counts clients and servers, not
+    requests, and assumes that all clients send equally. It still keeps two thirds local, which overloads the four
+    servers: 30 % of the requests fail while b and c have idle servers. Least-connections ignores zones and copes.
 
-    Peak-ewma weighs latencies, distance included, but between two servers drawn at random, so that it gains
-    little here.
+    Peak-ewma uses latencies, which include distance. But it chooses between two random servers, so it gains little
+    here.
 
     Literature: Envoy documentation, "Zone aware routing". B. Beyer et al., "Site Reliability Engineering",
     O'Reilly 2016, ch. 20 (load balancing in the datacenter).

@@ -1,9 +1,9 @@
 name: A zone outage under each detector
 description: >-
-  Nine servers stand in two zones and a bit of a third; three machines stand by. One zone loses its power for five minutes, and four of the
-  nine with it. The control plane hears of its machines over a network that loses five packets in a hundred, and starts elsewhere at
-  once what ran on a machine that it takes for dead. Who is quick loses few requests to servers that are gone; who is hasty restarts
-  healthy ones, and those are slow while they warm up.
+  Nine servers run mostly in two zones, and three spare machines stand by. One zone loses power for five minutes,
+  which takes down four of the servers. The control plane monitors the nodes over a network that loses 5 % of the
+  packets, and at once reschedules the server of any node that it marks failed. A fast detector loses fewer requests
+  to dead servers. A hasty one also restarts healthy servers, which are slow while they warm up.
 duration: 15min
 runs: 5
 seed: 1
@@ -47,18 +47,17 @@ compare:
     - detection.control-plane.falsePositives
     - detection.control-plane.everybodyKnows.mean
   text: |-
-    Every second in which four dead servers still get requests costs four ninths of that second, and afterwards the other five have
-    too much to do until others are warm. So patience is dear: thirty seconds of it cost more than a hundredth of all requests, against
-    five as φ has them.
+    As long as the four dead servers get requests, four ninths of all requests fail. After that, the other five are
+    overloaded until the replacements are warm. A long timeout is therefore expensive: 30 s loses over 1 % more of all
+    requests than the 5 s of the φ detector.
 
-    Haste is dearer. With a timeout of two seconds two heartbeats that are lost in a row are enough, which happens to some machine
-    every half minute. Its server is healthy, and its work is started elsewhere all the same: thirty false alarms in a quarter of an
-    hour keep so many servers cold that one request in ten is lost, with or without an outage. One second more makes them rare, and
-    those that are left undo what was gained by speed.
+    A very short timeout is worse. With 2 s, two consecutive lost heartbeats mark a node failed, which happens every
+    half minute. Thirty false positives in fifteen minutes keep so many servers cold that one request in ten is lost,
+    with or without an outage. With 3 s they are rare, but still cancel the gain from faster detection.
 
-    In between the detectors hardly differ. SWIM takes longer than φ, because it asks others and lets the accused object, and that saves
-    it little here: its few false alarms come within half a minute of the outage, when the servers that are left have too much to do to
-    answer in time. Lifeguard has none.
+    Between these extremes the detectors hardly differ. SWIM is slower than φ, because it probes indirectly and lets
+    suspects refute. That gains little here: its few false positives occur within half a minute of the outage, when
+    the remaining servers are too busy to respond in time. Lifeguard has none.
 
     Literature: N. Hayashibara et al., "The φ accrual failure detector", SRDS 2004. A. Dadgar, J. Phillips and J. Currey,
     "Lifeguard: Local health awareness for more accurate failure detection", DSN 2018.

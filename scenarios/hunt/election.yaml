@@ -1,9 +1,10 @@
-# For `fivenines hunt`: says which election recipe is hunted. Options that stand here are the same in every run; the other options, the
-# number of workers, latencies and faults are drawn. `fivenines run` takes the file as well and shows a quiet group.
+# For `fivenines hunt`: this file selects the election recipe. Options that it sets are fixed; the hunt varies the
+# other options, the number of workers, latencies and faults. `fivenines run` simulates the file as it is, without
+# faults.
 name: An election, hunted
 description: >-
-  What `fivenines hunt` draws its runs around: workers that elect their leader by a lease. No write of a former leader may take effect
-  after one of its successor, and when all faults are over exactly one must lead.
+  The starting point for `fivenines hunt`: workers that elect a leader with a lease. No write of a former leader may
+  take effect after a write of its successor, and exactly one worker must lead after all faults have healed.
 duration: 1min
 topology: {nodes: 6}
 services:

@@ -1,9 +1,10 @@
-# For `fivenines hunt`: says which protocol is hunted. Options that stand here are the same in every run; sizes, the other
-# options, latencies, faults, load and orders are drawn. `fivenines run` takes the file as well and shows a quiet cluster.
+# For `fivenines hunt`: this file selects the protocol. Options that it sets are fixed; the hunt varies the other
+# options, sizes, latencies, faults, load and admin operations. `fivenines run` simulates the file as it is, without
+# faults.
 name: Multi-Paxos, hunted
 description: >-
-  What `fivenines hunt` draws its runs around: a store on Multi-Paxos. Nothing is fixed, so every option, size, delay and fault is
-  drawn; run as it stands, it is a quiet cluster of three with a probe.
+  The starting point for `fivenines hunt`: a store that uses Multi-Paxos. No option is fixed, so the hunt varies them
+  all. With `run`, it is a healthy cluster of three nodes with a probe.
 duration: 1min
 topology: {nodes: 3}
 services:

@@ -1,9 +1,9 @@
-# For `fivenines hunt`: says which failure detector is hunted. Options that stand here are the same in every run; sizes, the other
-# options, latencies and faults are drawn. `fivenines run` takes the file as well and shows a quiet group.
+# For `fivenines hunt`: this file selects the failure detector. Options that it sets are fixed; the hunt varies the
+# other options, sizes, latencies and faults. `fivenines run` simulates the file as it is, without faults.
 name: SWIM, hunted
 description: >-
-  What `fivenines hunt` draws its runs around: members that watch over each other by SWIM. When all faults are over, nobody may be held
-  for failed by whom he reaches, and whoever stays cut off must be by all others.
+  The starting point for `fivenines hunt`: members that monitor each other with SWIM. After all faults have healed, no
+  member may mark a reachable member as failed, and all must mark an unreachable one as failed.
 duration: 1min
 topology: {nodes: 5}
 services:

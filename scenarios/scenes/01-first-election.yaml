@@ -1,7 +1,7 @@
 name: The first election
 description: >-
-  Five replicas start as equals, and whoever waits the shortest time for a leader asks the others for their votes. Three of
-  five votes make a leader; its heartbeats keep the others from standing themselves.
+  Five Raft replicas start as followers, and the one whose election timeout expires first asks the others for their
+  votes. Three of five votes make it the leader, and its heartbeats keep the others from starting elections.
 duration: 5s
 warmup: 0s
 runs: 1

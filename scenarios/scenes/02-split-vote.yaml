@@ -1,7 +1,7 @@
 name: A split vote
 description: >-
-  Two replicas lose patience at nearly the same time, and the votes of the five are divided between them. Nobody has a majority;
-  each waits for another random while, so that the next round has one candidate.
+  The election timeouts of two replicas expire at nearly the same time, and the five votes are split between them.
+  Neither gets a majority, so each draws a new random timeout, and the next round has a single candidate.
 duration: 3s
 warmup: 0s
 runs: 1

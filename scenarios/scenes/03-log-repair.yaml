@@ -1,7 +1,7 @@
 name: A log is repaired
 description: >-
-  A replica is cut off and misses what the others write. When it is back, the leader finds the last entry on which both logs
-  agree, and sends everything after it.
+  A follower is partitioned and misses several writes. When it is reconnected, the leader finds the last entry on
+  which both logs agree, and sends everything after it.
 duration: 8s
 warmup: 0s
 runs: 1

@@ -1,7 +1,7 @@
 name: Why a majority
 description: >-
-  The network falls apart into three machines and two, and the leader is on the smaller side. Two halves can never both have three
-  of five, so that only one side goes on writing, and nothing has to be taken back when they meet again.
+  The network splits into three nodes and two, and the leader is on the smaller side. Only one side can have three of
+  five nodes, so only that side commits writes, and no committed write is lost when the partition heals.
 duration: 7s
 warmup: 0s
 runs: 1

@@ -1,7 +1,8 @@
 name: A stale read through a lease
 description: >-
-  A leader answers reads by itself while its lease runs, and here its clock runs slower than the lease allows for. Cut off from the
-  others, it still trusts the lease when they have a new leader and a new value: its answer is out of date.
+  A leader serves reads alone while its lease lasts, and here its clock drifts more than the lease allows for. After
+  it is isolated, it still trusts its lease when the others have a new leader and a new value, so it returns a stale
+  read.
 duration: 10s
 warmup: 0s
 runs: 1

@@ -1,7 +1,8 @@
 name: The two phases of Paxos
 description: >-
-  Phase 1: a proposer asks for promises with a ballot higher than all before, and hears what was accepted already. Phase 2: it has
-  values accepted, one slot after the other; with a majority, a value is chosen for ever.
+  In phase 1, a proposer asks the acceptors to promise a ballot higher than all earlier ones, and learns what they
+  have already accepted. In phase 2, it asks them to accept a value for each slot, and a value that a majority accepts
+  is chosen for ever.
 duration: 5s
 warmup: 0s
 runs: 1

@@ -1,7 +1,8 @@
 name: A chain of copies
 description: >-
-  Every write goes in at the head and passes from copy to copy; the tail answers, and reads ask it alone. When a copy in the middle
-  fails, its neighbours join hands, and what had not come through is sent once more.
+  Each write enters at the head and passes along the chain to the tail, which acknowledges it and serves all reads.
+  When a replica in the middle fails, its neighbours connect to each other and resend the writes that had not passed
+  it.
 duration: 6s
 warmup: 0s
 runs: 1

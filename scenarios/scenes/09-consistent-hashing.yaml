@@ -1,7 +1,7 @@
 name: Consistent hashing when a server leaves
 description: >-
-  Eight users, A to H, have places on a ring with the servers, so that each is always served by the same one. Servers are restarted
-  one after the other: only the users that a server had go elsewhere and come back, and all others stay where they are.
+  Eight users, A to H, are hashed onto a ring with the servers, so each user always reaches the same server. While a
+  server restarts, only its own users move to another server and back, and all others stay where they are.
 duration: 16s
 warmup: 2s
 runs: 1

@@ -1,7 +1,7 @@
 name: A retry storm
 description: >-
-  For two seconds, four servers are slower than usual. Callers lose patience and ask again, so that the servers work on answers
-  that nobody waits for: the queues stay long after the cause is gone.
+  Four servers are slower than usual for two seconds. Clients time out and retry, so the servers work on requests that
+  have already been abandoned, and the queues stay long after the cause is gone.
 duration: 15s
 warmup: 2s
 runs: 1

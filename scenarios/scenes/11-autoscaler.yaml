@@ -1,7 +1,7 @@
 name: An autoscaler that flaps
 description: >-
-  Load is steady, and three or four servers would do. But the autoscaler learns of a queue late, and what it orders comes later still:
-  so it orders more until there are too many, sends them away, and begins again.
+  The load is steady, and three or four servers would be enough. But the autoscaler's metrics are delayed and new
+  servers arrive later still, so it adds too many, removes them again, and repeats the cycle.
 duration: 2min
 warmup: 0s
 runs: 1

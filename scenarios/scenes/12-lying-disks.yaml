@@ -1,7 +1,8 @@
 name: A write lost by lying disks
 description: >-
-  Two disks say "written" before it is true, and both machines lose power: they forget a write that was acknowledged, and whom they
-  voted for. If one of them leads next, the write is gone; ask the page when it was lost.
+  Two disks acknowledge syncs that they have not done, and both nodes then lose power, so they forget an acknowledged
+  write and their votes. If one of them becomes the next leader, the write is lost; the page can show when that became
+  likely.
 duration: 5s
 warmup: 0s
 runs: 1

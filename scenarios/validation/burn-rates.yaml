@@ -1,7 +1,8 @@
 name: Burn rates
 description: >-
-  A share of the requests of a store fails from the first minute on: those from zone b, which is cut off. The alerts of the SRE
-  workbook fire once they have spent enough of the error budget, unless their windows forget too soon.
+  Zone b is cut off after the first minute, so a fixed share of the store's requests fails. Each alert of the SRE
+  workbook fires once the errors have used enough of the error budget, unless its window is too short to accumulate
+  that much.
 duration: 4h
 warmup: 30s
 runs: 1

@@ -1,7 +1,8 @@
 name: A month in which only the faults are random
 description: >-
-  Five Raft nodes in three zones with constant latencies, disks that take a millisecond and clocks without drift. Skipped
-  at rest or simulated second by second (`--no-skip`, minutes), the incidents are the same to the microsecond.
+  Five Raft nodes run in three zones with constant latencies, syncs of one millisecond and clocks without drift. The
+  incidents are the same to the microsecond whether idle time is skipped or simulated (`--no-skip`, which takes
+  minutes).
 duration: 30d
 runs: 1
 seed: 42

@@ -1,8 +1,8 @@
 name: Dominant resource fairness
 description: >-
-  The example of the paper (NSDI 2011, section 4.1): 9 cores and 18 GB, a user whose tasks hold 1 core and 4 GB, and one
-  whose tasks hold 3 cores and 1 GB, both with more tasks than there is room for. Their dominant shares are to be equal,
-  two thirds: 3 tasks of the one, of memory, and 2 of the other, of the cores.
+  The example of the paper (NSDI 2011, section 4.1) has 9 cores and 18 GB. One user's tasks need 1 core and 4 GB, and
+  the other's need 3 cores and 1 GB; both have more tasks than fit. Both dominant shares must be two thirds: the first
+  user runs 3 tasks (memory), and the second runs 2 (cores).
 duration: 36h
 runs: 1
 seed: 1

@@ -1,7 +1,8 @@
 name: Take-overs of a lease
 description: >-
-  One worker leads by client-go's lease, with its defaults, and one waits. Checks (npm run validate:truth) crash the
-  leader again and again, or cut it off while the other's clock runs fast, and time who leads when.
+  One worker leads with client-go's lease and its default options, and one is a candidate. The checks (npm run
+  validate:truth) crash the leader repeatedly, or isolate it while the candidate's clock runs fast, and measure when
+  each worker leads.
 duration: 1min
 runs: 1
 seed: 1

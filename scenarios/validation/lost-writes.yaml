@@ -1,6 +1,7 @@
 name: Writes lost by asynchronous replication
 description: >-
-  A primary dies 5 ms from its backups and beside its clients: what is on its way is lost. Held against rate × delay.
+  A primary that is close to its clients and 5 ms from its backups crashes, and its unreplicated writes are lost.
+  Their number is checked against rate × delay.
 duration: 500ms
 warmup: 300ms
 

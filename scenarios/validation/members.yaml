@@ -1,7 +1,7 @@
 name: Members that watch over each other
 description: >-
-  SWIM on machines whose messages cost nothing. Checks (npm run validate:truth) crash members again and again and count
-  the periods until the first one notices.
+  SWIM runs on nodes whose messages cost no CPU time. The checks (npm run validate:truth) crash members repeatedly and
+  count the protocol periods until the first detection.
 duration: 2min
 runs: 1
 seed: 1

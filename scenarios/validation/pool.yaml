@@ -1,8 +1,9 @@
 name: A pool of servers
 description: >-
-  Requests arrive at random (Poisson) at a pool, and each takes an exponential time of a core, 10 ms on average: one server
-  is M/M/c, servers behind a random balancer are as many M/M/1, and with the least loaded of d they are the supermarket
-  model. validate:truth sets servers, cores, balancer and rate, and takes what clients saw. The network takes no time.
+  Requests arrive at a pool as a Poisson process, and each needs an exponential service time with a mean of 10 ms. One
+  server is an M/M/c queue, servers behind a random balancer are independent M/M/1 queues, and the least loaded of d
+  servers is the supermarket model. validate:truth sets the servers, cores, balancer and rate, and measures the
+  clients' latencies. The network takes no time.
 duration: 1h
 warmup: 30s
 runs: 1

@@ -1,8 +1,8 @@
 name: A queue with one machine
 description: >-
-  Requests arrive at random (Poisson) at a store with one replica, and each takes an exponential time of a core, 10 ms on
-  average: M/M/c, whose waiting time has a closed form. validate:truth sets the cores and the rate, and takes what
-  clients saw. The network takes no time.
+  Requests arrive at a store with one replica as a Poisson process, and each needs an exponential service time with a
+  mean of 10 ms. This is an M/M/c queue, whose waiting time has a closed form. validate:truth sets the cores and the
+  rate, and measures the clients' latencies. The network takes no time.
 duration: 1h
 warmup: 30s
 runs: 1

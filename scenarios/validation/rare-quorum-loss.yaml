@@ -1,8 +1,9 @@
 name: The loss of a quorum, seldom
 description: >-
-  Five machines that run for more than a year and are repaired in ten hours, both exponential and independent of each
-  other: each is down for a thousandth of the time, and three at once for a hundred millionth. Whole replicas run on them,
-  with heartbeats seldom enough to let outages of hours pass quickly; validate:truth changes sizes and rates.
+  Five machines fail and recover independently, with exponential up times of over a year and repair times of ten
+  hours. Each is down for a thousandth of the time, and three are down at once for a hundred-millionth. They run real
+  replicas, with heartbeats infrequent enough that outages of hours simulate quickly. validate:truth varies the sizes
+  and rates.
 duration: 1d
 warmup: 5min
 runs: 1

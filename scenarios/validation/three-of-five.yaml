@@ -1,8 +1,8 @@
 name: Three of five
 description: >-
-  Five machines that run 99 h and are repaired in 1 h, both exponential and independent of each other: each is up 99 %
-  of the time, and three of them must be. validate:truth watches the machines for thousands of years, so their replicas
-  are told to keep quiet: a heartbeat every hundred days.
+  Five machines fail and recover independently, with exponential up times of 99 h and repair times of 1 h. Each is up
+  99 % of the time, and a quorum needs three. validate:truth observes them for thousands of years, so the replicas
+  send a heartbeat only every hundred days.
 duration: 10y
 warmup: 0s
 runs: 1000

@@ -11,9 +11,9 @@ export const sentences = {
   inVary: (path: string, message: string) => `--vary ${path}: ${message}`,
   valueTwice: (path: string, value: string) => `--vary ${path}: "${value}" is named twice`,
   varyTwice: (path: string) => `--vary ${path} is given twice: name all its values in one`,
-  commonToAll: (key: string) => `--vary ${key}: all variants have it in common, and pairs are runs with the same seed`,
+  commonToAll: (key: string) => `--vary ${key}: all variants must share it, so that runs can be paired by seed`,
   axesOverlap: (path: string, within: string) =>
-    `--vary ${within} lies within ${path}, which is varied as well: vary one`,
+    `--vary ${within} is part of ${path}, which is varied as well: vary only one of them`,
   nothingVaried: () =>
     'nothing to compare: name two values or more, as in --vary services.store.consensus=raft,multi-paxos, ' +
     'or write `compare:` into the file',
@@ -26,7 +26,7 @@ export const sentences = {
   noDirection: (metric: string) =>
     `changes are ranked by the first metric, and ${metric} is neither better when higher nor when lower: name another first`,
   untilForm: (text: string) =>
-    `--until takes a metric and half a width, such as 'availability.time ± 0.01%', not "${text}"`,
+    `--until takes a metric and the half-width of its interval, such as 'availability.time ± 0.01%', not "${text}"`,
   untilWidth: (metric: string, message: string) => `--until ${metric}: ${message}`,
   untilZero: (metric: string) => `--until ${metric}: the width must be above 0`,
   unknownMetric: (metric: string, nearest: string | undefined, some: readonly string[]) =>
@@ -36,7 +36,7 @@ export const sentences = {
         : `did you mean ${nearest}?`
     }`,
   incomparableMetric: (metric: string, instead: string) =>
-    `${metric} says nothing about a single run, or is infinite when all is well: compare ${instead}`,
+    `${metric} is undefined for a single run, or infinite when nothing fails: compare ${instead}`,
   tooManyVariants: (variants: number, runs: number, most: number) =>
     `${count(variants)} variants with ${count(runs)} runs are more than can be compared: at most ${count(most)} variants`,
   tooManyRuns: (variants: number, runs: number, most: number) =>

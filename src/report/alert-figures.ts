@@ -17,7 +17,7 @@ export function alertFigures({ summary: { alerts } }: Result, separator?: string
     ...[timeToDetect, timeToReset].map(mean),
   ];
   return [
-    rowOf('all that page', alerts.pages),
+    rowOf('all paging alerts', alerts.pages),
     ...Object.entries(alerts.byName).map(([name, alert]) => rowOf(name, alert)),
   ];
 }
@@ -25,5 +25,5 @@ export function alertFigures({ summary: { alerts } }: Result, separator?: string
 /** Why there is no more to say about alerts than how often they fire; undefined where there is. */
 export function unjudgedSentence({ alerts, availability }: Summary): string | undefined {
   if (alerts === undefined || availability.time !== undefined) return undefined;
-  return 'No client is a probe, so no incident is known that they could be held against.';
+  return 'The scenario has no probe, so there are no known incidents to check the alerts against.';
 }

@@ -16,12 +16,12 @@ export function coverageSentence(result: Result): string {
   const [first, last] = [result.runs[0]?.seed, result.runs.at(-1)?.seed];
   const covered =
     runs === 1
-      ? `One run (seed ${first}) of ${formatSeconds(each)} of virtual time`
-      : `${formatCount(runs)} runs (seeds ${first} to ${last}) of ${formatSeconds(each)} of virtual time, ${formatSeconds(virtualSeconds)} in all`;
+      ? `One run (seed ${first}) of ${formatSeconds(each)} of simulated time`
+      : `${formatCount(runs)} runs (seeds ${first} to ${last}) of ${formatSeconds(each)} of simulated time, ${formatSeconds(virtualSeconds)} in all`;
   const stopped = result.interrupted ? ` Stopped early: ${formatCount(planned)} runs were asked for.` : '';
   const skipped =
     skippedSeconds > 0
-      ? `${formatShare(skippedSeconds / virtualSeconds)} of it skipped while the cluster was at rest`
+      ? `${formatShare(skippedSeconds / virtualSeconds)} of it skipped while the cluster was idle`
       : 'none of it skipped';
   return `${covered}; ${skipped}; ${formatCount(events)} events.${stopped}`;
 }
@@ -43,7 +43,7 @@ export function downtimeSentence({ availability, virtualSeconds }: Summary): str
   const others = zones.length - named.length;
   const rest = down.length > named.length ? 'less' : 'never';
   const end = others === 0 ? '' : `, ${others === 1 ? 'the other' : `the other ${others}`} ${rest}`;
-  return `This is the mean over the ${zones.length} zones that writes are probed from. Down were ${named.join(', ')}${end}.`;
+  return `This is the mean over the ${zones.length} zones that send probes. Downtime by zone: ${named.join(', ')}${end}.`;
 }
 
 /** `9 min noticing, 4 min deciding and 1 min doing`, without what took no time. */
@@ -64,7 +64,7 @@ export function repairSentence({ repair }: Summary): string | undefined {
   }
   if (timeToRepair.count === 0) return undefined;
   const unfelt = downtime === undefined ? '' : 'No downtime was spent waiting for a repair. ';
-  return `${unfelt}One machine takes ${formatSeconds(timeToRepair.mean)} on average: ${phasesIn(phases)}.`;
+  return `${unfelt}Repairing one machine takes ${formatSeconds(timeToRepair.mean)} on average: ${phasesIn(phases)}.`;
 }
 
 const MAX_OPERATIONS = 3;
@@ -94,13 +94,13 @@ function named(
  */
 export function unansweredSentence(summary: Summary): string | undefined {
   const missing = named(summary, ({ unanswered }) => unanswered);
-  return missing && `Without an answer, so not in these figures: ${missing}.`;
+  return missing && `Requests without a response are not in these latencies: ${missing}.`;
 }
 
 /** And after whose example requests in it are credited. Undefined if every answer was simulated. */
 export function simulatedSentence(summary: Summary): string | undefined {
   const simulated = named(summary, (quantiles) => quantiles.simulated);
-  return simulated && `Simulated: ${simulated}; the others are credited after their example.`;
+  return simulated && `Simulated requests: ${simulated}. The other latencies are extrapolated from them.`;
 }
 
 /** Imbalance below this is not worth a sentence. */
@@ -123,12 +123,12 @@ export function poolSentences(pool: PoolSummary, load: LoadSummary | undefined):
       [counts.refused, 'refused'],
       [counts.dropped, 'dropped'],
       [counts.expired, 'expired in the queue'],
-      [counts.failed, 'failed behind the server'],
+      [counts.failed, 'failed in a downstream call'],
       [counts.lost, 'lost with their server'],
-      [counts.noBackend, 'without a server to go to'],
+      [counts.noBackend, 'without an available server'],
       [counts.unfinished, 'still at a server at the end'],
     ),
-    lateShare.mean > 0 ? `${formatShare(lateShare.mean)} of what was answered came too late for its caller` : '',
+    lateShare.mean > 0 ? `${formatShare(lateShare.mean)} of the responses arrived after the caller had timed out` : '',
     list(
       [counts.retries, 'retries'],
       [counts.hedges, 'hedges'],
@@ -151,7 +151,7 @@ export function poolSentences(pool: PoolSummary, load: LoadSummary | undefined):
 const WARNINGS: Readonly<Record<RareEventsWarning, string>> = {
   'few-effective-cycles': `fewer than ${EFFECTIVE_CYCLES_MIN} effective cycles: the interval is too narrow, simulate more`,
   'weights-off': 'the mean likelihood ratio is not 1: simulate more cycles, or change rareEvents.bias',
-  'cycles-cut-off': 'cycles that did not come to rest in time are left out: the figures are too low',
+  'cycles-cut-off': 'cycles that did not become idle in time are omitted, so the unavailability is too low',
 };
 
 /** Below this a figure rests on a handful of cycles and is not shown. */

@@ -24,9 +24,9 @@ export function actionsSentence({ actions, unrepaired }: RepairSummary, separato
   const count = (value: number): string => formatRate(value, separator);
   const done = Object.entries(actions).map(([action, { needed, needless }]) => {
     const all = needed.mean + needless.mean;
-    const vain = needless.mean > 0 ? ` (${count(needless.mean)} needless: the machine was well)` : '';
+    const vain = needless.mean > 0 ? ` (${count(needless.mean)} unnecessary: the machine was healthy)` : '';
     return `${count(all)} × ${action}${vain}`;
   });
   const left = unrepaired.mean > 0 ? `; ${count(unrepaired.mean)} broken at the end` : '';
-  return `A run on average: ${done.length === 0 ? 'nothing was repaired' : done.join(', ')}${left}.`;
+  return `Mean per run: ${done.length === 0 ? 'nothing was repaired' : done.join(', ')}${left}.`;
 }

@@ -84,7 +84,7 @@ export function checkScenario(scenario: Scenario, seed: number, trace: Trace, op
           const found = disputed(quiet);
           if (found === undefined) return [];
           const [a, b] = found.between.map((node) => `${name}@${nodes[node]}`);
-          return [`${a} and ${b} hear each other and keep different things of ${found.key}`];
+          return [`${a} and ${b} are connected but have different values of ${found.key}`];
         }),
     },
     // Beside pools nothing is known of queues, and records of all their calls would slow them down.
@@ -104,12 +104,12 @@ function underWayIn(store: ReplicatedStore, nodes: readonly string[], dueBy: Mic
       .filter(({ request }) => taken.has(request))
       .map(
         ({ node, request: { command } }) =>
-          `${store.name}@${nodes[node]} has never answered a ${command.op} of ${command.key} that it had taken up`,
+          `${store.name}@${nodes[node]} has never answered a ${command.op} of ${command.key} that it had accepted`,
       );
     const change = store.outstanding(dueBy);
     return [
       ...new Set(calls),
-      ...(change === undefined ? [] : [`${store.name} has not carried out the order ${change.type}`]),
+      ...(change === undefined ? [] : [`${store.name} has not carried out the admin operation ${change.type}`]),
     ];
   };
 }

@@ -19,6 +19,6 @@ export function electionLivenessProblems({ cluster, scenario, services }: Simula
     const leaders = able.filter(leads);
     if (able.length === 0 || leaders.length === 1) return [];
     if (leaders.length > 1) return [`${name}: ${names(leaders)} still lead at once, long after the faults`];
-    return [`${name}: nobody leads long after the faults, though ${names(able)} can reach ${spec.store}`];
+    return [`${name}: no worker leads long after the faults, though ${names(able)} can reach ${spec.store}`];
   });
 }

@@ -28,7 +28,7 @@ export function membershipLivenessProblems({
         if (node === by) return [];
         const convicted = group.convicts(by, node);
         if (convicted && hear(by, node))
-          return [`${nameOf(by)} still holds ${nameOf(node)} for failed, which it reaches`];
+          return [`${nameOf(by)} still marks ${nameOf(node)} as failed, although it reaches it`];
         if (convicted || friends.some((friend) => hear(friend, node))) return [];
         return [`${nameOf(by)} has not noticed that ${nameOf(node)} is gone`];
       });

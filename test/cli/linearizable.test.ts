@@ -75,7 +75,9 @@ describe('fivenines linearizable', () => {
     const args = ['linearizable', '-', '--model', 'queue', '--time-budget', '200ms'];
     const { status, stdout } = fivenines(args, { input });
     expect(status).toBe(3);
-    expect(stdout).toMatch(/: unknown \(401 operations, model queue\)\n\n {2}The time was up, after [\d ]+ steps\.\n/);
+    expect(stdout).toMatch(
+      /: unknown \(401 operations, model queue\)\n\n {2}The time limit was reached, after [\d ]+ steps\.\n/,
+    );
   });
 
   it('quotes what is around a problem in a long line', () => {

@@ -24,7 +24,7 @@ describe('--vary', () => {
     ['x=a,b,a', /^--vary x: "a" is named twice/],
     ['x=1..3:3,2', /^--vary x: "2" is named twice/],
     ['x=1s..2s:1', /^--vary x: a range is cut into 2 to 1000 values, not 1/],
-    ['x=1s..2ms:3', /^--vary x: the ends of "1s..2ms:3" are one number and one unit each, the same unit/],
+    ['x=1s..2ms:3', /^--vary x: each end of "1s..2ms:3" must be one number with a unit, and both the same unit/],
   ])('refuses %s', (text, message) => {
     expect(parseVary(text)).toEqual({ ok: false, message: expect.stringMatching(message) });
   });
@@ -53,7 +53,7 @@ describe('axes of the file and of the command line', () => {
 
   it.each([
     [['a', 'a'], /--vary a is given twice/],
-    [['seed'], /--vary seed: all variants have it in common/],
+    [['seed'], /--vary seed: all variants must share it/],
     [['expect[0]'], /--vary expect: /],
     [['clients.web'], /--vary clients.web.rate lies within clients.web, /],
     [['faults.0.for', 'faults[0]'], /--vary faults.0.for lies within faults\[0\]/],
@@ -111,7 +111,7 @@ describe('--until', () => {
   });
 
   it.each([
-    ['availability.time', /takes a metric and half a width, .* not "availability.time"/],
+    ['availability.time', /takes a metric and the half-width of its interval, .* not "availability.time"/],
     ['availability.time ± 5ms', /^--until availability.time: /],
     ['latency.web.read.p99 ± 5', /^--until latency.web.read.p99: a duration needs a unit/],
     ['availability.time ± 0%', /the width must be above 0/],

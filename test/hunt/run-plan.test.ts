@@ -141,7 +141,7 @@ describe('runPlan', () => {
     const operations = [0, 1, 2].map((via) => ({ at: SECOND, f: 'read', key: 'x', client: via, via }) as const);
     const [violation] = runPlan({ ...QUIET, protocol: 'tight-lipped', operations }).violations;
     expect(violation).toMatchObject({ property: 'liveness', atSeconds: 13 });
-    expect(violation.detail).toMatch(/^store@n\d has never answered a read of x that it had taken up/);
+    expect(violation.detail).toMatch(/^store@n\d has never answered a read of x that it had accepted/);
   });
 
   it('blames nobody for a write that waits for a heartbeat because its datagram has overtaken another', () => {
@@ -193,7 +193,7 @@ describe('runPlan', () => {
       return { ...QUIET, protocol: name, spares: 2, orders };
     };
     expect(runPlan(taking(0)).violations).toEqual([]);
-    expect(runPlan(taking(1)).violations[0].detail).toMatch(/^store has not carried out the order add-voter/);
+    expect(runPlan(taking(1)).violations[0].detail).toMatch(/^store has not carried out the admin operation add-voter/);
     expect(runPlan(taking(2)).violations).toEqual([]);
   });
 

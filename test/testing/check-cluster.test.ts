@@ -79,7 +79,7 @@ describe('checkCluster', () => {
   it('writes nothing unless asked, and says how', () => {
     const { message, file } = failure(() => checkCluster(planted, { ...SMALL, shrinkRuns: 0, path: found.path }));
     expect(file).toBeUndefined();
-    expect(message).toContain('give writeTo a folder');
+    expect(message).toContain('set writeTo to a folder');
   });
 
   it('lets a correct protocol pass', async () => {

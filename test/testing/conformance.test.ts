@@ -120,7 +120,7 @@ it('tells what a failure detector does wrong', () => {
   });
   expect(() => checkDetector(judging('cleared'))).toThrow(/^mine fails the conformance test of completeness: /);
   expect(() => checkDetector(judging('failed'))).toThrow(
-    /^mine fails the conformance test of recovery: n\d is still held for failed/,
+    /^mine fails the conformance test of recovery: n\d is still marked failed/,
   );
 });
 

@@ -10,9 +10,7 @@ import { shuffled } from '../shuffled.ts';
 
 export const bridge: FaultKind = {
   name: 'bridge',
-  summary:
-    'two groups (named, or random halves of the other servers) are partitioned from each other, but both reach ' +
-    'the first group',
+  summary: 'two halves (named, or the other servers at random) cannot reach each other, but both reach the first group',
   example: '{bridge: [n3, n1 and n2, n4 and n5], at: 1min, for: 30s}',
   targets: 'groups',
   groups: { min: 1, max: 3 },

@@ -6,8 +6,7 @@ import type { FaultKind } from '../fault-kind.ts';
 export const pause: FaultKind = {
   name: 'pause',
   summary:
-    'the process is frozen, as in garbage collection or a VM migration, and continues without noticing when ' +
-    'the fault heals',
+    'the process is frozen, as in garbage collection or a VM migration, and resumes without noticing when healed',
   example: '{pause: leader of store, every: {exponential: 10d}, for: 4s}',
   targets: 'nodes',
   groups: { min: 1, max: 1 },

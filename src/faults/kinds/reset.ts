@@ -7,9 +7,7 @@ import { othersThan } from '../routes.ts';
 
 export const reset: FaultKind = {
   name: 'reset',
-  summary:
-    'the connections between two groups, or all connections of one group, are reset, and their in-flight ' +
-    'messages are lost',
+  summary: 'resets the connections between two groups, or all those of one group; in-flight messages are lost',
   example: '{reset: [leader of store, n2], at: 1min}',
   targets: 'groups',
   groups: { min: 1, max: 2 },

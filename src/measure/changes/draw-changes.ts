@@ -19,7 +19,7 @@ type MachineChange = Extract<MaintenanceObservation, { node: number }>['change']
 
 const STATES: Readonly<Record<Exclude<MachineChange, 'done'>, string>> = {
   draining: 'is drained',
-  off: 'is worked on',
+  off: 'is under maintenance',
   on: 'is back and catches up',
 };
 

@@ -18,10 +18,10 @@ const figure = (title: string, ...meaning: Parameters<typeof means>): StoreMetri
 export const STORE_METRICS = {
   lostWrites: figure('acknowledged writes lost', 'count', 'lower'),
   staleReads: figure('reads that missed an acknowledged write', 'share', 'lower'),
-  versionsBehind: figure('writes that a read missed at most', 'count', 'lower'),
-  secondsBehind: figure('time by which a read was behind at most', 'seconds', 'lower'),
-  catchUpBytes: figure('what a returning replica has missed', 'bytes', 'lower'),
-  catchUpSeconds: figure('time in which it catches up', 'seconds', 'lower'),
+  versionsBehind: figure('most writes that a read missed', 'count', 'lower'),
+  secondsBehind: figure('largest staleness of a read', 'seconds', 'lower'),
+  catchUpBytes: figure('data missed by a returning replica', 'bytes', 'lower'),
+  catchUpSeconds: figure('time to catch up', 'seconds', 'lower'),
   singleCopySeconds: figure('time with one copy at most', 'seconds', 'lower'),
 } as const satisfies Readonly<Record<string, StoreMetric>>;
 

@@ -22,7 +22,8 @@ export function progressChart({ of, began, course }: CampaignStatus): Chart | un
     title: of === 'hunt' ? 'States reached' : 'Runs made',
     caption:
       of === 'hunt'
-        ? 'Distinct states of the cluster that some run has met. Where the line flattens, more runs of this kind find little that is new.'
+        ? 'Distinct cluster states that the runs have reached. Once the line flattens, more runs of this kind find ' +
+          'little that is new.'
         : 'By all workers together.',
     columns: ['time', what],
     rows: course.map((moment) => ({ time: onAxis((moment.at - began) / 1000, unit), [what]: moment[what] })),

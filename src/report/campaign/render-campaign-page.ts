@@ -15,7 +15,8 @@ const RELOAD_SECONDS = 10;
 export async function renderCampaignPage(status: CampaignStatus): Promise<string> {
   const { version, label, command, state, of } = status;
   const chart = progressChart(status);
-  const resume = state === 'interrupted' && html`<p>The same call with <code>--resume</code> goes on from there.</p>`;
+  const resume =
+    state === 'interrupted' && html`<p>The same command with <code>--resume</code> continues from there.</p>`;
   return renderDocument({
     title: `${label}, a campaign`,
     style: PAGE_STYLE + CAMPAIGN_STYLE,
@@ -37,7 +38,7 @@ ${
 }
 
 const NAMES = { run: 'run', compare: 'comparison', hunt: 'hunt' } as const;
-const STATES = { 'under way': 'Under way', finished: 'Finished', interrupted: 'Interrupted' } as const;
+const STATES = { 'under way': 'In progress', finished: 'Finished', interrupted: 'Interrupted' } as const;
 
 /** `2026-12-23 07:05 UTC`: those who read it may be anywhere. */
 const moment = (at: number): string => `${new Date(at).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
@@ -53,18 +54,18 @@ function verdict({ state, findings: found, began, now }: CampaignStatus): Html {
 function trouble({ of, canary, differing, workers: there, state }: CampaignStatus): Html[] {
   const sentences: string[] = [];
   if (canary === false) {
-    sentences.push('The mistake that was planted was not found: these hunters would find nothing else either.');
+    sentences.push('The self-test failed: the hunt did not find a planted bug, so it may miss others too.');
   }
   if (differing.length > 0) {
     const some = differing.slice(0, 3).join('; ');
     sentences.push(
-      `Not deterministic: ${some}${differing.length > 3 ? ' and others' : ''} came out differently once more.`,
+      `Not deterministic: ${some}${differing.length > 3 ? ' and others' : ''} gave a different result when repeated.`,
     );
   }
-  if (there.length === 0 && state === 'under way') sentences.push('Nobody is there to work.');
+  if (there.length === 0 && state === 'under way') sentences.push('No worker is connected.');
   const told = sentences.map((sentence) => html`<p class="bad">${sentence}</p>`);
   if (of === 'hunt' && canary === true) {
-    told.push(html`<p class="quiet">The hunters are awake: they found the mistake that was planted for them.</p>`);
+    told.push(html`<p class="quiet">The self-test passed: the hunt found a planted bug.</p>`);
   }
   return told;
 }
@@ -81,10 +82,10 @@ function cards(status: CampaignStatus): Html[] {
     ]),
     ...(states === undefined
       ? []
-      : [card('States reached an hour', perHour(pace?.states), [['in all', formatCount(states)]])]),
+      : [card('States reached per hour', perHour(pace?.states), [['in all', formatCount(states)]])]),
     card('Workers', formatCount(there.length), [
       ['threads', formatCount(threads)],
-      ['made twice, the same', formatCount(repeated)],
+      ['repeated with the same result', formatCount(repeated)],
     ]),
     card('Findings', formatCount(found.length), [
       ['first', found.length === 0 ? '—' : moment(found[0].at)],
@@ -99,18 +100,18 @@ const card = (title: string, value: string, details: readonly (readonly [string,
 
 function findings({ findings: found }: CampaignStatus): Html {
   if (found.length === 0) return html`<p>None so far.</p>`;
-  return html`<p class="quiet">The oldest first, each with the command that shows it.</p><ol class="findings">${found.map(finding)}</ol>`;
+  return html`<p class="quiet">Oldest first, each with its replay command.</p><ol class="findings">${found.map(finding)}</ol>`;
 }
 
 const finding = ({ property, shape, detail, at, run, count, command }: CampaignFinding): Html =>
   html`<li><h3>${property}</h3>
-<p class="quiet">${moment(at)}, ${run}${count > 1 && `; ${formatCount(count)} runs broke that property`}</p>
+<p class="quiet">${moment(at)}, ${run}${count > 1 && `; ${formatCount(count)} runs violated that property`}</p>
 <p>${detail.split('\n')[0]}</p>${shape !== undefined && html`<p class="quiet">${shape}</p>`}<pre>${command}</pre></li>`;
 
 function workers({ workers: there, refusals }: CampaignStatus): Html {
   const rows = [
     ...there.map(({ name, threads }) => [name, formatCount(threads), '']),
-    ...Object.entries(refusals).map(([name, reason]) => [name, '', `does not help: ${reason}`]),
+    ...Object.entries(refusals).map(([name, reason]) => [name, '', `refuses the campaign: ${reason}`]),
   ];
   if (rows.length === 0) return html`<p>None at the moment.</p>`;
   return renderTable([{ title: 'Worker' }, { title: 'Threads', kind: 'number' }, { title: '' }], rows);

@@ -120,8 +120,10 @@ export const availabilityChart: ChartMaker = (result, runs): Chart | undefined =
     name: 'availability',
     title: 'Availability',
     caption: known
-      ? `Each step to the right is a tenth of the downtime. The mean over the runs as a dot, its 95 % confidence interval as a line where the runs support one, each run as a tick. An arrow at the right edge means that no downtime was seen, which is not the same as none to come.${runs.length > MAX_RUN_TICKS ? ` Ticks for the first ${MAX_RUN_TICKS} runs only.` : ''}`
-      : 'Each step to the right is a tenth of the downtime. One run, hence no confidence interval: more runs would show how far to trust the dot. An arrow at the right edge means that no downtime was seen, which is not the same as none to come.',
+      ? `Each step to the right means a tenth of the downtime. The dot is the mean over the runs, the line its 95 % confidence interval (if the runs support one), and each tick one run. An arrow at the right edge means that these runs had no downtime, which does not show that there never is any.${runs.length > MAX_RUN_TICKS ? ` Ticks for the first ${MAX_RUN_TICKS} runs only.` : ''}`
+      : 'Each step to the right means a tenth of the downtime. A single run gives no confidence interval, so add ' +
+        'runs to see how precise the dot is. An arrow at the right edge means that this run had no downtime, which ' +
+        'does not show that there never is any.',
     columns: ['measure', 'kind', 'availability', 'low', 'high', 'nines', 'low_nines', 'high_nines', 'label'],
     rows,
     spec: {

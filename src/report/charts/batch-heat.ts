@@ -13,9 +13,10 @@ export const batchHeatChart: ChartMaker = (_result, runs) => {
     run &&
     heatMap(run, lanes, {
       name: 'batch-held',
-      title: 'Cores held, machine by machine',
+      title: 'Allocated cores by node',
       caption:
-        'Share of the cores that tasks hold. Packing leaves some machines empty, spreading leaves a little free on each, and what is kept for a gang stays pale.',
+        "The share of each node's cores that is allocated to tasks. A packing scheduler leaves some nodes empty, " +
+        'and a spreading one leaves a little free on each. Cores that are reserved for a gang stay pale.',
       domain: () => [0, 0.5, 0.8, 1],
       legend: { format: '.0%' },
     })

@@ -4,7 +4,7 @@ import { CATEGORY_COLOURS } from '../theme.ts';
 import { chosenRun, legendColumns, timeUnitFor, WIDTH } from './layout.ts';
 
 const MAX_CLUSTERS = 2;
-const HELD = 'held, %';
+const HELD = 'allocated, %';
 const WAITING = 'jobs waiting';
 
 export const batchUseChart: ChartMaker = (_result, runs) => {
@@ -31,7 +31,7 @@ export const batchUseChart: ChartMaker = (_result, runs) => {
   return {
     name: 'batch-use',
     title: 'Cores, memory and waiting jobs',
-    caption: `Shares of cores and memory that tasks hold, and jobs of which no task has started, in the run with seed ${run.seed}.${cut}`,
+    caption: `The shares of cores and memory that are allocated to tasks, and the number of jobs that wait for their first task, in the run with seed ${run.seed}.${cut}`,
     columns: ['panel', 'line', 'start_seconds', 'start', 'value'],
     rows,
     spec: {
@@ -53,7 +53,7 @@ export const batchUseChart: ChartMaker = (_result, runs) => {
           x: {
             field: 'start',
             type: 'quantitative',
-            title: `calendar, ${unit.name}`,
+            title: `simulated time, ${unit.name}`,
             scale: { domain: [0, run.virtualSeconds / unit.seconds], nice: false },
             axis: { format: '~f' },
           },

@@ -12,7 +12,7 @@ export const batchWaitChart: ChartMaker = (_result, runs) => {
   return serviceLines(run, panels, {
     name: 'batch-wait',
     title: 'Waiting for the first task',
-    caption: `From the submission of a job to its first task, when that starts, in the run with seed ${run.seed}: the median, the 99th percentile and the longest wait of each window. A median that follows the longest means that everybody waits behind the same burst.${cut}`,
+    caption: `The time from a job's submission until its first task starts, in the run with seed ${run.seed}: the median, the 99th percentile and the maximum of each window. If the median is close to the maximum, all jobs are waiting behind the same burst.${cut}`,
     measures: [
       { name: 'p50', colour: 0, value: ({ p50 }) => orNull(p50) },
       { name: 'p99', colour: 4, value: ({ p99 }) => orNull(p99) },

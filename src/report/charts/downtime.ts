@@ -29,7 +29,7 @@ export const downtimeChart: ChartMaker = (result, runs) => {
   return {
     name: 'downtime',
     title: 'Where the downtime came from',
-    caption: 'Downtime of all runs by the cause it is put down to; the shares add up to the whole.',
+    caption: 'Downtime by cause, summed over all runs. The shares add up to 100 %.',
     columns: ['cause', 'incidents', 'seconds', 'share', 'value', 'label'],
     rows: entries.map((entry) => ({
       cause: entry.cause,

@@ -48,7 +48,7 @@ export const failoverChart: ChartMaker = (result, runs) => {
   return {
     name: 'failover',
     title: 'Failover',
-    caption: `Of ${seconds.length} failovers${ofStores} in all runs, the share that had a new leader within the time on the axis; dots mark the median, the 90th and the 99th percentile.`,
+    caption: `The cumulative distribution of ${seconds.length} failovers${ofStores} in all runs: the share that had a new leader within a given time. Dots mark the median, the 90th and the 99th percentile.`,
     columns: ['kind', 'seconds', 'share', 'label', 'value'],
     rows,
     spec: {

@@ -51,7 +51,7 @@ export function heatMap(run: RunResult, all: readonly HeatLane[], map: HeatMap):
         x: {
           field: 'start',
           type: 'quantitative',
-          title: `calendar, ${unit.name}`,
+          title: `simulated time, ${unit.name}`,
           scale: { domain: [0, run.virtualSeconds / unit.seconds], nice: false },
           axis: { format: '~f', grid: false },
         },

@@ -20,7 +20,7 @@ export const incidentsChart: ChartMaker = (result, runs) => {
   const cut = shown.length < all.length ? ` The ${shown.length} longest of ${all.length} are drawn.` : '';
   return {
     name: 'incidents',
-    title: 'Incidents over the calendar',
+    title: 'Incidents over time',
     caption: `Each mark is one incident of one run: when it began, and how much downtime it cost.${cut}`,
     columns: ['seed', 'start_seconds', 'start', 'down_seconds', 'cause', 'trigger', 'zones'],
     rows: shown.map(({ run, incident }) => ({
@@ -41,7 +41,7 @@ export const incidentsChart: ChartMaker = (result, runs) => {
         x: {
           field: 'start',
           type: 'quantitative',
-          title: `calendar, ${unit.name}`,
+          title: `simulated time, ${unit.name}`,
           scale: { domain: [0, result.scenario.durationSeconds / unit.seconds], nice: false },
           axis: { format: '~f' },
         },
@@ -65,7 +65,7 @@ export const incidentsChart: ChartMaker = (result, runs) => {
         shape: { field: 'cause', type: 'nominal', scale: { domain: causes.domain, range: causes.shapes } },
         tooltip: [
           { field: 'cause', type: 'nominal', title: 'cause' },
-          { field: 'trigger', type: 'nominal', title: 'set off by' },
+          { field: 'trigger', type: 'nominal', title: 'triggered by' },
           { field: 'start', type: 'quantitative', title: `began, ${unit.name}`, format: ',.3~f' },
           { field: 'down_seconds', type: 'quantitative', title: 'downtime, seconds', format: ',.3~f' },
           { field: 'zones', type: 'nominal', title: 'zones' },

@@ -33,8 +33,9 @@ export const jobResponseChart: ChartMaker = (result) => {
     name: 'job-response',
     title: 'How long jobs take',
     caption:
-      'For each class of jobs the median, the 90th and 99th percentile and the slowest response, over all runs, and the median wait for the first task. Jobs that are not finished when a run ends are not in it.',
-    axis: 'from submission to the end',
+      'The response times of each class of jobs over all runs (median, 90th and 99th percentile, maximum), and ' +
+      'the median wait for the first task. Jobs that were unfinished at the end of a run are not included.',
+    axis: 'from submission to completion',
     thing: 'jobs',
     figure: 'figure',
     counted: 'jobs',

@@ -60,12 +60,12 @@ export const latencyOverTimeChart: ChartMaker = (_result, runs) => {
     ),
   );
   const axis = logSecondsAxis(rows.map((row) => Number(row.seconds)));
-  const skipped = run.skippedSeconds > 0 ? ' Skipped calendar has the latencies of the steady state.' : '';
+  const skipped = run.skippedSeconds > 0 ? ' Latencies in skipped time are extrapolated from the steady state.' : '';
   const joined = size > 1 ? ` Each dash is the worst of ${size} windows.` : '';
   return {
     name: 'latency-over-time',
     title: 'Latency over time',
-    caption: `Latency of answered operations in the run with seed ${run.seed}: the median, the 90th and 99th percentile and the slowest, a dash for each window. Windows without an answer are blank; the 99th percentile takes ${LEAST.p99} answers, the 90th ${LEAST.p90}.${skipped}${joined}`,
+    caption: `The latency of successful operations in the run with seed ${run.seed}: the median, the 90th and 99th percentile and the maximum, with one dash per window. Windows without a response are blank. The 99th percentile needs ${LEAST.p99} responses, and the 90th ${LEAST.p90}.${skipped}${joined}`,
     columns: ['client', 'quantile', 'start_seconds', 'start', 'end', 'seconds', 'count'],
     rows,
     spec: {
@@ -87,7 +87,7 @@ export const latencyOverTimeChart: ChartMaker = (_result, runs) => {
           x: {
             field: 'start',
             type: 'quantitative',
-            title: `calendar, ${unit.name}`,
+            title: `simulated time, ${unit.name}`,
             scale: { domain: [0, run.virtualSeconds / unit.seconds], nice: false },
             axis: { format: '~f' },
           },

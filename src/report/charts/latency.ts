@@ -28,7 +28,8 @@ export const latencyChart: ChartMaker = (result) => {
     name: 'latency',
     title: 'Latency',
     caption:
-      'For each client and operation the median, the 90th, 99th and 99.9th percentile and the slowest answer, over all runs. The axis is logarithmic: a tail of equal length is a tail of equal ratio.',
+      'The median, the 90th, 99th and 99.9th percentile and the maximum for each client and operation, over all ' +
+      'runs. The axis is logarithmic, so equal distances mean equal ratios.',
     axis: 'latency of answered operations',
     thing: 'operation',
     figure: 'quantile',

@@ -63,11 +63,11 @@ export const leadersChart: ChartMaker = (_result, runs) => {
     encoding: { x, x2, y, color, tooltip },
   });
   const hidden =
-    all.size > workers.size ? ` Of ${all.size} workers ${workers.size} are drawn, those that led first.` : '';
+    all.size > workers.size ? ` Of ${all.size} workers, the ${workers.size} that led first are drawn.` : '';
   return {
     name: 'leaders',
-    title: 'Who led, and who thought so',
-    caption: `The run with seed ${run.seed}: each worker, tall while it acts as the leader. Two tall bars one above the other are two leaders at once. Ticks are writes of a leader that had a successor: refused by the fence, or in effect.${hidden}`,
+    title: 'Workers that acted as leader',
+    caption: `The run with seed ${run.seed}. A worker's bar is tall while it acts as the leader, so overlapping tall bars mean two leaders at once. Ticks are writes of a former leader, which were either rejected by fencing or took effect.${hidden}`,
     columns: ['lane', 'state', 'start_seconds', 'end_seconds', 'start', 'end'],
     rows,
     spec: {

@@ -4,7 +4,7 @@ import { CATEGORY_COLOURS } from '../theme.ts';
 import { legendColumns, WIDTH } from './layout.ts';
 
 const REQUESTS = 'requests';
-const CORE_TIME = 'core time in use, %';
+const CORE_TIME = 'CPU utilisation, %';
 const COUNT_LABEL = "datum.value >= 1000 ? format(datum.value, '~s') : format(datum.value, '~r')";
 
 /** Bars thinner than this are lines of no width. */
@@ -23,8 +23,8 @@ export const loadChart: ChartMaker = (result) => {
   const cut = bars.length < total ? ` The first ${bars.length} of ${total} nodes are drawn.` : '';
   return {
     name: 'load',
-    title: 'Requests and core time',
-    caption: `Requests served by each node (tasks started, in batch clusters) and the share of its core time in use, per run on average: bars of equal height mean an even spread.${cut}`,
+    title: 'Requests and CPU utilisation by node',
+    caption: `The requests that each node served (in batch clusters, the tasks that it started) and its CPU utilisation, as means per run. Bars of equal height mean evenly spread load.${cut}`,
     columns: ['service', 'node', 'measure', 'value', 'queue_mean'],
     rows,
     spec: {

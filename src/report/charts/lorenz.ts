@@ -31,8 +31,8 @@ export const lorenzChart: ChartMaker = (result) => {
   const axis = { format: '~f', values: [0, 25, 50, 75, 100] };
   return {
     name: 'lorenz',
-    title: 'How even the load is',
-    caption: `Which share of the ${what} the least loaded share of the machines got, on average over runs (Lorenz curve): the straight line is even, and Gini is twice the area between the two.${words}`,
+    title: 'Load distribution (Lorenz curve)',
+    caption: `The share of the ${what} that went to a given share of the least loaded nodes, averaged over the runs. The straight line is a perfectly even load, and the Gini coefficient is twice the area between it and the curve.${words}`,
     columns: ['service', 'machines', 'load'],
     rows: [...rows, ...[0, 100].map((at) => ({ service: EVEN, machines: at, load: at }))],
     spec: {

@@ -10,7 +10,7 @@ export const poolGoodputChart: ChartMaker = (_result, runs) => {
   return serviceLines(run, panels, {
     name: 'pool-goodput',
     title: 'Goodput, failures and retries',
-    caption: `Per second in the run with seed ${run.seed}: calls that were answered in time, attempts that came to nothing, and attempts made again. Where the work of the servers goes into answers that nobody waits for, goodput stays down when the cause is gone.${cut}`,
+    caption: `Rates per second in the run with seed ${run.seed}: calls that succeeded in time, failed attempts, and retries. If the servers work on requests that have already timed out, goodput stays low after the trigger has gone.${cut}`,
     measures: [
       { name: 'good', colour: 2, value: ({ goodput }) => goodput },
       { name: 'failed', colour: 1, value: ({ failures }) => failures },

@@ -12,9 +12,10 @@ export const poolBusyChart: ChartMaker = (_result, runs) => {
     run &&
     heatMap(run, lanesOf(run, 'busy'), {
       name: 'pool-busy',
-      title: 'Busy cores, server by server',
+      title: 'CPU utilisation by server',
       caption:
-        'Share of the core time in use; blank while the machine is off. Stripes are servers that others do not share their load with.',
+        'The CPU utilisation of each server; blank while its machine is off. A stripe is a server whose load ' +
+        'differs from that of the others.',
       domain: () => [0, 0.5, 0.8, 1],
       legend: { format: '.0%' },
     })
@@ -27,9 +28,10 @@ export const poolQueuesChart: ChartMaker = (_result, runs) => {
     run &&
     heatMap(run, lanesOf(run, 'queued'), {
       name: 'pool-queues',
-      title: 'Queues, server by server',
+      title: 'Queue length by server',
       caption:
-        'Mean number of requests that wait; colours follow the square root, so that short queues show beside long ones.',
+        'The mean number of queued requests. The colour scale is a square root, so that short queues stay visible ' +
+        'beside long ones.',
       domain: (most) => [0, most / 16, most / 4, most],
       legend: { format: '.2~r' },
     })

@@ -21,8 +21,8 @@ export const poolServersChart: ChartMaker = (_result, runs) => {
   const first = most > MAX_DECISIONS ? ` The first ${MAX_DECISIONS} decisions of each pool are marked.` : '';
   return serviceLines(run, shown, {
     name: 'pool-servers',
-    title: 'Servers ready and wanted',
-    caption: `Servers of each pool in the run with seed ${run.seed}: those that are ready, those that are wanted, and each decision of the autoscaler as a mark that tells its reason.${first}${cut}`,
+    title: 'Ready and desired servers',
+    caption: `The ready and the desired servers of each pool in the run with seed ${run.seed}. Each mark is a decision of the autoscaler; point at it to see the reason.${first}${cut}`,
     measures: [
       { name: 'wanted', colour: 4, value: ({ wanted }) => wanted },
       { name: 'ready', colour: 0, value: ({ ready }) => ready },

@@ -12,7 +12,7 @@ export const poolSojournChart: ChartMaker = (_result, runs) => {
   return serviceLines(run, panels, {
     name: 'pool-sojourn',
     title: 'Time at the server',
-    caption: `Waiting and in progress, of attempts answered ok in the run with seed ${run.seed}: the median, the 99th percentile and the slowest of each window. What the network and further attempts add shows in the clients’ latency.${cut}`,
+    caption: `Queueing plus service time of successful attempts in the run with seed ${run.seed}: the median, the 99th percentile and the maximum of each window. The clients’ latency also includes the network and retries.${cut}`,
     measures: [
       { name: 'p50', colour: 0, value: ({ p50 }) => orNull(p50) },
       { name: 'p99', colour: 4, value: ({ p99 }) => orNull(p99) },

@@ -52,9 +52,10 @@ export const repairChart: ChartMaker = ({ summary: { repair } }) => {
   };
   return {
     name: 'repair',
-    title: 'What was waited for',
+    title: 'Downtime by phase of repair',
     caption:
-      'Left, nobody knew; then somebody knew and waited; then something was being done. What is widest is what to shorten first.',
+      'From left to right: the failure was not yet detected; it was detected but the repair had not started; the ' +
+      'repair was in progress. The widest phase is the one to shorten first.',
     columns: ['of', 'phase', 'seconds', 'share', 'start', 'end', 'middle', 'label', 'time'],
     rows,
     spec: {

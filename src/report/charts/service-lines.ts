@@ -61,7 +61,7 @@ function faultsOf({ timeline, virtualSeconds }: RunResult): { spans: readonly La
   const { spans, dropped } = coarsen(all, MAX_FAULTS, virtualSeconds / (2 * WIDTH));
   const longest = dropped > 0 ? ` (the ${spans.length} longest)` : '';
   const kinds = [...new Set(spans.map(({ lane }) => lane))].join(', ');
-  return { spans, sentence: kinds === '' ? '' : ` Shaded while a fault was in force${longest}: ${kinds}.` };
+  return { spans, sentence: kinds === '' ? '' : ` Shaded while a fault was active${longest}: ${kinds}.` };
 }
 
 export function serviceLines<S extends Measured>(
@@ -121,7 +121,7 @@ export function serviceLines<S extends Measured>(
   const x = {
     field: 'start',
     type: 'quantitative' as const,
-    title: `calendar, ${unit.name}`,
+    title: `simulated time, ${unit.name}`,
     scale: { domain: [0, run.virtualSeconds / unit.seconds], nice: false },
     axis: { format: '~f' },
   };

@@ -58,13 +58,11 @@ export const suspicionsChart: ChartMaker = (_result, runs) => {
     encoding: { x, x2, y, color, tooltip },
   });
   const hidden =
-    all.size > lanes.length
-      ? ` Of ${all.size} members ${lanes.length} are drawn, those to which something happened first.`
-      : '';
+    all.size > lanes.length ? ` Of ${all.size} members, the ${lanes.length} with the earliest events are drawn.` : '';
   return {
     name: 'suspicions',
-    title: 'Who was held for failed, and who had',
-    caption: `The run with seed ${run.seed}. Broad bars: what a member was; impaired is paused, slow or cut off. Narrow bars: what the others held it for. A narrow bar with nothing behind it is a false alarm, a broad one without a narrow one a failure that nobody noticed.${hidden}`,
+    title: 'Actual and detected failures',
+    caption: `The run with seed ${run.seed}. Broad bars show a member's actual state (impaired means paused, slow or isolated), and narrow bars the state that the others had detected. A narrow bar alone is a false positive; a broad bar alone is an undetected failure.${hidden}`,
     columns: ['lane', 'state', 'start_seconds', 'end_seconds', 'start', 'end'],
     rows,
     spec: {

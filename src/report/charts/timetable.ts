@@ -17,7 +17,7 @@ export function timetableEncodings({ lanes, states, unit, virtualSeconds, column
     x: {
       field: 'start',
       type: 'quantitative' as const,
-      title: `calendar, ${unit.name}`,
+      title: `simulated time, ${unit.name}`,
       scale: { domain: [0, virtualSeconds / unit.seconds], nice: false },
       axis: { grid: false, format: '~f' },
     },

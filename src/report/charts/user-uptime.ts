@@ -30,7 +30,8 @@ export const userUptimeChart: ChartMaker = (result) => {
     name: 'user-uptime',
     title: 'User-uptime in the worst window',
     caption:
-      'For each length of window, the lowest user-uptime that any window of that length had. Where the curve leaves zero is the longest outage; where it climbs late, downtime came in few long pieces, and where early, in many short ones.',
+      'The lowest user-uptime of any window, for each window length. The curve leaves zero at the length of the ' +
+      'longest outage. It rises late if the downtime came in a few long outages, and early if it came in many short ones.',
     columns: ['window_seconds', 'worst_user_uptime'],
     rows: points.map((point) => ({ window_seconds: point.windowSeconds, worst_user_uptime: point.mcr })),
     spec: {

@@ -18,14 +18,14 @@ const NAME_MAX = 40;
 export function answerSentence(comparison: Comparison): string {
   const { variants } = comparison;
   if (nothingDiffers(comparison)) {
-    return 'Nothing measured differs between the variants: what is varied has no effect in these runs.';
+    return 'No metric differs between the variants: the varied setting has no effect in these runs.';
   }
   if (variants.every(({ runs }) => runs < 2)) {
-    return 'One seed cannot tell a difference from luck: take ten or more with --runs.';
+    return 'One seed cannot distinguish a real difference from chance: use ten or more with --runs.';
   }
   if (comparison.changes !== undefined) return changeSentence(comparison, comparison.changes);
   const answers = drawConclusions(comparison);
-  if (answers.length === 0) return 'Nothing that was asked for was measured in two variants with the same seed.';
+  if (answers.length === 0) return 'None of the requested metrics was measured in two variants with the same seed.';
   const [first, ...others] = answers;
   const other = others.find((answer) => speaksAgainst(answer, first));
   const { text, where } = claim(comparison, first, true);
@@ -119,7 +119,7 @@ function missed(
   const named = told !== undefined && ranked && clear && (winner || unbeaten.length <= NAMES_MAX);
   for (const { expression, missedBy } of expectations) {
     const misses =
-      expression === UNBROKEN.expression ? 'breaks an invariant' : `misses ${plain(expression, 2 * NAME_MAX)}`;
+      expression === UNBROKEN.expression ? 'violates an invariant' : `misses ${plain(expression, 2 * NAME_MAX)}`;
     if (missedBy.length === variants.length) return `every variant ${misses}`;
     if (missedBy.length > 0 && expression === UNBROKEN.expression) {
       const values = [...new Set(missedBy.map((variant) => variants[variant].at[axis]))];

@@ -29,7 +29,7 @@ export function forestDrawing(data: PageData, ranking: number, base: number): Dr
     const none = difference === 0 && low === 0 && high === 0;
     const verdict = told
       ? info.better === 'neither'
-        ? 'told apart'
+        ? 'significant'
         : gain > 0
           ? 'better'
           : 'worse'
@@ -37,7 +37,7 @@ export function forestDrawing(data: PageData, ranking: number, base: number): Dr
         ? 'the same in every seed'
         : seeds === null
           ? 'not distinguishable'
-          : `not distinguishable; ${seeds} more ${seeds === 1 ? 'seed' : 'seeds'} would tell`;
+          : `not significant; ${seeds} more ${seeds === 1 ? 'seed' : 'seeds'} would show it`;
     const colour = told ? (info.better === 'neither' ? data.colours[0] : gain > 0 ? BETTER : WORSE) : OPEN;
     rows.push({
       variant: nameOf(variant),
@@ -62,7 +62,9 @@ export function forestDrawing(data: PageData, ranking: number, base: number): Dr
     template: 'forest',
     title: `Differences to ${nameOf(base)} by ${info.name}${held.length === 0 ? '' : `, at ${held.join(', ')}`}`,
     caption:
-      'Paired by seed, with 95 % intervals. Filled: told apart at level 0.05, corrected for all pairs of the metric (Holm); hollow: not distinguishable, with how many further seeds would tell.',
+      'Paired by seed, with 95 % intervals. Filled: significantly different at level 0.05, corrected for all ' +
+      'pairs of the metric (Holm). Hollow: not significant, with the number of further seeds that would show a ' +
+      'difference of this size.',
     signals: {
       figure: `difference to ${nameOf(base)}`,
       unit: info.unit,

@@ -145,7 +145,7 @@ export function mainDrawing(data: PageData, view: View): Drawing {
   );
   const rows = drawn.map((cell): Row => ({ ...rowOf(cell), ...(beaten.has(cell.variant) ? { colour: GREY } : {}) }));
   const open = drawn.length - beaten.size > 1 ? '; between the others no difference was found' : '';
-  const tied = beaten.size > 0 ? ` Grey: found to be worse than another${open}.` : '';
+  const tied = beaten.size > 0 ? ` Grey: significantly worse than another variant${open}.` : '';
   const caption = `${captionOf(', with their 95 % intervals as lines')}${tied}`;
   return { template: fromZero ? 'bars' : log ? 'dots-log' : 'dots', title, caption, signals, rows };
 }

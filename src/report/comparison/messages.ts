@@ -14,15 +14,13 @@ export function countVariants({ variants }: Pick<Comparison, 'variants'>): strin
 
 /** What stands behind places and differences, and how sure they are. */
 export function judgedSentence({ metrics, seeds }: Pick<Comparison, 'metrics' | 'seeds'>): string {
-  if (seeds.length < 2) return 'One seed says nothing about which differences are real: take more with --runs.';
+  if (seeds.length < 2) return 'One seed cannot show which differences are real: use more with --runs.';
   const asked = metrics.filter((metric) => metric.asked).length;
   const together =
-    asked > 1 ? `, and by ${asked === 2 ? 'both' : `all ${asked}`} together at most ${Math.min(100, 5 * asked)} %` : '';
-  return (
-    'Differences are paired by seed (same arrivals, same faults). Places are those that a variant may have: by each metric, ' +
-    `the chance of even one false distinction is at most 5 % (Holm, over all pairs)${together}. ` +
-    '“+12 seeds”: so many more would mostly tell a difference of this size, if it is real.'
-  );
+    asked > 1
+      ? `, and for ${asked === 2 ? 'both' : `all ${asked}`} metrics together at most ${Math.min(100, 5 * asked)} %`
+      : '';
+  return `Values are means per run. Differences are paired by seed (same arrivals, same faults). A rank such as 1–2 covers the variants that are not significantly different. For each metric, the chance of even one false positive is at most 5 % (Holm, over all pairs)${together}. “+12 seeds” estimates how many more seeds would show a real difference of this size.`;
 }
 
 /** From this difference on, who answers least may look fastest. */
@@ -41,7 +39,7 @@ export function answeredSentence({ metrics, variants }: Pick<Comparison, 'metric
   const most = shares.reduce((a, b) => (b.share > a.share ? b : a));
   if (most.share - least.share < DIFFERENCE_WORTH_SAYING) return '';
   const told = ({ name, share }: typeof least): string => `${formatFigure('share', share)} with ${name}`;
-  return ` Latencies are those of answered calls, which are ${told(least)} and ${told(most)}.`;
+  return ` Latencies cover only successful calls, which are ${told(least)} and ${told(most)}.`;
 }
 
 /** More would be a list that nobody reads. */

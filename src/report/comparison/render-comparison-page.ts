@@ -61,7 +61,7 @@ ${await rankingSection(comparison, data, metric, differencesChart(data, metric, 
 ${await tradeOffSection(comparison, data, tradeOffChart(comparison, data, templates))}
 ${valuesSection(comparison, options.beside)}
 ${reproduce(comparison, options.command)}`,
-    footer: `Written by fivenines ${version}. Times are virtual unless they say otherwise.`,
+    footer: `Written by fivenines ${version}. Times are simulated unless stated otherwise.`,
     scripts,
     data: { id: 'comparison', value: { data, templates: compiled, first } },
   });
@@ -120,7 +120,7 @@ async function mainSection(
   chart: Chart | undefined,
 ): Promise<Html> {
   if (chart === undefined)
-    return html`<section><h2>Comparison</h2><p>Nothing that was asked for was measured.</p></section>`;
+    return html`<section><h2>Comparison</h2><p>None of the requested metrics was measured.</p></section>`;
   const live = data.axes.flatMap(({ label, texts }, value) => (texts.length > 1 ? [{ value, text: label }] : []));
   const metrics = data.metrics
     .map(({ name, asked }, value) => ({
@@ -131,7 +131,7 @@ async function mainSection(
   const figure = await renderFigure(chart);
   return html`<section class="first"><h2>Comparison</h2>
 <div class="legend" id="shown" role="group" aria-label="in colour"></div>
-<p id="empty" hidden>No variant has a figure for this.</p>
+<p id="empty" hidden>No variant has a value for this metric.</p>
 ${figure.html}
 ${controls(
   select('metric', 'metric', metrics, view.metric),
@@ -204,14 +204,14 @@ ${figure.html}</section>`;
 
 export const valuesSection = (comparison: Comparison, beside: readonly string[] = []): Html =>
   html`<section><h2>All values</h2>
-<p class="quiet">Means over seeds ± half of the 95 % interval, or with its ends where the figure can go no further.</p>
+<p class="quiet">Means per run over the seeds, ± half of the 95 % interval, or with both ends where the interval reaches the limit of the metric.</p>
 <div class="tools" id="downloads">${beside.map((file) => html`<a href="${file}">${file}</a>`)}</div>
 ${valuesTable(comparison)}</section>`;
 
 export function reproduce({ scenario, seeds }: Comparison, command: string | undefined): Html {
   const range = seeds.length === 1 ? `seed ${seeds[0]}` : `${seeds.length} seeds from ${seeds[0]}`;
   return html`<section><h2>Reproduce</h2>
-<p>The same file and the same seeds give the same figures, on any machine: ${range}.</p>
+<p>The same file and the same seeds give the same results on any machine: ${range}.</p>
 ${command !== undefined && html`<pre>${command}</pre>`}
 ${scenarioText(scenario)}</section>`;
 }

@@ -32,7 +32,7 @@ export function rankingTable(comparison: Comparison, index: number, open: boolea
       { title: 'mean', kind: 'number' },
       { title: '95 % interval', kind: 'number' },
       { title: `to the first (${DIRECTIONS[better]})`, kind: 'number' },
-      { title: 'told apart', kind: 'number' },
+      { title: 'significant', kind: 'number' },
     ],
     rows,
   )}</details>`;

@@ -122,7 +122,8 @@ export function tradeOffDrawing(data: PageData, x: number, y: number, held: read
   return {
     title: `${yInfo.name} against ${xInfo.name}`,
     caption: judged
-      ? 'Means over seeds, with 95 % intervals. Grey: another variant is as good in both and told to be better in one. The line joins the Pareto frontier of the means.'
+      ? 'Means over seeds, with 95 % intervals. Grey: another variant is at least as good in both metrics and ' +
+        'significantly better in one. The line joins the Pareto frontier of the means.'
       : 'Means over seeds, with 95 % intervals.',
     template: `trade-off${yLog ? '-log' : ''}${xLog ? '-over-log' : ''}`,
     signals: {

@@ -28,8 +28,8 @@ export async function renderGallery(
     style: PAGE_STYLE + GALLERY_STYLE,
     content: html`<header><p class="eyebrow">fivenines ${version}</p>
 ${scenes.length > 0 ? html`<h1>Clusters to play with, and to compare</h1></header>${scenesToPlay(scenes)}<section><h2>Compare</h2>` : html`<h1>Comparisons</h1>`}
-<p class="quiet">Which algorithm is better here, by how much, and is the difference real? Each page has every metric to choose
-from, a ranking that says what cannot be told apart, and the literature.</p>
+<p class="quiet">Which algorithm is better here, by how much, and is the difference real? Each page lets you choose
+any metric, ranks the variants with significance tests, and cites the literature.</p>
 ${failed > 0 && html`<p class="verdict"><span class="bad">✗ ${failed} of ${entries.length} failed</span></p>`}${scenes.length === 0 && html`</header>`}
 <ul class="gallery">
 ${cards}
@@ -48,8 +48,8 @@ export interface GalleryScene {
 }
 
 const scenesToPlay = (scenes: readonly GalleryScene[]): Html => html`<section class="scenes"><h2>Play</h2>
-<p class="quiet">Real algorithms on a virtual clock, one event after the other: watch, go back, break something, and see what would
-have happened.</p>
+<p class="quiet">Real algorithms run on a virtual clock, one event at a time. Watch a run, step back, inject a fault, and compare
+the outcomes.</p>
 <ul class="gallery">${scenes.map(
   ({ title, description, preview, href }) =>
     html`<li>${preview !== undefined && html`<div class="preview" aria-hidden="true">${trusted(preview)}</div>`}<h2><a href="${href}">${title}</a></h2><p class="words">${description}</p></li>\n`,

@@ -56,14 +56,14 @@ function explain(counterexample: Refutation, model: Model, paint: Paint): string
     const { length } = prefix.order;
     lines.push(
       ...wrapped(
-        `${exact ? 'The longest prefix' : 'The longest prefix found in time'} has ${length} ${length === 1 ? 'operation' : 'operations'} and leaves: ${plain(prefix.state, STATE_MAX)}.`,
+        `${exact ? 'The longest prefix' : 'The longest prefix found in time'} has ${length} ${length === 1 ? 'operation' : 'operations'} and ends in the state: ${plain(prefix.state, STATE_MAX)}.`,
       ),
     );
     for (const operation of prefix.stuck.slice(0, 3)) {
       lines.push(`  Then ${paint('red', plain(model.describe(operation), LABEL_MAX))} cannot come next.`);
     }
     const ends = others.map(({ state }) => plain(state, STATE_MAX));
-    if (ends.length > 0) lines.push(...wrapped(`Other prefixes as long leave: ${ends.join('; ')}.`));
+    if (ends.length > 0) lines.push(...wrapped(`Other prefixes of that length end in: ${ends.join('; ')}.`));
   } else {
     lines.push(`  ${plain(model.describe(last), LABEL_MAX)} cannot be placed.`);
   }
@@ -112,9 +112,9 @@ function bar({ from, to }: TimelineRow, columns: number, step: number): string {
 }
 
 export const STOP_REASONS: Readonly<Record<StopReason, string>> = {
-  steps: 'The budget of steps was used up',
-  memory: 'The memory set aside for configurations was used up',
-  stopped: 'The time was up',
+  steps: 'The step budget was used up',
+  memory: 'The memory budget of the search was used up',
+  stopped: 'The time limit was reached',
 };
 
 /** What is said about a history, in text and on the page alike. Without a full stop. */
@@ -131,7 +131,7 @@ export function whereSentence(
   const place = line === undefined ? '' : ` (line ${line})`;
   const key = partition === '' ? '' : ` of ${clip(partition)}`;
   const what = `No order of the operations${key} explains ${clip(model.describe(last))} by process ${last.process}${place}`;
-  return exact ? `${what}; until then there is one.` : `${what}.`;
+  return exact ? `${what}; the history before it is linearizable.` : `${what}.`;
 }
 
 const VALUE_MAX = 60;
@@ -146,16 +146,16 @@ export function startPhrase(initial: HistoryValue | undefined): string {
 export function hingeSentence({ initial, nil }: Assumptions, verdict: LinearizabilityVerdict['verdict']): string {
   const turned = verdict === 'linearizable' ? 'it is not linearizable' : 'it is linearizable';
   if (nil === 'knossos') {
-    return `Reads of nil are taken to have found nothing there. Where they say nothing, as in Knossos, ${turned}: --nil knossos.`;
+    return `A read of nil is taken to mean that the key was absent. If such reads carry no information, as in Knossos, ${turned}: --nil knossos.`;
   }
   if (nil === 'absent') {
-    const rule = verdict === 'linearizable' ? 'a read of nil says nothing' : 'no set is ever nil';
+    const rule = verdict === 'linearizable' ? 'a read of nil carries no information' : 'no set is ever nil';
     return `Here, as in Knossos, ${rule}. If nil was read because nothing was there, ${turned}: --nil absent.`;
   }
   if (initial === UNKNOWN) {
-    return `This hangs on what was there at first. If that may be any value, at each key another one, ${turned}: --initial ${UNKNOWN}.`;
+    return `The verdict depends on the initial value. If each key may start with any value, ${turned}: --initial ${UNKNOWN}.`;
   }
   const text = plain(valueText(initial), VALUE_MAX);
   const option = /^[\w.-]+$/.test(text) ? text : `'${text}'`;
-  return `This hangs on what was there at first. If that was ${text}, ${turned}: --initial ${option}.`;
+  return `The verdict depends on the initial value. If that was ${text}, ${turned}: --initial ${option}.`;
 }

@@ -35,7 +35,7 @@ export async function renderHistoryPage(checked: ExplainedHistory, version: stri
     content: html`<header><p class="eyebrow">fivenines ${version}, linearizability</p>
 <h1>${plain(file, 200)}</h1>
 <p class="verdict"><span class="${good}">${MARKS[verdict.verdict]}</span></p>
-<p class="quiet">${formatCount(operations.length, ' ')} operations, held against the model ${model.name}${startPhrase(initial)}: ${model.summary}.${ignored > 0 && ` ${ignoredSentence(ignored)}.`}</p>
+<p class="quiet">${formatCount(operations.length, ' ')} operations, checked against the model ${model.name}${startPhrase(initial)}: ${model.summary}.${ignored > 0 && ` ${ignoredSentence(ignored)}.`}</p>
 ${hinges.map((hinge) => html`<p>${hingeSentence(hinge, verdict.verdict)}</p>`)}
 </header>
 ${verdict.verdict === 'unknown' ? html`<p>${STOP_REASONS[verdict.reason]}${verdict.partition === '' ? '' : ` at ${plain(verdict.partition)}`}.</p>` : undefined}
@@ -52,8 +52,8 @@ function explanation(counterexample: Refutation, model: Model): Html {
   const refused = prefix?.stuck.map((operation) => clip(model.describe(operation))) ?? [];
   return html`<section><h2>Why</h2>
 <p>${whereSentence(counterexample, model, clip)}</p>
-${prefix !== undefined && html`<p>The longest prefix that can be ordered has ${prefix.order.length} operations and leaves: <code>${clip(prefix.state)}</code>.${refused.length > 0 && html` Then ${refused.slice(0, 5).map((text, i) => html`${i > 0 ? ', ' : ''}<code class="bad">${text}</code>`)} cannot come next.`}</p>`}
-${others.length > 0 && html`<p>Other prefixes as long leave: ${others.map(({ state }, i) => html`${i > 0 ? '; ' : ''}<code>${clip(state)}</code>`)}.</p>`}
+${prefix !== undefined && html`<p>The longest prefix that can be ordered has ${prefix.order.length} operations and ends in the state: <code>${clip(prefix.state)}</code>.${refused.length > 0 && html` Then ${refused.slice(0, 5).map((text, i) => html`${i > 0 ? ', ' : ''}<code class="bad">${text}</code>`)} cannot come next.`}</p>`}
+${others.length > 0 && html`<p>Other prefixes of that length end in: ${others.map(({ state }, i) => html`${i > 0 ? '; ' : ''}<code>${clip(state)}</code>`)}.</p>`}
 </section>
 <section><h2>Timeline</h2>
 <p class="legend">One lane for each process; bars run from call to return, events in their order, not to scale. The path is the prefix. Filled: cannot come next. Dashed: not in the prefix, and it need not be.</p>

@@ -11,7 +11,7 @@ export function detectionTable(result: Result): Html | undefined {
       ? []
       : [
           { what: `${name}: crash to the first suspicion`, of: firstSuspicion },
-          { what: `${name}: crash until everybody knows`, of: everybodyKnows },
+          { what: `${name}: crash to detection by all members`, of: everybodyKnows },
         ],
   );
   return html`<p>Means over runs. A false alarm is a member that holds another for failed which is well; it counts once for each who believes it. Messages and bytes are those that a member sends in a second.</p>${renderTable(
@@ -20,7 +20,7 @@ export function detectionTable(result: Result): Html | undefined {
       ...numbers(
         'false alarms',
         'of healthy members',
-        'seconds that they lasted',
+        'their duration in seconds',
         'flaps',
         'crashes missed',
         'messages',

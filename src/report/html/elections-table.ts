@@ -10,7 +10,7 @@ export function electionsTable(result: Result): Html | undefined {
   return html`<p>Means over runs. A write is stale if it took effect after one of a later leader, which it overwrote.</p>${renderTable(
     [
       { title: 'group' },
-      ...numbers('elections', 'without a leader', 'two leaders', 'writes', 'refused by the fence', 'stale writes'),
+      ...numbers('elections', 'without a leader', 'two leaders', 'writes', 'rejected by fencing', 'stale writes'),
     ],
     groups.map(([name, election]) => [
       name,

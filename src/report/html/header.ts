@@ -23,7 +23,7 @@ function verdictSentence(result: Result): Html {
     violations === 0 ? [] : [`${violations} ${violations === 1 ? 'violation' : 'violations'} of an invariant`];
   const expected =
     all === 0
-      ? ['nothing was expected']
+      ? ['no expectations were set']
       : missed + open === 0
         ? [all === 1 ? 'the expectation is met' : `all ${all} expectations are met`]
         : [
@@ -31,7 +31,7 @@ function verdictSentence(result: Result): Html {
             ...(open === 0 ? [] : [`${open} of ${all} expectations undecided`]),
           ];
   const verdict = verdictOf(result);
-  const marks = { passed: '✓ Passed', failed: '✗ Failed', undecided: '? Undecided', measured: 'Measured' };
+  const marks = { passed: '✓ Passed', failed: '✗ Failed', undecided: '? Undecided', measured: 'Finished:' };
   return html`<p class="verdict"><span class="${verdict === 'failed' ? 'bad' : verdict === 'undecided' ? 'open' : 'good'}">${marks[verdict]}</span>
 <span>${[...expected, ...broken].join('; ')}</span></p>`;
 }

@@ -3,4 +3,4 @@ import { type Html, html } from './html.ts';
 
 /** `href`: of a playground. */
 export const playLink = (href: string): Html =>
-  html`<p class="play"><a href="${href}">Play this run</a> <span class="quiet">watch it, step back, interfere</span></p>`;
+  html`<p class="play"><a href="${href}">Play this run</a> <span class="quiet">watch it, step back, inject faults</span></p>`;

@@ -107,7 +107,7 @@ export async function renderPage(input: PageInput): Promise<string> {
     content: html`${renderHeader(result, version)}
 ${input.play !== undefined && playLink(input.play)}
 ${sections}`,
-    footer: `Written by fivenines ${version}. Times are virtual unless they say otherwise; a year has 365 days.`,
+    footer: `Written by fivenines ${version}. Times are simulated unless stated otherwise; a year has 365 days.`,
     scripts,
     data: { id: 'charts', value: figures.map((figure) => figure.data) },
   });

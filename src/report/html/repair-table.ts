@@ -10,7 +10,7 @@ export function repairTable({ summary: { repair } }: Result): Html | undefined {
     rows.length > 0 &&
     renderTable([{ title: '' }, ...REPAIR_COLUMNS.map((title) => ({ title, kind: 'number' as const }))], rows)
   }<p>${actionsSentence(repair)}</p>
-<p class="quiet">Noticing: nobody who could do something about it knew. Deciding: somebody did, and waited, be it to be sure, for
-a budget or until he was at his desk. Doing: something was being done. No repair: a leader was being elected, or nothing was
+<p class="quiet">Noticing: the failure was not yet detected. Deciding: it was detected, but the repair waited for a grace period, a
+budget or the operator's response. Doing: the repair was in progress. No repair: a leader was being elected, or no node was
 broken.</p>`;
 }

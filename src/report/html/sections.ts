@@ -43,7 +43,7 @@ export function requestsSentence(result: Result): Html | undefined {
   return html`<p>${formatCount(counts.attempted)} requests: ${formatCount(counts.ok)} answered,
 ${formatCount(counts.failed)} failed, ${formatCount(counts.unknown)} of unknown outcome.</p>
 <p class="quiet">${definitions.filter((text) => text !== undefined).join(' ')} A request counts if it was made in the
-measured period, with the outcome that it has in the end, be it after the period.</p>`;
+measured period, with its final outcome, even if that came after the period.</p>`;
 }
 
 export function downtimeTable(result: Result): Html | undefined {
@@ -84,7 +84,7 @@ export function incidentsTable(runs: readonly RunResult[]): Html | undefined {
     [
       { title: 'downtime', kind: 'number' },
       { title: 'cause' },
-      { title: 'set off by' },
+      { title: 'triggered by' },
       { title: 'detection', kind: 'number' },
       { title: 'election', kind: 'number' },
       { title: 'recovery', kind: 'number' },
@@ -167,7 +167,7 @@ ${load.cv.toFixed(3)}.</p><details><summary>Load of ${nodes.length < load.nodes.
       [
         { title: 'node' },
         { title: 'requests', kind: 'number' },
-        { title: 'core time in use', kind: 'number' },
+        { title: 'CPU utilisation', kind: 'number' },
         { title: 'mean queue', kind: 'number' },
       ],
       nodes.map((node) => [
@@ -215,7 +215,7 @@ export function seedsTable(result: Result): Html {
     [
       { title: 'seed', kind: 'number' },
       { title: 'fingerprint', kind: 'mark' },
-      { title: 'virtual time', kind: 'number' },
+      { title: 'simulated time', kind: 'number' },
       { title: 'skipped', kind: 'number' },
       { title: 'events', kind: 'number' },
       { title: 'wall time', kind: 'number' },
@@ -238,7 +238,7 @@ const MAX_CHARACTERS = 50_000;
 export function scenarioText({ text, overrides, plugins = [], sha256 }: ScenarioText): Html {
   const cut = text.length > MAX_CHARACTERS;
   return html`<details><summary>The scenario file</summary>${
-    overrides.length > 0 && html`<p>With these values in place of its own:</p><pre>${overrides.join('\n')}</pre>`
+    overrides.length > 0 && html`<p>With these overrides:</p><pre>${overrides.join('\n')}</pre>`
   }<pre>${text.slice(0, MAX_CHARACTERS).trimEnd()}</pre>${
     cut && html`<p>The first ${formatCount(MAX_CHARACTERS)} of ${formatCount(text.length)} characters.</p>`
   }<p class="quiet">SHA-256 of the file: <code>${sha256}</code></p>${plugins.map(

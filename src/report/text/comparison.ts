@@ -61,7 +61,12 @@ export function renderComparison(comparison: Comparison, { color, width }: Compa
     const text = until.reached
       ? `Every interval of ${until.metric} is at most ${bound} wide: ${widest} after ${seeds.length} seeds.`
       : `Intervals of ${until.metric} are not ${bound} yet: the widest is ${widest} after ${seeds.length} seeds.`;
-    sections.push(wrap(`${text} Intervals found by adding seeds cover a little less than they say.`, width));
+    sections.push(
+      wrap(
+        `${text} Intervals that were narrowed by adding seeds have slightly less than their nominal coverage.`,
+        width,
+      ),
+    );
   }
   return `${sections
     .filter((section) => section.length > 0)
@@ -131,7 +136,7 @@ function table(comparison: Comparison, ranking: Ranking, metric: number, paint: 
       told,
     ]);
   const title = `by ${plain(axes[ranking.axis].label)}`;
-  const lines = align([['  ', title, 'mean', '95 %', 'to first', '95 %', 'told apart'], ...rows], ALIGNMENTS);
+  const lines = align([['  ', title, 'mean', '95 %', 'to first', '95 %', 'significant'], ...rows], ALIGNMENTS);
   const hidden = all.length - rows.length;
   return [
     ...(where.length === 0 ? [] : [paint('dim', `  at ${plain(where.join(', '))}`)]),

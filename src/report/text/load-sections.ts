@@ -77,7 +77,7 @@ export function batchesSections(result: Result, paint: Paint, width: number): Se
   );
   const notes = batches.flatMap(([name, batch]) => {
     const entries: readonly (readonly [number, string])[] = [
-      [batch.unfinished.mean, 'not over at the end'],
+      [batch.unfinished.mean, 'unfinished at the end'],
       [batch.preemptions.mean, 'preemptions'],
       [batch.copies.mean, 'speculative copies'],
       [batch.taskFailures.mean, 'tasks lost with their machine'],

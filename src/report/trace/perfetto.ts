@@ -168,7 +168,7 @@ export function createPerfetto({ nodes, window = {} }: TraceOptions): TraceForma
         const place = { pid: CLUSTER, tid: SKIPPED };
         const ts = Math.max(observation.from + shift, start ?? 0);
         const args = { seconds: (observation.time - observation.from) / 1e6 };
-        const slice = { ph: 'X', ...place, name: 'at rest, skipped', cat: 'skip', ts, dur: time - ts, args };
+        const slice = { ph: 'X', ...place, name: 'idle, skipped', cat: 'skip', ts, dur: time - ts, args };
         return [...name('skipped', { name: 'thread_name', ...place, args: { name: 'time that was skipped' } }), slice];
       }
       case 'protocol': {

@@ -11,7 +11,7 @@ import type { Scenario } from '../scenario.ts';
  * scenario is printed comes back when it is read.
  */
 const minimalFile = (): string => `
-name: Unspoken
+name: Defaults
 duration: 1s
 topology: {nodes: 1}
 services:

@@ -4,7 +4,9 @@ import { type Platform, platformOptions } from './platform.ts';
 
 const kubernetes: Platform = {
   name: 'kubernetes',
-  summary: 'out of service discovery after 50 s, started elsewhere 5 min later, and nowhere if too much looks broken',
+  summary:
+    'a silent node leaves service discovery after 50 s, and its work is rescheduled 5 min later unless too ' +
+    'many nodes look broken',
   source: 'Kubernetes 1.37, pkg/controller/nodelifecycle',
   options: platformOptions({
     heartbeat: [10 * SECOND, 'kubelet of Kubernetes 1.37: nodeLeaseDurationSeconds of 40 s, renewed every quarter'],
@@ -21,7 +23,7 @@ const kubernetes: Platform = {
 
 const nomad: Platform = {
   name: 'nomad',
-  summary: 'started elsewhere as soon as a heartbeat is 10 s late',
+  summary: 'work is rescheduled as soon as a heartbeat is 10 s late',
   source: 'Nomad, nomad/heartbeat.go',
   options: platformOptions({
     heartbeat: [15 * SECOND, 'Nomad: min_heartbeat_ttl of 10 s, drawn out to 10 to 20 s; here their mean'],
@@ -34,7 +36,7 @@ const nomad: Platform = {
 
 const swarm: Platform = {
   name: 'swarm',
-  summary: 'down after three heartbeats of 5 s, and started elsewhere 5 s later',
+  summary: 'a node is down after three missed heartbeats of 5 s, and its work is rescheduled 5 s later',
   source: 'moby/swarmkit, manager/dispatcher',
   options: platformOptions({
     heartbeat: [5 * SECOND, 'SwarmKit: DefaultHeartBeatPeriod'],
@@ -47,7 +49,7 @@ const swarm: Platform = {
 
 const yarn: Platform = {
   name: 'yarn',
-  summary: 'for batch clusters: containers are lost after 10 min, and up to 13 min 20 s as it looks seldom',
+  summary: 'for batch clusters: containers are lost after 10 min, or up to 13 min 20 s because checks are infrequent',
   source: 'Hadoop 3.4, NMLivelinessMonitor',
   options: platformOptions({
     heartbeat: [SECOND, 'Hadoop 3.4: yarn.resourcemanager.nodemanagers.heartbeat-interval-ms'],
@@ -60,7 +62,7 @@ const yarn: Platform = {
 
 const hdfs: Platform = {
   name: 'hdfs',
-  summary: 'dead after 2 × 5 min + 10 × 3 s, and up to 5 min later as it looks seldom',
+  summary: 'a node is dead after 2 × 5 min + 10 × 3 s, or up to 5 min later because checks are infrequent',
   source: 'Hadoop 3.4, HeartbeatManager and DatanodeManager',
   options: platformOptions({
     heartbeat: [3 * SECOND, 'Hadoop 3.4: dfs.heartbeat.interval'],

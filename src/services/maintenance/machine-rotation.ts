@@ -119,7 +119,7 @@ export class MachineRotation {
       const name = this.nameOf(node);
       const [led] = this.storeDrain.ledFrom(node);
       if (led !== undefined && phase !== 'back') return `${led.name} is still led from ${name}`;
-      if (phase !== 'back') return `${name} still has something to do`;
+      if (phase !== 'back') return `${name} is still draining`;
       return cluster.isRunning(node) ? `${budget.ailing(node)} does not work on ${name} yet` : `${name} is down`;
     }
     for (const node of this.waiting) {

@@ -6,8 +6,9 @@ import type { ServerAmount } from '../pool/releases/release.ts';
 
 export const MAINTENANCE_ORDERS = {
   'leader-last':
-    'servers and machines with tasks are drained, stores hand over leadership first, who leads comes last, and nobody is touched before the others have caught up',
-  'as-listed': 'machines are switched off one after the other, whatever runs there; the next when the last is on again',
+    'nodes are drained first, stores transfer leadership, leaders go last, and the next node waits until the ' +
+    'others have caught up',
+  'as-listed': 'nodes are switched off in the listed order without draining, each when the previous one is back',
 } as const;
 
 export interface MaintenanceSpec {

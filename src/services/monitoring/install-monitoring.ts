@@ -114,7 +114,7 @@ function startTimers(
       collector.scrape();
       scrapeEvent = kernel.at(nextScrape(), PRIORITY.measure, scrape);
     },
-    { name: 'monitoring asks for figures' },
+    { name: 'monitoring scrapes metrics' },
   );
   const evaluation = kernel.register(
     () => {

@@ -54,7 +54,7 @@ const takes = (standard: DistributionSpec, source: string): Parameters => ({
 
 const restart: RepairAction = {
   name: 'restart',
-  summary: 'takes the machine off the power and puts it back: ends a crash or a standstill, and makes nobody faster',
+  summary: 'power-cycles the node: ends a crash or a pause, but does not cure slowness',
   options: takes(constantSpec(MINUTE), 'own: firmware, kernel and services are up within about a minute'),
   run({ nodes: [node], world: { machines }, after, done }) {
     const turnOn = machines.turnOff(node);
@@ -68,8 +68,7 @@ const restart: RepairAction = {
 
 const replace: RepairAction = {
   name: 'replace',
-  summary:
-    'another machine in its place, with its name and what was on its disk: ends whatever was wrong with the old one',
+  summary: 'replaces the node with a new one that has the same name and disk contents: ends all faults of the old one',
   options: takes(constantSpec(97 * SECOND), 'Mao and Humphrey, IEEE CLOUD 2012: Linux on EC2, on average'),
   run({ nodes: [node], world: { machines }, after, done }) {
     const turnOn = machines.turnOff(node);
@@ -83,7 +82,7 @@ const replace: RepairAction = {
 
 const evict: RepairAction = {
   name: 'evict',
-  summary: 'what runs there is started elsewhere, if a machine is free; the machine itself is left as it is',
+  summary: "reschedules the node's work on a free node, if there is one; the node itself is not repaired",
   sparesMachine: true,
   options: {},
   applies: ([node], { movable }) => movable.has(node),
@@ -104,7 +103,7 @@ const isLedFrom = (store: ReplicatedStore, nodes: readonly NodeId[]): boolean =>
 
 const failOver: RepairAction = {
   name: 'fail-over',
-  summary: 'another replica leads the stores that this machine leads',
+  summary: 'transfers the leadership of stores that this node leads to other replicas',
   findsMachine: true,
   sparesMachine: true,
   options: {},
@@ -138,7 +137,7 @@ const spareOf = (store: ReplicatedStore, { isRunning }: RepairWorld): NodeId | u
 
 const reReplicate: RepairAction = {
   name: 're-replicate',
-  summary: 'a store gets a new replica on one of its spares, in place of the one on this machine',
+  summary: "replaces this node's replica of a store with a new one on a spare node",
   sparesMachine: true,
   options: {},
   applies: ([node], world) =>
@@ -166,12 +165,12 @@ const reReplicate: RepairAction = {
 
 const page: RepairAction = {
   name: 'page',
-  summary: 'somebody on call is woken, looks into it and ends whatever does not end by itself',
+  summary: 'pages the on-call operator, who then repairs any fault that does not end by itself',
   byPeople: true,
   options: {
     reacts: {
       type: 'random-duration',
-      doc: 'how long until somebody is at work on it',
+      doc: 'the time until the operator starts to work',
       default: constantSpec(5 * MINUTE),
       source:
         'greatcircle.com, "How often should your engineers be on call?", 2018: 5 min at Google where it is urgent',

@@ -11,14 +11,14 @@ export interface RepairPreset {
 const presets: readonly RepairPreset[] = [
   {
     name: 'people',
-    summary: 'nothing is automatic: somebody on call is woken for a machine that is gone',
-    source: 'own: what is left where nobody has automated anything',
+    summary: 'no automation: the on-call operator is paged for a node that is gone',
+    source: 'own: the baseline without automation',
     example: '{dead: {when: gone, do: page}}',
   },
   {
     name: 'automatic',
-    summary: 'a machine that is gone is restarted, then replaced, and then somebody is woken',
-    source: 'Cluster API, MachineHealthCheck: so in its example, after 5 min, but for the restart',
+    summary: 'a node that is gone is restarted, then replaced, and then an operator is paged',
+    source: 'Cluster API, MachineHealthCheck: its example acts after 5 min, without the restart',
     example: '{dead: {when: gone, do: [restart, replace, page]}}',
   },
 ];

@@ -8,9 +8,9 @@ import type { NodeId } from '../../kernel/observation.ts';
 
 /** What says that a machine is not well, besides alerts and groups of members by their names. */
 export const SIGNALS = {
-  silent: 'the control plane hears nothing of it, or has given it up',
-  gone: 'the control plane has given it up',
-  unhealthy: 'somebody who calls it has taken it out: its health checks fail, or its requests do',
+  silent: 'the control plane gets no heartbeats from the node, or has declared it gone',
+  gone: 'the control plane has declared the node gone',
+  unhealthy: 'a caller has taken the node out of rotation, because its health checks or requests fail',
 } as const;
 
 export interface RepairRule {

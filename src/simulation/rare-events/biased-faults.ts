@@ -203,7 +203,7 @@ function sourcesOf(fault: PreparedFault): Source[] {
   const { spec, kind, parameters, members } = fault;
   const { schedule } = spec;
   const gap = schedule.type === 'mtbf' ? schedule.mtbf : schedule.type === 'every' ? schedule.gap : undefined;
-  if (gap?.kind !== 'exponential') throw new RangeError(`fault ${spec.name} has a memory: it cannot be biased`);
+  if (gap?.kind !== 'exponential') throw new RangeError(`fault ${spec.name} is not memoryless: it cannot be biased`);
   const lasts = schedule.type === 'mtbf' ? schedule.repair : spec.length;
   const length = lasts === undefined ? undefined : createDistribution(lasts);
   const meanLength = lasts === undefined ? (kind.naturalLength?.(parameters, 1) ?? 0) : typicalLength(lasts);

@@ -20,8 +20,8 @@ describe('evenly spaced values', () => {
 
   it.each([
     ['1s..500ms:3', /the same unit/],
-    ['1h30m..2h30m:3', /one number and one unit/],
-    ['a..b:3', /one number and one unit/],
+    ['1h30m..2h30m:3', /one number with a unit/],
+    ['a..b:3', /one number with a unit/],
     ['1s..2s:1', /2 to 1000 values, not 1$/],
     ['1s..2s:99999', /not 99999/],
     ['1s..1s:3', /both ends of "1s..1s:3" are the same/],

@@ -86,7 +86,7 @@ describe('narrate', () => {
     };
     expect(answered([0, 2], false)).toBe(', after n3 had confirmed that it leads');
     expect(answered([0, 1, 2], true)).toBe(', by its lease from n2 and n3');
-    expect(answered([0], false)).toBe(", on n1's word alone");
+    expect(answered([0], false)).toBe(', by n1 without confirming its leadership');
   });
 
   it('names what was not on disk yet, and what promises reported', () => {
@@ -256,7 +256,7 @@ describe('narrate', () => {
       protocol(12, 2, { type: 'snapshot', action: 'installed', index: 9, term: 2 }),
     ]);
     expect(told(recorded)).toBe(`
-0.010 s: n1 goes by the configuration of entry 3: voters n1 and n2 jointly with n1, n2 and n3
+0.010 s: n1 adopts the configuration of entry 3: voters n1 and n2 jointly with n1, n2 and n3
 0.012 s: n3 installs a snapshot of everything up to entry 9 (term 2)
 0.012 s: quorum-intersection is violated: d
 `);

@@ -1,4 +1,4 @@
-/** What was waited for adds up to the time that was waited. */
+/** Downtime by phase of repair adds up to the time that was waited. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { metricsOf } from '../../../src/measure/metrics.ts';

@@ -28,8 +28,8 @@ describe('the page of a campaign', () => {
       differing: ['seed 7'],
     });
     expect(asleep).not.toContain(reloads);
-    expect(asleep).toContain('these hunters would find nothing else either');
-    expect(asleep).toContain('seed 7 came out differently');
+    expect(asleep).toContain('The self-test failed');
+    expect(asleep).toContain('seed 7 gave a different result');
   });
 
   it.skipIf(!existsSync(CHROMIUM))(`fits every screen and asks for nothing (${CHROMIUM})`, async () => {

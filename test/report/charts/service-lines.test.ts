@@ -23,12 +23,12 @@ describe('charts of pools over time', () => {
   if (!parsed.ok) throw new Error(parsed.problems.map(({ message }) => message).join('\n'));
   const run = runScenario(parsed.scenario, 1, { timeline: true })!;
 
-  it('shade the time while a fault was in force, and name it', () => {
+  it('shade the time while a fault was active, and name it', () => {
     const chart = poolGoodputChart(result, [run])!;
     const faults = chart.rows.filter(({ measure }) => measure === 'fault');
     expect(faults).toEqual([expect.objectContaining({ service: 'web', start: 5, end: 15, value: null })]);
     expect(faults[0].text).toContain('n1');
-    expect(chart.caption).toContain('Shaded while a fault was in force: slow-cpu.');
+    expect(chart.caption).toContain('Shaded while a fault was active: slow-cpu.');
   });
 
   it('say so where there were too many faults to draw', () => {

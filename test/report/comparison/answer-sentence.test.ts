@@ -78,12 +78,12 @@ describe('the answer of a comparison', () => {
   });
 
   it('says so where nothing differs at all, whatever the number of seeds', () => {
-    expect(answer([slow, slow, slow])).toMatch(/^Nothing measured differs between the variants/);
-    expect(answer([[1], [1], [1]])).toMatch(/^Nothing measured differs/);
+    expect(answer([slow, slow, slow])).toMatch(/^No metric differs between the variants/);
+    expect(answer([[1], [1], [1]])).toMatch(/^No metric differs/);
   });
 
   it('of one seed is that it cannot tell', () => {
-    expect(answer([[1], [2], [3]])).toMatch(/^One seed cannot tell/);
+    expect(answer([[1], [2], [3]])).toMatch(/^One seed cannot distinguish/);
   });
 
   it('has what another metric says against it', () => {
@@ -135,7 +135,7 @@ describe('the answer of a comparison', () => {
       'availability.requests >= 99% is missed by balancer=maglev.',
     ]);
     expect(answer([...three.slice(0, 2), figures(slow, 1, 1)], { expect: [expect99] })).toBe(
-      'maglev has the lowest latency.web.call.p99, but jump-hash breaks an invariant.',
+      'maglev has the lowest latency.web.call.p99, but jump-hash violates an invariant.',
     );
     const none = three.map((runs) => runs.map((run) => ({ ...run, 'availability.requests': 0.5 })));
     expect(answer(none, { expect: [expect99] })).toMatch(/, but every variant misses availability\.requests >= 99%\.$/);

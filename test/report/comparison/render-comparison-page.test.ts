@@ -68,7 +68,9 @@ describe('renderComparisonPage', () => {
     const [header] = (await page('names by availability')).split('</header>');
     expect(header).toContain('<p class="answer">raft with pre-vote has the highest availability.time: 99.999138 %');
     expect(await page('names by availability')).toContain('<td class="text">2–3</td><td class="text">multi-paxos</td>');
-    expect(await page('one seed')).toContain('<p class="answer">One seed cannot tell a difference from luck');
+    expect(await page('one seed')).toContain(
+      '<p class="answer">One seed cannot distinguish a real difference from chance',
+    );
     expect(await page('zeros')).toContain('<td class="number">the same</td>');
   });
 

@@ -29,7 +29,7 @@ describe('the gallery', () => {
   });
 
   it('says which failed, and why', async () => {
-    const unsound = { ...entries[0], trouble: 'balancer=random: breaks an invariant' };
+    const unsound = { ...entries[0], trouble: 'balancer=random: violates an invariant' };
     const text = await renderGallery([unsound, FAILED], '0.1.0');
     expect(text).toContain('✗ 2 of 2 failed');
     expect(text).toContain('<pre>broken.yaml:3:1: unknown key &lt;b&gt;</pre>');

@@ -18,7 +18,7 @@ describe('the page of a verdict', () => {
   it('draws the operations, the path and what cannot be placed', async () => {
     const page = await renderHistoryPage(checked('stale-read'), '1.2.3');
     expect(page).toContain(
-      'No order of the operations of a explains read → 1 by process 3 (line 9); until then there is one.',
+      'No order of the operations of a explains read → 1 by process 3 (line 9); the history before it is linearizable.',
     );
     expect(page.match(/class="operation placed"/g)).toHaveLength(3);
     expect(page.match(/class="operation stuck"/g)).toHaveLength(1);

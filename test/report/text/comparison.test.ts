@@ -33,7 +33,7 @@ would show a difference of 150 µs.
 4 variants, 4 seeds each
 
 latency.web.call.p99, lower is better
-       by balancer      mean  95 %       to first  95 %       told apart
+       by balancer      mean  95 %       to first  95 %       significant
   1–2  round-robin   13.4 ms  ± 1.2 ms
   1–2  power-of-two  13.2 ms  ± 1.6 ms    −150 µs  ± 459 µs   +28 seeds
     3  random          92 ms  ± 3.44 ms  +78.6 ms  ± 3.62 ms  yes
@@ -52,9 +52,7 @@ gains little here.
       runsOf(P99).filter(({ seed }) => seed === 0),
       CONTEXT,
     );
-    expect(renderComparison(one, STYLE)).toMatch(
-      /one seed\n[\s\S]*\nOne seed says nothing about which differences are real/,
-    );
+    expect(renderComparison(one, STYLE)).toMatch(/one seed\n[\s\S]*\nOne seed cannot show which differences are real/);
   });
 
   it('shows a few of many rankings, and says what it left out', () => {

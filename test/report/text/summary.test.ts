@@ -68,7 +68,7 @@ describe('renderSummary', () => {
     const time = availability.time && { ...availability.time, byZone: { a: 1, b: 0.975, c: 1 } };
     const summary = { ...rest, virtualSeconds: 864_000, availability: { ...availability, time } };
     expect(renderSummary({ ...result, summary }, { color: false, width: 80 }).replace(/\s+/g, ' ')).toContain(
-      'This is the mean over the 3 zones that writes are probed from. Down were b for 6 h, the other 2 never.',
+      'This is the mean over the 3 zones that send probes. Downtime by zone: b for 6 h, the other 2 never.',
     );
   });
 

@@ -141,7 +141,7 @@ clients: {probes: {kind: probe, target: store, every: 1s}}
 
   it('is drawn as long as it was', () => {
     const shift = -calm.seen[0].time;
-    const drawn = eventsOf(calm).filter(({ name }) => name === 'at rest, skipped');
+    const drawn = eventsOf(calm).filter(({ name }) => name === 'idle, skipped');
     expect(drawn.map(({ ts, dur = 0 }) => [ts - shift, ts - shift + dur])).toEqual(
       skips.map(({ from, time }) => [from, time]),
     );
@@ -154,7 +154,7 @@ clients: {probes: {kind: probe, target: store, every: 1s}}
     const [line, ...others] = linesOf(calm, window);
     expect(JSON.parse(line)).toMatchObject({ kind: 'skip', from });
     expect(others).toEqual([]);
-    const drawn = eventsOf(calm, window).filter(({ name }) => name === 'at rest, skipped');
+    const drawn = eventsOf(calm, window).filter(({ name }) => name === 'idle, skipped');
     expect(drawn).toMatchObject([{ ts: window.from, dur: 10 * SECOND }]);
   });
 });

@@ -359,7 +359,7 @@ describe('pairing', () => {
       event(0, 'ok', 'read', { line: 4 }),
     ]);
     expect(problems.map(({ line, message }) => [line, message])).toEqual([
-      [2, 'process 0 begins a write while its read (line 1) is under way'],
+      [2, 'process 0 begins a write while its read (line 1) is in flight'],
       [3, 'process 1 completes an operation that it never began'],
       [4, 'process 0 completes a read, but what it began is a write (line 2)'],
     ]);

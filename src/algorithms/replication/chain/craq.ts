@@ -23,7 +23,9 @@ import { createDirtyVersions } from './dirty-versions.ts';
 const options = {
   consistency: {
     type: { oneOf: ['strong', 'bounded', 'eventual'] },
-    doc: 'what reads may see. strong: what is committed; eventual: the newest version that the asked replica has; bounded: the same, as long as it is few versions ahead',
+    doc:
+      'the consistency of reads. strong: the committed version; eventual: the newest version at the replica; ' +
+      'bounded: the same, if it is only a few versions ahead of the committed one',
     default: 'strong',
     source: 'ATC ’09, §2.4',
   },
@@ -54,7 +56,8 @@ const isVersionMessage = (message: Message): message is VersionMessage =>
 
 export const craq: ReplicationScheme = {
   name: 'craq',
-  summary: 'a chain in which every replica answers reads, and asks the tail about what is being written',
+  summary:
+    'chain replication in which every replica serves reads, and asks the tail about keys with uncommitted writes',
   source: 'Terrace and Freedman, USENIX ATC 2009',
   options,
   check: checkGroupOptions,

@@ -2,10 +2,12 @@
 
 export const RECONFIGURATION_ORDERS = {
   'learner-first':
-    'one at a time, a new replica follows without a vote until it has caught up, then an old one leaves; who leads leaves last, after handing over; it waits where the store would bear fewer failures than it is made for',
+    'one at a time, a new replica joins as a learner, is promoted when it has caught up, and then an old one ' +
+    'leaves. The leader transfers leadership and leaves last. A step waits if it would reduce the number of ' +
+    'failures that the store tolerates',
   'remove-first':
-    'one at a time, an old replica is switched off and removed, then a new one gets a vote, whatever it has by then',
-  'at-once': 'all new replicas get their votes together, whatever they have by then, and the old ones are switched off',
+    'one at a time, an old replica is stopped and removed, and then a new one becomes a voter without catching up first',
+  'at-once': 'all new replicas become voters at once without catching up first, and the old ones are stopped',
 } as const;
 
 export type ReconfigurationOrder = keyof typeof RECONFIGURATION_ORDERS;

@@ -19,7 +19,7 @@ export interface ScheduleChecker {
 
 export const ms = (n: number) => n * MILLISECOND;
 
-/** Quick timeouts, small messages and snapshots often, so that a second of virtual time sees everything. */
+/** Quick timeouts, small messages and snapshots often, so that a second of simulated time sees everything. */
 export const QUICK: ParameterValues = {
   electionTimeout: { min: ms(100), max: ms(200) },
   heartbeatInterval: ms(20),
