@@ -6,6 +6,7 @@ import { printScenario } from '../../src/scenario/print/print-scenario.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import type { ConditionsName, Experiment } from './generate/experiments.ts';
 import { takeNodes } from './generate/machines.ts';
+import { attributed } from './properties/attribution.ts';
 import { changesAreHarmless, fullyAvailable, noViolation, recovers, releaseIsBlamed } from './properties/behaviour.ts';
 import { consistent, wellFormed } from './properties/consistency.ts';
 import { type Metrics, sameMetrics } from './properties/equivalence.ts';
@@ -21,7 +22,7 @@ export interface Verdict {
 
 type Property = (outcome: Outcome, experiment: Experiment) => Finding[];
 
-/** In addition to `wellFormed`, `consistent` and `printsBack`, which always hold. */
+/** In addition to `wellFormed`, `consistent`, `attributed` and `printsBack`, which always hold. */
 const PROPERTIES: Readonly<Record<ConditionsName, readonly Property[]>> = {
   healthy: [noViolation, fullyAvailable],
   faults: [noViolation, recovers],
@@ -37,7 +38,7 @@ export function checkExperiment(experiment: Experiment): Verdict {
     const parsed = parseScenario(writeScenario(experiment));
     if (!parsed.ok) return { refusal: parsed.problems[0].message, findings: [] };
     const outcome = simulate(parsed.scenario, experiment.seed);
-    const properties = [wellFormed, consistent, printsBack, ...PROPERTIES[experiment.conditions]];
+    const properties = [wellFormed, consistent, attributed, printsBack, ...PROPERTIES[experiment.conditions]];
     return { findings: properties.flatMap((property) => property(outcome, experiment)) };
   } catch (error) {
     const detail = (error as Error).stack?.split('\n').slice(0, 4).join('\n') ?? String(error);

@@ -1,6 +1,8 @@
 /** From finished runs to the contents of comparison.json; pure, and the same in whatever order the runs come. */
+
 import { confidenceInterval } from '../core/statistics/confidence-interval.ts';
 import { toSeconds } from '../core/time.ts';
+import { isZeroIfAbsent } from '../measure/causes/cause-metrics.ts';
 import type { IncidentSizes } from '../measure/intervals/run-losses.ts';
 import { metricInfo } from '../measure/metric-info.ts';
 import type { CompareAxis, CompareChange } from '../scenario/compare-spec.ts';
@@ -138,7 +140,7 @@ function tabulate(runs: readonly ComparedRun[], variants: number, seeds: readonl
 
 /** A reason that no request failed for is not listed: it was counted all the same. */
 const figure = (run: ComparedRun | undefined, name: string): number | null =>
-  run === undefined ? null : (run.metrics[name] ?? (name.startsWith('errors.') ? 0 : null));
+  run === undefined ? null : (run.metrics[name] ?? (isZeroIfAbsent(name) ? 0 : null));
 
 /** What every variant that was run has in at least one run, in the order of the first run. */
 function namesOf(table: Table): string[] {
@@ -149,7 +151,7 @@ function namesOf(table: Table): string[] {
     for (const name of own) names.add(name);
     return runs.length === 0 ? [] : [own];
   });
-  return [...names].filter((name) => name.startsWith('errors.') || had.every((own) => own.has(name)));
+  return [...names].filter((name) => isZeroIfAbsent(name) || had.every((own) => own.has(name)));
 }
 
 /** Those asked for, each once, then the others. */

@@ -6,6 +6,7 @@
  * Columns hold numbers. What many rows have in common, their *subject*, has a number, too.
  */
 import type { Micros } from '../core/time.ts';
+import type { CallFailure } from './call-failure.ts';
 import { isAnsweredOutcome } from './is-answered.ts';
 import type { AttemptObservation, NodeId, OperationObservation } from './observation.ts';
 
@@ -116,6 +117,7 @@ export class OperationRows extends Rows<Caller> {
   users = new Int32Array(FEW);
   /** Of those that were not answered. */
   readonly reasons: (string | undefined)[] = [];
+  readonly failures: (CallFailure | undefined)[] = [];
   /** Of one that ends: how many were made from it on, a hint at where to look for it; 0 if nobody knows, and of the others. */
   ages = new Int32Array(FEW);
   /** Operations so far. */
@@ -129,6 +131,7 @@ export class OperationRows extends Rows<Caller> {
     user: number,
     reason: string | undefined,
     age = 0,
+    failure?: CallFailure,
   ): void {
     const row = this.count++;
     this.subjects[row] = caller;
@@ -138,17 +141,20 @@ export class OperationRows extends Rows<Caller> {
     this.users[row] = user;
     if (change === MADE) this.made++;
     this.ages[row] = change === MADE ? 0 : age;
-    if (change > ANSWERED) this.reasons[row] = reason;
+    if (change > ANSWERED) {
+      this.reasons[row] = reason;
+      this.failures[row] = failure;
+    }
     if (this.count === this.times.length) this.overflow();
   }
 
   addRecord(operation: OperationObservation): void {
-    const { service, client, probe, node, zone, f, time, invokedAt, user, reason } = operation;
+    const { service, client, probe, node, zone, f, time, invokedAt, user, reason, failure } = operation;
     const known = this.known.findIndex(
       (caller) => caller.f === f && caller.node === node && caller.client === client && caller.service === service,
     );
     const caller = known < 0 ? this.enter({ service, client, probe, node, zone, f }) : known;
-    this.add(caller, changeOf(operation), time, invokedAt, user, reason);
+    this.add(caller, changeOf(operation), time, invokedAt, user, reason, 0, failure);
   }
 
   protected override makeRoom(rows: number): void {

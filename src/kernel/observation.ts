@@ -7,6 +7,7 @@ import type { Grounds } from '../algorithms/consensus/consensus.ts';
 import type { ProcessId } from '../algorithms/environment.ts';
 import type { ProtocolEvent } from '../algorithms/protocol-event.ts';
 import type { Micros } from '../core/time.ts';
+import type { CallFailure } from './call-failure.ts';
 
 export type NodeId = number;
 
@@ -133,6 +134,8 @@ export interface OperationObservation {
   readonly waited?: Micros;
   /** Why it failed or is unknown: `timeout`, `not-leader`, `overload`, … */
   readonly reason?: string;
+  /** Evidence of why a call failed, where the caller has any. */
+  readonly failure?: CallFailure;
   /** For an acknowledged write: where the log holds it. */
   readonly position?: { readonly index: number; readonly term: number };
 }

@@ -6,7 +6,7 @@
 import { createHistogram } from '../core/statistics/histogram.ts';
 import { type Micros, toSeconds } from '../core/time.ts';
 import { quantilesOf } from './aggregate-runs.ts';
-import type { Episode } from './incidents/leadership.ts';
+import type { Episode } from './incidents/episodes.ts';
 import type { Failover, Quantiles, RunResult, Summary } from './result.ts';
 
 export function failoversOf(

@@ -2,6 +2,7 @@
 
 import { nearestName } from '../core/nearest-name.ts';
 import { ALERT_METRICS } from './alerts/alert-metrics.ts';
+import { SERVICE_METRICS } from './causes/cause-metrics.ts';
 import { CHANGE_METRICS } from './changes/change-metrics.ts';
 import { metricFamilies } from './metric-families.ts';
 import { type MetricMeaning, means } from './metric-meaning.ts';
@@ -29,6 +30,8 @@ const MEANINGS: readonly (readonly [pattern: RegExp, meaning: MetricMeaning])[] 
   [/^downtime\..*incidents$/, means('count', 'lower')],
   [/^downtime\..*share$/, means('share', 'neither')],
   [/^downtime\./, means('seconds', 'lower')],
+  [/^lostRequests\..*share$/, means('share', 'neither')],
+  [/^lostRequests\./, means('count', 'lower')],
   [/^(incidents|violations|errors)$/, means('count', 'lower')],
   [/^cost\./, means('money', 'lower')],
   [/^errors\./, means('count', 'lower')],
@@ -49,6 +52,7 @@ const figureOf = (name: string, known: Readonly<Record<string, MetricMeaning>>):
 export function metricInfo(name: string): MetricMeaning {
   const family = metricFamilies.get(name.split('.')[0]);
   if (family !== undefined) return family.meaning?.(name) ?? figureOf(name, family.metrics) ?? NUMBER;
+  if (name.startsWith('services.')) return figureOf(name, SERVICE_METRICS) ?? NUMBER;
   if (name.startsWith('alerts.')) return figureOf(name, ALERT_METRICS) ?? NUMBER;
   if (name.startsWith('changes.')) return figureOf(name, CHANGE_METRICS) ?? NUMBER;
   if (name.startsWith('repair.')) return figureOf(name, REPAIR_METRICS) ?? NUMBER;

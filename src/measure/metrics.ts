@@ -19,6 +19,7 @@
  * | `changes.<change>.<figure>` | see `changes/change-metrics.ts`; means over runs; changes are named as in `services/planned-changes.ts` |
  * | `downtime.seconds`, `downtime.<cause>.seconds`, `.share`, `.incidents` | over all runs; causes with hyphens (`loss-of-quorum`) |
  * | `cost.perYear` | US dollars for all machines; see `simulation/system-cost.ts` |
+ * | `downtime.service.…`, `downtime.source.…`, `lostRequests.…`, `services.…` | see `causes/cause-metrics.ts` |
  * | `incidents`, `violations`, `errors`, `errors.<reason>`, `virtualSeconds`, `skippedSeconds` | over all runs |
  * | `rareEvents.<figure>`, `rareEvents.<cause>.<figure>` | `unavailability`, `unavailability.ci95.lo`, `.hi`, `.relativeError`, `nines`, `downtimeSecondsPerYear`, `incidentsPerYear`; a cause never seen has none |
  *
@@ -26,6 +27,7 @@
  */
 
 import { alertMetrics } from './alerts/alert-metrics.ts';
+import { causeMetrics, isZeroIfAbsent } from './causes/cause-metrics.ts';
 import { changeMetrics } from './changes/change-metrics.ts';
 import { CAUSES } from './incidents/causes.ts';
 import { metricFamilies } from './metric-families.ts';
@@ -36,7 +38,7 @@ import type { AvailabilityEstimate, Quantiles, Summary } from './result.ts';
 
 /** Undefined if it was not measured. Where nothing failed for a reason, or was repaired in a way, that is none and not unknown. */
 export const lookUpMetric = (summary: Summary, path: string): number | undefined =>
-  metricsOf(summary).get(path) ?? (path.startsWith('errors.') || isRepairCount(summary, path) ? 0 : undefined);
+  metricsOf(summary).get(path) ?? (isZeroIfAbsent(path) || isRepairCount(summary, path) ? 0 : undefined);
 
 const isRepairCount = ({ repair }: Summary, path: string): boolean =>
   repair !== undefined && /^repair\.[a-z-]+\.need(ed|less)$/.test(path);
@@ -84,6 +86,7 @@ export function metricsOf(summary: Summary): ReadonlyMap<string, number> {
   }
   if (summary.cost !== undefined) addAll(metrics, 'cost', summary.cost);
   addDowntime(metrics, summary);
+  for (const [name, value] of causeMetrics(summary)) metrics.set(name, value);
   addErrors(metrics, summary);
   if (summary.rareEvents !== undefined) {
     addRareEvents(metrics, 'rareEvents', summary.rareEvents);

@@ -4,9 +4,8 @@ import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 import type { ObservedAlerts } from './alerts/watch-alerts.ts';
 import type { ObservedBatch } from './batches/watch-batches.ts';
+import type { ObservedService } from './causes/watch-system.ts';
 import type { DegradationOf } from './incidents/fault-log.ts';
-import type { LeaderlessOptions } from './incidents/leaderless.ts';
-import type { VotersOptions } from './incidents/voters.ts';
 import type { observeUntil } from './measured-requests.ts';
 import type { ObservedClient } from './observed-client.ts';
 import type { CallWatcher } from './pools/call-log.ts';
@@ -17,25 +16,26 @@ import type { ConsensusStore } from './replication/lost-by-consensus.ts';
 import type { WatchedStore } from './replication/watch-stores.ts';
 import type { SteadyStateLatencies } from './steady-state-latencies.ts';
 
-export interface ObservedStore extends Pick<VotersOptions, 'voters' | 'votes' | 'membersNeeded'> {
+export interface ObservedStore {
   readonly name: string;
+  /** The nodes of its voters at boot. */
+  readonly voters: readonly NodeId[];
   /** Replicated by a scheme, and not by consensus. */
   readonly scheme?: true;
   /** For a leaderless scheme: see `ReplicationScheme.writesNeed`. */
   readonly writesNeed?: number;
   readonly left?: WatchedStore['left'];
-  readonly writeQuorums?: LeaderlessOptions['writeQuorums'];
   readonly copies?: number;
   readonly replicaSets?: WatchedStore['replicaSets'];
   readonly lastIndex?: ConsensusStore['lastIndex'];
-  /** For a shard: the store that it belongs to. */
-  readonly store?: string;
 }
 
 export interface ObserveRunOptions {
   readonly trace: Trace;
   /** Names by node id. */
   readonly nodes: readonly string[];
+  /** All services, whatever their kind. */
+  readonly system: readonly ObservedService[];
   readonly services: readonly ObservedStore[];
   /** Absent: none. */
   readonly pools?: readonly ObservedPool[];
@@ -57,11 +57,6 @@ export interface ObserveRunOptions {
   readonly timeline: boolean;
   /** The latencies of the steady states in which time is skipped. */
   readonly steady?: SteadyStateLatencies;
-  /**
-   * Whether a message sent now from one node to the other could arrive (`Cluster.connected`). Without it, causes of
-   * downtime that involve connectivity are inferred from the kinds of the faults.
-   */
-  readonly connected?: (from: NodeId, to: NodeId) => boolean;
   /** What the servers of a pool have counted so far, numbered as in its `nodes`. Without it pools have no busy shares and queues. */
   readonly use?: (pool: string, server: number) => ServerUse;
   /** Subscribes a watcher to the calls to a pool. Without it pools have no goodput. */

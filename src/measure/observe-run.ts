@@ -58,18 +58,21 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
   const alerts = options.alerts && watchAlerts(within, options.alerts);
   const repairs = options.repairs && watchRepairs(within, options.repairs, period);
   const timeline = options.timeline ? observeTimeline(options, within) : undefined;
-  const costs = options.changes === true ? watchCosts(trace, clients, period, downtime.blame) : undefined;
+  const costs = options.changes === true ? watchCosts(trace, clients, period, downtime.causes) : undefined;
 
   return {
     get nextLook() {
       return services.pools.nextLook;
     },
-    look: services.pools.look,
+    look(now) {
+      services.pools.look(now);
+      downtime.look(now);
+    },
     get underWay() {
       return requests.underWay;
     },
     finish(facts) {
-      const { places, incidents, failovers } = downtime.finish(repairs);
+      const { places, incidents, failovers, system } = downtime.finish(repairs);
       const byTime = availabilityByTime(places, end - start);
       const byRequest = requests.finish();
       const curve = users();
@@ -101,9 +104,11 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
         unanswered: byRequest.unanswered,
         errors: byRequest.errors,
         errorsByService: byRequest.errorsByService,
+        lostRequests: downtime.causes.finish(byRequest.errorsByService),
+        system,
         ...sections,
         ...(alerts === undefined ? {} : { alerts: alerts.finish(incidents, places.length > 0) }),
-        ...(costs === undefined ? {} : { changes: costs(places, downtime.known) }),
+        ...(costs === undefined ? {} : { changes: costs(places) }),
         ...(repairs === undefined ? {} : { repair: repairs.finish(places.length === 0 ? undefined : incidents) }),
         ...(drawn === undefined
           ? {}

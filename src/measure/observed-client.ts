@@ -3,6 +3,8 @@ import type { Micros } from '../core/time.ts';
 
 export interface ObservedClient {
   readonly name: string;
+  /** The service that it calls. */
+  readonly target?: string;
   readonly zones: readonly string[];
   /** Distinct users. */
   readonly users: number;

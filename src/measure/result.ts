@@ -10,6 +10,7 @@ import type { HistogramData } from '../core/statistics/histogram.ts';
 import type { AlertsSummary, RunAlerts } from './alerts/alert-result.ts';
 import type { AvailabilityEstimate, RequestCounts, WindowedUptime } from './availability/availability-result.ts';
 import type { BatchSummary, RunBatch } from './batches/batch-result.ts';
+import type { CauseTables, LostRequestCount, RunSystem, SystemSummary } from './causes/attribution.ts';
 import type { ChangeSummary, RunChange } from './changes/change-result.ts';
 import type { DetectionSummary, RunDetection } from './detection/detection-result.ts';
 import type { ElectionSummary, RunElection } from './elections/election-result.ts';
@@ -107,6 +108,9 @@ export interface RunResult {
   /** Reasons of failed and unknown requests, by count; in all, and by the service that they were made to. */
   readonly errors: Readonly<Record<string, number>>;
   readonly errorsByService?: Readonly<Record<string, Readonly<Record<string, number>>>>;
+  /** The same requests by service, cause and fault source. This and `system` are absent in runs of version 0.1.0. */
+  readonly lostRequests?: readonly LostRequestCount[];
+  readonly system?: RunSystem;
   /** By service; absent without any. */
   readonly pools?: Readonly<Record<string, RunPool>>;
   readonly batches?: Readonly<Record<string, RunBatch>>;
@@ -173,6 +177,9 @@ export interface Summary {
   /** Why requests had no answer: adds up to those that failed and those of unknown outcome. In all, and by service. */
   readonly errors: Readonly<Record<string, number>>;
   readonly errorsByService?: Readonly<Record<string, Readonly<Record<string, number>>>>;
+  /** Downtime and lost requests by service, cause and fault source. This and `system` are absent in results of version 0.1.0. */
+  readonly causes?: CauseTables;
+  readonly system?: SystemSummary;
   readonly violations: number;
   /** By service; absent without any. */
   readonly pools?: Readonly<Record<string, PoolSummary>>;

@@ -18,6 +18,7 @@ import { loadBalance, lorenzCurve } from '../core/statistics/load-balance.ts';
 import { toSeconds, YEAR } from '../core/time.ts';
 import { groupByName, quantilesOf } from './aggregate-runs.ts';
 import { summarizeAlerts } from './alerts/alert-metrics.ts';
+import { summarizeCauses } from './causes/summarize-causes.ts';
 import { summarizeChanges } from './changes/change-metrics.ts';
 import { failoverByStore } from './failover.ts';
 import { estimateAvailability } from './intervals/estimate-availability.ts';
@@ -34,7 +35,7 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
   const alerts = summarizeAlerts(runs);
   const failovers = createHistogram();
   for (const run of runs) for (const { seconds } of run.failovers) failovers.record(seconds);
-  return {
+  const summary: Summary = {
     virtualSeconds: total(runs.map((run) => run.virtualSeconds)),
     skippedSeconds: total(runs.map((run) => run.skippedSeconds)),
     ...costOf(runs),
@@ -57,6 +58,7 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
     ...changesOf(runs),
     ...rareEventsOf(runs),
   };
+  return { ...summary, ...summarizeCauses(runs, summary) };
 }
 
 /** One section for each metric family that the runs have. */

@@ -3,6 +3,7 @@
 import type { ProcessId } from '../algorithms/environment.ts';
 import type { CallPolicy } from '../algorithms/retry/call-policy.ts';
 import type { Micros } from '../core/time.ts';
+import type { CallFailure } from '../kernel/call-failure.ts';
 import type { NodeId } from '../kernel/observation.ts';
 
 export interface EgressCall {
@@ -16,8 +17,13 @@ export interface EgressCall {
 
 export interface Egress {
   readonly process: ProcessId;
-  /** `done` may be called at once. Not at all if the machine ends first. */
-  call(request: EgressCall, done: (ok: boolean) => void): void;
+  /**
+   * `done` may be called at once. Not at all if the machine ends first. `failure` is evidence for observers; without it, the health
+   * of the service explains a failed call. The result is what `inspect` needs to find the call.
+   */
+  call(request: EgressCall, done: (ok: boolean, failure?: CallFailure) => void): unknown;
+  /** Why a call in flight has no answer yet. Absent: the health of the service explains it. */
+  inspect?(call: unknown): CallFailure | undefined;
 }
 
 export interface CallSpec extends CallPolicy {

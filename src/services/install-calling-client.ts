@@ -83,10 +83,10 @@ function startCalls(
     pending++;
     egress.call(
       { key: murmur3(key), session: firstSession + user, priority: source.priorities[row], timeout: spec.timeout },
-      (ok) => {
+      (ok, failure) => {
         pending--;
         const reason = kernel.now - operation.invokedAt < spec.timeout ? 'failed' : 'timeout';
-        trace.publish({ ...operation, time: kernel.now, ...(ok ? { type: 'ok' } : { type: 'info', reason }) });
+        trace.publish({ ...operation, time: kernel.now, ...(ok ? { type: 'ok' } : { type: 'info', reason, failure }) });
         loop?.completed(user);
       },
     );

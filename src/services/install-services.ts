@@ -45,9 +45,9 @@ export function createServiceInstaller({ callEnded, ...world }: InstallerOptions
         ...egress,
         call(request, done) {
           const calledAt = kernel.now;
-          egress.call(request, (ok) => {
+          return egress.call(request, (ok, failure) => {
             callEnded(target.name, ok, kernel.now - calledAt);
-            done(ok);
+            done(ok, failure);
           });
         },
       };

@@ -1,6 +1,8 @@
 /** A service, as a scenario specifies it and as it runs. `service-kind.ts` has the contract that leads from one to the other. */
 
 import type { NodeId } from '../kernel/observation.ts';
+import type { SlotUse } from '../measure/causes/watch-system.ts';
+import type { HealthContext, HealthLog } from '../measure/incidents/health.ts';
 import type { ManagedService } from './control-plane/managed-service.ts';
 import type { Maintainable } from './maintenance/maintainable.ts';
 import type { MonitoredTarget } from './monitoring/service-monitor.ts';
@@ -40,6 +42,13 @@ export interface Service<Group = unknown> {
   readonly maintenance?: Maintainable;
   /** Whether it is idle or converged, for skipping time. Absent: it never is. */
   readonly steadyState?: SteadyState;
+  /**
+   * Starts to watch whether it is serving, degraded or down, and why: one log for each shard. This names the cause of every call to it
+   * that fails. `sampleHealth` makes a log from a function of the present state. Absent: it is down while none of its nodes runs.
+   */
+  health?(context: HealthContext): readonly HealthLog[];
+  /** How many of its request slots have been in use. Absent: it has no limit of requests in progress. */
+  slotUse?(): SlotUse;
   /** What the playground shows of the service on one of its nodes. Absent: nothing. */
   statusOn?(node: NodeId, observed: ObservedState): readonly ServiceStatus[];
 }

@@ -24,6 +24,7 @@ import type { ObserveContext } from '../services/service-kind.ts';
 import type { ClientSpec } from '../workload/client.ts';
 import type { Simulation } from './build-simulation.ts';
 import { poolsOf, storesOf } from './groups.ts';
+import { observedSystem } from './observe-system.ts';
 
 /** The last index of the longest log, if every replica runs and so can tell. */
 function lastIndexOf({ replicas, isStarted, status }: ReplicatedStore): number | undefined {
@@ -34,11 +35,10 @@ function lastIndexOf({ replicas, isStarted, status }: ReplicatedStore): number |
 }
 
 function observedStore(store: ReplicatedStore, { cluster }: Simulation): ObservedStore {
-  const { name, spec, votes, left } = store;
+  const { name, spec, left } = store;
   const { voters, consensus, options } = spec;
   const scheme = replicationSchemes.get(consensus);
-  if (scheme === undefined)
-    return { name, store: spec.shard?.store, voters, votes, lastIndex: () => lastIndexOf(store) };
+  if (scheme === undefined) return { name, voters, lastIndex: () => lastIndexOf(store) };
   const writesNeed = scheme.writesNeed?.(options, voters.length);
   return {
     name,
@@ -47,7 +47,7 @@ function observedStore(store: ReplicatedStore, { cluster }: Simulation): Observe
     writesNeed,
     copies: scheme.copies?.(options),
     left,
-    ...needsOf(spec, cluster.topology.nodes),
+    replicaSets: needsOf(spec, cluster.topology.nodes).replicaSets,
   };
 }
 
@@ -99,6 +99,7 @@ export function observeSimulation(
     services: storesOf(services)
       .map((store) => observedStore(store, simulation))
       .map((store) => ({ ...store, steady })),
+    system: observedSystem(simulation),
     pools: scenario.services.filter(isPool),
     batches: scenario.services.filter(isBatch).map(({ name, nodes, memory }) => ({
       name,
@@ -116,6 +117,7 @@ export function observeSimulation(
     alerts: scenario.monitoring && observedAlerts(scenario.monitoring),
     clients: scenario.clients.map((client) => ({
       name: client.name,
+      target: client.target,
       zones: client.zones,
       users: client.users,
       probe: observedProbe(simulation, client),
@@ -131,7 +133,6 @@ export function observeSimulation(
     degradationOf: (kind) => faultKinds.get(kind)?.degradation,
     timeline,
     steady,
-    connected: (from, to) => cluster.connected(from, to),
     watchCalls: (name, watcher) => poolOf.get(name)?.watchCalls(watcher),
     arrivals: (name, server) => poolOf.get(name)?.arrivals(server) ?? [],
     use: (name, server) => {

@@ -12,6 +12,7 @@ import { checkRun } from '../../src/verify/check-run.ts';
 import type { ClientSpec } from '../../src/workload/client.ts';
 import { faultSpec } from '../faults/fault-spec.ts';
 import { CLIENT_BASE, createStoreWorld } from '../services/store-world.ts';
+import { observedRaft } from './incidents/observed-raft.ts';
 
 const START = 10 * SECOND;
 const END = 250 * SECOND;
@@ -46,7 +47,7 @@ function run(faults: readonly FaultSpec[], observed = true) {
         end: END,
         degradationOf: (kind) => faultKinds.get(kind)?.degradation,
         timeline: true,
-        connected: (from, to) => cluster.connected(from, to),
+        system: [observedRaft((from, to) => cluster.connected(from, to))],
       })
     : undefined;
   const check = observed ? checkRun(trace, { seed: 1, nodes }) : undefined;

@@ -6,6 +6,7 @@
 import type { Environment, Message, ProcessId } from '../../src/algorithms/environment.ts';
 import type { Micros } from '../../src/core/time.ts';
 import type { NodeId } from '../../src/kernel/observation.ts';
+import { SERVING, sampleHealth } from '../../src/measure/incidents/health.ts';
 import { scalarFamily } from '../../src/measure/metric-family.ts';
 import { means } from '../../src/measure/metric-meaning.ts';
 import { serviceNodes } from '../../src/scenario/compile/service-context.ts';
@@ -126,6 +127,12 @@ const echoKind: ServiceKind<EchoSpec, Echo> = {
       groups: [echo],
       view: { name, replicas: () => nodes, leader: () => nodes[0] },
       steadyState: { idle: () => (cluster.isRunning(nodes[0]) ? idleState(spec) : undefined) },
+      health: (context) => [
+        sampleHealth(context, {
+          ...{ name, nodes },
+          health: () => (cluster.isRunning(nodes[0]) ? SERVING : { state: 'down', cause: 'leader crash' }),
+        }),
+      ],
       statusOn: (node) => [{ service: name, state: node === nodes[0] ? 'echoes' : 'stands by', term: 0 }],
     };
   },

@@ -99,6 +99,18 @@ describe('a newly registered kind of service', () => {
     expect(metric('availability.time')).toBeCloseTo(availability, 1);
   });
 
+  it.each(['wall', 'web'])(
+    'names the cause of downtime and of lost requests through its health, for clients of %s',
+    (target) => {
+      const clients = FILE.replace('{target: wall, arr', `{target: ${target}, timeout: 200ms, arr`);
+      const probe = `  probe: {target: ${target}, every: 100ms, timeout: 100ms}\n`;
+      const { causes } = run(`${clients}${probe}faults:\n  - {crash: n1, at: 5s, for: 5s}\n`).result.summary;
+      const row = { service: 'wall', cause: 'leader crash', source: 'crash of n1', share: 1 };
+      expect(causes?.downtime.rows).toMatchObject([{ ...row, amount: expect.closeTo(10, 0) }]);
+      expect(causes?.lostRequests.rows).toMatchObject([row]);
+    },
+  );
+
   it('has its idle time skipped', () => {
     const { metric } = run(`name: Echo
 duration: 1y

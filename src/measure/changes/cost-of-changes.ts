@@ -11,10 +11,10 @@ import { ANSWERED, type Caller, MADE } from '../../kernel/observation-columns.ts
 import type { Trace } from '../../kernel/trace.ts';
 import { outagesOfPlace, type Stretch, totalWeight, weightOf } from '../availability/by-time.ts';
 import type { ProbePlace } from '../availability/probe-log.ts';
+import type { Blame } from '../causes/attribute-failure.ts';
+import type { CauseWatch } from '../causes/watch-causes.ts';
 import { isMeasured, observeUntil, type Period } from '../measured-requests.ts';
 import { countsProbes, type ObservedClient } from '../observed-client.ts';
-import type { BlameRelease } from '../pools/defect-log.ts';
-import type { PoolCauses } from '../pools/pool-causes.ts';
 import type { ChangeOutcome, RunChange } from '../result.ts';
 
 interface Entry {
@@ -38,6 +38,9 @@ type Surplus = Readonly<Record<'first' | 'second' | 'doubled', Set<number>>>;
 
 const isDuring = ({ start, end }: Entry, time: Micros): boolean => time >= start && (end === undefined || time < end);
 
+/** The name of the release that a failure is charged to. */
+const releaseOf = ({ cause, source }: Blame): string | undefined => (cause === 'release' ? source?.change : undefined);
+
 const OVER: Readonly<Record<string, ChangeOutcome>> = {
   done: 'done',
   over: 'done',
@@ -51,8 +54,8 @@ export function watchCosts(
   trace: Trace,
   clients: readonly ObservedClient[],
   period: Period,
-  blame: BlameRelease = () => undefined,
-): (places: readonly ProbePlace[], known?: PoolCauses['known']) => Readonly<Record<string, RunChange>> {
+  causes?: CauseWatch,
+): (places: readonly ProbePlace[]) => Readonly<Record<string, RunChange>> {
   const entries = new Map<string, Entry>();
   const surplus = new Map<string, Surplus>();
   /** Machines that are out, by maintenance. */
@@ -142,7 +145,7 @@ export function watchCosts(
     for (const entry of entries.values()) if (isDuring(entry, latest.time)) entry.made += latest.made;
     latest.made = 0;
   }
-  trace.operations.take(({ count: rows, subjects, changes, madeAt, users, reasons }) => {
+  trace.operations.take(({ count: rows, subjects, changes, madeAt }) => {
     for (let i = 0; i < rows; i++) {
       const caller = callers.get(subjects[i]);
       if (caller === undefined || !isMeasured(period, madeAt[i])) continue;
@@ -152,17 +155,15 @@ export function watchCosts(
         latest.made++;
         continue;
       }
-      const culprit =
-        changes[i] > ANSWERED
-          ? entries.get(blame({ ...caller, user: users[i], reason: reasons[i], invokedAt: madeAt[i] }) ?? '')
-          : undefined;
-      if (culprit !== undefined && !isDuring(culprit, madeAt[i])) culprit.made++;
-      for (const entry of entries.values()) {
-        if (!isDuring(entry, madeAt[i])) continue;
-        if (changes[i] === ANSWERED) entry.answered++;
-        else if (culprit !== undefined && culprit !== entry) entry.made--;
-      }
+      if (changes[i] !== ANSWERED) continue;
+      for (const entry of entries.values()) if (isDuring(entry, madeAt[i])) entry.answered++;
     }
+  });
+  causes?.onLost((blame, madeAt) => {
+    const culprit = entries.get(releaseOf(blame) ?? '');
+    if (culprit === undefined) return;
+    for (const entry of entries.values()) if (isDuring(entry, madeAt)) entry.made--;
+    culprit.made++;
   });
   trace.subscribe('skip', ({ time, credits }) => {
     for (const entry of entries.values()) {
@@ -175,7 +176,7 @@ export function watchCosts(
     }
   });
 
-  return (places, known) => {
+  return (places) => {
     trace.operations.flush();
     countLatest();
     const changes: Record<string, RunChange> = {};
@@ -187,7 +188,7 @@ export function watchCosts(
         ...{ what, outcome, startSeconds: toSeconds(start), seconds: toSeconds(end - start) },
         ...(waitsFor === undefined ? {} : { waitsFor }),
         ...{ requests: made, lostRequests: made - answered, machineHours: entry.machineTime / HOUR },
-        ...(places.length === 0 ? {} : { downSeconds: toSeconds(downtimeOf(id, { start, end }, places, known)) }),
+        ...(places.length === 0 ? {} : { downSeconds: toSeconds(downtimeOf(id, { start, end }, places, causes)) }),
       };
     }
     return changes;
@@ -199,7 +200,7 @@ function downtimeOf(
   change: string,
   during: Stretch,
   places: readonly ProbePlace[],
-  known?: PoolCauses['known'],
+  causes: CauseWatch | undefined,
 ): Micros {
   const overlap = ({ start, end }: Stretch): Micros =>
     Math.max(0, Math.min(end, during.end) - Math.max(start, during.start));
@@ -207,9 +208,10 @@ function downtimeOf(
   for (const place of places) {
     let here = 0;
     for (const outage of outagesOfPlace(place)) here += overlap(outage);
-    for (const stretch of known?.(place) ?? []) {
-      if (stretch.release !== undefined) here -= overlap(stretch);
-      if (stretch.release === change) here += stretch.end - stretch.start;
+    for (const stretch of causes?.probesFrom(place.node) ?? []) {
+      const release = releaseOf(stretch);
+      if (release !== undefined) here -= overlap(stretch);
+      if (release === change) here += stretch.end - stretch.start;
     }
     down += weightOf(place) * here;
   }

@@ -9,24 +9,30 @@
  *   way when it struck;
  * - else to a degrading fault active then (ties: `causes.ts`);
  * - else to the condition before it in this outage, however long ago;
- * - else `overload` if requests were refused, or what `explain` finds, or `unknown`.
+ * - else `overload` if requests were refused, or `slow response` if the probe's timeout is short, or `unknown`.
  *
- * Stretches whose cause is `known` from the probes themselves go before all of this.
+ * Probes that call a service carry evidence of why they failed (`causes/`). An outage of such probes is cut by that alone.
  */
 import { firstIndex } from '../../core/first-index.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Stretch } from '../availability/by-time.ts';
+import type { Blame } from '../causes/attribute-failure.ts';
+import type { BlamedStretch } from '../causes/watch-causes.ts';
 import type { RepairPhases } from '../result.ts';
 import type { Cause } from './causes.ts';
+import { blameCpuShortage } from './cpu-shortage.ts';
+import type { Episode } from './episodes.ts';
 import type { FaultLog, FaultRecord } from './fault-log.ts';
-import type { Condition, Episode } from './leadership.ts';
+import { type Condition, conditionAt } from './health.ts';
 
 export interface Piece extends Stretch {
   readonly cause: Cause;
   readonly episode?: Episode;
   readonly fault?: FaultRecord;
 }
+
+export interface BlamedPiece extends Piece, Blame {}
 
 export interface PlaceContext {
   readonly conditions: readonly Condition[];
@@ -36,26 +42,34 @@ export interface PlaceContext {
   /** The voters and the place's machine: whose faults matter. */
   readonly nodes: ReadonlySet<NodeId>;
   readonly grace: Micros;
+  /** The cause where nothing else explains a failed probe. */
+  readonly otherwise: Cause;
   /** Times at which a request to the service was refused as too much, ascending. */
   readonly refusals: readonly { readonly time: Micros }[];
   /** What the machines of the service waited for meanwhile, where somebody repairs. */
-  readonly waited?: (piece: Piece) => RepairPhases;
-  /** Disjoint and in order. Absent: none. */
-  readonly known?: readonly Piece[];
-  readonly explain?: (stretch: Stretch) => Cause | undefined;
+  readonly waited?: (piece: BlamedPiece) => RepairPhases;
+  /** The failed probes whose evidence has been attributed, disjoint and in order. */
+  readonly known: readonly BlamedStretch[];
+  /** When probes failed while a machine of the service had no free core, ascending. */
+  readonly cpuShortages: readonly Micros[];
+  /** Adds the probed service and the fault source to a piece that its conditions explain. */
+  readonly blame: (piece: Piece) => BlamedPiece;
 }
 
-export function attributeOutage({ start, end }: Stretch, context: PlaceContext): Piece[] {
-  const { known = [] } = context;
-  const pieces: Piece[] = [];
-  let at = start;
-  for (let i = firstIndex(known, (piece) => piece.end > start); i < known.length && known[i].start < end; i++) {
-    if (known[i].start > at) pieces.push(...byConditions({ start: at, end: known[i].start }, context));
-    const piece = { cause: known[i].cause, start: Math.max(known[i].start, at), end: Math.min(known[i].end, end) };
-    pieces.push(piece);
-    at = piece.end;
+export function attributeOutage(outage: Stretch, context: PlaceContext): BlamedPiece[] {
+  const { known, cpuShortages, grace, blame } = context;
+  const pieces: BlamedPiece[] = [];
+  for (
+    let i = firstIndex(known, ({ end }) => end > outage.start);
+    i < known.length && known[i].start < outage.end;
+    i++
+  ) {
+    // Time that no attributed probe covers goes to the probe before it.
+    const next = known[i + 1]?.start ?? outage.end;
+    pieces.push({ ...known[i], start: pieces.at(-1)?.end ?? outage.start, end: Math.min(next, outage.end) });
   }
-  return at < end ? [...pieces, ...byConditions({ start: at, end }, context)] : pieces;
+  if (pieces.length > 0) return pieces;
+  return byConditions(outage, context).map((piece) => blame(blameCpuShortage(piece, cpuShortages, grace)));
 }
 
 function byConditions({ start, end }: Stretch, context: PlaceContext): Piece[] {
@@ -97,13 +111,12 @@ function fillGap(gap: Stretch, before: Piece | undefined, next: Piece | undefine
   const degradation = faults.degradation(start, gap.end, nodes);
   if (degradation !== undefined) pieces.push({ ...rest, ...degradation });
   else if (before !== undefined) pieces.push({ ...before, ...rest });
-  else
-    pieces.push({ ...rest, cause: refusedWithin(rest, context) ? 'overload' : (context.explain?.(rest) ?? 'unknown') });
+  else pieces.push({ ...rest, cause: refusedWithin(rest, context) ? 'overload' : context.otherwise });
   return pieces;
 }
 
 function refusedWithin({ start, end }: Stretch, { refusals, grace }: PlaceContext): boolean {
-  const last = stepAt(refusals, end + grace);
+  const last = conditionAt(refusals, end + grace);
   return last >= 0 && refusals[last].time >= start;
 }
 
@@ -111,7 +124,7 @@ function refusedWithin({ start, end }: Stretch, { refusals, grace }: PlaceContex
 function blockedPieces(from: Micros, to: Micros, { conditions, cuts, faults, nodes }: PlaceContext): Piece[] {
   const times = [from];
   for (const changes of [conditions, cuts]) {
-    for (let i = stepAt(changes, from) + 1; i < changes.length && changes[i].time < to; i++)
+    for (let i = conditionAt(changes, from) + 1; i < changes.length && changes[i].time < to; i++)
       times.push(changes[i].time);
   }
   times.sort((a, b) => a - b);
@@ -120,18 +133,11 @@ function blockedPieces(from: Micros, to: Micros, { conditions, cuts, faults, nod
     const start = times[i];
     const end = times[i + 1] ?? to;
     if (end <= start) continue;
-    const condition = conditions[stepAt(conditions, start)];
-    const { cause, episode } = condition?.cause === undefined ? (cuts[stepAt(cuts, start)] ?? {}) : condition;
+    const condition = conditions[conditionAt(conditions, start)];
+    const { cause, episode } = condition?.cause === undefined ? (cuts[conditionAt(cuts, start)] ?? {}) : condition;
     if (cause === undefined) continue;
     const fault = episode === undefined ? faults.latestAt(start, nodes) : episode.trigger;
     pieces.push({ start, end, cause, episode, fault });
   }
   return pieces;
 }
-
-/**
- * Look-ups in a step function given by its changes, ascending in time; undefined before the first. Position of the last
- * change at or before `time`; −1 before the first.
- */
-const stepAt = (changes: readonly { readonly time: Micros }[], time: Micros): number =>
-  firstIndex(changes, (change) => change.time > time) - 1;

@@ -1,3 +1,5 @@
+import { type Micros, SECOND } from '../../core/time.ts';
+
 /**
  * The closed list of causes of downtime. Where several hold at once the one that stands first here is charged: the
  * order is also the tie-break order.
@@ -20,12 +22,15 @@ export const CAUSES = {
     'a replica or server did not run: callers had still to turn away from it, or writes that need every copy waited until it was left out',
   release: 'a bad version of a pool failed requests, or a release had taken its servers out of service',
   maintenance: 'planned maintenance had drained or switched off servers of a pool',
-  dependency: 'a service that the pool calls failed or was too slow',
+  dependency: 'a service outside the simulated system was down or returned errors',
   'configuration down':
     'the primary or the head of a chain could not renew its lease with the configuration store, and stopped serving',
   'disk stall': 'a disk was slow while a leader stood or elections went on',
   'network degradation': 'loss, delay or lack of bandwidth on the network',
   overload: 'CPUs were short of time or requests were refused',
+  'all slots busy': 'every request slot of a server was taken (`concurrency`), while its CPU had time to spare',
+  'queue full': 'a burst of requests overflowed the short queue of a server that was not saturated',
+  'slow response': 'the service ran and was not saturated, but the request took longer than its caller waited',
   clock: 'a clock was wrong',
   election: 'leadership changed, or was being decided, with no fault near',
   unknown: 'none of the above was observed',
@@ -38,6 +43,9 @@ export const OVERCOME: ReadonlySet<Cause> = new Set<Cause>([
   ...(['leader crash', 'leader pause', 'leader isolated', 'split vote', 'leadership transfer'] as const),
   ...(['orderly stop', 'membership change', 'replica down', 'election'] as const),
 ]);
+
+/** A healthy store can miss a shorter timeout than this. If it misses a longer one for no known reason, the cause is `unknown`. */
+export const SHORT_TIMEOUT: Micros = SECOND;
 
 const order = Object.keys(CAUSES) as Cause[];
 

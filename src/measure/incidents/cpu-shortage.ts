@@ -5,11 +5,16 @@ import type { Piece } from './attribute-outage.ts';
 import type { Cause } from './causes.ts';
 
 /** What a lack of CPU time looks like to the other observers. */
-const SYMPTOMS: ReadonlySet<Cause> = new Set<Cause>(['unknown', 'election', 'split vote', 'configuration down']);
+export const CPU_SYMPTOMS: ReadonlySet<Cause> = new Set<Cause>([
+  'unknown',
+  'election',
+  'split vote',
+  'configuration down',
+]);
 
 /** Charges `piece` to overload if no fault explains it and there was a shortage within `grace` of it. */
 export function blameCpuShortage(piece: Piece, shortages: readonly Micros[], grace: Micros): Piece {
-  if (!SYMPTOMS.has(piece.cause) || piece.episode?.trigger !== undefined) return piece;
+  if (!CPU_SYMPTOMS.has(piece.cause) || piece.episode?.trigger !== undefined) return piece;
   const next = shortages[firstIndex(shortages, (time) => time >= piece.start - grace)];
   return next !== undefined && next <= piece.end + grace ? { ...piece, cause: 'overload' } : piece;
 }

@@ -1,8 +1,10 @@
 /** Incidents and failovers, as results store them. */
 
+import type { Attribution } from '../causes/attribution.ts';
 import type { RepairPhases } from '../repair/repair-result.ts';
 
-export interface Segment {
+/** A part of an incident with one attribution. Results of version 0.1.0 have only its cause. */
+export interface Segment extends Partial<Attribution> {
   readonly cause: string;
   readonly startSeconds: number;
   readonly seconds: number;

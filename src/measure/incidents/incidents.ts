@@ -15,11 +15,12 @@ import { getOrCreate } from '../../core/get-or-create.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
 import { outagesOfPlace, placeName, type Stretch, totalWeight, weightOf } from '../availability/by-time.ts';
 import type { ProbePlace } from '../availability/probe-log.ts';
+import { attributionKey } from '../causes/attribution.ts';
+import { attributionOf } from '../causes/watch-causes.ts';
 import { addPhases, NO_PHASES } from '../repair/watch-repairs.ts';
 import type { Incident, RepairPhases, Segment } from '../result.ts';
-import { attributeOutage, type Piece, type PlaceContext } from './attribute-outage.ts';
-import { type Cause, compareCauses } from './causes.ts';
-import { blameCpuShortage } from './cpu-shortage.ts';
+import { attributeOutage, type BlamedPiece, type Piece, type PlaceContext } from './attribute-outage.ts';
+import { compareCauses } from './causes.ts';
 
 export function incidentsOf(
   places: readonly ProbePlace[],
@@ -32,9 +33,7 @@ export function incidentsOf(
     const zone = placeName(place, places);
     const context = contextOf(place);
     return stretches.map((stretch): Outage => {
-      const pieces = attributeOutage(stretch, context).map((piece) =>
-        blameCpuShortage(piece, place.cpuShortages ?? [], context.grace),
-      );
+      const pieces = attributeOutage(stretch, context);
       const reach = reachOf(stretch, place, context);
       return { zone, weight: weightOf(place), stretch, reach, pieces, waited: waitedIn(pieces, context) };
     });
@@ -66,7 +65,7 @@ function reachOf({ end }: Stretch, { sweep = 1, every, timeout }: ProbePlace, co
   return Math.max(end, Math.min(end + (sweep - 1) * every, next - timeout - 1));
 }
 
-function waitedIn(pieces: readonly Piece[], { waited }: PlaceContext): RepairPhases {
+function waitedIn(pieces: readonly BlamedPiece[], { waited }: PlaceContext): RepairPhases {
   if (waited === undefined) return NO_PHASES;
   return pieces.reduce((sum, piece) => addPhases(sum, waited(piece)), NO_PHASES);
 }
@@ -80,7 +79,7 @@ interface Outage {
   readonly stretch: Stretch;
   /** See `reachOf`. */
   readonly reach: Micros;
-  readonly pieces: readonly Piece[];
+  readonly pieces: readonly BlamedPiece[];
 }
 
 function toIncident(outages: readonly Outage[], places: number, end: Micros, censored: boolean): Incident {
@@ -97,7 +96,7 @@ function toIncident(outages: readonly Outage[], places: number, end: Micros, cen
     zones: [...new Set(outages.map(({ zone }) => zone))],
     cause: segments[0].cause,
     segments,
-    ...(first.fault === undefined ? {} : { trigger: first.fault.description }),
+    ...(first.source === undefined ? {} : { trigger: first.source.description }),
     ...phasesOf(first),
     ...repairOf(outages, places),
     censored,
@@ -110,32 +109,32 @@ function repairOf(outages: readonly Outage[], places: number): Pick<Incident, 'r
   return { repair: addPhases(NO_PHASES, waited, toSeconds(1) / places) };
 }
 
-/** Joins the pieces of all places: per moment and cause the share of places, neighbours of one cause put together. */
+/** Joins the pieces of all places: for each moment and attribution the share of places. Neighbours with the same attribution merge. */
 function segmentsOf(outages: readonly Outage[], places: number): Segment[] {
-  const byCause = new Map<Cause, (Stretch & Pick<Outage, 'reach' | 'weight'>)[]>();
+  const groups = new Map<string, (BlamedPiece & Pick<Outage, 'reach' | 'weight'>)[]>();
   for (const { pieces, stretch, reach, weight } of outages) {
-    for (const { cause, start, end } of pieces) {
-      getOrCreate(byCause, cause, () => []).push({ start, end, reach: end === stretch.end ? reach : end, weight });
+    for (const piece of pieces) {
+      const group = getOrCreate(groups, attributionKey(attributionOf(piece)), () => []);
+      group.push({ ...piece, reach: piece.end === stretch.end ? reach : piece.end, weight });
     }
   }
-  const segments: { cause: string; start: Micros; reach: Micros; weighted: number }[] = [];
-  for (const cause of [...byCause.keys()].sort(compareCauses)) {
-    const ordered = [...(byCause.get(cause) ?? [])].sort((a, b) => a.start - b.start);
+  const segments: { first: BlamedPiece; reach: Micros; weighted: number }[] = [];
+  for (const group of groups.values()) {
     let current: (typeof segments)[number] | undefined;
-    for (const { start, end, reach, weight } of ordered) {
-      if (current !== undefined && start <= current.reach) {
-        current.reach = Math.max(current.reach, reach);
-        current.weighted += (end - start) * weight;
-      } else {
-        current = { cause, start, reach, weighted: (end - start) * weight };
+    for (const piece of group.sort((a, b) => a.start - b.start)) {
+      const { start, end, reach, weight } = piece;
+      if (current === undefined || start > current.reach) {
+        current = { first: piece, reach, weighted: 0 };
         segments.push(current);
       }
+      current.reach = Math.max(current.reach, reach);
+      current.weighted += (end - start) * weight;
     }
   }
-  segments.sort((a, b) => a.start - b.start);
-  return segments.map(({ cause, start, weighted }) => ({
-    cause,
-    startSeconds: toSeconds(start),
+  segments.sort((a, b) => a.first.start - b.first.start || compareCauses(a.first.cause, b.first.cause));
+  return segments.map(({ first, weighted }) => ({
+    ...attributionOf(first),
+    startSeconds: toSeconds(first.start),
     seconds: toSeconds(weighted) / places,
   }));
 }

@@ -8,11 +8,9 @@
  * Changes at one instant are taken together, as in `leadership.ts`.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
-import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
-import type { Cause } from './causes.ts';
-import type { Condition, LeadershipLog } from './leadership.ts';
+import { type Condition, deferChanges, degradedBy, type Health, type HealthLog, setCondition } from './health.ts';
 import { createVoters, type VotersOptions } from './voters.ts';
 
 export interface LeaderlessOptions extends VotersOptions {
@@ -24,18 +22,12 @@ export interface LeaderlessOptions extends VotersOptions {
   readonly machines: ReadonlySet<NodeId>;
 }
 
-export function watchLeaderless(trace: Trace, options: LeaderlessOptions): LeadershipLog {
-  const { voters: replicas, needed, writeQuorums, machines } = options;
+export function watchLeaderless(trace: Trace, options: LeaderlessOptions): HealthLog {
+  const { service: name, voters: replicas, needed, writeQuorums, machines } = options;
   const voters = createVoters(options);
   const conditions: Condition[] = [];
   const cuts = new Map<NodeId, Condition[]>();
-  let dirty: Micros | undefined;
 
-  const note = (list: Condition[], time: Micros, cause: Cause | undefined): void => {
-    if (list.at(-1)?.cause !== cause) list.push({ time, cause });
-  };
-
-  /** Of a pool any server is enough, and it may have thousands: who reaches whom is looked at as far as it matters. */
   const hasEnough = (node: NodeId, running: readonly NodeId[]): boolean => {
     if (writeQuorums !== undefined) {
       const reached = new Set(running.filter((other) => voters.inContact(node, other)));
@@ -49,38 +41,29 @@ export function watchLeaderless(trace: Trace, options: LeaderlessOptions): Leade
     return missing <= 0;
   };
 
-  const conditionNow = (): Cause | undefined => {
+  const healthNow = (): Health => {
     const running = replicas.filter((node) => voters.standstill(node) === undefined);
     const served = running.filter((node) => hasEnough(node, running));
-    if (served.length === 0) return 'too few replicas';
-    if (served.length < running.length) return 'partition';
-    return running.length < replicas.length ? 'replica down' : undefined;
+    if (served.length === 0) return { state: 'down', cause: 'too few replicas' };
+    if (served.length < running.length) return degradedBy('partition');
+    return degradedBy(running.length < replicas.length ? 'replica down' : undefined);
   };
 
-  const settle = (time: Micros): void => {
-    if (dirty === undefined || time <= dirty) return;
-    note(conditions, dirty, conditionNow());
+  const { settle, changeAt } = deferChanges((time) => {
+    setCondition(conditions, { time, ...healthNow() });
     for (const machine of machines) {
-      const cut = replicas.some((node) => voters.standstill(node) === undefined && !voters.inContact(machine, node));
-      note(
-        getOrCreate(cuts, machine, (): Condition[] => []),
-        dirty,
-        cut ? 'partition' : undefined,
-      );
+      const isCut = replicas.some((node) => voters.standstill(node) === undefined && !voters.inContact(machine, node));
+      const ofMachine = getOrCreate(cuts, machine, (): Condition[] => []);
+      setCondition(ofMachine, { time, ...degradedBy(isCut ? 'partition' : undefined) });
     }
-    dirty = undefined;
-  };
+  });
 
   trace.subscribe('node', (observation) => {
-    settle(observation.time);
+    changeAt(observation.time);
     voters.node(observation);
-    dirty = observation.time;
   });
-  trace.subscribe('fault', ({ time }) => {
-    settle(time);
-    dirty = time;
-  });
+  trace.subscribe('fault', ({ time }) => changeAt(time));
   trace.subscribe('operation', ({ time }) => settle(time));
 
-  return { episodes: [], conditions, cuts, voters: new Set(replicas), finish: () => settle(Number.POSITIVE_INFINITY) };
+  return { name, conditions, cuts, nodes: new Set(replicas), settle, isInferred: true };
 }

@@ -6,295 +6,180 @@
  * - `loss of quorum` as soon as no node runs that is in contact with a majority, then up to the end of the episode
  *   (`too few replicas` for a scheme that needs no majority);
  * - `split vote` from the first round of voting without a winner on;
- * - else how the leader was lost: see `causeOfLoss`.
+ * - else how the leader was lost: see `leader-loss.ts`.
  *
  * Changes at one instant are taken together: they are evaluated when an observation of a later time arrives.
  * Without `connected`, everybody is taken to be in contact; a leader that is deposed while it seems to work then opens
  * an episode after the fact, at the time when its successor began to suspect it.
  */
-import type { ProcessId } from '../../algorithms/environment.ts';
-import type { ProtocolEvent } from '../../algorithms/protocol-event.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
-import type { NodeId } from '../../kernel/observation.ts';
+import type { NodeId, ProtocolObservation } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
-import type { Cause } from './causes.ts';
-import type { Degradation, FaultLog, FaultRecord } from './fault-log.ts';
-import { createVoters, type DownReason, type VotersOptions } from './voters.ts';
+import { closeEpisode, type Episode, openEpisode } from './episodes.ts';
+import type { FaultLog } from './fault-log.ts';
+import { type Condition, deferChanges, degradedBy, type HealthLog, setCondition } from './health.ts';
+import { heldUpBy, type LeadershipState } from './leader-loss.ts';
+import { type Leader, LeaderReports } from './leader-reports.ts';
+import { createVoters, type VotersOptions } from './voters.ts';
 
-export interface Episode {
-  readonly start: Micros;
-  /** Why no leader worked when it began. */
-  cause: Cause;
-  /** The fault that set it off. */
-  trigger?: FaultRecord;
-  /** First suspicion by a voter. */
-  suspected?: Micros;
-  /** A leader works again. */
-  led?: Micros;
-  /** The first write answered after that. */
-  answered?: Micros;
-  /** Of the leader that ended it. */
-  term: number;
-  /** It ended by an election, not by the old leader's return. */
-  elected: boolean;
-  /** There was no leader before it: the first election after boot. */
-  readonly first: boolean;
-  splitVotes: number;
-}
-
-/** From `time` on, writes fail for `cause`; undefined: nothing stands in their way. */
-export interface Condition {
-  readonly time: Micros;
-  readonly cause: Cause | undefined;
-  readonly episode?: Episode;
-}
-
-export interface LeadershipLog {
+export interface LeadershipLog extends HealthLog {
   readonly episodes: readonly Episode[];
-  readonly conditions: readonly Condition[];
-  /** Per client machine: whether it was cut off from the working leader. */
   readonly cuts: ReadonlyMap<NodeId, readonly Condition[]>;
-  /** The nodes of the voters that the last known membership names. */
-  readonly voters: ReadonlySet<NodeId>;
-  finish(): void;
 }
 
 export interface LeadershipOptions extends VotersOptions {
   readonly faults: FaultLog;
+  /** When the service starts, without a leader. Default 0. */
+  readonly bootedAt?: Micros;
   /** Client machines whose contact with the leader is to be followed. */
   readonly machines?: ReadonlySet<NodeId>;
   /** A write may have to wait for every member, until one that is missing has been left out. */
   readonly waitsForEach?: boolean;
 }
 
-const STANDSTILL_CAUSES: Readonly<Record<DownReason, Cause>> = {
-  crash: 'leader crash',
-  halt: 'leader crash',
-  stop: 'orderly stop',
-  pause: 'leader pause',
-};
+/** Turns the state of the voters into episodes and conditions. */
+class LeadershipHistory {
+  readonly episodes: Episode[] = [];
+  readonly conditions: Condition[] = [];
+  readonly cuts = new Map<NodeId, Condition[]>();
+  /** The open episode, and the closed one after which no write has been answered yet. */
+  episode: Episode | undefined = undefined;
+  unanswered: Episode | undefined = undefined;
+  /** The leader that worked last. */
+  private leader: Leader | undefined = undefined;
+  private readonly state: LeadershipState;
+  private readonly options: LeadershipOptions;
 
-const newList = (): Condition[] => [];
+  constructor(state: LeadershipState, options: LeadershipOptions) {
+    this.state = state;
+    this.options = options;
+  }
 
-interface Suspicion {
-  readonly time: Micros;
-  /** When there was the last sign to the contrary. */
-  readonly since: Micros;
+  evaluate(time: Micros): void {
+    const { voters, reports } = this.state;
+    const next = reports.workingLeader(voters);
+    if (next === undefined) this.withoutLeader(time);
+    else this.withLeader(time, next);
+    for (const machine of this.options.machines ?? []) {
+      const isCut = next !== undefined && !voters.inContact(machine, next.node);
+      const cuts = getOrCreate(this.cuts, machine, (): Condition[] => []);
+      setCondition(cuts, { time, ...degradedBy(isCut ? 'partition' : undefined) });
+    }
+  }
+
+  private withoutLeader(time: Micros): void {
+    const { voters, reports, tooFew } = this.state;
+    const { leader, conditions } = this;
+    const opens = this.episode === undefined;
+    // Only a leader that stepped down by itself knows since when it had no majority.
+    const witness = leader !== undefined && !reports.claims.has(leader.node) ? leader.node : undefined;
+    const episode = this.episode ?? this.open(time, witness);
+    this.episode = episode;
+    const before = conditions.at(-1);
+    const hasLostQuorum = !voters.hasQuorum() || (before?.episode === episode && before.cause === tooFew);
+    const cause = hasLostQuorum ? tooFew : episode.splitVotes > 0 ? 'split vote' : episode.cause;
+    setCondition(conditions, { time: opens ? episode.start : time, state: 'down', cause, episode });
+  }
+
+  private withLeader(time: Micros, next: Leader): void {
+    const { state, leader, conditions } = this;
+    let { episode } = this;
+    if (episode === undefined && leader !== undefined && next.term > leader.term) {
+      // The leader was deposed while it seemed to work.
+      episode = this.open(time, next.node);
+      episode.suspected = state.reports.suspicions.get(next.node)?.time;
+      setCondition(conditions, { time: episode.start, state: 'down', cause: episode.cause, episode });
+    }
+    if (episode !== undefined) {
+      closeEpisode(episode, time, next);
+      this.unanswered = episode;
+    }
+    if (leader?.term !== next.term) state.reports.newTerm();
+    this.leader = next;
+    this.episode = undefined;
+    const obstacle = this.options.waitsForEach === true ? heldUpBy(state, next.node) : undefined;
+    setCondition(conditions, { time, ...degradedBy(obstacle) });
+  }
+
+  private open(time: Micros, witness: NodeId | undefined): Episode {
+    // The warm-up lies before time 0.
+    const notBefore = this.conditions.at(-1)?.time ?? Number.NEGATIVE_INFINITY;
+    const episode = openEpisode(this.state, { leader: this.leader, time, witness, notBefore });
+    this.episodes.push(episode);
+    return episode;
+  }
 }
 
-interface Leader {
-  readonly node: NodeId;
-  readonly term: number;
+/** Takes in what a replica reports. Returns whether the health of the service may have changed. */
+function takeReport(
+  { voters, reports }: LeadershipState,
+  episode: Episode | undefined,
+  { time, process, node, event }: ProtocolObservation,
+  waitsForEach: boolean,
+): boolean {
+  switch (event.type) {
+    case 'role':
+      return reports.role(node, event);
+    case 'suspect':
+      reports.suspicions.set(node, { time, since: time - (event.silence ?? 0) });
+      if (episode !== undefined) episode.suspected ??= time;
+      return false;
+    case 'split-vote':
+      if (episode !== undefined) episode.splitVotes++;
+      return true;
+    case 'transfer':
+      reports.transferring = event.phase !== 'aborted';
+      return waitsForEach;
+    case 'membership':
+      return voters.membership(process, event);
+    default:
+      return false;
+  }
 }
 
 export function watchLeadership(trace: Trace, options: LeadershipOptions): LeadershipLog {
-  const { service, faults, machines = new Set<NodeId>(), waitsForEach = false } = options;
+  const { service, faults, waitsForEach = false } = options;
   const voters = createVoters(options);
-  const tooFew: Cause = options.membersNeeded === undefined ? 'loss of quorum' : 'too few replicas';
-  const episodes: Episode[] = [];
-  const conditions: Condition[] = [];
-  const cuts = new Map<NodeId, Condition[]>();
-  /** Terms of the nodes that believe to be leader. */
-  const claims = new Map<NodeId, number>();
-  const suspicions = new Map<NodeId, Suspicion>();
-  let transferring = false;
-  const demoted = new Set<NodeId>();
-  const diskFull = new Set<NodeId>();
-
-  /** The leader that worked last. */
-  let leader: Leader | undefined;
-  let episode: Episode | undefined;
-  let unanswered: Episode | undefined;
-  let dirty: Micros | undefined = 0;
-
-  const workingLeader = (): Leader | undefined => {
-    let best: Leader | undefined;
-    for (const [node, term] of claims) {
-      if ((best === undefined || term > best.term) && voters.canLead(node)) best = { node, term };
-    }
-    return best;
-  };
-
-  /** Why the leader does not work any more, and what set that off. Tried in this order. */
-  const causeOfLoss = (since: Micros, time: Micros): Partial<Degradation> & Pick<Degradation, 'cause'> => {
-    if (!voters.hasQuorum()) {
-      const touched = new Set(voters.nodes());
-      if (leader !== undefined) touched.add(leader.node);
-      return { cause: tooFew, fault: faults.latestAt(time, touched) };
-    }
-    if (leader === undefined) return { cause: 'election' };
-    const { node } = leader;
-    const fault = faults.latestAt(time, new Set([node]));
-    const standstill = voters.standstill(node);
-    if (standstill === 'halt' && diskFull.has(node)) return { cause: 'disk full', fault };
-    if (standstill !== undefined) return { cause: STANDSTILL_CAUSES[standstill], fault };
-    if (claims.has(node) && !voters.canLead(node)) return { cause: 'leader isolated', fault };
-    if (demoted.has(node)) return { cause: 'configuration down', fault };
-    if (transferring) return { cause: 'leadership transfer' };
-    if (voters.changing(node)) return { cause: 'membership change' };
-    const degradation = faults.degradation(since, time, new Set([...voters.nodes(), node]));
-    if (degradation === undefined) return { cause: 'election' };
-    return degradation.cause === 'partition' ? { ...degradation, cause: 'leader isolated' } : degradation;
-  };
-
-  /** What holds up the writes of a replication scheme's working leader. */
-  const heldUpBy = (leading: NodeId): Cause | undefined => {
-    const missing = [...voters.nodes()].filter((node) => !voters.inContact(leading, node));
-    if (missing.length === 0) return transferring ? 'leadership transfer' : undefined;
-    return missing.some((node) => voters.standstill(node) !== undefined) ? 'replica down' : 'partition';
-  };
-
-  const setCondition = (list: Condition[], condition: Condition): void => {
-    const last = list.at(-1);
-    if (last !== undefined && last.time === condition.time) list.pop();
-    const before = list.at(-1);
-    if (before?.cause === condition.cause && before?.episode === condition.episode) return;
-    if (before === undefined && condition.cause === undefined) return;
-    list.push(condition);
-  };
-
-  /**
-   * From `time`, or from the last sign that the leader worked, as `witness` has it, but not from before the fault that
-   * stopped it or from before it worked at all.
-   */
-  const openEpisode = (time: Micros, witness: NodeId | undefined): Episode => {
-    const silentSince = witness === undefined ? time : (suspicions.get(witness)?.since ?? time);
-    const since = Math.max(silentSince, conditions.at(-1)?.time ?? 0);
-    const { cause, fault } = causeOfLoss(since, time);
-    const start = fault === undefined || fault.start > time ? since : Math.max(since, fault.start);
-    const opened: Episode = {
-      start,
-      cause,
-      trigger: fault,
-      term: leader?.term ?? 0,
-      elected: false,
-      first: leader === undefined,
-      splitVotes: 0,
-    };
-    const steppedDown =
-      leader !== undefined && voters.standstill(leader.node) === undefined && !claims.has(leader.node);
-    const latest = Math.max(...[...suspicions.values()].map((suspicion) => suspicion.time));
-    if (steppedDown && suspicions.size > 0) opened.suspected = Math.max(start, latest);
-    else if (latest >= start) opened.suspected = latest;
-    episodes.push(opened);
-    return opened;
-  };
-
-  const closeEpisode = (closed: Episode, time: Micros, next: Leader): void => {
-    closed.led = time;
-    closed.elected = next.term > closed.term;
-    closed.term = next.term;
-    unanswered = closed;
-  };
-
-  const evaluate = (time: Micros): void => {
-    const next = workingLeader();
-    if (next === undefined) {
-      const quorum = voters.hasQuorum();
-      const opens = episode === undefined;
-      // Only who stepped down by itself knows since when it had no majority.
-      const witness = leader !== undefined && !claims.has(leader.node) ? leader.node : undefined;
-      episode ??= openEpisode(time, witness);
-      const before = conditions.at(-1);
-      const lost = before?.episode === episode && before.cause === tooFew;
-      const cause = !quorum || lost ? tooFew : episode.splitVotes > 0 ? 'split vote' : episode.cause;
-      setCondition(conditions, { time: opens ? episode.start : time, cause, episode });
-    } else {
-      if (episode !== undefined) closeEpisode(episode, time, next);
-      else if (leader !== undefined && next.term > leader.term) {
-        // Deposed while it seemed to work.
-        const late = openEpisode(time, next.node);
-        late.suspected = suspicions.get(next.node)?.time;
-        closeEpisode(late, time, next);
-        setCondition(conditions, { time: late.start, cause: late.cause, episode: late });
-      }
-      if (leader?.term !== next.term) {
-        transferring = false;
-        suspicions.clear();
-      }
-      leader = next;
-      episode = undefined;
-      setCondition(conditions, { time, cause: waitsForEach ? heldUpBy(next.node) : undefined });
-    }
-    for (const machine of machines) {
-      const cut = next !== undefined && !voters.inContact(machine, next.node);
-      setCondition(getOrCreate(cuts, machine, newList), { time, cause: cut ? 'partition' : undefined });
-    }
-  };
-
-  const settle = (time: Micros): void => {
-    if (dirty === undefined || time <= dirty) return;
-    const at = dirty;
-    dirty = undefined;
-    evaluate(at);
-  };
-
-  const onProtocol = (time: Micros, process: ProcessId, node: NodeId, event: ProtocolEvent): boolean => {
-    if (voters.heard(process, node)) dirty = time;
-    switch (event.type) {
-      case 'role':
-        if (event.demoted) demoted.add(node);
-        else demoted.delete(node);
-        // It has heard of a leader, so what it suspected is over.
-        if (event.leader !== undefined && event.role !== 'leader') suspicions.delete(node);
-        if (event.role === 'leader') claims.set(node, event.term);
-        else return claims.delete(node);
-        return true;
-      case 'suspect':
-        suspicions.set(node, { time, since: time - (event.silence ?? 0) });
-        if (episode !== undefined) episode.suspected ??= time;
-        return false;
-      case 'split-vote':
-        if (episode !== undefined) episode.splitVotes++;
-        return true;
-      case 'transfer':
-        transferring = event.phase !== 'aborted';
-        return waitsForEach;
-      case 'membership':
-        return voters.membership(process, event);
-      default:
-        return false;
-    }
-  };
+  const reports = new LeaderReports();
+  const tooFew = options.membersNeeded === undefined ? 'loss of quorum' : 'too few replicas';
+  const state: LeadershipState = { voters, reports, faults, tooFew };
+  const history = new LeadershipHistory(state, options);
+  const { settle, changeAt } = deferChanges((time) => history.evaluate(time));
+  changeAt(options.bootedAt ?? 0);
 
   trace.subscribe('node', (observation) => {
-    settle(observation.time);
-    if (voters.node(observation)) claims.delete(observation.node);
-    if (observation.change === 'restart') diskFull.delete(observation.node);
-    dirty = observation.time;
+    changeAt(observation.time);
+    if (voters.node(observation)) reports.claims.delete(observation.node);
+    if (observation.change === 'restart') reports.diskFull.delete(observation.node);
   });
-  trace.subscribe('fault', ({ time }) => {
-    settle(time);
-    dirty = time;
-  });
+  trace.subscribe('fault', ({ time }) => changeAt(time));
   trace.subscribe('disk', ({ time, node, change }) => {
     settle(time);
-    if (change === 'full') diskFull.add(node);
+    if (change === 'full') reports.diskFull.add(node);
   });
   trace.subscribe('protocol', (observation) => {
-    const { time, process, node, event } = observation;
+    const { time, process, node } = observation;
     if (observation.service !== service) return;
     settle(time);
-    if (onProtocol(time, process, node, event)) dirty = time;
+    const isNew = voters.heard(process, node);
+    if (takeReport(state, history.episode, observation, waitsForEach) || isNew) changeAt(time);
   });
   trace.subscribe('operation', ({ time, service: target, type, f }) => {
-    if (dirty !== undefined) settle(time);
-    if (episode === undefined && unanswered === undefined) return;
+    settle(time);
+    if (history.episode === undefined && history.unanswered === undefined) return;
     if (target !== service || type !== 'ok' || f === 'read') return;
-    // Somebody leads after all: contact may come back without an observation, as on a flapping link.
-    if (episode !== undefined) dirty = time;
-    if (unanswered !== undefined) unanswered.answered = time;
-    unanswered = undefined;
+    // A node leads after all: contact may come back without an observation, as on a flapping link.
+    if (history.episode !== undefined) changeAt(time);
+    if (history.unanswered !== undefined) history.unanswered.answered = time;
+    history.unanswered = undefined;
   });
 
+  const { episodes, conditions, cuts } = history;
   return {
-    episodes,
-    conditions,
-    cuts,
-    get voters() {
+    ...{ name: service, episodes, conditions, cuts, settle, isInferred: true },
+    get nodes() {
       return voters.nodes();
     },
-    finish: () => settle(Number.POSITIVE_INFINITY),
   };
 }

@@ -1,112 +1,101 @@
+/** Watches probes, faults and the health of the services, and attributes downtime and lost requests. */
+import type { Micros } from '../../core/time.ts';
 import { type ProbePlace, watchProbes } from '../availability/probe-log.ts';
+import { FailureAttribution, sourceOfCause, type WatchedPart } from '../causes/attribute-failure.ts';
+import type { RunSystem } from '../causes/attribution.ts';
+import { watchFaultSources } from '../causes/fault-sources.ts';
+import { type CauseWatch, watchCauses } from '../causes/watch-causes.ts';
+import { watchSystem } from '../causes/watch-system.ts';
 import { failoversOf } from '../failover.ts';
 import type { MeasuredRun, ObserveRunOptions } from '../observe-options.ts';
-import { watchDefects } from '../pools/defect-log.ts';
-import { watchPoolCauses } from '../pools/pool-causes.ts';
-import { watchPoolConditions } from '../pools/pool-conditions.ts';
-import { NO_PHASES, type watchRepairs } from '../repair/watch-repairs.ts';
+import { NO_PHASES, type RepairWatch } from '../repair/watch-repairs.ts';
 import type { RepairPhases } from '../result.ts';
-import type { Piece, PlaceContext } from './attribute-outage.ts';
-import { OVERCOME } from './causes.ts';
-import type { FaultLog } from './fault-log.ts';
-import { watchFaults, watchRefusals } from './fault-log.ts';
+import type { BlamedPiece, Piece, PlaceContext } from './attribute-outage.ts';
+import { OVERCOME, SHORT_TIMEOUT } from './causes.ts';
+import { type FaultLog, watchFaults, watchRefusals } from './fault-log.ts';
 import type { Failover, Incident } from './incident-result.ts';
 import { incidentsOf } from './incidents.ts';
-import { watchLeaderless } from './leaderless.ts';
-import { watchLeadership } from './leadership.ts';
 
-type Leaderships = Parameters<typeof watchPoolCauses>[1]['leaderships'];
-type Repairs = ReturnType<typeof watchRepairs>;
+export interface Downtime {
+  readonly places: readonly ProbePlace[];
+  readonly incidents: Incident[];
+  readonly failovers: Failover[];
+  readonly system: RunSystem;
+}
 
 export interface DowntimeWatch {
   readonly faults: FaultLog;
-  /** Attributes failed requests to defective releases. */
-  readonly blame: ReturnType<typeof watchDefects>;
-  /** The causes that are known of a place's failed probes. Absent without probed pools. */
-  readonly known?: ReturnType<typeof watchPoolCauses>['known'];
+  readonly causes: CauseWatch;
+  /** See `RunObserver.look`. */
+  look(now: Micros): void;
   /** To be called once, at the end of the run. `repairs` is absent if the scenario has no repair rules. */
-  finish(repairs: Repairs | undefined): { places: readonly ProbePlace[]; incidents: Incident[]; failovers: Failover[] };
+  finish(repairs: RepairWatch | undefined): Downtime;
 }
 
 /** `within`: the observations until the end of the measured period. */
 export function watchDowntime(options: ObserveRunOptions, within: MeasuredRun['trace']): DowntimeWatch {
-  const { trace, clients, start, end, connected, pools = [] } = options;
+  const { trace, clients, start, end, degradationOf } = options;
   const period = { start, end };
   const probes = watchProbes(trace, clients, period);
-  const faults = watchFaults(within, options.degradationOf);
-  const isProbed = clients.some(({ probe }) => probe !== undefined);
-  const refusals = isProbed ? watchRefusals(within) : () => [];
-  const { machines } = probes;
-  const conditionsOf = new Map(
-    (isProbed ? pools : []).map(({ name: service, nodes: voters }) => [
-      service,
-      watchPoolConditions(within, { service, voters, connected, machines }),
-    ]),
-  );
-  const ofStores = options.services.map(
-    ({ name: service, store: name = service, voters, votes, scheme: waitsForEach, writesNeed: needed, ...needs }) => ({
-      service,
-      name,
-      leadership:
-        needed === undefined
-          ? watchLeadership(within, { service, voters, votes, faults, connected, machines, waitsForEach, ...needs })
-          : watchLeaderless(within, { service, voters, needed, connected, machines, ...needs }),
-    }),
-  );
-  const leaderships = [
-    ...ofStores,
-    ...[...conditionsOf].map(([name, leadership]) => ({ service: name, name, leadership })),
-  ];
-  const blame = watchDefects(trace, pools, clients, conditionsOf);
-  const poolCauses =
-    conditionsOf.size === 0
-      ? undefined
-      : watchPoolCauses(trace, { pools, clients, period, faults, blame, conditionsOf, leaderships });
+  const faults = watchFaults(within, degradationOf);
+  const findSource = watchFaultSources(trace, degradationOf);
+  const refusals = clients.some(({ probe }) => probe !== undefined) ? watchRefusals(within) : () => [];
+  const system = watchSystem(options.system, { trace: within, faults, machines: probes.machines }, period);
+  const causes = watchCauses(trace, new FailureAttribution(system.parts, findSource), clients, period);
 
-  const contextOf = (place: ProbePlace, repairs: Repairs | undefined): PlaceContext => {
-    const { service, node, every, timeout } = place;
-    const leadership = leaderships.find((candidate) => candidate.service === service)?.leadership;
+  const blame = (name: string, piece: Piece): BlamedPiece => {
+    const part = system.parts.get(name);
+    const times = { since: piece.start, until: piece.end, began: piece.episode?.start ?? piece.start };
+    const source = piece.fault ?? (part && sourceOfCause(findSource, part.log, piece.cause, times));
+    return { ...piece, service: part?.service ?? name, source };
+  };
+  const contextOf = (place: ProbePlace, repairs: RepairWatch | undefined): PlaceContext => {
+    const { service, node, every, timeout, cpuShortages = [] } = place;
+    const log = system.parts.get(service)?.log;
     return {
-      conditions: leadership?.conditions ?? [],
-      cuts: leadership?.cuts.get(node) ?? [],
+      conditions: log?.conditions ?? [],
+      cuts: log?.cuts?.get(node) ?? [],
       faults,
-      nodes: new Set([...(leadership?.voters ?? []), node]),
+      nodes: new Set([...(log?.nodes ?? []), node]),
       grace: every + timeout,
+      otherwise: timeout < SHORT_TIMEOUT ? 'slow response' : 'unknown',
       refusals: refusals(service),
-      known: poolCauses?.known(place),
-      explain: poolCauses && ((stretch) => poolCauses.explain(place, stretch)),
-      waited: repairs && ((piece) => repairWait(piece, service, conditionsOf.has(service), leaderships, repairs)),
+      known: causes.probesFrom(node),
+      cpuShortages,
+      blame: (piece) => blame(service, piece),
+      waited: repairs && ((piece) => repairWait(piece, system.parts, repairs)),
     };
   };
 
   return {
     faults,
-    blame,
-    known: poolCauses?.known,
+    causes,
+    look: system.look,
     finish(repairs) {
-      for (const { leadership } of leaderships) leadership.finish();
+      const services = system.finish();
       const places = probes.finish();
       return {
         places,
         incidents: incidentsOf(places, (place) => contextOf(place, repairs), end),
-        failovers: leaderships.flatMap(({ service, leadership }) => failoversOf(service, leadership.episodes, period)),
+        failovers: [...system.parts].flatMap(([name, { log }]) => failoversOf(name, log.episodes ?? [], period)),
+        system: {
+          clients: clients.map(({ name, target = '', probe }) => ({ name, target, probe: probe !== undefined })),
+          services,
+        },
       };
     },
   };
 }
 
-/** How long a piece of a service's downtime waited for the repair of a machine, by phase. */
+/** How long a piece of downtime waited for the repair of a machine of the service that is to blame, by phase. */
 function repairWait(
-  { start, end, cause }: Piece,
-  service: string,
-  isPool: boolean,
-  leaderships: Leaderships,
-  repairs: Repairs,
+  { start, end, cause, service }: BlamedPiece,
+  parts: ReadonlyMap<string, WatchedPart>,
+  repairs: RepairWatch,
 ): RepairPhases {
-  // A pool stops using a dead server only once the failure has been detected.
-  if (OVERCOME.has(cause) && !(cause === 'replica down' && isPool)) return NO_PHASES;
-  const machines = leaderships
-    .filter(({ name }) => name === service)
-    .flatMap(({ leadership }) => [...leadership.voters]);
+  const logs = [...parts.values()].filter((part) => part.service === service).map(({ log }) => log);
+  const isUndetected = cause === 'replica down' && logs.some(({ awaitsDetection }) => awaitsDetection);
+  if (OVERCOME.has(cause) && !isUndetected) return NO_PHASES;
+  const machines = logs.flatMap(({ nodes }) => [...nodes]);
   return repairs.waited(machines, start, end);
 }

@@ -3,6 +3,8 @@
 import { FAILURE_REASONS, type OperationName } from '../../algorithms/client-library/client-library.ts';
 import { SECOND } from '../../core/time.ts';
 import { ALERT_METRICS } from '../../measure/alerts/alert-metrics.ts';
+import { OTHER_SOURCE_KINDS } from '../../measure/causes/attribution.ts';
+import { CAUSE_GROUPINGS, SERVICE_METRICS } from '../../measure/causes/cause-metrics.ts';
 import { CHANGE_METRICS } from '../../measure/changes/change-metrics.ts';
 import { CAUSES } from '../../measure/incidents/causes.ts';
 import { metricInfo } from '../../measure/metric-info.ts';
@@ -109,6 +111,18 @@ export const knownMetrics = (
   const causes = Object.keys(CAUSES).map((cause) => cause.replaceAll(' ', '-'));
   names.push('downtime.seconds');
   for (const cause of causes) addAll(`downtime.${cause}`, ['seconds', 'share', 'incidents']);
+  const called = services
+    .filter(({ kind }) => kind === null || serviceKinds.get(kind)?.callable)
+    .map(({ name }) => name);
+  const groups = {
+    service: called,
+    cause: causes,
+    source: new Set([...vocabulary.faults.keys(), ...OTHER_SOURCE_KINDS]),
+  };
+  for (const { table, by, amount } of CAUSE_GROUPINGS) {
+    for (const group of groups[by]) addAll(`${table}.${by}.${group}`, [amount, 'share']);
+  }
+  for (const service of called) addAll(`services.${service}`, Object.keys(SERVICE_METRICS));
   addAll('rareEvents', RARE_EVENTS);
   for (const cause of causes) addAll(`rareEvents.${cause}`, RARE_EVENTS);
   addAll('errors', REASONS);

@@ -7,10 +7,11 @@ import type { NodeId } from '../../kernel/observation.ts';
 import { type CalledServices, installEgresses } from './egress/install-egresses.ts';
 import type { PoolSpec } from './pool.ts';
 import type { PoolLedger } from './pool-ledger.ts';
+import type { ServerFailure } from './pool-messages.ts';
 import { relativeWeights } from './relative-weights.ts';
 import { DefectiveServer } from './releases/defective-server.ts';
 import { PoolServer, type ServerParts } from './server.ts';
-import { type CallsOver, createServerCalls } from './server-calls.ts';
+import { type CallsOver, DownstreamCalls } from './server-calls.ts';
 import type { PoolContext, ServerLifecycle } from './server-lifecycle.ts';
 import { BEFORE_THE_RUN, initialState } from './server-slot.ts';
 
@@ -75,12 +76,18 @@ function processFactory(
           egresses.length === 0
             ? undefined
             : (finish: CallsOver) =>
-                createServerCalls(environment, { jobs, calls: spec.calls, egresses, seed, service }, finish);
+                new DownstreamCalls(
+                  environment,
+                  { jobs, calls: spec.calls, egresses, seed, service, node, calendar: kernel },
+                  finish,
+                );
         const plan = { server, readiness, hiccup, calls, established: slot.readySince === BEFORE_THE_RUN };
         const { version: release } = slot;
         const defect = spec.releases[release - 1]?.bad;
-        const publishDefect = (session: number): void =>
+        const publishDefect = (session: number): ServerFailure => {
           trace.publish({ kind: 'defect', time: kernel.now, service, release, session });
+          return { release };
+        };
         slot.living =
           defect === undefined
             ? new PoolServer(environment, parts, plan)

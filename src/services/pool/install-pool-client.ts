@@ -11,6 +11,7 @@ import { createDistribution } from '../../core/distributions/create-distribution
 import { murmur3 } from '../../core/hash.ts';
 import { randomInteger, randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
+import type { CallFailure } from '../../kernel/call-failure.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId, OperationObservation } from '../../kernel/observation.ts';
 import { ANSWERED, type Change, FAILED, MADE, UNKNOWN } from '../../kernel/observation-columns.ts';
@@ -138,7 +139,7 @@ function installMachine(
     }
   }
 
-  const count: PoolCallEnd = (outcome, _, lost, calledAt, session, before) => {
+  const count: PoolCallEnd = (outcome, _, lost, calledAt, session, before, failure) => {
     const user = session - firstSession;
     operations.add(
       caller,
@@ -148,6 +149,7 @@ function installMachine(
       user,
       reasonOf(outcome),
       operations.made - before,
+      failure,
     );
     completed?.(user);
   };
@@ -157,7 +159,7 @@ function installMachine(
     const id = ++serial * SERIAL_UNIT + processes[0];
     const invokedAt = kernel.now;
     // Field by field: to spread `self` takes longer than to simulate the request.
-    const publish = (change: Change, attempts: number, reason: string | undefined): void =>
+    const publish = (change: Change, attempts: number, reason: string | undefined, failure?: CallFailure): void =>
       trace.publish({
         kind: 'operation',
         time: kernel.now,
@@ -175,10 +177,11 @@ function installMachine(
         invokedAt,
         attempts,
         reason,
+        failure,
       });
     publish(MADE, 1, undefined);
-    return (outcome, attempts, lost) => {
-      publish(changeOf(outcome, lost), attempts, reasonOf(outcome));
+    return (outcome, attempts, lost, _calledAt, _session, _tag, failure) => {
+      publish(changeOf(outcome, lost), attempts, reasonOf(outcome), failure);
       completed?.(user);
     };
   }

@@ -12,6 +12,7 @@ import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { CallWatcher } from '../../measure/pools/call-log.ts';
 import { addServers } from './add-servers.ts';
+import { ServerDiagnosis } from './diagnose-server.ts';
 import type { CalledServices } from './egress/install-egresses.ts';
 import { fillUp, moveServers } from './keep-size.ts';
 import {
@@ -127,7 +128,7 @@ export function installPool(
 
 /** The part of a pool that its callers use. `addCaller` appends to `callers`. */
 function callerView(
-  { kernel, spec, table: { slots } }: PoolContext,
+  { cluster, kernel, spec, table: { slots } }: PoolContext,
   lifecycle: ServerLifecycle,
   ledger: PoolLedger,
   callers: ProcessId[],
@@ -140,6 +141,7 @@ function callerView(
     spec,
     trafficSplit: spec.releases.some(routesTraffic) ? { share: undefined, isCanary: () => false } : undefined,
     servers: slots,
+    diagnosis: new ServerDiagnosis({ cluster, kernel, spec, slots, ledger }),
     processes: slots.map(({ process }) => process),
     listed: (server) => slots[server].listed,
     onListed: lifecycle.discovery.listen,

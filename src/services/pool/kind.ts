@@ -1,5 +1,8 @@
 /** The kind `pool`: stateless servers behind load balancers. */
 
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { SlotUse } from '../../measure/causes/watch-system.ts';
+import { watchPoolHealth } from '../../measure/pools/pool-health.ts';
 import { poolFamily } from '../../measure/pools/pool-metrics.ts';
 import type { Service } from '../service.ts';
 import { groupOf } from '../service.ts';
@@ -52,6 +55,8 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       tenant: (node) => poolControlPlaneHooks(cluster, node, pool),
       maintenance: maintainPool(pool, () => kernel.now),
       monitored: monitoredPool(pool),
+      health: ({ trace: observed }) => [watchPoolHealth(observed, spec.name, spec.nodes)],
+      slotUse: () => slotUseOf(pool, cluster),
       statusOn(node, observed) {
         const server = pool.replicas().indexOf(node);
         const keys = observed.keys(spec.name, node);
@@ -68,6 +73,18 @@ const balancerZones = ({ name, routing }: PoolSpec, { system, callerZones }: Ins
     .flatMap(({ zones }) => zones.flatMap((zone) => new Array<string>(routing.instances).fill(zone))),
   ...callerZones(name),
 ];
+
+/** A machine has the slots of one server while it is on. */
+function slotUseOf(pool: Pool, cluster: Cluster): SlotUse {
+  let taken = 0;
+  let available = 0;
+  for (const [machine, node] of pool.spec.nodes.entries()) {
+    taken += pool.occupied(machine);
+    available +=
+      (cluster.statistics(node).available / cluster.topology.nodes[node].machine.cores) * pool.spec.concurrency;
+  }
+  return { taken, available };
+}
 
 /** Monitoring does not scrape the servers that the autoscaler has switched off. */
 function monitoredPool(pool: Pool): Service['monitored'] {

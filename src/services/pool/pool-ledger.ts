@@ -104,6 +104,12 @@ export class PoolLedger implements RequestObserver {
     return this.books[this.account(server) + WAITING_INTEGRAL];
   }
 
+  /** Request-microseconds in progress up to now: for how long the server's slots were taken. */
+  occupied(server: number): number {
+    const at = this.account(server);
+    return this.books[at + PRESENT_INTEGRAL] - this.books[at + WAITING_INTEGRAL];
+  }
+
   /** `present`: what is there, by the server's own records. */
   flow(server: number, living: PoolServer | undefined, present: readonly ServerJob[]): ServerFlow {
     const { books, plan, jobs } = this;

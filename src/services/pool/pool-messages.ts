@@ -1,6 +1,7 @@
 /** What callers and the servers of a pool say to each other. */
 import type { Message } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
+import type { CallFailure } from '../../kernel/call-failure.ts';
 
 export interface PoolRequest extends Message {
   readonly kind: 'pool/request';
@@ -32,6 +33,18 @@ export interface PoolResponse extends Message {
    * it calls did not answer. No answer at all is the fourth way to fail.
    */
   readonly status: 'ok' | 'overload' | 'not-ready' | 'failed';
+  /** For `failed`. Only observers use it, and it takes no bytes on the wire. */
+  readonly failure?: ServerFailure;
+}
+
+/** What a server knows of why a request failed, or why it has no answer yet. */
+export interface ServerFailure {
+  /** The number of the release whose bad version failed it. */
+  readonly release?: number;
+  /** The call to another service that failed, or that the request is waiting for. */
+  readonly downstream?: CallFailure;
+  /** The request ran out of time, and spent more of it in the server's queue or in its own work than on that call. */
+  readonly delay?: 'queue' | 'work';
 }
 
 /**

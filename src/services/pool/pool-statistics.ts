@@ -12,6 +12,8 @@ export interface PoolStatistics {
   pending(): number;
   /** The total time that requests have waited at the machine so far, in request-microseconds. */
   waited(machine: number): number;
+  /** The same for requests in progress: for how long its slots were taken. */
+  occupied(machine: number): number;
   /** The request counts and integrals of each machine. */
   flows(): readonly ServerFlow[];
 }
@@ -23,6 +25,7 @@ export function poolStatistics(table: SlotTable, ledger: PoolLedger, jobs: Serve
       table.serversOf(machine).flatMap((server) => jobs.at(server).map((job) => jobs.arrivedOn(job))),
     pending: () => slots.reduce((sum, _, server) => sum + ledger.present(server), 0),
     waited: (machine) => ledger.waited(machine) + (table.hasTwoPerMachine ? ledger.waited(machine + size) : 0),
+    occupied: (machine) => ledger.occupied(machine) + (table.hasTwoPerMachine ? ledger.occupied(machine + size) : 0),
     flows: () =>
       Array.from({ length: size }, (_, machine) =>
         table

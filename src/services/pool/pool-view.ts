@@ -1,8 +1,11 @@
 /** A pool as its callers and observers know it. */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
+import type { CallFailure, Symptom } from '../../kernel/call-failure.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import type { PoolOutcome } from './caller/pool-call.ts';
 import type { PoolSpec } from './pool.ts';
+import type { ServerFailure } from './pool-messages.ts';
 
 /** A place where a server of the pool may run. They are numbered from 0, in the order of `PoolSpec.nodes`. */
 export interface ServerPlace {
@@ -21,12 +24,33 @@ export interface TrafficSplit {
   isCanary(server: number): boolean;
 }
 
+/** An attempt that has failed, or that has no answer yet, as its caller knows it. */
+export interface FailedAttempt {
+  readonly from: ProcessId;
+  /** As in its `PoolRequest`. */
+  readonly call: number;
+  readonly attempt: number;
+  /** Since it was sent. */
+  readonly elapsed: Micros;
+  readonly outcome: PoolOutcome;
+  /** From the server's error reply. */
+  readonly reply?: ServerFailure;
+}
+
+/** Gives callers the evidence that they pass on to observers. See `diagnose-server.ts`. */
+export interface PoolDiagnosis {
+  diagnose(server: number, attempt: FailedAttempt): CallFailure;
+  unsent(symptom: Symptom, from: ProcessId, suspect: CallFailure | undefined): CallFailure;
+}
+
 export interface PoolView {
   readonly name: string;
   readonly spec: PoolSpec;
   readonly servers: readonly ServerPlace[];
   /** Absent if no release of the pool routes traffic. */
   readonly trafficSplit?: TrafficSplit;
+  /** Absent: failed calls carry no evidence. */
+  readonly diagnosis?: PoolDiagnosis;
   /** Theirs: all that a request needs to know. */
   readonly processes: readonly ProcessId[];
   /** Of a large pool: to be told where a request is about to go. */

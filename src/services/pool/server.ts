@@ -13,7 +13,13 @@ import type { Micros } from '../../core/time.ts';
 import type { AttemptObservation } from '../../kernel/observation.ts';
 import { CancelIndex } from './cancel-index.ts';
 import type { PoolSpec } from './pool.ts';
-import { ENVELOPE_BYTES, type PoolMessage, type PoolRequest, type PoolResponse } from './pool-messages.ts';
+import {
+  ENVELOPE_BYTES,
+  type PoolMessage,
+  type PoolRequest,
+  type PoolResponse,
+  type ServerFailure,
+} from './pool-messages.ts';
 import { DISCIPLINES } from './queues/disciplines.ts';
 import type { RequestQueue } from './queues/request-queue.ts';
 import type { CallsOver, ServerCalls } from './server-calls.ts';
@@ -82,7 +88,7 @@ export class PoolServer implements Process {
   /** There is none before the first cancellation: most callers never cancel. */
   private cancels: CancelIndex | undefined = undefined;
   private readonly shedding: Shedding;
-  private readonly calls: ServerCalls | undefined;
+  readonly calls: ServerCalls | undefined;
   private readonly hiccup: () => Micros;
   private readonly server: number;
   private warmAt: Micros = Number.NEGATIVE_INFINITY;
@@ -98,7 +104,7 @@ export class PoolServer implements Process {
     this.hiccup = plan.hiccup;
     this.queue = DISCIPLINES[queue.discipline].create(parts.jobs, queue, (job) => this.turnAway(job, 'dropped'));
     this.shedding = createShedding(shedding, concurrency);
-    this.calls = plan.calls?.((job, failed) => this.finish(job, failed));
+    this.calls = plan.calls?.((job, failure) => this.finish(job, failure));
   }
 
   /** Requests in the queue. */
@@ -137,7 +143,7 @@ export class PoolServer implements Process {
   computed(token: number): void {
     // It comes back as a double, which would make an object of every field that holds a job.
     const job = token | 0;
-    if (this.calls === undefined) this.finish(job, false);
+    if (this.calls === undefined) this.finish(job, undefined);
     else this.calls.start(job);
   }
 
@@ -167,14 +173,21 @@ export class PoolServer implements Process {
     this.environment.send(to, { kind: 'pool/idle' }, ENVELOPE_BYTES);
   }
 
-  private answer(to: ProcessId, call: number, slot: number, attempt: number, status: PoolResponse['status']): void {
-    const response: PoolResponse = { kind: 'pool/response', call, slot, attempt, status };
+  private answer(
+    to: ProcessId,
+    call: number,
+    slot: number,
+    attempt: number,
+    status: PoolResponse['status'],
+    failure?: ServerFailure,
+  ): void {
+    const response: PoolResponse = { kind: 'pool/response', call, slot, attempt, status, failure };
     this.environment.send(to, response, ENVELOPE_BYTES + this.parts.spec.responseBytes);
   }
 
-  private answerJob(job: ServerJob, status: PoolResponse['status']): void {
+  private answerJob(job: ServerJob, status: PoolResponse['status'], failure?: ServerFailure): void {
     const { jobs } = this.parts;
-    this.answer(jobs.from(job), jobs.call(job), jobs.callerSlot(job), jobs.attempt(job), status);
+    this.answer(jobs.from(job), jobs.call(job), jobs.callerSlot(job), jobs.attempt(job), status, failure);
   }
 
   private arrive(from: ProcessId, request: PoolRequest): void {
@@ -236,13 +249,13 @@ export class PoolServer implements Process {
   }
 
   /** Computed, and all of its calls are over. */
-  protected finish(job: ServerJob, failed: boolean): void {
+  protected finish(job: ServerJob, failure: ServerFailure | undefined): void {
     const { jobs } = this.parts;
     const now = this.environment.now();
     this.inProgress--;
     this.shedding.served(now - jobs.startedAt(job));
-    this.answerJob(job, failed ? 'failed' : 'ok');
-    if (failed) this.leave(job, 'failed', false);
+    this.answerJob(job, failure === undefined ? 'ok' : 'failed', failure);
+    if (failure !== undefined) this.leave(job, 'failed', false);
     else this.leave(job, 'ok', jobs.patienceLeft(job, now) <= 0);
     this.serveNext(now);
     if (this.inProgress > 0) return;

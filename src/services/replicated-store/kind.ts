@@ -17,6 +17,7 @@ import { shardsOf, viewOfShards } from './shards.ts';
 import { storeSteadyState } from './steady-state.ts';
 import { storeAsDisrupted } from './store-disruption.ts';
 import { createStoreEgress } from './store-egress.ts';
+import { watchStoreHealth } from './store-health.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
 import { replicaNodes } from './store-spec.ts';
 
@@ -61,6 +62,7 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
       groups: shards,
       view: viewOfShards(spec.name, shards),
       steadyState: storeSteadyState(cluster, shards),
+      health: (context) => shards.map((shard) => watchStoreHealth(shard, cluster, kernel.now, context)),
       monitored: { calledAs: shards.map(({ name }) => name) },
       maintenance: { disrupted: () => shards.map((shard) => storeAsDisrupted(cluster, shard)) },
       statusOn: (node, observed) =>

@@ -1,9 +1,12 @@
 /** Each property reports a system that breaks it. */
 import { describe, expect, it } from 'vitest';
+import { attributed } from '../../../bench/combinations/properties/attribution.ts';
 import * as behaviour from '../../../bench/combinations/properties/behaviour.ts';
 import { consistent, wellFormed } from '../../../bench/combinations/properties/consistency.ts';
 import { sameMetrics } from '../../../bench/combinations/properties/equivalence.ts';
 import { simulate } from '../../../bench/combinations/simulate.ts';
+import { NO_SOURCE } from '../../../src/measure/causes/attribution.ts';
+import { causeTable } from '../../../src/measure/causes/summarize-causes.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 
 function run(more: string, seed = 1) {
@@ -28,6 +31,17 @@ describe('the properties of whole scenarios', () => {
     expect(failing(behaviour.changesAreHarmless(outage))).toEqual(['planned changes lose few requests']);
     expect(failing(behaviour.fullyAvailable(outage))).toEqual(
       expect.arrayContaining(['a healthy system answers every request', 'a healthy system fires no alert']),
+    );
+  });
+
+  it('report lost requests without a known cause, and causes that do not add up', () => {
+    expect(attributed(outage)).toEqual([]);
+    const lostRequests = causeTable([{ service: 'db', cause: 'unknown', ...NO_SOURCE, amount: 1 }]);
+    const { summary } = outage.result;
+    const causes = summary.causes && { ...summary.causes, lostRequests };
+    const findings = attributed({ ...outage, result: { ...outage.result, summary: { ...summary, causes } } });
+    expect(new Set(failing(findings))).toEqual(
+      new Set(['the causes add up', 'less than 1 % of the lost requests has an unknown cause']),
     );
   });
 

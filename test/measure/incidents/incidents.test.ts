@@ -5,9 +5,11 @@ import { CAUSES } from '../../../src/measure/incidents/causes.ts';
 import type { ObserveRunOptions } from '../../../src/measure/observe-options.ts';
 import { observeRun } from '../../../src/measure/observe-run.ts';
 import { createScript, micros, type Script } from '../script.ts';
+import { observedRaft } from './observed-raft.ts';
 
 const START = 5;
 const END = 105;
+const BY_CRASH = { service: 'store', source: 'crash of n1', sourceKind: 'crash' };
 
 /** A service of three voters, probed from zones a and b every second with a timeout of one second. */
 function begin(options: Partial<ObserveRunOptions> = {}) {
@@ -15,6 +17,7 @@ function begin(options: Partial<ObserveRunOptions> = {}) {
   const observer = observeRun({
     trace: script.trace,
     nodes: ['n1', 'n2', 'n3'],
+    system: [observedRaft()],
     services: [{ name: 'store', voters: [0, 1, 2] }],
     clients: [{ name: 'probes', zones: ['a', 'b'], users: 1, probe: { every: micros(1), timeout: micros(1) } }],
     start: micros(START),
@@ -79,8 +82,8 @@ describe('incidents', () => {
         cause: 'leader crash',
         // Down by the crash to 11.5 in both zones; then the split vote, up to 12.3, and finding the new leader.
         segments: [
-          { cause: 'leader crash', startSeconds: 10, seconds: 1.5 },
-          { cause: 'split vote', startSeconds: 11.5, seconds: 1 },
+          { ...BY_CRASH, cause: 'leader crash', startSeconds: 10, seconds: 1.5 },
+          { ...BY_CRASH, cause: 'split vote', startSeconds: 11.5, seconds: 1 },
         ],
         trigger: 'crash of n1',
         detectionSeconds: 1.2,
@@ -96,7 +99,7 @@ describe('incidents', () => {
   it('calls a zone that cannot reach the working leader partitioned', () => {
     let cut = false;
     const connected = (a: number, b: number) => !(cut && (a === 11) !== (b === 11));
-    const { script, finish } = begin({ connected });
+    const { script, finish } = begin({ system: [observedRaft(connected)] });
     const partition = (phase: 'start' | 'end', at: number) => () => {
       cut = phase === 'start';
       script.fault(at, 1, phase, 'partition', [11], 'partition: zone b | rest');
@@ -144,7 +147,9 @@ describe('incidents', () => {
       [10.9, () => script.node(10.9, 0, 'crash')],
       [12, () => script.role(12, 1, 'leader', 2)],
     ]);
-    expect(finish().incidents[0].segments).toEqual([{ cause: 'leader crash', startSeconds: 10, seconds: 3 }]);
+    expect(finish().incidents[0].segments).toMatchObject([
+      { service: 'store', cause: 'leader crash', startSeconds: 10, seconds: 3 },
+    ]);
   });
 
   it('gives callers two seconds to find the new leader before other faults are looked for', () => {
@@ -154,9 +159,9 @@ describe('incidents', () => {
       [10, () => script.node(10, 0, 'pause')],
       [12, () => script.role(12, 1, 'leader', 2)],
     ]);
-    expect(finish().incidents[0].segments).toEqual([
+    expect(finish().incidents[0].segments).toMatchObject([
       { cause: 'leader pause', startSeconds: 10, seconds: 2 },
-      { cause: 'disk stall', startSeconds: 14, seconds: 3 },
+      { cause: 'disk stall', source: 'slow disk', startSeconds: 14, seconds: 3 },
     ]);
   });
 

@@ -27,7 +27,7 @@ const electSecond = (script: Script, suspected: number, led: number): void => {
 describe('leadership', () => {
   it('is being decided until the first leader works, which is no failover', () => {
     const { leadership } = begin();
-    leadership.finish();
+    leadership.settle(Number.POSITIVE_INFINITY);
     expect(conditionsOf(leadership)).toEqual([
       [0, 'election'],
       [1, undefined],
@@ -42,7 +42,7 @@ describe('leadership', () => {
     electSecond(script, 11, 11.2);
     script.operation('ok', 11.1, 11.4, { f: 'read' });
     script.operation('ok', 11.1, 11.5);
-    leadership.finish();
+    leadership.settle(Number.POSITIVE_INFINITY);
     expect(conditionsOf(leadership).slice(2)).toEqual([
       [10, 'leader crash'],
       [11.2, undefined],
@@ -59,7 +59,7 @@ describe('leadership', () => {
     const { script, leadership } = begin();
     script.node(4.9, 0, 'crash');
     electSecond(script, 6, 6.2);
-    leadership.finish();
+    leadership.settle(Number.POSITIVE_INFINITY);
     expect(failoversOf('store', leadership.episodes, period)).toEqual([]);
   });
 
@@ -71,7 +71,7 @@ describe('leadership', () => {
     const { script, leadership } = begin();
     script.node(10, 0, change);
     electSecond(script, 11, 12);
-    leadership.finish();
+    leadership.settle(Number.POSITIVE_INFINITY);
     expect(leadership.episodes[1].cause).toBe(cause);
   });
 
@@ -79,7 +79,7 @@ describe('leadership', () => {
     const { script, leadership } = begin();
     script.trace.publish({ kind: 'disk', time: micros(10), node: 0, change: 'full', records: 1 });
     script.node(10, 0, 'halt');
-    leadership.finish();
+    leadership.settle(Number.POSITIVE_INFINITY);
     expect(leadership.episodes[1].cause).toBe('disk full');
   });
 
@@ -87,7 +87,7 @@ describe('leadership', () => {
     const { script, leadership } = begin();
     script.node(10, 0, 'pause');
     script.node(10.5, 0, 'resume');
-    leadership.finish();
+    leadership.settle(Number.POSITIVE_INFINITY);
     expect(conditionsOf(leadership).slice(2)).toEqual([
       [10, 'leader pause'],
       [10.5, undefined],
@@ -102,7 +102,7 @@ describe('leadership', () => {
     script.protocol(12, 1, { type: 'split-vote', term: 2 });
     script.protocol(13, 2, { type: 'split-vote', term: 3 });
     script.role(14, 2, 'leader', 4);
-    leadership.finish();
+    leadership.settle(Number.POSITIVE_INFINITY);
     expect(conditionsOf(leadership).slice(2)).toEqual([
       [10, 'leader crash'],
       [12, 'split vote'],
@@ -119,7 +119,7 @@ describe('leadership', () => {
     script.node(20, 1, 'restart');
     script.suspect(20.5, 2, 1);
     script.role(21, 2, 'leader', 2);
-    leadership.finish();
+    leadership.settle(Number.POSITIVE_INFINITY);
     expect(conditionsOf(leadership).slice(2)).toEqual([
       [10, 'loss of quorum'],
       [21, undefined],
@@ -137,7 +137,7 @@ describe('leadership', () => {
     script.node(20, 1, 'restart');
     script.protocol(20.5, 2, { type: 'split-vote', term: 2 });
     script.role(21, 2, 'leader', 3);
-    leadership.finish();
+    leadership.settle(Number.POSITIVE_INFINITY);
     expect(conditionsOf(leadership).slice(2)).toEqual([
       [10, 'leader crash'],
       [10.5, 'loss of quorum'],
@@ -157,7 +157,7 @@ describe('leadership', () => {
     script.role(20.1, 0, 'follower', 2);
     script.fault(30, 2, 'start', 'partition', [0, 1, 2], 'partition: n1 | n2 | n3');
     groups = [[0], [1], [2]];
-    leadership.finish();
+    leadership.settle(Number.POSITIVE_INFINITY);
     expect(conditionsOf(leadership).slice(2)).toEqual([
       [10, 'leader isolated'],
       [12, undefined],
@@ -174,7 +174,7 @@ describe('leadership', () => {
     const { script, leadership } = begin();
     script.fault(10, 1, 'start', 'isolate', [0], 'isolation of n1');
     electSecond(script, 11, 12);
-    leadership.finish();
+    leadership.settle(Number.POSITIVE_INFINITY);
     expect(conditionsOf(leadership).slice(2)).toEqual([
       [11, 'leader isolated'],
       [12, undefined],
@@ -188,7 +188,7 @@ describe('leadership', () => {
     script.suspect(11.5, 1, 1, 1.6);
     script.role(11.5, 1, 'candidate', 2);
     script.role(12, 1, 'leader', 2);
-    leadership.finish();
+    leadership.settle(Number.POSITIVE_INFINITY);
     // It was heard at 9.9, but nothing was wrong before 10.
     expect(failoversOf('store', leadership.episodes, period)[0]).toMatchObject({
       startSeconds: 10,
@@ -204,7 +204,7 @@ describe('leadership', () => {
     script.suspect(11.9, 0, 1, 1.5);
     script.role(11.9, 0, 'follower', 1);
     electSecond(script, 12, 13);
-    leadership.finish();
+    leadership.settle(Number.POSITIVE_INFINITY);
     const [failover] = failoversOf('store', leadership.episodes, period);
     expect(failover.startSeconds).toBeCloseTo(10.4, 9);
     expect(failover.seconds).toBeCloseTo(2.6, 9);
@@ -216,7 +216,7 @@ describe('leadership', () => {
     script.role(9, 1, 'pre-candidate', 1);
     script.protocol(9.1, 1, { type: 'role', role: 'follower', term: 1, leader: 0 });
     script.role(19, 1, 'leader', 2);
-    leadership.finish();
+    leadership.settle(Number.POSITIVE_INFINITY);
     expect(leadership.episodes[1].start).toBe(micros(19));
   });
 
@@ -225,19 +225,19 @@ describe('leadership', () => {
     handOver.script.protocol(10, 0, { type: 'transfer', to: 1, phase: 'started' });
     handOver.script.role(10.1, 0, 'follower', 2);
     handOver.script.role(10.2, 1, 'leader', 2);
-    handOver.leadership.finish();
+    handOver.leadership.settle(Number.POSITIVE_INFINITY);
     expect(handOver.leadership.episodes[1].cause).toBe('leadership transfer');
 
     const calm = begin();
     calm.script.suspect(9.9, 1, 1);
     calm.script.role(10, 0, 'follower', 2);
-    calm.leadership.finish();
+    calm.leadership.settle(Number.POSITIVE_INFINITY);
     expect(calm.leadership.episodes[1]).toMatchObject({ cause: 'election', suspected: micros(10) });
 
     const lossy = begin();
     lossy.script.fault(9, 1, 'start', 'link-loss', [0, 1], 'loss of 30 %');
     lossy.script.role(10, 0, 'follower', 2);
-    lossy.leadership.finish();
+    lossy.leadership.settle(Number.POSITIVE_INFINITY);
     expect(lossy.leadership.episodes[1].cause).toBe('network degradation');
   });
 
@@ -254,12 +254,12 @@ describe('leadership', () => {
     script.node(20, 4, 'crash');
     script.node(30, 2, 'crash');
     script.node(31, 3, 'crash');
-    leadership.finish();
+    leadership.settle(Number.POSITIVE_INFINITY);
     expect(conditionsOf(leadership).slice(2)).toEqual([
       [10, 'membership change'],
       [11, undefined],
       [31, 'loss of quorum'],
     ]);
-    expect([...leadership.voters]).toEqual([1, 2, 3]);
+    expect([...leadership.nodes]).toEqual([1, 2, 3]);
   });
 });

@@ -16,7 +16,7 @@ it('does not ask of every server whether it reaches every other, where any of th
   const log = watchLeaderless(trace, options);
   trace.publish({ kind: 'node', time: 1, node: 0, change: 'crash' });
   trace.publish({ kind: 'node', time: 2, node: 0, change: 'restart' });
-  log.finish();
+  log.settle(Number.POSITIVE_INFINITY);
   expect(log.conditions.map(({ time, cause }) => [time, cause])).toEqual([
     [1, 'replica down'],
     [2, undefined],

@@ -78,7 +78,7 @@ describe('the cause of downtime of a pool', () => {
       },
     ],
     [
-      'dependency',
+      'too few replicas',
       'a pool behind it is down',
       {
         web: 'calls: [{target: api}]',
@@ -87,7 +87,7 @@ describe('the cause of downtime of a pool', () => {
       },
     ],
     [
-      'dependency',
+      'loss of quorum',
       'a store behind it is down',
       {
         web: 'calls: [{target: db}]',

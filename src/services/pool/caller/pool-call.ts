@@ -1,5 +1,6 @@
 /** What a caller asks of a pool, and how that can end. */
 import type { Micros } from '../../../core/time.ts';
+import type { CallFailure } from '../../../kernel/call-failure.ts';
 
 export interface PoolCall {
   /** Integer in [0, 2³²): hash of what it is about. */
@@ -31,7 +32,7 @@ export type PoolOutcome = (typeof POOL_OUTCOMES)[number];
 /**
  * Tells the end of a call, once, and never while `call` itself runs. `attempts`: requests sent, hedges included. `lost`:
  * an attempt had no answer and may have been carried out. The rest says which call it was: when it was made, on the
- * calendar, and what it was made with.
+ * calendar, and what it was made with. `failure`: why it failed, for observers.
  */
 export type PoolCallEnd = (
   outcome: PoolOutcome,
@@ -40,4 +41,5 @@ export type PoolCallEnd = (
   calledAt: Micros,
   session: number,
   tag: number,
+  failure?: CallFailure,
 ) => void;

@@ -28,11 +28,19 @@ import {
 } from '../../../algorithms/retry/budgets.ts';
 import { type CallPolicy, fullJitter } from '../../../algorithms/retry/call-policy.ts';
 import type { Micros } from '../../../core/time.ts';
-import { ENVELOPE_BYTES, type PoolMessage, type PoolRequest, type PoolResponse } from '../pool-messages.ts';
+import type { CallFailure } from '../../../kernel/call-failure.ts';
+import {
+  ENVELOPE_BYTES,
+  type PoolMessage,
+  type PoolRequest,
+  type PoolResponse,
+  type ServerFailure,
+} from '../pool-messages.ts';
 import type { PoolView } from '../pool-view.ts';
 import { BalancerInstance, INSTANCE_TIMERS, type Verdict } from './balancer-instance.ts';
 import type { CallerObserver, CallerPlan } from './caller-plan.ts';
 import { admits, type CircuitBreaker, createCircuitBreaker, giveBack, record } from './circuit-breaker.ts';
+import { FailedAttempts } from './failed-attempts.ts';
 import {
   ATTEMPTING,
   type Attempt,
@@ -76,6 +84,7 @@ export class PoolCaller implements Process {
   /** The id of the last call; it wraps around at 32 bits. */
   private calls: number;
   private inFlight = 0;
+  private readonly failures: FailedAttempts;
 
   constructor(environment: Environment<Message, unknown>, plan: CallerPlan, observer: CallerObserver) {
     const { retry, hedge } = plan.policy;
@@ -94,10 +103,11 @@ export class PoolCaller implements Process {
     this.latencies = hedge && 'quantile' in hedge.after ? createLatencyWindow(hedge.after.quantile) : undefined;
     this.hedgeTime = hedge && 'time' in hedge.after ? hedge.after.time : NEVER;
     this.requestBytes = ENVELOPE_BYTES + plan.pool.spec.requestBytes;
+    this.failures = new FailedAttempts(plan.pool, this.flights, environment.self);
   }
 
-  /** Makes a call; `done` is told its end. `request` is not kept. */
-  call(request: PoolCall, done: PoolCallEnd): void {
+  /** Makes a call; `done` is told its end. `request` is not kept. The result identifies the call until then. */
+  call(request: PoolCall, done: PoolCallEnd): CallHandle {
     const { policy, hedgeBudget } = this;
     const now = this.environment.now();
     const flight = this.flights.take(request, done);
@@ -109,10 +119,16 @@ export class PoolCaller implements Process {
     if (policy.retry.attempts > 1) deposit(this.retryBudget, now);
     if (hedgeBudget !== undefined) earnHedge(hedgeBudget);
     const why = this.attempt(flight, request, now);
-    if (why === undefined) return;
+    if (why === undefined) return flight;
     phase[flight] = REFUSED;
     refusal[flight] = POOL_OUTCOMES.indexOf(why);
     this.environment.setTimer(timerOf(flight), REFUSAL_TIME);
+    return flight;
+  }
+
+  /** Why a call in flight has no answer yet, for observers. */
+  inspect(flight: CallHandle): CallFailure | undefined {
+    return this.failures.ofInFlight(flight, this.environment.now());
   }
 
   /** Calls under way. */
@@ -241,7 +257,7 @@ export class PoolCaller implements Process {
   }
 
   /** Late answers, to what is not under way any more, are ignored. */
-  private receiveResponse({ call, slot, attempt, status }: PoolResponse): void {
+  private receiveResponse({ call, slot, attempt, status, failure }: PoolResponse): void {
     const { fields, done } = this.flights;
     if (slot >= done.length) return;
     const flight = callInSlot(slot);
@@ -250,7 +266,7 @@ export class PoolCaller implements Process {
     if (!this.isUnderWay(answered) || fields.number[answered] !== attempt) return;
     const now = this.environment.now();
     if (status === 'ok') this.succeed(flight, answered, now);
-    else this.fail(flight, answered, status, now);
+    else this.fail(flight, answered, status, now, failure);
   }
 
   private succeed(flight: CallHandle, answered: Attempt, now: Micros): void {
@@ -282,8 +298,9 @@ export class PoolCaller implements Process {
   }
 
   /** A request of the attempt has failed; the attempt has when no other is under way. */
-  private fail(flight: CallHandle, failed: Attempt, failure: PoolOutcome, now: Micros): void {
+  private fail(flight: CallHandle, failed: Attempt, failure: PoolOutcome, now: Micros, reply?: ServerFailure): void {
     const { failedServer, server } = this.flights.fields;
+    this.failures.add(flight, failed, failure, now, reply);
     failedServer[flight] = server[failed];
     this.end(failed, failure, now);
     if (!this.isUnderWay(flight) && !this.isUnderWay(hedgeOf(flight))) this.tryAgain(flight, failure, now);
@@ -316,7 +333,9 @@ export class PoolCaller implements Process {
     const { sent, lost, calledAt, session, tag } = fields;
     this.environment.cancelTimer(timerOf(flight));
     this.flights.giveBack(flight);
-    done[slotOf(flight)](outcome, sent[flight], lost[flight] === 1, calledAt[flight], session[flight], tag[flight]);
+    const why = outcome === 'ok' ? undefined : this.failures.ofEnded(flight, outcome, this.environment.now());
+    const end = done[slotOf(flight)];
+    end(outcome, sent[flight], lost[flight] === 1, calledAt[flight], session[flight], tag[flight], why);
   }
 
   private callTimeout(flight: CallHandle): void {

@@ -2,6 +2,7 @@
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
 import { randomStream } from '../../../core/random/random-stream.ts';
 import type { Egress } from '../../egress.ts';
+import type { CallHandle } from '../caller/in-flight-calls.ts';
 import type { InstalledCaller } from '../install-caller.ts';
 import type { PoolSpec } from '../pool.ts';
 
@@ -13,7 +14,12 @@ export function createPoolEgress(caller: InstalledCaller, target: PoolSpec, name
     process: caller.process,
     call(request, done) {
       const work = Math.round(serviceTime.sample(random));
-      caller.living()?.call({ ...request, work }, (outcome) => done(outcome === 'ok'));
+      return caller
+        .living()
+        ?.call({ ...request, work }, (outcome, _attempts, _lost, _calledAt, _session, _tag, failure) =>
+          done(outcome === 'ok', failure),
+        );
     },
+    inspect: (flight) => caller.living()?.inspect(flight as CallHandle),
   };
 }

@@ -1,6 +1,7 @@
 /** A server of a bad version: it fails some of the requests that it has computed. */
 import type { Environment, Message } from '../../../algorithms/environment.ts';
 import { mix32 } from '../../../core/hash.ts';
+import type { ServerFailure } from '../pool-messages.ts';
 import { PoolServer, type ServerParts, type ServerPlan } from '../server.ts';
 import type { ServerJob } from '../server-job.ts';
 import type { DefectSpec } from './release.ts';
@@ -10,18 +11,18 @@ const TWO_TO_32 = 4_294_967_296;
 export class DefectiveServer extends PoolServer {
   private readonly defect: DefectSpec;
   private readonly random: () => number;
-  private readonly spoiled: (session: number) => void;
+  private readonly spoiled: (session: number) => ServerFailure;
   private readonly now: () => number;
   private readonly startedAt: number;
 
-  /** `random`: one draw for each request concerned. `spoiled` is called for each request that the defect fails. */
+  /** `random`: one draw for each request concerned. `spoiled` is called for each request that the defect fails, and names the release. */
   constructor(
     environment: Environment<Message, unknown>,
     parts: ServerParts,
     plan: ServerPlan,
     defect: DefectSpec,
     random: () => number,
-    spoiled: (session: number) => void,
+    spoiled: (session: number) => ServerFailure,
   ) {
     super(environment, parts, plan);
     this.defect = defect;
@@ -31,10 +32,9 @@ export class DefectiveServer extends PoolServer {
     this.startedAt = environment.now();
   }
 
-  protected override finish(job: ServerJob, failed: boolean): void {
+  protected override finish(job: ServerJob, failure: ServerFailure | undefined): void {
     const isSpoiled = this.spoils(this.parts.jobs.key(job));
-    if (isSpoiled) this.spoiled(this.parts.jobs.session(job));
-    super.finish(job, isSpoiled || failed);
+    super.finish(job, isSpoiled ? this.spoiled(this.parts.jobs.session(job)) : failure);
   }
 
   private spoils(key: number): boolean {

@@ -1,0 +1,48 @@
+/**
+ * Evidence of why a call failed, for observers. Callers collect it only when a call fails, and nothing in a run depends on it.
+ * `measure/causes/attribute-failure.ts` turns it into a service, a cause and a fault source.
+ */
+import type { Micros } from '../core/time.ts';
+import type { NodeId } from './observation.ts';
+
+export type Symptom =
+  /** The caller knows no more than that the call failed. The health of the service has to explain it. */
+  | 'no-answer'
+  /** The instance did not run, or has restarted since the request was sent. */
+  | 'instance-down'
+  /** The instance was starting or draining. */
+  | 'not-ready'
+  /** The caller had no instance to send the request to. */
+  | 'no-instance'
+  /** The caller's circuit breaker refused the call. */
+  | 'breaker-open'
+  /** The network let nothing through between the caller and the instance. */
+  | 'cut-off'
+  /** A bad version failed the request. */
+  | 'defect'
+  /** All request slots of the instance were taken, while it had CPU time to spare. */
+  | 'slots'
+  /** The cores of the instance were busy. */
+  | 'cpu'
+  /** A burst of requests overflowed the short queue of an instance that was not saturated. */
+  | 'queue'
+  /** The instance ran and was not saturated, but no answer came in time. */
+  | 'slow';
+
+export interface CallFailure {
+  /** The service that was called; a shard goes by its own name. */
+  readonly service: string;
+  readonly symptom: Symptom;
+  /** The node of the caller, and that of the instance if it is known. */
+  readonly caller: NodeId;
+  readonly node?: NodeId;
+  /** When the request was sent and when it failed, in simulated time. */
+  readonly since: Micros;
+  readonly until: Micros;
+  /** For `no-answer`: the caller gave up waiting, and got no error reply. */
+  readonly timedOut?: boolean;
+  /** For `defect`: the number of the release. */
+  readonly release?: number;
+  /** Another call that may be behind this failure, such as the downstream call that holds a slot. It need not have failed. */
+  readonly suspect?: CallFailure;
+}

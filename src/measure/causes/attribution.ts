@@ -1,0 +1,86 @@
+/** Where a second of downtime or a lost request comes from, and how results store that. */
+
+/** The deepest service that failed the request, that service's own cause, and what was behind it. */
+export interface Attribution {
+  readonly service: string;
+  /** One of `CAUSES`. */
+  readonly cause: string;
+  /** The fault, release or maintenance, as it describes itself: `crash of n9`. `NO_SOURCE` if there was none. */
+  readonly source: string;
+  /** The kind of the fault, or one of `OTHER_SOURCE_KINDS`. */
+  readonly sourceKind: string;
+}
+
+export const NO_SOURCE: Pick<Attribution, 'source' | 'sourceKind'> = { source: 'no fault', sourceKind: 'none' };
+
+/** The kinds of sources that are not injected faults. A bad version of a pool has the same kind as the fault `bad-release`. */
+export const OTHER_SOURCE_KINDS = ['release', 'bad-release', 'maintenance', 'reconfiguration', 'none'] as const;
+
+export const attributionKey = ({ service, cause, source, sourceKind }: Attribution): string =>
+  `${service}\n${cause}\n${source}\n${sourceKind}`;
+
+export interface LostRequestCount extends Attribution {
+  readonly count: number;
+}
+
+/** A service in one run. */
+export interface RunService {
+  readonly kind: string;
+  readonly calls: readonly { readonly target: string; readonly share: number; readonly required: boolean }[];
+  /** The share of the measured period in which its health was `down`, averaged over its shards. */
+  readonly downShare: number;
+  /** The share of its request slots that were taken. Absent for a kind without slots. */
+  readonly slotUtilization?: number;
+}
+
+/** The services and clients of one run. */
+export interface RunSystem {
+  readonly clients: readonly { readonly name: string; readonly target: string; readonly probe: boolean }[];
+  readonly services: Readonly<Record<string, RunService>>;
+}
+
+export interface CauseGroup {
+  readonly name: string;
+  /** Seconds of downtime, or lost requests, in all runs. */
+  readonly amount: number;
+  readonly share: number;
+}
+
+/** `rows` and each grouping add up to `total`. All are sorted by amount, the largest first. */
+export interface CauseTable {
+  readonly total: number;
+  readonly rows: readonly (Attribution & Omit<CauseGroup, 'name'>)[];
+  readonly byService: readonly CauseGroup[];
+  readonly byCause: readonly CauseGroup[];
+  readonly bySource: readonly CauseGroup[];
+  readonly bySourceKind: readonly CauseGroup[];
+}
+
+export interface CauseTables {
+  /** In seconds. */
+  readonly downtime: CauseTable;
+  /** Requests that failed or are of unknown outcome. */
+  readonly lostRequests: CauseTable;
+}
+
+export type Bottleneck = 'slots' | 'cpu' | 'queue';
+
+/** A service over all runs. */
+export interface ServiceSummary extends Pick<RunService, 'kind' | 'calls' | 'slotUtilization'> {
+  /**
+   * Counts only the service's own failures. It is the lowest of three shares: of the time in which it was not down, of the time in
+   * which it caused no downtime, and of the clients' requests that it did not lose. Absent for a service that is not called.
+   */
+  readonly availability?: number;
+  /** The share of core time in use. Absent for a kind that does not measure it. */
+  readonly utilization?: number;
+  /** Its shares of all downtime and of all lost requests. */
+  readonly downtimeShare: number;
+  readonly lostShare: number;
+  /** Present if it was saturated: what it ran out of. */
+  readonly bottleneck?: Bottleneck;
+}
+
+export interface SystemSummary extends Pick<RunSystem, 'clients'> {
+  readonly services: Readonly<Record<string, ServiceSummary>>;
+}

@@ -1,0 +1,144 @@
+/** The tables of causes and the summary of the services, over all runs. */
+import { getOrCreate } from '../../core/get-or-create.ts';
+import type { RunResult, Summary } from '../result.ts';
+import {
+  type Attribution,
+  attributionKey,
+  type Bottleneck,
+  type CauseGroup,
+  type CauseTable,
+  type CauseTables,
+  NO_SOURCE,
+  type RunService,
+  type RunSystem,
+  type ServiceSummary,
+} from './attribution.ts';
+
+/** A resource is the bottleneck if this share of it was in use on average, */
+const SATURATED = 0.9;
+/** or if the lack of it caused this share of the downtime or of the lost requests without a fault behind it. */
+const SIGNIFICANT = 0.05;
+
+const BOTTLENECKS: Readonly<Record<string, Bottleneck | undefined>> = {
+  'all slots busy': 'slots',
+  overload: 'cpu',
+  'queue full': 'queue',
+};
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+const mean = (values: readonly number[]): number | undefined =>
+  values.length === 0 ? undefined : sum(values) / values.length;
+
+/** Sums of the amounts by key, the largest first. Each has the first entry of its key. */
+function addUp<Entry extends { readonly amount: number }>(entries: readonly Entry[], keyOf: (entry: Entry) => string) {
+  const sums = new Map<string, { key: string; entry: Entry; amount: number }>();
+  for (const entry of entries) {
+    const key = keyOf(entry);
+    getOrCreate(sums, key, () => ({ key, entry, amount: 0 })).amount += entry.amount;
+  }
+  return [...sums.values()]
+    .filter(({ amount }) => amount > 0)
+    .sort((a, b) => b.amount - a.amount || (a.key < b.key ? -1 : 1));
+}
+
+export function causeTable(entries: readonly (Attribution & { readonly amount: number })[]): CauseTable {
+  const total = sum(entries.map(({ amount }) => amount));
+  const shareOf = (amount: number): number => Math.min(1, amount / total);
+  const rows = addUp(entries, attributionKey).map(({ entry: { service, cause, source, sourceKind }, amount }) => ({
+    ...{ service, cause, source, sourceKind },
+    ...{ amount, share: shareOf(amount) },
+  }));
+  const by = (field: keyof Attribution): CauseGroup[] =>
+    addUp(rows, (row) => row[field]).map(({ key, amount }) => ({ name: key, amount, share: shareOf(amount) }));
+  return {
+    ...{ total, rows, byService: by('service'), byCause: by('cause') },
+    ...{ bySource: by('source'), bySourceKind: by('sourceKind') },
+  };
+}
+
+/** Empty for runs that were stored without attribution. `summary`: the other sections of the summary. */
+export function summarizeCauses(runs: readonly RunResult[], summary: Summary): Pick<Summary, 'causes' | 'system'> {
+  const systems = runs.flatMap(({ system }) => system ?? []);
+  if (systems.length === 0) return {};
+  const segments = runs.flatMap(({ incidents }) => incidents.flatMap((incident) => incident.segments));
+  const lost = runs.flatMap(({ lostRequests = [] }) => lostRequests);
+  const causes: CauseTables = {
+    downtime: causeTable(
+      segments.map((segment) => ({ service: '', ...NO_SOURCE, ...segment, amount: segment.seconds })),
+    ),
+    lostRequests: causeTable(lost.map((entry) => ({ ...entry, amount: entry.count }))),
+  };
+  const [{ clients, services }] = systems;
+  const names = Object.keys(services);
+  const described = new Map(names.map((name) => [name, summarizeService(name, systems, causes, summary)]));
+  const entries = [...described].map(([name, service]): [string, ServiceSummary] => {
+    const bottleneck = bottleneckOf(name, described, causes);
+    return [name, bottleneck === undefined ? service : { ...service, bottleneck }];
+  });
+  return { causes, system: { clients, services: Object.fromEntries(entries) } };
+}
+
+function summarizeService(
+  name: string,
+  systems: readonly RunSystem[],
+  causes: CauseTables,
+  summary: Summary,
+): ServiceSummary {
+  const [{ clients, services }] = systems;
+  const runs: RunService[] = systems.map((system) => system.services[name]);
+  const groupOf = ({ byService }: CauseTable) =>
+    byService.find((group) => group.name === name) ?? { amount: 0, share: 0 };
+  const [downtime, lost] = [groupOf(causes.downtime), groupOf(causes.lostRequests)];
+  const isCalled = [...clients, ...Object.values(services).flatMap(({ calls }) => calls)].some(
+    ({ target }) => target === name,
+  );
+  const unavailability = Math.max(
+    mean(runs.map(({ downShare }) => downShare)) ?? 0,
+    downtime.amount / (summary.virtualSeconds || 1),
+    lost.amount / (summary.availability.requests?.attempted || 1),
+  );
+  const utilization = utilizationOf(name, summary);
+  const slotUtilization = mean(runs.flatMap((run) => run.slotUtilization ?? []));
+  return {
+    kind: runs[0].kind,
+    calls: runs[0].calls,
+    ...(isCalled ? { availability: Math.max(0, 1 - unavailability) } : {}),
+    ...(utilization === undefined ? {} : { utilization }),
+    ...(slotUtilization === undefined ? {} : { slotUtilization }),
+    downtimeShare: downtime.share,
+    lostShare: lost.share,
+  };
+}
+
+function utilizationOf(name: string, { pools = {}, batches = {}, load }: Summary): number | undefined {
+  if (Object.hasOwn(pools, name)) return pools[name].utilization.mean;
+  if (Object.hasOwn(batches, name)) return batches[name].cores.mean;
+  return Object.hasOwn(load, name) ? mean(load[name].nodes.map(({ busyShare }) => busyShare)) : undefined;
+}
+
+function bottleneckOf(
+  name: string,
+  services: ReadonlyMap<string, ServiceSummary>,
+  causes: CauseTables,
+): Bottleneck | undefined {
+  const {
+    availability,
+    utilization = 0,
+    slotUtilization = 0,
+    calls,
+    downtimeShare,
+    lostShare,
+  } = services.get(name) as ServiceSummary;
+  if (availability === undefined) return undefined;
+  const rows = [...causes.lostRequests.rows, ...causes.downtime.rows].filter(
+    (row) => row.service === name && BOTTLENECKS[row.cause] !== undefined && row.sourceKind === NO_SOURCE.sourceKind,
+  );
+  const [worst] = rows.sort((a, b) => b.share - a.share);
+  if (worst !== undefined && worst.share >= SIGNIFICANT) return BOTTLENECKS[worst.cause];
+  if (utilization >= SATURATED) return 'cpu';
+  // Slots also fill up with calls to a service that is saturated or down.
+  const othersAreBlamed =
+    causes.lostRequests.total + causes.downtime.total > 0 && downtimeShare + lostShare < SIGNIFICANT;
+  if (slotUtilization < SATURATED || othersAreBlamed) return undefined;
+  return calls.some(({ target }) => bottleneckOf(target, services, causes) !== undefined) ? undefined : 'slots';
+}

@@ -1,0 +1,108 @@
+/** Gives every failed request and every failed probe of a run a service, a cause and a fault source. */
+import { getOrCreate } from '../../core/get-or-create.ts';
+import type { Micros } from '../../core/time.ts';
+import type { CallFailure } from '../../kernel/call-failure.ts';
+import { isAnsweredOutcome } from '../../kernel/is-answered.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import { ANSWERED, type Caller } from '../../kernel/observation-columns.ts';
+import type { Trace } from '../../kernel/trace.ts';
+import type { Stretch } from '../availability/by-time.ts';
+import { isMeasured, type Period, UNANSWERED } from '../measured-requests.ts';
+import { countsProbes, type ObservedClient } from '../observed-client.ts';
+import type { RunResult } from '../result.ts';
+import type { Blame, FailureAttribution } from './attribute-failure.ts';
+import { type Attribution, attributionKey, type LostRequestCount, NO_SOURCE } from './attribution.ts';
+
+/** Failed probes that have the same blame. */
+export interface BlamedStretch extends Stretch, Blame {}
+
+export interface CauseWatch {
+  /** The failed probes from one machine, disjoint and in order. Probes of stores are left to `incidents/attribute-outage.ts`. */
+  probesFrom(machine: NodeId): readonly BlamedStretch[];
+  /** `watcher` is told of each lost request that counts. One at most. */
+  onLost(watcher: (blame: Blame, madeAt: Micros) => void): void;
+  /** To be called once, at the end. The counts add up to `errors`. */
+  finish(errors: NonNullable<RunResult['errorsByService']>): LostRequestCount[];
+}
+
+export const attributionOf = ({ service, cause, source }: Blame): Attribution => ({
+  service,
+  cause,
+  ...(source === undefined ? NO_SOURCE : { source: source.description, sourceKind: source.kind }),
+});
+
+const isSameBlame = (a: Blame, b: Blame): boolean =>
+  a.service === b.service && a.cause === b.cause && a.source?.description === b.source?.description;
+
+type FailedOperation = (caller: Caller, since: Micros, until: Micros, reason?: string, failure?: CallFailure) => void;
+
+/** Where operations are published one by one anyway, each failure is attributed at once. That is so in every run with a store. */
+function watchFailedOperations(trace: Trace, failed: FailedOperation): void {
+  if (trace.operations.recorded) {
+    trace.subscribe('operation', (operation) => {
+      if (operation.type === 'invoke' || isAnsweredOutcome(operation)) return;
+      failed(operation, operation.invokedAt, operation.time, operation.reason, operation.failure);
+    });
+    return;
+  }
+  const callers = trace.operations.bySubject((caller) => caller);
+  trace.operations.take(({ count, subjects, changes, madeAt, times, reasons, failures }) => {
+    for (let i = 0; i < count; i++) {
+      if (changes[i] > ANSWERED) failed(callers.get(subjects[i]), madeAt[i], times[i], reasons[i], failures[i]);
+    }
+  });
+}
+
+/** To be called after the health logs have subscribed to the trace. */
+export function watchCauses(
+  trace: Trace,
+  attribution: FailureAttribution,
+  clients: readonly ObservedClient[],
+  period: Period,
+): CauseWatch {
+  const probesToo = countsProbes(clients);
+  const intervals = new Map(clients.map(({ name, probe }) => [name, probe?.every ?? 0]));
+  const probes = new Map<NodeId, BlamedStretch[]>();
+  const lost = new Map<string, Attribution & { count: number }>();
+  let watcher: Parameters<CauseWatch['onLost']>[0] | undefined;
+
+  const countLost = (blame: Blame, count: number): void => {
+    const attributed = attributionOf(blame);
+    getOrCreate(lost, attributionKey(attributed), () => ({ ...attributed, count: 0 })).count += count;
+  };
+  const addProbe = ({ node, client }: Caller, start: Micros, blame: Blame): void => {
+    const end = Math.min(period.end, start + (intervals.get(client) ?? 0));
+    const stretches = getOrCreate(probes, node, (): BlamedStretch[] => []);
+    const last = stretches.at(-1);
+    if (last?.end === start && isSameBlame(last, blame)) stretches[stretches.length - 1] = { ...last, end };
+    else stretches.push({ ...blame, start, end });
+  };
+
+  watchFailedOperations(trace, (caller, since, until, reason, failure) => {
+    const { service, node, probe, f } = caller;
+    const timedOut = reason === 'timeout';
+    const evidence = failure ?? { service, symptom: 'no-answer', caller: node, since, until, timedOut };
+    // Failures in the warm-up can begin an episode of saturation, so they are attributed too.
+    const blame = attribution.attribute(evidence, failure === undefined && reason === 'overload');
+    if (!isMeasured(period, since)) return;
+    if (probe && f === 'call') addProbe(caller, since, blame);
+    if (probe && !probesToo) return;
+    countLost(blame, 1);
+    watcher?.(blame, since);
+  });
+
+  return {
+    probesFrom: (machine) => probes.get(machine)?.sort((a, b) => a.start - b.start) ?? [],
+    onLost(next) {
+      watcher = next;
+    },
+    finish(errors) {
+      trace.operations.flush();
+      for (const [service, { [UNANSWERED]: count }] of Object.entries(errors)) {
+        const failure = { service, symptom: 'no-answer', caller: -1, since: period.end, until: period.end } as const;
+        if (count !== undefined) countLost(attribution.attribute(failure), count);
+      }
+      return [...lost.values()].sort((a, b) => b.count - a.count);
+    },
+  };
+}

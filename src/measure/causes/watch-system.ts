@@ -1,0 +1,73 @@
+/** Watches the health and the request slots of all services, whatever their kind. */
+import type { Micros } from '../../core/time.ts';
+import { forEachCondition, type HealthContext, type HealthLog } from '../incidents/health.ts';
+import type { Period } from '../measured-requests.ts';
+import type { WatchedPart } from './attribute-failure.ts';
+import type { RunService } from './attribution.ts';
+
+/** Integrals since the boot, in slot-microseconds: of the slots that were taken, and of those that there were. */
+export interface SlotUse {
+  readonly taken: number;
+  readonly available: number;
+}
+
+/** A service as the observers of causes need to know it. */
+export interface ObservedService extends Pick<RunService, 'kind' | 'calls'> {
+  readonly name: string;
+  /** See `Service.health`. */
+  health(context: HealthContext): readonly HealthLog[];
+  /** Whether one of its machines has no free core now. */
+  lacksCores?(): boolean;
+  slotUse?(): SlotUse;
+}
+
+export interface SystemWatch {
+  /** By the name under which they are called. */
+  readonly parts: ReadonlyMap<string, WatchedPart>;
+  /** Samples the slots at the start and at the end of the measured period. */
+  look(now: Micros): void;
+  /** To be called once, at the end of the run. */
+  finish(): Record<string, RunService>;
+}
+
+export function watchSystem(services: readonly ObservedService[], context: HealthContext, period: Period): SystemWatch {
+  const logs = services.map((service) => service.health(context));
+  const parts = new Map<string, WatchedPart>();
+  for (const [i, { name, lacksCores = () => false }] of services.entries()) {
+    for (const log of logs[i]) parts.set(log.name, { service: name, log, lacksCores });
+  }
+  const sampleSlots = () => services.map(({ slotUse }) => slotUse?.());
+  let first: ReturnType<typeof sampleSlots> | undefined;
+  let last: typeof first;
+  return {
+    parts,
+    look(now) {
+      first ??= sampleSlots();
+      if (now >= period.end) last ??= sampleSlots();
+    },
+    finish() {
+      for (const { log } of parts.values()) log.settle(period.end + 1);
+      return Object.fromEntries(
+        services.map(({ name, kind, calls }, i) => [
+          name,
+          { kind, calls, downShare: downShare(logs[i], period), ...slotUtilization(first?.[i], last?.[i]) },
+        ]),
+      );
+    },
+  };
+}
+
+function downShare(logs: readonly HealthLog[], { start, end }: Period): number {
+  let down = 0;
+  for (const { conditions } of logs) {
+    forEachCondition(conditions, start, end, ({ state }, length) => {
+      if (state === 'down') down += length;
+    });
+  }
+  return down === 0 ? 0 : down / (logs.length * (end - start));
+}
+
+function slotUtilization(first: SlotUse | undefined, last: SlotUse | undefined): Pick<RunService, 'slotUtilization'> {
+  if (first === undefined || last === undefined || last.available <= first.available) return {};
+  return { slotUtilization: Math.min(1, (last.taken - first.taken) / (last.available - first.available)) };
+}

@@ -1,0 +1,69 @@
+/** An episode is a time in which a service has no working leader. */
+import type { Micros } from '../../core/time.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { Cause } from './causes.ts';
+import type { FaultRecord } from './fault-log.ts';
+import { causeOfLoss, type LeadershipState } from './leader-loss.ts';
+import type { Leader } from './leader-reports.ts';
+
+export interface Episode {
+  readonly start: Micros;
+  /** Why no leader worked when it began. */
+  cause: Cause;
+  /** The fault that set it off. */
+  trigger?: FaultRecord;
+  /** First suspicion by a voter. */
+  suspected?: Micros;
+  /** A leader works again. */
+  led?: Micros;
+  /** The first write answered after that. */
+  answered?: Micros;
+  /** Of the leader that ended it. */
+  term: number;
+  /** It ended by an election, not by the old leader's return. */
+  elected: boolean;
+  /** There was no leader before it: the first election after boot. */
+  readonly first: boolean;
+  splitVotes: number;
+}
+
+export interface LostLeader {
+  /** The leader that worked last. */
+  readonly leader: Leader | undefined;
+  /** When the loss was observed. */
+  readonly time: Micros;
+  /** The replica that knows when the leader last worked, if any does. */
+  readonly witness: NodeId | undefined;
+  /** The latest change of the service's health. */
+  readonly notBefore: Micros;
+}
+
+/** The episode begins with the last sign that the leader worked, but not before the fault that stopped the leader. */
+export function openEpisode(state: LeadershipState, { leader, time, witness, notBefore }: LostLeader): Episode {
+  const { suspicions, claims } = state.reports;
+  const silentSince = witness === undefined ? time : (suspicions.get(witness)?.since ?? time);
+  const since = Math.max(silentSince, notBefore);
+  const { cause, fault } = causeOfLoss(state, leader, since, time);
+  const start = fault === undefined || fault.start > time ? since : Math.max(since, fault.start);
+  const opened: Episode = {
+    start,
+    cause,
+    trigger: fault,
+    term: leader?.term ?? 0,
+    elected: false,
+    first: leader === undefined,
+    splitVotes: 0,
+  };
+  const steppedDown =
+    leader !== undefined && state.voters.standstill(leader.node) === undefined && !claims.has(leader.node);
+  const latest = Math.max(...[...suspicions.values()].map((suspicion) => suspicion.time));
+  if (steppedDown && suspicions.size > 0) opened.suspected = Math.max(start, latest);
+  else if (latest >= start) opened.suspected = latest;
+  return opened;
+}
+
+export function closeEpisode(episode: Episode, time: Micros, next: Leader): void {
+  episode.led = time;
+  episode.elected = next.term > episode.term;
+  episode.term = next.term;
+}

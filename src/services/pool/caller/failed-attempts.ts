@@ -1,0 +1,80 @@
+/** Remembers why the attempts of one caller failed, and picks the evidence for a call that has failed. Only observers use it. */
+import type { ProcessId } from '../../../algorithms/environment.ts';
+import { type Micros, SECOND } from '../../../core/time.ts';
+import type { CallFailure } from '../../../kernel/call-failure.ts';
+import type { ServerFailure } from '../pool-messages.ts';
+import type { PoolView } from '../pool-view.ts';
+import { type Attempt, type CallHandle, hedgeOf, type InFlightCalls } from './in-flight-calls.ts';
+import type { PoolOutcome } from './pool-call.ts';
+
+export class FailedAttempts {
+  private readonly pool: PoolView;
+  private readonly flights: InFlightCalls;
+  private readonly self: ProcessId;
+  /** The latest failed attempt in each record. `call` tells whether it belongs to the call that has the record now. */
+  private readonly byFlight = new Map<CallHandle, { readonly call: number; readonly failure: CallFailure }>();
+  /** The latest of all: what has probably opened the circuit breaker or had the servers ejected. */
+  private latest: CallFailure | undefined = undefined;
+  private oldest: { readonly time: Micros; readonly failure: CallFailure | undefined } | undefined = undefined;
+
+  constructor(pool: PoolView, flights: InFlightCalls, self: ProcessId) {
+    this.pool = pool;
+    this.flights = flights;
+    this.self = self;
+  }
+
+  /** To be called while the attempt is still in flight. `now` is on the caller's clock. */
+  add(flight: CallHandle, attempt: Attempt, outcome: PoolOutcome, now: Micros, reply?: ServerFailure): void {
+    const failure = this.diagnose(flight, attempt, outcome, now, reply);
+    if (failure === undefined) return;
+    this.latest = failure;
+    this.byFlight.set(flight, { call: this.flights.fields.call[flight], failure });
+  }
+
+  /** Why a call has ended with `outcome`. */
+  ofEnded(flight: CallHandle, outcome: PoolOutcome, now: Micros): CallFailure | undefined {
+    const earlier = this.earlier(flight);
+    if (outcome !== 'no-backend' && outcome !== 'breaker-open') return earlier;
+    const suspect = earlier ?? (outcome === 'breaker-open' ? this.ofOldest(now) : undefined) ?? this.latest;
+    const symptom = outcome === 'no-backend' ? 'no-instance' : outcome;
+    return this.pool.diagnosis?.unsent(symptom, this.self, suspect);
+  }
+
+  /** Why a call has no answer yet. */
+  ofInFlight(flight: CallHandle, now: Micros): CallFailure | undefined {
+    const { server } = this.flights.fields;
+    const attempt = server[flight] >= 0 ? flight : hedgeOf(flight);
+    return server[attempt] >= 0 ? this.diagnose(flight, attempt, 'timeout', now) : this.earlier(flight);
+  }
+
+  /** A breaker also refuses calls while too many are in flight. The oldest of them is looked for once a second. */
+  private ofOldest(now: Micros): CallFailure | undefined {
+    if (this.oldest === undefined || Math.abs(now - this.oldest.time) >= SECOND) {
+      const [flight] = this.flights.attempting();
+      const found = flight === undefined ? undefined : this.ofInFlight(flight, now);
+      const failure = found?.symptom === 'slow' ? { ...found, suspect: found.suspect ?? this.latest } : found;
+      this.oldest = { time: now, failure };
+    }
+    return this.oldest.failure;
+  }
+
+  private earlier(flight: CallHandle): CallFailure | undefined {
+    const entry = this.byFlight.get(flight);
+    return entry?.call === this.flights.fields.call[flight] ? entry.failure : undefined;
+  }
+
+  private diagnose(flight: CallHandle, attempt: Attempt, outcome: PoolOutcome, now: Micros, reply?: ServerFailure) {
+    const { server, call, number, sentAt } = this.flights.fields;
+    const failure = this.pool.diagnosis?.diagnose(server[attempt], {
+      from: this.self,
+      call: call[flight],
+      attempt: number[attempt],
+      elapsed: Math.max(0, now - sentAt[attempt]),
+      outcome,
+      reply,
+    });
+    // A retry may be too slow only because earlier attempts have used up the time.
+    const earlier = failure?.symptom === 'slow' || failure?.symptom === 'no-answer' ? this.earlier(flight) : undefined;
+    return failure === undefined || earlier === undefined ? failure : { ...failure, suspect: earlier };
+  }
+}

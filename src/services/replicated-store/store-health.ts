@@ -1,0 +1,25 @@
+/** The health of a store, or of one of its shards: from its leadership, or from its write quorums if it has no leader. */
+import { replicationSchemes } from '../../algorithms/replication/registry.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { Micros } from '../../core/time.ts';
+import type { HealthContext, HealthLog } from '../../measure/incidents/health.ts';
+import { watchLeaderless } from '../../measure/incidents/leaderless.ts';
+import { watchLeadership } from '../../measure/incidents/leadership.ts';
+import type { ReplicatedStore } from './replicated-store.ts';
+import { needsOf } from './store-needs.ts';
+
+export function watchStoreHealth(
+  { name: service, spec, votes }: ReplicatedStore,
+  cluster: Cluster,
+  bootedAt: Micros,
+  { trace, faults, machines }: HealthContext,
+): HealthLog {
+  const { voters, consensus, options } = spec;
+  const common = { service, voters, machines, bootedAt, connected: cluster.connected.bind(cluster) };
+  const scheme = replicationSchemes.get(consensus);
+  if (scheme === undefined) return watchLeadership(trace, { ...common, faults, votes });
+  const needs = needsOf(spec, cluster.topology.nodes);
+  const needed = scheme.writesNeed?.(options, voters.length);
+  if (needed === undefined) return watchLeadership(trace, { ...common, ...needs, faults, waitsForEach: true });
+  return watchLeaderless(trace, { ...common, ...needs, needed });
+}

@@ -1,0 +1,31 @@
+/** The services of a simulation as the observers of causes see them: through the service contract alone. */
+import type { Cluster } from '../cluster/cluster.ts';
+import type { ObservedService } from '../measure/causes/watch-system.ts';
+import { degradedBy, type Health, sampleHealth } from '../measure/incidents/health.ts';
+import { dependenciesOf, kindOf, nodesOf } from '../services/registry.ts';
+import type { Service } from '../services/service.ts';
+import type { Simulation } from './build-simulation.ts';
+
+/** In the order of the scenario. */
+export const observedSystem = ({ scenario, services, cluster }: Simulation): ObservedService[] =>
+  scenario.services.map((spec) => {
+    const { name, kind } = spec;
+    const service = services.get(name) as Service;
+    const byNodes = { name, nodes: nodesOf(spec), health: () => healthOfNodes(service, cluster) };
+    return {
+      name,
+      kind,
+      calls: dependenciesOf(spec).map(({ target, share, required }) => ({ target, share, required })),
+      health: (context) => service.health?.(context) ?? (kindOf(spec).callable ? [sampleHealth(context, byNodes)] : []),
+      lacksCores: () => service.view.replicas().some(cluster.isSaturated),
+      slotUse: service.slotUse,
+    };
+  });
+
+/** The default for a service that does not report its health. */
+function healthOfNodes({ view }: Service, cluster: Cluster): Health {
+  const nodes = view.replicas();
+  const stopped = nodes.filter((node) => !cluster.isRunning(node)).length;
+  if (stopped > 0 && stopped === nodes.length) return { state: 'down', cause: 'too few replicas' };
+  return degradedBy(stopped > 0 ? 'replica down' : undefined);
+}

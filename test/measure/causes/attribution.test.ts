@@ -1,0 +1,123 @@
+/** Downtime and lost requests are traced through the tiers to a service, a cause and a fault source. */
+import { describe, expect, it } from 'vitest';
+import { runMetrics } from '../../../src/compare/run-metrics.ts';
+import type { CauseTable } from '../../../src/measure/causes/attribution.ts';
+import { lookUpMetric } from '../../../src/measure/metrics.ts';
+import { summarize } from '../../../src/measure/summarize.ts';
+import { runScenario } from '../../../src/simulation/run-scenario.ts';
+import { scenarioOf } from '../../services/control-plane/clusters.ts';
+
+interface Parts {
+  readonly edge?: string;
+  readonly web?: string;
+  readonly call?: string;
+  readonly rate?: number;
+  readonly more?: string;
+}
+
+/** Two edge servers, two web servers, and a Raft store whose leader is n5. */
+const shop = ({ edge = 'concurrency: 50', web = '', call = '', rate = 20, more = '' }: Parts): string => `
+duration: 25s
+warmup: 5s
+topology: {nodes: 7, node: {cores: 2}}
+controlPlane: off
+services:
+  edge: {kind: pool, nodes: n1..n2, serviceTime: 1ms, calls: [{target: web}], ${edge}}
+  web: {kind: pool, nodes: n3..n4, serviceTime: {constant: 20ms}, calls: [{target: db, write: true, ${call}}], ${web}}
+  db: {kind: replicated-store, consensus: raft, nodes: n5..n7, options: {leaderPreference: voter-order, leaderPreferenceDelay: 1s}}
+clients:
+  users: {target: edge, arrivals: {poisson: ${rate}/s}, timeout: 1s, retry: none}
+  probes: {kind: probe, target: edge, every: 250ms, timeout: 1s, retry: none}
+${more}`;
+
+function run(text: string) {
+  const result = runScenario(scenarioOf(text), 1);
+  const summary = summarize([result]);
+  const { causes, system } = summary;
+  if (causes === undefined || system === undefined) throw new Error('the summary has no causes');
+  return { result, summary, ...causes, services: system.services };
+}
+
+const labels = ({ rows }: CauseTable): string[] => rows.map((row) => `${row.service}: ${row.cause} (${row.source})`);
+const fault = (text: string): string => `faults: [{${text}, at: 5s, for: 10s}]`;
+
+describe('a failure behind the first tier', () => {
+  it.each<[string, Parts]>([
+    ['db: leader crash (crash of n5)', { more: fault('crash: n5') }],
+    ['db: loss of quorum (crash of n5 and n6)', { more: fault('crash: n5 and n6') }],
+    ['web: too few replicas (crash of nodes of web)', { more: fault('crash: nodes of web') }],
+    ['web: replica down (crash of n3)', { more: fault('crash: n3') }],
+    ['web: release (bad release v1 of web)', { web: 'releases: [{at: 5s, bad: {errors: 100%}}]' }],
+  ])('is charged to %s', (label, parts) => {
+    const { downtime, lostRequests, summary } = run(shop(parts));
+    expect(labels(downtime)).toEqual([label]);
+    // The preferred leader takes over again when it is back, which can lose a request too.
+    expect(labels(lostRequests).filter((each) => !each.includes('leadership transfer'))).toEqual([label]);
+    expect(downtime.total).toBeCloseTo(25 * (1 - (summary.availability.time?.mean ?? 1)), 6);
+    expect(lostRequests.total).toBe(lookUpMetric(summary, 'errors'));
+  });
+
+  it.each<[string, Parts]>([
+    ['wait in the queues', { edge: 'concurrency: 4', call: 'share: 20%', rate: 60 }],
+    ['are refused', { edge: 'concurrency: 4, queue: 2', call: 'share: 20%', rate: 60 }],
+    ['wait behind optional calls', { edge: 'concurrency: 4', call: 'required: false' }],
+  ])('is charged to the dead store when requests %s', (_, parts) => {
+    const { lostRequests, services } = run(shop({ ...parts, more: fault('crash: nodes of db') }));
+    expect(lostRequests.total).toBeGreaterThan(100);
+    expect(lostRequests.rows[0]).toMatchObject({ service: 'db', cause: 'loss of quorum', sourceKind: 'crash' });
+    expect(lostRequests.rows[0].share).toBeGreaterThan(0.97);
+    expect(Object.values(services).map(({ bottleneck }) => bottleneck)).toEqual([undefined, undefined, undefined]);
+  });
+});
+
+it('charges calls that a circuit breaker refuses to what opened it, also in the warm-up', () => {
+  const { lostRequests } = run(
+    shop({ edge: 'concurrency: 50, circuitBreaker: {}', more: fault('crash: nodes of db') }),
+  );
+  expect(labels(lostRequests)).toEqual(['db: loss of quorum (crash of nodes of db)', 'db: election (no fault)']);
+});
+
+describe('a saturated tier', () => {
+  it.each<[string, string, string, Parts]>([
+    ['edge', 'all slots busy', 'slots', { edge: 'concurrency: 1', rate: 130 }],
+    ['web', 'overload', 'cpu', { web: 'concurrency: 8', rate: 260 }],
+    ['web', 'overload', 'cpu', { edge: 'concurrency: 16', web: 'concurrency: 4', rate: 260 }],
+    ['edge', 'queue full', 'queue', { edge: 'concurrency: 2, queue: 0', rate: 40 }],
+  ])('is named: %s, %s', (service, cause, bottleneck, parts) => {
+    const { lostRequests, services } = run(shop(parts).replace('25s', '10s'));
+    expect(lostRequests.rows[0]).toMatchObject({ service, cause, source: 'no fault' });
+    expect(lostRequests.rows[0].share).toBeGreaterThan(0.95);
+    const named = Object.entries(services).flatMap(([name, of]) => (of.bottleneck ? [[name, of.bottleneck]] : []));
+    expect(named).toEqual([[service, bottleneck]]);
+  });
+
+  it('has the crash that took its capacity as the source', () => {
+    const web = 'concurrency: 8, healthChecks: {every: 200ms, timeout: 100ms}';
+    const { lostRequests } = run(shop({ web, rate: 140, more: fault('crash: n3') }));
+    expect(labels(lostRequests)[0]).toBe('web: overload (crash of n3)');
+    expect(lostRequests.bySource).toMatchObject([{ name: 'crash of n3', share: 1 }]);
+  });
+});
+
+it('blames a timeout on the service that was too slow', () => {
+  const { lostRequests } = run(shop({ rate: 2, web: 'hiccup: {chance: 3%, time: 1500ms}' }));
+  expect(labels(lostRequests)).toEqual(['web: slow response (no fault)']);
+  expect(labels(run(shop({ call: 'timeout: 100us' })).lostRequests)).toEqual(['db: slow response (no fault)']);
+});
+
+it('has metrics by service, cause and kind of source, which are 0 for what never happened', () => {
+  const expectations = 'expect: [downtime.service.db.seconds < 1min, lostRequests.source.partition.count == 0]';
+  const { result, summary, downtime, lostRequests } = run(
+    shop({ more: `${fault('crash: nodes of db')}\n${expectations}` }),
+  );
+  expect(runMetrics(result)).toMatchObject({
+    'downtime.service.db.seconds': downtime.total,
+    'downtime.service.web.seconds': 0,
+    'downtime.source.crash.share': 1,
+    'lostRequests.service.db.count': lostRequests.total,
+    'lostRequests.cause.loss-of-quorum.share': expect.closeTo(1, 1),
+    'services.edge.availability': 1,
+    'services.db.availability': expect.closeTo(0.55, 1),
+  });
+  expect(lookUpMetric(summary, 'lostRequests.source.partition.count')).toBe(0);
+});

@@ -1,0 +1,12 @@
+import type { ObservedService } from '../../../src/measure/causes/watch-system.ts';
+import { watchLeadership } from '../../../src/measure/incidents/leadership.ts';
+
+/** The service `store`, with three voters and a leader. */
+export const observedRaft = (connected?: (from: number, to: number) => boolean): ObservedService => ({
+  name: 'store',
+  kind: 'replicated-store',
+  calls: [],
+  health: ({ trace, ...context }) => [
+    watchLeadership(trace, { service: 'store', voters: [0, 1, 2], connected, ...context }),
+  ],
+});
