@@ -23,6 +23,9 @@ export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
+/** An unknown option that was probably meant as a value of the scenario. */
+const SCENARIO_PATH = /^(duration|warmup|name|seed|runs|topology|services|clients|faults|alerts|repair|expect)$|\./;
+
 const MIB = 1 << 20;
 
 /**
@@ -69,9 +72,10 @@ export function explainUsage(message: string, parser: unknown, commands: readonl
   if (option !== undefined) return `unknown option --${unknown}: did you mean --${option}?`;
   // A stray word and an unknown option arrive alike: only the command line tells them apart.
   if (process.argv.some((word) => word === `--${unknown}` || word.startsWith(`--${unknown}=`))) {
-    const hint = known.includes('set')
-      ? `to override a scenario value, use --set ${unknown}=…`
-      : '--help lists the options of this command';
+    const hint =
+      known.includes('set') && SCENARIO_PATH.test(unknown)
+        ? `to override a scenario value, use --set ${unknown}=…`
+        : '--help lists the options of this command';
     return `unknown option --${unknown}: ${hint}`;
   }
   const command = nearestName(unknown, commands);

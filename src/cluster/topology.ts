@@ -30,6 +30,8 @@ export interface MachineSpec {
   readonly speed: number;
   readonly disk: DiskSpec;
   readonly clock: ClockSpec;
+  /** US dollars, unless it belongs to a pool. Absent: the default price. It has no effect on a run. */
+  readonly pricePerHour?: number;
 }
 
 export interface DiskSpec {

@@ -10,6 +10,7 @@ import type { TriedVariant } from './compile/compile-compare.ts';
 import { type CompiledScenario, compileScenario } from './compile/compile-scenario.ts';
 import type { MetricUnit } from './compile/known-metrics.ts';
 import type { ScenarioSource } from './files/scenario-source.ts';
+import { foreignFormatProblem } from './foreign-format.ts';
 import { shapeFor } from './format/scenario-shape.ts';
 import { sentences } from './messages.ts';
 import type { Problem } from './problems/problem.ts';
@@ -120,5 +121,7 @@ export const parseScenario = (source: ScenarioSource, options: ParseOptions = {}
   if (compiled?.scenario !== undefined && reporter.problems.length === 0) {
     return { ok: true, scenario: compiled.scenario, warnings, metrics: compiled.metrics };
   }
+  const foreign = foreignFormatProblem(source.name, source.text);
+  if (foreign !== undefined) return { ok: false, problems: [foreign], warnings: [] };
   return { ok: false, problems: settle(reporter.problems, source.name), warnings };
 };

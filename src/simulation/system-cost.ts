@@ -28,9 +28,9 @@ export function systemCost({ topology, services, duration }: Scenario, { pools }
     }
   }
   let perHour = 0;
-  for (const { id, role } of topology.nodes) {
+  for (const { id, role, machine } of topology.nodes) {
     if (role !== 'server' || onDemand.has(id)) continue;
-    perHour += poolPrices.get(id) ?? Number(DEFAULTS.price.text);
+    perHour += poolPrices.get(id) ?? machine.pricePerHour ?? Number(DEFAULTS.price.text);
   }
   return autoscaled.reduce((sum, { name }) => sum + (pools?.[name]?.cost ?? 0), (perHour * duration) / HOUR);
 }

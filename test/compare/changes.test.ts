@@ -4,6 +4,7 @@ import { axisOfChanges, mergeChanges } from '../../src/compare/changes.ts';
 import { answerSentence } from '../../src/report/comparison/answer-sentence.ts';
 import type { CompareChange } from '../../src/scenario/compare-spec.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { printScenario } from '../../src/scenario/print/print-scenario.ts';
 
 const HOURS_A_YEAR = 8760;
 
@@ -123,6 +124,15 @@ compare:
     ['baseline: {topology.nodes: 4}', /^9: "baseline" is the name/],
   ])('reports %s at its line', (change, problem) => {
     expect(problemsOf(change)).toEqual([expect.stringMatching(problem)]);
+  });
+
+  it('is printed so that it reads back the same', () => {
+    const text = `{name: a, duration: 1s, topology: {nodes: 1, node: {price: 3}},
+      services: {web: {kind: pool, serviceTime: 1ms, price: 0.192}},
+      compare: {changes: {'a: b': {services.web.balancer: random, services.web.healthChecks: {every: 1s}}}}}`;
+    const first = parseScenario({ name: 'a.yaml', text, sha256: '' });
+    if (!first.ok) throw new Error(first.problems[0].message);
+    expect(parseScenario({ name: 'a.yaml', text: printScenario(first.scenario), sha256: '' })).toEqual(first);
   });
 
   it('checks the values of a change together, and lets it add a service', () => {

@@ -19,18 +19,27 @@ import { colorWanted, printParts, widthOf } from '../terminal.ts';
 
 export const compareCommand: CommandModule<object, CompareArguments> = {
   command: 'compare <file>',
-  describe: 'Run variants of a scenario over the same seeds, and tell which differences are real',
+  describe: 'Run variants of a scenario over the same seeds, and test which differences are significant',
   builder: (yargs) =>
     yargs
       .positional('file', { type: 'string', demandOption: true, describe: 'Scenario file (- for standard input)' })
       .options(COMPARE_OPTIONS)
-      .example("$0 compare a.yaml --change 'pre-vote:services.store.options.preVote=true'", 'what does it buy?')
-      .example('$0 compare a.yaml --vary services.store.consensus=raft,multi-paxos', 'which protocol?')
-      .example("$0 compare a.yaml --vary 'clients.web.arrivals={poisson: 100/s},{poisson: 200/s}'", 'any value')
-      .example('$0 compare a.yaml --vary services.store.options.heartbeatInterval=50ms..250ms:5', 'evenly spaced')
+      .example(
+        "$0 compare a.yaml --change 'pre-vote:services.store.options.preVote=true'",
+        'Measure what one change buys',
+      )
+      .example('$0 compare a.yaml --vary services.store.consensus=raft,multi-paxos', 'Compare two protocols')
+      .example(
+        "$0 compare a.yaml --vary 'clients.web.arrivals={poisson: 100/s},{poisson: 200/s}'",
+        'Vary any YAML value',
+      )
+      .example(
+        '$0 compare a.yaml --vary services.store.options.heartbeatInterval=50ms..250ms:5',
+        'Vary over evenly spaced values',
+      )
       .epilogue(
-        'Intervals found by --until cover the truth in somewhat fewer than 95 % of cases (93.6 % at worst, measured), since it ' +
-          'stops when the spread looks small. It looks at 10 seeds, and then at half as many again each time.',
+        'Intervals found by --until contain the true mean in fewer than 95 % of cases (93.6 % at worst, measured), because it ' +
+          'stops when the spread looks small. It checks after 10 seeds, and then after 50 % more each time.',
       ) as never,
   handler: compare,
 };
@@ -84,7 +93,7 @@ function conclude(comparison: Comparison, { finished, needed }: RanComparison): 
   const { metrics, variants, until, interrupted } = comparison;
   const say = (text: string) => process.stderr.write(`${text}\n`);
   if (interrupted) {
-    say(`interrupted: kept ${finished} of ${needed} runs; the same call with --resume goes on from there`);
+    say(`interrupted: kept ${finished} of ${needed} runs; repeat the command with --resume to continue`);
     return EXIT.interrupted;
   }
   const missing = metrics.filter(({ asked }, metric) => asked && variants.every(({ means }) => means[metric] === null));
@@ -92,7 +101,7 @@ function conclude(comparison: Comparison, { finished, needed }: RanComparison): 
   if (missing.length > 0) return EXIT.usage;
   const violations = metrics.findIndex(({ name }) => name === 'violations');
   const broken = variants.filter(({ means }) => (means[violations]?.mean ?? 0) > 0);
-  for (const { name } of broken) say(`${name}: breaks an invariant; \`fivenines run\` with these values shows which`);
+  for (const { name } of broken) say(`${name}: violates an invariant; \`fivenines run\` with these values shows which`);
   if (broken.length > 0) return EXIT.found;
   if (until !== undefined && !until.reached) return EXIT.undecided;
   if (comparison.expectations.some(({ undecidedBy }) => undecidedBy !== undefined)) return EXIT.undecided;

@@ -36,7 +36,7 @@ export const COMPARE_OPTIONS = {
     nargs: 1,
     default: [] as string[],
     describe:
-      'path=a,b,c or path=lo..hi:n, any number of times: all combinations. Replaces what the file varies at that ' +
+      'path=a,b,c or path=lo..hi:n; repeatable, and all combinations run. Replaces the values of the file for that ' +
       'path, and adds to its other axes',
   },
   change: {
@@ -44,29 +44,32 @@ export const COMPARE_OPTIONS = {
     string: true,
     nargs: 1,
     describe:
-      '[NAME:]path=value, any number of times: try each change alone against the baseline, and rank them by downtime ' +
+      '[NAME:]path=value; repeatable. Try each change alone against the baseline, and rank them by downtime ' +
       'saved and cost added. Flags with the same NAME form one change',
   },
-  metrics: { string: true, describe: 'What to rank by, comma-separated [the file says, or the usual ones]' },
-  runs: { string: true, describe: 'Seeds, the same for every variant [the scenario says how many]' },
+  metrics: {
+    string: true,
+    describe: 'Metrics to rank by, comma-separated [from the scenario, or availability and latency]',
+  },
+  runs: { string: true, describe: 'Number of seeds, the same for every variant [from the scenario]' },
   seed: {
     string: true,
-    describe: 'The first seed; the others count up, so 1 and 2 share all seeds but one [the scenario says which]',
+    describe: 'Seed of the first run; seeds are consecutive [from the scenario]',
   },
   until: {
     string: true,
-    describe: "Add seeds until every variant's 95 % interval is as narrow: 'availability.time ± 0.01%'",
+    describe: "Add seeds until every variant's 95 % interval is this narrow: 'availability.time ± 0.01%'",
   },
   'max-runs': { string: true, describe: `Seeds at which --until gives up [${USUAL_MAX_RUNS}]` },
-  jobs: { string: true, describe: 'Worker threads [all cores]; the result does not depend on it' },
+  jobs: { string: true, describe: 'Number of worker threads; does not affect the result [all cores]' },
   set: {
     array: true,
     string: true,
     nargs: 1,
     default: [] as string[],
-    describe: 'Override a value in all variants: path=value, any number of times',
+    describe: 'Override a scenario value in all variants, as path=value; repeatable',
   },
-  out: { string: true, describe: 'Folder to write to [reports/compare/<name of the file>]' },
+  out: { string: true, describe: 'Output folder [reports/compare/<file name>]' },
   ...PAGE_OPTION,
   charts: {
     string: true,
@@ -76,12 +79,12 @@ export const COMPARE_OPTIONS = {
   skip: {
     boolean: true,
     default: true,
-    describe: 'Skip simulated time where that is possible (--no-skip: simulate every second)',
+    describe: 'Fast-forward where possible (--no-skip simulates every second)',
   },
-  resume: { boolean: true, default: false, describe: 'Keep the finished runs of an earlier call' },
+  resume: { boolean: true, default: false, describe: 'Reuse the finished runs of an earlier or interrupted command' },
   ...SHARD_OPTION,
   ...QUEUE_OPTION,
-  json: { boolean: true, default: false, describe: 'comparison.json on standard output' },
-  csv: { boolean: true, default: false, describe: 'values.csv on standard output' },
-  force: { boolean: true, default: false, describe: 'Run even if the estimate says that it takes far too long' },
+  json: { boolean: true, default: false, describe: 'Print comparison.json to standard output' },
+  csv: { boolean: true, default: false, describe: 'Print values.csv to standard output' },
+  force: { boolean: true, default: false, describe: 'Run even if the estimated run time exceeds the limit' },
 } as const;

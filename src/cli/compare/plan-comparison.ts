@@ -58,12 +58,12 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
   const { overrides, ...design } = chooseVariants(args, spec, parsed.scenario.runs);
   const until = readUntil(args, spec, runs, maxRuns);
   const shard = readShard(args, {
-    'a scenario from standard input: merge reads it again': args.file === STANDARD_INPUT,
-    'until, which adds seeds by what all runs say: --runs says how many': until !== undefined,
-    '--json: merge has the result': args.json,
+    'a scenario from standard input: merge has to read the file again': args.file === STANDARD_INPUT,
+    'until, which needs the results of all runs: use --runs instead': until !== undefined,
+    '--json: pass it to merge instead': args.json,
     '--csv: merge writes it': args.csv,
   });
-  const queue = readQueue(args, { '--shard: a queue deals by itself': shard !== undefined });
+  const queue = readQueue(args, { '--shard: the queue already distributes the work': shard !== undefined });
   const metrics = metricNames(last(args.metrics)) ?? spec?.metrics ?? [];
 
   const variants = loadVariantsWith(read.source, overrides, options);
@@ -93,8 +93,8 @@ function readFlags(args: CompareArguments) {
   const jobs = wholeNumber('jobs', last(args.jobs), 1, JOBS_MAX) ?? availableParallelism();
   const out = last(args.out);
   const chartFormats = choices('charts', last(args.charts), CHART_FORMATS);
-  if (out === '') throw new UsageError('--out takes the name of a folder');
-  if (args.json && args.csv) throw new UsageError('--json and --csv both want standard output: take one');
+  if (out === '') throw new UsageError('--out takes a folder name');
+  if (args.json && args.csv) throw new UsageError('--json and --csv both print to standard output: use one of them');
   const common = settings(args.set);
   if (runs !== undefined) common.push(['runs', String(runs)]);
   if (seed !== undefined) common.push(['seed', String(seed)]);
@@ -137,7 +137,7 @@ function readUntil(
   if (maxRuns !== undefined && until === undefined) throw new UsageError('--max-runs is for --until');
   const most = maxRuns ?? USUAL_MAX_RUNS;
   if (until !== undefined && runs !== undefined && runs > most) {
-    throw new UsageError(`--until gives up at ${most} seeds, before --runs ${runs}: say more with --max-runs`);
+    throw new UsageError(`--until gives up at ${most} seeds, before --runs ${runs}: raise --max-runs`);
   }
   return until && { ...until, most };
 }

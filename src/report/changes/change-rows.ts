@@ -56,13 +56,13 @@ export function changeTable(ranking: ChangeRanking): string[][] {
   const hasPrices = prices.some((price) => price !== null);
   const saved = ranking.quantity === 'metric' ? 'gain' : 'saved';
   return [
-    ['change', saved, '95 % interval', 'significant', 'cost a year', ...(hasPrices ? ['per hour saved'] : [])],
+    ['change', 'cost a year', saved, '95 % interval', 'significant', ...(hasPrices ? ['per hour saved'] : [])],
     ...ranking.ranked.map((change, i) => [
       change.name,
+      formatCostAdded(change),
       change.gain === null ? '—' : formatGain(ranking, change.gain.mean),
       formatGainInterval(ranking, change.gain),
       significance(change),
-      formatCostAdded(change),
       ...(hasPrices ? [prices[i] === null ? '' : formatDollars(prices[i])] : []),
     ]),
   ];

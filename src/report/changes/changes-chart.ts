@@ -39,13 +39,18 @@ const numbersOf = (ranking: ChangeRanking, change: RankedChange, i: number): Row
 
 function specOf(ranking: ChangeRanking): TopLevelSpec {
   const ends = ranking.ranked.flatMap(({ gain }) => (gain === null ? [] : [gain.mean, ...(gain.ci95 ?? [])]));
-  const [least, most] = [Math.min(0, ...ends), Math.max(0, ...ends)];
+  const most = Math.max(0, ...ends);
+  // One very harmful change must not shrink the gains to nothing.
+  const least = Math.max(
+    Math.min(0, ...ends),
+    ranking.ranked.some((each) => verdictOf(each) === 'better') ? -most : -Infinity,
+  );
   const domain = least < most ? [least, most] : [0, 1];
   const unit = `'${ranking.unit}'`;
   const x = (field: string) => ({
     field,
     type: 'quantitative',
-    scale: { domain, nice: false },
+    scale: { domain, nice: false, clamp: true },
     axis: {
       title: gainName(ranking),
       values: { expr: ticksExpression(unit, JSON.stringify(domain), false) },
@@ -100,7 +105,7 @@ export function changesChart(ranking: ChangeRanking): Chart {
     title: `${gain[0].toUpperCase()}${gain.slice(1)}, and cost added`,
     caption:
       'Each change alone against the baseline, with the 95 % interval of the paired difference. Green: significantly better. ' +
-      'Orange: significantly worse. Grey: not significant.',
+      'Orange: significantly worse. Grey: not significant. Losses far larger than the gains are cut off at the left edge.',
     spec: specOf(ranking),
     rows,
     columns: Object.keys(rows[0]),

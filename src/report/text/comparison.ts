@@ -76,7 +76,7 @@ export function renderComparison(comparison: Comparison, { color, width }: Compa
 
 function changeSections(ranking: ChangeRanking, paint: Paint, width: number): string[][] {
   const rows = changeTable(ranking).map(([name, ...cells]) => [`  ${plain(name, 32)}`, ...cells]);
-  const [header, ...lines] = align(rows, ['left', 'right', 'left', 'left', 'right', 'right']);
+  const [header, ...lines] = align(rows, ['left', 'right', 'right', 'left', 'left', 'right']);
   return [
     [paint('bold', `Changes by ${gainName(ranking)}`), paint('dim', header), ...lines],
     wrap(`${baselineSentence(ranking)} ${METHOD_NOTE}`, width),

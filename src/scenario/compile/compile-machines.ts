@@ -33,6 +33,9 @@ export const compileMachine = (
     speed: merged.speed,
     disk: Object.assign({}, ...layers.map(({ disk }) => defined(disk))),
     clock: Object.assign({}, ...layers.map(({ clock }) => defined(clock))),
+    ...(merged.price === undefined || merged.price === Number(DEFAULTS.price.text)
+      ? {}
+      : { pricePerHour: merged.price }),
   };
 };
 

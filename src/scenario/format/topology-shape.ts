@@ -32,6 +32,11 @@ export const machineShape = record('a machine: cores, speed, disk, clock', {
   speed: inherited(quantity('number', SPEED_BOUNDS), DEFAULTS.speed, '0.5 takes twice as long'),
   disk: optional(disk, 'the disk'),
   clock: optional(clock, 'the clock'),
+  price: inherited(
+    quantity('number', { min: 0 }),
+    DEFAULTS.price,
+    'US dollars an hour, for cost.perYear; a machine of a pool has the price of the pool instead',
+  ),
 });
 
 export type MachineDraft = Decoded<typeof machineShape>;

@@ -61,9 +61,10 @@ const printWidth = ({ metric, halfWidth }: CompareUntil): string => {
 };
 
 /** Values are YAML already. */
-const printCompare = ({ vary, metrics, text, until }: CompareSpec): Mapping =>
+const printCompare = ({ vary, changes, metrics, text, until }: CompareSpec): Mapping =>
   mapping(
-    ['vary', mapping(...vary.map((axis): WrittenField => [axis.path, printAxis(axis)]))],
+    ['vary', changes ? undefined : mapping(...vary.map((axis): WrittenField => [axis.path, printAxis(axis)]))],
+    ['changes', changes && mapping(...changes.map(({ name, settings }): WrittenField => [name, mapping(...settings)]))],
     ['metrics', metrics.length === 0 ? undefined : metrics.map(printText)],
     ['until', until && printText(`${until.metric} ± ${printWidth(until)}`)],
     ['text', text === '' ? undefined : printProse(text, '    ')],

@@ -4,6 +4,7 @@ import type { MachineSpec, NodePlan, Place, Topology } from '../../cluster/topol
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Stand } from '../compile/layout.ts';
 import { alternateRegions } from '../compile/own-nodes.ts';
+import { DEFAULTS } from '../defaults.ts';
 import { unspoken } from './default-values.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printLinks } from './print-links.ts';
@@ -14,12 +15,15 @@ import { differing, type Mapping, mapping, same, unlessEmpty, type Written, type
 /** What machines are made of, as far as it differs from what they would be anyway. */
 const number = (value: number): string => printQuantity('number', value);
 
+const priceOf = ({ pricePerHour }: MachineSpec): number => pricePerHour ?? Number(DEFAULTS.price.text);
+
 /** Empty if there is no difference. */
 const printMachine = (machine: MachineSpec, standard: MachineSpec): Mapping => {
   const { disk, clock } = machine;
   return mapping(
     ['cores', differing(machine.cores, standard.cores, number)],
     ['speed', differing(machine.speed, standard.speed, number)],
+    ['price', differing(priceOf(machine), priceOf(standard), number)],
     [
       'disk',
       unlessEmpty(

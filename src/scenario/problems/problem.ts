@@ -82,8 +82,10 @@ export const formatProblem = (problem: Problem, options: { readonly color: boole
   const margin = ' '.repeat(gutter.length);
   const rule = paint(color, '2', '|');
   const lines = [`${paint(color, '1', place)} ${paint(color, '31', harmless(problem.message))}`];
-  lines.push(` ${paint(color, '2', gutter)} ${rule} ${line}`.trimEnd());
-  lines.push(` ${margin} ${rule} ${' '.repeat(indent)}${paint(color, '31', '^'.repeat(length))}`);
+  if (problem.code !== 'bad-file' || line !== '') {
+    lines.push(` ${paint(color, '2', gutter)} ${rule} ${line}`.trimEnd());
+    lines.push(` ${margin} ${rule} ${' '.repeat(indent)}${paint(color, '31', '^'.repeat(length))}`);
+  }
   if (problem.expected !== undefined) lines.push(` ${margin} = expected ${harmless(problem.expected)}`);
   if (problem.suggestion !== undefined) lines.push(` ${margin} = did you mean ${harmless(problem.suggestion)}?`);
   return lines.join('\n');
