@@ -1,17 +1,16 @@
 /**
- * The usual client library of replicated stores, with all the operations that one client machine has in flight.
+ * The default client library of replicated stores. One instance handles all in-flight operations of a client machine.
  *
- * It keeps a believed leader for the machine (for stores with others to ask see `replica-choice.ts`). An operation is a series of
- * *attempts*; an attempt goes to the believed leader and follows hints from replica to replica until one takes it up. It ends
- * - answered: the operation is over;
- * - refused (`not-leader` without a new hint, `overload`, `session-expired`): certainly no effect;
- * - lost (nothing within `attemptTimeout`, the connection broke, the leader was deposed): effect unknown.
- * After a refusal or a loss comes the next attempt, after a back-off, while attempts, retry budget and total timeout
- * allow. After a `not-leader` or a loss the machine turns to the next replica. A last attempt has all the time left.
+ * An operation is a series of *attempts*. An attempt goes to the believed leader (`request-router.ts`) and follows hints from
+ * replica to replica until one accepts it. An attempt ends in one of three ways:
+ * - answered: the operation is complete;
+ * - refused (`not-leader` without a new hint, `overload`, `session-expired`): it certainly had no effect;
+ * - lost (no answer within `attemptTimeout`, a broken connection, a deposed leader): its effect is unknown.
+ * After a refusal or a loss the client backs off and retries, within the limits on attempts, retry budget and total time. After
+ * `not-leader` or a loss it moves on to the next replica. The last attempt may use all the remaining time.
  *
- * Writes carry a session stamp, the same in every attempt, so that they take effect at most once. The outcome is `ok`;
- * `fail` when certainly nothing happened (all attempts refused, or a read, or a `cas` that found something else); else
- * `info`.
+ * A write carries the same session stamp in every attempt, so that it takes effect at most once. The outcome is `ok`; `fail` if the
+ * operation certainly had no effect (all attempts were refused, it is a read, or a `cas` found another value); otherwise `info`.
  */
 
 import type { Micros } from '../../core/time.ts';
@@ -30,17 +29,8 @@ import type {
   StoreClient,
   StoreOperation,
 } from './client-library.ts';
-import {
-  type Belief,
-  createBeliefs,
-  createLastSeen,
-  createSessionPool,
-  nextStamp,
-  releaseSlot,
-  renewSession,
-  takeSlot,
-} from './client-state.ts';
-import { createReplicaChoice } from './replica-choice.ts';
+import { createLastSeen, createSessionPool, nextStamp, releaseSlot, renewSession, takeSlot } from './client-state.ts';
+import { type AttemptRoute, RequestRouter } from './request-router.ts';
 import {
   HEALTH_CHECK,
   isStoreResponse,
@@ -51,57 +41,81 @@ import {
   type StoreResult,
 } from './store-messages.ts';
 
-interface Flight extends StoreOperation {
-  /** Its session slot, and the id of its timer. */
+interface InFlight extends StoreOperation, AttemptRoute {
+  /** The operation's session slot, which is also the id of its timer. */
   readonly slot: number;
   /** On the machine's monotonic clock. */
   readonly deadline: Micros;
   command: KeyValueCommand;
-  readonly belief: Belief;
-  target: ProcessId;
-  /** Whom this attempt asked before it followed any hint. */
-  origin: ProcessId;
-  redirects: number;
-  /** When this attempt began. */
+  /** When the current attempt began. */
   since: Micros;
-  /** It asks whoever answered last. */
-  trusts: boolean;
-  /** `attempting`: an answer is due. `last`: the same, until the deadline. `waiting`: for the next attempt. */
+  /** The current attempt began at the replica that had answered last. */
+  asksLastResponder: boolean;
+  /** `attempting`: an answer is due. `last`: an answer is due, and no retry will follow. `waiting`: backing off. */
   phase: 'attempting' | 'last' | 'waiting';
-  /** An attempt was lost: it may have had, or still have, an effect. */
+  /** An attempt was lost, so the operation may have taken effect or may still do so. */
   lost: boolean;
 }
 
 const SERIAL_UNIT = 1_000_000;
 const NO_DEMAND: Demand = {};
 
+/** Returns a plain record of functions, so that a plug-in can spread it and replace some. */
 function createSessionClient(
   environment: Environment<Message, unknown>,
   plan: ClientPlan,
   observer: ClientObserver,
 ): StoreClient {
-  const { replicas, retry } = plan;
-  const budget = createRetryBudget(retry.budget);
-  const pool = createSessionPool(environment.self);
-  const flights = new Map<number, Flight>();
-  /** The same, by slot. */
-  const slots: (Flight | undefined)[] = [];
-  const lastSeen = createLastSeen();
-  const choice = createReplicaChoice(environment, plan);
-  const beliefs = createBeliefs(plan, choice.any);
-  /** Who answered last. */
-  let trusted: ProcessId | undefined;
-  let serial = 0;
-  for (const replica of plan.standby ?? []) avoid(replica);
+  const client = new SessionClient(environment, plan, observer);
+  return {
+    invoke: (f, key, user, demand = NO_DEMAND) => client.invoke(f, key, user, demand),
+    pending: () => client.inFlight.size,
+    waiting: () => client.waiting(),
+    start() {},
+    receive(from, message) {
+      if (isStoreResponse(message)) client.receive(from, message);
+    },
+    timeout: (slot) => client.timeout(slot),
+    synced() {},
+    storageFailed() {},
+    disconnected: (peer) => client.disconnected(peer),
+  };
+}
 
-  function invoke(f: OperationName, key: string, user: number, demand: Demand = NO_DEMAND): void {
+class SessionClient {
+  /** By operation id. */
+  readonly inFlight = new Map<number, InFlight>();
+  private readonly bySlot: (InFlight | undefined)[] = [];
+  private readonly environment: Environment<Message, unknown>;
+  private readonly plan: ClientPlan;
+  private readonly observer: ClientObserver;
+  private readonly budget: ReturnType<typeof createRetryBudget>;
+  private readonly sessions: ReturnType<typeof createSessionPool>;
+  private readonly router: RequestRouter;
+  /** The last value seen of each key, which a `cas` expects by default. */
+  private readonly lastSeen = createLastSeen();
+  private serial = 0;
+
+  constructor(environment: Environment<Message, unknown>, plan: ClientPlan, observer: ClientObserver) {
+    this.environment = environment;
+    this.plan = plan;
+    this.observer = observer;
+    this.budget = createRetryBudget(plan.retry.budget);
+    this.sessions = createSessionPool(environment.self);
+    this.router = new RequestRouter(environment, plan);
+  }
+
+  // Sending
+
+  invoke(f: OperationName, key: string, user: number, demand: Demand): void {
+    const { environment, plan } = this;
     const now = environment.now();
-    const id = ++serial * SERIAL_UNIT + environment.self;
-    const slot = takeSlot(pool);
-    const command = commandFor(f, key, id, slot, demand);
-    const belief = beliefs.of(f);
+    const id = ++this.serial * SERIAL_UNIT + environment.self;
+    const slot = takeSlot(this.sessions);
+    const command = this.commandFor(f, key, id, slot, demand);
+    const belief = this.router.beliefFor(f);
     if (demand.via !== undefined) belief.replica = demand.via;
-    const flight: Flight = {
+    const operation: InFlight = {
       id,
       user,
       f,
@@ -117,220 +131,182 @@ function createSessionClient(
       origin: belief.replica,
       redirects: 0,
       since: now,
-      trusts: false,
+      asksLastResponder: false,
       phase: 'waiting',
       lost: false,
     };
-    flights.set(id, flight);
-    slots[slot] = flight;
-    deposit(budget, now);
-    observer.invoked(flight);
-    attempt(flight);
+    this.inFlight.set(id, operation);
+    this.bySlot[slot] = operation;
+    deposit(this.budget, now);
+    this.observer.invoked(operation);
+    this.attempt(operation);
   }
 
-  function commandFor(f: OperationName, key: string, id: number, slot: number, demand: Demand): KeyValueCommand {
+  private commandFor(f: OperationName, key: string, id: number, slot: number, demand: Demand): KeyValueCommand {
     if (f === 'read') return { op: f, key };
-    const session = nextStamp(pool, slot);
+    const session = nextStamp(this.sessions, slot);
     if (f === 'delete') return { op: f, key, session };
-    const written = { op: f, key, value: demand.value ?? id, valueBytes: plan.valueBytes, session };
+    const written = { op: f, key, value: demand.value ?? id, valueBytes: this.plan.valueBytes, session };
     if (f !== 'cas') return written;
-    return { ...written, expected: demand.expected === undefined ? lastSeen.get(key) : demand.expected };
+    return { ...written, expected: demand.expected === undefined ? this.lastSeen.get(key) : demand.expected };
   }
 
-  function attempt(flight: Flight): void {
-    flight.phase = 'attempting';
-    flight.redirects = 0;
-    const { replica } = flight.belief;
-    flight.origin = replica;
-    flight.since = environment.now();
-    flight.trusts = replica === trusted;
-    transmit(flight, replica);
-    const left = flight.deadline - flight.since;
-    environment.setTimer(flight.slot, Math.min(plan.attemptTimeout, left));
+  private attempt(operation: InFlight): void {
+    const { replica } = operation.belief;
+    operation.phase = 'attempting';
+    operation.redirects = 0;
+    operation.origin = replica;
+    operation.since = this.environment.now();
+    operation.asksLastResponder = replica === this.router.lastResponder;
+    this.transmit(operation, replica);
+    const left = operation.deadline - operation.since;
+    this.environment.setTimer(operation.slot, Math.min(this.plan.attemptTimeout, left));
   }
 
-  function transmit(flight: Flight, target: ProcessId): void {
-    flight.target = target;
-    const { id: operation, attempts, command } = flight;
-    const request: StoreRequest = { kind: 'store/request', operation, attempt: attempts, command };
-    environment.send(target, request, requestBytes(command));
+  private transmit(operation: InFlight, target: ProcessId): void {
+    operation.target = target;
+    const { id, attempts, command } = operation;
+    const request: StoreRequest = { kind: 'store/request', operation: id, attempt: attempts, command };
+    this.environment.send(target, request, requestBytes(command));
   }
 
-  /** The attempt is over: it was answered, or waited in vain. */
-  function noteWait(flight: Flight): void {
-    if (flight.trusts && flight.redirects === 0) {
-      flight.waited = Math.max(flight.waited, environment.now() - flight.since);
+  // The end of an attempt
+
+  receive(from: ProcessId, { operation: id, attempt, answer }: StoreResponse): void {
+    if (id === HEALTH_CHECK.operation) {
+      if ('value' in answer) this.router.markUp(from);
+      else this.router.avoid(from);
+      return;
+    }
+    const operation = this.inFlight.get(id);
+    if (operation === undefined) return;
+    if ('value' in answer) {
+      this.recordWait(operation);
+      this.router.answered(operation, from);
+      this.handleResult(operation, answer);
+    } else if (attempt === operation.attempts && from === operation.target && operation.phase !== 'waiting') {
+      this.handleRefusal(operation, answer);
     }
   }
 
-  /**
-   * Turns to the next replica, unless the machine has turned away already. The next after the one that was asked first: a
-   * stale hint would lead from its target back to whoever gave it, for ever.
-   */
-  function turnFrom({ belief, target, origin }: Flight): void {
-    if (belief.replica === target) belief.replica = replicas[(replicas.indexOf(origin) + 1) % replicas.length];
-    if (!belief.isFreeChoice) return;
-    choice.markDown(target);
-    belief.replica = choice.after(origin);
+  private handleResult(operation: InFlight, { status, value, position }: StoreResult): void {
+    const { f, key, command } = operation;
+    if (f !== 'append') this.lastSeen.set(key, f === 'read' || status === 'mismatch' ? value : (command.value ?? null));
+    if (status === 'ok')
+      this.complete(operation, { type: 'ok', value: f === 'read' ? value : operation.value, position });
+    else this.complete(operation, { type: 'fail', value: operation.value, reason: 'cas-mismatch' });
   }
 
-  function lose(flight: Flight, reason: FailureReason): void {
-    flight.lost = true;
-    turnFrom(flight);
-    tryAgain(flight, reason);
-  }
-
-  /** The next attempt after a back-off, or the end. */
-  function tryAgain(flight: Flight, reason: FailureReason): void {
-    const now = environment.now();
-    const delay = fullJitter(flight.attempts, retry.backoff, plan.random);
-    if (flight.attempts >= retry.attempts || now + delay >= flight.deadline) {
-      giveUp(flight, reason);
-    } else if (!withdraw(budget, now)) {
-      giveUp(flight, reason === 'timeout' ? reason : 'retry-budget');
-    } else {
-      flight.phase = 'waiting';
-      environment.setTimer(flight.slot, delay);
-    }
-  }
-
-  /** No further attempt. One that merely takes long may still be answered before the deadline. */
-  function giveUp(flight: Flight, reason: FailureReason): void {
-    const left = flight.deadline - environment.now();
-    if (reason === 'timeout' && left > 0) {
-      flight.phase = 'last';
-      environment.setTimer(flight.slot, left);
-    } else {
-      fail(flight, reason);
-    }
-  }
-
-  function fail(flight: Flight, reason: FailureReason): void {
-    const type = flight.lost && flight.f !== 'read' ? 'info' : 'fail';
-    complete(flight, { type, value: flight.value, reason });
-  }
-
-  function complete(flight: Flight, outcome: OperationOutcome): void {
-    environment.cancelTimer(flight.slot);
-    flights.delete(flight.id);
-    slots[flight.slot] = undefined;
-    releaseSlot(pool, flight.slot);
-    observer.completed(flight, outcome);
-  }
-
-  function finish(flight: Flight, { status, value, position }: StoreResult): void {
-    const { f, key, command } = flight;
-    if (f !== 'append') lastSeen.set(key, f === 'read' || status === 'mismatch' ? value : (command.value ?? null));
-    if (status === 'ok') complete(flight, { type: 'ok', value: f === 'read' ? value : flight.value, position });
-    else complete(flight, { type: 'fail', value: flight.value, reason: 'cas-mismatch' });
-  }
-
-  function handleRefusal(flight: Flight, refusal: StoreRefusal): void {
+  private handleRefusal(operation: InFlight, refusal: StoreRefusal): void {
+    const { router } = this;
     switch (refusal.status) {
       case 'overload':
-        tryAgain(flight, 'overload');
+        this.retry(operation, 'overload');
         break;
       case 'not-leader':
-        if (flight.belief.isFreeChoice) choice.markDown(flight.target);
-        if (follow(flight, refusal.leader)) {
-          transmit(flight, flight.belief.replica);
+        if (operation.belief.isFreeChoice) router.markDown(operation.target);
+        if (router.followHint(operation, refusal.leader)) {
+          this.transmit(operation, operation.belief.replica);
         } else {
-          turnFrom(flight);
-          tryAgain(flight, 'not-leader');
+          router.rotate(operation);
+          this.retry(operation, 'not-leader');
         }
         break;
       case 'unknown':
-        flight.lost = true;
-        if (!follow(flight, refusal.leader)) turnFrom(flight);
-        tryAgain(flight, 'leadership-lost');
+        operation.lost = true;
+        if (!router.followHint(operation, refusal.leader)) router.rotate(operation);
+        this.retry(operation, 'leadership-lost');
         break;
       case 'expired':
-        renewSession(pool, flight.slot);
-        if (flight.lost) {
-          fail(flight, 'session-expired');
+        renewSession(this.sessions, operation.slot);
+        if (operation.lost) {
+          this.fail(operation, 'session-expired');
         } else {
-          flight.command = { ...flight.command, session: nextStamp(pool, flight.slot) };
-          tryAgain(flight, 'session-expired');
+          operation.command = { ...operation.command, session: nextStamp(this.sessions, operation.slot) };
+          this.retry(operation, 'session-expired');
         }
         break;
     }
   }
 
-  /** Believes a hint, but not for ever: replicas that are behind may send a client in circles. */
-  function follow(flight: Flight, leader: ProcessId | undefined): boolean {
-    if (leader === undefined || leader === flight.target || flight.redirects >= replicas.length) return false;
-    flight.redirects++;
-    flight.belief.replica = leader;
-    return true;
-  }
-
-  /** The replica has failed a health check or is about to be stopped. If it still leads, the next one will say so. */
-  function avoid(replica: ProcessId): void {
-    choice.markDown(replica);
-    for (const belief of beliefs.shared) if (belief.replica === replica) belief.replica = choice.after(replica);
-  }
-
-  function receive(from: ProcessId, { operation, attempt: number, answer }: StoreResponse): void {
-    if (operation === HEALTH_CHECK.operation) {
-      if ('value' in answer) choice.markUp(from);
-      else avoid(from);
+  timeout(slot: number): void {
+    const operation = this.bySlot[slot];
+    if (operation === undefined) return;
+    if (operation.phase === 'waiting') {
+      operation.attempts++;
+      this.attempt(operation);
       return;
     }
-    const flight = flights.get(operation);
-    if (flight === undefined) return;
-    if ('value' in answer) {
-      if (flight.phase !== 'waiting') noteWait(flight);
-      // A freely chosen replica may be completing its last requests after a shutdown notice.
-      if (!flight.belief.isFreeChoice) choice.markUp(from);
-      // Elsewhere another replica may answer than is to be asked.
-      const leads = plan.entryPoints === undefined || plan.entryPoints === 'one';
-      if (leads) flight.belief.replica = from;
-      // Its answer then says nothing of the way there, on which a connection may still be backing off.
-      trusted = leads || from === flight.target ? from : undefined;
-      finish(flight, answer);
-    } else if (number === flight.attempts && from === flight.target && flight.phase !== 'waiting') {
-      handleRefusal(flight, answer);
+    this.recordWait(operation);
+    if (operation.phase === 'attempting') this.handleLoss(operation, 'timeout');
+    else this.fail(operation, 'timeout');
+  }
+
+  disconnected(peer: ProcessId): void {
+    this.router.markDown(peer);
+    for (const operation of [...this.inFlight.values()]) {
+      if (operation.target === peer && operation.phase !== 'waiting') this.handleLoss(operation, 'disconnected');
     }
   }
 
-  function timeout(slot: number): void {
-    const flight = slots[slot];
-    if (flight === undefined) return;
-    if (flight.phase === 'waiting') {
-      flight.attempts++;
-      attempt(flight);
-      return;
-    }
-    noteWait(flight);
-    if (flight.phase === 'attempting') {
-      lose(flight, 'timeout');
+  private handleLoss(operation: InFlight, reason: FailureReason): void {
+    operation.lost = true;
+    this.router.rotate(operation);
+    this.retry(operation, reason);
+  }
+
+  /** Updates `waited`: the longest wait of an attempt that went straight to the replica that had answered last. */
+  private recordWait(operation: InFlight): void {
+    if (operation.phase === 'waiting' || !operation.asksLastResponder || operation.redirects > 0) return;
+    operation.waited = Math.max(operation.waited, this.environment.now() - operation.since);
+  }
+
+  waiting(): InFlight[] {
+    const operations = [...this.inFlight.values()];
+    for (const operation of operations) this.recordWait(operation);
+    return operations;
+  }
+
+  // Retries and completion
+
+  /** Schedules the next attempt after a back-off, or gives up. */
+  private retry(operation: InFlight, reason: FailureReason): void {
+    const { retry, random } = this.plan;
+    const now = this.environment.now();
+    const delay = fullJitter(operation.attempts, retry.backoff, random);
+    if (operation.attempts >= retry.attempts || now + delay >= operation.deadline) {
+      this.giveUp(operation, reason);
+    } else if (!withdraw(this.budget, now)) {
+      this.giveUp(operation, reason === 'timeout' ? reason : 'retry-budget');
     } else {
-      fail(flight, 'timeout');
+      operation.phase = 'waiting';
+      this.environment.setTimer(operation.slot, delay);
     }
   }
 
-  return {
-    invoke,
-    pending: () => flights.size,
-    waiting() {
-      const list = [...flights.values()];
-      for (const flight of list) if (flight.phase !== 'waiting') noteWait(flight);
-      return list;
-    },
-    start() {},
-    receive(from, message) {
-      if (isStoreResponse(message)) receive(from, message);
-    },
-    timeout,
-    synced() {},
-    storageFailed() {},
-    disconnected(peer) {
-      choice.markDown(peer);
-      for (const flight of [...flights.values()]) {
-        if (flight.target === peer && flight.phase !== 'waiting') lose(flight, 'disconnected');
-      }
-    },
-  };
+  /** Makes no further attempt. An attempt that is merely slow may still be answered before the deadline. */
+  private giveUp(operation: InFlight, reason: FailureReason): void {
+    const left = operation.deadline - this.environment.now();
+    if (reason === 'timeout' && left > 0) {
+      operation.phase = 'last';
+      this.environment.setTimer(operation.slot, left);
+    } else {
+      this.fail(operation, reason);
+    }
+  }
+
+  private fail(operation: InFlight, reason: FailureReason): void {
+    const type = operation.lost && operation.f !== 'read' ? 'info' : 'fail';
+    this.complete(operation, { type, value: operation.value, reason });
+  }
+
+  private complete(operation: InFlight, outcome: OperationOutcome): void {
+    this.environment.cancelTimer(operation.slot);
+    this.inFlight.delete(operation.id);
+    this.bySlot[operation.slot] = undefined;
+    releaseSlot(this.sessions, operation.slot);
+    this.observer.completed(operation, outcome);
+  }
 }
 
 function historyValue({ op, value = null, expected = null }: KeyValueCommand): Value {
