@@ -55,8 +55,22 @@ export interface NodeStatistics {
 export type ComputingPrefetch = (processes: readonly unknown[], tokens: Int32Array, count: number) => number;
 
 export interface Cluster extends ClusterControl {
-  /** Ids are handed out from 0, in order. All processes are added before `boot`. */
+  /**
+   * Adds a process, before or after `boot`. Ids are assigned from 0, in order, and are never reused.
+   *
+   * On a running node the process starts before this call returns, so `plan.create` must take its id from `Environment.self`. A
+   * node that is switched off is powered on for it. On any other node it starts when the node boots, restarts or resumes.
+   */
   addProcess(plan: ProcessPlan): ProcessId;
+  /**
+   * Ends a process for good, cancels its timers and CPU jobs, and deletes its storage. Its connections are closed; later datagrams
+   * to it are dropped and later connections refused. Messages that it has already sent still arrive. `nodeOf` keeps working for it,
+   * and `switchOn`, `switchOff` and a second removal ignore it. A process may remove itself.
+   *
+   * As with `switchOff`, observers see a node event only if the node's power changes: the node is shut down if all its remaining
+   * processes are switched off. A node without processes stays up. Throws a RangeError for an id that was never assigned.
+   */
+  removeProcess(process: ProcessId): void;
   /** Starts every node, but for those whose processes are all switched off. */
   boot(): void;
   /**

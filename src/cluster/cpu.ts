@@ -239,6 +239,13 @@ export class Cpu {
     }
   }
 
+  /** Undoes `addOwner`. The owner must have no jobs left. */
+  removeOwner(owner: number): void {
+    this.lanes.splice(this.lanes.indexOf(serialLane(owner)), 2);
+    this.bank.queues[serialLane(owner)] = undefined;
+    this.bank.queues[parallelLane(owner)] = undefined;
+  }
+
   /** Work per microsecond from now on; 0 freezes. */
   setSpeed(speed: number): void {
     const { bank, at } = this;

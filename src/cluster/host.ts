@@ -16,8 +16,10 @@ export class Host implements Endpoint {
   readonly log: DiskLog;
   /** Not to run: an operator has switched it off. */
   off = false;
-  /** To start as soon as its machine goes on: it was switched on during a pause. */
+  /** The process starts as soon as its node runs: it was switched on or added while the node was paused or down. */
   due = false;
+  /** The process has been removed from its node, and never starts again. */
+  removed = false;
   /** How often the process has been started. */
   starts = 0;
   /** The stream goes on over restarts. */
@@ -36,6 +38,13 @@ export class Host implements Endpoint {
     this.random = undefined;
     this.lives = lives;
     this.life = undefined;
+  }
+
+  /** Frees the storage and the CPU lanes of a removed process. */
+  dispose(): void {
+    this.node.disk.deleteLog(this.log);
+    this.node.cpu?.removeOwner(this.id);
+    this.random = undefined;
   }
 
   /** Undefined while it does not run. */

@@ -1,129 +1,118 @@
 /**
- * Starting and ending nodes and processes. Client machines take no faults: every lever but `boot` leaves them alone.
+ * Starts and ends nodes and their processes. Faults do not affect client machines: `crash`, `stop`, `restart` and `pause` ignore them.
  *
- * Whatever ends a process takes its timers, its messages in the CPU's queue and its pending syncs with it, so that
- * nothing of one life reaches the next. What differs is what the machine does: without power (`crash`) its unsynced
- * data are lost and its peers hear nothing; after `stop` and `halt` its operating system closes the connections.
+ * When a process ends, its timers, its messages in the CPU's queue and its pending syncs end with it, so that nothing of one
+ * incarnation reaches the next. The cases differ in what the machine does. After `crash` it has no power: its unsynced data are
+ * lost and its peers are told nothing. After `stop` and `halt`, its operating system closes the connections.
  */
-import type { Kernel } from '../kernel/kernel.ts';
+import type { HandlerId } from '../kernel/kernel.ts';
 import type { NodeObservation } from '../kernel/observation.ts';
-import type { Trace } from '../kernel/trace.ts';
 import { parallelLane, serialLane } from './cpu.ts';
 import type { Delivery } from './delivery.ts';
 import type { Host } from './host.ts';
 import type { MessageObserver } from './network/message-observer.ts';
-import type { Network } from './network/network.ts';
 import { type ClusterNode, setOpen } from './node.ts';
+import { cpuSpeed, isUp, standsBy, switchedOff } from './node-status.ts';
 import { type IncarnationParts, ProcessIncarnation } from './process-incarnation.ts';
 import { requireSynchronous } from './require-synchronous.ts';
 
-export interface Lifecycle {
-  boot(node: ClusterNode): void;
-  crash(node: ClusterNode, torn: boolean): void;
-  stop(node: ClusterNode): void;
-  restart(node: ClusterNode): void;
-  pause(node: ClusterNode): void;
-  resume(node: ClusterNode): void;
-  /** See `Cluster.switchOff`; the hosts are of this node. */
-  switchOff(node: ClusterNode, hosts: readonly Host[]): void;
-  switchOn(node: ClusterNode, hosts: readonly Host[]): void;
-  /** Fail-stop of one process; the node is down when none is left. */
-  halt(host: Host, reason: string): void;
-}
-
-export interface LifecycleParts {
-  readonly kernel: Kernel;
-  readonly trace: Trace;
-  readonly network: Network;
-  readonly observer: MessageObserver;
-  readonly delivery: Delivery;
-  readonly life: IncarnationParts;
-}
-
-export const isUp = (node: ClusterNode): boolean => node.state === 'running' || node.state === 'paused';
-
-export const switchedOff = ({ hosts }: ClusterNode): boolean => hosts.length > 0 && hosts.every(({ off }) => off);
-
-/** Nothing but daemons is to run there. */
-const standsBy = ({ hosts }: ClusterNode): boolean =>
-  hosts.length > 0 && hosts.every(({ off, process }) => off || process.daemon === true);
-
-/** Its own speed times all slow-downs, 0 while paused. */
-export function cpuSpeed(node: ClusterNode): number {
-  let { speed } = node;
-  for (const { factor } of node.slowdowns) speed *= factor;
-  return node.state === 'paused' ? 0 : speed;
-}
-
-export function createLifecycle(parts: LifecycleParts): Lifecycle {
-  const { kernel, trace, network, observer, delivery } = parts;
-  const drain = kernel.register((_a, _b, node) => goOn(node as ClusterNode), {
-    name: 'end of a pause',
-    node: (node) => node,
-  });
-
+export class Lifecycle {
+  private readonly parts: IncarnationParts;
+  private readonly observer: MessageObserver;
+  private readonly delivery: Delivery;
+  private readonly pauseEnded: HandlerId;
+  private booted = false;
   /** The node whose processes are being started. */
-  let starting: ClusterNode | undefined;
+  private starting: ClusterNode | undefined = undefined;
 
-  /** `hosts`: whom it concerns, if others on the node go on. */
-  function publish(
-    node: ClusterNode,
-    change: NodeObservation['change'],
-    hosts?: readonly Host[],
-    detail?: string,
-  ): void {
-    trace.publish({
-      kind: 'node',
-      time: kernel.now,
-      node: node.plan.id,
-      change,
-      ...(hosts === undefined ? {} : { processes: hosts.map(({ id }) => id) }),
-      ...(detail === undefined ? {} : { detail }),
+  constructor(parts: IncarnationParts, observer: MessageObserver, delivery: Delivery) {
+    this.parts = parts;
+    this.observer = observer;
+    this.delivery = delivery;
+    this.pauseEnded = parts.kernel.register((_a, _b, node) => this.catchUp(node as ClusterNode), {
+      name: 'end of a pause',
+      node: (node) => node,
     });
   }
 
-  /** A process may give up as soon as it starts; that takes the node down if it was the last one, not the first. */
-  function startHosts(node: ClusterNode, hosts: readonly Host[]): void {
-    starting = node;
-    for (const host of hosts) startHost(host);
-    starting = undefined;
-    if (hosts.length > 0) goDownIfEmpty(node);
+  // Nodes
+
+  boot(nodes: readonly ClusterNode[]): void {
+    this.booted = true;
+    for (const node of nodes) if (node.state === 'down' && !switchedOff(node)) this.startNode(node);
   }
 
-  function startHost(host: Host): void {
-    host.due = false;
-    const life = new ProcessIncarnation(parts.life, host);
-    host.life = life;
-    const instance = host.process.create(life);
-    // It may have halted while it was being made.
-    if (!life.alive) return;
-    requireSynchronous(instance, host.process.name);
-    life.instance = instance;
-    instance.start(host.node.disk.recover(host.log));
+  private startNode(node: ClusterNode): void {
+    this.powerUp(node);
+    this.publish(node, 'start');
+    const enabled = node.hosts.filter(({ off }) => !off);
+    this.startHosts(node, enabled);
   }
 
-  function goDownIfEmpty(node: ClusterNode): void {
-    if (node === starting || !isUp(node) || node.hosts.some(({ alive }) => alive)) return;
-    node.state = 'down';
+  crash(node: ClusterNode, torn: boolean): void {
+    if (node.plan.role === 'client' || node.state === 'crashed') return;
+    if (switchedOff(node)) {
+      // No process is affected, but the node cannot be switched on until it is repaired.
+      node.state = 'crashed';
+      return;
+    }
+    this.publish(node, 'crash');
+    this.powerDown(node, 'crashed');
+    node.disk.crash(torn);
+  }
+
+  stop(node: ClusterNode): void {
+    if (node.plan.role === 'client') return;
+    if (isUp(node)) this.shutDown(node, 'stopped');
+    else if (node.state === 'down' && switchedOff(node)) node.state = 'stopped';
+  }
+
+  restart(node: ClusterNode): void {
+    if (node.plan.role === 'client' || node.state === 'paused') return;
+    if (switchedOff(node)) {
+      // The node has been repaired, and can be switched on again.
+      node.state = 'down';
+      return;
+    }
+    const absent = node.hosts.filter((host) => !host.alive && !host.off);
+    if (node.state !== 'running') {
+      this.powerUp(node);
+      this.publish(node, 'restart');
+    } else if (absent.length > 0) {
+      this.publish(node, 'restart', absent);
+    }
+    this.startHosts(node, absent);
+  }
+
+  pause(node: ClusterNode): void {
+    if (node.plan.role === 'client' || node.state !== 'running') return;
+    node.state = 'paused';
     setOpen(node, false);
-    node.cpu?.setPower(false);
+    node.cpu?.setSpeed(0);
+    this.publish(node, 'pause');
   }
 
-  /** After a pause. */
-  function goOn(node: ClusterNode): void {
-    if (!node.open) delivery.drain(node);
-    if (node.open)
-      startHosts(
-        node,
-        node.hosts.filter(({ due }) => due),
-      );
+  resume(node: ClusterNode): void {
+    if (node.state !== 'paused') return;
+    node.state = 'running';
+    node.cpu?.setSpeed(cpuSpeed(node));
+    this.parts.kernel.after(0, this.pauseEnded, node.plan.id, 0, node);
+    this.publish(node, 'resume');
   }
 
-  function powerUp(node: ClusterNode): void {
+  /** After a pause, delivers the held events and starts the processes that were switched on or added meanwhile. */
+  private catchUp(node: ClusterNode): void {
+    if (!node.open) this.delivery.drain(node);
+    if (!node.open) return;
+    const due = node.hosts.filter((host) => host.due);
+    this.startHosts(node, due);
+  }
+
+  private powerUp(node: ClusterNode): void {
     if (node.wipeAtRestart) {
       node.wipeAtRestart = false;
       node.disk.wipe();
-      publish(node, 'wipe');
+      this.publish(node, 'wipe');
     }
     node.state = 'running';
     setOpen(node, true);
@@ -131,130 +120,169 @@ export function createLifecycle(parts: LifecycleParts): Lifecycle {
     node.cpu?.setSpeed(cpuSpeed(node));
   }
 
-  /** Returns the processes that were alive. */
-  function endHosts(node: ClusterNode, hosts: readonly Host[]): Host[] {
-    const ended = hosts.filter((host) => host.alive);
-    for (const host of ended) {
-      host.life?.end();
-      host.life = undefined;
-      const lost = (_owner: number, _from: number, payload: unknown): void => {
-        if (typeof payload !== 'symbol') observer.dropped(host.id, payload, 'lost in the crash');
-      };
-      for (const lane of [serialLane(host.id), parallelLane(host.id)]) node.cpu?.clearLane(lane, lost);
-      host.process.ended?.();
-    }
-    delivery.forgetHeld(node);
-    return ended;
+  private shutDown(node: ClusterNode, state: 'down' | 'stopped'): void {
+    this.publish(node, 'stop');
+    this.powerDown(node, state);
+    node.disk.flush();
   }
 
-  function powerDown(node: ClusterNode, state: 'down' | 'stopped' | 'crashed'): void {
-    const ended = endHosts(node, node.hosts);
+  private powerDown(node: ClusterNode, state: 'down' | 'stopped' | 'crashed'): void {
+    const ended = this.endHosts(node, node.hosts);
     for (const host of node.hosts) host.due = false;
     node.state = state;
     setOpen(node, false);
     node.cpu?.setPower(false);
-    for (const host of ended) network.ended(host, state === 'crashed');
+    for (const host of ended) this.parts.network.ended(host, state === 'crashed');
   }
 
-  return {
-    boot(node) {
-      if (node.state !== 'down' || switchedOff(node)) return;
-      powerUp(node);
-      publish(node, 'start');
-      startHosts(
-        node,
-        node.hosts.filter(({ off }) => !off),
-      );
-    },
-    crash(node, torn) {
-      if (node.plan.role === 'client' || node.state === 'crashed') return;
-      if (switchedOff(node)) {
-        // Nothing runs there that could notice, but it cannot be switched on until it is repaired.
-        node.state = 'crashed';
-        return;
-      }
-      publish(node, 'crash');
-      powerDown(node, 'crashed');
-      node.disk.crash(torn);
-    },
-    stop(node) {
-      if (node.plan.role !== 'client' && node.state === 'down' && switchedOff(node)) node.state = 'stopped';
-      if (node.plan.role === 'client' || !isUp(node)) return;
-      publish(node, 'stop');
-      powerDown(node, 'stopped');
-      node.disk.flush();
-    },
-    restart(node) {
-      if (node.plan.role === 'client' || node.state === 'paused') return;
-      if (switchedOff(node)) {
-        // It has been repaired: from now on it can be switched on.
-        node.state = 'down';
-        return;
-      }
-      const absent = node.hosts.filter((host) => !host.alive && !host.off);
-      if (node.state !== 'running') {
-        powerUp(node);
-        publish(node, 'restart');
-      } else if (absent.length > 0) publish(node, 'restart', absent);
-      startHosts(node, absent);
-    },
-    pause(node) {
-      if (node.plan.role === 'client' || node.state !== 'running') return;
-      node.state = 'paused';
-      setOpen(node, false);
-      node.cpu?.setSpeed(0);
-      publish(node, 'pause');
-    },
-    resume(node) {
-      if (node.state !== 'paused') return;
-      node.state = 'running';
-      node.cpu?.setSpeed(cpuSpeed(node));
-      kernel.after(0, drain, node.plan.id, 0, node);
-      publish(node, 'resume');
-    },
-    switchOff(node, hosts) {
-      for (const host of hosts) {
-        host.off = true;
-        host.due = false;
-      }
-      if (!isUp(node)) {
-        // Not booted yet: it has no power to begin with.
-        if (switchedOff(node)) node.cpu?.setPower(false);
-        return;
-      }
-      if (switchedOff(node)) {
-        publish(node, 'stop');
-        powerDown(node, 'down');
-        node.disk.flush();
-        return;
-      }
-      for (const host of endHosts(node, hosts)) {
-        node.disk.release(host.log);
-        network.ended(host, false);
-      }
+  private goDownIfEmpty(node: ClusterNode): void {
+    if (node === this.starting || !isUp(node) || node.hosts.some(({ alive }) => alive)) return;
+    node.state = 'down';
+    setOpen(node, false);
+    node.cpu?.setPower(false);
+  }
+
+  /** `hosts`: the processes concerned, if others on the node are unaffected. */
+  private publish(
+    node: ClusterNode,
+    change: NodeObservation['change'],
+    hosts?: readonly Host[],
+    detail?: string,
+  ): void {
+    this.parts.trace.publish({
+      kind: 'node',
+      time: this.parts.kernel.now,
+      node: node.plan.id,
+      change,
+      ...(hosts === undefined ? {} : { processes: hosts.map(({ id }) => id) }),
+      ...(detail === undefined ? {} : { detail }),
+    });
+  }
+
+  // Processes
+
+  /** See `Cluster.addProcess`. */
+  add(host: Host): void {
+    const { node } = host;
+    const wasSwitchedOff = switchedOff(node);
+    const wasStandingBy = standsBy(node);
+    node.hosts.push(host);
+    if (!this.booted) return;
+    if (isUp(node) && standsBy(node) !== wasStandingBy) node.cpu?.setPower(wasStandingBy);
+    if (node.state === 'running') this.startHosts(node, [host]);
+    else if (node.state === 'down' && wasSwitchedOff) this.startNode(node);
+    else host.due = true;
+  }
+
+  /** See `Cluster.removeProcess`. */
+  remove(host: Host): void {
+    if (host.removed) return;
+    const { node } = host;
+    const wasSwitchedOff = switchedOff(node);
+    const wasStandingBy = standsBy(node);
+    host.removed = true;
+    node.hosts.splice(node.hosts.indexOf(host), 1);
+    if (host.alive) this.terminate(node, [host]);
+    host.dispose();
+    if (!isUp(node)) {
+      // A node without processes is not switched off, and so must not look as if it had failed.
+      if (this.booted && node.state === 'down' && wasSwitchedOff && !switchedOff(node)) this.startNode(node);
+    } else if (switchedOff(node)) {
+      this.shutDown(node, 'down');
+    } else if (standsBy(node) !== wasStandingBy) {
+      node.cpu?.setPower(wasStandingBy);
+    }
+  }
+
+  /** See `Cluster.switchOff`. All `hosts` are on `node`. */
+  switchOff(node: ClusterNode, hosts: readonly Host[]): void {
+    for (const host of hosts) {
+      host.off = true;
+      host.due = false;
+    }
+    if (!isUp(node)) {
+      // Before the boot, this keeps the node from ever having power.
+      if (switchedOff(node)) node.cpu?.setPower(false);
+    } else if (switchedOff(node)) {
+      this.shutDown(node, 'down');
+    } else {
+      this.terminate(node, hosts);
       if (standsBy(node)) node.cpu?.setPower(false);
-    },
-    switchOn(node, hosts) {
-      const idle = isUp(node) && standsBy(node);
-      for (const host of hosts) host.off = false;
-      if (idle) node.cpu?.setPower(true);
-      // It comes back, with them, when the machine is repaired.
-      if (node.state === 'crashed' || node.state === 'stopped') return;
-      if (node.state === 'down') {
-        powerUp(node);
-        publish(node, 'start');
-      }
-      const absent = hosts.filter(({ alive }) => !alive);
-      if (node.state === 'running') startHosts(node, absent);
-      else for (const host of absent) host.due = true;
-    },
-    halt(host, reason) {
-      const { node } = host;
-      endHosts(node, [host]);
+    }
+  }
+
+  switchOn(node: ClusterNode, hosts: readonly Host[]): void {
+    const wasStandingBy = isUp(node) && standsBy(node);
+    for (const host of hosts) host.off = false;
+    if (wasStandingBy) node.cpu?.setPower(true);
+    // The processes start when the machine is repaired.
+    if (node.state === 'crashed' || node.state === 'stopped') return;
+    const absent = hosts.filter(({ alive }) => !alive);
+    if (node.state === 'down') {
+      this.powerUp(node);
+      this.publish(node, 'start');
+      for (const host of node.hosts) if (host.due && !absent.includes(host)) absent.push(host);
+    }
+    if (node.state === 'running') this.startHosts(node, absent);
+    else for (const host of absent) host.due = true;
+  }
+
+  /** Fail-stop of one process. The node goes down with its last process. */
+  halt(host: Host, reason: string): void {
+    const { node } = host;
+    this.endHosts(node, [host]);
+    node.disk.release(host.log);
+    this.publish(node, 'halt', [host], `${host.process.name}: ${reason}`);
+    this.goDownIfEmpty(node);
+    this.parts.network.ended(host, false);
+  }
+
+  /** A process may halt as soon as it starts. The node goes down only if none is left after all have been started. */
+  private startHosts(node: ClusterNode, hosts: readonly Host[]): void {
+    // A process may add or remove others while it starts.
+    const outer = this.starting;
+    this.starting = node;
+    for (const host of hosts) if (!host.removed) this.startHost(host);
+    this.starting = outer;
+    if (hosts.some(({ removed }) => !removed)) this.goDownIfEmpty(node);
+  }
+
+  private startHost(host: Host): void {
+    host.due = false;
+    const incarnation = new ProcessIncarnation(this.parts, host);
+    host.life = incarnation;
+    const instance = host.process.create(incarnation);
+    // The process may have halted during `create`.
+    if (!incarnation.alive) return;
+    requireSynchronous(instance, host.process.name);
+    incarnation.instance = instance;
+    instance.start(host.node.disk.recover(host.log));
+  }
+
+  /** Ends processes on a machine that keeps running, and so closes their connections. */
+  private terminate(node: ClusterNode, hosts: readonly Host[]): void {
+    for (const host of this.endHosts(node, hosts)) {
       node.disk.release(host.log);
-      publish(node, 'halt', [host], `${host.process.name}: ${reason}`);
-      goDownIfEmpty(node);
-      network.ended(host, false);
-    },
-  };
+      this.parts.network.ended(host, false);
+    }
+  }
+
+  /** Returns the processes that it has ended. */
+  private endHosts(node: ClusterNode, hosts: readonly Host[]): Host[] {
+    const ended: Host[] = [];
+    for (const host of hosts.filter(({ alive }) => alive)) {
+      // The `ended` callback of an earlier process may have removed this one.
+      if (host.life === undefined) continue;
+      ended.push(host);
+      host.life.end();
+      host.life = undefined;
+      const lost = (_owner: number, _from: number, payload: unknown): void => {
+        if (typeof payload !== 'symbol') this.observer.dropped(host.id, payload, 'lost in the crash');
+      };
+      for (const lane of [serialLane(host.id), parallelLane(host.id)]) node.cpu?.clearLane(lane, lost);
+      host.process.ended?.();
+    }
+    this.delivery.forgetHeld(node);
+    return ended;
+  }
 }

@@ -91,6 +91,14 @@ export class Disk {
     return log;
   }
 
+  /** Frees the log's space at once. Its queued operations still take the disk's time, but have no effect and no answer. */
+  deleteLog(log: DiskLog): void {
+    this.logs.splice(this.logs.indexOf(log), 1);
+    log.file = emptyFile();
+    settle(log);
+    log.life++;
+  }
+
   append(log: DiskLog, record: unknown, bytes: number): void {
     this.write(bytes);
     if (log.refused === log.toldRefused && this.admits(bytes)) appendTo(log.file, record, bytes);

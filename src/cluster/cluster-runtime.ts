@@ -1,0 +1,153 @@
+/** The parts of a running cluster, wired to each other and to the kernel's events. Private to `cluster/`. */
+import type { ProcessId } from '../algorithms/environment.ts';
+import { createDistributionCache } from '../core/distributions/create-draw.ts';
+import { getOrCreate } from '../core/get-or-create.ts';
+import { PREFETCH_BATCH } from '../kernel/event-queue.ts';
+import type { HandlerId, Kernel } from '../kernel/kernel.ts';
+import type { NodeId } from '../kernel/observation.ts';
+import type { Trace } from '../kernel/trace.ts';
+import { ClockBank } from './clock.ts';
+import type { ComputingPrefetch, ProcessPlan } from './cluster.ts';
+import { CpuBank } from './cpu.ts';
+import { Delivery } from './delivery.ts';
+import { createDiskModelCache } from './disk/disk-model-cache.ts';
+import { Host } from './host.ts';
+import { Lifecycle } from './lifecycle.ts';
+import { MessageObserver } from './network/message-observer.ts';
+import { Network } from './network/network.ts';
+import type { StreamOptions } from './network/stream.ts';
+import { type ClusterNode, createNode } from './node.ts';
+import type { ProcessIncarnation } from './process-incarnation.ts';
+import { Timers } from './timers.ts';
+import type { Topology } from './topology.ts';
+
+const itself = (node: NodeId): NodeId => node;
+
+export class ClusterRuntime {
+  readonly kernel: Kernel;
+  readonly nodes: readonly ClusterNode[];
+  /** By process id. A removed process keeps its entry, because messages may still be addressed to it. */
+  readonly hosts: Host[] = [];
+  /** By process id: the current incarnation of each running process. */
+  readonly lives: (ProcessIncarnation | undefined)[] = [];
+  readonly computingPrefetches: ComputingPrefetch[] = [];
+  readonly timers = new Timers();
+  readonly clocks: ClockBank;
+  readonly cpus: CpuBank;
+  readonly delivery: Delivery;
+  readonly network: Network;
+  readonly lifecycle: Lifecycle;
+
+  /** The order in which handlers are registered with the kernel is part of the fingerprint. */
+  constructor(kernel: Kernel, trace: Trace, topology: Topology, seed: number, stream: StreamOptions | undefined) {
+    const { hosts, lives, timers } = this;
+    const distribution = createDistributionCache();
+    const clocks = new ClockBank(topology.nodes.length);
+    const observer = new MessageObserver(kernel, trace, (process) => this.nodeOf(process));
+    this.kernel = kernel;
+    this.clocks = clocks;
+    const timer = this.registerTimerEvent();
+    const cpus = new CpuBank(kernel, this.registerCpuEvent(), (process, from, payload) =>
+      delivery.worked(lives[process] as ProcessIncarnation, from, payload),
+    );
+    const delivery: Delivery = new Delivery(observer, timers, cpus);
+    const diskDone = kernel.register((node) => this.nodes[node].disk.complete(), {
+      name: 'disk job done',
+      node: itself,
+    });
+    const network = new Network({
+      kernel,
+      topology,
+      seed,
+      distribution,
+      observer,
+      endpoints: hosts,
+      lives,
+      stream,
+      receiver: delivery,
+    });
+    const halt = (host: Host, reason: string): void => this.lifecycle.halt(host, reason);
+    this.cpus = cpus;
+    this.delivery = delivery;
+    this.network = network;
+    this.lifecycle = new Lifecycle({ kernel, trace, seed, network, timers, clocks, timer, halt }, observer, delivery);
+
+    const diskModel = createDiskModelCache(distribution);
+    const nodeParts = { kernel, trace, seed, distribution, diskModel, delivery, lives, cpus, clocks, diskDone };
+    this.nodes = topology.nodes.map((plan, position) => {
+      if (plan.id !== position) throw new RangeError(`node ${plan.name} has id ${plan.id} at position ${position}`);
+      return createNode(nodeParts, plan);
+    });
+  }
+
+  private registerTimerEvent(): HandlerId {
+    const { lives, timers } = this;
+    return this.kernel.register(
+      (process, id) => this.delivery.timer(lives[process] as ProcessIncarnation, id),
+      { name: 'timer', node: (process) => this.nodeOf(process) },
+      (processes, count) => {
+        let sum = 0;
+        for (let i = 0; i < count; i++) sum += timers.get(processes[i], 0);
+        for (let i = 0; i < count; i++) sum += lives[processes[i]]?.prefetch() ?? 0;
+        for (let i = 0; i < count; i++) sum += lives[processes[i]]?.prefetchTimer() ?? 0;
+        return sum + this.network.prefetch(processes, count);
+      },
+    );
+  }
+
+  private registerCpuEvent(): HandlerId {
+    const { lives, computingPrefetches } = this;
+    // The process, token and instance of each job in a prefetched batch.
+    const owners = new Int32Array(PREFETCH_BATCH);
+    const tokens = new Int32Array(PREFETCH_BATCH);
+    const instances: unknown[] = [];
+    return this.kernel.register(
+      (node, core) => this.cpus.finish(node, core),
+      { name: 'CPU job done', node: itself },
+      (done, all) => {
+        const { cpus } = this;
+        let sum = 0;
+        for (let i = 0; i < all; i++) sum += cpus.prefetch(done[i]);
+        const count = cpus.nextJobs(done, all, owners, tokens);
+        for (let i = 0; i < count; i++) instances[i] = lives[owners[i]]?.instance;
+        for (let i = 0; i < count; i++) sum += lives[owners[i]]?.prefetchTimer() ?? 0;
+        for (const prefetch of computingPrefetches) sum += prefetch(instances, tokens, count);
+        return sum + this.network.prefetchAnswers(owners, count);
+      },
+    );
+  }
+
+  addProcess(plan: ProcessPlan): ProcessId {
+    const host = new Host(this.hosts.length, plan, this.node(plan.node), this.lives);
+    this.hosts.push(host);
+    this.timers.addProcess(host.id);
+    this.lifecycle.add(host);
+    return host.id;
+  }
+
+  nodeOf(process: ProcessId): NodeId {
+    return this.hosts[process].plan.id;
+  }
+
+  node(id: NodeId): ClusterNode {
+    const node = this.nodes[id];
+    if (node === undefined) throw new RangeError(`no node ${id}: there are ${this.nodes.length}`);
+    return node;
+  }
+
+  host(id: ProcessId): Host {
+    const host = this.hosts[id];
+    if (host === undefined) throw new RangeError(`no process ${id}: there are ${this.hosts.length}`);
+    return host;
+  }
+
+  /** Groups `processes` by node, in order of first appearance, and leaves out removed ones. */
+  hostsByNode(processes: readonly ProcessId[]): Map<ClusterNode, Host[]> {
+    const groups = new Map<ClusterNode, Host[]>();
+    for (const process of processes) {
+      const host = this.host(process);
+      if (!host.removed) getOrCreate(groups, host.node, () => []).push(host);
+    }
+    return groups;
+  }
+}
