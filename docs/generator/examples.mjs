@@ -88,6 +88,27 @@ export const EXAMPLES = {
     about: 'Four stateless servers with health checks. One of them crashes.',
     scenario: pooled('Web tier', '2min', ['healthChecks: {every: 5s}'], faults('{crash: n1, at: 30s, for: 1min}')),
   },
+  'load-balancer': {
+    about: 'Two load balancers in front of four servers. One of the two crashes, and clients fail over within 10 s.',
+    scenario: scenario(
+      'Load balancer',
+      '2min',
+      'services:\n  lb: {kind: load-balancer, instances: 2, target: web, failover: 10s}',
+      '  web: {kind: pool, instances: 4, serviceTime: {exponential: 10ms}}',
+      users('lb', POISSON),
+      faults('{crash: lb-1, at: 30s, for: 1min}'),
+    ),
+  },
+  external: {
+    about: 'One request in ten calls a payment provider, which is down for 1 % of the time.',
+    scenario: scenario(
+      'Payment provider',
+      '10min',
+      pool('instances: 2', 'calls: [{target: payments, share: 10%}]'),
+      '  payments: {kind: external, availability: 99%, meanOutage: 1min, latency: 80ms}',
+      users('web', POISSON),
+    ),
+  },
   batch: {
     about: 'A batch cluster of five nodes runs one class of jobs.',
     scenario: scenario(

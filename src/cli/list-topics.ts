@@ -23,7 +23,7 @@ import { knownMetrics } from '../scenario/compile/known-metrics.ts';
 import { quantityKinds } from '../scenario/decode/quantity.ts';
 import { RECORDING_FORMATS } from '../scenario/files/formats/registry.ts';
 import { type FileSection, fileKeys } from '../scenario/json-schema.ts';
-import { serviceFormats } from '../scenario/kinds/registry.ts';
+import { serviceFormats, writtenKinds } from '../scenario/kinds/registry.ts';
 import { recordingLine } from '../scenario/print/print-arrivals.ts';
 import { platforms } from '../services/control-plane/platforms.ts';
 import { repairActions } from '../services/repair/actions.ts';
@@ -76,7 +76,7 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
   file: describeKeys('file', 'the keys of a scenario file'),
   topology: describeKeys('topology', 'the keys of the topology'),
   ...Object.fromEntries(
-    [...serviceFormats.keys()].map((kind) => [kind, describeKeys(kind, `the keys of a service of kind ${kind}`)]),
+    [...writtenKinds().keys()].map((kind) => [kind, describeKeys(kind, `the keys of a service of kind ${kind}`)]),
   ),
   clients: describeKeys('clients', 'the keys of each client'),
   jobs: describeKeys('jobs', 'the keys of each job class'),

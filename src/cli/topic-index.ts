@@ -1,5 +1,5 @@
 /** How the topics of `fivenines list` are grouped, and the other names that they answer to. */
-import { serviceFormats } from '../scenario/kinds/registry.ts';
+import { serviceFormats, writtenKinds } from '../scenario/kinds/registry.ts';
 import { TOPICS } from './list-topics.ts';
 
 export interface TopicGroup {
@@ -11,7 +11,7 @@ export interface TopicGroup {
 export function topicGroups(): TopicGroup[] {
   const groups: Readonly<Record<string, readonly string[]>> = {
     'Scenario file': ['file', 'topology', 'quantities', 'distributions'],
-    Services: [...serviceFormats.keys()],
+    Services: [...writtenKinds().keys()],
     Algorithms: [
       ...['consensus', 'replication', 'state-machines', 'client-libraries', 'election-recipes', 'detection'],
       ...['balancers', 'autoscalers', 'schedulers'],

@@ -9,7 +9,7 @@ import { faultTimingShape } from './format/fault-shape.ts';
 import { jobShape } from './format/job-shape.ts';
 import { scenarioShape } from './format/scenario-shape.ts';
 import { topologyShape } from './format/topology-shape.ts';
-import { formatOf } from './kinds/registry.ts';
+import { serviceFormats, writtenKinds } from './kinds/registry.ts';
 import { builtInVocabulary, type Vocabulary } from './vocabulary.ts';
 
 /** Plain data, the same at each call for the same vocabulary. */
@@ -46,8 +46,9 @@ export type FileSection = keyof typeof SECTIONS | (string & {});
 /** RangeError for an unknown section. */
 const shapeOf = (section: FileSection, vocabulary: Vocabulary): Shape<unknown> => {
   if (Object.hasOwn(SECTIONS, section)) return SECTIONS[section as keyof typeof SECTIONS](vocabulary);
-  const { shape, listedShape = shape } = formatOf({ kind: section });
-  return listedShape(vocabulary);
+  const shape = serviceFormats.get(section)?.listedShape ?? writtenKinds().get(section);
+  if (shape === undefined) throw new RangeError(`unknown kind of service: ${section}`);
+  return shape(vocabulary);
 };
 
 /** Parts of the file that have a section of their own, or are in a registry. */

@@ -5,6 +5,7 @@ import type { NodeId } from '../kernel/observation.ts';
 import { addMetricFamily } from '../measure/metric-families.ts';
 import { batchKind } from './batch/kind.ts';
 import type { CallSpec } from './egress.ts';
+import { externalKind } from './external/kind.ts';
 import { membershipKind } from './membership/kind.ts';
 import { poolKind } from './pool/kind.ts';
 import { storeKind } from './replicated-store/kind.ts';
@@ -13,7 +14,7 @@ import type { Overseer, ServiceKind } from './service-kind.ts';
 import { workerGroupKind } from './worker-group/kind.ts';
 
 /** The order is that of installation, which determines process ids and thus fingerprints: add new kinds at the end. */
-export const BUILT_IN_KINDS = [storeKind, poolKind, batchKind, workerGroupKind, membershipKind] as const;
+export const BUILT_IN_KINDS = [storeKind, poolKind, batchKind, workerGroupKind, membershipKind, externalKind] as const;
 
 const kinds = new Map<string, ServiceKind>();
 

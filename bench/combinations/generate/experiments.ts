@@ -2,10 +2,12 @@
  * The generator of whole scenarios. An experiment is a system and the conditions under which it runs, and the conditions
  * decide which properties must hold (see `../check-experiment.ts`).
  */
+
 import fc from 'fast-check';
 import { addBadRelease, addChanges } from './changes.ts';
 import { addClients } from './clients.ts';
 import { createDraw, type Draw, type Mapping } from './draw.ts';
+import { addExternal } from './edges.ts';
 import { drawAnyFaults, drawSparseFaults, drawTolerableFaults, HEALED_BY_SECONDS } from './faults.ts';
 import { addOperations } from './operations.ts';
 import { drawServices } from './services.ts';
@@ -95,6 +97,7 @@ function drawExperiment(draw: Draw, only: ConditionsName | undefined): Experimen
   addOperations(draw, system);
   addChecks(system, constraints);
   conditions.disturb?.(draw, system);
+  if (draw.chance(0.2)) addExternal(draw, system, constraints);
   return { conditions: name, seed: draw.integer(1, 1_000_000), system };
 }
 

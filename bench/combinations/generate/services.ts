@@ -1,8 +1,10 @@
 /** All services of a system: stores, tiers of pools in front of them, and the kinds that no client calls. */
+
 import { detectionAlgorithms } from '../../../src/algorithms/detection/registry.ts';
 import { electionRecipes } from '../../../src/algorithms/election/registry.ts';
 import { schedulingAlgorithms } from '../../../src/algorithms/scheduling/registry.ts';
 import { type Draw, drawAlgorithm, type Mapping } from './draw.ts';
+import { addLoadBalancer } from './edges.ts';
 import { drawMachines, placeService } from './machines.ts';
 import { addPool } from './pools.ts';
 import { addStore, keeperOf } from './stores.ts';
@@ -16,6 +18,7 @@ export function drawServices(draw: Draw, constraints: Constraints, tiers = 0): S
   const stores = Math.max(pools === 0 ? 1 : 0, draw.pick([0, 1, 1, 1, 2]));
   for (const name of ['db', 'ledger'].slice(0, stores)) addStore(draw, system, name, constraints);
   for (const name of ['api', 'web', 'edge'].slice(0, pools)) addPool(draw, system, name, constraints);
+  if (draw.chance(0.2)) addLoadBalancer(draw, system, constraints);
   if (draw.chance(0.2)) addMembership(draw, system);
   if (!skippable && draw.chance(0.2)) addWorkers(draw, system, constraints);
   if (!skippable && draw.chance(0.2)) addBatch(draw, system, constraints);

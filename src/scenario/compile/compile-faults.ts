@@ -9,6 +9,7 @@ import type { ServiceSpec } from '../../services/service.ts';
 import { definedValues } from '../decode/algorithm-shape.ts';
 import type { Located } from '../decode/shape.ts';
 import type { FaultDraft } from '../format/fault-shape.ts';
+import { formatOf } from '../kinds/registry.ts';
 import { storeMessages } from '../kinds/replicated-store/messages.ts';
 import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
@@ -45,6 +46,14 @@ const roleOfNoStore = (target: Target, services: readonly ServiceSpec[]): string
   }
 };
 
+/** A service whose nodes are meant though it has none. */
+const serviceWithoutNodes = (target: Target, services: readonly ServiceSpec[]): ServiceSpec | undefined => {
+  if (target.type === 'union') return target.parts.map((part) => serviceWithoutNodes(part, services)).find(Boolean);
+  const scope = 'scope' in target ? target.scope : target;
+  const name = scope !== undefined && 'service' in scope ? scope.service : undefined;
+  return services.find((service) => service.name === name && formatOf(service).faultRefusal !== undefined);
+};
+
 const checkFaultTargets = (
   { kind, key, targets }: FaultDraft,
   names: TargetVocabulary,
@@ -55,6 +64,12 @@ const checkFaultTargets = (
     const result = parseTarget(written.text, names);
     const level = LEVELS.find((one) => names[`${one}s`].includes(written.text) && !names.nodes.includes(written.text));
     const stranger = result.ok ? roleOfNoStore(result.target, services) : undefined;
+    const nodeless = result.ok ? serviceWithoutNodes(result.target, services) : undefined;
+    const refusal = nodeless && formatOf(nodeless).faultRefusal?.(nodeless.name);
+    if (refusal !== undefined) {
+      reporter.report(written, refusal);
+      continue;
+    }
     if (stranger !== undefined) reporter.report(written, storeMessages.roleOfNoStore(stranger));
     if (result.ok) parsed.push(result.target);
     else if (level !== undefined) reporter.report(written, sentences.placeWithoutLevel(level, written.text));

@@ -13,7 +13,19 @@ export const compileServices = (
   context: Omit<ServiceContext, 'formats'>,
 ): ServiceSpec[] => {
   const formats = new Map(drafts.map(({ name, value }) => [name, value === undefined ? null : formatOf(value)]));
-  const decoded = drafts.flatMap(({ value: draft, ...place }) => (draft === undefined ? [] : [{ ...place, draft }]));
+  const written = drafts.flatMap(({ value: draft, ...place }) => (draft === undefined ? [] : [{ ...place, draft }]));
+  const prepared = new Map(
+    [...serviceFormats]
+      .flatMap(
+        ([kind, format]) =>
+          format.prepare?.(
+            written.filter(({ draft }) => draft.kind === kind),
+            context.reporter,
+          ) ?? [],
+      )
+      .map((service) => [service.name, service]),
+  );
+  const decoded = written.map((service) => prepared.get(service.name) ?? service);
   const services = decoded.flatMap((each) => {
     const places = { ...context.places, scope: scopeOf(each.name, context.places.nodes) };
     return formatOf(each.draft).compile(each, { ...context, places, formats }) ?? [];

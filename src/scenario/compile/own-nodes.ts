@@ -32,7 +32,7 @@ type Services = readonly Named<ServiceDraft>[];
 const PLACEMENT_KEYS = ['instances', 'zones', 'node'] as const;
 const LETTERS = [...'abcdefghijklmnopqrstuvwxyz'];
 
-/** Whether a service decides itself which nodes it needs, so that the topology need not have any. */
+/** Whether a service decides itself which nodes it needs, so that the topology need not have any. An external one needs none. */
 export const hasPlacement = ({ node, value }: Services[number]): boolean =>
   attempted(node, PLACEMENT_KEYS, ['nodes']) ||
   (value !== undefined && value.nodes === undefined && formatOf(value).nodeCount?.(value) !== undefined);

@@ -80,7 +80,7 @@ const positive = quantity('duration', { above: 0 });
 /** An entry of `services.<pool>.calls`: a service that servers call on the way of a request. */
 export const callShape = located(
   record('a call such as {target: store, timeout: 200ms}', {
-    target: required(references('the name of a pool or a store'), 'the service to call'),
+    target: required(references('the name of a pool, a store or an external service'), 'the service to call'),
     share: withDefault(
       quantity('share', { min: 0, max: 1 }),
       DEFAULTS.share,

@@ -2,7 +2,7 @@
 
 import { byKind } from '../decode/alternatives.ts';
 import type { Shape } from '../decode/shape.ts';
-import { serviceFormats } from '../kinds/registry.ts';
+import { serviceFormats, writtenKinds } from '../kinds/registry.ts';
 import type { ServiceDraft } from '../kinds/service-format.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 
@@ -17,6 +17,6 @@ export const serviceShape = (vocabulary: Vocabulary): Shape<ServiceDraft> =>
   byKind<ServiceDraft, ServiceDraft['kind']>(
     'kind of service',
     'a service such as {kind: replicated-store, consensus: raft} or {kind: pool, serviceTime: {exponential: 10ms}}',
-    Object.fromEntries([...serviceFormats].map(([name, format]) => [name, format.shape(vocabulary)])),
+    Object.fromEntries([...writtenKinds()].map(([name, shape]) => [name, shape(vocabulary)])),
     guess,
   );

@@ -5,6 +5,7 @@ import type { PoolSpec } from '../../services/pool/pool.ts';
 import { callTargets, checkCallCycles, checkPoolLoad, checkSharedNodes } from './pool/check-pools.ts';
 import { compilePool } from './pool/compile-pool.ts';
 import { idleInPools } from './pool/idle-settings.ts';
+import { configureBackends, LOAD_BALANCER, loadBalancerShape } from './pool/load-balancer.ts';
 import { poolCost } from './pool/pool-cost.ts';
 import type { PoolDraft } from './pool/pool-shape.ts';
 import { poolShape } from './pool/pool-shape.ts';
@@ -19,6 +20,8 @@ export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
   minimal:
     'pool: {kind: pool, serviceTime: 1s, autoscaler: fixed, healthChecks: {}, outlierEjection: {}, circuitBreaker: {}, calls: [{target: store}]}',
   shape: poolShape,
+  presets: { [LOAD_BALANCER]: loadBalancerShape },
+  prepare: configureBackends,
   references: callTargets,
   nodeSelections: ({ scaling }) => scaling?.value.pools?.value.length ?? 0,
   nodeCount: poolNodeCount,

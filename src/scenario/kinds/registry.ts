@@ -1,6 +1,7 @@
 /** The file formats of the kinds of services, which are in `services/registry.ts`. */
 
 import { batchFormat } from './batch.ts';
+import { externalFormat } from './external.ts';
 import { membershipFormat } from './membership.ts';
 import { poolFormat } from './pool.ts';
 import { storeFormat } from './replicated-store.ts';
@@ -17,8 +18,14 @@ export function addServiceFormat(format: ServiceFormat): void {
   formats.set(format.kind.name, format);
 }
 
-for (const format of [storeFormat, poolFormat, batchFormat, workerGroupFormat, membershipFormat])
+for (const format of [storeFormat, poolFormat, batchFormat, workerGroupFormat, membershipFormat, externalFormat])
   addServiceFormat(format);
+
+/** Every value that `kind` may have in a file, with its shape: the kinds, each followed by its presets. */
+export const writtenKinds = (): ReadonlyMap<string, ServiceFormat['shape']> =>
+  new Map(
+    [...formats].flatMap(([name, { shape, presets = {} }]) => [[name, shape] as const, ...Object.entries(presets)]),
+  );
 
 /** RangeError for an unknown kind. */
 export function formatOf({ kind }: Pick<ServiceDraft, 'kind'>): ServiceFormat {

@@ -42,6 +42,10 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
   shape(vocabulary: Vocabulary): Shape<Draft>;
   /** The shape whose keys are listed, if that is not `shape`. */
   listedShape?(vocabulary: Vocabulary): Shape<unknown>;
+  /** Further values of `kind`, with keys of their own, that are decoded to a draft of this kind. */
+  readonly presets?: Readonly<Record<string, (vocabulary: Vocabulary) => Shape<Draft>>>;
+  /** Lets the services of this kind change each other's drafts before they are compiled. */
+  prepare?(drafts: readonly DraftOf<Draft>[], reporter: Reporter): readonly DraftOf<Draft>[];
   /** The places at which it names other services. */
   references?(draft: Draft): readonly ScalarNode[];
   /** How many further expressions it has that may each select all nodes. Files with too many are refused. */
@@ -61,8 +65,12 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
   idleSettings?(scenario: Scenario): readonly Ineffective[];
   /** The error for a caller of a kind that cannot be called. Absent: a general message. */
   refusal?(service: string, caller: 'client' | 'service'): Sentence;
+  /** The error for a fault whose target names a service of a kind without nodes. */
+  faultRefusal?(service: string): Sentence;
   /** The inverse of `shape` and `compile`. `standard` is the compiled `minimal`. RangeError for an unknown algorithm. */
   print(spec: Spec, standard: Spec, context: PrintContext): Mapping;
+  /** Whether it fails at random times by itself, apart from the scenario's faults. A run is then a sample, and not an experiment. */
+  failsAtRandom?(spec: Spec): boolean;
   cost?(spec: Spec, context: CostContext): ServiceCost;
   /** The whole names of its metrics. Absent: those that its metric family declares. */
   metricNames?(service: MeasuredService, vocabulary: Vocabulary): readonly string[];

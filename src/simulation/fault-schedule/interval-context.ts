@@ -5,6 +5,7 @@ import { SECOND } from '../../core/time.ts';
 import type { FaultSpec } from '../../faults/fault.ts';
 import type { IntervalContext } from '../../measure/intervals/fault-survey.ts';
 import type { AvailabilityMeasure } from '../../measure/intervals/run-losses.ts';
+import { formatOf } from '../../scenario/kinds/registry.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { nodesOf } from '../../services/registry.ts';
 import type { ClientSpec } from '../../workload/client.ts';
@@ -21,8 +22,12 @@ const hasRandomTimes = ({ schedule }: FaultSpec): boolean =>
     : schedule.type === 'mtbf' && (isRandom(schedule.mtbf) || isRandom(schedule.repair));
 
 /** Whether no fault recurs. A run is then an experiment, and not a sample of a year. */
-export const isScripted = ({ faults }: Pick<Scenario, 'faults'>): boolean =>
-  faults.every(({ schedule }) => schedule.type === 'at');
+export const isScripted = (scenario: Scenario): boolean =>
+  scenario.faults.every(({ schedule }) => schedule.type === 'at') && !failsAtRandom(scenario);
+
+/** Whether something fails at random that is not in the fault schedule. */
+const failsAtRandom = ({ services }: Scenario): boolean =>
+  services.some((spec) => formatOf(spec).failsAtRandom?.(spec));
 
 const isOpenEnded = ({ schedule, length }: FaultSpec): boolean =>
   (schedule.type === 'mtbf' ? schedule.repair : length) === undefined;
@@ -34,7 +39,7 @@ export function intervalContext(scenario: Scenario, repairSeconds?: number): Int
   const varies = randomFaults || faults.some(({ length }) => isRandom(length));
   const probeEvery = Math.max(0, ...clients.map((client) => (client.kind === 'probe' ? client.every : 0)));
   return {
-    randomFaults,
+    randomFaults: randomFaults || failsAtRandom(scenario),
     probeShare: probeEvery / duration,
     unnoticedShare: (probeEvery + Math.max(0, ...clients.map(({ timeout }) => timeout))) / duration,
     survey: (measure, seeds) => (varies ? surveyorOf(inputOf(scenario, measure, repairSeconds))(seeds) : undefined),

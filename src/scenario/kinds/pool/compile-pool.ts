@@ -18,11 +18,16 @@ import { refusalOf } from '../service-format.ts';
 import { checkReleases } from './check-releases.ts';
 import { compileRelease } from './compile-release.ts';
 import { compileScaling } from './compile-scaling.ts';
+import { isLoadBalancer } from './load-balancer.ts';
 import { poolMessages } from './messages.ts';
 import type { PoolDraft } from './pool-shape.ts';
 import { initialServers } from './pool-size.ts';
 
-const compileCall = ({ value: draft, node }: CallDraft, context: ServiceContext): CallSpec | undefined => {
+const compileCall = (
+  { value: draft, node }: CallDraft,
+  caller: PoolDraft,
+  context: ServiceContext,
+): CallSpec | undefined => {
   const { formats, reporter } = context;
   const target = findService(draft.target, [...formats.keys()], reporter);
   const format = formats.get(target ?? '') ?? undefined;
@@ -31,7 +36,9 @@ const compileCall = ({ value: draft, node }: CallDraft, context: ServiceContext)
   const refusal = format && refusalOf(format, target, 'service');
   const { share, write, parallel, required } = draft;
   if (refusal !== undefined) reporter.report(draft.target[0], refusal);
-  else if (write.value && format !== undefined && !format.kind.callable?.keyed) {
+  else if (isLoadBalancer(caller) && format !== undefined && format.kind.name !== caller.kind) {
+    reporter.report(draft.target[0], poolMessages.backendsAreNoPool(target, format.kind.name));
+  } else if (write.value && format !== undefined && !format.kind.callable?.keyed) {
     reporter.report(write.node.key ?? write.node, poolMessages.nothingToWrite(target, format.kind.name));
   }
   return { target, share, write: write.value, parallel, required, ...policy };
@@ -102,7 +109,7 @@ export const compilePool = (service: DraftOf<PoolDraft>, context: ServiceContext
     dropExpired: draft.dropExpired,
     startUp: draft.startUp,
     drain: draft.drain,
-    calls: draft.calls.flatMap((call) => compileCall(call, context) ?? []),
+    calls: draft.calls.flatMap((call) => compileCall(call, draft, context) ?? []),
     routing: compileRouting(draft, context),
     ...(scaling === undefined ? {} : { scaling }),
     releases: draft.releases.map((release) =>

@@ -14,6 +14,14 @@ export const poolMessages = {
     say('questionable', `${balancer} ignores weights`, {
       expected: 'a balancer that uses them, such as round-robin or least-connections',
     }),
+  setTwice: (key: string, backends: string, owner: string) =>
+    say('conflict', `"${key}" for the servers of ${backends} is already set by ${owner}`, {
+      expected: 'one of the two',
+    }),
+  backendsAreNoPool: (service: string, kind: string) =>
+    say('conflict', `a load balancer forwards to a pool, and ${service} is of kind ${kind}`, {
+      expected: 'a pool, or another load balancer',
+    }),
   sparesWithoutInstances: () =>
     say('conflict', 'only a pool with nodes of its own has spares', {
       expected: 'instances beside spares, or more nodes than initial',
