@@ -135,7 +135,7 @@ clients:
 
 describe('fivenines list', () => {
   it('has the keys of recordings, and traces with their lines', () => {
-    expect(fivenines(['list', 'recordings']).stdout).toMatch(/^ {2}where {2,}rows that count/m);
+    expect(fivenines(['list', 'recordings']).stdout).toMatch(/^ {2}where {2,}a filter on rows/m);
     const { stdout } = fivenines(['list', 'traces']);
     expect(stdout).toContain(
       'example: arrivals: {timestamps: {file: FILE, time: timestamp, where: {metric_name: http_reqs}}}',
