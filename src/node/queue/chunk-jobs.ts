@@ -1,8 +1,8 @@
 /** The chunks of a campaign as jobs of BullMQ's queue, from the coordinator's side. */
 import { type CampaignNote, type CampaignPiece, nameOfPiece } from './campaign.ts';
 import { type CampaignStore, QUEUE } from './campaign-store.ts';
+import type { ChunkJob } from './chunk-consumer.ts';
 import type { QueueConnection } from './connection.ts';
-import type { ChunkJob } from './serve-campaigns.ts';
 
 export interface ListedChunk<P> {
   readonly id: string;
