@@ -83,9 +83,6 @@ export interface Process<M extends Message = Message, R = unknown> {
   disconnected?(peer: ProcessId): void;
   /** Computing that was asked for with `token` is done, in worlds that model the time it takes. */
   computed?(token: number): void;
-  /**
-   * Reads what the next message will need, and changes nothing; answers anything made of it. For who is one of so many that it
-   * is in no cache.
-   */
+  /** @deprecated The simulator no longer calls it. */
   prefetch?(): number;
 }

@@ -2,7 +2,6 @@
 import type { ProcessId } from '../algorithms/environment.ts';
 import { createDistributionCache } from '../core/distributions/create-draw.ts';
 import { getOrCreate } from '../core/get-or-create.ts';
-import { PREFETCH_BATCH } from '../kernel/event-queue.ts';
 import type { HandlerId, Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
@@ -81,40 +80,15 @@ export class ClusterRuntime {
   }
 
   private registerTimerEvent(): HandlerId {
-    const { lives, timers } = this;
-    return this.kernel.register(
-      (process, id) => this.delivery.timer(lives[process] as ProcessIncarnation, id),
-      { name: 'timer', node: (process) => this.nodeOf(process) },
-      (processes, count) => {
-        let sum = 0;
-        for (let i = 0; i < count; i++) sum += timers.get(processes[i], 0);
-        for (let i = 0; i < count; i++) sum += lives[processes[i]]?.prefetch() ?? 0;
-        for (let i = 0; i < count; i++) sum += lives[processes[i]]?.prefetchTimer() ?? 0;
-        return sum + this.network.prefetch(processes, count);
-      },
-    );
+    const { lives } = this;
+    return this.kernel.register((process, id) => this.delivery.timer(lives[process] as ProcessIncarnation, id), {
+      name: 'timer',
+      node: (process) => this.nodeOf(process),
+    });
   }
 
   private registerCpuEvent(): HandlerId {
-    const { lives, computingPrefetches } = this;
-    // The process, token and instance of each job in a prefetched batch.
-    const owners = new Int32Array(PREFETCH_BATCH);
-    const tokens = new Int32Array(PREFETCH_BATCH);
-    const instances: unknown[] = [];
-    return this.kernel.register(
-      (node, core) => this.cpus.finish(node, core),
-      { name: 'CPU job done', node: itself },
-      (done, all) => {
-        const { cpus } = this;
-        let sum = 0;
-        for (let i = 0; i < all; i++) sum += cpus.prefetch(done[i]);
-        const count = cpus.nextJobs(done, all, owners, tokens);
-        for (let i = 0; i < count; i++) instances[i] = lives[owners[i]]?.instance;
-        for (let i = 0; i < count; i++) sum += lives[owners[i]]?.prefetchTimer() ?? 0;
-        for (const prefetch of computingPrefetches) sum += prefetch(instances, tokens, count);
-        return sum + this.network.prefetchAnswers(owners, count);
-      },
-    );
+    return this.kernel.register((node, core) => this.cpus.finish(node, core), { name: 'CPU job done', node: itself });
   }
 
   addProcess(plan: ProcessPlan): ProcessId {

@@ -128,17 +128,6 @@ export class ProcessIncarnation implements Environment<Message, unknown>, Corres
   get alive(): boolean {
     return this.instance !== undefined;
   }
-
-  /** Reads what a message needs, see `Process.prefetch`. */
-  prefetch(): number {
-    const { instance } = this;
-    return instance?.prefetch === undefined ? 0 : this.prefetchTimer() + instance.prefetch();
-  }
-
-  /** Reads the clock. */
-  prefetchTimer(): number {
-    return this.parts.clocks.rate(this.clock);
-  }
 }
 
 /** Its part of the machine's disk. */

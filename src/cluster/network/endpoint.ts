@@ -21,8 +21,6 @@ export interface Correspondent {
   readonly self: ProcessId;
   /** The way back to whom it heard from last: most messages are answers. */
   answer: FlowNumber;
-  /** Reads what a message needs, see `Process.prefetch`. */
-  prefetch(): number;
 }
 
 export interface Receiver {

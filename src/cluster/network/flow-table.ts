@@ -9,7 +9,6 @@ import { cacheAlignedArray, enlarged, integersOf } from '../../core/cache-aligne
 import type { Distribution } from '../../core/distributions/distribution.ts';
 import type { StreamBank } from '../../core/random/stream-bank.ts';
 import type { Micros } from '../../core/time.ts';
-import { PREFETCH_BATCH } from '../../kernel/event-queue.ts';
 import { ConnectionTable, WORDS } from './connection-table.ts';
 import type { Correspondent, Endpoint } from './endpoint.ts';
 import type { Flow } from './flow.ts';
@@ -34,8 +33,6 @@ const NEXT = 4;
 /** 1 if the sender uses datagrams. */
 const DATAGRAMS = 5;
 
-/** How many of a process' flows are worth reading ahead. */
-const AHEAD = 4;
 /** Who has so many peers, and so great a share of all processes among them, gets a directory. */
 const HUB_PEERS = 64;
 const HUB_SHARE = 1 / 16;
@@ -54,7 +51,6 @@ export class FlowTable {
   private readonly directories: (Int32Array | undefined)[] = [];
   /** Few: links of a kind share theirs. */
   private readonly latencies: Distribution[] = [];
-  private readonly ahead = new Int32Array(PREFETCH_BATCH);
   /** Who did not take his peers in turn when last asked. */
   private erratic: ProcessId = -1;
   private readonly impairments: Impairments;
@@ -135,31 +131,6 @@ export class FlowTable {
     return this.latencies[records[record + LATENCY]].sample(this.streams.stream(records[record + STREAM]));
   }
 
-  /** Reads what processes will need to send to their next few peers, see `Prefetch`. */
-  prefetchSending(senders: Int32Array, count: number): number {
-    const { records, recent, ahead, streams } = this;
-    for (let i = 0; i < count; i++) ahead[i] = senders[i] < recent.length ? Math.max(recent[senders[i]], 0) : 0;
-    let sum = 0;
-    for (let next = 0; next < AHEAD; next++) {
-      for (let i = 0; i < count; i++) {
-        const record = ahead[i] * WORDS;
-        ahead[i] = records[record + NEXT];
-        sum += streams.prefetch(records[record + STREAM]);
-      }
-    }
-    return sum;
-  }
-
-  /** Reads what processes will need to answer whom they heard from last. */
-  prefetchAnswers(senders: Int32Array, count: number, lives: readonly (Correspondent | undefined)[]): number {
-    const { records, streams, ahead } = this;
-    let sum = 0;
-    for (let i = 0; i < count; i++) ahead[i] = Math.max(lives[senders[i]]?.answer ?? 0, 0);
-    for (let i = 0; i < count; i++) sum += this.ends.prefetch(ahead[i]);
-    for (let i = 0; i < count; i++) sum += streams.prefetch(records[ahead[i] * WORDS + STREAM]);
-    return sum;
-  }
-
   /** Reads the flow that is probably the one between them: to look whether it is would be to wait for it. */
   prefetchFlow(from: ProcessId, to: ProcessId): number {
     const { index, directories } = this;
@@ -173,9 +144,8 @@ export class FlowTable {
   prefetchArrivals(arriving: Int32Array, count: number, lives: readonly (Correspondent | undefined)[]): number {
     const { records, streams } = this;
     let sum = 0;
-    for (let i = 0; i < count; i++) sum += streams.prefetch(records[reverseOf(arriving[i]) * WORDS + STREAM]);
+    for (let i = 0; i < count; i++) sum += streams.peek(records[reverseOf(arriving[i]) * WORDS + STREAM]);
     for (let i = 0; i < count; i++) sum += lives[records[arriving[i] * WORDS + TO]]?.answer ?? 0;
-    for (let i = 0; i < count; i++) sum += lives[records[arriving[i] * WORDS + TO]]?.prefetch() ?? 0;
     return sum;
   }
 

@@ -33,7 +33,6 @@ export interface NetworkParts {
 
 export class Network {
   private readonly parts: NetworkParts;
-  private readonly lives: NetworkParts['lives'];
   private readonly fingerprint: Fingerprint;
   private readonly observer: MessageObserver;
   private readonly impairments: Impairments;
@@ -53,7 +52,6 @@ export class Network {
   constructor(parts: NetworkParts) {
     const { kernel, observer, receiver, lives, stream = STREAM_OPTIONS } = parts;
     this.parts = parts;
-    this.lives = lives;
     this.fingerprint = kernel.fingerprint;
     this.observer = observer;
     this.impairments = createImpairments(parts.distribution);
@@ -113,18 +111,8 @@ export class Network {
     return this.linkFor(from, to).blocked();
   }
 
-  /** Reads what a process needs to send to the first few of its peers, see `Prefetch`. */
-  prefetch(senders: Int32Array, count: number): number {
-    return this.table.prefetchSending(senders, count);
-  }
-
   prefetchFlow(from: ProcessId, to: ProcessId): number {
     return this.table.prefetchFlow(from, to);
-  }
-
-  /** The same for who is about to answer. */
-  prefetchAnswers(senders: Int32Array, count: number): number {
-    return this.table.prefetchAnswers(senders, count, this.lives);
   }
 
   /** Messages under way that somebody held up, and copies that somebody made. */

@@ -30,8 +30,8 @@ export class StreamBank {
     return this.streams++;
   }
 
-  /** Reads the state of a stream, for `EventQueue.prefetch`; not a draw. */
-  prefetch(number: number): number {
+  /** One word of the state of a stream. Reading it is not a draw. */
+  peek(number: number): number {
     return this.states[number * ALEA_STATE] | 0;
   }
 

@@ -147,15 +147,6 @@ export class PoolServer implements Process {
     else this.calls.start(job);
   }
 
-  prefetch(): number {
-    return this.parts.books.present(this.server) + (this.queue.last ?? 0);
-  }
-
-  /** Reads the middle and the end of what every request needs of it. */
-  read(): number {
-    return this.inProgress + this.server;
-  }
-
   synced(): void {}
 
   storageFailed(): void {}

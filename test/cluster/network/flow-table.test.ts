@@ -83,14 +83,9 @@ describe('a table of flows', () => {
   it('changes nothing when it reads ahead', () => {
     const draws = (ahead: boolean): number[] => {
       const { table, add } = tableOf(4, { kind: 'exponential', mean: 1000 });
-      const processes = Int32Array.of(0, 1, 2, 3);
-      if (ahead) table.prefetchSending(processes, 4);
       const flows = [add(0, 1), add(0, 2)];
       return flows.flatMap((flow) => {
-        if (ahead) {
-          table.prefetchSending(processes, 4);
-          table.prefetchArrivals(Int32Array.from(flows), 2, []);
-        }
+        if (ahead) table.prefetchArrivals(Int32Array.from(flows), 2, []);
         return [table.travel(flow), table.travel(reverseOf(flow)), table.find(0, 2)];
       });
     };

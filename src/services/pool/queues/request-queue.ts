@@ -4,10 +4,6 @@ import type { ServerJob } from '../server-job.ts';
 
 export interface RequestQueue {
   readonly length: number;
-  /** Who is next, where that is known beforehand. */
-  readonly first?: ServerJob;
-  /** Behind whom the next one will wait, likewise. */
-  readonly last?: ServerJob;
   /** Takes the job in. Answers who has to go for it because the queue is full: it itself, or another; else `NO_JOB`. */
   push(job: ServerJob): ServerJob;
   /** Takes out whose turn it is at `now`, on the clock of `arrivedAt`, or `NO_JOB`. What the discipline drops on the way goes to its `drop`. */
