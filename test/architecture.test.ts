@@ -19,6 +19,7 @@ const FLOORS: Record<string, number> = {
   services: 4,
   scenario: 5,
   simulation: 5.25,
+  importing: 5.75,
   report: 6,
   compare: 5.5,
   hunt: 6.5,

@@ -6,7 +6,7 @@
 import { HOUR } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { RunResult } from '../measure/result.ts';
-import { DEFAULTS } from '../scenario/defaults.ts';
+import { priceOf } from '../scenario/machine-price.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { isPool } from '../services/pool/pool.ts';
 import { kindOf } from '../services/registry.ts';
@@ -30,7 +30,7 @@ export function systemCost({ topology, services, duration }: Scenario, { pools }
   let perHour = 0;
   for (const { id, role, machine } of topology.nodes) {
     if (role !== 'server' || onDemand.has(id)) continue;
-    perHour += poolPrices.get(id) ?? machine.pricePerHour ?? Number(DEFAULTS.price.text);
+    perHour += poolPrices.get(id) ?? priceOf(machine);
   }
   return autoscaled.reduce((sum, { name }) => sum + (pools?.[name]?.cost ?? 0), (perHour * duration) / HOUR);
 }

@@ -18,6 +18,11 @@ describe('cost.perYear', () => {
     expect(dollarsAnHour('{nodes: 5}', STORE)).toBeCloseTo(5 * 0.192);
   });
 
+  it('takes the prices of machines from the topology', () => {
+    const topology = '{zones: {a: {nodes: 4}}, node: {price: 2}, nodes: {n1: {price: 5}}}';
+    expect(dollarsAnHour(topology, `${STORE}, web: {kind: pool, nodes: [n4], serviceTime: 1ms}`)).toBeCloseTo(11);
+  });
+
   it('counts a machine that two services share once, at the price of its pool', () => {
     const web = 'web: {kind: pool, nodes: n3..n4, serviceTime: 1ms, price: 1}';
     expect(dollarsAnHour('{nodes: 4}', `${STORE}, ${web}`)).toBeCloseTo(2 * 0.192 + 2);

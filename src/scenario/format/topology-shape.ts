@@ -33,9 +33,9 @@ export const machineShape = record('a machine: cores, speed, disk, clock', {
   disk: optional(disk, 'the disk'),
   clock: optional(clock, 'the clock'),
   price: inherited(
-    quantity('number', { min: 0 }),
+    quantity('number', { min: 0, max: 1e9 }),
     DEFAULTS.price,
-    'US dollars an hour, for cost.perYear; a machine of a pool has the price of the pool instead',
+    'US dollars an hour, for cost.perYear; the `price` of a pool overrides it',
   ),
 });
 

@@ -4,7 +4,7 @@ import type { MachineSpec, NodePlan, Place, Topology } from '../../cluster/topol
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Stand } from '../compile/layout.ts';
 import { alternateRegions } from '../compile/own-nodes.ts';
-import { DEFAULTS } from '../defaults.ts';
+import { priceOf } from '../machine-price.ts';
 import { unspoken } from './default-values.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printLinks } from './print-links.ts';
@@ -14,8 +14,6 @@ import { differing, type Mapping, mapping, same, unlessEmpty, type Written, type
 
 /** What machines are made of, as far as it differs from what they would be anyway. */
 const number = (value: number): string => printQuantity('number', value);
-
-const priceOf = ({ pricePerHour }: MachineSpec): number => pricePerHour ?? Number(DEFAULTS.price.text);
 
 /** Empty if there is no difference. */
 const printMachine = (machine: MachineSpec, standard: MachineSpec): Mapping => {

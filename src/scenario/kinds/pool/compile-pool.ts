@@ -14,6 +14,7 @@ import {
   valuesForNodes,
 } from '../../compile/service-context.ts';
 import type { CallDraft } from '../../format/call-policy-shape.ts';
+import { highestPrice } from '../../machine-price.ts';
 import { refusalOf } from '../service-format.ts';
 import { checkReleases } from './check-releases.ts';
 import { compileRelease } from './compile-release.ts';
@@ -73,7 +74,8 @@ export const compilePool = (service: DraftOf<PoolDraft>, context: ServiceContext
   const { name, key, draft } = service;
   const { places, calendar, reporter } = context;
   const nodes = serviceNodes(name, key, draft.nodes, places, reporter);
-  const scaling = compileScaling(draft, key, nodes, places, reporter);
+  const price = draft.price ?? highestPrice(nodes, places.nodes);
+  const scaling = compileScaling({ ...draft, price }, key, nodes, places, reporter);
   const written = initialServers(service, context);
   const usable = Math.max(1, nodes.length - (draft.spares?.value ?? 0));
   const initial = written?.value ?? (scaling === undefined ? usable : Math.min(scaling.min, nodes.length));
@@ -115,7 +117,7 @@ export const compilePool = (service: DraftOf<PoolDraft>, context: ServiceContext
     releases: draft.releases.map((release) =>
       compileRelease(release, { name, initial, discovery: draft.balancers.discovery }, reporter),
     ),
-    pricePerHour: draft.price,
+    pricePerHour: price,
     requestBytes: draft.requestSize,
     responseBytes: draft.responseSize,
   };

@@ -62,7 +62,7 @@ const checkBounds = ({ min, max }: ScalingDraft, highest: number, nodes: number,
 
 /** Undefined without an autoscaler. One that is said to be none leaves `scaling` without meaning, but not without sense. */
 export const compileScaling = (
-  draft: PoolDraft,
+  draft: PoolDraft & { readonly price: number },
   key: ScalarNode,
   nodes: readonly NodeId[],
   places: TopologyIndex,

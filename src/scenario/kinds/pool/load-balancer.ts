@@ -76,10 +76,9 @@ const balancerRecord = (vocabulary: Vocabulary) =>
       { text: '[]', source: 'none' },
       'releases of the proxy or of its configuration, as for a pool',
     ),
-    price: withDefault(
+    price: optional(
       quantity('number', { min: 0, max: 1e9 }),
-      DEFAULTS.price,
-      'US dollars an hour of one of its machines',
+      'US dollars an hour of one of its machines (default: the highest `price` of its nodes)',
     ),
   });
 

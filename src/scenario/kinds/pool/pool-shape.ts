@@ -166,10 +166,9 @@ export const poolShape = (vocabulary: Vocabulary) =>
       'the autoscaling algorithm; without one, the pool keeps its `initial` servers',
     ),
     scaling: optional(located(scalingShape), 'with an autoscaler: its bounds, its metrics, and the kinds of machines'),
-    price: withDefault(
+    price: optional(
       quantity('number', { min: 0, max: 1e9 }),
-      DEFAULTS.price,
-      'the price of one machine in US dollars an hour, charged while it is on or being provisioned',
+      'the price of one machine in US dollars an hour, charged while it is on or being provisioned (default: the highest `price` of its nodes)',
     ),
     releases: withDefault(
       listOfParts('a list of releases such as {at: 1h, batch: 25%}', releaseShape),

@@ -3,6 +3,7 @@
 import type { CallSpec } from '../../../services/egress.ts';
 import type { PoolSpec, QueueSpec } from '../../../services/pool/pool.ts';
 import { mostCores } from '../../compile/service-context.ts';
+import { highestPrice } from '../../machine-price.ts';
 import { printForNodes, unlessEverywhere } from '../../print/node-list.ts';
 import { printAlgorithm } from '../../print/print-algorithm.ts';
 import { printCallPolicy, type ServiceKinds } from '../../print/print-call-policy.ts';
@@ -100,7 +101,7 @@ export const printPool = (
       panicThreshold: vocabulary.balancing.get(balancer)?.panicThreshold ?? 0,
     }),
     ...printScaling(pool, standard, cores, servers, vocabulary),
-    ['price', differing(pool.pricePerHour, standard.pricePerHour, number)],
+    ['price', differing(pool.pricePerHour, highestPrice(nodes, servers), number)],
     [
       'releases',
       releases.length === 0 ? undefined : { rows: releases.map((each) => printRelease(each, routing.discovery)) },
