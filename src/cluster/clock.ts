@@ -10,6 +10,13 @@ import type { Micros } from '../core/time.ts';
 /** Covers the rounding of a double after years of drifting: far below a microsecond, far above the error. */
 const ROUNDING = 1 / 64;
 
+/**
+ * A drift bound up to this many ppm stands for ordinary oscillators, whose wall clocks NTP keeps together. Such a wall clock drifts only
+ * for the first `CORRECTED_AFTER`, and keeps that error. A larger bound stands for clocks without correction.
+ */
+export const CORRECTED_DRIFT_MAX = 20;
+const CORRECTED_AFTER: Micros = 60_000_000;
+
 /** Of a clock: what it showed at some machine time, and how fast it has run since. Half a cache line. */
 const RATE = 0;
 const ANCHOR_MACHINE = 1;
@@ -49,9 +56,11 @@ export class NodeClock {
   private readonly id: number;
   private readonly ownPpm: number;
   private readonly extraPpm: { readonly ppm: number }[] = [];
+  private readonly isCorrected: boolean;
   private offset: number;
 
-  constructor(ppm: number, offset: Micros, bank = new ClockBank(1), id = 0) {
+  constructor(ppm: number, offset: Micros, bank = new ClockBank(1), id = 0, isCorrected = false) {
+    this.isCorrected = isCorrected;
     this.bank = bank;
     this.id = id;
     this.ownPpm = ppm;
@@ -64,7 +73,8 @@ export class NodeClock {
   }
 
   wall(machine: Micros): Micros {
-    return this.now(machine) + this.offset;
+    const correction = this.isCorrected ? (Math.max(0, machine - CORRECTED_AFTER) * this.ownPpm) / 1e6 : 0;
+    return this.now(machine) + this.offset - Math.round(correction);
   }
 
   jump(by: Micros): void {

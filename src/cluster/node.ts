@@ -4,7 +4,7 @@ import { constantSpec, type Distribution, type DistributionSpec } from '../core/
 import { randomStream } from '../core/random/random-stream.ts';
 import type { HandlerId, Kernel } from '../kernel/kernel.ts';
 import type { Trace } from '../kernel/trace.ts';
-import { type ClockBank, NodeClock } from './clock.ts';
+import { type ClockBank, CORRECTED_DRIFT_MAX, NodeClock } from './clock.ts';
 import { Cpu, type CpuBank } from './cpu.ts';
 import type { Delivery } from './delivery.ts';
 import { Disk, type DiskModel, type DiskParts } from './disk/disk.ts';
@@ -110,5 +110,5 @@ function createClock({ seed, distribution, clocks }: NodeParts, { id, name }: No
   if (spec.drift === 0 && offset.standardDeviation === 0) return new NodeClock(0, offset.mean, clocks, id);
   const random = randomStream(seed, `clock/${name}`);
   const ppm = (2 * random() - 1) * spec.drift;
-  return new NodeClock(ppm, offset.sample(random), clocks, id);
+  return new NodeClock(ppm, offset.sample(random), clocks, id, spec.drift <= CORRECTED_DRIFT_MAX);
 }

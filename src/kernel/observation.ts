@@ -6,6 +6,7 @@
 import type { Grounds } from '../algorithms/consensus/consensus.ts';
 import type { ProcessId } from '../algorithms/environment.ts';
 import type { ProtocolEvent } from '../algorithms/protocol-event.ts';
+import type { SkippedKeyWrite } from '../algorithms/replication/replication.ts';
 import type { Micros } from '../core/time.ts';
 import type { CallFailure } from './call-failure.ts';
 
@@ -421,8 +422,23 @@ export interface SkipObservation {
   /** Names the steady state that the cluster was in: who leads and who runs. */
   readonly state: string;
   readonly credits: readonly RequestCredit[];
-  /** Stores whose later catch-ups lack the skipped writes and are not to be measured. Absent: none. */
+  /** The calls that services would have made to each other. Counts need not be whole numbers. Absent: none. */
+  readonly calls?: readonly { readonly service: string; readonly count: number }[];
+  /** @deprecated Never set: every catch-up is measured. */
   readonly unmeasured?: readonly string[];
+}
+
+/** Clients' writes to a store or shard that were acknowledged in skipped time. */
+export interface SkippedWritesObservation {
+  readonly kind: 'skipped-writes';
+  readonly time: Micros;
+  readonly service: string;
+  /** They follow the log entry at this index; 0 without a log. */
+  readonly index: number;
+  /** Need not be a whole number. */
+  readonly count: number;
+  /** Where copies are kept by key: the writes that the replicas were given. */
+  readonly keys: readonly SkippedKeyWrite[];
 }
 
 export interface RequestCredit {
@@ -451,6 +467,7 @@ export type Observation =
   | DiskObservation
   | ServedObservation
   | SkipObservation
+  | SkippedWritesObservation
   | AttemptObservation
   | RoutingObservation
   | ScalingDecisionObservation

@@ -42,6 +42,7 @@ export function createTrace(): Trace {
     task: [],
     job: [],
     'storage-write': [],
+    'skipped-writes': [],
     suspicion: [],
     alert: [],
     repair: [],

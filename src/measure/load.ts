@@ -31,12 +31,13 @@ export function watchLoad(trace: Trace, period: Period): RequestsServed {
   trace.subscribe('protocol', (observation) => {
     if (!isUpkeep(observation)) recent.clear();
   });
-  trace.subscribe('skip', ({ state, credits }) => {
+  trace.subscribe('skip', ({ state, credits, calls = [] }) => {
     for (const [service, counts] of recent) {
       for (const [node, count] of counts) add(whileSteady, `${state}\n${service}`, node, count);
     }
     recent.clear();
-    for (const { service, servedBy, count } of credits) {
+    const background = calls.map((call) => ({ ...call, servedBy: undefined }));
+    for (const { service, servedBy, count } of [...credits, ...background]) {
       const shares = [...(whileSteady.get(`${state}\n${service}`) ?? (servedBy === undefined ? [] : [[servedBy, 1]]))];
       const total = shares.reduce((sum, [, share]) => sum + share, 0);
       for (const [node, share] of shares) add(served, service, node, count * (share / total));

@@ -75,6 +75,9 @@ export interface SystemSpec {
   readonly services: readonly ServiceSpec[];
   readonly clients: readonly ClientSpec[];
   readonly maintenance?: readonly MaintenanceSpec[];
+  readonly faults?: readonly { readonly kind: string }[];
+  readonly repair?: readonly unknown[];
+  readonly verify?: { readonly logs: boolean; readonly linearizability: boolean };
 }
 
 export interface InstallContext {

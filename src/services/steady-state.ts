@@ -20,8 +20,6 @@ export interface SteadyState {
   converged?(): string | undefined;
   /** For users: why the service is not idle, as the end of a sentence. Undefined if only requests in flight prevent it. */
   obstacle?(): string | undefined;
-  /** Whether the service answers requests. Only then may clients hold requests back to let it become idle. Default: true. */
-  isServing?(): boolean;
   /**
    * Defined while the service can make no progress until a fault ends, as without a quorum: the nodes that still run. The time between
    * two requests may then be skipped, and every request is simulated.
@@ -29,7 +27,10 @@ export interface SteadyState {
   stalled?(): readonly NodeId[] | undefined;
   /** The costs of its groups of servers, known before it is idle. They show early that a service is too busy for the risk bound. */
   readonly costs?: readonly ServerCosts[];
-  /** Tells a converged service of writes that succeeded in skipped time. Replicas that are down then have to catch up on them. */
+  /**
+   * Tells a converged service of writes that succeeded in skipped time. Replicas that are down then have to catch up on them.
+   * To be called after `Kernel.skip`, also with a count of 0.
+   */
   skipWrites?(writes: SkippedWrites): void;
 }
 
@@ -39,6 +40,8 @@ export interface SkippedWrites {
   readonly valueBytes: number;
   /** The distribution of their keys. Absent: they overwrite the keys of simulated writes, as probes do. */
   readonly keys?: KeySpec;
+  /** A client of the scenario made them, not another service. They then count as acknowledged writes in `lostWrites`. */
+  readonly byClient?: boolean;
 }
 
 export interface IdleState {
@@ -52,6 +55,29 @@ export interface IdleState {
   readonly servers?: readonly IdleServers[];
   /** For the risk bound: the failure detectors. */
   readonly detectors?: readonly IdleDetectors[];
+  /** The calls that it keeps making to other services. */
+  readonly calls?: readonly BackgroundCalls[];
+  /** For the risk bound: the leases that it keeps renewing by a single round trip. */
+  readonly leases?: readonly LeaseRenewals[];
+}
+
+export interface BackgroundCalls {
+  /** The service that is called, and the caller's node. */
+  readonly target: string;
+  readonly node: NodeId;
+  readonly perSecond: number;
+  /** 0..1; the other calls write. */
+  readonly readShare: number;
+  /** The caller reacts if a call takes longer. */
+  readonly timeout: Micros;
+}
+
+export interface LeaseRenewals extends Pick<ServerCosts, 'transport' | 'messageCost'> {
+  readonly holder: NodeId;
+  readonly grantor: NodeId;
+  readonly interval: Micros;
+  /** From the request of a lease to its end. */
+  readonly lasts: Micros;
 }
 
 export interface ServerCosts {
@@ -69,10 +95,13 @@ export interface ServerCosts {
   readonly peers: number;
 }
 
-/** A leader that takes requests, and the followers that it waits for. */
+/** A server that takes a request, and the others that it waits for. */
 export interface IdleServers extends ServerCosts {
-  readonly leader: NodeId;
-  /** The members that run, the leader included, and how many of them vote. */
+  /** Absent: any running server takes requests. */
+  readonly leader?: NodeId;
+  /** Any running server takes reads, though there is a leader. */
+  readonly readsAnywhere?: boolean;
+  /** The members that run, the leader included, and how many of them vote on one request. */
   readonly running: readonly NodeId[];
   readonly runningVoters: number;
   /** A request is slow only if this many voters are: 1 with a bare quorum. */
@@ -81,6 +110,10 @@ export interface IdleServers extends ServerCosts {
   readonly keepAlives?: { readonly interval: Micros; readonly toleratedSilence: Micros };
   /** The requests that wait for a disk sync. */
   readonly syncs: 'none' | 'writes' | 'all';
+  /** Writes are synced one server after the other in the order of `running`, or by the leader first. Absent: by all at once. */
+  readonly order?: 'chain' | 'leader-first';
+  /** The servers give a request up after this long. */
+  readonly deadline?: Micros;
   /** A fixed time that every request takes in addition. Default: 0. */
   readonly delay?: Micros;
 }

@@ -38,7 +38,7 @@ function observedStore(store: ReplicatedStore, { cluster }: Simulation): Observe
   const { name, spec, left } = store;
   const { voters, consensus, options } = spec;
   const scheme = replicationSchemes.get(consensus);
-  if (scheme === undefined) return { name, voters, lastIndex: () => lastIndexOf(store) };
+  if (scheme === undefined) return { name, store: spec.shard?.store, voters, lastIndex: () => lastIndexOf(store) };
   const writesNeed = scheme.writesNeed?.(options, voters.length);
   return {
     name,

@@ -59,7 +59,7 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   while (kernel.now < end) {
     kernel.run(Math.min(skipper?.nextLook ?? kernel.now + (end - start) / SLICES, observed.nextLook, end));
     const skipped = skipper?.skip(end) === true;
-    noteSkip?.(skipped || skipper?.awaitsWrites === true, skipper?.undecidedAlert);
+    noteSkip?.(skipped, skipper?.undecidedAlert);
     observed.look(kernel.now);
     const share = (kernel.now - start) / (end - start);
     if (Math.floor(share * SLICES) === slice) continue;

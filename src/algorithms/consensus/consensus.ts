@@ -86,6 +86,12 @@ export interface Quiescence {
   readonly readsAppend: boolean;
   /** A write waits for one replica in particular, or for all: it is slow as soon as one is. Absent: it waits for a majority. */
   readonly waitsForEach?: true;
+  /** The order in which replicas sync a write: along a `chain`, or the leader before the others. Absent: all at once. */
+  readonly order?: 'chain' | 'leader-first';
+  /** It renews a lease from its configuration service at this interval. Each lasts so long from its request. */
+  readonly lease?: { readonly interval: Micros; readonly lasts: Micros };
+  /** It gives a request up after this long. */
+  readonly deadline?: Micros;
 }
 
 export interface Consensus<M extends Message = Message, R = unknown> extends Process<M, R> {

@@ -117,5 +117,9 @@ export const chubby: ElectionRecipe = {
     const { lease, lockDelay } = values as Options;
     return { takeover: lease + lockDelay, answersWithin: lease / RENEWALS, exclusive: true };
   },
+  renewals(values) {
+    const every = (values as Options).lease / RENEWALS;
+    return { every, standby: { every, writes: true }, timeout: every };
+  },
   create: (environment, values) => createCandidate(environment, values as Options),
 };

@@ -220,5 +220,10 @@ export const clientGo: ElectionRecipe = {
       exclusive: requestTimeout + retryPeriod + renewDeadline <= leaseDuration,
     };
   },
+  renewals(values) {
+    const { leaseDuration, renewDeadline, retryPeriod, jitter } = values as Options;
+    const timeout = Math.min(requestTimeoutOf(values as Options), renewDeadline, leaseDuration - retryPeriod);
+    return { every: retryPeriod, standby: { every: retryPeriod * (1 + jitter / 2), writes: false }, timeout };
+  },
   create: (environment, values) => createCandidate(environment, values as Options),
 };

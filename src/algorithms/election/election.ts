@@ -70,6 +70,16 @@ export interface ElectionGuarantees {
   readonly exclusive: boolean;
 }
 
+/** The calls that workers make while one of them leads and nothing fails. */
+export interface Renewals {
+  /** Between two writes of the leader. */
+  readonly every: Micros;
+  /** Of each other worker: the mean time between two calls, and whether they write. */
+  readonly standby: { readonly every: Micros; readonly writes: boolean };
+  /** Nothing changes as long as every call is answered within this time. */
+  readonly timeout: Micros;
+}
+
 export interface ElectionRecipe {
   /** Kebab-case, as scenarios write it. */
   readonly name: string;
@@ -83,6 +93,8 @@ export interface ElectionRecipe {
   check?(options: ParameterValues): OptionConflict | undefined;
   /** Absent: it is not exclusive, and its times are guessed from the durations among its options. */
   guarantees?(options: ParameterValues): ElectionGuarantees;
+  /** Absent: simulated time is never skipped in a scenario that uses this recipe. */
+  renewals?(options: ParameterValues): Renewals;
   /** `options`: validated, defaults filled in. */
   create(environment: CandidateEnvironment, options: ParameterValues): Candidate;
 }

@@ -97,5 +97,9 @@ export const zookeeper: ElectionRecipe = {
     const sessionTimeout = values.sessionTimeout as number;
     return { takeover: sessionTimeout, answersWithin: sessionTimeout / 3, exclusive: true };
   },
+  renewals(values) {
+    const every = (values.sessionTimeout as number) / 3;
+    return { every, standby: { every, writes: true }, timeout: every };
+  },
   create: (environment, values) => createCandidate(environment, values.sessionTimeout as number),
 };

@@ -1,6 +1,7 @@
 /** One replica's durable log and the state machine built from it: recovery, initialization of the disk, and snapshots. */
 import type { Environment, Message, Recovered, StorageError } from '../environment.ts';
 import { type AppliedState, createAppliedState } from './applied-state.ts';
+import { type Padding, paddingFor } from './backlog.ts';
 import type { CommonOptions } from './common-options.ts';
 import type { ReplicationConfig } from './replication.ts';
 import { createUpdateLog, storageFailure, type UpdateLog } from './update-log.ts';
@@ -16,10 +17,12 @@ export class LocalStore {
   };
   private readonly environment: Environment<Message, unknown>;
   private readonly options: CommonOptions;
+  private readonly skipped: ReplicationConfig['skipped'];
 
   constructor(environment: Environment<Message, unknown>, config: ReplicationConfig) {
     this.environment = environment;
     this.options = config.options as unknown as CommonOptions;
+    this.skipped = config.skipped;
     this.log = createUpdateLog(environment, config.log);
     this.applied = createAppliedState(config);
   }
@@ -62,6 +65,17 @@ export class LocalStore {
     log.compact(copy, options.logKept);
     log.flush();
     this.environment.observe({ type: 'snapshot', action: 'taken', index, term: copy.position.term });
+  }
+
+  /** Whether the whole log is on disk. */
+  isWritten(): boolean {
+    const { durable, syncing, dirty } = this.log.state;
+    return durable === this.log.last.index && syncing === undefined && !dirty;
+  }
+
+  /** What a replica whose log ends at `index` has missed in skipped time. */
+  paddingFor(index: number): Padding | undefined {
+    return this.skipped && paddingFor(this.log, this.skipped, Math.min(index, this.log.last.index), this.options);
   }
 
   fail(error: StorageError): void {

@@ -11,6 +11,7 @@ import type { Consensus, LogObserver } from '../consensus/consensus.ts';
 import type { Environment, Message, Process, ProcessId } from '../environment.ts';
 import type { KeyValueCommand, Value } from '../state-machine/key-value-command.ts';
 import type { ReplicatedStateMachine } from '../state-machine/state-machine.ts';
+import type { SkippedUpdates } from './backlog.ts';
 import type { ClientRequest, StoreAnswer } from './client-request.ts';
 
 /** What clients may rely on, whatever breaks that the scheme is made for. */
@@ -74,6 +75,18 @@ export interface ReplicationConfig {
   readonly machineOptions: ParameterValues;
   /** Absent where nobody looks. */
   readonly log?: LogObserver;
+  /** The updates that fell into skipped time. Absent: there are none. */
+  readonly skipped?: SkippedUpdates;
+}
+
+/** The last write of a key in skipped time. It stands for `count` writes of that key. */
+export interface SkippedKeyWrite {
+  readonly key: string;
+  readonly value: string;
+  readonly valueBytes: number;
+  /** In simulated time. */
+  readonly time: Micros;
+  readonly count: number;
 }
 
 /** Two replicas, by place, keep different things of a key. */
@@ -93,6 +106,8 @@ export interface SchemeReplica<M extends Message = Message, R = unknown>
   takeOver?(): void;
   /** An operator wants this replica to leave the store, which it does once it does not come first. Absent: it cannot. */
   leave?(): void;
+  /** So much time was skipped, during which its clocks and timers stood still. */
+  skipped?(length: Micros): void;
 }
 
 /** A scheme as the registry knows it. */
@@ -145,6 +160,21 @@ export interface ReplicationScheme {
     hear: (a: number, b: number) => boolean,
     domains?: readonly FailureDomains[],
   ): Dispute | undefined;
+  /**
+   * Lets a store without a leader be skipped. Returns how many copies of some key must be slow for a request to be; undefined unless
+   * every key has enough running copies and none is catching up. `replicas`: as created, undefined for those that do not run.
+   * `compare`: the copies must also agree, which they do not while writes are in flight.
+   */
+  spareCopies?(replicas: readonly (SchemeReplica | undefined)[], compare: boolean): number | undefined;
+  /** With `left`: stores writes that fell into skipped time of this `length`, as if the running replicas had served them. */
+  writeKeys?(
+    replicas: readonly (SchemeReplica | undefined)[],
+    writes: readonly SkippedKeyWrite[],
+    length: Micros,
+    random: () => number,
+  ): void;
+  /** Whether wall clocks decide which of two writes wins. Default: false. */
+  ordersByClock?(options: ParameterValues): boolean;
   /** Commands that it cannot carry out. Absent: it can all. */
   refuses?(options: ParameterValues): readonly KeyValueCommand['op'][];
   create(environment: Environment<Message, unknown>, clients: Clients, config: ReplicationConfig): SchemeReplica;

@@ -5,6 +5,7 @@
 import type { Micros } from '../../core/time.ts';
 import type { LogPosition } from '../consensus/consensus.ts';
 import type { Environment, ProcessId } from '../environment.ts';
+import type { Padding } from './backlog.ts';
 import { commonPrefix } from './common-prefix.ts';
 import { type Copy, type Update, type UpdateLog, updateBytes } from './update-log.ts';
 
@@ -73,6 +74,8 @@ export interface Shipment {
   /** The full copy on its way, and how much of it has arrived. */
   copy: Copy | undefined;
   offset: number;
+  /** `copy` is only padding, see `backlog.ts`. */
+  isPadding: boolean;
   /** When something was sent or answered last. */
   activeAt: Micros;
   /** Since when, and how many bytes of data have been sent. */
@@ -111,6 +114,7 @@ export const newShipment = (next: number, now: Micros): Shipment => ({
   first: next,
   copy: undefined,
   offset: 0,
+  isPadding: false,
   activeAt: now,
   begunAt: now,
   bytes: 0,
@@ -127,6 +131,7 @@ export function ship(shipping: Shipping, to: ProcessId, shipment: Shipment, empt
     if (log.termAt(shipment.next - 1) === undefined) {
       shipment.copy = log.state.copy;
       shipment.offset = 0;
+      shipment.isPadding = false;
       copying(to, shipment.copy);
       sendChunk(shipping, to, shipment);
       return;
@@ -158,6 +163,24 @@ function sendUpdates(
   shipment.bytes += bytes;
 }
 
+/**
+ * Begins a catch-up with padding. It travels as chunks without a copy, which the receiver only acknowledges. As with real data, each
+ * chunk of the snapshot waits for the one before, and the updates do not wait.
+ */
+export function sendPadding(shipping: Shipping, to: ProcessId, shipment: Shipment, padding: Padding | undefined): void {
+  if (padding === undefined) return;
+  const position = { index: -1, term: 0 };
+  for (let left = padding.updateBytes; left > 0; left -= BATCH_BYTES) {
+    const message = { kind: 'log/copy', stamp: shipping.stamp(), position, offset: 0, copy: undefined } as const;
+    shipping.send(to, message, HEADER_BYTES + Math.min(left, BATCH_BYTES));
+  }
+  shipment.bytes += padding.updateBytes;
+  if (padding.snapshotBytes === 0) return;
+  shipment.copy = { position, data: undefined, bytes: padding.snapshotBytes };
+  shipment.isPadding = true;
+  sendChunk(shipping, to, shipment);
+}
+
 function startPass(shipment: Shipment, next: number): void {
   shipment.pass++;
   shipment.first = next;
@@ -170,7 +193,13 @@ function sendChunk({ options, stamp, send, now }: Shipping, to: ProcessId, shipm
   const bytes = Math.min(options.copyChunk, copy.bytes - shipment.offset);
   const last = shipment.offset + bytes >= copy.bytes;
   const offset = shipment.offset + bytes;
-  const message = { kind: 'log/copy', stamp: stamp(), position, offset, copy: last ? copy : undefined } as const;
+  const message = {
+    kind: 'log/copy',
+    stamp: stamp(),
+    position,
+    offset,
+    copy: last && !shipment.isPadding ? copy : undefined,
+  } as const;
   send(to, message, HEADER_BYTES + bytes);
   shipment.bytes += bytes;
   shipment.activeAt = now();
@@ -226,6 +255,10 @@ export function handleCopied(
     return;
   }
   shipment.copy = undefined;
+  if (shipment.isPadding) {
+    ship(shipping, from, shipment, true);
+    return;
+  }
   shipment.durable = Math.max(shipment.durable, position.index);
   startPass(shipment, position.index + 1);
   ship(shipping, from, shipment);

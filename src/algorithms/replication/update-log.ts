@@ -71,7 +71,7 @@ export interface UpdateLog {
   flush(): void;
 }
 
-const UPDATE_BYTES = 16;
+export const UPDATE_BYTES = 16;
 const BEGINNING_BYTES = 16;
 const COPY_BYTES = 64;
 const START: LogPosition = { index: 0, term: 0 };

@@ -25,6 +25,8 @@ export interface ObservedGroup {
   readonly name: string;
   /** One worker on each. */
   readonly nodes: readonly NodeId[];
+  /** The mean time between two writes of the leader. Absent: writes in skipped time are not counted. */
+  readonly writeInterval?: Micros;
 }
 
 export interface ElectionOptions {
@@ -34,6 +36,8 @@ export interface ElectionOptions {
   readonly period: Period;
   /** Keep who led when. */
   readonly timeline: boolean;
+  /** The simulated time that has been skipped so far. One worker leads throughout it. */
+  skipped?(): Micros;
 }
 
 /** Each; what is drawn. */
@@ -61,7 +65,10 @@ interface Worker {
   since: Micros;
 }
 
-function createElectionLog({ nodes }: ObservedGroup, { names, period, timeline }: ElectionOptions) {
+function createElectionLog(
+  { nodes, writeInterval = Number.POSITIVE_INFINITY }: ObservedGroup,
+  { names, period, timeline, skipped }: ElectionOptions,
+) {
   const { start, end } = period;
   const workers = new Map<NodeId, Worker>(
     nodes.map((node) => [node, { process: -1, token: undefined, state: 'running', since: start }]),
@@ -78,6 +85,16 @@ function createElectionLog({ nodes }: ObservedGroup, { names, period, timeline }
   let elected: number | undefined;
   /** Of writes that took effect: the greatest token, and whose it was. */
   let latest: { readonly token: number; readonly process: ProcessId } | undefined;
+
+  /** The writes of skipped time end like the last simulated one. */
+  let lastEffect: 'refusedWrites' | 'staleWrites' | undefined;
+  let skippedWrites = 0;
+  const countSkippedWrites = (): void => {
+    const count = Math.round((skipped?.() ?? 0) / writeInterval) - skippedWrites;
+    skippedWrites += count;
+    counts.writes += count;
+    if (lastEffect !== undefined) counts[lastEffect] += count;
+  };
 
   const acts = ({ state, token }: Worker): boolean => state === 'running' && token !== undefined;
   const acting = (): number => [...workers.values()].filter(acts).length;
@@ -127,10 +144,11 @@ function createElectionLog({ nodes }: ObservedGroup, { names, period, timeline }
       const stale =
         latest !== undefined && (token < latest.token || (token === latest.token && process !== latest.process));
       if (taken && !stale) latest = { token, process };
+      countSkippedWrites();
+      lastEffect = taken ? (stale ? 'staleWrites' : undefined) : 'refusedWrites';
       if (!isMeasured(period, time)) return;
       counts.writes++;
-      if (!taken) counts.refusedWrites++;
-      else if (stale) counts.staleWrites++;
+      if (lastEffect !== undefined) counts[lastEffect]++;
       if (timeline && (!taken || stale) && writes.length < LIMIT) {
         writes.push({
           node: names[node] ?? `node ${node}`,
@@ -140,6 +158,7 @@ function createElectionLog({ nodes }: ObservedGroup, { names, period, timeline }
       }
     },
     finish(): RunElection {
+      countSkippedWrites();
       for (const node of nodes) change(node, end, {});
       const drawn = coarsen(spans.length <= LIMIT ? spans : leadersFirst(spans), {
         limit: LIMIT,

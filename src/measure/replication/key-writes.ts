@@ -1,4 +1,5 @@
 /** What clients have written, key by key: what their reads, and what is left at the end, are held against. */
+import type { SkippedKeyWrite } from '../../algorithms/replication/replication.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
 import type { OperationObservation } from '../../kernel/observation.ts';
@@ -10,6 +11,8 @@ export interface KeyWrite {
   readonly invokedAt: Micros;
   /** Infinity as long as its outcome is unknown: it may take effect at any time. */
   endedAt: Micros;
+  /** Of a write in skipped time: how many writes it stands for. */
+  count?: number;
 }
 
 /** Of one key, in the order in which they were invoked. */
@@ -19,6 +22,8 @@ export type KeyWrites = readonly KeyWrite[];
 const RECENT = 1000;
 /** Bounds the columns of one store to about 130 MB. Beyond it the oldest writes are forgotten. */
 const OLDER_MAX = 4_000_000;
+/** A key keeps this many writes of skipped time apart. Earlier ones are merged. */
+const SKIPPED_MAX = 4;
 
 /** The older writes of one key, in the order in which they were invoked. */
 export interface OlderWrites {
@@ -32,6 +37,7 @@ export interface OlderWrites {
 export interface WrittenKeys {
   /** Takes in what became of an operation. */
   note(operation: OperationObservation): void;
+  noteSkipped(write: SkippedKeyWrite): void;
   /** The recent writes of a key. */
   of(key: string): KeyWrites;
   older(key: string): OlderWrites | undefined;
@@ -62,7 +68,7 @@ export function createWrittenKeys(): WrittenKeys {
     note({ type, f, key, id, value, time, invokedAt }) {
       const writes = written.get(key) ?? [];
       if (type === 'invoke') {
-        if (writes.length === 2 * RECENT) archive(key, writes.splice(0, RECENT));
+        if (writes.length >= 2 * RECENT) archive(key, writes.splice(0, RECENT));
         writes.push({ id, f, value, invokedAt, endedAt: Number.POSITIVE_INFINITY });
         written.set(key, writes);
         return;
@@ -72,6 +78,15 @@ export function createWrittenKeys(): WrittenKeys {
       if (at < 0) return;
       if (type === 'ok') writes[at].endedAt = time;
       else writes.splice(at, 1);
+    },
+    noteSkipped({ key, value, time, count }) {
+      const writes = getOrCreate(written, key, (): KeyWrite[] => []);
+      const earlier = writes.filter((write) => write.count !== undefined);
+      if (earlier.length >= SKIPPED_MAX) {
+        earlier[1].count = (earlier[1].count ?? 0) + (earlier[0].count ?? 0);
+        writes.splice(writes.indexOf(earlier[0]), 1);
+      }
+      writes.push({ id: -1, f: 'write', value, invokedAt: time, endedAt: time, count });
     },
     of: (key) => written.get(key) ?? [],
     older: (key) => archives.get(key),

@@ -6,6 +6,7 @@
 import { mixIn } from '../../core/hash.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Trace } from '../../kernel/trace.ts';
+import { createSkippedAcknowledgements, type SkippedAcknowledgements } from './skipped-acknowledgements.ts';
 
 export interface ConsensusStore {
   readonly name: string;
@@ -23,6 +24,7 @@ interface History {
   entries: Uint16Array;
   last: number;
   lost: number;
+  readonly skipped: SkippedAcknowledgements;
 }
 
 /** Counts the losses from `start` on. The returned function gives the counts by store at the end of the run. */
@@ -33,7 +35,10 @@ export function watchConsensusLosses(
 ): () => Record<string, { readonly lostWrites: number }> {
   if (stores.length === 0) return () => ({});
   const histories = new Map(
-    stores.map(({ name }): [string, History] => [name, { entries: new Uint16Array(64), last: 0, lost: 0 }]),
+    stores.map(({ name }): [string, History] => [
+      name,
+      { entries: new Uint16Array(64), last: 0, lost: 0, skipped: createSkippedAcknowledgements() },
+    ]),
   );
 
   trace.subscribe('apply', ({ time, service, index, term, digest }) => {
@@ -56,6 +61,7 @@ export function watchConsensusLosses(
     if (position.index > history.last) history.lost++;
     else history.entries[position.index] |= ACKNOWLEDGED;
   });
+  trace.subscribe('skipped-writes', ({ service, index, count }) => histories.get(service)?.skipped.add(index, count));
 
   return () => {
     const lost: Record<string, { lostWrites: number }> = {};
@@ -84,5 +90,5 @@ function cutFrom(history: History, index: number): number {
   const acknowledged = cut.reduce((count, entry) => count + Number(entry >= ACKNOWLEDGED), 0);
   cut.fill(0);
   history.last = Math.min(history.last, index - 1);
-  return acknowledged;
+  return acknowledged + history.skipped.cutAfter(index - 1);
 }

@@ -6,6 +6,7 @@
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Trace } from '../../kernel/trace.ts';
+import { createSkippedAcknowledgements, type SkippedAcknowledgements } from './skipped-acknowledgements.ts';
 import type { StoreWatch } from './watch-stores.ts';
 
 interface Takeover {
@@ -17,6 +18,7 @@ interface Takeover {
 
 interface StoreLog {
   readonly acknowledged: IndexSet;
+  readonly skipped: SkippedAcknowledgements;
   /** Those that have acknowledged a write of their own since: what they lack is gone for good. */
   readonly settled: Takeover[];
   /** The latest, as long as it has not: another replica may still come before it. */
@@ -32,13 +34,18 @@ export function watchLostWrites(
   lost: (time: Micros, service: string, count: number) => void,
 ): () => void {
   const stores = new Map<string, StoreLog>();
-  const newStore = (): StoreLog => ({ acknowledged: createIndexSet(), settled: [], latest: undefined });
+  const newStore = (): StoreLog => ({
+    acknowledged: createIndexSet(),
+    skipped: createSkippedAcknowledgements(),
+    settled: [],
+    latest: undefined,
+  });
   const settle = (service: string, store: StoreLog): void => {
     const { latest } = store;
     if (latest === undefined) return;
     store.latest = undefined;
     store.settled.push(latest);
-    const gone = store.acknowledged.cutAfter(latest.index);
+    const gone = store.acknowledged.cutAfter(latest.index) + store.skipped.cutAfter(latest.index);
     if (gone > 0) lost(latest.time, service, gone);
   };
 
@@ -60,6 +67,12 @@ export function watchLostWrites(
     const end = store.settled.find((takeover) => takeover.term > term && takeover.index < index);
     if (end === undefined) store.acknowledged.add(index);
     else lost(end.time, service, 1);
+  });
+  trace.subscribe('skipped-writes', ({ service, index, count }) => {
+    const store = stores.get(service);
+    if (store === undefined) return;
+    settle(service, store);
+    store.skipped.add(index, count);
   });
   return () => {
     for (const [service, store] of stores) settle(service, store);

@@ -20,7 +20,6 @@ export const watchRedundancy: StoreWatch = (trace, { name, voters, copies = vote
   let isSingle = copies <= 1;
   let single = 0;
   const caughtUp = { count: 0, bytes: 0, time: 0 };
-  let isMeasuring = true;
 
   const copiesNow = (): number => {
     const runs = (node: NodeId | undefined): boolean => node === undefined || !down.has(node);
@@ -51,14 +50,11 @@ export const watchRedundancy: StoreWatch = (trace, { name, voters, copies = vote
       epoch = event.index;
       members = event.membership.voters;
       look(time);
-    } else if (event.type === 'caught-up' && isMeasuring && inPeriod(time) === time) {
+    } else if (event.type === 'caught-up' && inPeriod(time) === time) {
       caughtUp.count++;
       caughtUp.bytes += event.bytes;
       caughtUp.time += event.took;
     }
-  });
-  trace.subscribe('skip', ({ unmeasured }) => {
-    if (unmeasured?.includes(name)) isMeasuring = false;
   });
 
   return () => {

@@ -20,12 +20,13 @@ export function stalenessOf(writes: KeyWrites, found: unknown, invokedAt: Micros
   const source = writes.findLast((write) => hasMade(write, found));
   const archived = source === undefined ? older : undefined;
   const endedAt = source?.endedAt ?? archived?.endedAt[lastThatMade(archived, found)] ?? Number.NEGATIVE_INFINITY;
-  const count = (acknowledgedAt: Micros): void => {
+  const count = (acknowledgedAt: Micros, writes = 1): void => {
     if (acknowledgedAt >= invokedAt) return;
-    versions++;
+    versions += writes;
     time = Math.max(time, invokedAt - acknowledgedAt);
   };
-  for (let i = writes.length - 1; i >= 0 && writes[i].invokedAt > endedAt; i--) count(writes[i].endedAt);
+  for (let i = writes.length - 1; i >= 0 && writes[i].invokedAt > endedAt; i--)
+    count(writes[i].endedAt, writes[i].count);
   if (archived !== undefined) {
     for (let i = archived.f.length - 1; i >= 0 && archived.invokedAt[i] > endedAt; i--) count(archived.endedAt[i]);
   }

@@ -34,6 +34,9 @@ export const watchKeys: StoreWatch = (trace, { name, period, left, steady }) => 
   trace.subscribe('skip', ({ state, credits }) => {
     for (const { service, f, count } of credits) if (service === name && f === 'read') inState(state).skipped += count;
   });
+  trace.subscribe('skipped-writes', ({ service, keys }) => {
+    if (service === name) keys.forEach(written.noteSkipped);
+  });
 
   const staleShare = (): number => {
     let { reads, stale } = seen;
@@ -48,7 +51,7 @@ export const watchKeys: StoreWatch = (trace, { name, period, left, steady }) => 
       ? {}
       : {
           staleReads: staleShare(),
-          versionsBehind: seen.versions,
+          versionsBehind: Math.round(seen.versions),
           secondsBehind: toSeconds(seen.time),
         };
   return () => {
@@ -56,10 +59,10 @@ export const watchKeys: StoreWatch = (trace, { name, period, left, steady }) => 
     let lostWrites = 0;
     for (const key of written.keys()) {
       const value = left(key);
-      lostWrites += lostFrom(written.relevantTo(key, value), value).filter(({ invokedAt }) =>
-        isMeasured(period, invokedAt),
-      ).length;
+      for (const { invokedAt, count = 1 } of lostFrom(written.relevantTo(key, value), value)) {
+        if (isMeasured(period, invokedAt)) lostWrites += count;
+      }
     }
-    return { lostWrites, ...staleness() };
+    return { lostWrites: Math.round(lostWrites), ...staleness() };
   };
 };

@@ -29,6 +29,7 @@ const EVERYTHING: Readonly<Record<ObservationKind, true>> = {
   disk: true,
   served: true,
   skip: true,
+  'skipped-writes': true,
   attempt: true,
   routing: true,
   scaling: true,

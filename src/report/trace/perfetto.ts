@@ -214,6 +214,7 @@ export function createPerfetto({ nodes, window = {} }: TraceOptions): TraceForma
       case 'grounds':
       case 'proposal':
       case 'served':
+      case 'skipped-writes':
       case 'defect':
         return [];
       case 'storage-write': {

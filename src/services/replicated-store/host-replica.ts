@@ -9,6 +9,7 @@ import { isStoreRequest, responseBytes, type StoreResponse } from '../../algorit
 import type { ConsensusConfig, Grounds, LogObserver } from '../../algorithms/consensus/consensus.ts';
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
+import type { SkippedUpdates } from '../../algorithms/replication/backlog.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { FailureDomains, SchemeReplica } from '../../algorithms/replication/replication.ts';
 import { commandDigest } from '../../algorithms/state-machine/command-digest.ts';
@@ -35,6 +36,7 @@ import type { StoreVersions } from './store-versions.ts';
 export interface StoreMembers extends Pick<ConsensusConfig, 'voters' | 'learners'> {
   /** Of the voters, in their order. */
   readonly domains: readonly FailureDomains[];
+  readonly skipped: SkippedUpdates;
   /** Of the replica on that node. */
   configurationService(node: NodeId): ProcessId | undefined;
   /** The median between two processes. */
@@ -126,10 +128,10 @@ export function hostReplicas(
     throw new RangeError(`unknown consensus protocol or replication scheme: ${spec.consensus}`);
   }
   return (node) => (environment) => {
-    const { voters: replicas, domains, configurationService: serviceOf } = placement();
+    const { voters: replicas, domains, skipped, configurationService: serviceOf } = placement();
     const configurationService = serviceOf(node) ?? environment.self;
     const log = observeLog(environment.self, node);
-    const config = { replicas, domains, configurationService, options, machine, machineOptions, log };
+    const config = { replicas, domains, configurationService, options, machine, machineOptions, log, skipped };
     return createSchemeReplica(environment, scheme, config, () => tellServed(node));
   };
 }

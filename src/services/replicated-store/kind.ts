@@ -40,9 +40,13 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
     shards: ({ shards = 1 }) => shards,
   },
   idle: {
-    obstacle: ({ name, shards = 1 }) =>
-      shards > 1 ? `${name} has several shards, and how many requests each gets is not known` : undefined,
-    isPeriodic: ({ requestCost, messageCost }) => requestCost.kind === 'constant' && messageCost.kind === 'constant',
+    // Shards, the agents of a configuration store and anti-entropy have periods and random draws of their own.
+    isPeriodic: ({ requestCost, messageCost, consensus, configuration, shards = 1 }) =>
+      requestCost.kind === 'constant' &&
+      messageCost.kind === 'constant' &&
+      shards === 1 &&
+      configuration === undefined &&
+      replicationSchemes.get(consensus)?.spareCopies === undefined,
   },
   metrics: storeFamily,
   nodes: replicaNodes,
@@ -51,7 +55,8 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
       ? { name: `${name}/configuration`, nodes: voters, apart: true }
       : undefined,
   plannedChanges: ({ operations }) => ({ 'run-on': operations.filter(({ type }) => type === 'run-on').length }),
-  install(spec, { cluster, kernel, trace, seed, system, overseerNode, service }) {
+  install(spec, context) {
+    const { cluster, kernel, trace, seed, system, overseerNode, service } = context;
     const versions = (system.maintenance ?? []).flatMap(({ version }) => version ?? []);
     const storeOf = (name: string): ReplicatedStore => groupOf(storeKind, service(name));
     const shards = shardsOf(spec).map((shard) =>
@@ -61,7 +66,7 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
       spec,
       groups: shards,
       view: viewOfShards(spec.name, shards),
-      steadyState: storeSteadyState(cluster, shards),
+      steadyState: storeSteadyState(context, shards),
       health: (context) => shards.map((shard) => watchStoreHealth(shard, cluster, kernel.now, context)),
       monitored: { calledAs: shards.map(({ name }) => name) },
       maintenance: { disrupted: () => shards.map((shard) => storeAsDisrupted(cluster, shard)) },

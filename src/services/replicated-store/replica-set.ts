@@ -14,6 +14,7 @@ import { createConfigurationAgent } from './configuration-agent.ts';
 import { medianRoundTrips } from './expected-latency.ts';
 import { hostReplicas, messageCost, refuseRequest, type StoreMembers } from './host-replica.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
+import { createSkippedUpdateLog, type SkippedUpdateLog } from './skipped-updates.ts';
 import type { StoreReplica } from './store-replica.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
 import type { StoreVersions } from './store-versions.ts';
@@ -33,6 +34,7 @@ export class ReplicaSet {
   /** In the order of `nodes`. */
   readonly processes: readonly ProcessId[];
   readonly members: StoreMembers;
+  readonly skippedUpdates: SkippedUpdateLog;
   /** Nodes whose replica should run: not reserves before a reconfiguration needs them, nor replicas that have left. */
   readonly started: Set<NodeId>;
   /** Nodes whose replica has halted itself, and that nothing else keeps down. */
@@ -66,7 +68,9 @@ export class ReplicaSet {
     const { configuration } = spec;
     this.agents = configuration === undefined ? [] : this.addConfigurationAgents(() => storeOf!(configuration));
     const ownService = configurationNode === undefined ? undefined : this.addConfigurationService(configurationNode);
+    this.skippedUpdates = createSkippedUpdateLog();
     this.members = {
+      skipped: this.skippedUpdates,
       roundTrip: medianRoundTrips(cluster),
       voters: this.processes.slice(0, voters.length),
       domains: voters.map((node) => cluster.topology.nodes[node]),

@@ -19,6 +19,7 @@ import { operatedStore } from './operated-store.ts';
 import { type ReconfigurationOperation, scheduleReconfigurations } from './reconfiguration/reconfigure.ts';
 import { ReplicaSet, type StoreContext } from './replica-set.ts';
 import { type SingleOperation, type StoreOperator, scheduleOperations } from './schedule-operations.ts';
+import type { SkippedUpdateLog } from './skipped-updates.ts';
 import { type StoreClients, storeClients } from './store-clients.ts';
 import type { ReplicatedStoreSpec, ServiceOperation } from './store-spec.ts';
 import { createStoreVersions, type StoreVersions } from './store-versions.ts';
@@ -63,6 +64,8 @@ export interface ReplicatedStore extends StoreClients {
   disputed(quiet: Micros): StoreDispute | undefined;
   /** Nodes of the replicas that could have applied everything up to `index` and have not, see `laggingReplicas`. */
   behind(index: number): readonly NodeId[];
+  /** The writes that fell into skipped time. */
+  readonly skippedUpdates: SkippedUpdateLog;
 }
 
 export interface StoreDispute {
@@ -109,6 +112,7 @@ export function installReplicatedStore(
     ...(versions === undefined ? {} : { versions }),
     ...storeClients(context, replicas),
     ...schemeChecks(context, replicas),
+    skippedUpdates: replicas.skippedUpdates,
     replicas: () => nodes,
     leader: () => replicas.leader(),
     status: (node) => replicas.on(node)?.status(),

@@ -19,6 +19,8 @@ import { requireSynchronous } from '../../cluster/require-synchronous.ts';
 export interface HostedSchemeReplica extends SchemeReplica {
   /** Answers no more health checks. It still serves the requests that arrive. */
   beginShutdown(): void;
+  /** As the scheme created it. */
+  readonly replica: SchemeReplica;
 }
 
 /** `served`: called at each answer that is no refusal, except for health checks. */
@@ -66,5 +68,6 @@ export function createSchemeReplica(
     quiescence: (alive) => replica.quiescence(alive),
     awaiting: (name) => replica.awaiting?.(name),
     state: replica.state,
+    replica,
   };
 }

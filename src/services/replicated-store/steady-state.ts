@@ -1,66 +1,63 @@
 /**
- * When a replicated store is idle: one replica leads, every running member has the leader's log and nothing in flight, and replicas
- * outside the membership are silent.
+ * When a replicated store is idle. With a leader: every running member has the leader's log and nothing in flight, and replicas outside
+ * the membership are silent. Without one: every key has enough running copies, and those agree.
  */
 
-import type { ConsensusStatus } from '../../algorithms/consensus/consensus.ts';
+import type { ConsensusStatus, Quiescence } from '../../algorithms/consensus/consensus.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Membership } from '../../algorithms/protocol-event.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
+import type { EntryPoints } from '../../algorithms/replication/replication.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import type { Micros } from '../../core/time.ts';
+import { type Micros, SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { votesAmong } from '../../verify/quorums.ts';
-import type { IdleServers, IdleState, ServerCosts, SteadyState } from '../steady-state.ts';
+import type { InstallContext } from '../service-kind.ts';
+import type { IdleServers, IdleState, SteadyState } from '../steady-state.ts';
+import { convergedRing, idleRing, ringObstacle } from './idle-ring.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
+import { costsOf, runningOf } from './server-costs.ts';
+import { createWriteSkipper } from './skipped-writes.ts';
 
-export function storeSteadyState(cluster: Cluster, shards: readonly ReplicatedStore[]): SteadyState {
+export function storeSteadyState(context: InstallContext, shards: readonly ReplicatedStore[]): SteadyState {
+  const { cluster } = context;
+  const isLeaderless = replicationSchemes.get(shards[0].spec.consensus)?.spareCopies !== undefined;
   /** The values of all shards, if each has one. */
-  const ofAll = <T>(of: (cluster: Cluster, shard: ReplicatedStore) => T | undefined): T[] | undefined => {
+  const ofAll = <T>(of: (shard: ReplicatedStore) => T | undefined): T[] | undefined => {
     const values: T[] = [];
     for (const shard of shards) {
-      const value = of(cluster, shard);
+      const value = of(shard);
       if (value === undefined) return undefined;
       values.push(value);
     }
     return values;
   };
+  const converged = (): string | undefined =>
+    ofAll((shard) => (isLeaderless ? convergedRing(context, shard) : convergedShard(cluster, shard)))?.join('; ');
   return {
     costs: shards.map(costsOf),
     idle() {
-      const states = ofAll(idleShard);
-      return (
-        states && {
-          name: states.map(({ name }) => name).join('; '),
-          periods: states.flatMap(({ periods = [] }) => periods),
-          phases: states.flatMap(({ phases = [] }) => phases),
-          servers: states.flatMap(({ servers = [] }) => servers),
-        }
-      );
+      const states = ofAll((shard) => (isLeaderless ? idleRing(context, shard) : idleShard(context, shard)));
+      if (states === undefined || states.length === 1) return states?.[0];
+      return {
+        name: states.map(({ name }) => name).join('; '),
+        periods: states.flatMap(({ periods = [] }) => periods),
+        phases: states.flatMap(({ phases = [] }) => phases),
+        servers: states.flatMap(({ servers = [] }) => servers),
+        calls: states.flatMap(({ calls = [] }) => calls),
+        leases: states.flatMap(({ leases = [] }) => leases),
+      };
     },
-    converged: () => ofAll(convergedShard)?.join('; '),
-    obstacle: () => shards.map((shard) => obstacleOf(cluster, shard)).find((reason) => reason !== undefined),
-    isServing: () => shards.every((shard) => shard.leader() !== undefined),
-    stalled: () => ofAll((_, shard) => (isStalled(cluster, shard) ? runningOf(cluster, shard) : undefined))?.flat(),
+    converged,
+    obstacle: () =>
+      shards.flatMap((shard) => (isLeaderless ? ringObstacle(context, shard) : obstacleOf(cluster, shard)) ?? [])[0],
+    stalled: () => ofAll((shard) => (isStalled(cluster, shard) ? runningOf(cluster, shard) : undefined))?.flat(),
+    skipWrites: createWriteSkipper(context, shards),
   };
 }
 
-const runningOf = (cluster: Cluster, store: ReplicatedStore): NodeId[] =>
-  store.replicas().filter((node) => cluster.isRunning(node));
-
-function costsOf({ name, spec }: ReplicatedStore): ServerCosts {
-  const { transport, requestCost, messageCost, shard, voters, learners, spares } = spec;
-  const peers = voters.length + learners.length + spares.length - 1;
-  return {
-    name,
-    service: shard?.store ?? name,
-    share: 1 / (shard?.of ?? 1),
-    transport,
-    requestCost,
-    messageCost,
-    peers,
-  };
-}
+const entryPointsOf = ({ spec }: ReplicatedStore): EntryPoints =>
+  replicationSchemes.get(spec.consensus)?.entryPoints(spec.options) ?? 'one';
 
 interface Leadership {
   readonly name: string;
@@ -83,11 +80,14 @@ function leadershipOf(cluster: Cluster, store: ReplicatedStore): Leadership | un
       members.push(node);
     } else if (!isSilent(store, node)) return undefined;
   }
+  // In a chain the order of the members decides who serves what.
+  const position = (node: NodeId): number => status.membership.voters.indexOf(store.processOn(node));
+  if (entryPointsOf(store) !== 'one') members.sort((a, b) => position(a) - position(b));
   return { name: `${leader} of ${members.join()}`, leader, status, members };
 }
 
-function idleShard(cluster: Cluster, store: ReplicatedStore): IdleState | undefined {
-  const leadership = store.pending() > 0 ? undefined : leadershipOf(cluster, store);
+function idleShard(context: InstallContext, store: ReplicatedStore): IdleState | undefined {
+  const leadership = store.pending() > 0 ? undefined : leadershipOf(context.cluster, store);
   if (leadership === undefined) return undefined;
   const { name, leader, status, members } = leadership;
   const periods: Micros[] = [];
@@ -98,19 +98,40 @@ function idleShard(cluster: Cluster, store: ReplicatedStore): IdleState | undefi
   }
   const quiescence = store.quiescence(leader);
   if (quiescence === undefined) return undefined;
-  const { period, keepAliveInterval: interval, toleratedSilence, readsAppend, waitsForEach } = quiescence;
+  const { keepAliveInterval: interval, toleratedSilence, readsAppend, waitsForEach, order, lease } = quiescence;
   const voters = members.map(store.processOn).filter((process) => status.membership.voters.includes(process));
   const servers: IdleServers = {
     ...costsOf(store),
     leader,
+    readsAnywhere: entryPointsOf(store) !== 'one',
     running: members,
     runningVoters: voters.length,
     spareVoters: waitsForEach ? 1 : spareVoters(status.membership, voters),
     keepAlives: { interval, toleratedSilence },
     syncs: readsAppend ? 'all' : 'writes',
+    order,
   };
   // The beacons of a replication scheme have the same phase for every seed, and the time of a failover depends on it.
-  return { name, periods, phases: waitsForEach ? [period] : [], servers: [servers] };
+  const phases = waitsForEach ? [quiescence.period] : [];
+  return { name, periods, phases, servers: [servers], ...(lease && renewalsOf(context, store, members, lease)) };
+}
+
+/** How the members renew their leases: at the store's own configuration service, or through the store that keeps its configuration. */
+function renewalsOf(
+  { overseerNode }: InstallContext,
+  { spec, processes }: ReplicatedStore,
+  members: readonly NodeId[],
+  { interval, lasts }: NonNullable<Quiescence['lease']>,
+): Pick<IdleState, 'calls' | 'leases'> {
+  const { configuration: target, transport, messageCost } = spec;
+  if (target === undefined) {
+    const grantor = overseerNode(spec) as NodeId;
+    return { leases: members.map((holder) => ({ holder, grantor, interval, lasts, transport, messageCost })) };
+  }
+  // An agent writes its lease, reads the configuration, and then reads the other leases at once (`configuration-agent.ts`).
+  const [count, inSeries] = [1 + processes.length, 3];
+  const each = { target, perSecond: (count * SECOND) / interval, readShare: 1 - 1 / count };
+  return { calls: members.map((node) => ({ ...each, node, timeout: Math.floor((lasts - interval) / inSeries) })) };
 }
 
 /** Under load a follower trails its leader. One that lacks more committed entries than this is catching up. */

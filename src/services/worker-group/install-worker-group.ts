@@ -32,6 +32,8 @@ export interface WorkerGroup {
   leader(): NodeId | undefined;
   /** Whether the worker on that node takes itself for the leader. */
   leads(node: NodeId): boolean;
+  /** Whether the store has answered the last call of the worker on that node, and no fault has begun or ended since. */
+  isAnswered(node: NodeId): boolean;
 }
 
 /** A request is repeated until its caller has waited long enough: it looks for the store's leader, as a probe does. */
@@ -69,6 +71,10 @@ export function installWorkerGroup(
   const writeEvery = createDistribution(spec.writeEvery);
   const workers: (Worker | undefined)[] = nodes.map(() => undefined);
 
+  const answered = new Set<NodeId>();
+  trace.subscribe('fault', () => answered.clear());
+  trace.subscribe('node', () => answered.clear());
+
   const storage = cluster.addProcess({
     name: `${service}/storage`,
     service,
@@ -84,9 +90,11 @@ export function installWorkerGroup(
 
   nodes.forEach((node, number) => {
     const name = `${service}@${cluster.topology.nodes[node].name}`;
-    const ask = installLockClient(cluster, { service, node, name, number, store, seed }, (call, answer) =>
-      workers[number]?.answered(call, answer),
-    );
+    const ask = installLockClient(cluster, { service, node, name, number, store, seed }, (call, answer) => {
+      if (answer.status === 'ok') answered.add(node);
+      else answered.delete(node);
+      workers[number]?.answered(call, answer);
+    });
     const writes = randomStream(seed, `writes/${name}`);
     cluster.addProcess({
       name,
@@ -127,6 +135,7 @@ export function installWorkerGroup(
     spec,
     replicas: () => nodes,
     leads: (node) => workers[nodes.indexOf(node)]?.token() !== undefined,
+    isAnswered: (node) => answered.has(node),
     leader() {
       let leader = -1;
       let greatest = Number.NEGATIVE_INFINITY;

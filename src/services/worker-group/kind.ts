@@ -1,4 +1,6 @@
 /** The kind `worker-group`: workers that elect a leader through a lock in a replicated store. */
+import { electionRecipes } from '../../algorithms/election/registry.ts';
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { electionFamily } from '../../measure/elections/election-metrics.ts';
 import { watchElections } from '../../measure/elections/watch-elections.ts';
@@ -7,11 +9,19 @@ import { groupOf } from '../service.ts';
 import type { ServiceKind } from '../service-kind.ts';
 import type { WorkerGroup } from './install-worker-group.ts';
 import { installWorkerGroup } from './install-worker-group.ts';
+import { workerSteadyState } from './steady-state.ts';
 import type { WorkerGroupSpec } from './worker-group.ts';
 
 export const workerGroupKind: ServiceKind<WorkerGroupSpec, WorkerGroup> = {
   name: 'worker-group',
   hasLeader: true,
+  idle: {
+    obstacle: ({ name, election }) =>
+      electionRecipes.get(election)?.renewals === undefined
+        ? `the election recipe of ${name} does not declare its renewals`
+        : undefined,
+    isPeriodic: () => false,
+  },
   metrics: electionFamily,
   nodes: ({ nodes }) => nodes,
   overseer: ({ name, nodes }) => ({ name: `${name}/storage`, nodes }),
@@ -26,12 +36,15 @@ export const workerGroupKind: ServiceKind<WorkerGroupSpec, WorkerGroup> = {
       spec,
       groups: [group],
       view: group,
+      steadyState: workerSteadyState(cluster, group),
       statusOn(node, observed) {
         const reported = observed.role(spec.name, node);
         return [{ service: spec.name, state: reported?.role ?? 'follower', term: reported?.term ?? 0 }];
       },
     };
   },
-  observe: (groups, { trace, names, period, timeline }) =>
-    watchElections(trace, { groups: groups.map(({ spec }) => spec), names, period, timeline }),
+  observe: (groups, { trace, names, period, timeline, skipped }) => {
+    const observed = groups.map(({ spec }) => ({ ...spec, writeInterval: createDistribution(spec.writeEvery).mean }));
+    return watchElections(trace, { groups: observed, names, period, timeline, skipped });
+  },
 };

@@ -1,27 +1,25 @@
 /** The work that clients and servers cause on machines while the cluster is idle. */
 
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
-import { SECOND } from '../../core/time.ts';
-import type { IdleServers, ServerCosts } from '../../services/steady-state.ts';
-import type { ClientSpec } from '../../workload/client.ts';
-import type { Load } from '../../workload/load.ts';
+import type { DistributionSpec } from '../../core/distributions/distribution.ts';
+import { type Micros, SECOND } from '../../core/time.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import { exchangedSpeeds, type Scenario } from '../../scenario/scenario.ts';
+import type { BackgroundCalls, IdleServers, ServerCosts } from '../../services/steady-state.ts';
 import type { Simulation } from '../build-simulation.ts';
-import type { Work } from './waiting-time.ts';
+import { type Work, waitsLonger } from './waiting-time.ts';
 
-export interface CallingClient {
-  readonly spec: ClientSpec;
-  readonly loads: readonly Load[];
-}
+/** The requests from one machine. `perSecond` is Infinity where the rate varies. */
+export type CallingMachine = Omit<BackgroundCalls, 'target'>;
 
 /** The work of a group of servers. */
 export interface ServerWork extends ServerCosts {
-  readonly callers: readonly CallingClient[];
+  /** With the time that is left of each timeout for the path through the servers. */
+  readonly callers: readonly CallingMachine[];
   /** Appends to its log, per second. */
   readonly appends: number;
   /** Messages per second from the leader to one follower; as many come back. */
   readonly messages: number;
-  /** No sync takes so long that it alone makes a request late. */
-  readonly quickSyncs: boolean;
 }
 
 export type Served = IdleServers & ServerWork;
@@ -33,36 +31,55 @@ export interface MachineDemand {
   readonly cpu: readonly Work[];
 }
 
-export function serve<Servers extends ServerCosts & Pick<IdleServers, 'keepAlives' | 'syncs'>>(
-  { scenario, clients }: Simulation,
-  servers: Servers,
-): Servers & ServerWork {
-  const { service, share, keepAlives, syncs } = servers;
-  const shareOf = (load: Load): Load =>
-    load.perSecond === undefined || share === 1 ? load : { ...load, perSecond: load.perSecond * share };
-  const callers = clients.flatMap(({ loads }, index) =>
-    scenario.clients[index].target === service ? [{ spec: scenario.clients[index], loads: loads.map(shareOf) }] : [],
+/** The calls of the scenario's clients, one entry for each machine. */
+export function clientCalls({ scenario, clients }: Simulation): BackgroundCalls[] {
+  return scenario.clients.flatMap(({ name, target, timeout, zones }, index) =>
+    zones.flatMap((zone) => {
+      const loads = clients[index].loads.filter((load) => load.zone === zone);
+      if (loads.length === 0) return [];
+      const machine = scenario.topology.nodes.find((node) => node.role === 'client' && node.name === `${name}@${zone}`);
+      const perSecond = loads.reduce((sum, load) => sum + (load.perSecond ?? Number.POSITIVE_INFINITY), 0);
+      return [{ target, timeout, node: machine?.id as NodeId, perSecond, readShare: loads[0].mix.read ?? 0 }];
+    }),
   );
-  const loads = callers.flatMap((caller) => caller.loads);
-  const reads = loads.reduce((sum, load) => sum + perSecond(load) * (load.mix.read ?? 0), 0);
-  const writes = loads.reduce((sum, load) => sum + perSecond(load) * (1 - (load.mix.read ?? 0)), 0);
+}
+
+export function serve<Servers extends ServerCosts & Pick<IdleServers, 'keepAlives' | 'syncs' | 'delay' | 'deadline'>>(
+  servers: Servers,
+  calls: readonly BackgroundCalls[],
+): Servers & ServerWork {
+  const { service, share, keepAlives, syncs, delay = 0, deadline = Number.POSITIVE_INFINITY } = servers;
+  const callers = calls
+    .filter(({ target }) => target === service)
+    .map((call) => ({ ...call, perSecond: call.perSecond * share, timeout: Math.min(call.timeout, deadline) - delay }));
+  const reads = callers.reduce((sum, { perSecond, readShare }) => sum + perSecond * readShare, 0);
+  const writes = callers.reduce((sum, { perSecond, readShare }) => sum + perSecond * (1 - readShare), 0);
   const appends = { none: 0, writes, all: reads + writes }[syncs];
   // A read takes one more keep-alive. An append takes its entry and the news of its commit.
   const messages = (keepAlives === undefined ? 0 : SECOND / keepAlives.interval) + reads + 2 * appends;
-  return { ...servers, callers, appends, messages, quickSyncs: false };
+  return { ...servers, callers, appends, messages };
 }
-
-export const perSecond = (load: Load): number => load.perSecond ?? Number.POSITIVE_INFINITY;
 
 /** `detecting`: the work of failure detectors. */
 export function demandOf(services: readonly ServerWork[], detecting: readonly Work[] = []): MachineDemand {
-  const cpu = services.flatMap(({ requestCost, messageCost, peers, callers, messages }): Work[] => {
-    const requests = callers.flatMap(({ loads }) => loads).reduce((sum, load) => sum + perSecond(load), 0);
-    return [
-      { perSecond: requests, time: createDistribution(requestCost) },
-      { perSecond: messages * peers, time: createDistribution(messageCost) },
-    ];
-  });
+  // Shards have the same costs, and are added up.
+  const rates = new Map<DistributionSpec, number>();
+  const add = (cost: DistributionSpec, perSecond: number) => rates.set(cost, (rates.get(cost) ?? 0) + perSecond);
+  for (const { requestCost, messageCost, peers, callers, messages } of services) {
+    for (const { perSecond } of callers) add(requestCost, perSecond);
+    add(messageCost, messages * peers);
+  }
+  const cpu = [...rates].map(([cost, perSecond]) => ({ perSecond, time: createDistribution(cost) }));
   // An entry is synced once; the entries of one message share a sync.
   return { cpu: [...cpu, ...detecting], syncs: services.reduce((sum, { appends }) => sum + appends, 0) };
+}
+
+/** The chance that work of this cost takes longer than `limit` on the slowest machine, with its wait for the CPU. */
+export function slowCpu(scenario: Scenario, cost: DistributionSpec, { cpu }: MachineDemand, limit: Micros): number {
+  const speed = scenario.topology.nodes.reduce(
+    (least, { machine }) => Math.min(least, machine.speed),
+    Math.min(1, ...exchangedSpeeds(scenario)),
+  );
+  const half = (limit * speed) / 2;
+  return createDistribution(cost).survival(half) + waitsLonger(cpu, half);
 }

@@ -11,8 +11,10 @@ import { steadyStatesOf } from './idle-check.ts';
 import { isTooBusy } from './timeout-risk.ts';
 
 /** Checks that find the cluster busy before a drain. The number doubles after each drain that fails, up to the maximum. */
-const CHECKS_BEFORE = 20;
+const CHECKS_BEFORE = 5;
 const CHECKS_BEFORE_MAX = 320;
+/** The factor after a drain that found skipping too risky. */
+const AFTER_REFUSAL = 80;
 /** Checks during a drain. */
 const CHECKS_DURING = 3;
 /** A drain needs this much time until the next scheduled event. */
@@ -39,13 +41,16 @@ export function createRequestDrain(
 ): RequestDrain {
   const { kernel, faults, monitoring } = simulation;
   const services = steadyStatesOf(simulation);
-  const held = loads.filter(({ probe }) => !probe);
+  /** Probes are held too once that has proved necessary, as where many of them cross regions. */
+  let held = loads.filter(({ probe }) => !probe);
+  if (held.length === 0) held = [...loads];
   let checksBefore = CHECKS_BEFORE;
   let checks = 0;
   let holding = false;
 
   /** Requests are answered, so the held ones may count as answered. */
-  const isServed = (): boolean => faults.inert() && services.every((service) => service.isServing?.() !== false);
+  const isServed = (): boolean =>
+    faults.inert() && services.every((service) => service.converged === undefined || service.converged() !== undefined);
   const isWorthIt = (end: Micros): boolean => {
     for (const load of loads) load.suspend();
     monitoring?.suspend();
@@ -60,6 +65,7 @@ export function createRequestDrain(
       checks++;
       if (holding && checks >= CHECKS_DURING) {
         release(held);
+        held = [...loads];
         holding = false;
         checks = 0;
         checksBefore = Math.max(checksBefore, Math.min(2 * checksBefore, CHECKS_BEFORE_MAX));
@@ -72,7 +78,7 @@ export function createRequestDrain(
     foundIdle(outcome) {
       if (outcome !== 'refused') checksBefore = CHECKS_BEFORE;
       // What makes skipping too risky seldom goes away.
-      else if (holding) checksBefore *= CHECKS_BEFORE;
+      else if (holding) checksBefore *= AFTER_REFUSAL;
       holding = false;
       checks = 0;
     },

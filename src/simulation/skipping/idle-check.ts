@@ -6,13 +6,22 @@
 
 import type { Micros } from '../../core/time.ts';
 import { membershipSteadyState } from '../../services/membership/steady-state.ts';
-import type { IdleDetectors, IdleServers, IdleState, SteadyState } from '../../services/steady-state.ts';
+import type {
+  BackgroundCalls,
+  IdleDetectors,
+  IdleServers,
+  IdleState,
+  LeaseRenewals,
+  SteadyState,
+} from '../../services/steady-state.ts';
 import type { Simulation } from '../build-simulation.ts';
 import { commonPeriod } from './is-periodic.ts';
 
 export interface IdleCluster {
   readonly servers: readonly IdleServers[];
   readonly detectors: readonly IdleDetectors[];
+  readonly calls: readonly BackgroundCalls[];
+  readonly leases: readonly LeaseRenewals[];
   /** Names the steady state of all services. */
   readonly state: string;
   /** Everything that happens repeats after this long; undefined if that is too long to be of use. */
@@ -53,6 +62,8 @@ export function findIdle(simulation: Simulation): IdleCluster | undefined {
   return {
     servers: states.flatMap(({ servers = [] }) => servers),
     detectors: states.flatMap(({ detectors = [] }) => detectors),
+    calls: states.flatMap(({ calls = [] }) => calls),
+    leases: states.flatMap(({ leases = [] }) => leases),
     state: states.map(({ name }) => name).join('; '),
     period: periods.reduce<Micros | undefined>(commonPeriod, 1),
     phase: states.flatMap(({ phases = [] }) => phases).reduce((all, one) => commonPeriod(all, one) ?? all, 1),

@@ -24,6 +24,8 @@ export function createRecoveryGuard({ trace, scenario, clients }: Simulation): R
       if (perSecond > 0 && (mix.read ?? 0) < 1) written.add(scenario.clients[i].target);
     }
   });
+  /** An operation names its shard, and not the service. */
+  const targets = new Map(scenario.clients.map(({ name, target }) => [name, target]));
   let due = new Set<string>();
   const disturb = (): void => {
     if (due.size < callers.size + written.size) due = new Set([...callers, ...written]);
@@ -34,13 +36,13 @@ export function createRecoveryGuard({ trace, scenario, clients }: Simulation): R
     if (!isUpkeep(observation)) disturb();
   });
   trace.subscribe('operation', (operation) => {
-    const { type, f, client, zone, service } = operation;
+    const { type, f, client, zone } = operation;
     const isAnswered = isAnsweredOutcome(operation);
     if (type === 'invoke' || (isAnswered && due.size === 0)) return;
     const sender = senderOf(client, zone);
     if (isAnswered) {
       due.delete(sender);
-      if (f !== 'read') due.delete(service);
+      if (f !== 'read') due.delete(targets.get(client) ?? '');
     } else if (callers.has(sender)) due.add(sender);
   });
   return {

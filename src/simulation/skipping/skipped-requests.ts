@@ -1,6 +1,6 @@
-/** Counts the requests that fall into skipped time, and publishes them for the observers that extrapolate them. */
+/** Counts the requests that fall into skipped time, publishes them for observers, and tells services of the writes among them. */
 
-import type { Micros } from '../../core/time.ts';
+import { type Micros, SECOND } from '../../core/time.ts';
 import type { RequestCredit } from '../../kernel/observation.ts';
 import type { Load } from '../../workload/load.ts';
 import type { Simulation } from '../build-simulation.ts';
@@ -9,11 +9,9 @@ import type { IdleCluster } from './idle-check.ts';
 /** Resumes loads that were suspended at `from`. `idle`: the state in which their requests were skipped. */
 export type ResumeLoads = (loads: readonly Load[], from: Micros, idle: IdleCluster | undefined) => void;
 
-/** `unmeasured`: see `SkipObservation`. */
-export function createLoadResumer(
-  { kernel, trace, scenario }: Simulation,
-  unmeasured: () => readonly string[],
-): ResumeLoads {
+export function createLoadResumer(simulation: Simulation): ResumeLoads {
+  const { kernel, trace, scenario } = simulation;
+  let skippedBefore: Micros = 0;
   /** Fractions of a request that are carried over to the next skip. */
   const remainders = new Map<string, number>();
 
@@ -40,8 +38,21 @@ export function createLoadResumer(
       return passed === 0 ? [] : byOperation(load, first, passed, idle);
     });
     if (now === from && skipped.length === 0) return;
-    const stores = unmeasured();
+    // Idle skips are not published, so the background calls of their time are counted here.
+    const seconds = (kernel.skipped - skippedBefore) / SECOND;
+    skippedBefore = kernel.skipped;
+    const calls = idle?.calls.map(({ target, perSecond }) => ({ service: target, count: perSecond * seconds })) ?? [];
     const observation = { kind: 'skip', time: now, from, state: idle?.state ?? '', credits: skipped } as const;
-    trace.publish(stores.length > 0 ? { ...observation, unmeasured: stores } : observation);
+    trace.publish(calls.length > 0 ? { ...observation, calls } : observation);
+    if (now > from) tellWrites(simulation, skipped);
   };
+}
+
+function tellWrites({ scenario, services }: Simulation, skipped: readonly RequestCredit[]): void {
+  for (const { name, kind, target, valueBytes, keys } of scenario.clients) {
+    const writes = skipped.filter(({ client, f }) => client === name && f !== 'read');
+    const count = writes.reduce((sum, each) => sum + each.count, 0);
+    const told = { count, valueBytes, keys: kind === 'probe' ? undefined : keys, byClient: true };
+    services.get(target)?.steadyState?.skipWrites?.(told);
+  }
 }

@@ -21,15 +21,12 @@ export interface SlowSyncs {
   readonly perSecond: number;
 }
 
-/** `share`: of a client's timeout, which a sync must exceed to be slow. */
-export function slowSyncsOf({ scenario }: Simulation, services: readonly Served[], share: number): SlowSyncs[] {
+export function slowSyncsOf({ scenario }: Simulation, services: readonly Served[], limit: Micros): SlowSyncs[] {
   const nodes = new Set(services.flatMap(({ running }) => running));
   return [...nodes].map((node) => {
-    const here = services.filter(({ running }) => running.includes(node));
-    const limit = share * Math.min(...here.flatMap(({ callers }) => callers.map(({ spec }) => spec.timeout)));
-    const syncs = here.reduce((sum, { appends }) => sum + appends, 0);
+    const syncs = services.reduce((sum, { running, appends }) => sum + (running.includes(node) ? appends : 0), 0);
     const { fsync } = scenario.topology.nodes[node].machine.disk;
-    return { node, limit, perSecond: syncs === 0 ? 0 : syncs * createDistribution(fsync).survival(limit) };
+    return { node, limit, perSecond: syncs * createDistribution(fsync).survival(limit) };
   });
 }
 

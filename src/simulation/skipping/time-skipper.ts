@@ -15,7 +15,6 @@ import { whyNeverAtRest } from '../../scenario/scenario.ts';
 import type { Load } from '../../workload/load.ts';
 import type { Simulation } from '../build-simulation.ts';
 import { type AlertGuard, createAlertGuard } from './alert-guard.ts';
-import { type CatchUpGuard, createCatchUpGuard } from './catch-up-guard.ts';
 import { createRequestDrain, type RequestDrain } from './drain-requests.ts';
 import { findIdle, type IdleCluster } from './idle-check.ts';
 import { isPeriodic } from './is-periodic.ts';
@@ -47,8 +46,6 @@ export const createTimeSkipper = (
 export class TimeSkipper {
   /** When to call `skip` again. */
   nextLook: Micros = 0;
-  /** The last fast-forward was refused until more writes have been simulated, which takes a bounded time. */
-  awaitsWrites = false;
 
   private readonly simulation: Simulation;
   private readonly steady: SteadyStateLatencies | undefined;
@@ -62,7 +59,6 @@ export class TimeSkipper {
   private readonly traffic: TrafficSample | undefined;
   private readonly recovery: RecoveryGuard;
   private readonly alerts: AlertGuard;
-  private readonly catchUps: CatchUpGuard | undefined;
   private readonly use: MachineUse;
   private readonly drain: RequestDrain;
   private readonly stalledState: () => string | undefined;
@@ -71,7 +67,7 @@ export class TimeSkipper {
   private lastIdle: IdleCluster | undefined;
 
   constructor(simulation: Simulation, steady: SteadyStateLatencies | undefined, chanceMax: number) {
-    const { kernel, trace, clients, scenario, cluster } = simulation;
+    const { kernel, clients, scenario, cluster } = simulation;
     const calls = scenario.clients.map((client) => client.timeout + (client.kind === 'probe' ? client.every : 0));
     this.simulation = simulation;
     this.steady = steady;
@@ -84,21 +80,14 @@ export class TimeSkipper {
     this.traffic = steady && createTrafficSample(kernel);
     this.recovery = createRecoveryGuard(simulation);
     this.alerts = createAlertGuard(simulation, steady);
-    // Rare-event cycles, which have no `steady`, report no catch-ups.
-    this.catchUps = steady && createCatchUpGuard(simulation);
     this.use = createMachineUse(kernel, cluster, scenario.topology.nodes.length);
     this.stalledState = watchStalls(simulation);
     this.periodOf = watchSkipPeriod(simulation, this.periodic);
-    this.resume = createLoadResumer(simulation, () => this.catchUps?.unmeasured() ?? []);
+    this.resume = createLoadResumer(simulation);
     this.drain = createRequestDrain(simulation, this.loads, {
       isWanted: (length) => this.isWorthDraining(length),
       release: (held) => this.resume(held, kernel.now, this.lastIdle),
     });
-    for (const kind of ['node', 'fault', 'protocol'] as const) {
-      trace.subscribe(kind, () => {
-        this.awaitsWrites = false;
-      });
-    }
   }
 
   /** An upper bound on the chance that something happened in the skipped time, 0..1. */
@@ -141,7 +130,7 @@ export class TimeSkipper {
     const offer = this.offerFastForward(idle, end);
     const hasTraffic = this.traffic?.isEnoughFor(offer?.length ?? 0) !== false;
     const isReady = offer !== undefined && hasTraffic && !this.recovery.due && this.isSampled(offer.length, idle);
-    const accepted = isReady ? this.applyGuards(offer, idle) : undefined;
+    const accepted = isReady ? this.beforeAlerts(offer, idle) : undefined;
     if (accepted !== undefined) this.fastForward(accepted, idle);
     this.resume(this.loads, from, idle);
     monitoring?.resume();
@@ -167,14 +156,11 @@ export class TimeSkipper {
     return this.sample?.isEnoughFor(length, state, this.periodic ? period : undefined) !== false;
   }
 
-  /** The part of a fast-forward that changes no alert and no catch-up. */
-  private applyGuards(offer: Offer, idle: IdleCluster): Offer | undefined {
-    this.awaitsWrites = this.catchUps?.allowed(offer.length) === 0;
-    if (this.awaitsWrites) return undefined;
+  /** The part of a fast-forward in which no alert changes. */
+  private beforeAlerts(offer: Offer, idle: IdleCluster): Offer | undefined {
     const from = this.simulation.kernel.now + this.lead;
-    const quiet = Math.min(offer.length, this.alerts.quietUntil(from + offer.length, idle.state) - from);
-    const length = quiet > 0 ? (this.catchUps?.allowed(quiet) ?? quiet) : 0;
-    return length < offer.length ? this.offerFastForward(idle, from + length) : offer;
+    const quiet = Math.max(0, this.alerts.quietUntil(from + offer.length, idle.state) - from);
+    return quiet < offer.length ? this.offerFastForward(idle, from + quiet) : offer;
   }
 
   private fastForward({ length, take }: Offer, { state }: IdleCluster): void {
@@ -214,7 +200,7 @@ export class TimeSkipper {
   /** Whether `length` would be fast-forwarded if the cluster were found idle. */
   private isWorthDraining(length: Micros): boolean {
     const state = this.steady?.present;
-    if (this.recovery.due || this.alerts.isWaiting() || this.catchUps?.allowed(length) === 0) return false;
+    if (this.recovery.due || this.alerts.isWaiting()) return false;
     return this.sample === undefined || state === undefined || this.sample.isEnoughFor(length, state);
   }
 }

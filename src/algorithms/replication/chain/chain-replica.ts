@@ -13,7 +13,7 @@
  * failures among themselves (`../configuration/group.ts`). `downstream.ts` ships the log and extends the chain. Each scheme has its
  * own read protocol (`chain-reads.ts`).
  */
-import type { LogPosition } from '../../consensus/consensus.ts';
+import type { LogPosition, Quiescence } from '../../consensus/consensus.ts';
 import type { Environment, Message, ProcessId, Recovered } from '../../environment.ts';
 import type { ClientRequest } from '../client-request.ts';
 import type { CommonOptions } from '../common-options.ts';
@@ -54,7 +54,7 @@ export function createChainReplica(
     leave: () => group.leave(),
     awaiting: (name = String) => replica.awaiting(name),
     status: () => statusOf(group, store.committed(), store.log.last.index),
-    quiescence: () => undefined,
+    quiescence: (alive) => replica.quiescence(alive),
     state: {
       group: group.state,
       log: store.log.state,
@@ -313,6 +313,14 @@ class ChainReplica {
   pending(): number {
     const updates = this.group.isFirst() ? this.log.last.index - this.store.committed() : 0;
     return updates + this.held.length + (this.reads.pending?.() ?? 0);
+  }
+
+  quiescence(alive: (process: ProcessId) => boolean): Quiescence | undefined {
+    const { store, downstream, group } = this;
+    const isExtending = downstream.state.newcomer !== undefined || downstream.state.resigned;
+    const isCommitted = store.isWritten() && store.committed() === this.log.last.index;
+    const quiescence = isCommitted && !isExtending && this.pending() === 0 ? group.quiescence(alive) : undefined;
+    return quiescence && { ...quiescence, order: 'chain' };
   }
 
   awaiting(name: (process: ProcessId) => string): string | undefined {

@@ -18,6 +18,7 @@ import {
   resend,
   type Shipment,
   type Shipping,
+  sendPadding,
   ship,
   tellCaughtUp,
 } from '../ship-log.ts';
@@ -112,8 +113,10 @@ export class Downstream {
     this.incarnations.set(process, incarnation);
     const matches = log.termAt(position.index) === position.term && position.index <= log.state.durable;
     const next = (matches ? position.index : log.state.durable) + 1;
-    const shipment = this.shipments.get(process) ?? newShipment(next, this.group.environment.now());
+    const begun = this.shipments.get(process);
+    const shipment = begun ?? newShipment(next, this.group.environment.now());
     this.shipments.set(process, shipment);
+    if (begun === undefined) sendPadding(this.shipping, process, shipment, this.store.paddingFor(position.index));
     ship(this.shipping, process, shipment, true);
   }
 

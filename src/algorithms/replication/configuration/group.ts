@@ -22,7 +22,7 @@ import type { GroupMessage, GroupMessageOf, GroupOptions, Member } from './group
 import { acknowledgeBeacon, follow, handleInquiry, handlePosition } from './group-follower.ts';
 import { beginTransfer, completeTransfer, handleHeard, lead } from './group-leader.ts';
 import { EVICTION_SHARE, type GroupAddresses, GroupView } from './group-view.ts';
-import { extendMemberLease, fetchConfiguration, isRenewalDue } from './member-lease.ts';
+import { extendMemberLease, fetchConfiguration, isRenewalDue, renewalsOf } from './member-lease.ts';
 import { RoleReporter } from './role-reporter.ts';
 
 /** Adds the event handlers and the scheme's commands to the queries of `GroupView`. */
@@ -261,21 +261,24 @@ export class ReplicaGroup extends GroupView {
     completeTransfer(this);
   }
 
-  /** Defined while this replica exchanges nothing but beacons and their acknowledgements. */
-  quiescence(): Quiescence | undefined {
+  /** Defined while this replica exchanges nothing but beacons, their acknowledgements and lease renewals. */
+  quiescence(alive: (process: ProcessId) => boolean): Quiescence | undefined {
     const { informed, invited, transferee, wantsToLead, leaves, leavers, positions, inquirers } = this.state;
     const { heartbeatInterval, failureTimeout, memberLeases } = this.options;
     const isChanging = invited.size > 0 || transferee !== undefined || wantsToLead || leaves || leavers.size > 0;
     const isFailingOver = positions !== undefined || inquirers.size > 0 || this.hasWithdrawn();
-    // Member leases are renewed by requests to the configuration service, which are more than keep-alives.
-    if (memberLeases || !informed || !this.isMember() || isChanging || isFailingOver) return undefined;
+    // A member that is down is about to be removed.
+    if (!this.members().every(alive) || (memberLeases && !this.holdsMemberLease())) return undefined;
+    if (!informed || !this.isMember() || isChanging || isFailingOver) return undefined;
     if (this.isFirst() && !this.holdsLease()) return undefined;
+    const lease = memberLeases ? renewalsOf(this) : undefined;
     return {
-      period: heartbeatInterval,
+      period: lease?.interval ?? heartbeatInterval,
       keepAliveInterval: heartbeatInterval,
       toleratedSilence: EVICTION_SHARE * failureTimeout,
       readsAppend: false,
       waitsForEach: true,
+      ...(lease === undefined ? {} : { lease }),
     };
   }
 }

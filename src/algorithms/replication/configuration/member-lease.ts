@@ -1,6 +1,9 @@
 /** A member's lease from the configuration service. No configuration without the member takes effect while it lasts. */
 import type { Micros } from '../../../core/time.ts';
+import type { Quiescence } from '../../consensus/consensus.ts';
 import { EVICTION_SHARE, type GroupView, LEASE_SHARE } from './group-view.ts';
+
+const RENEWAL_SHARE = 0.25;
 
 const shareOf = (share: number, duration: Micros): Micros => Math.floor(share * duration);
 
@@ -21,5 +24,12 @@ export function extendMemberLease({ state }: GroupView, requestedAt: Micros, dur
 /** Renewal begins when a quarter of the lease has passed, which leaves time for two more attempts. */
 export function isRenewalDue({ state, options, environment }: GroupView): boolean {
   const duration = shareOf(LEASE_SHARE * EVICTION_SHARE, options.failureTimeout);
-  return options.memberLeases && state.memberLeaseUntil - environment.now() < 0.75 * duration;
+  return options.memberLeases && state.memberLeaseUntil - environment.now() < (1 - RENEWAL_SHARE) * duration;
+}
+
+/** A lease is renewed at the first heartbeat at which that is due. */
+export function renewalsOf({ options }: GroupView): NonNullable<Quiescence['lease']> {
+  const { failureTimeout, heartbeatInterval } = options;
+  const lasts = shareOf(LEASE_SHARE * EVICTION_SHARE, failureTimeout);
+  return { interval: (1 + Math.floor((RENEWAL_SHARE * lasts) / heartbeatInterval)) * heartbeatInterval, lasts };
 }

@@ -70,7 +70,11 @@ function createPrimaryBackup(
     leave: () => group.leave(),
     awaiting: (name = String) => replica.awaiting(name),
     status: () => statusOf(group, store.committed(), store.log.last.index),
-    quiescence: () => replica.quiescence(),
+    quiescence: (alive) => replica.quiescence(alive),
+    skipped() {
+      // The beacons of the skipped time would have brought the commit index.
+      if (!group.isFirst()) backup.commitUpTo(store.log.last.index);
+    },
     state: {
       group: group.state,
       log: store.log.state,
@@ -180,15 +184,20 @@ class PrimaryBackupReplica {
     return `entry ${next} to be acknowledged: not yet by ${missing.map((each) => name(each)).join(', ')}`;
   }
 
-  quiescence(): Quiescence | undefined {
-    const { store, primary } = this;
-    const { log } = store;
-    const { index } = log.last;
-    const isWritten = log.state.durable === index && log.state.syncing === undefined && !log.state.dirty;
-    if (!isWritten || store.committed() !== index || primary.state.degraded || primary.pending() > 0) return undefined;
+  quiescence(alive: (process: ProcessId) => boolean): Quiescence | undefined {
+    const { store, primary, group, options } = this;
+    const { index } = store.log.last;
+    // A backup learns of a commit from the next message. Under steady writes it is always a little behind.
+    const isApplied = store.committed() === index || !group.isFirst();
+    // A primary with too few backups stays degraded until one returns.
+    const mayRecover = primary.state.degraded && group.members().length > options.replicas;
+    if (!store.isWritten() || !isApplied || mayRecover || primary.pending() > 0) return undefined;
     const isShipped = [...primary.shipments.values()].every(
       ({ durable, copy }) => durable === index && copy === undefined,
     );
-    return isShipped ? this.group.quiescence() : undefined;
+    const quiescence = isShipped ? group.quiescence(alive) : undefined;
+    return quiescence && options.acknowledge === 'semi-synchronous'
+      ? { ...quiescence, order: 'leader-first' }
+      : quiescence;
   }
 }

@@ -18,6 +18,7 @@ import {
   resend,
   type Shipment,
   type Shipping,
+  sendPadding,
   ship,
 } from '../ship-log.ts';
 import { committedOf, keptBy } from './acknowledge.ts';
@@ -277,6 +278,7 @@ export class Primary {
       const matches = log.termAt(position.index) === position.term;
       shipment = newShipment(matches ? position.index + 1 : log.last.index + 1, this.group.environment.now());
       this.shipments.set(process, shipment);
+      sendPadding(this.shipping, process, shipment, this.store.paddingFor(position.index));
     }
     ship(this.shipping, process, shipment, true);
   }

@@ -62,6 +62,8 @@ export interface Copies {
   take(key: string, versions: Versions): Versions;
   /** Keeps `key` for `home`. */
   keepFor(home: ProcessId, key: string): void;
+  /** Replaces what is held of these keys and adds the hints, with one record for each kind. */
+  takeAll(entries: readonly KeyEntry[], hints: readonly Omit<Hint, 'since'>[]): void;
   /** They have been handed on, or are too old: drops them, and keys that were held for no other reason. */
   drop(hints: readonly Hint[]): void;
   /** Drops keys whose deletion was marked so long ago. */
@@ -99,13 +101,18 @@ export function createCopies(
 
   const tree = (part: number): number[] => getOrCreate(trees, part, emptyTree);
 
-  const set = (key: string, versions: Versions): void => {
+  const addDigest = (key: string, change: number): void => {
     const { part, leaf } = ring.placeOf(key);
     const leaves = tree(part);
-    const sum = leaves[leaf] - digestOf(held.get(key) ?? NOTHING) + digestOf(versions);
-    leaves[leaf] = ((sum % WORD) + WORD) % WORD;
+    leaves[leaf] = (leaves[leaf] + change) >>> 0;
+  };
+  const store = (key: string, versions: Versions): void => {
     if (versions.length === 0) held.delete(key);
     else held.set(key, versions);
+  };
+  const set = (key: string, versions: Versions): void => {
+    addDigest(key, digestOf(versions) - digestOf(held.get(key) ?? NOTHING));
+    store(key, versions);
   };
 
   /** A deletion whose mark may be collected. */
@@ -154,9 +161,10 @@ export function createCopies(
     tree,
     recover(records) {
       for (const record of records as readonly CopyRecord[]) {
-        if (record.kind === 'held') for (const [key, versions] of record.entries) set(key, versions);
+        if (record.kind === 'held') for (const [key, versions] of record.entries) store(key, versions);
         else for (const hint of record.hints) (record.kind === 'hints' ? addHint : removeHint)(hint);
       }
+      for (const [key, versions] of held) addDigest(key, digestOf(versions));
     },
     get: (key) => held.get(key) ?? NOTHING,
     take(key, versions) {
@@ -175,6 +183,17 @@ export function createCopies(
       const hint = { home, key, since: Math.max(environment.wallClock(), earlier + 1) };
       addHint(hint);
       write({ kind: 'hints', hints: [hint] }, hintBytes([hint]));
+      flush();
+    },
+    takeAll(entries, wanted) {
+      const since = environment.wallClock();
+      const added = wanted.map(({ home, key }) => ({ home, key, since }));
+      for (const [key, versions] of entries) set(key, versions);
+      added.forEach(addHint);
+      // The log begins anew when these writes would have filled it, so that a restart does not read them all.
+      state.records += entries.length + added.length;
+      write({ kind: 'held', entries }, entriesBytes(entries));
+      write({ kind: 'hints', hints: added }, hintBytes(added));
       flush();
     },
     drop(done) {
@@ -221,8 +240,8 @@ const hintBytes = (hints: readonly Hint[]): number => hints.reduce((sum, { key }
 export function digestOf(versions: Versions): number {
   let digest = 0;
   for (const { writer, time } of versions) {
-    const hash = mixIn(mixIn(writer, time % WORD), Math.floor(time / WORD));
-    digest = (digest + mix32(hash)) % WORD;
+    const hash = mixIn(mixIn(writer, time >>> 0), Math.floor(time / WORD));
+    digest = (digest + mix32(hash)) >>> 0;
   }
   return digest;
 }

@@ -21,11 +21,17 @@ export interface HintedHandoff {
   written(peer: ProcessId, token: number): void;
   /** Its timer has gone off, or the process starts. */
   tick(): void;
+  /** No hints are in flight, and no replica that runs is marked as away. */
+  isIdle(alive: (peer: ProcessId) => boolean): boolean;
+  /** Counts skipped time towards `hintWindow`. */
+  skipped(length: Micros): void;
+  /** The share of the last `length` in which hints were stored for `home`, 0..1. */
+  hintedShare(home: ProcessId, length: Micros): number;
   readonly state: unknown;
 }
 
 /** Cassandra's gossip. */
-const PING_INTERVAL = SECOND;
+export const PING_INTERVAL = SECOND;
 /** Of what is handed over in one message. */
 const BATCH_BYTES = 512 * 1024;
 
@@ -114,6 +120,14 @@ export function createHintedHandoff(
       }
       for (const peer of new Set([...away.keys(), ...hints.keys()])) send(peer, { kind: 'quorum/ping' });
       keepTicking();
+    },
+    isIdle: (alive) => deliveries.size === 0 && ![...away.keys()].some(alive),
+    skipped(length) {
+      for (const [peer, since] of away) away.set(peer, since - length);
+    },
+    hintedShare(home, length) {
+      const beyond = environment.now() - (away.get(home) ?? environment.now()) - hintWindow;
+      return hintWindow === 0 || beyond <= 0 ? 1 : Math.max(0, 1 - beyond / length);
     },
     state: { away, deliveries },
   };

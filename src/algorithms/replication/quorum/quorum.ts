@@ -8,7 +8,7 @@
  */
 import type { ParameterValues } from '../../../core/parameters.ts';
 import { type Micros, SECOND } from '../../../core/time.ts';
-import type { ConsensusStatus } from '../../consensus/consensus.ts';
+import type { ConsensusStatus, Quiescence } from '../../consensus/consensus.ts';
 import type { Environment, Message, ProcessId } from '../../environment.ts';
 import { firstId } from '../../incarnation.ts';
 import type {
@@ -23,11 +23,12 @@ import { storageFailure } from '../update-log.ts';
 import { createAntiEntropy } from './anti-entropy.ts';
 import { Coordinator } from './coordinator.ts';
 import { type CopiesState, createCopies } from './copies.ts';
-import { createHintedHandoff } from './hinted-handoff.ts';
+import { createHintedHandoff, PING_INTERVAL } from './hinted-handoff.ts';
 import { messageBytes, type QuorumMessage } from './messages.ts';
 import { checkOptions, quorumOptions, readOptions } from './options.ts';
 import { placeCopies } from './placement.ts';
 import { createRing } from './ring.ts';
+import { type QuorumReplica, spareCopies, writeKeys } from './skipped-time.ts';
 import { contentOf, reconcile, standTheSame } from './versions.ts';
 
 /** Longer than it takes to notice that a replica is back, and to hand on what was kept for it. */
@@ -75,6 +76,9 @@ export const quorum: ReplicationScheme = {
     return antiEntropyInterval === 0 ? Number.POSITIVE_INFINITY : 2 * replicas * antiEntropyInterval + HANDED_ON;
   },
   disputed,
+  spareCopies,
+  writeKeys,
+  ordersByClock: (values) => readOptions(values).conflicts === 'last-write-wins',
   refuses: (values) => (readOptions(values).conflicts === 'siblings' ? ['cas'] : ['cas', 'append']),
   create: createQuorumReplica,
 };
@@ -106,7 +110,7 @@ function createQuorumReplica(
   environment: Environment<Message, unknown>,
   clients: Clients,
   { replicas, domains, options: values }: ReplicationConfig,
-): SchemeReplica {
+): QuorumReplica {
   const { self } = environment;
   const options = readOptions(values);
   const { antiEntropyInterval, tombstoneGrace } = options;
@@ -121,6 +125,14 @@ function createQuorumReplica(
   const antiEntropy = createAntiEntropy(self, replicas, ring, copies, send);
   /** Deletions are looked through ten times while they age. */
   const sweepInterval: Micros = Math.ceil(tombstoneGrace / 10);
+
+  const idle: Quiescence = {
+    period: PING_INTERVAL,
+    keepAliveInterval: Number.POSITIVE_INFINITY,
+    toleratedSilence: Number.POSITIVE_INFINITY,
+    readsAppend: false,
+    deadline: options.requestTimeout,
+  };
 
   const written = (from: ProcessId, token: number): void => {
     if (!coordinator.receive(from, token)) handoff.written(from, token);
@@ -208,7 +220,12 @@ function createQuorumReplica(
       lastIndex: 0,
       membership: { voters: replicas, outgoing: [], learners: [] },
     }),
-    quiescence: () => undefined,
+    quiescence(alive) {
+      const isWritten = !copies.state.dirty && copies.state.syncing === undefined;
+      return isWritten && coordinator.state.operations.size === 0 && handoff.isIdle(alive) ? idle : undefined;
+    },
+    skipped: handoff.skipped,
+    parts: { self, options, ring, copies, handoff },
     state: { copies: copies.state, coordinator: coordinator.state, handoff: handoff.state, own: state },
   };
 

@@ -9,6 +9,9 @@ import type { FailureDomains } from '../replication.ts';
 import { mostDistant, placeCopies, sameDomains } from './placement.ts';
 
 export interface Ring {
+  /** The number of partitions. */
+  readonly parts: number;
+  homesOf(part: number): readonly ProcessId[];
   /** Number of the part of the ring that `key` falls into, and the leaf within it, see `anti-entropy.ts`. */
   placeOf(key: string): KeyPlace;
   homes(key: string): readonly ProcessId[];
@@ -28,6 +31,9 @@ export interface KeyPlace {
 
 export const LEAVES = 64;
 
+/** The places of the keys that were asked for, by placement. All replicas of a store and their incarnations share them. */
+const knownPlaces = new WeakMap<object, Map<string, KeyPlace>>();
+
 /** `domains`: in the order of `replicas`. */
 export function createRing(
   replicas: readonly ProcessId[],
@@ -45,14 +51,16 @@ export function createRing(
       const position = replicas.indexOf(replica);
       return [...positions.keys()].filter((part) => positions[part].includes(position));
     });
-  /** Of the keys that were asked for. */
-  const places = new Map<string, KeyPlace>();
+  const places = knownPlaces.get(positions) ?? new Map<string, KeyPlace>();
+  knownPlaces.set(positions, places);
   const placeOf = (key: string): KeyPlace =>
     getOrCreate(places, key, () => {
       const hash = murmur3(key);
       return { part: hash % parts, leaf: Math.floor(hash / parts) % LEAVES };
     });
   return {
+    parts,
+    homesOf,
     placeOf,
     homes: (key) => homesOf(placeOf(key).part),
     standIn(key, holders, isUsable) {

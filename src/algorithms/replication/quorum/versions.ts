@@ -33,6 +33,9 @@ function replaces(a: Version, b: Version): boolean {
 
 /** What stands of both. The same array as `held` if `others` add nothing. */
 export function reconcile(held: Versions, others: Versions): Versions {
+  // The usual case, which needs no new array.
+  const isSingle = held.length === 1 && others.length === 1 && others[0].vector === undefined;
+  if (isSingle && replaces(others[0], held[0])) return others;
   const news = others.filter((other) => !held.some((version) => same(version, other) || replaces(version, other)));
   if (news.length === 0) return held;
   const staying = held.filter((version) => !news.some((other) => replaces(other, version)));
