@@ -230,8 +230,8 @@ describe('what cannot work', () => {
   });
 
   it('are commands that need an order', () => {
-    expect(problemsOf('', 'at: 1s, cas: k, value: 1')).toEqual([expect.stringContaining('knows no cas')]);
-    expect(problemsOf('', 'at: 1s, append: k')).toEqual([expect.stringContaining('knows no append')]);
+    expect(problemsOf('', 'at: 1s, cas: k, value: 1')).toEqual([expect.stringContaining('does not support cas')]);
+    expect(problemsOf('', 'at: 1s, append: k')).toEqual([expect.stringContaining('does not support append')]);
     expect(problemsOf('conflicts: siblings', 'at: 1s, append: k')).toEqual([]);
   });
 });
