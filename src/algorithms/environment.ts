@@ -1,12 +1,12 @@
 /**
- * The contract between an algorithm and the world that hosts it (simulation, hunt, browser, live).
+ * The contract between an algorithm and its host (simulation, hunt, browser or live cluster).
  *
  * An algorithm is a `Process`: a deterministic state machine whose handlers run one at a time and never await. It
- * touches nothing but its `Environment`. All of its state is plain data. What survives a crash is what it appended to
- * its storage and what had been synced by then; everything else is gone when `start` is called again on a new process.
+ * touches nothing but its `Environment`, and all of its state is plain data. Only records that it appended to its
+ * storage and that were synced survive a crash. After a restart, `start` is called on a new process.
  *
- * Rules for messages and records: plain data; once sent or appended they are nobody's to change (worlds pass them by
- * reference).
+ * Messages and records must be plain data. They must not be modified once sent or appended, because hosts pass them by
+ * reference.
  */
 import type { Micros } from '../core/time.ts';
 import type { ProtocolEvent } from './protocol-event.ts';
@@ -30,9 +30,9 @@ export interface Environment<M extends Message = Message, R = unknown> {
   readonly incarnation?: number;
   /** Monotonic local clock: it drifts, but never jumps. */
   now(): Micros;
-  /** What the operating system calls the time of day: it drifts, is offset, and jumps. */
+  /** The wall clock (time of day): it drifts, has an offset, and may jump. */
   wallClock(): Micros;
-  /** Uniform in [0, 1), from a stream of this process' own. */
+  /** Uniform in [0, 1), from this process's own random stream. */
   random(): number;
   /** Arms timer `id` to fire after `delay` on the local monotonic clock; an armed timer is re-armed. */
   setTimer(id: TimerId, delay: Micros): void;
@@ -42,7 +42,9 @@ export interface Environment<M extends Message = Message, R = unknown> {
   readonly storage: Storage<R>;
   /** Tells observers what happened. Never influences the run. */
   observe(event: ProtocolEvent): void;
-  /** Fail-stop: the process cannot go on (its storage failed, an assertion of its own broke). */
+  /**
+   * Fail-stop: ends the process because it cannot continue, for example after a storage failure or a failed assertion.
+   */
   halt(reason: string): void;
 }
 
@@ -52,9 +54,15 @@ export interface Environment<M extends Message = Message, R = unknown> {
  */
 export interface Storage<R = unknown> {
   append(record: R, bytes: number): void;
-  /** Replaces the whole content at once (new file, sync, rename): after a crash either the old or the new is there. */
+  /**
+   * Replaces the whole content atomically (new file, sync, rename). After a crash, the disk has either the old or the
+   * new content.
+   */
   rewrite(records: readonly R[], bytes: number): void;
-  /** Answers with `synced(token)` once all earlier operations are durable, or `storageFailed(token, …)`. In order. */
+  /**
+   * Calls back `synced(token)` once all earlier operations are durable, or `storageFailed(token, …)`. Callbacks arrive
+   * in order.
+   */
   sync(token: number): void;
 }
 
@@ -66,8 +74,9 @@ export interface Recovered<R = unknown> {
   readonly records: readonly R[];
   /**
    * `clean`: everything that had been appended is there. `torn`: the tail after the last record was cut off or failed
-   * its checksum, as after a power failure: it was never acknowledged unless the disk lied. `corrupt`: a record before
-   * the tail failed its checksum (bit rot): `records` ends before it, in every life until the log is rewritten.
+   * its checksum, as after a power failure: it was never acknowledged, unless the disk lost an fsync. `corrupt`: a
+   * record before the tail failed its checksum (bit rot): `records` ends before it, in every incarnation until the log
+   * is rewritten.
    */
   readonly integrity: 'clean' | 'torn' | 'corrupt';
 }
@@ -81,7 +90,7 @@ export interface Process<M extends Message = Message, R = unknown> {
   storageFailed(token: number, error: StorageError): void;
   /** The stream connection to `peer` broke (it crashed, or nothing got through for too long): in-flight messages are lost. */
   disconnected?(peer: ProcessId): void;
-  /** Computing that was asked for with `token` is done, in worlds that model the time it takes. */
+  /** The CPU job that was submitted with `token` has finished. Called only by hosts that model CPU time. */
   computed?(token: number): void;
   /** @deprecated The simulator no longer calls it. */
   prefetch?(): number;

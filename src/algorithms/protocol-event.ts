@@ -1,4 +1,7 @@
-/** What an algorithm tells its observers. Low-rate events only: applied entries go through `StateMachine.apply`. */
+/**
+ * The events that an algorithm reports to its observers. Low-rate events only: applied entries go through
+ * `StateMachine.apply`.
+ */
 import type { Micros } from '../core/time.ts';
 import type { ProcessId } from './environment.ts';
 
@@ -9,7 +12,7 @@ export interface Membership {
   /** During joint consensus the outgoing voters, else empty. */
   readonly outgoing: readonly ProcessId[];
   readonly learners: readonly ProcessId[];
-  /** How many votes those have that may not have exactly one. Absent: one each. */
+  /** The votes of members that may not have exactly one. Absent: one each. */
   readonly votes?: Readonly<Record<ProcessId, number>>;
 }
 
@@ -28,7 +31,10 @@ export type ProtocolEvent =
       readonly type: 'suspect';
       readonly term: number;
       readonly reason: 'election-timeout' | 'check-quorum';
-      /** Since when it had no sign of the leader, or as leader of a majority, on its own clock; absent if never. */
+      /**
+       * How long, on its own clock, the replica had not heard from the leader or, as the leader, from a majority.
+       * Absent if it never had.
+       */
       readonly silence?: Micros;
     }
   | { readonly type: 'vote'; readonly term: number; readonly candidate: ProcessId; readonly granted: boolean }
@@ -65,6 +71,9 @@ export type ProtocolEvent =
       readonly integrity: 'clean' | 'torn' | 'corrupt';
       readonly term: number;
       readonly lastIndex: number;
-      /** Whom it had voted for in `term`, null for nobody. Absent where votes are not kept apart from terms. */
+      /**
+       * The replica's vote in `term`, or null for none. Absent if the protocol does not store votes separately from
+       * terms.
+       */
       readonly votedFor?: ProcessId | null;
     };

@@ -1,41 +1,45 @@
-/** The levers that faults pull. Everything else about machines is private to `cluster/`. */
+/** The controls that faults use. Everything else about machines is private to `cluster/`. */
 import type { DistributionSpec } from '../core/distributions/distribution.ts';
 import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Topology } from './topology.ts';
 
-/** What happens to traffic from any node in `from` to any node in `to` (one-way; pull it twice for both ways). */
+/**
+ * An impairment of traffic from any node in `from` to any node in `to`. It is one-way; apply it twice for both
+ * directions.
+ */
 export interface LinkImpairment {
   readonly from: readonly NodeId[];
   readonly to: readonly NodeId[];
   /** Nothing gets through. */
   readonly blocked?: boolean;
-  /** Added to the link's own, combined as independent chances. */
+  /** A loss probability, combined with the link's own as an independent event. */
   readonly loss?: number;
   readonly duplicate?: number;
   readonly reorder?: number;
   /** Drawn per message and added to the latency, microseconds. */
   readonly extraLatency?: DistributionSpec;
-  /** Bytes per second; the smallest in force counts. */
+  /** Bytes per second. The lowest active limit applies. */
   readonly bandwidth?: number;
-  /** Meddles with single messages rather than with the link. */
+  /** Affects individual messages instead of the whole link. */
   readonly messages?: MessageTampering;
 }
 
 /**
- * Counted per ordered pair of machines, as messages are sent: lets `skip` matching ones pass, then strikes the next `count`.
- * What other impairments of the kind do does not change the count; the first that strikes a message decides.
+ * Lets `skip` matching messages pass and then affects the next `count`. Messages are counted per ordered pair of
+ * machines as they are sent, regardless of other impairments. If several impairments affect a message, the first one
+ * decides.
  */
 export interface MessageTampering {
-  /** `raft/vote-response`; absent: every message. */
+  /** A message kind such as `raft/vote-response`. Absent: every message. */
   readonly kind?: string;
   readonly skip: number;
   readonly count: number;
   /**
-   * `drop`: lost for good, on a stream as well. `hold`: arrives `by` later than it would have, and what follows overtakes
-   * it, on a stream as well. `duplicate`: a second copy arrives `by` later. `deliver`: arrives `by` after it was sent, however
-   * long the link would take. All but `drop` have it leave its stream and fare as a datagram: a partition takes it, and it may
-   * reach a later life of its receiver.
+   * `drop`: the message is lost, even on a stream. `hold`: it arrives `by` later than it would have, and later messages
+   * overtake it, even on a stream. `duplicate`: a second copy arrives `by` later. `deliver`: it arrives `by` after it
+   * was sent, regardless of the link's latency. With every action but `drop`, the message leaves its stream and travels
+   * as a datagram: a partition drops it, and it may reach a later incarnation of its receiver.
    */
   readonly action: 'drop' | 'hold' | 'duplicate' | 'deliver';
   readonly by: Micros;
@@ -58,20 +62,20 @@ export interface ClusterControl {
   crash(node: NodeId, options?: { readonly torn?: boolean }): void;
   /** Orderly stop: everything pending is synced first (instantly). */
   stop(node: NodeId): void;
-  /** Brings back a crashed or stopped node, and processes that gave up on a running one. No effect on a paused one. */
+  /** Restarts a crashed or stopped node, or the halted processes of a running one. No effect on a paused node. */
   restart(node: NodeId): void;
   pause(node: NodeId): void;
   resume(node: NodeId): void;
-  /** Multiplies the CPU's speed; returns the undo. Effects of several stack. */
+  /** Multiplies the CPU's speed, and returns a function that undoes it. Several calls stack. */
   slowCpu(node: NodeId, factor: number): () => void;
   faultDisk(node: NodeId, fault: DiskFault): () => void;
   /** Flips a bit in a random durable record; found at the next recovery. `record`: 'any' or only the 'tail'. */
   rotDisk(node: NodeId, record: 'any' | 'tail'): void;
-  /** A blank disk at the next restart. */
+  /** The node has an empty disk at its next restart. */
   wipeDisk(node: NodeId): void;
   /** Adds to the rate error of the node's clocks. */
   driftClock(node: NodeId, ppm: number): () => void;
-  /** Both clocks run `by` ahead in an instant: timers that are due by then go off now. */
+  /** Advances both clocks by `by` instantly. Timers that are due by then fire now. */
   rushClock(node: NodeId, by: Micros): void;
   /** Moves the wall clock at once. */
   jumpClock(node: NodeId, by: Micros): void;
@@ -80,13 +84,18 @@ export interface ClusterControl {
   resetConnections(one: readonly NodeId[], other: readonly NodeId[]): void;
 }
 
-/** Who ends a fault that does not end by itself. Each also ends what those before it do. */
+/**
+ * The repair that ends a fault which has no end of its own. Each repair also ends the faults that the earlier ones end.
+ */
 export type Cure = 'restart' | 'replacement' | 'people';
 
-/** What whoever repairs can do to machines, whatever else holds them. */
+/** The operations that repair can apply to machines, independently of active faults. */
 export interface MachineRepairs {
-  /** Turns it off, by default with a power cut; the answer, called once, puts it back. It runs again when nothing else holds it. */
+  /**
+   * Turns the machine off, by default with a power cut. Call the returned function once to release it. The machine
+   * restarts when nothing else keeps it down.
+   */
   turnOff(node: NodeId, how?: 'crash' | 'stop'): () => void;
-  /** Ends what such a cure ends of that machine. Answers the numbers of the faults that no longer hold it. */
+  /** Ends the machine's faults that this repair can end. Returns the ids of the faults that no longer affect it. */
   cure(node: NodeId, by: Cure): readonly number[];
 }

@@ -1,4 +1,4 @@
-/** Where machines stand and what they are made of: plain data. */
+/** The locations and the hardware of the machines: plain data. */
 import type { DistributionSpec } from '../core/distributions/distribution.ts';
 import type { NodeId } from '../kernel/observation.ts';
 
@@ -17,8 +17,8 @@ export interface NodePlan extends Place {
   /** The service that this server was created for. Absent: the topology lists it, and any service may run on it. */
   readonly owner?: string;
   /**
-   * Client machines have no CPU or disk model and take no node faults; partitions of their zone cut them off. The machine of the
-   * control plane takes faults that name it, and is none of the servers.
+   * Client machines have no CPU or disk model and are not affected by node faults; partitions of their zone cut them
+   * off. The control plane's machine is not one of the servers, and is affected by faults that name it.
    */
   readonly role: 'server' | 'client' | 'control-plane';
   readonly machine: MachineSpec;
@@ -43,7 +43,7 @@ export interface DiskSpec {
   readonly bandwidth: number;
   /** Bytes; Infinity for no limit. */
   readonly capacity: number;
-  /** Syncs that wait while one is under way are served by the next one together. */
+  /** Syncs that are requested while one is in progress are all served by the next one. */
   readonly groupCommit: boolean;
 }
 
@@ -54,7 +54,7 @@ export interface ClockSpec {
   readonly drift: number;
 }
 
-/** How messages fare between two places. Loss and kin hold per message, independently. */
+/** The network link between two places. Loss, duplication and reordering are drawn independently for each message. */
 export interface LinkSpec {
   /** One-way, microseconds. */
   readonly latency: DistributionSpec;

@@ -38,7 +38,7 @@ export type ParameterValue = boolean | number | string | Range | DistributionSpe
 
 export interface Parameter {
   readonly type: ParameterType;
-  /** One line: what it does. */
+  /** A one-line description. */
   readonly doc: string;
   /** Absent: the parameter is required, unless `optional`. */
   readonly default?: ParameterValue;
@@ -49,8 +49,8 @@ export interface Parameter {
   readonly min?: number;
   readonly max?: number;
   /**
-   * Values worth a try when configurations are drawn at random, the default among them; absent: the default alone. The first
-   * is the usual one of small and short runs.
+   * The values to try when configurations are drawn at random, including the default. The first is the usual one for
+   * small, short runs. Absent: only the default.
    */
   readonly swarm?: readonly ParameterValue[];
 }
@@ -66,7 +66,7 @@ export interface AlgorithmChoice {
   readonly options: ParameterValues;
 }
 
-/** The values given, and what the descriptors say where there is none; parameters without either are left out. */
+/** Returns the given values, completed with the descriptors' defaults. Parameters that have neither are omitted. */
 export function defaultValues(parameters: Parameters, given: ParameterValues = {}): ParameterValues {
   const values: Record<string, ParameterValue> = {};
   for (const [name, { default: standard }] of Object.entries(parameters)) {
@@ -76,12 +76,12 @@ export function defaultValues(parameters: Parameters, given: ParameterValues = {
   return values;
 }
 
-/** Options that are right one by one and cannot work together, or a text option that cannot be read. */
+/** A conflict between options that are valid on their own, or a text option that cannot be parsed. */
 export interface OptionConflict {
-  /** The one to change: a name in the algorithm's options. */
+  /** The name of the option to change. */
   readonly option: string;
-  /** One sentence without a full stop: what is wrong. */
+  /** What is wrong, in one sentence without a full stop. */
   readonly message: string;
-  /** What would be right. */
+  /** A description of valid input. */
   readonly expected: string;
 }

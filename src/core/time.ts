@@ -1,6 +1,6 @@
 /**
- * Virtual time: an integer number of microseconds held in a double, exact for 285 years.
- * Everything below the scenario floor counts in `Micros`; results count in seconds.
+ * Simulated time: an integer number of microseconds held in a double, exact for 285 years. Everything below the
+ * scenario layer counts in `Micros`; results count in seconds.
  */
 export type Micros = number;
 
@@ -15,5 +15,5 @@ export const YEAR: Micros = 365 * DAY;
 /** Microseconds as seconds. */
 export const toSeconds = (time: Micros): number => time / SECOND;
 
-/** The nearest whole microsecond. For drawn times: `Math.round` branches on their fractions, which no processor can predict. */
+/** Rounds to the nearest microsecond. Use it for random times, on which `Math.round` causes branch mispredictions. */
 export const wholeMicros = (time: number): Micros => Math.floor(time + 0.5);

@@ -1,6 +1,6 @@
 /**
- * A fault is a plain record: what breaks, where, when, for how long. Scenario files, random generators, the hunter
- * and unit tests all speak these records.
+ * A fault is a plain record of what breaks, where, when and for how long. Scenario files, random generators, the hunter
+ * and unit tests all use these records.
  */
 import type { DistributionSpec } from '../core/distributions/distribution.ts';
 import type { ParameterValues } from '../core/parameters.ts';
@@ -11,7 +11,7 @@ export const TIMING_KEYS = [
   ...(['name', 'at', 'every', 'mtbf', 'repair', 'for', 'until', 'from', 'to', 'limit', 'burst'] as const),
 ];
 
-/** When a fault strikes. All on the calendar. */
+/** When a fault is injected, in simulated time. */
 export type FaultSchedule =
   | { readonly type: 'at'; readonly times: readonly Micros[] }
   /** Again and again, the gap drawn anew each time, counted from the start of the previous one. */
@@ -23,7 +23,7 @@ export type FaultSchedule =
   | { readonly type: 'mtbf'; readonly mtbf: DistributionSpec; readonly repair?: DistributionSpec };
 
 export interface FaultSpec {
-  /** Names it for `heal` and for reports; unique in a scenario. Default `kind#position`. */
+  /** The name used by `heal` and in reports; unique in a scenario. Default `kind#position`. */
   readonly name: string;
   readonly kind: string;
   /**
@@ -34,12 +34,12 @@ export interface FaultSpec {
   readonly schedule: FaultSchedule;
   /** How long it lasts; absent: until healed by name, or for ever. Ignored by `mtbf`, which has `repair`. */
   readonly length?: DistributionSpec;
-  /** Chance that a node fault takes neighbours in the same rack (or zone) with it: correlated bursts. */
+  /** Correlated bursts: the probability that a node fault also affects neighbours in the same rack, zone or region. */
   readonly burst?: { readonly share: number; readonly within: 'rack' | 'zone' | 'region'; readonly spread: Micros };
-  /** Not before, not after: calendar bounds. */
+  /** The earliest and the latest simulated time of an injection. */
   readonly from?: Micros;
   readonly to?: Micros;
-  /** At most so many occurrences. */
+  /** The maximum number of occurrences. */
   readonly limit?: number;
   /** Values for the kind's own parameters, defaults filled in. */
   readonly parameters: ParameterValues;

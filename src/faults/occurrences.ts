@@ -1,6 +1,6 @@
 /**
- * The faults in force. Every strike is one occurrence with a number of its own, from the observation of its start to
- * that of its end; what it changed is undone exactly once, whether its time is over or somebody heals it.
+ * Tracks the active faults. Every injection is one occurrence with its own id, which lasts from the observation of its
+ * start to that of its end. Its effect is undone exactly once, when it expires or is healed.
  */
 import type { Cure, MachineRepairs } from '../cluster/control.ts';
 import type { ParameterValues } from '../core/parameters.ts';
@@ -25,10 +25,10 @@ export interface ActiveFault {
   readonly kind: string;
   readonly description: string;
   readonly nodes: readonly NodeId[];
-  /** Calendar times; without `until` it lasts until healed. */
+  /** Simulated times. Without `until`, the fault lasts until it is healed. */
   readonly since: Micros;
   readonly until?: Micros;
-  /** It changes nothing until it ends. */
+  /** The fault causes no further changes until it ends. */
   readonly inert: boolean;
 }
 

@@ -1,15 +1,16 @@
 /**
- * Puts a scenario's faults on the calendar.
+ * Schedules the faults of a scenario in simulated time.
  *
- * - Each fault, and each member of an `each …` target, draws its times from the stream `faults/<fault>/<member>`; random
- *   targets, the kind's own choices and bursts have streams below that name. So faults do not disturb each other.
- * - Explicit times (`at`, `from`, `to`) are taken literally, on the calendar. Random schedules count from `start`, or
- *   from `from` if that is later. Nothing strikes at `end` or after it; what is active then stays so.
- * - A target that is nobody when the fault fires (no leader at the moment) makes it miss; so does a fault without an
- *   end that still holds the same machines. Misses are counted, but not towards `limit`, and the schedule goes on.
- * - A burst is drawn once for each neighbour at each strike (share, delay, length); neighbours do not start bursts, and
- *   do not count towards `limit`.
- * - With `mtbf` a heal by name ends the downtime but does not move the next failure.
+ * - Each fault, and each member of an `each …` target, draws its times from the stream `faults/<fault>/<member>`.
+ *   Random targets, the kind's own choices and bursts use streams below that name, so faults do not affect each other's
+ *   draws.
+ * - Explicit times (`at`, `from`, `to`) are absolute simulated times. Random schedules count from `start`, or from
+ *   `from` if that is later. Nothing is injected at or after `end`; faults that are active then stay active.
+ * - An injection is missed if its target selects no node (for example, there is no leader), or if the fault has no end
+ *   and still affects the same machines. Misses are counted, but not towards `limit`, and the schedule continues.
+ * - A burst is drawn once per neighbour at each injection (share, delay, length). Neighbours do not start bursts and do
+ *   not count towards `limit`.
+ * - With `mtbf`, healing by name ends the downtime but does not move the next failure.
  */
 import type { MachineRepairs } from '../cluster/control.ts';
 import type { Micros } from '../core/time.ts';
@@ -25,19 +26,21 @@ import { targetVocabularyOf } from './target-vocabulary.ts';
 import type { FaultWorld } from './world.ts';
 
 export interface FaultEngine {
-  /** In the order in which they struck. */
+  /** The active faults, in order of injection. */
   active(): readonly ActiveFault[];
-  /** Whether nothing is active but what changes nothing until it ends, such as machines that are down. */
+  /** Whether all active faults are inert: they cause no further changes until they end, like a machine that is down. */
   inert(): boolean;
   /** Ends the active occurrences of one fault; its schedule goes on. */
   heal(name: string): void;
   /** Ends everything that is active; schedules go on. */
   healAll(): void;
-  /** Ends everything that is active and lets nothing strike any more: how liveness after healing is tested. */
+  /** Ends all active faults and prevents further injections. Used to check liveness after healing. */
   stop(): void;
-  /** Times that a fault was due and did not strike: its target was nobody, or in its hold already. */
+  /**
+   * The number of injections that were missed because the target selected no node or was already affected by the fault.
+   */
   missed(): number;
-  /** For those who repair what is broken. */
+  /** The operations that repair rules use. */
   readonly repairs: MachineRepairs;
 }
 

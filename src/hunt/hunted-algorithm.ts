@@ -1,4 +1,4 @@
-/** What is hunted: whatever keeps the copies of a store in step, a consensus protocol or a replication scheme; a failure detector; or an election recipe. */
+/** The subject of a hunt: a consensus protocol, a replication scheme, a failure detector or an election recipe. */
 
 import type { ConsensusProtocol } from '../algorithms/consensus/consensus.ts';
 import { consensusProtocols, withConsensus } from '../algorithms/consensus/registry.ts';

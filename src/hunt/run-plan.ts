@@ -1,7 +1,7 @@
 /**
- * Runs a plan and holds it against everything. Nothing is measured. The run ends at its first violation, and a while after
- * each kind of call was answered after the healing, once every replica has what was written and nothing is under way: what
- * lies beyond is an idle cluster.
+ * Runs a plan and checks all properties, without measuring anything. The run ends at its first violation. Otherwise it
+ * ends shortly after the cluster has become idle: each kind of call has been answered after the healing, every replica
+ * has all writes, and nothing is in flight.
  */
 
 import { MILLISECOND, type Micros, SECOND, toSeconds } from '../core/time.ts';

@@ -1,30 +1,31 @@
 /**
  * The pending events, ordered by (time, priority, sequence number).
  *
- * An event lives in a *slot* (its record); *entries* (time, slot) are sorted, touching slots only to break ties. The few
- * that are due next are `near`, a sorted stack: taking one off moves nothing, and of so few, moving some to let another
- * in is quicker than a heap, whose branches no processor can predict. What is due later waits in `far-events.ts`, without
- * order, where it costs the same however many there are, and comes in a handful at a time.
+ * An event is stored in a *slot*. Only *entries* (time, slot) are sorted; slots are read only to break ties. The few
+ * events that are due next are in `near`, a sorted stack. Popping moves nothing, and for so few entries an insertion is
+ * faster than a heap, whose branches are unpredictable. Later events wait unsorted in `far-events.ts`, at a cost that
+ * does not depend on their number, and move to `near` a few at a time.
  *
- * Events of one instant cannot be told apart by time, so very many of them may be near. They come in from the last to the
- * first, so that each lands on top. An event that joins them later and would have to pass more than a few goes to a heap,
- * `crowd`, which is empty otherwise.
+ * Time cannot separate events of the same instant, so very many of them may be near. They are inserted from last to
+ * first, so that each lands on top. An event that is added later and would have to pass more than a few goes to the
+ * heap `crowd`, which is otherwise empty.
  *
- * A slot keeps the order of its entry unchanged, and is not used again, until that entry has surfaced: nothing that is
- * sorted ever changes behind our back. Cancelling and re-arming are lazy and cannot pile up:
- * - `rearm` to a later time only notes the target, O(1). When the entry surfaces it is seated once more with the true
- *   time. A timer that is re-armed at every heartbeat thus owns one entry, however often it is re-armed.
- * - `rearm` to an earlier time takes a second slot, which *stands in* until it fires or the entry of the first surfaces.
- * - `cancel` marks the slot, O(1), and leaves a dead entry. When more than half of the entries are dead all are
- *   gone through, O(n), so dead entries cost amortised O(1).
- * - `rest` cancels as well, but leaves the handle good for `rearm` while the entry is there. A timeout that is set for every
- *   call and hardly ever fires thus owns one entry, too.
+ * A slot keeps the sort key of its entry, and is not reused, until that entry has reached the top, so sorted data never
+ * changes. Cancelling and re-arming are lazy, and their leftovers are bounded:
+ * - `rearm` to a later time only records the new time, O(1). When the entry reaches the top it is reinserted with that
+ *   time. A timer that is re-armed at every heartbeat therefore has one entry.
+ * - `rearm` to an earlier time takes a second slot, a *stand-in*, until it fires or the first slot's entry reaches the
+ *   top.
+ * - `cancel` marks the slot, O(1), and leaves a dead entry. When more than half of the entries are dead they are swept,
+ *   O(n), so dead entries cost amortised O(1).
+ * - `rest` also cancels, but the handle stays valid for `rearm` while the entry exists. A timeout that is set for every
+ *   call and rarely fires therefore has one entry, too.
  *
- * An event that needs no handle and is due before all others, as the next arrival or a message to a neighbour often is, takes
- * neither slot nor entry: it waits in `front`, until it fires or another one comes that is not later.
+ * An event that needs no handle and is due before all others, as the next arrival or a message to a neighbour often is,
+ * takes no slot and no entry. It waits in `front` until it fires or an event arrives that is not later.
  *
- * Nothing is allocated but when an array doubles. Hot path: plain loops on purpose, and what is rare has functions of its
- * own, so that compilers can inline the rest; measured by `npm run bench` (hold model).
+ * Nothing is allocated except when an array doubles. This is a hot path: it uses plain loops, and rare cases have their
+ * own functions so that the rest can be inlined. `npm run bench` measures it (hold model).
  */
 import { cacheAlignedArray, enlarged, integersOf } from '../core/cache-aligned-array.ts';
 import type { Micros } from '../core/time.ts';
@@ -92,9 +93,9 @@ const MANY = 1024;
 export const PREFETCH_BATCH = 64;
 
 /**
- * Reads from memory what `count` events of one handler will need, by their first integers, and changes nothing. In short
- * loops, one for each thing, so that the processor waits for those of all events at the same time. Returns anything made
- * of what it read: what nobody uses, compilers do not read. `count` is at most `PREFETCH_BATCH`.
+ * Loads into the CPU cache the data that `count` events of one handler will need, given their first integers, and
+ * changes nothing. Use one short loop per array, so that the cache misses overlap. Return any value computed from the
+ * data, or the compiler removes the reads. `count` is at most `PREFETCH_BATCH`.
  */
 export type Prefetch = (firsts: Int32Array, count: number) => number;
 

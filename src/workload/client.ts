@@ -70,9 +70,9 @@ export interface ScriptedOperation {
   readonly at: Micros;
   readonly f: OperationName;
   readonly key: string;
-  /** What is written or appended; absent: a value of its own, as other clients have. */
+  /** The value to write or append. Absent: the client generates a unique value. */
   readonly value?: number | string;
-  /** Of a `cas`. */
+  /** The expected value of a `cas`. */
   readonly expected?: number | string | null;
   /** The node whose replica is asked first; absent: whoever the client believes to lead. */
   readonly via?: NodeId;

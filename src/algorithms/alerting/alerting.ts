@@ -1,24 +1,25 @@
 /**
- * The contract of an alerting rule: an expression over what a monitoring system has collected of a service. It is looked at
- * every evaluation interval; what becomes of that, as time goes by, is the same for all rules: `alert-states.ts`.
+ * The contract of an alerting rule: an expression over the metrics that a monitoring system has collected for a
+ * service. It is evaluated at every evaluation interval. The states that an alert then passes through are the same for
+ * all rules: see `alert-states.ts`.
  */
 import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 
-/** What the monitoring system knows of a service. Windows end with the newest sample that has arrived. */
+/** The collected metrics of a service. Windows end at the newest sample that has arrived. */
 export interface MonitoredService {
   readonly name: string;
-  /** Share of the requests that failed, of those that ended in the window. NaN if none did. */
+  /** The share of failures among the requests that ended in the window. NaN if none ended. */
   errors(window: Micros): number;
   /** Requests that ended, per second. */
   requests(window: Micros): number;
-  /** Microseconds that so many of the answers took at most. NaN without any. */
+  /** The latency at this quantile, in microseconds. NaN if there was no response. */
   latency(quantile: number, window: Micros): number;
-  /** Cores in use over cores there are. NaN if none was there. */
+  /** Cores in use divided by available cores. NaN if no core was available. */
   utilization(window: Micros): number;
-  /** Requests that wait at its servers, on average. */
+  /** The mean number of requests queued at the service's servers. */
   queue(window: Micros): number;
-  /** Servers that take requests. */
+  /** The number of servers that accept requests. */
   ready(): number;
   /** Machines that did not answer the newest scrape, and those that did. */
   silent(): readonly number[];
@@ -26,37 +27,40 @@ export interface MonitoredService {
   nameOf(machine: number): string;
 }
 
-/** An element that an expression holds for: a machine by its number, or the service as a whole. */
+/** The subject of an alert: a machine, by its number, or the service as a whole. */
 export type AlertElement = number;
 export const WHOLE_SERVICE: AlertElement = -1;
 
 export interface AlertExpression {
-  /** The elements for which it holds; each fires by itself. */
+  /** The elements for which the expression is true. Each fires separately. */
   holds(service: MonitoredService): readonly AlertElement[];
-  /** For people, in one line: `store: errors 5.2 %, more than 5 %`. */
+  /** A one-line explanation for users: `store: errors 5.2 %, more than 5 %`. */
   explain(service: MonitoredService, element: AlertElement): string;
 }
 
 export interface AlertingRule {
-  /** The option that a rule of this kind always has, by which a scenario chooses it. */
+  /** The option that every rule of this kind has. A scenario selects the kind by it. */
   readonly name: string;
   /** One line for `fivenines list`. */
   readonly summary: string;
   readonly source: string;
-  /** As it stands in a scenario. */
+  /** An example in the syntax of a scenario file. */
   readonly example: string;
   readonly options: Parameters;
-  /** Asked when a scenario is read, with defaults filled in, once each option is right by itself. */
+  /**
+   * Checks the options for conflicts when a scenario is read. Defaults are filled in, and each option is valid on its
+   * own.
+   */
   check?(options: ParameterValues): OptionConflict | undefined;
-  /** How far back it looks. */
+  /** The length of the rule's look-back window. */
   window(options: ParameterValues): Micros;
-  /** What it looks at: counts of requests, how hard servers work, or whether machines answer. */
+  /** The metrics that the rule reads: request counts, server load, or whether machines answer scrapes. */
   reads(options: ParameterValues): 'requests' | 'load' | 'machines';
-  /** `objective`: share of the requests that are to be answered, where its options have none. */
+  /** `objective`: the target share of successful requests, used if the options specify none. */
   create(options: ParameterValues, objective: number): AlertExpression;
 }
 
-/** What every alert has, whatever its rule: as in Prometheus' rule files. */
+/** The options that all alerts share, as in Prometheus rule files. */
 export const ALERT_OPTIONS: Parameters = {
   service: {
     type: 'text',

@@ -1,4 +1,4 @@
-/** The alerting rules by the option that a scenario chooses them by. Plug-ins add theirs before a scenario is read. */
+/** The registry of alerting rules, by the option that selects them. Plug-ins add theirs before a scenario is read. */
 import { addToRegistry, whileInRegistry } from '../../core/add-to-registry.ts';
 import type { AlertingRule } from './alerting.ts';
 import { burnRate } from './burn-rate.ts';
@@ -8,7 +8,10 @@ const rules = new Map<string, AlertingRule>([threshold, burnRate].map((rule) => 
 
 export const alertingRules: ReadonlyMap<string, AlertingRule> = rules;
 
-/** Makes `rule` known by its name, which is one of its options. Throws if the name is taken, or if something is missing in it. */
+/**
+ * Registers `rule` under its name, which is one of its options. Throws if the name is taken or a required member is
+ * missing.
+ */
 export const registerAlertingRule = (rule: AlertingRule): void =>
   addToRegistry(rules, rule, {
     called: 'an alerting rule',

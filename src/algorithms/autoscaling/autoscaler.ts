@@ -1,6 +1,6 @@
 /**
- * The contract of an autoscaler: a control loop that reads the metrics of a service, as late and as incomplete as its
- * pipeline delivers them, and says how many instances there should be, or how large they should be.
+ * The contract of an autoscaler: a control loop that reads a service's metrics and decides the number or the size of
+ * its instances. The metrics pipeline may deliver metrics late or not at all.
  */
 import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
@@ -11,7 +11,7 @@ export interface ObservedInstance {
   readonly phase: 'pending' | 'running' | 'failed';
   readonly terminating: boolean;
   readonly ready: boolean;
-  /** When it was started, and when it last became ready or unready. */
+  /** When the instance was started, and when it last became ready or unready. */
   readonly startedAt: Micros;
   readonly readinessChangedAt: Micros;
   /** Cores requested. */
@@ -20,30 +20,30 @@ export interface ObservedInstance {
   readonly usage?: { readonly cores: number; readonly sampledAt: Micros; readonly window: Micros };
 }
 
-/** What a decision is made from. */
+/** The input of a scaling decision. */
 export interface ScalingObservation {
   readonly now: Micros;
-  /** Instances asked for at present. */
+  /** The number of instances currently requested. */
   readonly replicas: number;
   readonly instances: readonly ObservedInstance[];
-  /** Of the service as a whole, averaged as the pipeline does; absent where nothing has arrived. */
+  /** The request rate of the whole service, as averaged by the pipeline. Absent if no metric has arrived. */
   readonly requestsPerSecond?: number;
-  /** Requests that wait or are in progress: a backlog that is being worked on is still a backlog. */
+  /** The number of requests that are queued or in progress. Both count as backlog. */
   readonly queueLength?: number;
   /** Seconds, 99th percentile of the sojourn time. */
   readonly latency?: number;
 }
 
 export interface ScalingDecision {
-  /** Instances wanted. */
+  /** The desired number of instances. */
   readonly replicas: number;
-  /** Cores wanted for each instance; absent: as they are. */
+  /** The desired cores per instance. Absent: unchanged. */
   readonly request?: number;
-  /** Why, for people, in one line: `cpu 91 % of a target of 60 %: 4 → 6`. */
+  /** A one-line reason for users: `cpu 91 % of a target of 60 %: 4 → 6`. */
   readonly reason: string;
 }
 
-/** Instances wanted at least and at most; they hold for every decision. */
+/** The minimum and maximum number of instances. They apply to every decision. */
 export interface ReplicaBounds {
   readonly min: number;
   readonly max: number;
@@ -61,9 +61,12 @@ export interface AutoscalingAlgorithm {
   readonly summary: string;
   readonly source: string;
   readonly options: Parameters;
-  /** What it decides on. Absent: how many instances there are. */
+  /** What the algorithm scales. Absent: the number of instances. */
   readonly decides?: 'size' | 'nothing';
-  /** Asked when a scenario is read, with defaults filled in, once each option is right by itself. */
+  /**
+   * Checks the options for conflicts when a scenario is read. Defaults are filled in, and each option is valid on its
+   * own.
+   */
   check?(options: ParameterValues): OptionConflict | undefined;
   /** `options`: validated, defaults filled in. */
   create(options: ParameterValues, bounds: ReplicaBounds): Autoscaler;

@@ -19,7 +19,7 @@ const algorithms = new Map<string, AutoscalingAlgorithm>(
 
 export const autoscalingAlgorithms: ReadonlyMap<string, AutoscalingAlgorithm> = algorithms;
 
-/** Makes `algorithm` known by its name. Throws if the name is taken, or if something is missing in it. */
+/** Registers `algorithm` under its name. Throws if the name is taken or a required member is missing. */
 export const registerAutoscaling = (algorithm: AutoscalingAlgorithm): void =>
   addToRegistry(algorithms, algorithm, {
     called: 'an autoscaling algorithm',

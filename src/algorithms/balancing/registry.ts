@@ -55,7 +55,7 @@ const algorithms = byName([...withinSessions.values(), stickySessions(withinSess
 
 export const balancingAlgorithms: ReadonlyMap<string, BalancingAlgorithm> = algorithms;
 
-/** Makes `algorithm` known by its name. Throws if the name is taken, or if something is missing in it. */
+/** Registers `algorithm` under its name. Throws if the name is taken or a required member is missing. */
 export function registerBalancing(algorithm: BalancingAlgorithm): void {
   const needs = ['options', 'create(environment, options)'];
   addToRegistry(algorithms, algorithm, { called: 'a balancing algorithm', needs });

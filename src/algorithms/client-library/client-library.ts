@@ -1,8 +1,9 @@
 /**
- * The contract of the client library of replicated stores: calls of users in, requests to replicas out. Which replica is asked, for
- * reads too, when a call is made again and when it is given up, and what keeps a repeated write from taking effect twice.
+ * The contract of a client library for replicated stores. It turns user calls into requests to replicas. It decides
+ * which replica gets a write or a read, when a call is retried or abandoned, and how a retried write is kept from
+ * taking effect twice.
  *
- * Requests and answers are those of `store-messages.ts`, whatever consensus protocol and state machine the store has.
+ * Requests and responses are those of `store-messages.ts`, for every consensus protocol and state machine.
  */
 import type { Parameters, ParameterValues } from '../../core/parameters.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
@@ -32,29 +33,29 @@ export interface ClientLibrary {
 
 export type OperationName = 'read' | 'write' | 'cas' | 'append' | 'delete';
 
-/** What a caller insists on; where it says nothing, the client chooses. */
+/** The caller's requirements for one operation. The client chooses any value that is absent. */
 export interface Demand {
-  /** What is written or appended; absent: a value of its own. */
+  /** The value to write or append. Absent: the client generates a unique value. */
   readonly value?: number | string;
-  /** Of a `cas`. */
+  /** The expected value of a `cas`. */
   readonly expected?: number | string | null;
-  /** Whom to ask first. */
+  /** The replica to ask first. */
   readonly via?: ProcessId;
-  /** How long it may take, if that is less than the client's own timeout. */
+  /** The time limit, if it is shorter than the client's own timeout. */
   readonly timeout?: Micros;
 }
 
 /** Starts an operation on a client machine, on behalf of a user. */
 export type Invoke = (f: OperationName, key: string, user: number, demand?: Demand) => void;
 
-/** What its callers have set, and whom it may ask. */
+/** The client's settings and the replicas that it may contact. */
 export interface ClientPlan {
   /** The replicas to ask, tried in this order, starting with number `first`. */
   readonly replicas: readonly ProcessId[];
   readonly first: number;
-  /** Whom to ask for what; absent: `one`. */
+  /** Which replicas take which operations. Default: `one`. */
   readonly entryPoints?: EntryPoints;
-  /** Replicas in the zone of the client machine, where there is a choice. */
+  /** The replicas in the client machine's zone, preferred if the client has a choice. */
   readonly near?: readonly ProcessId[];
   /** Spares, and replicas that an operator has switched off or has yet to start when the client starts. */
   readonly standby?: readonly ProcessId[];
@@ -62,7 +63,7 @@ export interface ClientPlan {
   readonly attemptTimeout: Micros;
   readonly retry: RetrySpec;
   readonly valueBytes: number;
-  /** For back-off. */
+  /** The random stream for back-off. */
   readonly random: RandomStream;
 }
 
@@ -76,7 +77,10 @@ export type FailureReason = (typeof FAILURE_REASONS)[number];
 
 /** An operation in flight. */
 export interface StoreOperation {
-  /** Unique in the run: `serial number · 10⁶ + process`, the same whatever other clients do. Also what it writes. */
+  /**
+   * `serial number · 10⁶ + process`: unique in the run and independent of other clients. It is also the value that the
+   * operation writes.
+   */
   readonly id: number;
   readonly user: number;
   readonly f: OperationName;
@@ -85,14 +89,16 @@ export interface StoreOperation {
   readonly value: Value;
   attempts: number;
   /**
-   * The longest time that an attempt waited for the replica that had answered this machine last, whether in vain or not; 0
-   * if it asked others only.
+   * The longest time that an attempt waited, successfully or not, for the replica that last answered this machine. 0 if
+   * only other replicas were asked.
    */
   waited: Micros;
 }
 
 export interface OperationOutcome {
-  /** `fail`: it certainly had no effect, and never will. `info`: nobody knows. Histories are judged by it. */
+  /**
+   * `fail`: the operation had no effect and never will. `info`: the outcome is unknown. History checks rely on this.
+   */
   readonly type: 'ok' | 'fail' | 'info';
   /** What a `read` found, else the operation's own value. */
   readonly value: Value;
@@ -100,17 +106,17 @@ export interface OperationOutcome {
   readonly position?: { readonly index: number; readonly term: number };
 }
 
-/** Told of every operation once when it begins and once when it is over: whoever called waits for that. */
+/** Notified once when each operation begins and once when it ends. The caller waits for the second notification. */
 export interface ClientObserver {
   invoked(operation: StoreOperation): void;
   completed(operation: StoreOperation, outcome: OperationOutcome): void;
 }
 
-/** The library at work on one client machine: a process that answers callers. */
+/** The client library on one client machine: a process that serves callers. */
 export interface StoreClient extends Process {
   readonly invoke: Invoke;
   /** Operations in flight. */
   pending(): number;
-  /** The same one by one, with what each has waited so far. */
+  /** The operations in flight, each with the time that it has waited so far. */
   waiting(): readonly StoreOperation[];
 }

@@ -10,14 +10,14 @@ const libraries = new Map<string, ClientLibrary>([[sessionClient.name, sessionCl
 
 export const clientLibraries: ReadonlyMap<string, ClientLibrary> = libraries;
 
-/** Makes `library` known by its name. Throws if the name is taken, or if something is missing in it. */
+/** Registers `library` under its name. Throws if the name is taken or a required member is missing. */
 export const registerClientLibrary = (library: ClientLibrary): void =>
   addToRegistry(libraries, library, {
     called: 'a client library',
     needs: ['options', 'create(environment, plan, observer, options)'],
   });
 
-/** A library with its options. */
+/** Creates a client from a library and its options. */
 export type ClientFactory = (
   environment: Environment<Message, unknown>,
   plan: ClientPlan,

@@ -1,6 +1,6 @@
 /**
- * The contract of a consensus protocol: a replicated log that drives a state machine. Raft, Multi-Paxos and whatever
- * comes later stand behind it, so nothing above this file knows which one runs.
+ * The contract of a consensus protocol: a replicated log that drives a state machine. Raft, Multi-Paxos and plug-ins
+ * implement it, so higher layers do not depend on the protocol.
  *
  * A service hosts one `Consensus` per replica. The service proposes commands and reads on behalf of clients; the
  * protocol calls back into the `StateMachine` it was given, in log order.
@@ -22,25 +22,31 @@ export interface LogPosition {
   readonly term: number;
 }
 
-/** What the protocol drives. Implemented by the service. */
+/** The state machine that the protocol drives. The service implements it. */
 export interface StateMachine {
-  /** A committed entry, in order, each once per life of the process. `command` is undefined for no-ops and configuration entries. */
+  /**
+   * Applies a committed entry. Entries arrive in order, once per incarnation of the process. `command` is undefined for
+   * no-ops and configuration entries.
+   */
   apply(index: number, term: number, command: Command | undefined): void;
   /** The whole state after the last applied entry, as plain data that later `apply` calls do not change. */
   snapshot(): { readonly data: unknown; readonly bytes: number };
   /** Replaces the state by a snapshot whose last entry is `position`. */
   restore(data: unknown, position: LogPosition): void;
   /**
-   * Replaces the state by one that an earlier life of this process had come to, further on than the present one: what was
-   * applied then need not be applied again. Its last entry is at or before `last` and has the term that `termAt` says.
-   * Answers its index, or undefined where nothing was replaced. Absent: a restart applies everything again.
+   * Replaces the state by a more advanced one that an earlier incarnation of this process had reached, so that its
+   * entries need not be applied again. The last entry of that state is at or before `last` and has the term that
+   * `termAt` returns. Returns the index of that entry, or undefined if nothing was replaced. Absent: a restart applies
+   * every entry again.
    */
   resume?(last: number, termAt: (index: number) => number | undefined): number | undefined;
-  /** A read that `Consensus.read(token)` started may be answered from the state as it is now. */
+  /** The read that `Consensus.read(token)` started may be answered from the current state. */
   readReady(token: number): void;
-  /** It may not: leadership was lost, or cannot be confirmed. The read has no effect and may be retried elsewhere. */
+  /**
+   * The read failed because leadership was lost or cannot be confirmed. It has no effect and may be retried elsewhere.
+   */
   readFailed(token: number): void;
-  /** Who leads, as far as this process knows; called at every change. */
+  /** Called whenever this process's view of the leader changes. */
   leaderChanged(leader: ProcessId | undefined, term: number): void;
   /** The process stopped leading: proposals that are not applied yet have an unknown outcome. */
   leadershipLost(): void;
@@ -67,30 +73,39 @@ export interface ConsensusStatus {
   readonly appliedIndex: number;
   readonly lastIndex: number;
   readonly membership: Membership;
-  /** Where several versions of a protocol work together: which one this replica runs, and which one the cluster has finalized. */
+  /**
+   * For a protocol with several versions: the version that this replica runs, and the one that the cluster has
+   * finalized.
+   */
   readonly versions?: { readonly runs: string; readonly finalized: string };
 }
 
 /**
- * What a replica at rest does for ever as long as nothing but keep-alives reaches it and those are not late: it
- * changes nothing that a client, an operator or another replica could see. On the local clock.
+ * The behaviour of a quiescent replica. As long as it receives only keep-alives, and receives them in time, it changes
+ * nothing that a client, an operator or another replica could observe. Times are on the local clock.
  */
 export interface Quiescence {
-  /** What it does repeats itself after this long. */
+  /** The replica's behaviour repeats with this period. */
   readonly period: Micros;
-  /** Between two keep-alives. */
+  /** The time between two keep-alives. */
   readonly keepAliveInterval: Micros;
-  /** Silence up to this long makes nobody act. */
+  /** The longest silence to which no replica reacts. */
   readonly toleratedSilence: Micros;
   /** Reads append to the log, as writes do. */
   readonly readsAppend: boolean;
-  /** A write waits for one replica in particular, or for all: it is slow as soon as one is. Absent: it waits for a majority. */
+  /**
+   * A write waits for one particular replica or for all, so one slow replica delays it. Absent: a write waits for a
+   * majority.
+   */
   readonly waitsForEach?: true;
   /** The order in which replicas sync a write: along a `chain`, or the leader before the others. Absent: all at once. */
   readonly order?: 'chain' | 'leader-first';
-  /** It renews a lease from its configuration service at this interval. Each lasts so long from its request. */
+  /**
+   * The replica renews a lease from its configuration service every `interval`. A lease is valid for `lasts` from its
+   * request.
+   */
   readonly lease?: { readonly interval: Micros; readonly lasts: Micros };
-  /** It gives a request up after this long. */
+  /** The replica abandons a request after this time. */
   readonly deadline?: Micros;
 }
 
@@ -102,37 +117,38 @@ export interface Consensus<M extends Message = Message, R = unknown> extends Pro
   transferLeadership(to: ProcessId): void;
   status(): ConsensusStatus;
   /**
-   * Whether it is at rest: caught up, with nothing under way. Replicas that are not `alive` are not waited for.
-   * undefined where that is not so or cannot be told.
+   * Returns the replica's idle behaviour if it is quiescent: caught up, with nothing in flight. Replicas that are not
+   * `alive` are disregarded. Returns undefined if the replica is not quiescent or cannot tell.
    */
   quiescence(alive: (process: ProcessId) => boolean): Quiescence | undefined;
   /**
-   * What has to come before it can go on, for people: `votes of term 7: has n1; needs 1 of n2, n3`. undefined for nothing.
-   * `name` says what processes are called; without it they have their numbers.
+   * Describes what the replica is waiting for: `votes of term 7: has n1; needs 1 of n2, n3`. Returns undefined if it is
+   * not waiting. `name` gives the names of processes; without it, their ids are used.
    */
   awaiting?(name?: (process: ProcessId) => string): string | undefined;
-  /** Plain data of this process, for snapshots, hashes and printing by a world. */
+  /** The state of this process as plain data, which the host may snapshot, hash and print. */
   readonly state: unknown;
 }
 
 /**
- * Watches the log of one replica, entry by entry; must not influence it. In protocols without a contiguous log, an index
- * is a slot and a term the ballot in which its value was accepted; values that are only learned to be chosen are not
- * appended.
+ * Observes the log of one replica, entry by entry, and must not influence it. In protocols without a contiguous log, an
+ * index is a slot and a term is the ballot in which its value was accepted; values that are only learned to be chosen
+ * are not appended.
  *
- * At the start of each life, before its first role is told, and when a snapshot replaces the log, the log is told anew: `truncated(b + 1)`, where a
- * snapshot stands for everything up to `b`, then the entries above `b`, then what is known to be committed.
+ * The protocol reports the whole log again at the start of each incarnation, before it reports its first role, and when
+ * a snapshot replaces the log. It calls `truncated(b + 1)`, where a snapshot covers everything up to `b`, then reports
+ * the entries above `b`, and then the commit index.
  */
 export interface LogObserver {
-  /** (index, term) is now in the log of this process, durable or not, in place of what may have stood at `index`. */
+  /** (index, term) is now in the log of this process, durable or not. It replaces any previous entry at `index`. */
   appended(index: number, term: number, command: Command | undefined): void;
-  /** The entries from `from` on are gone. */
+  /** The entries from index `from` onwards were removed. */
   truncated(from: number): void;
   /** The process knows that everything up to `index` is committed. */
   committed(index: number): void;
 }
 
-/** What a decision rested on, for whoever tells why a run went as it did. */
+/** The evidence on which a replica based a decision. Annotated traces use it to explain a run. */
 export type Grounds =
   /** Reads may be answered: these have confirmed that nobody else leads, lately or, for a `lease`, a while ago. */
   | { readonly of: 'read'; readonly by: readonly ProcessId[]; readonly lease: boolean }
@@ -141,11 +157,14 @@ export type Grounds =
 
 export type LogStructure = 'contiguous' | 'slots';
 
-/** Who has a value chosen, where each slot is decided for itself. */
+/** The quorum rule of a protocol that decides each slot separately. */
 export interface SlotRule {
   /** A configuration that is chosen in slot i decides from slot i + α on. */
   readonly alpha: number;
-  /** How many of so many votes must have accepted it: of so many voters, where each has one. */
+  /**
+   * The number of accepting votes needed to choose a value, out of `votes`. Unless votes are weighted, each voter has
+   * one.
+   */
   quorum(votes: number): number;
 }
 
@@ -154,72 +173,80 @@ export interface ConsensusConfig {
   readonly voters: readonly ProcessId[];
   readonly learners: readonly ProcessId[];
   readonly options: ParameterValues;
-  /** Which one this is of several groups that share machines, each with keys of its own. Absent: the only one. */
+  /**
+   * This group's position among several groups that share machines and partition the keys. Absent: there is only one
+   * group.
+   */
   readonly shard?: { readonly index: number; readonly of: number };
   /**
-   * How long clients would wait for an answer if `leader` led, by what its host has seen of their load and knows of the
-   * network; undefined where it cannot tell. Absent: never.
+   * Estimates the clients' latency if `leader` were the leader, from the load that the host has observed and its
+   * knowledge of the network. Returns undefined if there is no estimate. Absent: there never is one.
    */
   readonly expectedLatency?: (leader: ProcessId) => Micros | undefined;
   /**
-   * Whether the whole cluster runs this version or a later one and will not go back: what an earlier one cannot read is written
-   * from then on, and not before. Absent: there is nobody who runs another version.
+   * Whether the whole cluster runs this version or a later one and will not roll back. Data that an earlier version
+   * cannot read may be written only from then on. Absent: all replicas run the same version.
    */
   readonly finalized?: () => boolean;
-  /** Absent where nobody looks. */
+  /** Absent if the log is not observed. */
   readonly log?: LogObserver;
-  /** To be told of grounds. Absent where nobody asks. */
+  /** Receives the evidence for the replica's decisions. Absent if no observer needs it. */
   readonly why?: (grounds: Grounds) => void;
 }
 
-/** How one version of a protocol reads what another one wrote. What is absent here is read as it stands. */
+/**
+ * How one version of a protocol reads the messages and records of another. Without a function, they are read unchanged.
+ */
 export interface Translation {
-  /** undefined: the message is passed over. */
+  /** Returns undefined to ignore the message. */
   message?(message: Message): Message | undefined;
-  /** undefined: the record is passed over, and stays on the disk as it is. */
+  /** Returns undefined to skip the record, which stays on the disk unchanged. */
   record?(record: unknown): unknown;
 }
 
 /**
- * Makes a protocol the next version of another one, so that replicas of both work together while a cluster is upgraded. Where a
- * function throws, whoever was to read that gives up, with what the error says.
+ * Declares a protocol to be the next version of another, so that replicas of both interoperate during a rolling
+ * upgrade. If a translation throws, the replica that was reading halts with the error's message.
  */
 export interface Succession {
-  /** Name of the version before. */
+  /** The name of the previous version. */
   readonly of: string;
-  /** How this version reads what the one before wrote. */
+  /** How this version reads what the previous version wrote. */
   readonly up?: Translation;
-  /** How the one before reads what this version writes. */
+  /** How the previous version reads what this version writes. */
   readonly down?: Translation;
 }
 
-/** A protocol as the registry knows it. */
+/** The registry entry of a consensus protocol. */
 export interface ConsensusProtocol {
   readonly name: string;
   /** One line for `fivenines list`. */
   readonly summary: string;
   readonly source: string;
   readonly options: Parameters;
-  /** Of the next version of a protocol that is registered as well. */
+  /** Present if this is the next version of another registered protocol. */
   readonly succeeds?: Succession;
   /**
-   * Asked when a scenario is read, with defaults filled in, once each option is right by itself. `voters`: how many there
-   * are when the cluster boots, and `nameOf` what they are called, from 0 on, if that is known.
+   * Checks the options for conflicts when a scenario is read. Defaults are filled in, and each option is valid on its
+   * own. If they are known, `voters` is the initial number of voters and `nameOf` gives their names, numbered from 0.
    */
   check?(options: ParameterValues, voters?: number, nameOf?: (voter: number) => string): OptionConflict | undefined;
   /**
-   * What a log is here: `contiguous` (the default) is without gaps, and equal terms at an index mean equal logs up to it
-   * (log matching); in `slots` each index is decided for itself.
+   * The log structure. `contiguous` (default): the log has no gaps, and equal terms at an index imply equal logs up to
+   * that index (log matching). `slots`: each index is decided separately.
    */
   readonly logs?: LogStructure;
   /**
-   * How long a call may wait for a timer of the protocol though nothing is wrong: what it gathers commands for, or the next
-   * heartbeat where it sends them with that. `options`: with defaults filled in. Absent: not known.
+   * How long a call may wait for a protocol timer when there are no faults: the batching delay, or the next heartbeat
+   * if commands are sent with heartbeats. `options` has its defaults filled in. Absent: unknown.
    */
   pause?(options: ParameterValues): Micros;
-  /** For observers, who count for themselves. `options`: with defaults filled in. Absent: contiguous logs. */
+  /**
+   * The quorum rule, for observers that count accepted values themselves. `options` has its defaults filled in. Absent
+   * for contiguous logs.
+   */
   slotRule?(options: ParameterValues): SlotRule;
-  /** What a record on its disk holds, for people: `its vote for n2 in term 3`. `name` says what processes are called. */
+  /** Describes a disk record for users: `its vote for n2 in term 3`. `name` gives the names of processes. */
   describeRecord?(record: unknown, name: (process: ProcessId) => string): string;
   create(environment: Environment<Message, unknown>, machine: StateMachine, config: ConsensusConfig): Consensus;
 }

@@ -12,8 +12,8 @@ const protocols = new Map<string, ConsensusProtocol>(
 export const consensusProtocols: ReadonlyMap<string, ConsensusProtocol> = protocols;
 
 /**
- * Makes `protocol` known by its name. Throws if the name is taken, if something is missing in it, or if it succeeds a
- * version that is not known.
+ * Registers `protocol` under its name. Throws if the name is taken, a required member is missing, or the version that
+ * it succeeds is not registered.
  */
 export function registerConsensus(protocol: ConsensusProtocol): void {
   const { name, succeeds } = protocol ?? {};

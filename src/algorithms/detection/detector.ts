@@ -1,39 +1,39 @@
 /**
- * The contract of a failure detector: how members of a group find out which of them have failed. Each member hosts one, a
- * deterministic state machine that touches nothing but its environment. Detectors of one group talk to each other in
- * messages of their own.
+ * The contract of a failure detector: how members of a group find out which of them have failed. Each member hosts one,
+ * a deterministic state machine that touches nothing but its environment. Detectors of one group exchange their own
+ * messages.
  *
- * No detector can be both complete and accurate where messages may take any time (T. D. Chandra and S. Toueg, "Unreliable
- * failure detectors for reliable distributed systems", JACM 1996): who is quick to suspect is often wrong. What differs is
- * the price.
+ * No detector can be both complete and accurate where messages may take any time (T. D. Chandra and S. Toueg,
+ * "Unreliable failure detectors for reliable distributed systems", JACM 1996). A detector that suspects quickly is
+ * often wrong, and detectors differ in the cost of this trade-off.
  */
 import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Environment, Message, ProcessId, TimerId } from '../environment.ts';
 
 /**
- * `suspected`: it may have failed, and can still refute that; `failed`: it is treated as gone; `cleared`: it is taken to be
- * well again.
+ * `suspected`: the peer may have failed, and can still refute the suspicion. `failed`: it is treated as gone.
+ * `cleared`: it is considered healthy again.
  */
 export type Standing = 'suspected' | 'failed' | 'cleared';
 
 export interface DetectorEnvironment
   extends Pick<Environment, 'self' | 'incarnation' | 'now' | 'random' | 'setTimer' | 'cancelTimer' | 'send'> {
-  /** The other members, always in the same order. At the start of each life all are taken to be well. */
+  /** The other members, always in the same order. Each incarnation starts with all of them considered healthy. */
   readonly peers: readonly ProcessId[];
   /** The peers know only this member and not each other, as the machines of a control plane with a `pairwise` detector do. */
   readonly hub?: boolean;
-  /** From now on this member takes that peer for … Called when it changes its mind, and only then. */
+  /** Reports this member's new verdict on a peer. The detector calls it if and only if the verdict changes. */
   judge(peer: ProcessId, standing: Standing): void;
 }
 
-/** What a detector waits for while it is at rest. */
+/** The heartbeats that a quiescent detector expects. */
 export interface Watchfulness {
-  /** Signs of life of others, per second. */
+  /** The number of heartbeats or acknowledgements per second that it expects from its peers. */
   readonly signsPerSecond: number;
-  /** Between two signs of the same peer; 0 where each is an answer. */
+  /** The time between two heartbeats of the same peer; 0 if each is a reply to a probe. */
   readonly interval: Micros;
-  /** Silence up to this long makes nobody act, since the last sign, or since it was asked for. */
+  /** The longest silence, since the last heartbeat or since the probe, to which the detector does not react. */
   readonly toleratedSilence: Micros;
 }
 
@@ -43,8 +43,8 @@ export interface Detector {
   receive(from: ProcessId, message: Message): void;
   timeout(timer: TimerId): void;
   /**
-   * For worlds that skip time in which nothing happens. undefined while something is under way: it takes somebody for other than
-   * he is, suspects him, or has news to spread. Absent: it never rests.
+   * For hosts that skip idle time. Returns undefined while the detector is active: it has a wrong verdict on a peer,
+   * suspects one, or has updates to disseminate. Absent: it is never quiescent.
    */
   quiescence?(alive: (peer: ProcessId) => boolean): Watchfulness | undefined;
 }
@@ -58,9 +58,9 @@ export interface DetectionAlgorithm {
   readonly options: Parameters;
   /** It can judge each peer by the messages between the two alone, and so monitor peers that do not know each other. */
   readonly pairwise?: true;
-  /** A member that is not cut off hears somebody at least this often. Absent: every second. */
+  /** A member that is not partitioned hears from some peer at least this often. Default: every second. */
   rhythm?(options: ParameterValues): Micros;
-  /** What is wrong with options that are each well by themselves. */
+  /** Returns a conflict between options that are each valid on their own. */
   check?(options: ParameterValues): OptionConflict | undefined;
   /** `options`: validated, defaults filled in. */
   create(environment: DetectorEnvironment, options: ParameterValues): Detector;

@@ -11,7 +11,7 @@ const algorithms = new Map(builtIn.map((algorithm) => [algorithm.name, algorithm
 
 export const detectionAlgorithms: ReadonlyMap<string, DetectionAlgorithm> = algorithms;
 
-/** Makes `algorithm` known by its name. Throws if the name is taken, or if something is missing in it. */
+/** Registers `algorithm` under its name. Throws if the name is taken or a required member is missing. */
 export const registerDetection = (algorithm: DetectionAlgorithm): void =>
   addToRegistry(algorithms, algorithm, {
     called: 'a failure detector',

@@ -1,17 +1,18 @@
 /**
- * The contract of an election recipe: how workers agree, by way of a lock in a replicated store, on the one of them that
- * leads. A worker hosts one candidate, a deterministic state machine that touches nothing but its environment.
+ * The contract of an election recipe: how workers use a lock in a replicated store to agree on a leader. A worker hosts
+ * one candidate, a deterministic state machine that touches nothing but its environment.
  *
- * Whoever holds a lock may be paused, and then acts when it has lost it. So a recipe numbers its leaders: the *fencing token*
- * of each is greater than those of all before it, and storage that checks tokens refuses what comes from a former one
- * (M. Kleppmann, "How to do distributed locking", 2016; M. Burrows, "The Chubby lock service", OSDI 2006, §2.4: sequencers).
+ * A lock holder may be paused and then act after it has lost the lock. A recipe therefore numbers its leaders: each has
+ * a greater *fencing token* than all before it, and storage that checks tokens rejects writes from a former leader (M.
+ * Kleppmann, "How to do distributed locking", 2016; M. Burrows, "The Chubby lock service", OSDI 2006, §2.4:
+ * sequencers).
  */
 import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Environment, TimerId } from '../environment.ts';
 import type { Scalar, Value } from '../state-machine/key-value-command.ts';
 
-/** What a candidate asks of the store that holds the lock. */
+/** A candidate's request to the store that holds the lock. */
 export type LockRequest =
   | { readonly op: 'read' | 'delete'; readonly key: string }
   | { readonly op: 'write' | 'append'; readonly key: string; readonly value: number | string }
@@ -30,17 +31,17 @@ export type LockAnswer =
 
 export interface CandidateEnvironment
   extends Pick<Environment, 'now' | 'wallClock' | 'random' | 'setTimer' | 'cancelTimer'> {
-  /** Names this worker, anew in each of its lives. */
+  /** Identifies this worker. It differs in each incarnation. */
   readonly identity: string;
-  /** Names the lock that the workers compete for. Keys that belong to it begin with it. */
+  /** The name of the lock that the workers compete for. It is the prefix of all keys that belong to the lock. */
   readonly lock: string;
-  /** `Candidate.answered(call, …)` hears of it, after `timeout` at the latest. */
+  /** Sends a request. `Candidate.answered(call, …)` is called with the outcome, after `timeout` at the latest. */
   ask(call: number, request: LockRequest, timeout: Micros): void;
-  /** `Candidate.gone(key)` hears of it as soon as the key is not there; at once if it is not. Once for each watch. */
+  /** `Candidate.gone(key)` is called as soon as the key does not exist, which may be at once. Each watch fires once. */
   watch(key: string): void;
   /** From now on this worker acts as the leader. `token`: its fencing token. */
   lead(token: number): void;
-  /** From now on it does not. */
+  /** From now on this worker no longer acts as the leader. */
   stop(): void;
 }
 
@@ -51,20 +52,20 @@ export interface Candidate {
   timeout(timer: TimerId): void;
   gone?(key: string): void;
   /**
-   * Called last, when the worker is stopped in good order. Returns the request that gives up its lock or its place in the queue.
-   * Absent or undefined: the lock expires as after a crash.
+   * Called last, when the worker is shut down gracefully. Returns the request that gives up its lock or its place in
+   * the queue. Absent or undefined: the lock expires as after a crash.
    */
   release?(): LockRequest | undefined;
 }
 
-/** What a recipe promises beside tokens that grow: hunts hold it to that, and time their faults by it. */
+/** A recipe's guarantees besides increasing tokens. Hunts check them, and use them to time faults. */
 export interface ElectionGuarantees {
-  /** About how long it takes at worst until a leader that has vanished has a successor. */
+  /** The approximate worst-case time until a vanished leader has a successor. */
   readonly takeover: Micros;
-  /** A leader stays one as long as the store answers within so long. */
+  /** A leader keeps its lock as long as the store answers within this time. */
   readonly answersWithin: Micros;
   /**
-   * A leader stops before the next begins, however late the store answers and whatever the time of day, unless it is paused or
+   * A leader stops before the next one starts, regardless of store latency and wall clocks, unless it is paused or
    * clocks run at different rates.
    */
   readonly exclusive: boolean;
@@ -72,9 +73,9 @@ export interface ElectionGuarantees {
 
 /** The calls that workers make while one of them leads and nothing fails. */
 export interface Renewals {
-  /** Between two writes of the leader. */
+  /** The time between two writes of the leader. */
   readonly every: Micros;
-  /** Of each other worker: the mean time between two calls, and whether they write. */
+  /** For each standby worker: the mean time between two calls, and whether they are writes. */
   readonly standby: { readonly every: Micros; readonly writes: boolean };
   /** Nothing changes as long as every call is answered within this time. */
   readonly timeout: Micros;
@@ -87,11 +88,14 @@ export interface ElectionRecipe {
   readonly summary: string;
   readonly source: string;
   readonly options: Parameters;
-  /** It needs a store that ends sessions: one whose state machine is the lock-service. Absent: any store will do. */
+  /**
+   * The recipe needs a store that expires sessions, that is, one with the lock-service state machine. Absent: any store
+   * works.
+   */
   readonly sessions?: true;
-  /** What is wrong with options that are each well by themselves. */
+  /** Returns a conflict between options that are each valid on their own. */
   check?(options: ParameterValues): OptionConflict | undefined;
-  /** Absent: it is not exclusive, and its times are guessed from the durations among its options. */
+  /** Absent: the recipe is not exclusive, and its times are estimated from the durations among its options. */
   guarantees?(options: ParameterValues): ElectionGuarantees;
   /** Absent: simulated time is never skipped in a scenario that uses this recipe. */
   renewals?(options: ParameterValues): Renewals;

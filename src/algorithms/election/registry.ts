@@ -10,7 +10,7 @@ const recipes = new Map(builtIn.map((recipe) => [recipe.name, recipe]));
 
 export const electionRecipes: ReadonlyMap<string, ElectionRecipe> = recipes;
 
-/** Makes `recipe` known by its name. Throws if the name is taken, or if something is missing in it. */
+/** Registers `recipe` under its name. Throws if the name is taken or a required member is missing. */
 export const registerElection = (recipe: ElectionRecipe): void =>
   addToRegistry(recipes, recipe, { called: 'an election recipe', needs: ['options', 'create(environment, options)'] });
 

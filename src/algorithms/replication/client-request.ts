@@ -1,17 +1,17 @@
-/** What clients ask of a replicated store, and what they are told. */
+/** The requests of clients to a replicated store, and the responses. */
 import type { LogPosition } from '../consensus/consensus.ts';
 import type { ProcessId } from '../environment.ts';
 import type { KeyValueCommand, Value } from '../state-machine/key-value-command.ts';
 
-/** Plain data: a replica may pass it on to whoever answers it. */
+/** Plain data, so that a replica can forward it to the replica that answers it. */
 export interface ClientRequest {
   readonly from: ProcessId;
   /** Numbers the operations of the client process: the same in every attempt. */
   readonly operation: number;
-  /** From 1. */
+  /** The attempt number, from 1. */
   readonly attempt: number;
   readonly command: KeyValueCommand;
-  /** On the wire and in a log. */
+  /** The size on the wire and in a log. */
   readonly bytes: number;
 }
 

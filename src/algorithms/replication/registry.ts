@@ -12,7 +12,7 @@ const schemes = new Map<string, ReplicationScheme>(
 
 export const replicationSchemes: ReadonlyMap<string, ReplicationScheme> = schemes;
 
-/** Makes `scheme` known by its name. Throws if the name is taken, or if something is missing in it. */
+/** Registers `scheme` under its name. Throws if the name is taken or a required member is missing. */
 export const registerReplication = (scheme: ReplicationScheme): void =>
   addToRegistry(schemes, scheme, {
     called: 'a replication scheme',

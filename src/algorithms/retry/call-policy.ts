@@ -1,20 +1,23 @@
-/** How a caller of a service deals with attempts that fail or take long: plain data. */
+/** How a caller handles attempts that fail or are slow: plain data. */
 import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 
-/** How one attempt after the other is made. */
+/** The timeouts, retries and hedging of a call. */
 export interface CallPolicy {
-  /** For all attempts together; never more than the caller's own caller still waits (deadlines are passed on). */
+  /**
+   * The time limit for all attempts together. Deadlines propagate, so it never exceeds the remaining time of the
+   * upstream request.
+   */
   readonly timeout: Micros;
   /** Time given to one attempt before the next is made. */
   readonly attemptTimeout: Micros;
   readonly retry: RetrySpec;
-  /** Of pools only. */
+  /** For calls to pools only. */
   readonly hedge?: HedgeSpec;
 }
 
 export interface RetrySpec {
-  /** Attempts in all, 1 for none. */
+  /** The total number of attempts; 1 means no retries. */
   readonly attempts: number;
   /** Exponential back-off from min to max, with full jitter (AWS architecture blog, "Exponential Backoff And Jitter"). */
   readonly backoff: { readonly min: Micros; readonly max: Micros };
@@ -22,18 +25,21 @@ export interface RetrySpec {
   readonly budget: number | RetryBudgetSpec;
 }
 
-/** How many retries there may be (`budgets.ts`). */
+/** Limits the number of retries (`budgets.ts`). */
 export interface RetryBudgetSpec {
-  /** Of the requests of the last `ttl`, 0..1. */
+  /** Retries allowed as a share of the requests in the last `ttl`, 0..1. */
   readonly share: number;
-  /** Retries a second that are allowed on top of that. */
+  /** Additional retries allowed per second. */
   readonly minimum: number;
   readonly ttl: Micros;
 }
 
-/** A second attempt while the first is under way; the first answer counts (Dean & Barroso, "The tail at scale", CACM 56, 2013). */
+/**
+ * A second attempt while the first is in flight; the first answer counts (Dean & Barroso, "The tail at scale", CACM 56,
+ * 2013).
+ */
 export interface HedgeSpec {
-  /** After this time, or after that quantile (0..1) of the latencies that the caller has seen. */
+  /** The hedge is sent after this time, or after this quantile (0..1) of the latencies that the caller has observed. */
   readonly after: { readonly time: Micros } | { readonly quantile: number };
   /** Hedges allowed per request, 0..1. */
   readonly budget: number;

@@ -1,6 +1,6 @@
 /**
- * How good a machine is for a task that fits there: one of the three parts of a scheduler. The highest score gets the
- * task, the first machine among equals.
+ * Scores a machine for a task that fits on it: one of the three parts of a scheduler. The machine with the highest
+ * score gets the task; ties go to the first machine.
  */
 
 import type { Parameter, Parameters, ParameterValue } from '../../core/parameters.ts';
@@ -10,15 +10,16 @@ import { PREEMPTION } from './parts/preemption.ts';
 import { priorityOrder } from './queue-orders.ts';
 import type { Resources, SchedulerEnvironment, SchedulingAlgorithm } from './scheduler.ts';
 
-/** `free`: before the task is placed. */
+/** `free`: the machine's free resources before the task is placed. */
 export type PlacementScore = (capacity: Resources, free: Resources, demand: Resources) => number;
 
-/** The first machine with room: all are equally good. */
+/** Scores all machines equally, so the first one that fits gets the task. */
 export const firstFitScore: PlacementScore = () => 0;
 
 /**
- * The tightest machine: the one with the least left, as the Euclidean length of the vector of shares that stay free
- * (R. Panigrahy et al., "Heuristics for vector bin packing", 2011, norm-based greedy). With one resource this is best fit.
+ * Prefers the machine with the least capacity left, measured as the Euclidean length of the vector of shares that stay
+ * free (R. Panigrahy et al., "Heuristics for vector bin packing", 2011, norm-based greedy). With one resource this is
+ * best fit.
  */
 export const bestFitScore: PlacementScore = (capacity, free, demand) => {
   let squares = 0;
@@ -31,8 +32,8 @@ export const bestFitScore: PlacementScore = (capacity, free, demand) => {
 };
 
 /**
- * Spreads: the mean over the resources of what is left free, 0..100, with the task placed. Kubernetes' `leastResourceScorer`
- * with equal weights, in its whole numbers.
+ * Spreads tasks. The score is the mean free percentage of the resources after placement, 0..100. It is Kubernetes'
+ * `leastResourceScorer` with equal weights and the same integer arithmetic.
  */
 export const leastAllocatedScore: PlacementScore = (capacity, free, demand) => {
   let sum = 0;
@@ -44,8 +45,8 @@ export const leastAllocatedScore: PlacementScore = (capacity, free, demand) => {
 };
 
 /**
- * Packs: the mean over the resources of what is in use, 0..100, with the task placed. Kubernetes' `mostResourceScorer` with
- * equal weights, in its whole numbers.
+ * Packs tasks. The score is the mean used percentage of the resources after placement, 0..100. It is Kubernetes'
+ * `mostResourceScorer` with equal weights and the same integer arithmetic.
  */
 export const mostAllocatedScore: PlacementScore = (capacity, free, demand) => {
   let sum = 0;
@@ -58,10 +59,11 @@ export const mostAllocatedScore: PlacementScore = (capacity, free, demand) => {
 };
 
 /**
- * Brings resources into proportion: what the task changes about a machine's balance, 100 · (1 − σ) where σ is the standard
- * deviation of the shares in use of each resource. 75 where nothing changes, up to 100 for the better, down to 50 for the
- * worse, in whole numbers. Kubernetes' `balancedResourceScorer` since 1.36 (before, the balance with the task alone); after
- * W. Huang et al., "An energy efficient virtual machine placement algorithm with balanced resource utilization".
+ * Balances resource use. The score reflects how the task changes a machine's balance, 100 · (1 − σ) where σ is the
+ * standard deviation of the shares in use of each resource. It is an integer: 75 for no change, up to 100 for an
+ * improvement and down to 50 for a deterioration. This is Kubernetes' `balancedResourceScorer` since 1.36 (before, the
+ * balance with the task alone); after W. Huang et al., "An energy efficient virtual machine placement algorithm with
+ * balanced resource utilization".
  */
 export const balancedAllocationScore: PlacementScore = (capacity, free, demand) => {
   const change = balance(capacity, free, demand) - balance(capacity, free);
@@ -87,15 +89,15 @@ function deviation(shares: readonly number[]): number {
   return Math.sqrt(squares / shares.length);
 }
 
-/** Every machine with room is as likely as the others. */
+/** Picks uniformly among the machines on which the task fits. */
 export const randomScore =
   (random: () => number): PlacementScore =>
   () =>
     random();
 
 /**
- * An algorithm whose point is where tasks go: by priority, with preemption if wanted, as Kubernetes' scheduler.
- * `scoreFor`: asked once for each scheduler.
+ * Defines a scheduling algorithm by its placement score. Like the Kubernetes scheduler, it takes tasks by priority,
+ * with optional preemption. `scoreFor` is called once for each scheduler.
  */
 export function byScore(
   described: Pick<SchedulingAlgorithm, 'name' | 'summary' | 'source'>,

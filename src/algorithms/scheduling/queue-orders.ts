@@ -1,4 +1,4 @@
-/** In which order waiting tasks are looked at: one of the three parts of a scheduler. */
+/** The order in which waiting tasks are considered: one of the three parts of a scheduler. */
 
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
@@ -7,14 +7,14 @@ import type { Resources, WaitingTask } from './scheduler.ts';
 
 export interface QueueOrder {
   /**
-   * Below 0 if `a` goes before `b`; 0 leaves it to the time of submission. May change as tasks start and end, and may look
-   * at nothing but priority, user and class.
+   * Negative if `a` goes before `b`; 0 falls back to submission time. The order may change as tasks start and end, and
+   * may depend only on priority, user and class.
    */
   compare(a: Unit, b: Unit): number;
   started?(task: WaitingTask): void;
-  /** `runtime`: undefined if it did not come to its end. */
+  /** `runtime` is undefined if the task did not run to completion. */
   ended?(task: WaitingTask, runtime: Micros | undefined): void;
-  /** What the machines that are there have in sum: told whenever it changes, in the same array. */
+  /** The total resources of the available machines. Called at every change, with the same array. */
   capacity?(total: Resources): void;
 }
 

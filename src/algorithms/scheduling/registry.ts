@@ -27,7 +27,7 @@ const algorithms = new Map(builtIn.map((algorithm) => [algorithm.name, algorithm
 
 export const schedulingAlgorithms: ReadonlyMap<string, SchedulingAlgorithm> = algorithms;
 
-/** Makes `algorithm` known by its name. Throws if the name is taken, or if something is missing in it. */
+/** Registers `algorithm` under its name. Throws if the name is taken or a required member is missing. */
 export const registerScheduling = (algorithm: SchedulingAlgorithm): void =>
   addToRegistry(algorithms, algorithm, {
     called: 'a scheduling algorithm',

@@ -1,29 +1,29 @@
 /**
- * The contract of a scheduler: which waiting task goes to which machine next, and whom it displaces. Tasks belong to
- * jobs, jobs to users; resources are vectors (cores, bytes of memory).
+ * The contract of a scheduler: it decides which waiting task starts next, on which machine, and which tasks it
+ * preempts. Tasks belong to jobs, and jobs to users. Resources are vectors (cores, bytes of memory).
  *
- * A scheduler is told of what changes and keeps its own books, so that a step need not look at everything that waits. Its
- * host carries out what it says: `next` counts as done.
+ * A scheduler is notified of changes and keeps its own state, so that a step need not scan all waiting tasks. The host
+ * executes every placement that `next` returns, so the scheduler can treat it as done.
  */
 import type { Parameters, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 
-/** Amounts by kind of resource, in an order that is the same for all. Sums are exact for whole numbers. */
+/** Amounts by kind of resource, in the same order everywhere. Sums are exact for integers. */
 export type Resources = readonly number[];
 
 export interface WaitingTask {
   readonly id: number;
   readonly job: number;
   readonly user: number;
-  /** Tasks of the same class are alike: what is learnt of one is expected of others. */
+  /** Tasks of one class are similar, so a scheduler may use the history of one to predict the others. */
   readonly jobClass: number;
-  /** Higher is more important. Which algorithms heed it, and which displace lower ones for it, they say. */
+  /** Higher is more important. Each algorithm documents whether it uses priorities and whether it preempts. */
   readonly priority: number;
   readonly demand: Resources;
   readonly submittedAt: Micros;
   /** Tasks of the same gang start together or not at all; −1 for none. */
   readonly gang: number;
-  /** A machine that it must not run on (where the task runs that it is a copy of); −1 for none. */
+  /** A machine that the task must not run on, because the original of this speculative copy runs there; −1 for none. */
   readonly avoid: number;
 }
 
@@ -36,28 +36,31 @@ export interface RunningTask extends WaitingTask {
 export interface Placement {
   /** All tasks of a gang, or one task; each with its machine. */
   readonly place: readonly { readonly task: number; readonly machine: number }[];
-  /** Running tasks that are stopped first, gangs as a whole. The host submits anew what is to wait again. */
+  /** Running tasks to stop first, with gangs stopped as a whole. The host resubmits those that should wait again. */
   readonly preempt: readonly number[];
 }
 
 export interface Scheduler {
   /**
-   * A machine may be given tasks from now on, or no more; none may at first. What ran on one that leaves has `ended` before,
-   * or goes on where it is only not heard.
+   * Marks a machine as available or unavailable; all are unavailable at first. Tasks on a machine that leaves have
+   * `ended` before, or keep running if the machine is only unreachable.
    */
   machine(id: number, available: boolean): void;
-  /** They wait from now on: a task, or all of a gang that are to start together. New ones, or ones that were stopped. */
+  /** Queues one task, or all tasks of a gang that must start together. They may be new or resubmitted. */
   submit(tasks: readonly WaitingTask[]): void;
-  /** A waiting task is wanted no more. */
+  /** Removes a waiting task from the queue. */
   withdraw(task: number): void;
-  /** A task runs no more: it came to its end after `runtime`, or (undefined) it failed or was stopped by its host. */
+  /** A task completed after `runtime`. If `runtime` is undefined, it failed or the host stopped it. */
   ended(task: number, runtime: Micros | undefined): void;
-  /** The next step that is possible now; undefined for none. Never asks for more than is free after the preemptions. */
+  /**
+   * Returns the next placement that is possible now, or undefined. It never uses more than is free after its
+   * preemptions.
+   */
   next(now: Micros): Placement | undefined;
 }
 
 export interface SchedulerEnvironment {
-  /** What each machine has, by its id. */
+  /** The capacity of each machine, by id. */
   readonly machines: readonly Resources[];
   /** Uniform in [0, 1). */
   random(): number;

@@ -1,4 +1,4 @@
-/** The commands of the key-value store and what they answer: plain data, as they stand in the replicated log. */
+/** The commands of the key-value store and their responses: plain data, as stored in the replicated log. */
 export type Scalar = number | string | null;
 
 /** What a key holds: a register, or a list that `append` built. A key that was never written holds null. */
@@ -22,7 +22,7 @@ export interface KeyValueCommand {
   readonly expected?: Scalar;
   /** Bytes that `value` stands for, in snapshots. */
   readonly valueBytes?: number;
-  /** Absent: the command is applied as often as it is in the log. Reads need none. */
+  /** Absent: the command is applied every time it appears in the log. Reads need no session. */
   readonly session?: SessionStamp;
 }
 

@@ -9,7 +9,7 @@ const machines = new Map(builtIn.map((machine) => [machine.name, machine]));
 
 export const stateMachines: ReadonlyMap<string, ReplicatedStateMachine> = machines;
 
-/** Makes `machine` known by its name. Throws if the name is taken, or if something is missing in it. */
+/** Registers `machine` under its name. Throws if the name is taken or a required member is missing. */
 export const registerStateMachine = <State extends MachineState, Snapshot>(
   machine: ReplicatedStateMachine<State, Snapshot>,
 ): void =>

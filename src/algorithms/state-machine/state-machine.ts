@@ -1,15 +1,16 @@
 /**
- * The contract of the state machine that a replicated store runs: committed commands in, responses out. With its sessions, which
- * say what counts as repeated and when that is forgotten, and the form of its snapshots.
+ * The contract of the state machine of a replicated store: it takes committed commands and returns responses. It also
+ * defines the client sessions, which detect duplicates until they expire, and the snapshot format.
  *
- * Functions of a state, which `apply` changes in place. Replicas that apply the same commands in the same order must hold
- * the same state: no clock and no chance, dropped sessions included.
+ * All functions take a state, which `apply` changes in place. Replicas that apply the same commands in the same order
+ * must reach the same state, including which sessions have expired, so a state machine must not use clocks or
+ * randomness.
  */
 import type { Parameters, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { KeyValueCommand, KeyValueResponse, Scalar, Value } from './key-value-command.ts';
 
-/** What a key holds, and for how many bytes that stands. */
+/** The value of a key, and the size in bytes that it represents. */
 export interface Cell {
   readonly value: Value;
   readonly bytes: number;
@@ -17,16 +18,16 @@ export interface Cell {
 
 export interface MachineState {
   /**
-   * How many commands it has carried out since it was created or restored, reads and repeated ones left out. For observers, who
-   * see from it what takes effect twice, whatever is answered: it belongs beside the line that changes something.
+   * The number of commands executed since the state was created or restored, excluding reads and duplicates. Observers
+   * use it to detect double execution regardless of the responses, so increment it where the state is changed.
    */
   readonly carriedOut: number;
 }
 
-/** A key that is there only as long as somebody renews it. */
+/** A key that exists only as long as a client renews it. */
 export interface Lease {
   readonly key: string;
-  /** What it holds: something else after each renewal. */
+  /** The key's value, which changes with each renewal. */
   readonly value: Scalar;
   readonly duration: Micros;
 }
@@ -37,24 +38,25 @@ export interface ReplicatedStateMachine<State extends MachineState = MachineStat
   readonly summary: string;
   readonly source: string;
   readonly options: Parameters;
-  /** As it is before the first command. `options`: with defaults filled in. */
+  /** Returns the initial state. `options` has its defaults filled in. */
   create(options: ParameterValues): State;
-  /** Carries out one committed command, or answers it from its session. */
+  /** Executes one committed command, or answers a duplicate from its session. */
   apply(state: State, command: KeyValueCommand): KeyValueResponse;
-  /** What `key` holds; undefined for nothing. Changes nothing. */
+  /** Returns the value of `key`, or undefined if it has none. Must not change the state. */
   read(state: State, key: string): Cell | undefined;
   /** Plain data that later commands do not change, and its size on disk and on the wire. */
   snapshot(state: State): { readonly data: Snapshot; readonly bytes: number };
-  /** A state that goes on from there, and leaves `data` as it is: others may be restored from it. */
+  /** Returns a state restored from `data`. Must not modify `data`, since other states may be restored from it. */
   restore(data: Snapshot): State;
   /**
-   * What ends unless it is renewed. The replica that leads has it deleted when it has held the same for its duration, by a
-   * `delete` whose `expected` says what that was. No other command may end a key. Absent: nothing ends by itself.
+   * The keys that expire unless renewed. When a key has kept the same value for its duration, the leader deletes it
+   * with a `delete` whose `expected` is that value. No other command may remove a key. Absent: nothing expires.
    */
   leases?(state: State): Iterable<Lease>;
   /**
-   * What a snapshot costs the simulator: keys and sessions, say. Where it is known, replicas that restart after thousands of
-   * entries are spared applying them anew, which takes no virtual time anyway. Absent: they apply them all.
+   * The simulator's cost of a snapshot, such as the number of keys and sessions. If it is known, a replica that
+   * restarts after thousands of entries need not reapply them, which takes no simulated time in any case. Absent:
+   * replicas reapply all entries.
    */
   size?(state: State): number;
 }

@@ -1,6 +1,6 @@
 /**
- * A random quantity. Values are plain numbers; for durations the unit is the microsecond (fractions are allowed here,
- * whoever schedules an event rounds). Samples are never negative for durations: see each distribution's docs.
+ * A random quantity. Values are plain numbers; for durations the unit is the microsecond (fractions are allowed, and
+ * are rounded when an event is scheduled). Samples are never negative for durations: see each distribution's docs.
  */
 import type { RandomStream } from '../random/random-stream.ts';
 

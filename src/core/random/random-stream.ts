@@ -27,7 +27,10 @@ export function randomStream(seed: number | string, name: string): RandomStream 
   return () => drawAlea(states, at);
 }
 
-/** Writes the state of `randomStream(seed, name)` to `states[at]` and behind, for those who keep many of them. */
+/**
+ * Writes the state of `randomStream(seed, name)` to `states[at]` and the following elements, for callers that keep many
+ * streams.
+ */
 export function startStream(states: Uint32Array, at: number, seed: number | string, name: string): void {
   startReseeded(states, at, `${seed}/${name}`);
 }

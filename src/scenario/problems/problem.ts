@@ -38,9 +38,9 @@ export interface Problem {
   readonly column: number;
   /** Of the marked stretch, within its first line; at least 1. */
   readonly length: number;
-  /** One sentence without a full stop: what is wrong. */
+  /** What is wrong, in one sentence without a full stop. */
   readonly message: string;
-  /** What would be right. */
+  /** A description of valid input. */
   readonly expected?: string;
   /** The nearest valid name. */
   readonly suggestion?: string;

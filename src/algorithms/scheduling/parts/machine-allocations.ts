@@ -1,4 +1,4 @@
-/** Who runs where, and what that leaves. Knows no policy. */
+/** Tracks which tasks run on which machines, and the resources that remain free. It contains no policy. */
 
 import type { Micros } from '../../../core/time.ts';
 import type { Resources, RunningTask, WaitingTask } from '../scheduler.ts';
@@ -65,14 +65,14 @@ function spareShare({ capacity, free }: MachineAllocation): number {
   return least;
 }
 
-/** What starts together: a task, or the waiting tasks of a gang. */
+/** A scheduling unit, which starts as a whole: one task, or the waiting tasks of a gang. */
 export interface Unit {
   readonly tasks: readonly WaitingTask[];
   readonly priority: number;
   readonly user: number;
   readonly jobClass: number;
   readonly submittedAt: Micros;
-  /** Of its first task. */
+  /** The id of its first task. */
   readonly id: number;
 }
 

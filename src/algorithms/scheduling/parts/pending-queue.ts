@@ -1,8 +1,8 @@
 /**
- * What waits, in groups of units that are alike for everybody who chooses (priority, user, class, demands): only the first of a
- * group, by time of submission, can be next. A group knows where it may fit: once nothing was found for its first, only machines
- * on which something has ended since are worth a look. So a step costs no more for ten thousand waiting tasks than for
- * one of each kind.
+ * The queue of waiting units, grouped by everything that scheduling depends on (priority, user, class, demands). Only
+ * the earliest submitted unit of a group can be next. Once that unit has found no machine, the group considers only
+ * machines on which a task has ended since. A step therefore costs no more for ten thousand waiting tasks than for one
+ * of each kind.
  */
 
 import type { Parameter } from '../../../core/parameters.ts';
@@ -128,7 +128,7 @@ const demandKey = ({ demand, avoid }: WaitingTask): string => `${demand.join(','
 const keyOf = ({ priority, user, jobClass, tasks }: Unit): string =>
   `${priority}/${user}/${jobClass}/${tasks.length === 1 ? demandKey(tasks[0]) : tasks.map(demandKey).join(' ')}`;
 
-/** What those behind may do while the first in line does not fit. */
+/** Whether later tasks may start while the head of the queue does not fit. See `compose-scheduler.ts`. */
 export type Backfill = 'none' | 'reserve' | 'any';
 
 export const BACKFILL: Parameter = {
