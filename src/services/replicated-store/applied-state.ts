@@ -8,7 +8,7 @@ import type { PendingRequests } from './pending-requests.ts';
 import type { ReplicaMachine, StoreReplicaObserver } from './store-replica.ts';
 import { createWatches } from './watches.ts';
 
-export interface AppliedState {
+export interface ReplicaAppliedState {
   /** For `ConsensusProtocol.create`. */
   readonly callbacks: StateMachine;
   /** Clients that wait for a lease to end; undefined if the state machine has no leases. */
@@ -22,7 +22,7 @@ export function createAppliedState(
   { machine, options, checkpoints }: ReplicaMachine,
   requests: PendingRequests,
   observer: StoreReplicaObserver,
-): AppliedState {
+): ReplicaAppliedState {
   let state = machine.create(options);
   if (typeof state?.carriedOut !== 'number') {
     throw new TypeError(`the state machine ${machine.name} creates a state without carriedOut, a number`);
