@@ -14,7 +14,6 @@ import { randomDuration } from '../../decode/random-quantity.ts';
 import { decodeDefault, longRecord, optional, required, withDefault } from '../../decode/record.ts';
 import { references } from '../../decode/scalars.ts';
 import { type Decoded, located, refine, type Shape } from '../../decode/shape.ts';
-import { DEFAULTS } from '../../defaults.ts';
 import { attemptTimeoutField, retryShape } from '../../format/call-policy-shape.ts';
 import { placementFields } from '../../format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../format/service-fields.ts';
