@@ -29,7 +29,7 @@ interface AlertLog extends ObservedAlert {
   readonly firings: { start: number; end: number; readonly reason: string }[];
 }
 
-export interface AlertWatch {
+export interface AlertObserver {
   /** `judged`: whether the incidents are all that there were. */
   finish(incidents: readonly Incident[], judged: boolean): RunAlerts;
   /** The incidents, with when somebody was woken; where nothing pages, when an alert fired. */
@@ -38,7 +38,7 @@ export interface AlertWatch {
 }
 
 /** `trace`: up to the end of the measured period. */
-export function watchAlerts(trace: Trace, { alerts, significantSeconds }: ObservedAlerts): AlertWatch {
+export function watchAlerts(trace: Trace, { alerts, significantSeconds }: ObservedAlerts): AlertObserver {
   const logs = new Map(alerts.map((alert): [string, AlertLog] => [alert.name, { ...alert, elements: 0, firings: [] }]));
   trace.subscribe('alert', ({ time, alert, change, reason }) => {
     const log = logs.get(alert);
