@@ -114,6 +114,12 @@ export interface Cluster extends ClusterControl {
   slowNextSync(node: NodeId, limit: Micros): () => boolean;
   /** CPU figures since the boot. */
   statistics(node: NodeId): NodeStatistics;
+  /** `statistics(node).busy`, without an allocation. */
+  busyTime(node: NodeId): number;
+  /** Adds extrapolated work to the statistics of a node. */
+  addUse(node: NodeId, busy: number, queueIntegral: number): void;
+  /** The present speed of its cores, with all slowdowns. */
+  speedOf(node: NodeId): number;
   /** Every core of the machine is busy, and more work is waiting. */
   isSaturated(node: NodeId): boolean;
 }

@@ -311,6 +311,22 @@ export class Cpu {
     return values[at + SPEED] > 0 && values[at + WAITING] > 0 && values[at + RUNNING] >= values[at + CORES];
   }
 
+  get speed(): number {
+    return this.bank.numbers.values[this.at + SPEED];
+  }
+
+  busyTime(): number {
+    const { bank, at } = this;
+    bank.account(at);
+    return bank.numbers.values[at + BUSY];
+  }
+
+  addUse(busy: number, queueIntegral: number): void {
+    const { bank, at } = this;
+    bank.numbers.values[at + BUSY] += busy;
+    bank.numbers.values[at + QUEUE_INTEGRAL] += queueIntegral;
+  }
+
   statistics(): NodeStatistics {
     const { bank, at } = this;
     bank.account(at);
@@ -399,7 +415,7 @@ export class Cpu {
 
   private countAvailable(): void {
     const { bank, at } = this;
-    const now = bank.kernel.machineNow;
+    const now = bank.kernel.machineNow + bank.kernel.frozen;
     if (this.powered) this.available += (now - this.availableUntil) * bank.numbers.values[at + CORES];
     this.availableUntil = now;
   }

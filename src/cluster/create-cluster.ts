@@ -79,6 +79,9 @@ function cpuAccess(runtime: ClusterRuntime) {
       node.cpu?.setSpeed(cpuSpeed(node));
     },
     statistics: (id) => runtime.node(id).cpu?.statistics() ?? { busy: 0, available: 0, queueIntegral: 0, observed: 0 },
+    busyTime: (id) => runtime.node(id).cpu?.busyTime() ?? 0,
+    addUse: (id, busy, queueIntegral) => runtime.node(id).cpu?.addUse(busy, queueIntegral),
+    speedOf: (id) => runtime.node(id).cpu?.speed ?? 1,
     isSaturated: (id) => runtime.node(id).cpu?.isSaturated() ?? false,
   } satisfies Partial<Cluster>;
 }

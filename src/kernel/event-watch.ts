@@ -7,6 +7,11 @@ export interface EventKind {
   readonly name: string;
   /** The node of an event with these integers; absent for what happens at no node. */
   readonly node?: (a: number, b: number) => NodeId;
+  /**
+   * For scheduled events that recur all the time, such as arrivals and the ticks of controllers. Any other scheduled event is
+   * *planned*: a fast-forward ends shortly before it, so that it meets requests in flight.
+   */
+  readonly routine?: true;
 }
 
 /** Called before the handler of each event. It may look, and must not touch. */

@@ -10,6 +10,7 @@ import { type Micros, wholeMicros } from '../core/time.ts';
 import { type EventHandle, EventQueue, type Prefetch } from './event-queue.ts';
 import type { EventKind, EventWatcher } from './event-watch.ts';
 import { Fingerprint } from './fingerprint.ts';
+import { PlannedEvents } from './planned-events.ts';
 
 /** Called with the two integers and the payload that the event was scheduled with. */
 export type Handler = (a: number, b: number, payload: unknown) => void;
@@ -26,6 +27,8 @@ export class Kernel {
   now: Micros;
   /** Events delivered so far. */
   events = 0;
+  /** The part of `skipped` that was passed by `fastForward`. */
+  frozen: Micros = 0;
   readonly fingerprint = new Fingerprint();
 
   private readonly sequence = { next: 0 };
@@ -33,6 +36,8 @@ export class Kernel {
   private readonly machine = new EventQueue(this.sequence, this.prefetches);
   private readonly calendar = new EventQueue(this.sequence);
   private readonly handlers: Handler[] = [];
+  private readonly isRoutine: boolean[] = [];
+  private readonly planned = new PlannedEvents(this.calendar);
   private watcher: EventWatcher | undefined;
   private readonly start: Micros;
   /** Calendar less machine time. */
@@ -75,6 +80,7 @@ export class Kernel {
       handler(a, b, payload);
     };
     this.prefetches.push(prefetch);
+    this.isRoutine.push(kind.routine === true);
     this.handlers.push(watcher === undefined ? handler : watched);
     return id;
   }
@@ -136,7 +142,9 @@ export class Kernel {
   at(time: Micros, priority: number, handler: HandlerId, a = 0, b = 0, payload?: unknown): EventHandle {
     const due = time > this.now ? Math.round(time) : this.now;
     if (due < this.appointment) this.appointment = due;
-    return this.calendar.push(due, priority, handler, a, b, payload);
+    const handle = this.calendar.push(due, priority, handler, a, b, payload);
+    if (!this.isRoutine[handler]) this.planned.add(handle, due);
+    return handle;
   }
 
   /** As `at`, for an event that nobody will want to cancel. */
@@ -162,6 +170,17 @@ export class Kernel {
     }
     this.offset += duration;
     this.now += duration;
+  }
+
+  /** As `skip`, for time in which the cluster is taken to be busy. Machines count it as time that they were on. */
+  fastForward(duration: Micros): void {
+    this.skip(duration);
+    this.frozen += duration;
+  }
+
+  /** The time of the next scheduled event that is not routine; Infinity if there is none. */
+  get nextPlanned(): Micros {
+    return this.planned.next;
   }
 
   /** Ends `run` after the current event. */

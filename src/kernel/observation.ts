@@ -3,12 +3,14 @@
  * drives the run. Times are calendar time. High-rate kinds (`message`, `apply`, `log`, `proposal`, `attempt`) are published only while somebody
  * subscribes to them, see `Trace`.
  */
+
 import type { Grounds } from '../algorithms/consensus/consensus.ts';
 import type { ProcessId } from '../algorithms/environment.ts';
 import type { ProtocolEvent } from '../algorithms/protocol-event.ts';
 import type { SkippedKeyWrite } from '../algorithms/replication/replication.ts';
 import type { Micros } from '../core/time.ts';
 import type { CallFailure } from './call-failure.ts';
+import type { ExtrapolatedAttemptsObservation, ExtrapolationObservation } from './extrapolation.ts';
 
 export type NodeId = number;
 
@@ -173,6 +175,8 @@ export interface ServedObservation {
   readonly time: Micros;
   readonly service: string;
   readonly node: NodeId;
+  /** Present after a fast-forward: it stands for this many requests, which need not be a whole number. */
+  readonly extrapolated?: number;
 }
 
 /** A server of a pool is done with an attempt, whatever became of it. Every attempt that arrives at a server has exactly one. */
@@ -467,6 +471,8 @@ export type Observation =
   | DiskObservation
   | ServedObservation
   | SkipObservation
+  | ExtrapolationObservation
+  | ExtrapolatedAttemptsObservation
   | SkippedWritesObservation
   | AttemptObservation
   | RoutingObservation

@@ -33,6 +33,8 @@ export function createTrace(): Trace {
     disk: [],
     served: [],
     skip: [],
+    extrapolation: [],
+    'extrapolated-attempts': [],
     attempt: [],
     routing: [],
     scaling: [],

@@ -6,8 +6,10 @@
  * Requests credited for skipped calendar have the latencies of the steady state that it was skipped in, see
  * `steady-state-latencies.ts`. They count in their windows too: what is simulated of a quiet week is the minute around a fault.
  */
+
 import { getOrCreate } from '../core/get-or-create.ts';
 import { createHistogram, type Histogram, type HistogramData, scaleHistogram } from '../core/statistics/histogram.ts';
+import { HistogramMixture } from '../core/statistics/histogram-mixture.ts';
 import { type Micros, toSeconds } from '../core/time.ts';
 import type { RequestCredit } from '../kernel/observation.ts';
 import { ANSWERED } from '../kernel/observation-columns.ts';
@@ -15,7 +17,7 @@ import type { Trace } from '../kernel/trace.ts';
 import { isMeasured, type Period } from './measured-requests.ts';
 import type { WindowLatency } from './result.ts';
 import type { SteadyStateLatencies } from './steady-state-latencies.ts';
-import { type Windows, windowsOf } from './windows.ts';
+import { splitOver, type Windows, windowsOf } from './windows.ts';
 
 /** Windows per run: as many points as a chart can show. */
 const WINDOWS = 120;
@@ -33,6 +35,11 @@ interface OperationLatency {
   readonly all: Histogram;
   /** Of the present window: each latency is recorded once, and added up at the end of the window. */
   readonly now: Histogram;
+  /** The extrapolated latencies of the present window, none of which is above `limit`. */
+  readonly extrapolated: HistogramMixture;
+  limit: number;
+  /** The latencies that were recorded one by one. */
+  simulated: number;
 }
 
 interface ClientLatency {
@@ -68,6 +75,7 @@ export function watchLatency(
   const closeWindow = ({ window, recorded, byOperation }: ClientLatency): void => {
     const histogram = createHistogram();
     for (const of of byOperation.values()) {
+      of.extrapolated.moveTo(of.now, of.limit);
       if (of.now.count === 0) continue;
       of.all.merge(of.now);
       histogram.merge(of.now);
@@ -93,6 +101,20 @@ export function watchLatency(
       else windows.addOver(of.byWindow, from, time, count / (time - from));
     }
   });
+  /** The last extrapolated time that in-flight requests were carried over. */
+  let gap = { from: Number.NEGATIVE_INFINITY, length: 0 };
+  trace.subscribe('extrapolation', ({ from, time, requests, carriedSince }) => {
+    if (carriedSince !== undefined) gap = { from: carriedSince, length: time - carriedSince };
+    for (const { caller, answered, latencies, latencyLimit } of requests) {
+      const of = clientOf(caller.client);
+      const operation = of.operation(caller.f);
+      operation.limit = latencyLimit;
+      splitOver(windows, from, time, (window, share) => {
+        if (windows.bound(window) >= of.until) moveTo(of, windows.bound(window));
+        operation.extrapolated.add(latencies, share * answered);
+      });
+    }
+  });
   const latenciesOf = trace.operations.bySubject(({ client, f }) => {
     const of = clientOf(client);
     return { of, operation: of.operation(f) };
@@ -101,7 +123,8 @@ export function watchLatency(
     for (let i = 0; i < count; i++) {
       if (changes[i] !== ANSWERED || !isMeasured(period, madeAt[i])) continue;
       const { of, operation } = latenciesOf.get(subjects[i]);
-      const latency = toSeconds(times[i] - madeAt[i]);
+      const latency = toSeconds(times[i] - madeAt[i] - (madeAt[i] <= gap.from ? gap.length : 0));
+      operation.simulated++;
       // An answer that came after the period is in no window of it.
       if (times[i] > period.end) operation.all.record(latency);
       else {
@@ -124,11 +147,10 @@ export function watchLatency(
         of.operation(request.f).all.merge(scaleHistogram(source, count));
         return { source, byWindow };
       });
-      for (const [f, { all }] of of.byOperation) {
+      for (const [f, { all, simulated: count }] of of.byOperation) {
         if (all.count === 0) continue;
         const name = `${client}.${f}`;
         histograms[name] = all.toData();
-        const { count = 0 } = recorded.get(f) ?? {};
         if (count < all.count) simulated[name] = count;
       }
       overTime.push(...windowsOfClient(client, windows, of.recorded, credits));
@@ -162,7 +184,13 @@ function windowsOfClient(
   }).filter(({ count }) => count > 0);
 }
 
-const newOperation = (): OperationLatency => ({ all: createHistogram(), now: createHistogram() });
+const newOperation = (): OperationLatency => ({
+  all: createHistogram(),
+  now: createHistogram(),
+  extrapolated: new HistogramMixture(),
+  limit: Infinity,
+  simulated: 0,
+});
 
 function newClient(): ClientLatency {
   const byOperation = new Map<string, OperationLatency>();

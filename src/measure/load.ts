@@ -21,8 +21,8 @@ export function watchLoad(trace: Trace, period: Period): RequestsServed {
     const counts = getOrCreate(to, key, (): Counts => new Map());
     counts.set(node, (counts.get(node) ?? 0) + count);
   };
-  trace.subscribe('served', ({ time, service, node }) => {
-    if (isMeasured(period, time)) add(served, service, node, 1);
+  trace.subscribe('served', ({ time, service, node, extrapolated = 1 }) => {
+    if (isMeasured(period, time)) add(served, service, node, extrapolated);
     // The warm-up may be the only sample of the first steady state.
     add(recent, service, node, 1);
   });

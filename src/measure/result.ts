@@ -14,6 +14,7 @@ import type { CauseTables, LostRequestCount, RunSystem, SystemSummary } from './
 import type { ChangeSummary, RunChange } from './changes/change-result.ts';
 import type { DetectionSummary, RunDetection } from './detection/detection-result.ts';
 import type { ElectionSummary, RunElection } from './elections/election-result.ts';
+import type { FastForwardSummary, RunFastForward } from './fast-forward/fast-forward-result.ts';
 import type { Failover, Incident } from './incidents/incident-result.ts';
 import type { PoolSummary, RunPool } from './pools/pool-result.ts';
 import type { CycleMoments } from './rare-events/cycle-moments.ts';
@@ -80,6 +81,8 @@ export interface RunResult {
   readonly fingerprint: string;
   readonly virtualSeconds: number;
   readonly skippedSeconds: number;
+  /** Absent unless the run was fast-forwarded. */
+  readonly fastForward?: RunFastForward;
   readonly events: number;
   /** US dollars for all machines in the measured period. Absent in results of earlier releases. */
   readonly cost?: number;
@@ -146,6 +149,8 @@ export interface LoadSummary {
 export interface Summary {
   readonly virtualSeconds: number;
   readonly skippedSeconds: number;
+  /** Absent unless the runs were fast-forwarded. */
+  readonly fastForward?: FastForwardSummary;
   /** US dollars for all machines, extrapolated to a year. Absent in results of earlier releases. */
   readonly cost?: { readonly perYear: number };
   readonly availability: {
@@ -249,6 +254,7 @@ export interface Result {
     readonly fingerprint: string;
     readonly virtualSeconds: number;
     readonly skippedSeconds: number;
+    readonly fastForward?: RunFastForward;
     readonly wallSeconds: number;
     readonly events: number;
     readonly incidents: readonly Incident[];

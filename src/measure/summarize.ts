@@ -21,6 +21,7 @@ import { summarizeAlerts } from './alerts/alert-metrics.ts';
 import { summarizeCauses } from './causes/summarize-causes.ts';
 import { summarizeChanges } from './changes/change-metrics.ts';
 import { failoverByStore } from './failover.ts';
+import { summarizeFastForward } from './fast-forward/summarize-fast-forward.ts';
 import { estimateAvailability } from './intervals/estimate-availability.ts';
 import { type IntervalContext, NO_SCENARIO } from './intervals/fault-survey.ts';
 import { AVAILABILITY_MEASURES, runLosses } from './intervals/run-losses.ts';
@@ -33,11 +34,13 @@ import type { LoadSummary, NodeLoad, Quantiles, RequestCounts, RunResult, Summar
 
 export function summarize(runs: readonly RunResult[], context: IntervalContext = NO_SCENARIO): Summary {
   const alerts = summarizeAlerts(runs);
+  const fastForward = summarizeFastForward(runs);
   const failovers = createHistogram();
   for (const run of runs) for (const { seconds } of run.failovers) failovers.record(seconds);
   const summary: Summary = {
     virtualSeconds: total(runs.map((run) => run.virtualSeconds)),
     skippedSeconds: total(runs.map((run) => run.skippedSeconds)),
+    ...(fastForward === undefined ? {} : { fastForward }),
     ...costOf(runs),
     availability: availabilityOf(runs, context),
     windowedUserUptime: meanWindows(runs),

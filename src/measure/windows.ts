@@ -49,6 +49,20 @@ export function windowsOf(
   };
 }
 
+/** Calls `each` for every window that overlaps [from, to), with the share of that time which lies in it. */
+export function splitOver(
+  windows: Windows,
+  from: Micros,
+  to: Micros,
+  each: (window: number, share: number) => void,
+): void {
+  for (let i = windows.at(from), since = from; since < to; i++) {
+    const until = i === windows.count - 1 ? to : Math.min(to, windows.bound(i + 1));
+    each(i, (until - since) / (to - from));
+    since = until;
+  }
+}
+
 /** In microseconds; never 0. */
 export const windowLength = (windows: Windows, i: number): number =>
   Math.max(1, windows.bound(i + 1) - windows.bound(i));

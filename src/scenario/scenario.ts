@@ -46,6 +46,8 @@ export interface Scenario {
   readonly maintenance?: readonly MaintenanceSpec[];
   readonly expect: readonly Expectation[];
   readonly verify: VerifySpec;
+  /** Whether busy services are fast-forwarded. Absent: in runs that would otherwise take long. */
+  readonly fastForward?: 'always' | 'never';
   /** Absent: not looked for. */
   readonly rareEvents?: RareEventsSpec;
   /** What `fivenines compare` varies; absent: nothing. Runs do not look at it. */

@@ -101,6 +101,7 @@ function startCalls(
       break;
     case 'closed':
       loop = startClosedLoop(kernel, spec, createDistribution(spec.think), share, (user) => request(user));
+      rhythm = loop.rhythm;
       break;
     case 'scripted':
       throw new RangeError(`client ${client} follows a script, but ${spec.target} has no operations on keys`);

@@ -39,6 +39,11 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
     /** Whether it makes no random draws while it is idle. */
     isPeriodic(spec: Spec): boolean;
   };
+  /** Absent: a scenario that has it is never fast-forwarded statistically. With it, `Service.extrapolator` is required. */
+  readonly fastForward?: {
+    /** Why this service cannot be extrapolated, as a clause; undefined if it can. */
+    obstacle?(spec: Spec): string | undefined;
+  };
   readonly metrics?: MetricFamily;
   /** Every node on which it may run. */
   nodes(spec: Spec): readonly NodeId[];

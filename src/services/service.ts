@@ -4,6 +4,7 @@ import type { NodeId } from '../kernel/observation.ts';
 import type { SlotUse } from '../measure/causes/watch-system.ts';
 import type { HealthContext, HealthLog } from '../measure/incidents/health.ts';
 import type { ManagedService } from './control-plane/managed-service.ts';
+import type { Extrapolator, ExtrapolatorContext } from './extrapolation/extrapolator.ts';
 import type { Maintainable } from './maintenance/maintainable.ts';
 import type { MonitoredTarget } from './monitoring/service-monitor.ts';
 import type { BUILT_IN_KINDS } from './registry.ts';
@@ -42,6 +43,8 @@ export interface Service<Group = unknown> {
   readonly maintenance?: Maintainable;
   /** Whether it is idle or converged, for skipping time. Absent: it never is. */
   readonly steadyState?: SteadyState;
+  /** Starts to count for the statistical fast-forward. Required for a kind that declares `fastForward`. Called once at most. */
+  extrapolator?(context: ExtrapolatorContext): Extrapolator;
   /**
    * Starts to watch whether it is serving, degraded or down, and why: one log for each shard. This names the cause of every call to it
    * that fails. `sampleHealth` makes a log from a function of the present state. Absent: it is down while none of its nodes runs.

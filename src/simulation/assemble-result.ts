@@ -45,6 +45,7 @@ export function assembleResult(
       fingerprint: result.fingerprint,
       virtualSeconds: result.virtualSeconds,
       skippedSeconds: result.skippedSeconds,
+      ...(result.fastForward === undefined ? {} : { fastForward: result.fastForward }),
       wallSeconds,
       events: result.events,
       incidents: result.incidents,

@@ -13,6 +13,8 @@ import { isMovable, kindOf } from '../services/registry.ts';
 import type { RunCheck } from '../verify/check-run.ts';
 import { buildSimulation, type Simulation } from './build-simulation.ts';
 import { checkScenario } from './check-scenario.ts';
+import { usesFastForward } from './fast-forward/eligibility.ts';
+import { FastForward } from './fast-forward/fast-forward.ts';
 import { finishRequests } from './finish-requests.ts';
 import { observeSimulation } from './observe-simulation.ts';
 import { simulateCycles } from './rare-events/simulate-cycles.ts';
@@ -23,6 +25,8 @@ import { systemCost } from './system-cost.ts';
 export interface RunOptions {
   /** Skip calendar at rest (default). */
   readonly skip?: boolean;
+  /** Overrides the scenario's `fastForward`. It has no effect without `skip`. */
+  readonly fastForward?: Scenario['fastForward'];
   /** Keep the timeline of this run for the charts. */
   readonly timeline?: boolean;
   /** Further observers; they cannot change the run. */
@@ -45,9 +49,13 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   const { simulation, check } = buildChecked(scenario, seed, options.watch);
   const { kernel, cluster, start, end } = simulation;
   const { rareEvents } = scenario;
-  const skips = options.skip !== false && whyNeverAtRest(scenario) === undefined;
+  const extrapolates =
+    options.skip !== false &&
+    usesFastForward({ ...scenario, fastForward: options.fastForward ?? scenario.fastForward });
+  const skips = options.skip !== false && !extrapolates && whyNeverAtRest(scenario) === undefined;
   const steady = skips ? watchSteadyStateLatencies(simulation.trace) : undefined;
   const observed = observeSimulation(simulation, { timeline: options.timeline ?? false, steady });
+  const forward = extrapolates ? new FastForward(simulation, options.onStandstill) : undefined;
 
   kernel.run(start);
   // Copies: if the first records lived long, the engine would put the millions that follow where it seldom clears up.
@@ -57,7 +65,9 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   const noteSkip = options.onStandstill && skipper && watchUnskippedTime(simulation, options.onStandstill);
   let slice = 0;
   while (kernel.now < end) {
-    kernel.run(Math.min(skipper?.nextLook ?? kernel.now + (end - start) / SLICES, observed.nextLook, end));
+    const until = Math.min(skipper?.nextLook ?? kernel.now + (end - start) / SLICES, observed.nextLook, end);
+    if (forward === undefined) kernel.run(until);
+    else forward.run(Math.ceil(until));
     const skipped = skipper?.skip(end) === true;
     noteSkip?.(skipped, skipper?.undecidedAlert);
     observed.look(kernel.now);
@@ -72,7 +82,7 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
     seed,
     fingerprint: kernel.fingerprint.toString(),
     virtualSeconds: scenario.duration / 1e6,
-    skippedSeconds: kernel.skipped / 1e6,
+    skippedSeconds: (kernel.skipped - kernel.frozen) / 1e6,
     events: kernel.events,
     violations: [...check.finish(kernel.now)],
     histories: scenario.verify.linearizability ? check.histories : undefined,
@@ -81,7 +91,11 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   const goesOn = (): boolean => options.onProgress?.(rareEvents === undefined ? 1 : PLAIN_SHARE) !== false;
   if (!finishRequests(simulation, () => observed.underWay, goesOn)) return undefined;
   const measured = observed.finish(facts);
-  const result = { ...measured, cost: systemCost(scenario, measured) };
+  const result = {
+    ...measured,
+    ...(forward && { fastForward: forward.result() }),
+    cost: systemCost(scenario, measured),
+  };
   if (rareEvents === undefined) return result;
   const cycles = simulateCycles(scenario, seed, rareEvents, {
     skip: options.skip,

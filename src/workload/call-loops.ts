@@ -9,6 +9,7 @@ import type { Distribution } from '../core/distributions/distribution.ts';
 import { randomStream } from '../core/random/random-stream.ts';
 import { drawsAhead } from '../core/random/reseed.ts';
 import { type Micros, SECOND } from '../core/time.ts';
+import type { EventKind } from '../kernel/event-watch.ts';
 import { type Kernel, PRIORITY } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Arrivals } from './arrivals/arrivals.ts';
@@ -17,18 +18,17 @@ import type { ClientLoadShare } from './client-load-share.ts';
 import type { LoadRhythm } from './load.ts';
 import { probeKey } from './probe-keys.ts';
 
+const ARRIVAL: EventKind = { name: 'arrival', routine: true };
+
 /** Open-loop load: `call` is called at every arrival. */
 export function startOpenLoop(kernel: Kernel, arrivals: Arrivals, call: () => void): LoadRhythm {
   /** Fields, since variables that closures share are allocated anew at each change. */
   const state = { next: arrivals(), pending: 0 };
-  const arrive = kernel.register(
-    () => {
-      state.next = arrivals();
-      awaitNext();
-      call();
-    },
-    { name: 'arrival' },
-  );
+  const arrive = kernel.register(() => {
+    state.next = arrivals();
+    awaitNext();
+    call();
+  }, ARRIVAL);
   const awaitNext = (): void => {
     const { next } = state;
     state.pending = next === Number.POSITIVE_INFINITY ? 0 : kernel.at(next, PRIORITY.workload, arrive);
@@ -46,6 +46,9 @@ export function startOpenLoop(kernel: Kernel, arrivals: Arrivals, call: () => vo
       if (state.next < until && stationary !== undefined) {
         passed = 1 + stationary.passOver(until);
         state.next = arrivals();
+      } else if (state.next < until && arrivals.restart !== undefined) {
+        arrivals.restart(until);
+        state.next = arrivals();
       }
       awaitNext();
       return passed;
@@ -53,18 +56,23 @@ export function startOpenLoop(kernel: Kernel, arrivals: Arrivals, call: () => vo
   };
 }
 
-/** The same where no time is skipped: no arrival is taken back, so they can be drawn ahead. */
-export function startUnbrokenLoop(kernel: Kernel, arrivals: Arrivals, call: () => void): void {
+/**
+ * The same, but faster, for clients of services that are never idle. Arrivals are drawn ahead, and their events cannot be cancelled:
+ * one that is due while the loop is suspended does nothing. `resume` does not count what was left out.
+ */
+export function startUnbrokenLoop(kernel: Kernel, arrivals: Arrivals, call: () => void): LoadRhythm {
   // Where the rate changes, there may be a long way to go for one that is never needed.
   const times = new Float64Array(arrivals.stationary === undefined ? 1 : drawsAhead());
   let used = times.length;
-  const arrive = kernel.register(
-    () => {
-      awaitNext();
-      call();
-    },
-    { name: 'arrival' },
-  );
+  let state: 'running' | 'suspended' | 'lapsed' = 'running';
+  const arrive = kernel.register(() => {
+    if (state !== 'running') {
+      state = 'lapsed';
+      return;
+    }
+    awaitNext();
+    call();
+  }, ARRIVAL);
   const draw = (): void => {
     for (let i = 0; i < times.length; i++) times[i] = arrivals();
     used = 0;
@@ -75,6 +83,26 @@ export function startUnbrokenLoop(kernel: Kernel, arrivals: Arrivals, call: () =
     if (next < Number.POSITIVE_INFINITY) kernel.postScheduled(next, PRIORITY.workload, arrive);
   };
   awaitNext();
+  return {
+    perSecond: arrivals.stationary?.perSecond,
+    period: arrivals.stationary?.period,
+    next: () => times[used - 1],
+    suspend() {
+      state = 'suspended';
+    },
+    resume(until) {
+      const hasLapsed = state === 'lapsed';
+      state = 'running';
+      if (!hasLapsed) return 0;
+      while (used < times.length && times[used] < until) used++;
+      if (used === times.length) {
+        arrivals.stationary?.passOver(until);
+        arrivals.restart?.(until);
+      }
+      awaitNext();
+      return 0;
+    },
+  };
 }
 
 /**
@@ -87,6 +115,8 @@ export function startUnbrokenLoop(kernel: Kernel, arrivals: Arrivals, call: () =
 export interface ClosedLoop {
   /** To be told of every operation that is over. */
   completed(user: number): void;
+  /** While it is suspended, callers that have finished thinking wait. They think anew when it resumes. */
+  readonly rhythm: LoadRhythm;
 }
 
 /** The pause of a caller whose calls take no time at all: 1 ms, the lower limit of other intervals. */
@@ -101,7 +131,11 @@ export function startClosedLoop(
   call: (user: number) => void,
 ): ClosedLoop {
   const random = randomStream(seed, `think/${client}/${zone}`);
-  const due = kernel.register(call, { name: `call of ${client} in ${zone}` });
+  let waiting: number[] | undefined;
+  const due = kernel.register((user) => (waiting === undefined ? call(user) : waiting.push(user)), {
+    name: `call of ${client} in ${zone}`,
+    routine: true,
+  });
   let instant = Number.NEGATIVE_INFINITY;
   let completedInInstant = 0;
   const completed = (user: number): void => {
@@ -113,7 +147,22 @@ export function startClosedLoop(
     kernel.at(now + Math.max(pause, think.sample(random)), PRIORITY.workload, due, user);
   };
   for (let caller = index; caller < spec.concurrency; caller += count) completed(caller % spec.users);
-  return { completed };
+  const rhythm: LoadRhythm = {
+    perSecond: undefined,
+    period: undefined,
+    next: () => kernel.now,
+    suspend() {
+      waiting = [];
+    },
+    resume(until) {
+      // Callers are spread over their think times, as they would be in a steady state.
+      for (const user of waiting ?? [])
+        kernel.at(until + random() * think.sample(random), PRIORITY.workload, due, user);
+      waiting = undefined;
+      return 0;
+    },
+  };
+  return { completed, rhythm };
 }
 
 /**
@@ -137,7 +186,7 @@ export function startProbe(
       awaitNext();
       call(keys[calls++ % keys.length], share.index);
     },
-    { name: `tick of ${probeKey(share)}` },
+    { name: `tick of ${probeKey(share)}`, routine: true },
   );
   const awaitNext = (): void => {
     pending = kernel.at(next, PRIORITY.workload, tick);

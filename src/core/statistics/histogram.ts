@@ -40,6 +40,15 @@ function bucketOf(value: number): number {
 /** A bucket in the array: count, least and greatest value, side by side. */
 const CELL = 3;
 
+export interface Scaling {
+  /** Values of the source above this are left out. */
+  readonly limit?: number;
+  /** Values are multiplied by this. Default: 1. */
+  readonly unit?: number;
+  /** Turns the expected count of a bucket into a random one. */
+  readonly draw?: (expected: number) => number;
+}
+
 /** Empty, or holding `data`. */
 export const createHistogram = (data?: HistogramData): Histogram => {
   const histogram = new Histogram();
@@ -96,6 +105,44 @@ export class Histogram {
     this.count += other.count;
     this.sum += other.sum;
     this.max = Math.max(this.max, other.max);
+  }
+
+  /**
+   * Adds `count` values that are distributed like those of `source`. They are rounded by cumulative counts, so no bucket is off by
+   * more than one.
+   */
+  addScaled(source: Histogram, count: number, { limit = Infinity, unit = 1, draw }: Scaling = {}): void {
+    const { cells, zeros } = source;
+    const total = Math.round(source.count * (1 - source.shareAbove(limit)));
+    if (count <= 0 || total === 0) return;
+    if (this.cells.length === 0 && zeros === 0)
+      this.cover(bucketOf(source.quantile(0) * unit), bucketOf(source.max * unit));
+    let [seen, given, sum] = [0, 0, 0];
+    const give = (times: number, least: number, greatest: number): void => {
+      seen += times;
+      const share = draw?.((times / total) * count) ?? Math.round((seen / total) * count) - given;
+      if (share <= 0) return;
+      this.add(share, least, greatest);
+      this.max = Math.max(this.max, greatest);
+      given += share;
+      sum += (share * (least + greatest)) / 2;
+    };
+    if (zeros > 0) give(zeros, 0, 0);
+    for (let at = 0; at < cells.length && seen < total; at += CELL) {
+      if (cells[at] > 0) give(cells[at], unit * cells[at + 1], unit * Math.min(limit, cells[at + 2]));
+    }
+    this.count += given;
+    this.sum += total === source.count ? given * unit * source.mean : sum;
+  }
+
+  /** The share of the values that lie in buckets above `limit`. */
+  shareAbove(limit: number): number {
+    const { cells } = this;
+    if (!(this.max > limit)) return 0;
+    let above = 0;
+    for (let at = cells.length - CELL; at >= 0 && (cells[at] === 0 || cells[at + 1] > limit); at -= CELL)
+      above += cells[at];
+    return above / this.count;
   }
 
   /** Forgets everything but how wide the values were spread, so that the next ones find their buckets. */

@@ -1,7 +1,9 @@
 /** Failed requests as seconds of downtime: a second in which a tenth of a service's requests fail counts as 0.1 s. */
+
 import { firstIndex } from '../../core/first-index.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { SECOND } from '../../core/time.ts';
+import type { ExtrapolationObservation } from '../../kernel/extrapolation.ts';
 import { ANSWERED, MADE } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 
@@ -24,13 +26,37 @@ function turnTo(tally: Tally, second: number): void {
   tally.failed = 0;
 }
 
+/** Extrapolated losses are booked in steps of this many seconds, and in at most this many for one segment. */
+const STEPS = { seconds: 30, most: 100 };
+
+function extrapolate({ from, time, requests }: ExtrapolationObservation, tallyOf: (service: string) => Tally): void {
+  if (requests.every(({ failures }) => failures.length === 0)) return;
+  const sums = new Map<Tally, { ended: number; failed: number }>();
+  for (const { caller, answered, failures } of requests) {
+    const sum = getOrCreate(sums, tallyOf(caller.service), () => ({ ended: 0, failed: 0 }));
+    const failed = failures.reduce((all, { count }) => all + count, 0);
+    sum.ended += answered + failed;
+    sum.failed += failed;
+  }
+  const seconds = (time - from) / SECOND;
+  const steps = Math.min(STEPS.most, Math.ceil(seconds / STEPS.seconds));
+  for (const [tally, { ended, failed }] of sums) {
+    for (let step = 1; step <= steps && failed > 0; step++) {
+      turnTo(tally, Math.max(tally.second, Math.floor(from / SECOND + (step * seconds) / steps)));
+      const lost = (tally.totals.at(-1)?.lost ?? 0) + ((failed / ended) * seconds) / steps;
+      tally.totals.push({ second: tally.second, lost });
+    }
+  }
+}
+
 /** Requests count when they end, as in monitoring. The result is to be asked after the run. */
-export function watchRequestLosses({ operations }: Trace): RequestLosses {
+export function watchRequestLosses({ operations, subscribe }: Trace): RequestLosses {
   const tallies = new Map<string, Tally>();
-  const tallyOf = operations.bySubject(({ service }) =>
-    // The shards of a store are called `store/1`, `store/2` and so on.
-    getOrCreate(tallies, service.split('/')[0], (): Tally => ({ second: 0, ended: 0, failed: 0, totals: [] })),
-  );
+  // The shards of a store are called `store/1`, `store/2` and so on.
+  const tallyOfService = (service: string): Tally =>
+    getOrCreate(tallies, service.split('/')[0], (): Tally => ({ second: 0, ended: 0, failed: 0, totals: [] }));
+  const tallyOf = operations.bySubject(({ service }) => tallyOfService(service));
+  subscribe('extrapolation', (observation) => extrapolate(observation, tallyOfService));
   operations.take(({ count, subjects, changes, times }) => {
     for (let i = 0; i < count; i++) {
       if (changes[i] === MADE) continue;

@@ -84,6 +84,19 @@ export function watchRequests(trace: Trace, observed: readonly ObservedClient[],
       of.ok += credit.count;
     }
   });
+  trace.subscribe('extrapolation', ({ requests }) => {
+    for (const { caller, answered, failures } of requests) {
+      const of = outcomesOf(caller);
+      of.made += answered;
+      of.ok += answered;
+      for (const { change, reason, count } of failures) {
+        of.made += count;
+        if (change === FAILED) of.failed += count;
+        else of.unknown += count;
+        if (!of.probe || probesToo) blame(of.service, reason ?? 'no reason given', count);
+      }
+    }
+  });
   return {
     get underWay() {
       trace.operations.flush();

@@ -20,6 +20,7 @@ import type { Trace } from '../../kernel/trace.ts';
 import { InOrder, isMeasured, type Period } from '../measured-requests.ts';
 import { countsProbes, type ObservedClient } from '../observed-client.ts';
 import { type ExtrapolatedRequests, firstAndLastRequest, gapsOf } from './extrapolated-requests.ts';
+import { ExtrapolatedUsers } from './extrapolated-users.ts';
 import type { UptimeCurve } from './uptime-curve.ts';
 
 const CALIBRATION = 1 << 20;
@@ -46,7 +47,10 @@ interface Callers {
 export function watchUsers(trace: Trace, clients: readonly ObservedClient[], period: Period): () => UptimeCurve {
   const probesToo = countsProbes(clients);
   const activity = new UserActivity(period);
-  const inOrder = new InOrder((madeAt, user, outcome) => activity.record(user, madeAt, outcome === OK));
+  const gaps = new ExtrapolatedUsers(clients.filter(({ probe }) => probe === undefined || probesToo));
+  const inOrder = new InOrder((madeAt, user, outcome) =>
+    activity.record(user, gaps.withoutGaps(madeAt), outcome === OK),
+  );
   let users = 0;
   const offsets = new Map<string, number>();
   for (const { name, users: own, zones } of clients) {
@@ -88,10 +92,11 @@ export function watchUsers(trace: Trace, clients: readonly ObservedClient[], per
     }
     for (const credited of machines.values()) activity.credit(from, credited);
   });
+  trace.subscribe('extrapolation', (observation) => gaps.add(observation));
   return () => {
     trace.operations.flush();
     inOrder.endAll(0);
-    return activity.finish();
+    return gaps.splice(activity.finish(gaps.withoutGaps(period.end)), activity.cutoff);
   };
 }
 
@@ -109,7 +114,7 @@ export class UserActivity {
   private keptCredits: KeptCredit[] = [];
   private spread = 0;
   /** After so long without a request a user is inactive; `UNKNOWN` until it is calibrated. */
-  private cutoff: Micros = UNKNOWN;
+  cutoff: Micros = UNKNOWN;
 
   constructor(period: Period, calibration = CALIBRATION) {
     this.period = period;
@@ -130,13 +135,13 @@ export class UserActivity {
   }
 
   /** To be called once. */
-  finish(): UptimeCurve {
+  finish(end: Micros = this.period.end): UptimeCurve {
     const { states, lastTimes, period } = this;
     if (this.cutoff === UNKNOWN) this.calibrate();
     for (let user = 0; user < states.length; user++) {
-      this.move(Math.min(lastTimes[user] + this.cutoff, period.end), user, 0);
+      this.move(Math.min(lastTimes[user] + this.cutoff, end), user, 0);
     }
-    return toCurve(this.changes, period.start, period.end);
+    return toCurve(this.changes, period.start, end);
   }
 
   private keep(user: number, time: Micros, ok: boolean): void {

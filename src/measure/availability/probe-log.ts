@@ -3,12 +3,14 @@
  *
  * The probe invoked at tick t speaks for [t, t + every), clipped to the measured period. It is `ok` if the write was
  * acknowledged within its timeout, else `fail` or `info` (unknown), both of which are downtime. What becomes of those
- * under way at the end is said in `measured-requests.ts`. Calendar that no tick covers was skipped, which is done only
- * where nothing can fail: it is `ok`.
+ * under way at the end is said in `measured-requests.ts`. Time that no tick covers is `ok`: it was skipped, which is done only
+ * where nothing can fail, or extrapolated, in which case the failed ticks are published.
  */
+
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId, OperationObservation } from '../../kernel/observation.ts';
+import { FAILED } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { InOrder, isMeasured, type Period } from '../measured-requests.ts';
 import type { ObservedClient, ObservedProbe } from '../observed-client.ts';
@@ -76,6 +78,19 @@ export function watchProbes(trace: Trace, clients: readonly ObservedClient[], pe
     inOrder.made(invokedAt, number);
   };
   if (plans.size > 0) trace.subscribe('operation', watch);
+  trace.subscribe('extrapolation', ({ requests }) => {
+    const failed = requests.flatMap(({ caller: { client, zone, service }, failures }) => {
+      const recorder = failures.length === 0 ? undefined : recorders.get(`${client}\n${zone}\n${service}`);
+      if (recorder === undefined) return [];
+      return failures.flatMap(({ change, ticks = [] }) =>
+        ticks.map((tick) => ({ tick, number: recorder.number, change })),
+      );
+    });
+    for (const { tick, number, change } of failed.sort((a, b) => a.tick - b.tick)) {
+      inOrder.made(tick, number);
+      inOrder.ended(tick, number, OUTCOMES.indexOf(change === FAILED ? 'fail' : 'info'));
+    }
+  });
 
   return {
     machines,

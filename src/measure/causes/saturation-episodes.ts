@@ -23,6 +23,17 @@ interface Episode {
 export class SaturationEpisodes {
   private readonly byService = new Map<string, Episode>();
 
+  /** The episodes that are going on at `from` last until `until`. */
+  extend(from: Micros, until: Micros): void {
+    for (const episode of this.byService.values()) {
+      if (from - episode.latest > QUIET) continue;
+      if (episode.downstream !== undefined && from - episode.downstream.time <= BACKLOG) {
+        episode.downstream = { ...episode.downstream, time: until };
+      }
+      episode.latest = until;
+    }
+  }
+
   /** `own`: the blame on the saturated service. `downstream`: the blame on the service that holds its slots, if one does. */
   attribute(time: Micros, own: Blame, downstream: Blame | undefined): Blame {
     let episode = this.byService.get(own.service);

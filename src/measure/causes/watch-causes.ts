@@ -20,7 +20,7 @@ export interface CauseWatch {
   /** The failed probes from one machine, disjoint and in order. Probes of stores are left to `incidents/attribute-outage.ts`. */
   probesFrom(machine: NodeId): readonly BlamedStretch[];
   /** `watcher` is told of each lost request that counts. One at most. */
-  onLost(watcher: (blame: Blame, madeAt: Micros) => void): void;
+  onLost(watcher: (blame: Blame, madeAt: Micros, count: number) => void): void;
   /** To be called once, at the end. The counts add up to `errors`. */
   finish(errors: NonNullable<RunResult['errorsByService']>): LostRequestCount[];
 }
@@ -33,6 +33,14 @@ export const attributionOf = ({ service, cause, source }: Blame): Attribution =>
 
 const isSameBlame = (a: Blame, b: Blame): boolean =>
   a.service === b.service && a.cause === b.cause && a.source?.description === b.source?.description;
+
+/** The same failure at another time. The sample of an extrapolated failure may come from an earlier occurrence of its regime. */
+const movedBy = (failure: CallFailure, shift: Micros): CallFailure => ({
+  ...failure,
+  since: failure.since + shift,
+  until: failure.until + shift,
+  suspect: failure.suspect && movedBy(failure.suspect, shift),
+});
 
 type FailedOperation = (caller: Caller, since: Micros, until: Micros, reason?: string, failure?: CallFailure) => void;
 
@@ -88,7 +96,25 @@ export function watchCauses(
     if (probe && f === 'call') addProbe(caller, since, blame);
     if (probe && !probesToo) return;
     countLost(blame, 1);
-    watcher?.(blame, since);
+    watcher?.(blame, since, 1);
+  });
+  trace.subscribe('extrapolation', ({ from, time, requests }) => {
+    for (const { caller, failures } of requests) {
+      const { service, node, probe, f } = caller;
+      const ticks: { readonly tick: Micros; readonly blame: Blame }[] = [];
+      for (const { reason, failure, count, ticks: failed = [] } of failures) {
+        const timedOut = reason === 'timeout';
+        const sampled = failure ?? { service, symptom: 'no-answer', caller: node, since: 0, until: 0, timedOut };
+        // The change that has ended the segment must not get the blame.
+        const evidence = movedBy(sampled, Math.min(from - sampled.since, time - 1 - sampled.until));
+        const blame = attribution.attribute(evidence, failure === undefined && reason === 'overload');
+        if (f === 'call') for (const tick of failed) ticks.push({ tick, blame });
+        if (probe && !probesToo) continue;
+        countLost(blame, count);
+        watcher?.(blame, from, count);
+      }
+      for (const { tick, blame } of ticks.sort((a, b) => a.tick - b.tick)) addProbe(caller, tick, blame);
+    }
   });
 
   return {

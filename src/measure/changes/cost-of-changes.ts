@@ -159,11 +159,22 @@ export function watchCosts(
       for (const entry of entries.values()) if (isDuring(entry, madeAt[i])) entry.answered++;
     }
   });
-  causes?.onLost((blame, madeAt) => {
+  causes?.onLost((blame, madeAt, lost) => {
     const culprit = entries.get(releaseOf(blame) ?? '');
     if (culprit === undefined) return;
-    for (const entry of entries.values()) if (isDuring(entry, madeAt)) entry.made--;
-    culprit.made++;
+    for (const entry of entries.values()) if (isDuring(entry, madeAt)) entry.made -= lost;
+    culprit.made += lost;
+  });
+  // A change begins and ends only between two segments.
+  trace.subscribe('extrapolation', ({ from, requests }) => {
+    for (const entry of entries.values()) {
+      if (!isDuring(entry, from)) continue;
+      for (const { caller, answered, failures } of requests) {
+        if (caller.probe && !probesToo) continue;
+        entry.made += failures.reduce((made, { count: failed }) => made + failed, answered);
+        entry.answered += answered;
+      }
+    }
   });
   trace.subscribe('skip', ({ time, credits }) => {
     for (const entry of entries.values()) {

@@ -3,9 +3,11 @@
  * The interval contains both the one from the observed incidents and the one corrected by the fault schedule, so it holds if
  * the assumptions of either hold. docs/measures.md has the method and its measured coverage.
  */
+
 import { gammaQuantile } from '../../core/maths/gamma-quantile.ts';
 import { confidenceInterval } from '../../core/statistics/confidence-interval.ts';
 import { downtimeSecondsPerYear, nines } from '../../core/statistics/nines.ts';
+import { backgroundBound } from '../fast-forward/summarize-fast-forward.ts';
 import type { AvailabilityEstimate, AvailabilityValue, WithheldInterval } from '../result.ts';
 import type { FaultSurvey, IntervalContext } from './fault-survey.ts';
 import { INCIDENTS_MIN, observedInterval } from './observed-interval.ts';
@@ -56,7 +58,8 @@ export function estimateAvailability(
           Math.min(bounds[0], schedule.bounds[0]) * schedule.realShare,
           Math.max(bounds[1], schedule.bounds[1]) + schedule.shortfall,
         ];
-  return { mean, ci95: [Math.max(0, 1 - high), Math.min(1, 1 - low)], ...derived };
+  const unsampled = backgroundBound(runs.map(({ sampling }) => sampling));
+  return { mean, ci95: [Math.max(0, 1 - high - unsampled), Math.min(1, 1 - low)], ...derived };
 }
 
 function availabilityValue(mean: number): AvailabilityValue {

@@ -1,4 +1,5 @@
 /** What the confidence intervals of availability need to know about one run. Comparisons keep this instead of the whole run. */
+import { type Sampling, samplingOf } from '../fast-forward/summarize-fast-forward.ts';
 import type { RunResult } from '../result.ts';
 
 export const AVAILABILITY_MEASURES = ['time', 'requests', 'userUptime'] as const;
@@ -18,9 +19,13 @@ export interface RunLosses {
   readonly incidents: IncidentSizes;
   readonly requests: number;
   readonly lostRequests: number;
+  /** Absent unless the run was fast-forwarded. */
+  readonly sampling?: Sampling;
 }
 
-export function runLosses({ seed, availability, incidents }: RunResult): RunLosses {
+export function runLosses(run: RunResult): RunLosses {
+  const { seed, availability, incidents } = run;
+  const sampling = samplingOf(run);
   const { time, requests, userUptime, counts } = availability;
   return {
     seed,
@@ -30,6 +35,7 @@ export function runLosses({ seed, availability, incidents }: RunResult): RunLoss
     ),
     requests: counts.attempted,
     lostRequests: counts.failed + counts.unknown,
+    ...(sampling === undefined ? {} : { sampling }),
   };
 }
 

@@ -6,11 +6,15 @@
  *
  * This runs once an attempt, so it allocates nothing but for a histogram a window.
  */
+
 import { createHistogram, type Histogram } from '../../core/statistics/histogram.ts';
+import { HistogramMixture } from '../../core/statistics/histogram-mixture.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
-import type { RoutingObservation } from '../../kernel/observation.ts';
+import type { ExtrapolatedAttemptsObservation } from '../../kernel/extrapolation.ts';
+import type { NodeId, RoutingObservation } from '../../kernel/observation.ts';
 import { OK, OUTCOMES } from '../../kernel/observation-columns.ts';
-import type { Windows } from '../windows.ts';
+import { splitOver, type Windows } from '../windows.ts';
+import { countFailedAttempts } from './failed-attempts.ts';
 import type { PoolCounts } from './pool-result.ts';
 
 /** Of one window; times in seconds at the server. */
@@ -42,6 +46,8 @@ export class AttemptLog {
   private current = 0;
   private until: Micros;
   private readonly inWindow = createHistogram();
+  private readonly extrapolatedWait = new HistogramMixture();
+  private readonly extrapolatedSojourn = new HistogramMixture();
   readonly counts: MutableCounts = {
     arrived: 0,
     ok: 0,
@@ -93,6 +99,26 @@ export class AttemptLog {
     this.failed[windows.at(arrivedAt)]++;
   }
 
+  /** `serverOf`: the number of a node in the pool. */
+  extrapolate(observation: ExtrapolatedAttemptsObservation, serverOf: (node: NodeId) => number): void {
+    const { from, time, counts: added, nodes, arrived, wait, sojourn } = observation;
+    const { counts, windows } = this;
+    for (const name of [...OUTCOMES, 'late', 'retries', 'hedges', 'noBackend', 'breakerRefused'] as const)
+      counts[name] += added[name];
+    for (const name of OUTCOMES) counts.arrived += added[name];
+    nodes.forEach((node, i) => {
+      this.arrived[serverOf(node)] += arrived[i];
+    });
+    const failed = countFailedAttempts(added);
+    splitOver(windows, from, time, (window, share) => {
+      if (windows.bound(window) >= this.until) this.moveTo(windows.bound(window));
+      this.failed[window] += share * failed;
+      this.retries[window] += share * added.retries;
+      this.extrapolatedWait.add(wait, share * added.ok);
+      this.extrapolatedSojourn.add(sojourn, share * added.ok);
+    });
+  }
+
   /** So many of the attempts that count are still at the server. */
   unfinished(server: number, count: number): void {
     this.counts.arrived += count;
@@ -137,6 +163,8 @@ export class AttemptLog {
 
   private close(): void {
     const { inWindow, sojourn } = this;
+    this.extrapolatedWait.moveTo(this.wait);
+    this.extrapolatedSojourn.moveTo(inWindow);
     if (inWindow.count === 0) return;
     this.quantiles[this.current] = { p50: inWindow.quantile(0.5), p99: inWindow.quantile(0.99), max: inWindow.max };
     sojourn.merge(inWindow);

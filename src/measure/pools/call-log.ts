@@ -33,6 +33,12 @@ export class CallLog implements CallWatcher {
     if ((madeAt >= this.from && madeAt < this.until) || this.moveTo(madeAt)) this.answeredIn[this.window]++;
   }
 
+  /** Calls that were made evenly over extrapolated time. */
+  extrapolate(from: Micros, to: Micros, answered: number, unanswered: number): void {
+    this.made += answered + unanswered;
+    this.windows.addOver(this.answeredIn, from, to, answered / (to - from));
+  }
+
   /** False for a time that is in no window. */
   private moveTo(time: Micros): boolean {
     const { windows } = this;

@@ -1,7 +1,8 @@
+import type { AttemptCount } from '../../kernel/extrapolation.ts';
 import type { PoolCounts } from './pool-result.ts';
 
 /** Attempts that came to nothing, at a server or for want of one. A cancelled one has not: its twin was answered first. */
-export const countFailedAttempts = (counts: PoolCounts): number =>
+export const countFailedAttempts = (counts: Pick<PoolCounts, Exclude<AttemptCount, 'unanswered'>>): number =>
   counts.late +
   counts.refused +
   counts.dropped +

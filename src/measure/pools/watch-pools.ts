@@ -65,6 +65,7 @@ interface PoolLogs {
   readonly sessions: KeyRemappingLog;
   readonly calls: CallLog;
   readonly use: ServerUseLog;
+  isExtrapolated?: true;
 }
 
 export function watchPools(trace: Trace, options: WatchPoolsOptions): PoolWatch {
@@ -114,7 +115,7 @@ export function watchPools(trace: Trace, options: WatchPoolsOptions): PoolWatch 
       nextWindow = window;
       for (const { use } of logs.values()) use.look(window);
     },
-    arrived: (pool, node) => of(pool, node, ({ attempts }, server) => attempts.arrived[server]),
+    arrived: (pool, node) => of(pool, node, ({ attempts }, server) => Math.round(attempts.arrived[server])),
     queueMean: (pool, node) =>
       of(pool, node, ({ use }, server) => use.waited(server)) / Math.max(1, windows.end - windows.start),
     finish() {
@@ -160,6 +161,14 @@ function subscribe(trace: Trace, logs: ReadonlyMap<string, PoolLogs>, period: Pe
   trace.subscribe('routing', (observation) => {
     if (isMeasured(period, observation.time)) logs.get(observation.service)?.attempts.routing(observation);
   });
+  trace.subscribe('extrapolated-attempts', (observation) => {
+    const { service, from, time, counts } = observation;
+    const log = logs.get(service);
+    if (log === undefined) return;
+    log.isExtrapolated = true;
+    log.attempts.extrapolate(observation, log.serverOf);
+    log.calls.extrapolate(from, time, counts.answered, counts.unanswered);
+  });
   trace.subscribe('scaling', (observation) => logs.get(observation.service)?.instances.scaling(observation));
   trace.subscribe('instance', (observation) => {
     const log = logs.get(observation.service);
@@ -191,7 +200,7 @@ function runPoolOf(log: PoolLogs, windows: Windows, heat: boolean): RunPool {
   const { utilization, waited } = use.total();
   return {
     nodes: rows.names,
-    counts: { ...attempts.counts, calls: calls.made, answered: sum(calls.answeredIn) },
+    counts: { ...attempts.counts, calls: calls.made, answered: Math.round(sum(calls.answeredIn)) },
     wait: attempts.wait.toData(),
     sojourn: sojourn.toData(),
     windows: inWindows.map(({ failed, retries, p50, p99, max }, i) => ({
@@ -216,8 +225,9 @@ function runPoolOf(log: PoolLogs, windows: Windows, heat: boolean): RunPool {
     serverHours,
     decisions,
     decisionCount,
-    keys: keys.finish(),
-    sessions: affinityOf(sessions),
+    // Keys and sessions that move in extrapolated time are not followed.
+    keys: log.isExtrapolated ? { ...keys.finish(), followed: 0, moved: 0 } : keys.finish(),
+    sessions: log.isExtrapolated ? { repeated: 0, same: 0 } : affinityOf(sessions),
   };
 }
 

@@ -16,7 +16,8 @@ export interface EventRecorder {
 
 const WINDOW_EVENTS = 4096;
 
-const EVERYTHING: Readonly<Record<ObservationKind, true>> = {
+/** Extrapolations are left out: they refer to whole samples, and follow from the events that are recorded. */
+const EVERYTHING: Readonly<Record<Exclude<ObservationKind, 'extrapolation' | 'extrapolated-attempts'>, true>> = {
   node: true,
   fault: true,
   protocol: true,

@@ -136,6 +136,8 @@ function createTranslator(
       case 'task':
       case 'job':
         return loadEvents(observation, ts);
+      case 'extrapolation':
+      case 'extrapolated-attempts':
       case 'apply':
       case 'log':
       case 'grounds':

@@ -266,6 +266,9 @@ export const compileScenario = (
     warmup,
     runs: runs.value,
     seed,
+    ...(draft.fastForward === undefined || draft.fastForward.value === 'auto'
+      ? {}
+      : { fastForward: draft.fastForward.value }),
     topology: {
       nodes: machines,
       ...(topology.racks === undefined ? {} : { racks: topology.racks }),

@@ -1,9 +1,10 @@
 /** The whole file. */
+
 import { optionalPart } from '../decode/alternatives.ts';
 import { listOf, listOfParts, mapOf } from '../decode/collections.ts';
 import { quantity } from '../decode/quantity.ts';
 import { optional, partialRecord, required, withDefault } from '../decode/record.ts';
-import { text } from '../decode/scalars.ts';
+import { choice, text } from '../decode/scalars.ts';
 import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import type { Vocabulary } from '../vocabulary.ts';
@@ -41,6 +42,11 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
       quantity('integer', { min: 0 }),
       DEFAULTS.seed,
       'the seed of the first run; further runs count up from it',
+    ),
+    fastForward: withDefault(
+      located(choice('a fast-forward mode', ['auto', 'always', 'never'])),
+      DEFAULTS.fastForward,
+      'whether the steady periods of busy services are extrapolated from samples; auto: in runs of more than 10⁸ events',
     ),
     topology: optional(
       located(topologyShape),

@@ -133,6 +133,7 @@ const head = (scenario: Scenario): string[] => {
     ['warmup', differing(warmup, standard.warmup, time)],
     ['runs', differing(runs, standard.runs, String)],
     ['seed', differing(seed, standard.seed, String)],
+    ['fastForward', scenario.fastForward],
   );
   return layOut(fields);
 };

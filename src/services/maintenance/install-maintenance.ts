@@ -67,7 +67,7 @@ export function installMaintenance(
       if (rollback === undefined) rotation.upgrade.finalize(kernel.now);
       if (rollback === undefined || isRolledBack) progress.publish('over');
     },
-    { name: `maintenance ${name}` },
+    { name: `maintenance ${name}`, routine: true },
   );
   function startPolling(): void {
     if (isPolling) return;

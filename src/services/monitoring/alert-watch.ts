@@ -1,6 +1,6 @@
 /** One alert as it watches one service: evaluates its rule, and predicts what it would do while the cluster is idle. */
 import { type AlertChange, type ElementState, trackAlertStates } from '../../algorithms/alerting/alert-states.ts';
-import type { AlertElement, AlertExpression } from '../../algorithms/alerting/alerting.ts';
+import type { AlertElement, AlertExpression, MonitoredService } from '../../algorithms/alerting/alerting.ts';
 import { alertingRules } from '../../algorithms/alerting/registry.ts';
 import type { Micros } from '../../core/time.ts';
 import { type IdleRanges, idleViews } from './idle-views.ts';
@@ -70,6 +70,16 @@ export class AlertWatch {
     for (; at <= last && changes === 0; at += every) this.evaluate(at, () => changes++);
     this.states = states;
     return changes === 0 ? undefined : at - every;
+  }
+
+  /** Whether an element is pending or firing. */
+  isActive(): boolean {
+    return this.states.size > 0;
+  }
+
+  /** Whether the rule holds for none of these views of the service. */
+  staysQuiet(views: readonly MonitoredService[]): boolean {
+    return views.every((view) => this.expression.holds(view).length === 0);
   }
 
   /** Whether the rule reads load and could change its result as its window fills with idle samples. */

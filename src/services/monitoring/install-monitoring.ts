@@ -7,10 +7,12 @@
  */
 
 import type { Cluster } from '../../cluster/cluster.ts';
+import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { AlertWatch, watchesService } from './alert-watch.ts';
+import { extrapolateMonitoring, type MonitoringPace, type MonitoringTimers } from './extrapolate-monitoring.ts';
 import type { IdleRanges } from './idle-views.ts';
 import { collectMetrics, type MetricCollector } from './metric-collector.ts';
 import type { MonitoringSpec } from './monitoring.ts';
@@ -31,6 +33,8 @@ export interface Monitoring {
   undecided(rangesOf: (service: string) => IdleRanges): string | undefined;
   /** Whether an alert depends on the CPU time between requests, which must then be simulated. */
   readsCpu(): boolean;
+  /** Starts to count for the statistical fast-forward. `random` is for sampling noise. */
+  extrapolate(random: RandomStream): MonitoringPace;
   /** A call from the server of a pool to `service` has ended. */
   countCall(service: string, answered: boolean, took: Micros): void;
 }
@@ -56,11 +60,12 @@ export function installMonitoring(
       .filter(({ name }) => watchesService(alert, name))
       .map((monitor) => new AlertWatch(alert, monitor, spec.objective, schedule)),
   );
-  const { suspend, resume, nextEvaluation } = startTimers(kernel, trace, schedule, collector, watches);
+  const { suspend, resume, restart, nextEvaluation } = startTimers(kernel, trace, schedule, collector, watches);
 
   return {
     suspend,
     resume,
+    extrapolate: (random) => extrapolateMonitoring([...monitors.values()], watches, { suspend, restart }, random),
     countCall(service, answered, took) {
       if (kernel.now >= start) monitors.get(service)?.count(answered, took);
     },
@@ -92,7 +97,7 @@ function startTimers(
   { scrapes, evaluations }: MonitoringSchedule,
   collector: MetricCollector,
   watches: readonly AlertWatch[],
-): Pick<Monitoring, 'suspend' | 'resume'> & { nextEvaluation(): Micros } {
+): Pick<Monitoring, 'resume'> & MonitoringTimers & { nextEvaluation(): Micros } {
   /** The first evaluation that has not run yet. After skipped time it may be long past. */
   let nextEvaluation = evaluations.phase;
   const nextScrape = (): Micros => lastTick(scrapes, kernel.now) + scrapes.every;
@@ -114,7 +119,7 @@ function startTimers(
       collector.scrape();
       scrapeEvent = kernel.at(nextScrape(), PRIORITY.measure, scrape);
     },
-    { name: 'monitoring scrapes metrics' },
+    { name: 'monitoring scrapes metrics', routine: true },
   );
   const evaluation = kernel.register(
     () => {
@@ -122,7 +127,7 @@ function startTimers(
       nextEvaluation = kernel.now + evaluations.every;
       evaluationEvent = kernel.at(nextEvaluation, PRIORITY.measure, evaluation);
     },
-    { name: 'monitoring evaluates its alerts' },
+    { name: 'monitoring evaluates its alerts', routine: true },
   );
   let scrapeEvent = kernel.at(scrapes.phase, PRIORITY.measure, scrape);
   let evaluationEvent = kernel.at(nextEvaluation, PRIORITY.measure, evaluation);
@@ -132,6 +137,11 @@ function startTimers(
     suspend() {
       kernel.cancelScheduled(scrapeEvent);
       kernel.cancelScheduled(evaluationEvent);
+    },
+    restart() {
+      nextEvaluation = lastTick(evaluations, kernel.now) + evaluations.every;
+      scrapeEvent = kernel.at(nextScrape(), PRIORITY.measure, scrape);
+      evaluationEvent = kernel.at(nextEvaluation, PRIORITY.measure, evaluation);
     },
     resume() {
       const last = lastTick(evaluations, kernel.now);

@@ -9,12 +9,18 @@
  * is in it as it was when nothing had befallen the cluster either: so samples of such *calm* time stand for all that was skipped
  * since, and only others leave a window when their time is over.
  */
+
 import type { MonitoredService } from '../../algorithms/alerting/alerting.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
+import { poissonCount } from '../../core/random/poisson-count.ts';
+import type { RandomStream } from '../../core/random/random-stream.ts';
 import { createHistogram, type Histogram } from '../../core/statistics/histogram.ts';
-import { type Micros, SECOND } from '../../core/time.ts';
+import type { WeightedHistogram } from '../../core/statistics/histogram-mixture.ts';
+import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import { noisyCount } from '../extrapolation/sampling-noise.ts';
+import type { Tally } from '../extrapolation/tally.ts';
 import { RequestCounters } from './request-counters.ts';
 import { type KnownHistory, RequestHistory } from './request-history.ts';
 
@@ -42,6 +48,14 @@ export interface Horizon {
   readonly load: Micros;
   readonly scrapeInterval: Micros;
 }
+
+export interface ExpectedRequests {
+  readonly answered: number;
+  readonly failed: number;
+}
+
+/** The layout of a monitor's tally. If a rule reads load, it also has a histogram of the latencies. */
+export const MONITOR_COUNTS = { answered: 0, failed: 1, time: 2, busy: 3, available: 4, waited: 5 } as const;
 
 /** Of the time since the sample before. */
 interface LoadSample {
@@ -101,6 +115,8 @@ export class ServiceMonitor implements MonitoredService {
   /** How long after that sample the windows end. */
   private age: Micros = 0;
   private calmOnly = false;
+  /** The open window of a fast-forward. */
+  private window: { readonly before: Float64Array; readonly latencies: Histogram } | undefined;
   private seen:
     | { readonly last: LoadSample; readonly window: Micros; readonly calmOnly: boolean; readonly load: LoadSample }
     | undefined;
@@ -131,7 +147,57 @@ export class ServiceMonitor implements MonitoredService {
   count(answered: boolean, took: Micros): void {
     this.ended++;
     if (!answered) this.failed++;
-    else if (this.horizon.load > 0) this.latencies.record(took);
+    else if (this.horizon.load > 0) {
+      this.latencies.record(took);
+      this.window?.latencies.record(toSeconds(took));
+    }
+  }
+
+  /** Counts extrapolated requests, whose latencies are in seconds. With `random` they have sampling noise. */
+  extrapolate(
+    { answered, failed }: ExpectedRequests,
+    latencies: readonly WeightedHistogram[],
+    random?: RandomStream,
+  ): void {
+    const failures = random === undefined ? failed : noisyCount(failed, random);
+    this.ended += failures + (random === undefined ? answered : noisyCount(answered, random));
+    this.failed += failures;
+    if (this.horizon.load === 0) return;
+    const draw = random && ((expected: number) => poissonCount(expected, random));
+    for (const { histogram, weight } of latencies)
+      this.latencies.addScaled(histogram, weight * answered, { draw, unit: SECOND });
+  }
+
+  /** See `Meter`. */
+  beginWindow(): void {
+    this.window = { before: this.readCounts(), latencies: createHistogram() };
+  }
+
+  endWindow(): Tally {
+    const { before, latencies } = this.window as NonNullable<ServiceMonitor['window']>;
+    this.window = undefined;
+    return {
+      counts: this.readCounts().map((count, i) => count - before[i]),
+      histograms: this.horizon.load > 0 ? [latencies] : [],
+    };
+  }
+
+  private readCounts(): Float64Array {
+    const { ended, failed, kernel, horizon } = this;
+    const { busy, available, waited } = horizon.load > 0 ? this.totalsNow() : this.totals;
+    return Float64Array.of(ended - failed, failed, kernel.now, busy, available, waited);
+  }
+
+  /** Takes a sample out of turn, and shows it to the rules. */
+  scrapeNow(): void {
+    this.scrape(false);
+    this.showAt(this.kernel.now);
+  }
+
+  /** What a scrape would find. */
+  machinesNow(): MachineSample {
+    this.lookAtMachines();
+    return this.machines[this.machines.length - 1];
   }
 
   /** Calendar was skipped up to the present, in which so many requests were answered. */
@@ -317,11 +383,14 @@ export class ServiceMonitor implements MonitoredService {
     for (const load of loads) {
       const age = load.calm ? last.simulated - load.simulated : last.time - load.time;
       if (age < 0 || age >= window || (calmOnly && !load.calm)) continue;
-      length += load.length;
-      busy += load.busy;
-      available += load.available;
-      waited += load.waited;
-      latencies.merge(load.latencies);
+      // A sample that was taken while monitoring dozed can reach back beyond the window.
+      const share = load.length > 2 * this.horizon.scrapeInterval ? Math.min(1, (window - age) / load.length) : 1;
+      length += share * load.length;
+      busy += share * load.busy;
+      available += share * load.available;
+      waited += share * load.waited;
+      if (share === 1) latencies.merge(load.latencies);
+      else latencies.addScaled(load.latencies, share * load.latencies.count);
     }
     const load = { ...last, length, busy, available, waited, latencies };
     this.seen = { last, window, calmOnly, load };

@@ -21,6 +21,7 @@ import { startClosedLoop, startProbe, startUnbrokenLoop } from '../../workload/c
 import type { ClientSpec } from '../../workload/client.ts';
 import type { ClientLoadShare } from '../../workload/client-load-share.ts';
 import { clientLoadShare } from '../../workload/client-load-share.ts';
+import type { Load, LoadRhythm } from '../../workload/load.ts';
 import { type KeySpace, ONE_PARTITION, probeKeys } from '../../workload/probe-keys.ts';
 import { keyName, RequestSource } from '../../workload/request-source.ts';
 import type { Client } from '../client.ts';
@@ -54,8 +55,7 @@ export function installPoolClient(
   return {
     name,
     processes: machines.flatMap(({ processes }) => processes),
-    // Nothing is skipped where there are pools, so nobody needs to know where their requests come from.
-    loads: [],
+    loads: machines.map(({ load }) => load),
     pending: () => machines.reduce((sum, machine) => sum + machine.pending(), 0),
     waiting: () => [],
   };
@@ -97,7 +97,7 @@ function installMachine(
   share: ClientLoadShare,
   firstSession: number,
   keySpace: KeySpace,
-): { readonly processes: readonly ProcessId[]; pending(): number } {
+): { readonly processes: readonly ProcessId[]; readonly load: Load; pending(): number } {
   const { client, zone, seed } = share;
   const { timeout } = spec;
   const callers: InstalledCaller[] = Array.from({ length: pool.spec.routing.instances }, (_, index) =>
@@ -186,22 +186,28 @@ function installMachine(
     };
   }
 
+  let rhythm: LoadRhythm;
   switch (spec.kind) {
     case 'probe':
-      startProbe(kernel, spec.every, share, (key, user) => request(user, key), probeKeys(keySpace, share));
+      rhythm = startProbe(kernel, spec.every, share, (key, user) => request(user, key), probeKeys(keySpace, share));
       break;
     case 'open':
-      startUnbrokenLoop(kernel, createArrivals(spec.arrivals, share, kernel.now), () => request(ANY_USER));
+      rhythm = startUnbrokenLoop(kernel, createArrivals(spec.arrivals, share, kernel.now), () => request(ANY_USER));
       break;
     case 'closed':
-      completed = startClosedLoop(kernel, spec, createDistribution(spec.think), share, (user) =>
+      ({ completed, rhythm } = startClosedLoop(kernel, spec, createDistribution(spec.think), share, (user) =>
         request(user),
-      ).completed;
+      ));
       break;
     case 'scripted':
       throw new RangeError(`client ${client} follows a script, which pools have no use for`);
   }
-  return { processes, pending: () => callers.reduce((sum, caller) => sum + (caller.living()?.pending() ?? 0), 0) };
+  const load = { ...rhythm, client, zone, probe: self.probe, mix: { call: 1 } };
+  return {
+    processes,
+    load,
+    pending: () => callers.reduce((sum, caller) => sum + (caller.living()?.pending() ?? 0), 0),
+  };
 }
 
 /** No reply came, so the caller cannot tell what became of the request. */

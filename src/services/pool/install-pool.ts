@@ -11,9 +11,12 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { CallWatcher } from '../../measure/pools/call-log.ts';
+import type { Extrapolator, ExtrapolatorContext } from '../extrapolation/extrapolator.ts';
 import { addServers } from './add-servers.ts';
 import { ServerDiagnosis } from './diagnose-server.ts';
 import type { CalledServices } from './egress/install-egresses.ts';
+import { poolExtrapolator } from './extrapolation/pool-extrapolator.ts';
+import type { CallCounts } from './extrapolation/pool-tally.ts';
 import { fillUp, moveServers } from './keep-size.ts';
 import {
   type ControlPlaneControls,
@@ -61,6 +64,8 @@ export interface Pool extends PoolView, MachineControls, ControlPlaneControls, P
   limitMissing(servers: number): () => void;
   /** Attaches an observer of calls; one at most. */
   watchCalls(watcher: CallWatcher): void;
+  /** See `Service.extrapolator`. */
+  extrapolator(context: ExtrapolatorContext): Extrapolator;
 }
 
 /** Call before `cluster.boot`. Throws a RangeError for a call to an unknown service. */
@@ -98,11 +103,13 @@ export function installPool(
   addServers(context, { nodes, initial, parts, ledger, lifecycle, services });
 
   const budgets = new Set<{ readonly servers: number }>();
+  const calls: CallCounts = { answered: 0, unanswered: 0 };
   const pool: Pool = {
-    ...callerView(context, lifecycle, ledger, callers, services.balancerZones(service)),
+    ...callerView(context, lifecycle, ledger, { callers, calls }, services.balancerZones(service)),
     ...machineControls(table, lifecycle),
     ...controlPlaneControls(table, lifecycle),
     ...poolStatistics(table, ledger, jobs),
+    extrapolator: (options) => poolExtrapolator(pool, { context, lifecycle, ledger, jobs, analysis, calls }, options),
     placement,
     preStop: 2 * spec.routing.discovery,
     replicas: () => spec.nodes,
@@ -131,7 +138,7 @@ function callerView(
   { cluster, kernel, spec, table: { slots } }: PoolContext,
   lifecycle: ServerLifecycle,
   ledger: PoolLedger,
-  callers: ProcessId[],
+  { callers, calls }: { readonly callers: ProcessId[]; readonly calls: CallCounts },
   balancerZones: readonly string[],
 ): PoolView & Pick<Pool, 'watchCalls'> {
   const known = new Set<ProcessId>();
@@ -150,7 +157,13 @@ function callerView(
       watcher?.called(kernel.now);
       return kernel.now;
     },
-    answered: (madeAt) => watcher?.answered(madeAt),
+    answered(madeAt) {
+      calls.answered++;
+      watcher?.answered(madeAt);
+    },
+    unanswered() {
+      calls.unanswered++;
+    },
     balancerShare: sharesOf(balancerZones),
     addCaller(process) {
       if (known.has(process)) return;

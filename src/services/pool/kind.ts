@@ -35,6 +35,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
     },
     keySpace: keySpaceOfPool,
   },
+  fastForward: {},
   metrics: poolFamily,
   nodes: ({ nodes }) => nodes,
   dependencies: ({ calls }) => calls,
@@ -55,6 +56,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       tenant: (node) => poolControlPlaneHooks(cluster, node, pool),
       maintenance: maintainPool(pool, () => kernel.now),
       monitored: monitoredPool(pool),
+      extrapolator: pool.extrapolator,
       health: ({ trace: observed }) => [watchPoolHealth(observed, spec.name, spec.nodes)],
       slotUse: () => slotUseOf(pool, cluster),
       statusOn(node, observed) {

@@ -47,6 +47,13 @@ export class PoolLedger implements RequestObserver {
   private readonly attempts: AttemptRows;
   private readonly subject: number;
   private readonly books: Float64Array;
+  /** What was extrapolated stays out of the books that invariants check. The integrals are by server. */
+  private readonly extrapolated: {
+    arrived: number;
+    present: number;
+    readonly waited: number[];
+    readonly occupied: number[];
+  };
 
   constructor(plan: LedgerPlan) {
     this.plan = plan;
@@ -55,6 +62,7 @@ export class PoolLedger implements RequestObserver {
     this.attempts = plan.trace.attempts;
     this.subject = this.attempts.enter(plan.service);
     this.books = cacheAlignedArray(SIZE * plan.nodes.length);
+    this.extrapolated = { arrived: 0, present: 0, waited: plan.nodes.map(() => 0), occupied: plan.nodes.map(() => 0) };
     plan.nodes.forEach((node, server) => {
       this.books[SIZE * server + UNTIL] = plan.kernel.now;
       this.books[SIZE * server + NODE] = node;
@@ -101,13 +109,38 @@ export class PoolLedger implements RequestObserver {
 
   /** Request-microseconds of waiting up to now. */
   waited(server: number): number {
-    return this.books[this.account(server) + WAITING_INTEGRAL];
+    return this.books[this.account(server) + WAITING_INTEGRAL] + this.extrapolated.waited[server];
   }
 
   /** Request-microseconds in progress up to now: for how long the server's slots were taken. */
   occupied(server: number): number {
     const at = this.account(server);
-    return this.books[at + PRESENT_INTEGRAL] - this.books[at + WAITING_INTEGRAL];
+    return this.books[at + PRESENT_INTEGRAL] - this.books[at + WAITING_INTEGRAL] + this.extrapolated.occupied[server];
+  }
+
+  /** Adds extrapolated requests, and the request-microseconds that they waited and were in progress. */
+  extrapolate(server: number, arrived: number, waited: number, occupied: number): void {
+    const { extrapolated } = this;
+    extrapolated.arrived += arrived;
+    extrapolated.present += waited + occupied;
+    extrapolated.waited[server] += waited;
+    extrapolated.occupied[server] += occupied;
+  }
+
+  /** Leaves the next `length` of time out of the integrals. The jobs at the servers have to be postponed by as much. */
+  leaveOut(length: Micros): void {
+    for (let server = 0; server < this.plan.nodes.length; server++) this.books[this.account(server) + UNTIL] += length;
+  }
+
+  totals(): Pick<ServerFlow, 'arrived' | 'presentIntegral'> {
+    const { books, extrapolated } = this;
+    const { now } = this.kernel;
+    let { arrived, present } = extrapolated;
+    for (let at = 0; at < SIZE * this.plan.nodes.length; at += SIZE) {
+      arrived += books[at + ARRIVED];
+      present += books[at + PRESENT_INTEGRAL] + (now - books[at + UNTIL]) * books[at + PRESENT];
+    }
+    return { arrived, presentIntegral: present };
   }
 
   /** `present`: what is there, by the server's own records. */

@@ -14,7 +14,9 @@ export interface PoolStatistics {
   waited(machine: number): number;
   /** The same for requests in progress: for how long its slots were taken. */
   occupied(machine: number): number;
-  /** The request counts and integrals of each machine. */
+  /** The arrivals at all machines and the integral of the requests that were there, extrapolated ones included. */
+  totals(): Pick<ServerFlow, 'arrived' | 'presentIntegral'>;
+  /** The request counts and integrals of each machine, for simulated requests only. */
   flows(): readonly ServerFlow[];
 }
 
@@ -26,6 +28,7 @@ export function poolStatistics(table: SlotTable, ledger: PoolLedger, jobs: Serve
     pending: () => slots.reduce((sum, _, server) => sum + ledger.present(server), 0),
     waited: (machine) => ledger.waited(machine) + (table.hasTwoPerMachine ? ledger.waited(machine + size) : 0),
     occupied: (machine) => ledger.occupied(machine) + (table.hasTwoPerMachine ? ledger.occupied(machine + size) : 0),
+    totals: () => ledger.totals(),
     flows: () =>
       Array.from({ length: size }, (_, machine) =>
         table

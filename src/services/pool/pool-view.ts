@@ -71,6 +71,8 @@ export interface PoolView {
   called(): Micros;
   /** The call made then has had its answer: what goodput counts, whatever it took to get it. */
   answered(madeAt: Micros): void;
+  /** A call has ended without an answer. */
+  unanswered?(): void;
   /** Of all balancers in front of this pool, the share in a zone; 0..1. */
   balancerShare(zone: string): number;
   /** A balancer that wants to hear of idle servers (`PoolIdle`) lives in this process. Said at every start of it. */

@@ -83,6 +83,15 @@ export class ServerJobs {
     this.numbers[job * NUMBERS + STARTED_ON] = on;
   }
 
+  /** Moves the simulated times of all jobs forward. */
+  postpone(length: Micros): void {
+    const { numbers } = this;
+    for (let at = 0; at < this.made * NUMBERS; at += NUMBERS) {
+      numbers[at + ARRIVED_ON] += length;
+      if (numbers[at + STARTED_ON] !== NOT_STARTED) numbers[at + STARTED_ON] += length;
+    }
+  }
+
   giveBack(job: ServerJob): void {
     this.words[job * WORDS + SERVER] = NO_SERVER;
     this.setNext(job, this.free);

@@ -6,6 +6,8 @@ export interface Arrivals {
   (): Micros;
   /** Present where the rate never changes. */
   readonly stationary?: StationaryArrivals;
+  /** For a Poisson process whose rate varies: leaves out the arrivals before `time`, which is not before the last one drawn. */
+  restart?(time: Micros): void;
 }
 
 export interface StationaryArrivals {

@@ -26,11 +26,16 @@ export function diurnal(curve: DayCurve, random: RandomStream, from: Micros = 0)
   if (!(high > 0)) return () => Number.POSITIVE_INFINITY;
   const mean = SECOND / high;
   let time = from;
-  return () => {
+  const next = (): Micros => {
     for (;;) {
       time += mean * exponentialGap(random);
       const rate = low + (high - low) * 0.5 * (1 + cosineOfTurns((time - peak) / period));
       if (random() * high < rate) return time;
     }
   };
+  return Object.assign(next, {
+    restart(at: Micros) {
+      time = at;
+    },
+  });
 }

@@ -19,7 +19,7 @@ export function rates(steps: readonly RateStep[], share: number, random: RandomS
   let step = 0;
   let time = steps.length > 0 ? steps[0].at : Number.POSITIVE_INFINITY;
   if (time <= 0) time = Math.min(time, from);
-  return () => {
+  const next = (): Micros => {
     let gap = exponentialGap(random);
     while (step < steps.length) {
       const perMicro = (steps[step].rate * share) / SECOND;
@@ -34,4 +34,10 @@ export function rates(steps: readonly RateStep[], share: number, random: RandomS
     }
     return Number.POSITIVE_INFINITY;
   };
+  return Object.assign(next, {
+    restart(at: Micros) {
+      time = Math.max(time, at);
+      while (step + 1 < steps.length && steps[step + 1].at <= time) step++;
+    },
+  });
 }

@@ -333,6 +333,7 @@ export class PoolCaller implements Process {
     const { sent, lost, calledAt, session, tag } = fields;
     this.environment.cancelTimer(timerOf(flight));
     this.flights.giveBack(flight);
+    if (outcome !== 'ok') this.pool.unanswered?.();
     const why = outcome === 'ok' ? undefined : this.failures.ofEnded(flight, outcome, this.environment.now());
     const end = done[slotOf(flight)];
     end(outcome, sent[flight], lost[flight] === 1, calledAt[flight], session[flight], tag[flight], why);

@@ -16,6 +16,8 @@ import type { ReleaseAnalysis } from './release.ts';
 export interface RunningAnalysis {
   /** A request that reached a new server has ended after so long. */
   count(answered: boolean, took: Micros): void;
+  /** The same for extrapolated requests. */
+  extrapolate: ServiceMonitor['extrapolate'];
   stop(): void;
 }
 
@@ -27,7 +29,10 @@ export function createAnalyst(
   kernel: Kernel,
   target: MonitoredTarget,
 ): (analysis: ReleaseAnalysis, failed: (reason: string) => void, isServing: () => boolean) => RunningAnalysis {
-  const tick = kernel.register((_a, _b, look) => (look as () => void)(), { name: 'an analysis of a release' });
+  const tick = kernel.register((_a, _b, look) => (look as () => void)(), {
+    name: 'an analysis of a release',
+    routine: true,
+  });
 
   return ({ every, objective, alerts }, failed, isServing) => {
     const rules = alerts.map((alert) => {
@@ -72,6 +77,7 @@ export function createAnalyst(
 
     return {
       count: (answered, took) => monitor.count(answered, took),
+      extrapolate: (...requests) => monitor.extrapolate(...requests),
       stop() {
         isOver = true;
       },

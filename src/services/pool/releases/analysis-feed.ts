@@ -1,4 +1,7 @@
 /** Connects the analysis of a release to its pool: starts the analysis, and feeds it the requests that reach the new servers. */
+import type { RandomStream } from '../../../core/random/random-stream.ts';
+import type { WeightedHistogram } from '../../../core/statistics/histogram-mixture.ts';
+import type { ExpectedRequests } from '../../monitoring/service-monitor.ts';
 import type { Pool } from '../install-pool.ts';
 import type { RequestObserver } from '../server.ts';
 import type { ServerJobs } from '../server-job.ts';
@@ -15,6 +18,16 @@ export class AnalysisFeed {
   constructor(context: PoolContext) {
     this.context = context;
     this.isNeeded = context.spec.releases.some((release) => isGuided(release) && release.analysis !== undefined);
+  }
+
+  /** The version that is being analysed, if any. */
+  get version(): number | undefined {
+    return this.current?.version;
+  }
+
+  /** Counts extrapolated requests at servers of that version. Latencies are in seconds. */
+  extrapolate(expected: ExpectedRequests, latencies: readonly WeightedHistogram[], random: RandomStream): void {
+    this.current?.extrapolate(expected, latencies, random);
   }
 
   /** The observer for the pool's servers. It is `ledger` itself if no release has an analysis, which keeps requests fast. */
@@ -56,8 +69,14 @@ export class AnalysisFeed {
     return ({ analysis }, version, failed) => {
       if (analysis === undefined) return undefined;
       const isServing = (): boolean => table.slots.some((slot) => slot.listed && slot.version === version);
-      this.current = { ...startAnalysis(analysis, failed, isServing), version };
-      return this.current;
+      const running = { ...startAnalysis(analysis, failed, isServing), version };
+      this.current = running;
+      return {
+        stop: () => {
+          running.stop();
+          if (this.current === running) this.current = undefined;
+        },
+      };
     };
   }
 }

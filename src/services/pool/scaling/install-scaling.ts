@@ -27,7 +27,7 @@ export function installScaling(
   scaling: ScalingSpec,
   seed: number,
 ): void {
-  const { name: service, flows } = pool;
+  const { name: service, totals } = pool;
   const autoscaler = createAutoscaler(scaling);
   const servers = pool.servers.slice(0, pool.spec.nodes.length);
   const nodes = servers.map(({ node }) => node);
@@ -35,7 +35,7 @@ export function installScaling(
   const order = nodeOrder(scaling.nodePools, servers, service, seed);
   const instances = createInstanceRegistry(names, () => kernel.now);
   const quotas = createCoreQuotas(cluster, nodes);
-  const sources = { service, nodes, life: instances.life, quota: quotas.share, flows };
+  const sources = { service, nodes, life: instances.life, quota: quotas.share, totals };
   const metrics = createMetricPipeline(cluster, kernel, scaling.metrics, sources);
   const provisioner = new Provisioner(kernel, trace, pool, instances, order);
   const resizer = createResizer(pool, instances, quotas, order, scaling.request);
@@ -74,7 +74,7 @@ export function installScaling(
       kernel.at(kernel.now + scaling.every, PRIORITY.workload, loop);
       if (pool.steered()) decide();
     },
-    { name: `scaling of ${service}` },
+    { name: `scaling of ${service}`, routine: true },
   );
   kernel.at(kernel.now + scaling.every, PRIORITY.workload, loop);
 
@@ -91,6 +91,7 @@ export function installScaling(
       instances.setPhase(to, 'pending');
     },
     answered: metrics.answered,
+    extrapolated: metrics.extrapolated,
   });
   for (const { server } of order) {
     quotas.set(server, resizer.request);

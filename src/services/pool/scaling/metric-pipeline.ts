@@ -6,7 +6,7 @@
  * Cores in use are those of the machine, less what a quota keeps from them.
  */
 import type { Cluster } from '../../../cluster/cluster.ts';
-import { createHistogram, type Histogram } from '../../../core/statistics/histogram.ts';
+import { createHistogram } from '../../../core/statistics/histogram.ts';
 import { type Micros, toSeconds } from '../../../core/time.ts';
 import { type Kernel, PRIORITY } from '../../../kernel/kernel.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
@@ -16,16 +16,16 @@ export interface MetricReport {
   readonly sampledAt: Micros;
   readonly window: Micros;
   /** By server; NaN for those that are not in it. */
-  readonly cores: Float64Array;
+  readonly cores: readonly number[];
   /** Which life of the server the figure is of. */
-  readonly lives: Int32Array;
+  readonly lives: readonly number[];
   readonly requestsPerSecond: number;
   readonly queueLength: number;
   /** Seconds; absent if nothing was answered. */
   readonly latency?: number;
 }
 
-/** Of one server, since the run began: requests that arrived, and request-microseconds that they were there. */
+/** Of all servers, since the run began: requests that arrived, and request-microseconds that they were there. */
 interface FlowCounts {
   readonly arrived: number;
   readonly presentIntegral: number;
@@ -38,7 +38,7 @@ export interface MetricSource {
   life(server: number): number;
   /** Cores that it has, as a share of those of its machine. */
   quota(server: number): number;
-  flows(): readonly FlowCounts[];
+  totals(): FlowCounts;
 }
 
 export interface MetricPipeline {
@@ -46,15 +46,8 @@ export interface MetricPipeline {
   latest(): MetricReport | undefined;
   /** To be told of every answer. */
   answered(sojourn: Micros): void;
-}
-
-/** A window that is open. */
-interface Opening {
-  readonly busy: Float64Array;
-  readonly lives: Int32Array;
-  readonly arrived: number;
-  readonly present: number;
-  readonly sojourns: Histogram;
+  /** See `ServerWatcher.extrapolated`. */
+  extrapolated(count: number, p99: Micros): void;
 }
 
 export function createMetricPipeline(
@@ -63,64 +56,109 @@ export function createMetricPipeline(
   { every, window, delay }: ScalingSpec['metrics'],
   source: MetricSource,
 ): MetricPipeline {
-  const { nodes, life } = source;
   const openings: Opening[] = [];
-  const underway: { readonly arrivesAt: Micros; readonly report: MetricReport }[] = [];
+  /** Closed windows are used again: a year has two million of them. */
+  const unused: Opening[] = [];
+  const pending: MetricReport[] = [];
   let latest: MetricReport | undefined;
-
-  const total = (of: (flow: FlowCounts) => number): number => source.flows().reduce((sum, flow) => sum + of(flow), 0);
 
   const open = kernel.register(
     () => {
-      openings.push({
-        busy: Float64Array.from(nodes, (node, server) => (life(server) > 0 ? cluster.statistics(node).busy : 0)),
-        lives: Int32Array.from(nodes, (_, server) => life(server)),
-        arrived: total(({ arrived }) => arrived),
-        present: total(({ presentIntegral }) => presentIntegral),
-        sojourns: createHistogram(),
-      });
+      const opening = unused.pop() ?? new Opening(cluster, source);
+      opening.open();
+      openings.push(opening);
       kernel.at(kernel.now + window, PRIORITY.workload, close);
       kernel.at(kernel.now + every, PRIORITY.workload, open);
     },
-    { name: `a window of the metrics of ${source.service} opens` },
+    { name: `a window of the metrics of ${source.service} opens`, routine: true },
   );
-
   const close = kernel.register(
     () => {
       const opening = openings.shift();
       if (opening === undefined) return;
-      const { lives, sojourns } = opening;
-      const cores = Float64Array.from(nodes, (_, server) =>
-        lives[server] > 0 && lives[server] === life(server) ? coresInUse(server, opening.busy[server]) : Number.NaN,
-      );
-      const report: MetricReport = {
-        sampledAt: kernel.now,
-        window,
-        cores,
-        lives,
-        requestsPerSecond: (total(({ arrived }) => arrived) - opening.arrived) / toSeconds(window),
-        queueLength: (total(({ presentIntegral }) => presentIntegral) - opening.present) / window,
-        ...(sojourns.count > 0 ? { latency: sojourns.quantile(0.99) } : {}),
-      };
-      underway.push({ arrivesAt: kernel.now + delay, report });
+      pending.push(opening.close(kernel.now, window));
+      unused.push(opening);
     },
-    { name: `a window of the metrics of ${source.service} closes` },
+    { name: `a window of the metrics of ${source.service} closes`, routine: true },
   );
-
-  function coresInUse(server: number, busyBefore: number): number {
-    return ((cluster.statistics(nodes[server]).busy - busyBefore) / window) * source.quota(server);
-  }
-
   const firstClose = kernel.now + Math.ceil(window / every) * every;
   kernel.at(firstClose - window, PRIORITY.workload, open);
 
   return {
     latest() {
-      while (underway.length > 0 && underway[0].arrivesAt <= kernel.now) latest = underway.shift()?.report;
+      while (pending.length > 0 && pending[0].sampledAt + delay <= kernel.now) latest = pending.shift();
       return latest;
     },
     answered(sojourn) {
       for (let i = 0; i < openings.length; i++) openings[i].sojourns.record(toSeconds(sojourn));
     },
+    extrapolated(count, p99) {
+      for (let i = 0; i < openings.length; i++) openings[i].extrapolate(count, toSeconds(p99));
+    },
   };
+}
+
+/** A window that is open. */
+class Opening {
+  readonly sojourns = createHistogram();
+  private readonly cluster: Cluster;
+  private readonly source: MetricSource;
+  /** When it opened. */
+  private readonly busy: number[];
+  private readonly lives: number[];
+  private before: FlowCounts = { arrived: 0, presentIntegral: 0 };
+  /** Extrapolated answers, and the sum of their 99th percentiles. */
+  private extrapolated = 0;
+  private percentiles = 0;
+
+  constructor(cluster: Cluster, source: MetricSource) {
+    this.cluster = cluster;
+    this.source = source;
+    this.busy = source.nodes.map(() => 0);
+    this.lives = source.nodes.map(() => 0);
+  }
+
+  open(): void {
+    const { cluster, source, busy, lives } = this;
+    for (let server = 0; server < lives.length; server++) {
+      lives[server] = source.life(server);
+      if (lives[server] > 0) busy[server] = cluster.busyTime(source.nodes[server]);
+    }
+    this.before = source.totals();
+    if (this.sojourns.count > 0) this.sojourns.clear();
+    this.extrapolated = 0;
+    this.percentiles = 0;
+  }
+
+  extrapolate(count: number, p99: number): void {
+    this.extrapolated += count;
+    this.percentiles += count * p99;
+  }
+
+  close(now: Micros, window: Micros): MetricReport {
+    const { cluster, source, busy, lives, before } = this;
+    const cores = lives.map((life, server) =>
+      life > 0 && life === source.life(server)
+        ? ((cluster.busyTime(source.nodes[server]) - busy[server]) / window) * source.quota(server)
+        : Number.NaN,
+    );
+    const { arrived, presentIntegral } = source.totals();
+    const latency = this.latency();
+    const report = {
+      sampledAt: now,
+      window,
+      cores,
+      lives: lives.slice(),
+      requestsPerSecond: (arrived - before.arrived) / toSeconds(window),
+      queueLength: (presentIntegral - before.presentIntegral) / window,
+    };
+    return latency === undefined ? report : Object.assign(report, { latency });
+  }
+
+  private latency(): number | undefined {
+    const { sojourns, extrapolated, percentiles } = this;
+    if (sojourns.count === 0) return extrapolated > 0 ? percentiles / extrapolated : undefined;
+    const p99 = sojourns.quantile(0.99);
+    return extrapolated > 0 ? (percentiles + sojourns.count * p99) / (extrapolated + sojourns.count) : p99;
+  }
 }

@@ -34,7 +34,7 @@ export class Provisioner {
         this.pending.delete(machine);
         pool.start(machine);
       },
-      { name: `a machine of ${pool.name} is provisioned`, node: (machine) => this.places[machine].node },
+      { name: `a machine of ${pool.name} is provisioned`, node: (machine) => this.places[machine].node, routine: true },
     );
   }
 

@@ -18,4 +18,6 @@ export interface ServerWatcher {
   moved?(from: number, to: number): void;
   /** Answered with `ok`, so long after its arrival. */
   answered(sojourn: Micros): void;
+  /** This many requests were answered in extrapolated time, with this 99th percentile of the time at the server. */
+  extrapolated?(count: number, p99: Micros): void;
 }

@@ -11,8 +11,8 @@ let book: InstanceRegistry;
 const report = (cores: number[], lives: number[]): MetricReport => ({
   sampledAt: 90,
   window: 30,
-  cores: Float64Array.from(cores),
-  lives: Int32Array.from(lives),
+  cores,
+  lives,
   requestsPerSecond: 0,
   queueLength: 0,
 });

@@ -1,6 +1,6 @@
 /** What the autoscaler is told, and when. */
 import { describe, expect, it } from 'vitest';
-import type { Cluster, NodeStatistics } from '../../../../src/cluster/cluster.ts';
+import type { Cluster } from '../../../../src/cluster/cluster.ts';
 import { MINUTE, SECOND } from '../../../../src/core/time.ts';
 import { Kernel } from '../../../../src/kernel/kernel.ts';
 import { createMetricPipeline } from '../../../../src/services/pool/scaling/metric-pipeline.ts';
@@ -9,17 +9,14 @@ import { createMetricPipeline } from '../../../../src/services/pool/scaling/metr
 function world(metrics: { every: number; window: number; delay: number }, start = 0) {
   const kernel = new Kernel(start);
   const state = { lives: [1, 1], quota: 1 };
-  const statistics = (node: number): NodeStatistics => {
-    const observed = kernel.now - start;
-    return { busy: node === 0 ? observed : observed / 2, available: observed, queueIntegral: 0, observed };
-  };
-  const pipeline = createMetricPipeline({ statistics } as unknown as Cluster, kernel, metrics, {
+  const busyTime = (node: number): number => (kernel.now - start) / (node === 0 ? 1 : 2);
+  const pipeline = createMetricPipeline({ busyTime } as unknown as Cluster, kernel, metrics, {
     service: 'web',
     nodes: [0, 1],
     life: (server) => state.lives[server],
     quota: () => state.quota,
     // Ten a second, three at a time there.
-    flows: () => [{ arrived: Math.floor(kernel.now / (SECOND / 10)), presentIntegral: kernel.now * 3 }],
+    totals: () => ({ arrived: Math.floor(kernel.now / (SECOND / 10)), presentIntegral: kernel.now * 3 }),
   });
   return { kernel, state, pipeline };
 }

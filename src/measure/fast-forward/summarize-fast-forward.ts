@@ -1,0 +1,47 @@
+import type { RunResult } from '../result.ts';
+import type { FastForwardSummary, RunFastForward } from './fast-forward-result.ts';
+
+/** No failure among n requests bounds their failure rate at this over n, with 95 % confidence. */
+const RULE_OF_THREE = 3;
+
+/** What a run contributes to the background bound. */
+export interface Sampling {
+  /** The share of its time that was extrapolated, and the simulated requests behind that. */
+  readonly share: number;
+  readonly requests: number;
+}
+
+export const samplingOf = ({ fastForward, virtualSeconds }: RunResult): Sampling | undefined =>
+  fastForward && { share: fastForward.extrapolatedSeconds / virtualSeconds, requests: fastForward.sampledRequests };
+
+/** See `FastForwardSummary.backgroundBound`. One entry for each run. */
+export function backgroundBound(runs: readonly (Sampling | undefined)[]): number {
+  const share = runs.reduce((sum, run) => sum + (run?.share ?? 0), 0) / runs.length;
+  const requests = runs.reduce((sum, run) => sum + (run?.requests ?? 0), 0);
+  return share > 0 ? share * Math.min(1, RULE_OF_THREE / requests) : 0;
+}
+
+/** Undefined if no run was fast-forwarded. */
+export function summarizeFastForward(runs: readonly RunResult[]): FastForwardSummary | undefined {
+  const all = runs.flatMap(({ fastForward }) => fastForward ?? []);
+  if (all.length === 0) return undefined;
+  const total = (of: (run: RunFastForward) => number): number => all.reduce((sum, run) => sum + of(run), 0);
+  const reasons = [...new Set(all.flatMap(({ simulatedBecause }) => Object.keys(simulatedBecause)))]
+    .map((reason) => [reason, total(({ simulatedBecause }) => simulatedBecause[reason] ?? 0)] as const)
+    .sort(([, a], [, b]) => b - a);
+  const extrapolatedSeconds = total((run) => run.extrapolatedSeconds);
+  return {
+    extrapolatedSeconds,
+    sampledRequests: total((run) => run.sampledRequests),
+    sampledFailures: total((run) => run.sampledFailures),
+    regimes: total((run) => run.regimes),
+    simulatedBecause: Object.fromEntries(reasons),
+    backgroundBound: backgroundBound(runs.map(samplingOf)),
+    omitted: extrapolatedSeconds > 0 ? omittedMetrics(runs[0]) : {},
+  };
+}
+
+function omittedMetrics({ pools }: RunResult): Record<string, string> {
+  const reason = 'single keys and sessions are not followed through extrapolated time';
+  return pools === undefined ? {} : { 'pools.*.keysMoved': reason, 'pools.*.sessionAffinity': reason };
+}

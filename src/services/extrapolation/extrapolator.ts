@@ -1,0 +1,83 @@
+/**
+ * What a service tells the statistical fast-forward (docs/design/fast-forward.md). A kind joins by declaring `ServiceKind.fastForward`
+ * and giving its `Service` an `extrapolator`.
+ *
+ * While requests are simulated, the fast-forward cuts time into *windows*, and adds the `Tally` of each steady window to the sample of
+ * its regime and load. It then holds the clients back, and hands the service an `Estimate` from those samples for each *segment* of
+ * extrapolated time.
+ */
+import type { RandomStream } from '../../core/random/random-stream.ts';
+import type { Micros } from '../../core/time.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { Estimate, Tally } from './tally.ts';
+
+export interface ExtrapolatorContext {
+  /** For sampling noise. */
+  readonly random: RandomStream;
+  /** Whether this service accounts for the CPU time of the node. Of the services that share a node, only one does. */
+  ownsCpu(node: NodeId): boolean;
+}
+
+/** The part that counts. Monitoring has one for each service, too. */
+export interface Meter {
+  /** Discards what was counted so far. */
+  beginWindow(): void;
+  /** What was counted since. All tallies of one regime must have the same layout. */
+  endWindow(): Tally;
+  /** Begins a segment in the regime that was last asked for. */
+  extrapolate(estimate: Estimate): Extrapolation;
+}
+
+export interface Extrapolator extends Meter {
+  /**
+   * Names all that determines the service's statistics, apart from the load and the active faults. Symmetric states should have the
+   * same name, unless `exact` is set. It is asked after every observed change, and before every window.
+   */
+  regime(exact: boolean): string;
+  /** Why requests have to be simulated now, as a clause for users; undefined if they need not. */
+  needsRequests(): string | undefined;
+  /** Whether its timers may stand still: no request is in flight, and no timer is about to change anything. */
+  isIdle(): boolean;
+  /**
+   * As `isIdle`, but requests may be in flight: see `Extrapolation.carryOver`. Absent: a collapse of the system is simulated in full.
+   */
+  isSettled?(): boolean;
+  /** The requests or jobs that it holds. After a disturbance, this must stop growing or shrinking before windows count. */
+  backlog(): number;
+  /** How close a tally of the present regime comes to saturation. */
+  pressure(tally: Tally, seconds: number): Pressure;
+  /** How long it takes at most to react to a fault, and to a planned step such as the start of a server. */
+  readonly reactionTimes: { readonly fault: Micros; readonly step: Micros };
+  /** The fewest requests that make a sample. Absent: the default is enough. */
+  sampleSize?(): number;
+  /** When the regime next changes by itself, without an observation. Absent or Infinity: never. */
+  nextChange?(): Micros;
+  /** Tells planned steps apart that have different effects, such as those of different release strategies. */
+  stepVariant?(): string;
+}
+
+export interface Pressure {
+  /** The utilization of the scarcest resource, 0..1: at the busiest node, and over all nodes. */
+  readonly peak: number;
+  readonly mean: number;
+  /** For users: `cores`, `slots`. */
+  readonly resource: string;
+  /** The share of the time in the service that requests spend in queues, 0..1. Samples converge more slowly the higher it is. */
+  readonly waiting: number;
+  /** Queues make attempts time out and callers retry, so the state can tip over at any utilization. */
+  readonly amplifies?: boolean;
+}
+
+export const NO_PRESSURE: Pressure = { peak: 0, mean: 0, resource: 'cores', waiting: 0 };
+
+/** One segment. `load` is time in seconds, weighted by the request rate relative to that of the estimate. */
+export interface Extrapolation {
+  /** A controller reads this service's counters during the segment, so `advance` is needed before each of its events. */
+  readonly isRead?: boolean;
+  /** Adds a part of the segment to the counters that controllers read, with sampling noise. All parts together cover the segment. */
+  advance?(load: number): void;
+  /** The cluster's timers are about to stand still for `length`, with requests in flight. That time must not count for them. */
+  carryOver?(length: Micros): void;
+  /** Publishes the segment to the observers. It may end earlier than planned. */
+  finish(from: Micros, load: number): void;
+}

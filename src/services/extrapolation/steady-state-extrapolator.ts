@@ -1,0 +1,120 @@
+/**
+ * The extrapolator of a service that has a `SteadyState`, such as a store. Its regime is the steady state that it has converged on,
+ * and it extrapolates the requests and the CPU time of each node, and the writes that absent replicas miss.
+ */
+import type { Cluster } from '../../cluster/cluster.ts';
+import { SECOND } from '../../core/time.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { Trace } from '../../kernel/trace.ts';
+import type { SteadyState } from '../steady-state.ts';
+import { type Extrapolator, type ExtrapolatorContext, NO_PRESSURE, type Pressure } from './extrapolator.ts';
+import { fastForwardMessages } from './messages.ts';
+import type { Tally } from './tally.ts';
+
+export interface SteadyService {
+  readonly name: string;
+  /** Every node on which it may run. */
+  readonly nodes: readonly NodeId[];
+  readonly steadyState: SteadyState;
+  /** The names under which it publishes `served`. Absent: `name`. */
+  readonly servesAs?: readonly string[];
+  /** The writes that it has taken so far, and the size of a value. Absent: it keeps no data. */
+  readonly writes?: { count(): number; readonly valueBytes: number };
+  /** Requests in flight, and writes that a running replica has yet to apply. */
+  backlog?(): number;
+  /** What else its statistics depend on, such as the versions of its replicas. */
+  variant?(): string;
+}
+
+export interface SteadyWorld {
+  readonly cluster: Cluster;
+  readonly kernel: Kernel;
+  readonly trace: Trace;
+}
+
+/** The tally: the writes, then for each node its busy core time, its run queue, and the requests that it served under each name. */
+const WRITES = 0;
+const [BUSY, QUEUED, SERVED] = [0, 1, 2];
+
+export function steadyStateExtrapolator(
+  service: SteadyService,
+  { cluster, kernel, trace }: SteadyWorld,
+  { ownsCpu }: ExtrapolatorContext,
+): Extrapolator {
+  const { name, nodes, steadyState, writes, servesAs = [name] } = service;
+  const at = (index: number): number => 1 + index * (SERVED + servesAs.length);
+  const served = new Float64Array(at(nodes.length));
+  trace.subscribe('served', ({ service: as, node, extrapolated }) => {
+    const part = extrapolated === undefined ? servesAs.indexOf(as) : -1;
+    if (part >= 0 && nodes.includes(node)) served[at(nodes.indexOf(node)) + SERVED + part]++;
+  });
+  const read = (): Float64Array => {
+    const counts = served.slice();
+    counts[WRITES] = writes?.count() ?? 0;
+    nodes.forEach((node, index) => {
+      const { busy, queueIntegral } = cluster.statistics(node);
+      counts[at(index) + BUSY] = busy;
+      counts[at(index) + QUEUED] = queueIntegral;
+    });
+    return counts;
+  };
+  const stateName = (): string | undefined =>
+    steadyState.converged?.() ?? steadyState.idle()?.name ?? steadyState.stalled?.()?.join();
+  let before = read();
+
+  return {
+    reactionTimes: { fault: SECOND, step: 0 },
+    regime: () => `${stateName()} ${service.variant?.() ?? ''} ${nodes.map((node) => cluster.speedOf(node))}`,
+    needsRequests: () =>
+      steadyState.converged === undefined || stateName() !== undefined
+        ? undefined
+        : fastForwardMessages.notConverged(name),
+    isIdle: () => steadyState.idle() !== undefined || steadyState.stalled?.() !== undefined,
+    isSettled: () => stateName() !== undefined,
+    backlog: () => service.backlog?.() ?? 0,
+    beginWindow() {
+      before = read();
+    },
+    endWindow: () => ({ counts: read().map((count, i) => Math.max(0, count - before[i])), histograms: [] }),
+    pressure: (tally, seconds) => pressureOf(tally, seconds, nodes, at, cluster),
+    extrapolate: ({ rates }) => ({
+      advance(load) {
+        nodes.forEach((node, index) => {
+          if (ownsCpu(node)) cluster.addUse(node, rates[at(index) + BUSY] * load, rates[at(index) + QUEUED] * load);
+        });
+      },
+      finish(_from, load) {
+        if (writes !== undefined && steadyState.converged?.() !== undefined) {
+          steadyState.skipWrites?.({ count: rates[WRITES] * load, valueBytes: writes.valueBytes });
+        }
+        nodes.forEach((node, index) => {
+          servesAs.forEach((as, part) => {
+            const extrapolated = rates[at(index) + SERVED + part] * load;
+            if (extrapolated > 0) trace.publish({ kind: 'served', time: kernel.now, service: as, node, extrapolated });
+          });
+        });
+      },
+    }),
+  };
+}
+
+/** A protocol may run on one thread, so work that queues up counts as saturation even while cores are free. */
+function pressureOf(
+  { counts }: Tally,
+  seconds: number,
+  nodes: readonly NodeId[],
+  at: (index: number) => number,
+  cluster: Cluster,
+): Pressure {
+  let pressure = NO_PRESSURE;
+  nodes.forEach((node, index) => {
+    const [busy, queued] = [counts[at(index) + BUSY], counts[at(index) + QUEUED]];
+    if (busy === 0) return;
+    const waiting = queued / (busy + queued);
+    const cores = busy / (seconds * SECOND * cluster.topology.nodes[node].machine.cores);
+    const peak = Math.max(cores, Math.min(waiting, busy / (seconds * SECOND)));
+    if (peak > pressure.peak) pressure = { peak, mean: peak, resource: 'cores', waiting: Math.min(waiting, peak) };
+  });
+  return pressure;
+}

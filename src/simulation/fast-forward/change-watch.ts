@@ -1,0 +1,172 @@
+/**
+ * Watches the trace for changes of the system, and says until when requests must be simulated because of them.
+ *
+ * A *disturbance* is always simulated: a fault, an election, a caller's verdict on a server, maintenance. A *step* is a routine change of
+ * a pool, such as a server that starts or drains. Steps of one type are simulated until they have been seen to be harmless, and after
+ * that only the 4th, 8th, 16th and so on.
+ */
+import { getOrCreate } from '../../core/get-or-create.ts';
+import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
+import type { NodeObservation, RoutingObservation } from '../../kernel/observation.ts';
+import { OK, OUTCOMES } from '../../kernel/observation-columns.ts';
+import { isUpkeep } from '../../measure/steady-state-latencies.ts';
+import type { Simulation } from '../build-simulation.ts';
+import type { ClientCounter } from './client-tally.ts';
+import type { Participants } from './participants.ts';
+
+/** A type of step is harmless after this many trials without a failure, with this many requests in all. */
+const HARMLESS = { trials: 3, requests: 1000 };
+/** Under a fault that acts at random, such as packet loss, timers run for this long after each change, so that detectors can react. */
+const TRIAL_PERIOD: Micros = 30 * MINUTE;
+/** A request that waits for longer shows in the backlog. */
+const TIMEOUT_MAX: Micros = 30 * SECOND;
+/** The background failure rate is that of about this many requests in steady windows. */
+const BACKGROUND_REQUESTS = 20_000;
+const CANCELLED = OUTCOMES.indexOf('cancelled');
+
+const DISTURBING_ROUTING: ReadonlySet<RoutingObservation['event']> = new Set(['unhealthy', 'ejected', 'breaker-open']);
+/** The others accompany a step or a fault, which has an observation of its own. */
+const DISTURBING_NODE: ReadonlySet<NodeObservation['change']> = new Set(['crash', 'pause', 'resume', 'halt', 'wipe']);
+
+interface StepType {
+  seen: number;
+  trials: number;
+  requests: number;
+  /** Trials with more failures than the background explains; Infinity once there was no background to explain any. */
+  harmful: number;
+}
+
+interface Counts {
+  readonly requests: number;
+  /** Failed requests, failed attempts and retries. */
+  readonly failures: number;
+}
+
+export class ChangeWatch {
+  /** Grows with every change. */
+  version = 0;
+  /** Requests are simulated until then. */
+  simulateUntil: Micros;
+  /** Windows count from then on, and timers may stand still from then on. */
+  steadyFrom: Micros;
+  idleFrom: Micros;
+  /** The longest that a client waits for an answer, within limits. */
+  readonly timeout: Micros;
+  private readonly simulation: Simulation;
+  private readonly participants: Participants;
+  private readonly counter: ClientCounter;
+  private readonly onChange: () => void;
+  private readonly steps = new Map<string, StepType>();
+  private trial: { readonly types: Set<StepType>; readonly before: Counts } | undefined;
+  private disturbedUntil: Micros;
+  private failedAttempts = 0;
+  private background = 0;
+
+  constructor(simulation: Simulation, participants: Participants, counter: ClientCounter, onChange: () => void) {
+    const { scenario, start } = simulation;
+    this.simulation = simulation;
+    this.participants = participants;
+    this.counter = counter;
+    this.onChange = onChange;
+    this.timeout = Math.min(TIMEOUT_MAX, Math.max(0, ...scenario.clients.map(({ timeout }) => timeout)));
+    this.simulateUntil = this.steadyFrom = this.idleFrom = this.disturbedUntil = start + this.timeout;
+    this.subscribe();
+  }
+
+  counts(): Counts {
+    const { trace } = this.simulation;
+    trace.operations.flush();
+    trace.attempts.flush();
+    const failures = this.counter.failed.reduce((sum, failed) => sum + failed, this.failedAttempts);
+    return { requests: this.counter.simulated, failures };
+  }
+
+  /** To be told of every steady window, with the counts at its start. */
+  steadySince(before: Counts): void {
+    const { requests, failures } = this.since(before);
+    this.background += (failures - this.background * requests) / Math.max(requests, BACKGROUND_REQUESTS);
+  }
+
+  /** Judges the steps that have been simulated to their end. */
+  closeTrial(): void {
+    const { trial } = this;
+    if (trial === undefined || this.simulation.kernel.now < this.simulateUntil) return;
+    this.trial = undefined;
+    const { requests, failures } = this.since(trial.before);
+    const expected = this.background * requests;
+    for (const type of trial.types) {
+      type.trials++;
+      type.requests += requests;
+      if (failures > expected + 3 * Math.sqrt(expected)) type.harmful += expected < 0.01 ? Infinity : 1;
+    }
+  }
+
+  private since(before: Counts): Counts {
+    const { requests, failures } = this.counts();
+    return { requests: requests - before.requests, failures: failures - before.failures };
+  }
+
+  private subscribe(): void {
+    const { trace } = this.simulation;
+    const disturb = (): void => this.disturb();
+    for (const kind of ['fault', 'reconfiguration', 'upgrade', 'disk'] as const) trace.subscribe(kind, disturb);
+    for (const kind of ['alert', 'repair'] as const) trace.subscribe(kind, () => this.change());
+    trace.subscribe('maintenance', ({ change }) => (change === 'waiting' ? this.change() : disturb()));
+    trace.subscribe('node', ({ change }) => (DISTURBING_NODE.has(change) ? disturb() : this.change()));
+    trace.subscribe('protocol', (observation) => isUpkeep(observation) || disturb());
+    trace.subscribe('routing', ({ event }) => {
+      if (event === 'retry' || event === 'no-backend') this.failedAttempts++;
+      else if (DISTURBING_ROUTING.has(event)) disturb();
+    });
+    trace.subscribe('scaling', ({ service, from, to }) =>
+      this.step(service, to > from ? 'out' : to < from ? 'in' : 'resize'),
+    );
+    trace.subscribe('instance', ({ service, change }) => this.step(service, change));
+    trace.subscribe('release', ({ service, change }) => this.step(service, `release ${change}`));
+    trace.subscribe('suspicion', ({ service, change }) => this.step(service, change));
+    trace.attempts.take(({ count, outcomes }) => {
+      for (let i = 0; i < count; i++) if (outcomes[i] !== OK && outcomes[i] !== CANCELLED) this.failedAttempts++;
+    });
+  }
+
+  private change(): void {
+    this.version++;
+    this.onChange();
+  }
+
+  private disturb(): void {
+    const { now } = this.simulation.kernel;
+    this.trial = undefined;
+    this.disturbedUntil = now + this.participants.reactionTimes.fault + this.timeout;
+    this.settleAt(this.disturbedUntil, true);
+  }
+
+  private step(service: string, change: string): void {
+    const { kernel, faults, controlPlane, cluster } = this.simulation;
+    const name = `${service} ${change} ${this.participants.stepVariant(service)}`;
+    const type = getOrCreate(this.steps, name, () => ({ seen: 0, trials: 0, requests: 0, harmful: 0 }));
+    const seen = ++type.seen;
+    const isRoutine = faults.inert() && (controlPlane === undefined || cluster.isRunning(controlPlane.node));
+    const isHarmless =
+      type.trials >= HARMLESS.trials && type.requests >= HARMLESS.requests && 10 * type.harmful < type.trials;
+    const isSimulated = !isRoutine || !isHarmless || (seen & (seen - 1)) === 0;
+    if (isSimulated && isRoutine && kernel.now >= this.disturbedUntil) {
+      this.trial ??= { types: new Set(), before: this.counts() };
+      this.trial.types.add(type);
+    }
+    this.settleAt(kernel.now + this.participants.reactionTimes.step + (isSimulated ? this.timeout : 0), isSimulated);
+  }
+
+  private settleAt(time: Micros, isSimulated: boolean): void {
+    if (isSimulated) this.simulateUntil = Math.max(this.simulateUntil, time);
+    this.steadyFrom = Math.max(this.steadyFrom, time);
+    this.idleFrom = Math.max(this.idleFrom, time);
+    this.change();
+  }
+
+  /** Whether the timers of the cluster may stand still, as far as past changes are concerned. */
+  mayFreeze(): boolean {
+    const { kernel, faults } = this.simulation;
+    return kernel.now >= this.idleFrom && (faults.inert() || kernel.now >= this.disturbedUntil + TRIAL_PERIOD);
+  }
+}

@@ -1,0 +1,90 @@
+/** The load that the clients of a scenario offer over time, and which services it reaches. Clients go by their index. */
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { ln } from '../../core/maths/ln.ts';
+import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { dependenciesOf } from '../../services/registry.ts';
+import type { ClientSpec } from '../../workload/client.ts';
+import { constantRate, type RateCurve, rateCurveOf } from '../../workload/rate-curve.ts';
+
+/** Two clients whose shares of the load differ by less than this factor, as a logarithm, have the same mix. */
+const MIX_STEP = 0.1;
+/** A closed loop's rate is measured. For choosing samples it is a constant, for which a call is taken to last this long. */
+const NOMINAL_CALL: Micros = 10 * MILLISECOND;
+
+export class ClientLoad implements RateCurve {
+  readonly curves: readonly RateCurve[];
+  private readonly scenario: Scenario;
+  /** The clients other than probes, if their shares of the load vary. */
+  private readonly mixed: readonly RateCurve[];
+
+  constructor(scenario: Scenario) {
+    const { clients } = scenario;
+    this.scenario = scenario;
+    this.curves = clients.map(curveOf);
+    const users = this.curves.filter((_, client) => clients[client].kind !== 'probe');
+    this.mixed = users.length > 1 && users.some((curve) => curve.levelEnd(0) < Infinity) ? users : [];
+  }
+
+  at(time: Micros): number {
+    let rate = 0;
+    for (const curve of this.curves) rate += curve.at(time);
+    return rate;
+  }
+
+  between(from: Micros, to: Micros): number {
+    let requests = 0;
+    for (const curve of this.curves) requests += curve.between(from, to);
+    return requests;
+  }
+
+  levelEnd(time: Micros): Micros {
+    let end = Number.POSITIVE_INFINITY;
+    for (const curve of this.curves) end = Math.min(end, curve.levelEnd(time));
+    return end;
+  }
+
+  /** Names the proportions of the clients, which are part of the regime. */
+  mixAt(time: Micros): string {
+    if (this.mixed.length === 0) return '';
+    const total = this.at(time);
+    return this.mixed
+      .map((curve) => (curve.at(time) > 0 ? Math.round(ln(curve.at(time) / total) / MIX_STEP) : ''))
+      .join();
+  }
+
+  /** The expected requests of the whole run. */
+  total(): number {
+    const { duration } = this.scenario;
+    const points = 1009;
+    let rate = 0;
+    for (let i = 0; i < points; i++) rate += this.at(((i + 0.5) * duration) / points) / points;
+    return (rate * duration) / SECOND;
+  }
+
+  /** The clients whose requests reach the service, directly or through other services. */
+  clientsOf(service: string): number[] {
+    const { clients, services } = this.scenario;
+    return clients.flatMap(({ target }, client) => {
+      const reached = new Set([target]);
+      for (const name of reached) {
+        const spec = services.find((each) => each.name === name);
+        for (const call of spec === undefined ? [] : dependenciesOf(spec)) reached.add(call.target);
+      }
+      return reached.has(service) ? [client] : [];
+    });
+  }
+}
+
+function curveOf(client: ClientSpec): RateCurve {
+  switch (client.kind) {
+    case 'probe':
+      return constantRate((client.zones.length * SECOND) / client.every);
+    case 'closed':
+      return constantRate((client.concurrency * SECOND) / (createDistribution(client.think).mean + NOMINAL_CALL));
+    case 'open':
+      return rateCurveOf(client.arrivals) ?? constantRate(0);
+    case 'scripted':
+      return constantRate(0);
+  }
+}

@@ -1,0 +1,140 @@
+/** The outcomes of the clients' requests in simulated windows. Clients go by their index in the scenario. */
+import { getOrCreate } from '../../core/get-or-create.ts';
+import { createHistogram, type Histogram } from '../../core/statistics/histogram.ts';
+import { toSeconds } from '../../core/time.ts';
+import type { CallFailure } from '../../kernel/call-failure.ts';
+import type { FailureExample } from '../../kernel/extrapolation.ts';
+import { ANSWERED, type Caller, MADE, type OperationRows } from '../../kernel/observation-columns.ts';
+import type { Trace } from '../../kernel/trace.ts';
+import type { ClientSpec } from '../../workload/client.ts';
+
+export interface SampledFailures {
+  /** The latest one. */
+  example: FailureExample;
+  count: number;
+}
+
+/** The requests of one operation from one client machine. */
+export interface CallerTally {
+  ended: number;
+  failed: number;
+  /** By reason and evidence. */
+  readonly failures: Map<string, SampledFailures>;
+}
+
+export interface KnownCaller {
+  readonly caller: Caller;
+  readonly client: number;
+  /** Names the client's operation. All zones share its histogram. */
+  readonly operation: string;
+}
+
+export class ClientTally {
+  /** By client. */
+  readonly ended: number[];
+  readonly failed: number[];
+  readonly callers = new Map<KnownCaller, CallerTally>();
+  /** Seconds, by `KnownCaller.operation`. */
+  readonly latencies = new Map<string, Histogram>();
+
+  constructor(clients: number) {
+    this.ended = new Array<number>(clients).fill(0);
+    this.failed = new Array<number>(clients).fill(0);
+  }
+
+  get requests(): number {
+    return this.ended.reduce((sum, count) => sum + count, 0);
+  }
+
+  get failures(): number {
+    return this.failed.reduce((sum, count) => sum + count, 0);
+  }
+
+  of(caller: KnownCaller): CallerTally {
+    return getOrCreate(this.callers, caller, () => ({ ended: 0, failed: 0, failures: new Map() }));
+  }
+
+  add(other: ClientTally): void {
+    for (const [known, { ended, failed, failures }] of other.callers) {
+      const sum = this.of(known);
+      sum.ended += ended;
+      sum.failed += failed;
+      this.ended[known.client] += ended;
+      this.failed[known.client] += failed;
+      for (const [key, { example, count }] of failures) {
+        sum.failures.set(key, { example, count: count + (sum.failures.get(key)?.count ?? 0) });
+      }
+    }
+    for (const [operation, histogram] of other.latencies) {
+      if (histogram.count > 0) getOrCreate(this.latencies, operation, createHistogram).merge(histogram);
+    }
+  }
+}
+
+/** Counts requests when they end. */
+export class ClientCounter {
+  /** In the order of their first request. */
+  readonly known: KnownCaller[] = [];
+  /** The requests that were simulated in the whole run, and the failed ones by client. */
+  simulated = 0;
+  readonly failed: number[];
+  private readonly trace: Trace;
+  private readonly histograms = new Map<string, Histogram>();
+  private tally: ClientTally;
+
+  constructor(trace: Trace, clients: readonly ClientSpec[]) {
+    this.trace = trace;
+    this.failed = clients.map(() => 0);
+    this.tally = new ClientTally(clients.length);
+    const callers = trace.operations.bySubject((caller) => {
+      const client = clients.findIndex(({ name }) => name === caller.client);
+      if (client < 0) return null;
+      const known = { caller, client, operation: `${client} ${caller.f}` };
+      this.known.push(known);
+      return { known, latencies: getOrCreate(this.histograms, known.operation, createHistogram) };
+    });
+    trace.operations.take((rows) => {
+      for (let i = 0; i < rows.count; i++) {
+        const of = callers.get(rows.subjects[i]);
+        if (of !== null && rows.changes[i] !== MADE) this.count(of.known, of.latencies, rows, i);
+      }
+    });
+  }
+
+  beginWindow(): void {
+    this.trace.operations.flush();
+    this.tally = new ClientTally(this.failed.length);
+    for (const histogram of this.histograms.values()) histogram.clear();
+  }
+
+  /** Valid until the next `beginWindow`. */
+  endWindow(): ClientTally {
+    this.trace.operations.flush();
+    for (const [operation, histogram] of this.histograms) this.tally.latencies.set(operation, histogram);
+    return this.tally;
+  }
+
+  private count(known: KnownCaller, latencies: Histogram, rows: OperationRows, i: number): void {
+    const { tally } = this;
+    const own = tally.callers.get(known) ?? tally.of(known);
+    const change = rows.changes[i];
+    this.simulated++;
+    own.ended++;
+    tally.ended[known.client]++;
+    if (change === ANSWERED) {
+      latencies.record(toSeconds(rows.times[i] - rows.madeAt[i]));
+      return;
+    }
+    own.failed++;
+    tally.failed[known.client]++;
+    this.failed[known.client]++;
+    const example = { change: change as FailureExample['change'], reason: rows.reasons[i], failure: rows.failures[i] };
+    const key = `${change} ${example.reason} ${nameOfEvidence(example.failure)}`;
+    own.failures.set(key, { example, count: 1 + (own.failures.get(key)?.count ?? 0) });
+  }
+}
+
+const nameOfEvidence = (failure: CallFailure | undefined): string =>
+  failure === undefined
+    ? ''
+    : `${failure.service} ${failure.symptom} ${failure.release} ${failure.symptom === 'instance-down' ? failure.node : ''} ${nameOfEvidence(failure.suspect)}`;

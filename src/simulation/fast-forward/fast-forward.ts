@@ -1,0 +1,135 @@
+/**
+ * The statistical fast-forward of busy services: simulates a run around its disturbances and for samples, and extrapolates the time in
+ * between. docs/design/fast-forward.md has the method.
+ *
+ *   simulate (sampler.ts) ── steady, and sampled enough (plan-segment.ts) ──▶ extrapolate (run-segment.ts)
+ *        ▲                                                                          │
+ *        └── a planned event is near, something has changed, or no sample fits ─────┘
+ */
+import { randomStream } from '../../core/random/random-stream.ts';
+import { HOUR, type Micros, toSeconds } from '../../core/time.ts';
+import type { RunFastForward } from '../../measure/fast-forward/fast-forward-result.ts';
+import type { Simulation } from '../build-simulation.ts';
+import type { UnskippedTime } from '../skipping/unskipped-time.ts';
+import { ChangeWatch } from './change-watch.ts';
+import { ClientLoad } from './client-load.ts';
+import { ClientCounter } from './client-tally.ts';
+import { ClientTraffic } from './client-traffic.ts';
+import { reasons } from './messages.ts';
+import { Participants } from './participants.ts';
+import { planSegment, type SystemState } from './plan-segment.ts';
+import { runSegment, type SegmentParts } from './run-segment.ts';
+import { SampleAllowance } from './sample-size.ts';
+import { SampleStore } from './sample-store.ts';
+import { WindowSampler } from './sampler.ts';
+
+/** The state while time is extrapolated. */
+interface Hold extends SystemState {
+  /** As of this version of the changes. */
+  regime: string;
+  version: number;
+  /** The lead-in that simulation will need. */
+  lead: Micros;
+}
+
+export class FastForward {
+  private readonly simulation: Simulation;
+  private readonly parts: SegmentParts;
+  private readonly sampler: WindowSampler;
+  private readonly onStandstill: ((standstill: UnskippedTime) => void) | undefined;
+  private held: Hold | undefined;
+  private extrapolated: Micros = 0;
+  private readonly simulated = new Map<string, Micros>();
+  private reason: string = reasons.sampling;
+  /** Since when every request has been simulated, and when the user was last told so. */
+  private simulatedSince: Micros;
+  private toldAt: Micros;
+
+  /** Call before the warm-up is run. `onStandstill` is called after every hour without extrapolation. */
+  constructor(simulation: Simulation, onStandstill?: (standstill: UnskippedTime) => void) {
+    const { kernel, trace, scenario, seed, start } = simulation;
+    const random = randomStream(seed, 'fast-forward');
+    const offered = new ClientLoad(scenario);
+    const participants = new Participants(simulation, offered, random);
+    const counter = new ClientCounter(trace, scenario.clients);
+    const traffic = new ClientTraffic(simulation, counter, offered, random);
+    const changes = new ChangeWatch(simulation, participants, counter, () => {
+      if (this.held !== undefined) kernel.stop();
+    });
+    const store = new SampleStore();
+    const sizes = new SampleAllowance(scenario.clients, traffic, offered.total());
+    this.simulation = simulation;
+    this.parts = { simulation, participants, offered, store, changes, sizes, traffic };
+    this.sampler = new WindowSampler({ kernel, participants, counter, changes, offered, store, traffic });
+    this.onStandstill = onStandstill;
+    this.simulatedSince = this.toldAt = start;
+  }
+
+  /** Takes the run to simulated time `until`. All that was extrapolated up to then has been published when it returns. */
+  run(until: Micros): void {
+    const { kernel } = this.simulation;
+    while (kernel.now < until) {
+      if (this.held === undefined) this.simulate(until);
+      else this.extrapolate(this.held, until);
+    }
+  }
+
+  result(): RunFastForward {
+    const simulated = [...this.simulated].sort(([, a], [, b]) => b - a);
+    return {
+      extrapolatedSeconds: toSeconds(this.extrapolated),
+      sampledRequests: this.sampler.requests,
+      sampledFailures: this.sampler.failures,
+      regimes: this.parts.store.regimes,
+      simulatedBecause: Object.fromEntries(simulated.map(([reason, time]) => [reason, toSeconds(time)])),
+    };
+  }
+
+  private simulate(until: Micros): void {
+    const { kernel, end } = this.simulation;
+    const { participants, changes, traffic } = this.parts;
+    const from = kernel.now;
+    const verdict = this.sampler.simulate(until);
+    if (verdict === 'steady' || verdict === 'collapsed') {
+      const state = { regime: participants.regime(), carriedSince: verdict === 'steady' ? undefined : kernel.now };
+      const plan = planSegment(this.parts, state, end, true);
+      if (typeof plan === 'string') this.reason = plan;
+      else {
+        traffic.hold();
+        this.held = { ...state, version: changes.version, lead: plan.lead };
+      }
+    } else if (verdict !== 'open') this.reason = verdict.reason;
+    this.simulated.set(this.reason, (this.simulated.get(this.reason) ?? 0) + kernel.now - from);
+    if (kernel.now - this.toldAt < HOUR) return;
+    this.toldAt = kernel.now;
+    const next = Math.min(kernel.nextPlanned, end);
+    this.onStandstill?.({ reason: this.reason, since: this.simulatedSince, now: kernel.now, until: next });
+  }
+
+  private extrapolate(held: Hold, until: Micros): void {
+    const { kernel } = this.simulation;
+    const { participants, changes, traffic } = this.parts;
+    // A change stops the kernel, possibly before other events of the same instant.
+    while (kernel.run(kernel.now) > 0);
+    const isChanged = held.version !== changes.version || participants.nextChange() <= kernel.now;
+    const isCarried = held.carriedSince !== undefined;
+    if (isChanged) {
+      held.regime = participants.regime();
+      held.version = changes.version;
+    }
+    const plan = isCarried && isChanged ? reasons.disturbance : planSegment(this.parts, held, until, false);
+    if (typeof plan === 'string') {
+      this.held = undefined;
+      this.reason = plan;
+      this.simulatedSince = this.toldAt = kernel.now;
+      participants.monitoring?.wake();
+      traffic.release();
+      this.sampler.restart(held.lead, isCarried);
+      return;
+    }
+    const from = kernel.now;
+    held.lead = plan.lead;
+    runSegment(this.parts, plan);
+    this.extrapolated += kernel.now - from;
+  }
+}

@@ -1,0 +1,126 @@
+/** All services of a simulation, and monitoring, as one extrapolator. */
+import type { RandomStream } from '../../core/random/random-stream.ts';
+import type { Micros } from '../../core/time.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import { type Extrapolator, type Meter, NO_PRESSURE } from '../../services/extrapolation/extrapolator.ts';
+import type { MonitoringPace } from '../../services/monitoring/extrapolate-monitoring.ts';
+import { nodesOf } from '../../services/registry.ts';
+import type { Simulation } from '../build-simulation.ts';
+import type { ClientLoad } from './client-load.ts';
+import type { PressedService, SampledWindow } from './sample.ts';
+
+export interface ServiceMeter {
+  readonly meter: Meter;
+  /** Of its tally in a sample. */
+  readonly index: number;
+  /** The clients whose requests it counts. */
+  readonly clients: readonly number[];
+}
+
+export class Participants {
+  /** Those of the services come first, in their order. */
+  readonly meters: readonly ServiceMeter[];
+  readonly monitoring: MonitoringPace | undefined;
+  readonly reactionTimes: Extrapolator['reactionTimes'];
+  /** Services that share a node affect each other's counters, and their nodes are not interchangeable. */
+  readonly sharesNodes: boolean;
+  readonly names: readonly string[];
+  private readonly extrapolators: readonly Extrapolator[];
+  private readonly simulation: Simulation;
+
+  /** RangeError for a service without an extrapolator. */
+  constructor(simulation: Simulation, offered: ClientLoad, random: RandomStream) {
+    const services = [...simulation.services.values()];
+    const owners = new Map<NodeId, string>();
+    const nodes = simulation.scenario.services.flatMap((spec) =>
+      nodesOf(spec).map((node) => ({ node, name: spec.name })),
+    );
+    for (const { node, name } of nodes) if (!owners.has(node)) owners.set(node, name);
+    this.simulation = simulation;
+    this.sharesNodes = owners.size < nodes.length;
+    this.names = services.map(({ spec }) => spec.name);
+    this.extrapolators = services.map(({ spec: { name }, extrapolator }) => {
+      if (extrapolator === undefined)
+        throw new RangeError(`${name} has no extrapolator, although its kind declares fastForward`);
+      return extrapolator({ random, ownsCpu: this.sharesNodes ? (node) => owners.get(node) === name : () => true });
+    });
+    this.monitoring = simulation.monitoring?.extrapolate(random);
+    const meters = [
+      ...this.extrapolators.map((meter, i) => [this.names[i], meter] as const),
+      ...(this.monitoring?.meters ?? []),
+    ];
+    this.meters = meters.map(([service, meter], index) => ({ meter, index, clients: offered.clientsOf(service) }));
+    const longest = (of: 'fault' | 'step'): Micros =>
+      Math.max(...this.extrapolators.map(({ reactionTimes }) => reactionTimes[of]));
+    this.reactionTimes = { fault: longest('fault'), step: longest('step') };
+  }
+
+  /** The regime of the whole system, apart from the load. A fault that only takes nodes down shows in the regimes of the services. */
+  regime(): string {
+    const { faults, controlPlane, cluster } = this.simulation;
+    const acting = faults.inert() ? [] : faults.active().filter(({ inert }) => !inert);
+    const isUnmanaged = controlPlane !== undefined && !cluster.isRunning(controlPlane.node);
+    const exact = this.sharesNodes || acting.length > 0 || isUnmanaged;
+    const services = this.extrapolators.map((extrapolator) => extrapolator.regime(exact));
+    return [...services, ...acting.map(({ name, description }) => `${name}: ${description}`), isUnmanaged].join('\n');
+  }
+
+  needsRequests(): string | undefined {
+    for (const extrapolator of this.extrapolators) {
+      const reason = extrapolator.needsRequests();
+      if (reason !== undefined) return reason;
+    }
+    return undefined;
+  }
+
+  isIdle(): boolean {
+    const { clients, cluster, controlPlane } = this.simulation;
+    return (
+      controlPlane?.settled() !== false &&
+      cluster.lateMessages() === 0 &&
+      clients.every((client) => client.pending() === 0) &&
+      this.extrapolators.every((extrapolator) => extrapolator.isIdle())
+    );
+  }
+
+  /** Whether the timers may stand still while requests are in flight. */
+  isSettled(): boolean {
+    return (
+      this.simulation.controlPlane?.settled() !== false &&
+      this.extrapolators.every((each) => each.isSettled?.() === true)
+    );
+  }
+
+  /** By service. */
+  backlogs(): number[] {
+    return this.extrapolators.map((extrapolator) => extrapolator.backlog());
+  }
+
+  nextChange(): Micros {
+    return this.extrapolators.reduce((next, each) => Math.min(next, each.nextChange?.() ?? Infinity), Infinity);
+  }
+
+  sampleSize(): number {
+    return this.extrapolators.reduce((most, each) => Math.max(most, each.sampleSize?.() ?? 0), 0);
+  }
+
+  stepVariant(service: string): string {
+    return this.extrapolators[this.names.indexOf(service)]?.stepVariant?.() ?? '';
+  }
+
+  /** A caller's slots fill up while it waits for a saturated service, so the cores of one service go before the slots of another. */
+  bottleneck({ tallies, seconds }: Pick<SampledWindow, 'tallies' | 'seconds'>): PressedService {
+    const all = this.extrapolators.map((each, i) => ({
+      ...each.pressure(tallies[i], seconds),
+      service: this.names[i],
+    }));
+    const rank = ({ peak, resource, amplifies }: PressedService): number =>
+      (amplifies === true ? Math.max(peak, 0.9) : peak) + (resource === 'cores' && peak >= 0.9 ? 1 : 0);
+    const worst = all.reduce((a, b) => (rank(b) > rank(a) ? b : a), { ...NO_PRESSURE, service: '' });
+    return {
+      ...worst,
+      waiting: Math.max(...all.map(({ waiting }) => waiting)),
+      mean: Math.max(...all.map(({ mean }) => mean)),
+    };
+  }
+}

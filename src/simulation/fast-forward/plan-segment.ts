@@ -1,0 +1,120 @@
+/** Decides whether the time ahead may be extrapolated, how far, and from which samples. */
+
+import { type Micros, SECOND } from '../../core/time.ts';
+import type { Simulation } from '../build-simulation.ts';
+import type { ChangeWatch } from './change-watch.ts';
+import { COLLAPSED } from './collapse-test.ts';
+import { reasons } from './messages.ts';
+import type { RegimeSample, WeightedSample } from './sample.ts';
+import type { SampleAllowance } from './sample-size.ts';
+import { NEAR_SATURATION, type SamplerParts } from './sampler.ts';
+
+export interface ExtrapolatedSegment extends Pick<SystemState, 'carriedSince'> {
+  readonly parts: readonly WeightedSample[];
+  /** The time whose load the estimate is made for. */
+  readonly middle: Micros;
+  readonly end: Micros;
+  /** How long requests have to be simulated after it until queues and in-flight requests are as usual. */
+  readonly lead: Micros;
+}
+
+export interface PlannerParts extends Pick<SamplerParts, 'participants' | 'offered' | 'store'> {
+  readonly simulation: Simulation;
+  readonly changes: ChangeWatch;
+  readonly sizes: SampleAllowance;
+}
+
+const LEAD_MIN: Micros = 2 * SECOND;
+/** The lead-in in units of the mean latency, without queueing. */
+const LEAD_LATENCIES = 20;
+/** A regime with a larger share of failures is simulated while the control plane has yet to act. */
+const DEGRADED = 0.01;
+
+export interface SystemState {
+  /** Without the mix of the load. */
+  readonly regime: string;
+  /** Present in a collapse: since when its requests have been carried over. */
+  readonly carriedSince: Micros | undefined;
+}
+
+/** Returns the reason if it may not. `isStart`: requests are being simulated, so a short segment is not worth the change. */
+export function planSegment(
+  parts: PlannerParts,
+  state: SystemState,
+  until: Micros,
+  isStart: boolean,
+): ExtrapolatedSegment | string {
+  const { simulation, changes, participants, offered } = parts;
+  const { now } = simulation.kernel;
+  if (now < changes.simulateUntil) return reasons.disturbance;
+  const needed = participants.needsRequests();
+  if (needed !== undefined) return needed;
+  const end = Math.min(until, offered.levelEnd(now), participants.nextChange());
+  const whole = planUntil(parts, state, end, isStart);
+  // Under pressure a sample is valid for a narrower range of loads than a level spans.
+  const shorter = now + Math.ceil((offered.levelEnd(now) - now) / 8);
+  return typeof whole === 'string' && shorter < end
+    ? planUntil(parts, state, Math.max(shorter, Math.min(end, now + LEAD_MIN)), isStart)
+    : whole;
+}
+
+function planUntil(
+  planner: PlannerParts,
+  state: SystemState,
+  until: Micros,
+  isStart: boolean,
+): ExtrapolatedSegment | string {
+  const { simulation, participants, offered, store, sizes, changes } = planner;
+  const { kernel, controlPlane } = simulation;
+  const { now } = kernel;
+  const isCollapse = state.carriedSince !== undefined;
+  const regime = state.regime + offered.mixAt(now) + (isCollapse ? COLLAPSED : '');
+  const next = Math.min(kernel.nextPlanned, simulation.end);
+  const middle = (now + Math.max(now, Math.min(until, next))) / 2;
+  const rate = offered.at(middle);
+  const least = participants.sampleSize();
+  const left = (sample: RegimeSample): number => sizes.allowance(sample, least).requests;
+  // A sample that has been used up grows by a good part before it is used again.
+  const wanted = (sample: RegimeSample): number =>
+    isStart ? Math.max(sample.clients.requests, sample.extrapolated / 2) : rate;
+  const unstable = (sample: RegimeSample): string | undefined => (isCollapse ? undefined : whyUnstable(sample, rate));
+  const parts = store.around(
+    regime,
+    rate,
+    (sample) => unstable(sample) === undefined && left(sample) >= wanted(sample),
+  );
+  if (parts.length === 0) {
+    const sample = store.nearest(regime, rate);
+    if (sample === undefined) return reasons.sampling;
+    return unstable(sample) ?? (sizes.allowance(sample, least).awaitsFailures ? reasons.failures : reasons.sampling);
+  }
+  const isDegraded = parts.some(({ sample: { clients } }) => clients.failures > DEGRADED * clients.requests);
+  if (isDegraded && controlPlane?.settled() === false) return reasons.disturbance;
+  const lead = isCollapse
+    ? Math.max(LEAD_MIN, changes.timeout)
+    : Math.max(...parts.map(({ sample }) => leadOf(sample, changes.timeout)));
+  if (next - lead - now < (isStart ? lead : 1)) return reasons.disturbance;
+  const allowed = Math.min(...parts.map(({ sample, weight }) => (weight > 0 ? left(sample) / weight : Infinity)));
+  return {
+    parts,
+    middle,
+    lead,
+    carriedSince: state.carriedSince,
+    end: Math.min(until, next - lead, now + Math.ceil((allowed / rate) * SECOND)),
+  };
+}
+
+/** Why the sample's steady state might not last at this load. */
+function whyUnstable({ bottleneck, rate: sampled }: RegimeSample, rate: number): string | undefined {
+  const { peak, amplifies, service, resource } = bottleneck;
+  if (peak * Math.max(1, sampled > 0 ? rate / sampled : 1) >= NEAR_SATURATION)
+    return reasons.saturated(service, resource);
+  return amplifies === true ? reasons.amplifies(service) : undefined;
+}
+
+function leadOf({ clients, bottleneck }: RegimeSample, timeout: Micros): Micros {
+  let latency = 0;
+  for (const { mean } of clients.latencies.values()) latency = Math.max(latency, mean);
+  const filling = (LEAD_LATENCIES * latency * SECOND) / Math.max(0.1, 1 - bottleneck.waiting);
+  return Math.ceil(Math.max(LEAD_MIN, filling, clients.failures > 0 ? timeout : 0));
+}

@@ -1,0 +1,94 @@
+/**
+ * Passes one segment of extrapolated time. The clients are held back, and controllers run on metrics from the estimate. The cluster's
+ * timers keep running until it is idle. From then on they stand still, and time jumps from one controller event to the next.
+ */
+import { MILLISECOND, type Micros, toSeconds } from '../../core/time.ts';
+import type { Extrapolation } from '../../services/extrapolation/extrapolator.ts';
+import { estimateFrom } from '../../services/extrapolation/tally.ts';
+import type { ClientTraffic } from './client-traffic.ts';
+import type { ServiceMeter } from './participants.ts';
+import type { ExtrapolatedSegment, PlannerParts } from './plan-segment.ts';
+
+export interface SegmentParts extends PlannerParts {
+  readonly traffic: ClientTraffic;
+}
+
+/** How often a cluster whose timers run is tested for idleness. It is not in step with timers that fire at round times. */
+const IDLE_TEST_EVERY: Micros = 730 * MILLISECOND;
+
+/** Ends early at the first change. */
+export function runSegment(parts: SegmentParts, segment: ExtrapolatedSegment): void {
+  const { simulation, participants, offered, traffic } = parts;
+  const { kernel, faults } = simulation;
+  const from = kernel.now;
+  const rate = offered.at(segment.middle);
+  const loadBetween = (since: Micros, until: Micros): number =>
+    rate > 0 ? offered.between(since, until) / rate : toSeconds(until - since);
+  const all = participants.meters.map((meter) => beginExtrapolation(meter, segment, traffic, from));
+  const isMonitored = participants.monitoring?.pace(faults.inert() || parts.changes.mayFreeze()) === true;
+  const read = all.filter(({ isRead }) => isRead === true || isMonitored || participants.sharesNodes);
+
+  let advanced = from;
+  const advance = (time: Micros): void => {
+    if (time <= advanced) return;
+    const load = loadBetween(advanced, time);
+    advanced = time;
+    for (const extrapolation of read) extrapolation.advance?.(load);
+  };
+  const carryOver = (length: Micros): void => {
+    for (const extrapolation of all) extrapolation.carryOver?.(length);
+  };
+  passTime(parts, segment.end, advance, segment.carriedSince === undefined ? undefined : carryOver);
+  advance(kernel.now);
+  if (kernel.now === from) return;
+
+  const load = loadBetween(from, kernel.now);
+  for (const extrapolation of all) if (!read.includes(extrapolation)) extrapolation.advance?.(load);
+  for (const extrapolation of all) extrapolation.finish(from, load);
+  traffic.extrapolate(segment.parts, from, segment.carriedSince);
+  for (const { sample, weight } of segment.parts) sample.extrapolated += weight * load * rate;
+}
+
+/** A meter's counts are scaled by the requests of the clients that reach its service. */
+function beginExtrapolation(
+  { meter, clients, index }: ServiceMeter,
+  segment: ExtrapolatedSegment,
+  traffic: ClientTraffic,
+  from: Micros,
+): Extrapolation {
+  const tallies = segment.parts.map(({ sample, weight }) => {
+    let [rate, sampled] = [0, 0];
+    for (const client of clients) {
+      rate += traffic.rateOf(client, segment.middle, sample);
+      sampled += sample.clients.ended[client];
+    }
+    return { tally: sample.tallies[index], factor: weight * (sampled > 0 ? rate / sampled : 1 / sample.seconds) };
+  });
+  return meter.extrapolate(estimateFrom(tallies, toSeconds(segment.end - from)));
+}
+
+/** `advance` is called before the controller events of each instant. With `carryOver` the timers stand still from the start. */
+function passTime(
+  { simulation: { kernel }, changes, participants }: SegmentParts,
+  end: Micros,
+  advance: (time: Micros) => void,
+  carryOver?: (length: Micros) => void,
+): void {
+  const { version } = changes;
+  const planned = kernel.nextPlanned;
+  let isFrozen = carryOver !== undefined;
+  while (kernel.now < end && changes.version === version && kernel.nextPlanned === planned) {
+    isFrozen ||= changes.mayFreeze() && participants.isIdle();
+    const next = Math.min(kernel.nextAppointment, end);
+    if (isFrozen) {
+      advance(next);
+      carryOver?.(next - kernel.now);
+      kernel.fastForward(next - kernel.now);
+      kernel.run(next);
+    } else if (kernel.now < next - 1) kernel.run(Math.min(next - 1, kernel.now + IDLE_TEST_EVERY));
+    else {
+      advance(next);
+      kernel.run(next);
+    }
+  }
+}
