@@ -145,26 +145,11 @@ describe('kinds of services', () => {
   );
 });
 
-/** These still have prefetch code that is to be deleted. Add none. */
-const PREFETCH_LEFTOVERS = [
-  'cluster/cluster-runtime.ts',
-  'cluster/cluster.ts',
-  'cluster/cpu.ts',
-  'cluster/create-cluster.ts',
-  'measure/availability/by-user.ts',
-  'measure/measured-requests.ts',
-  'services/pool/caller/balancer-instance.ts',
-  'services/pool/caller/in-flight-calls.ts',
-  'services/pool/caller/pool-caller.ts',
-  'services/pool/pool-view.ts',
-];
-
 describe('prefetching', () => {
   it('is confined to the kernel and the network', () => {
     const mentions = files
       .map((file) => ({ file: relative(SRC, file), lines: readFileSync(file, 'utf8').match(/.*prefetch.*/gi) ?? [] }))
       .filter(({ file }) => !/^(kernel|cluster\/network)\//.test(file))
-      .filter(({ file }) => !PREFETCH_LEFTOVERS.includes(file))
       .flatMap(({ file, lines }) => lines.map((line) => `${file}: ${line.trim()}`));
     // The deprecated member stays, so that released plug-ins that implement it still compile.
     expect(mentions).toEqual(['algorithms/environment.ts: prefetch?(): number;']);

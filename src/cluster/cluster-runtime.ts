@@ -6,7 +6,7 @@ import type { HandlerId, Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 import { ClockBank } from './clock.ts';
-import type { ComputingPrefetch, ProcessPlan } from './cluster.ts';
+import type { ProcessPlan } from './cluster.ts';
 import { CpuBank } from './cpu.ts';
 import { Delivery } from './delivery.ts';
 import { createDiskModelCache } from './disk/disk-model-cache.ts';
@@ -29,7 +29,6 @@ export class ClusterRuntime {
   readonly hosts: Host[] = [];
   /** By process id: the current incarnation of each running process. */
   readonly lives: (ProcessIncarnation | undefined)[] = [];
-  readonly computingPrefetches: ComputingPrefetch[] = [];
   readonly timers = new Timers();
   readonly clocks: ClockBank;
   readonly cpus: CpuBank;

@@ -51,9 +51,6 @@ export interface NodeStatistics {
   readonly observed: Micros;
 }
 
-/** A `Prefetch` for ends of computing: of these processes, with these tokens. */
-export type ComputingPrefetch = (processes: readonly unknown[], tokens: Int32Array, count: number) => number;
-
 export interface Cluster extends ClusterControl {
   /**
    * Adds a process, before or after `boot`. Ids are assigned from 0, in order, and are never reused.
@@ -99,12 +96,6 @@ export interface Cluster extends ClusterControl {
   compute(process: ProcessId, work: Micros, token: number): void;
   /** Takes back all work that was put there with `token`: done or not, nothing more is heard of it. */
   cancelCompute(process: ProcessId, token: number): void;
-  /** In a large cluster, has `prefetch` called shortly before computing ends, whoever asked for that. */
-  prefetchComputing(prefetch: ComputingPrefetch): void;
-  /** Reads what it takes to send to a process on that node, and to have it compute. */
-  prefetchSending(from: ProcessId, to: ProcessId, node: NodeId): number;
-  /** Reads what it takes to set or cancel these timers of these processes. */
-  prefetchTimers(processes: Int32Array, ids: Int32Array, count: number): number;
   /** Messages under way that a fault held up or copied: they may outlast it. */
   lateMessages(): number;
   /**

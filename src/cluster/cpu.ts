@@ -122,26 +122,6 @@ export class CpuBank {
     this.done(owner, a, payload);
   }
 
-  /** Reads what the beginning or the end of a job needs, see `Prefetch`. */
-  prefetch(cpu: number): number {
-    const { values } = this.numbers;
-    const at = this.places[cpu];
-    return values[at] + values[coreOf(at, 0)];
-  }
-
-  /** Writes down the owner and `a` of what the first core of each of `count` CPUs works on. Answers how many do. */
-  nextJobs(cpus: Int32Array, count: number, owners: Int32Array, numbers: Int32Array): number {
-    const { values } = this.numbers;
-    let found = 0;
-    for (let i = 0; i < count; i++) {
-      const core = coreOf(this.places[cpus[i]], 0);
-      if (this.payloads[core / RECORD] === undefined) continue;
-      owners[found] = ownerOf(values[core + LANE]);
-      numbers[found++] = values[core + A];
-    }
-    return found;
-  }
-
   start(cpu: number, lane: Lane, work: Micros, a: number, payload: unknown): void {
     const { kernel, numbers } = this;
     const idle = numbers.values[this.places[cpu] + LAST_IDLE];

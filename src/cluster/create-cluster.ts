@@ -1,5 +1,3 @@
-/** Puts the machines of a topology on a kernel, and implements `Cluster` on their parts. */
-import type { EventHandle } from '../kernel/event-queue.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
@@ -26,7 +24,6 @@ export function createCluster(
     ...cpuAccess(runtime),
     ...networkControl(runtime),
     ...hardwareFaults(runtime),
-    ...prefetchHints(runtime),
   };
 }
 
@@ -96,21 +93,5 @@ function networkControl(runtime: ClusterRuntime) {
     lateMessages: () => network.late(),
     impair: (impairment) => network.impair(impairment),
     resetConnections: (one, other) => network.reset(new Set(one), new Set(other)),
-  } satisfies Partial<Cluster>;
-}
-
-/** CPU-cache hints for large clusters. They read memory that is needed soon, and change nothing. */
-function prefetchHints({ kernel, network, lives, clocks, cpus, timers, computingPrefetches }: ClusterRuntime) {
-  const handles: EventHandle[] = [];
-  return {
-    prefetchComputing: (prefetch) => void computingPrefetches.push(prefetch),
-    prefetchSending: (from, to, node) =>
-      (network.prefetchFlow(from, to) + (lives[to]?.cpu ?? 0) + clocks.rate(node) + cpus.prefetch(node)) | 0,
-    prefetchTimers(processes, ids, count) {
-      let sum = 0;
-      for (let i = 0; i < count; i++) handles[i] = timers.get(processes[i], ids[i]);
-      for (let i = 0; i < count; i++) sum += kernel.prefetchHandle(handles[i]);
-      return sum;
-    },
   } satisfies Partial<Cluster>;
 }

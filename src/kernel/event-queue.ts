@@ -252,12 +252,6 @@ export class EventQueue {
     return slot >= 0 && (this.words[slot * WORDS + WORD_STATE] & RESTING) === 0;
   }
 
-  /** Reads what `rest` and `rearm` will need, see `Prefetch`. */
-  prefetchHandle(handle: EventHandle): number {
-    const slot = (handle - 1) & (SLOTS_MAX - 1);
-    return slot < this.slots ? this.words[slot * WORDS + WORD_STATE] + this.targets[slot * TARGET] : 0;
-  }
-
   /** When a pending event is due; Infinity if it is not pending. */
   timeOf(handle: EventHandle): Micros {
     const slot = this.slotOf(handle);

@@ -128,11 +128,6 @@ export class Kernel {
     return this.machine.isPending(handle);
   }
 
-  /** Reads what `rest` and `rearm` will need, see `Prefetch`. */
-  prefetchHandle(handle: EventHandle): number {
-    return this.machine.prefetchHandle(handle);
-  }
-
   /** Time left until a pending machine event; Infinity if it is not pending. */
   timeLeft(handle: EventHandle): Micros {
     return this.machine.timeOf(handle) - (this.now - this.offset);

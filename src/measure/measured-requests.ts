@@ -40,8 +40,6 @@ const UNDER_WAY = OUTCOMES - 1;
 const SMALLEST = 64;
 /** So many are in a few cache lines. */
 const FEW = 32;
-/** So many are in no cache. */
-const MANY = 16_384;
 
 /**
  * Outcomes in the order in which the requests were made: each is handed on once it and all before it are known. Requests end
@@ -54,8 +52,6 @@ export class InOrder {
   private entries = new Float64Array(SMALLEST * ENTRY);
   private head = 0;
   private tail = 0;
-  /** Keeps what was prefetched from being of no use. */
-  prefetched = 0;
 
   constructor(handOn: (madeAt: Micros, who: number, outcome: number) => void) {
     this.handOn = handOn;
@@ -79,22 +75,6 @@ export class InOrder {
       if (at === this.head) this.settle();
       return;
     }
-  }
-
-  /**
-   * Reads where `count` of them will be looked for: `ages` as for `ended`, 0 for one that is made.
-   * See `Prefetch`.
-   */
-  prefetch(ages: Int32Array, count: number): void {
-    const { entries } = this;
-    let { tail } = this;
-    if (tail - this.head < MANY) return;
-    let sum = 0;
-    for (let i = 0; i < count; i++) {
-      tail += ages[i] === 0 ? 1 : 0;
-      sum += entries[Math.min(Math.max(tail - ages[i], 0), this.tail - 1) * ENTRY];
-    }
-    this.prefetched = sum;
   }
 
   /** All that are under way end so. */

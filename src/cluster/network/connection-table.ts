@@ -156,12 +156,6 @@ export class ConnectionTable {
     this.numbers[flow * NUMBERS + RETRY] = event;
   }
 
-  /** Reads what a message needs at both ends, see `Prefetch`. */
-  prefetch(flow: FlowNumber): number {
-    const { words } = this;
-    return words[flow * WORDS + MARKS] + words[(flow ^ 1) * WORDS + MARKS] + (this.oldest[flow] === undefined ? 0 : 1);
-  }
-
   /** Established, without a mark, and nothing is under way. */
   isIdle(flow: FlowNumber): boolean {
     const at = flow * WORDS;

@@ -131,15 +131,6 @@ export class FlowTable {
     return this.latencies[records[record + LATENCY]].sample(this.streams.stream(records[record + STREAM]));
   }
 
-  /** Reads the flow that is probably the one between them: to look whether it is would be to wait for it. */
-  prefetchFlow(from: ProcessId, to: ProcessId): number {
-    const { index, directories } = this;
-    const directory = from < directories.length ? directories[from] : undefined;
-    const flow =
-      directory !== undefined && to < directory.length ? directory[to] : index[placeOf(from, to, index.length)];
-    return this.ends.prefetch(Math.max(flow, 0));
-  }
-
   /** Reads what the arrival of messages needs, and the answers that they will probably have. */
   prefetchArrivals(arriving: Int32Array, count: number, lives: readonly (Correspondent | undefined)[]): number {
     const { records, streams } = this;

@@ -111,10 +111,6 @@ export class Network {
     return this.linkFor(from, to).blocked();
   }
 
-  prefetchFlow(from: ProcessId, to: ProcessId): number {
-    return this.table.prefetchFlow(from, to);
-  }
-
   /** Messages under way that somebody held up, and copies that somebody made. */
   late(): number {
     return this.datagrams.late();

@@ -72,7 +72,6 @@ export function watchUsers(trace: Trace, clients: readonly ObservedClient[], per
     return { first, step: zones.length, users: Math.ceil((own - machine) / zones.length) };
   };
   trace.operations.take(({ count, subjects, changes, users: own, madeAt, ages }) => {
-    inOrder.prefetch(ages, count);
     for (let i = 0; i < count; i++) {
       const { counts, first, step } = usersOf.get(subjects[i]);
       if (!counts || !isMeasured(period, madeAt[i])) continue;

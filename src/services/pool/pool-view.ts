@@ -53,8 +53,6 @@ export interface PoolView {
   readonly diagnosis?: PoolDiagnosis;
   /** Theirs: all that a request needs to know. */
   readonly processes: readonly ProcessId[];
-  /** Of a large pool: to be told where a request is about to go. */
-  readonly prefetch?: { read(server: number, from: ProcessId): void };
   /**
    * Whether service discovery lists it: started, ready, and not told to stop. A crash does not take a server off the
    * list; that is for health checks and ejection to find out.

@@ -118,11 +118,6 @@ export class BalancerInstance {
     if (this.ejector !== undefined && verdict !== 'cancelled') this.judge(server, verdict, now);
   }
 
-  /** Reads what `ended` will need, see `Prefetch`. */
-  prefetch(server: number): number {
-    return this.list.departures[server] + this.list.positions[server];
-  }
-
   /** `process` has answered a health check. */
   healthy(process: ProcessId): void {
     const server = this.serverOf(process);

@@ -139,11 +139,6 @@ export class InFlightCalls {
       .sort((a, b) => (call[a] - call[b]) | 0);
   }
 
-  /** Reads its record, see `Prefetch`. */
-  prefetch(flight: CallHandle): number {
-    return this.fields.server[flight] + this.fields.sentAt[flight] + (this.done[slotOf(flight)] === undefined ? 0 : 1);
-  }
-
   /** It is over, and none of its requests is under way. */
   giveBack(flight: CallHandle): void {
     this.fields.phase[flight] = OVER;

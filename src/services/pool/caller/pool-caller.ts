@@ -136,11 +136,6 @@ export class PoolCaller implements Process {
     return this.flights.underWay;
   }
 
-  /** Reads what is known of the server that a call waits for, see `Prefetch`. */
-  prefetchServer(flight: CallHandle): number {
-    return this.instance.prefetch(Math.max(this.flights.fields.server[flight], 0));
-  }
-
   start(): void {
     this.instance.start();
   }
@@ -205,7 +200,6 @@ export class PoolCaller implements Process {
 
   private transmit(flight: CallHandle, attempt: Attempt, server: number, now: Micros): void {
     const { fields } = this.flights;
-    this.pool.prefetch?.read(server, this.environment.self);
     const number = ++fields.sent[flight];
     this.inFlight++;
     fields.number[attempt] = number;
@@ -352,4 +346,4 @@ export class PoolCaller implements Process {
   }
 }
 
-export const timerOf = (flight: CallHandle): TimerId => INSTANCE_TIMERS + slotOf(flight);
+const timerOf = (flight: CallHandle): TimerId => INSTANCE_TIMERS + slotOf(flight);
