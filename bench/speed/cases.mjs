@@ -188,6 +188,28 @@ export function cases(quick) {
     wanted: '0.3 s a year',
   };
 
+  const withEtcd = 'configuration: etcd}\n  etcd: {kind: replicated-store, replication: raft}';
+  const withWorkers = 'raft}\n  workers: {kind: worker-group, store: store, election: client-go}';
+  const storeYears = Object.entries({
+    ...Object.fromEntries(
+      ['raft', 'multi-paxos', 'primary-backup', 'chain', 'craq', 'quorum'].map((name) => [name, `${name}}`]),
+    ),
+    'raft, 4 shards': 'raft, shards: 4}',
+    'chain, configuration in raft': `chain, ${withEtcd}`,
+    'raft with a worker group': withWorkers,
+  }).map(([subject, store]) => ({
+    group: 'a year of each replicated store with monthly crashes',
+    subject,
+    case: 'years',
+    parameters: {
+      file: 'scenarios/store-year.yaml',
+      replace: ['replication: raft}', `replication: ${store}`],
+      years: quick ? 1 : 3,
+      repeats: 1,
+    },
+    wanted: '3 s a year',
+  }));
+
   const sizes = quick ? [10, 1e3, 1e4] : [10, 1e3, 1e4, 1e5];
   const scaleRows = sizes.map((nodes) => ({
     group: 'groups of five',
@@ -292,7 +314,7 @@ export function cases(quick) {
     },
     {
       title: 'Years',
-      rows: [years],
+      rows: [years, ...storeYears],
       rate: ({ seconds, events }) => `${seconds.toFixed(2)} s a year, ${Math.round(events / 1000)} k events`,
       speed: ({ seconds }) => 1 / seconds,
       alone: true,

@@ -44,14 +44,20 @@ export function watchSteadyStateLatencies(trace: Trace): SteadyStateLatencies {
     present = undefined;
     aware.clear();
   };
-  trace.subscribe('node', disturb);
+  /** After a crash, each client tries the node once more and has to retry. Such an answer may not stand for thousands either. */
+  let retriesUntil: Micros = Number.NEGATIVE_INFINITY;
+  trace.subscribe('node', ({ time }) => {
+    retriesUntil = time + DISCOVERY;
+    disturb();
+  });
   trace.subscribe('fault', disturb);
   trace.subscribe('protocol', (observation) => {
     if (!isUpkeep(observation)) disturb();
   });
   trace.subscribe('operation', (operation) => {
     if (present === undefined || operation.type === 'invoke' || !isAnsweredOutcome(operation)) return;
-    const { client, zone, f, time, invokedAt } = operation;
+    const { client, zone, f, time, invokedAt, attempts = 1 } = operation;
+    if (attempts > 1 && time < retriesUntil) return;
     const sender = senderOf(operation);
     const since = aware.get(sender);
     if (since === undefined) aware.set(sender, time);
@@ -96,6 +102,7 @@ export function watchSteadyStateLatencies(trace: Trace): SteadyStateLatencies {
   };
 }
 
+const DISCOVERY: Micros = 60_000_000;
 const SEPARATOR = '\u0000';
 
 const keyOf = (state: string, client: string, f: string): string => [state, client, f].join(SEPARATOR);

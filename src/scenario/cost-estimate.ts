@@ -1,7 +1,6 @@
 /**
  * What a scenario would take, estimated before anything is built, so that a typing error in a size is answered at once
- * and not by a machine that thrashes. An upper bound in spirit, to an order of magnitude: calendar that can be skipped counts in
- * full, faults and retries count nothing.
+ * and not by a machine that thrashes. It is right to an order of magnitude. Retries count nothing.
  */
 
 import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
@@ -9,7 +8,7 @@ import { createDistribution } from '../core/distributions/create-distribution.ts
 import { SECOND } from '../core/time.ts';
 import { formatBytes, formatCount } from '../core/units/format-quantity.ts';
 import { rulesOf } from '../services/control-plane/platform.ts';
-import { dependenciesOf, isMovable, nodesOf } from '../services/registry.ts';
+import { dependenciesOf, isMovable, kindOf, nodesOf } from '../services/registry.ts';
 import type { ServiceSpec } from '../services/service.ts';
 import type { ArrivalSpec, ClientSpec } from '../workload/client.ts';
 import type { JobClassSpec } from '../workload/job-class.ts';
@@ -17,10 +16,12 @@ import { watchRate } from './kinds/membership.ts';
 import { formatOf } from './kinds/registry.ts';
 import { EVENTS_PER_MESSAGE } from './kinds/service-format.ts';
 import type { Scenario } from './scenario.ts';
+import { simulatedSeconds } from './simulated-seconds.ts';
 
 export interface CostEstimate {
-  /** Events over all runs. */
+  /** Events over all runs if every second is simulated, and if idle time is skipped. */
   readonly events: number;
+  readonly expectedEvents: number;
   /** Memory of one run, bytes: what it takes from its start, and at most, should all queues fill up. */
   readonly bytesAtStart: number;
   readonly bytes: number;
@@ -45,7 +46,7 @@ const EVENTS_PER_REQUEST = 3;
 
 type Costed = Pick<
   Scenario,
-  'duration' | 'warmup' | 'runs' | 'services' | 'clients' | 'jobs' | 'topology' | 'controlPlane' | 'repair'
+  'duration' | 'warmup' | 'runs' | 'services' | 'clients' | 'jobs' | 'topology' | 'controlPlane' | 'repair' | 'faults'
 >;
 
 /** Of a control plane, a second: every machine that it watches over reports to it. */
@@ -74,7 +75,11 @@ const round = (value: number): string =>
 export const estimateCost = (scenario: Costed): CostEstimate => {
   const { clients, jobs = [], runs, services, topology } = scenario;
   const seconds = (scenario.duration + scenario.warmup) / SECOND;
-  const requests = offered(services, clients, (client) => requestRate(client) * seconds + listedRequests(client));
+  const requests = offered(
+    services,
+    clients,
+    (client) => requestRate(client) * seconds * probesOf(client, services) + listedRequests(client),
+  );
   let events = jobs.reduce((sum, job) => sum + jobEvents(job, seconds), 0);
   events += heartbeatRate(scenario) * seconds;
   let bytesAtStart = topology.nodes.length * BYTES_PER_NODE;
@@ -92,6 +97,7 @@ export const estimateCost = (scenario: Costed): CostEstimate => {
   events *= runs;
   return {
     events,
+    expectedEvents: (events * simulatedSeconds(scenario)) / seconds,
     bytesAtStart,
     bytes,
     text: `about ${round(events)} events over ${runs === 1 ? 'one run' : `${formatCount(runs)} runs`} and ${formatBytes(Number(bytes.toPrecision(2)))} of memory`,
@@ -129,6 +135,12 @@ const requestRate = (client: ClientSpec): number => {
     case 'open':
       return arrivalRate(client.arrivals);
   }
+};
+
+/** A probe calls each shard of its target. */
+const probesOf = ({ kind, target }: ClientSpec, services: readonly ServiceSpec[]): number => {
+  const spec = kind === 'probe' ? services.find(({ name }) => name === target) : undefined;
+  return (spec && kindOf(spec).callable?.shards?.(spec)) ?? 1;
 };
 
 /** Requests that are listed one by one. */

@@ -47,6 +47,8 @@ export interface SkippedWrites {
 export interface IdleState {
   /** Names the steady state, such as who leads and who runs. Skipped requests are extrapolated from simulated ones of the same name. */
   readonly name: string;
+  /** A fast-forward may not be longer, because the state changes slowly by itself. Default: no limit. */
+  readonly lengthMax?: Micros;
   /** The service's timers repeat after each of these periods. Absent: it has no periodic timers. */
   readonly periods?: readonly Micros[];
   /** The periods of timers whose phase affects results, such as the time of a failover. Every skip is a multiple of them. */

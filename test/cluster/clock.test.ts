@@ -166,3 +166,11 @@ describe('timers on a machine clock', () => {
     expect(read(2)).not.toEqual(first);
   });
 });
+
+it('keeps the error of a corrected wall clock at that of the first minute', () => {
+  const hour = 3_600_000_000;
+  const [corrected, free] = [true, false].map((isCorrected) => new NodeClock(20, 0, undefined, 0, isCorrected));
+  expect([corrected.wall(hour) - hour, free.wall(hour) - hour, corrected.now(hour) - hour]).toEqual([
+    1200, 72_000, 72_000,
+  ]);
+});

@@ -28,6 +28,19 @@ describe('estimateCost', () => {
     expect(bytes).toBeGreaterThan(0);
   });
 
+  it('expects only the time around faults to be simulated, unless a disk or a fault prevents skipping', () => {
+    const year = scenarioAt('./good/five-nines.yaml');
+    const { events, expectedEvents } = estimateCost(year);
+    expect(expectedEvents).toBeLessThan(1e-3 * events);
+    const limited = estimateCost(scenarioAt('./good/five-nines.yaml', [['topology.node.disk.bandwidth', '100MB/s']]));
+    expect(limited.expectedEvents / limited.events).toBeCloseTo(1, 9);
+    const weekLong = year.faults.map((fault) => ({
+      ...fault,
+      length: { kind: 'constant', value: 604_800e6 } as const,
+    }));
+    expect(estimateCost({ ...year, faults: weekLong }).expectedEvents).toBeGreaterThan(0.1 * events);
+  });
+
   it('lets the design example pass and says what it takes', () => {
     const { events, bytes, text } = estimateCost(scenarioAt('./good/five-nines.yaml'));
     expect(events).toBeLessThan(COST_LIMIT.events);

@@ -5,8 +5,8 @@ import { parseScenario, runScenario } from '../simulator.mjs';
 
 const YEAR = 365 * 86_400;
 
-export function run({ file, years }) {
-  const text = readFileSync(new URL(`../${file}`, import.meta.url), 'utf8');
+export function run({ file, years, replace = ['', ''] }) {
+  const text = readFileSync(new URL(`../${file}`, import.meta.url), 'utf8').replace(...replace);
   const parsed = parseScenario({ name: file, text });
   if (!parsed.ok) throw new Error(parsed.problems[0].message);
   const scenario = { ...parsed.scenario, duration: YEAR * 1e6 };

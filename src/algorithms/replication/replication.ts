@@ -79,6 +79,15 @@ export interface ReplicationConfig {
   readonly skipped?: SkippedUpdates;
 }
 
+export interface SteadyCopies {
+  /** A request is slow only if this many copies of its key are. */
+  readonly spare: number;
+  /** Every running replica has noticed which replicas are down. */
+  readonly isNoticed: boolean;
+  /** Replicas that stand in for others can answer reads alone, so fewer and fewer reads are stale as they fill up. */
+  readonly isFilling: boolean;
+}
+
 /** The last write of a key in skipped time. It stands for `count` writes of that key. */
 export interface SkippedKeyWrite {
   readonly key: string;
@@ -161,11 +170,11 @@ export interface ReplicationScheme {
     domains?: readonly FailureDomains[],
   ): Dispute | undefined;
   /**
-   * Lets a store without a leader be skipped. Returns how many copies of some key must be slow for a request to be; undefined unless
-   * every key has enough running copies and none is catching up. `replicas`: as created, undefined for those that do not run.
-   * `compare`: the copies must also agree, which they do not while writes are in flight.
+   * Lets a store without a leader be skipped. Undefined unless every key has enough running copies and none is catching up.
+   * `replicas`: as created, undefined for those that do not run. `compare`: the copies must also agree, which they do not while writes
+   * are in flight.
    */
-  spareCopies?(replicas: readonly (SchemeReplica | undefined)[], compare: boolean): number | undefined;
+  steadyCopies?(replicas: readonly (SchemeReplica | undefined)[], compare: boolean): SteadyCopies | undefined;
   /** With `left`: stores writes that fell into skipped time of this `length`, as if the running replicas had served them. */
   writeKeys?(
     replicas: readonly (SchemeReplica | undefined)[],

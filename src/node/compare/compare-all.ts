@@ -62,7 +62,7 @@ export async function compareAll(options: CompareAllOptions): Promise<ComparedAl
   if (missing.length === 0) return { runs, needed: total, interrupted: false };
   const dealer = createRunScheduler(
     missing,
-    scenarios.map((scenario) => 1 + estimateCost({ ...scenario, runs: 1 }).events),
+    scenarios.map((scenario) => 1 + estimateCost({ ...scenario, runs: 1 }).expectedEvents),
   );
   for (const { variant, wallSeconds } of runs) dealer.took(variant, wallSeconds);
 

@@ -21,7 +21,9 @@ const EVENTS_PER_REQUEST = 8;
 /** Where a protocol does not say: one heartbeat every 100 ms, as etcd has it. */
 const HEARTBEAT = 100_000;
 
-const backgroundRate = ({ voters, learners, options }: ReplicatedStoreSpec): number => {
+const backgroundRate = ({ voters, learners, options, consensus }: ReplicatedStoreSpec): number => {
+  // A store without a leader sends no heartbeats.
+  if (replicationSchemes.get(consensus)?.entryPoints(options) === 'all') return 0;
   const { heartbeatInterval } = options;
   const interval = typeof heartbeatInterval === 'number' && heartbeatInterval > 0 ? heartbeatInterval : HEARTBEAT;
   return (2 * (voters.length + learners.length) * EVENTS_PER_MESSAGE * SECOND) / interval;
@@ -44,7 +46,7 @@ export const storeFormat: ServiceFormat<ReplicatedStoreSpec, StoreDraft> = {
     const copies = replicationSchemes.get(spec.consensus)?.copies?.(spec.options) ?? spec.voters.length;
     return {
       eventsPerRequest: EVENTS_PER_REQUEST + 2 * Math.max(0, copies - 1) * EVENTS_PER_MESSAGE,
-      eventsPerSecond: backgroundRate(spec),
+      eventsPerSecond: (spec.shards ?? 1) * backgroundRate(spec),
     };
   },
   metricNames({ name, spec }, { replication }) {

@@ -1,16 +1,22 @@
 /** Services of kind `worker-group` in scenario files. */
+import { electionRecipes } from '../../algorithms/election/registry.ts';
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { SECOND } from '../../core/time.ts';
 import { ELECTION_METRICS } from '../../measure/elections/election-metrics.ts';
 import { workerGroupKind } from '../../services/worker-group/kind.ts';
 import type { WorkerGroupSpec } from '../../services/worker-group/worker-group.ts';
 import { isWorkerGroup } from '../../services/worker-group/worker-group.ts';
 import type { ServiceFormat } from './service-format.ts';
-import { prefixed, QUANTILE_NAMES } from './service-format.ts';
+import { EVENTS_PER_MESSAGE, prefixed, QUANTILE_NAMES } from './service-format.ts';
 import { lockProblem } from './worker-group/check-locks.ts';
 import { compileWorkerGroup } from './worker-group/compile-worker-group.ts';
 import { workerGroupMessages } from './worker-group/messages.ts';
 import { printWorkerGroup } from './worker-group/print-worker-group.ts';
 import type { WorkerGroupDraft } from './worker-group/worker-group-shape.ts';
 import { workerGroupShape } from './worker-group/worker-group-shape.ts';
+
+/** A write to a store of three replicas. */
+const EVENTS_PER_RENEWAL = 20;
 
 export const workerGroupFormat: ServiceFormat<WorkerGroupSpec, WorkerGroupDraft> = {
   kind: workerGroupKind,
@@ -33,6 +39,11 @@ export const workerGroupFormat: ServiceFormat<WorkerGroupSpec, WorkerGroupDraft>
       : [{ path: ['verify', 'oneLeader'], why: ['it applies to worker groups, and there is none', 'a worker-group'] }],
   refusal: workerGroupMessages.callOfWorkers,
   print: printWorkerGroup,
+  cost({ nodes, election, options, writeEvery }) {
+    const renewEvery = electionRecipes.get(election)?.renewals?.(options).every ?? SECOND;
+    const writes = SECOND / Math.max(1, createDistribution(writeEvery).mean);
+    return { eventsPerSecond: (nodes.length * EVENTS_PER_RENEWAL * SECOND) / renewEvery + writes * EVENTS_PER_MESSAGE };
+  },
   metricNames: ({ name }) =>
     prefixed(`elections.${name}`, [...Object.keys(ELECTION_METRICS), ...prefixed('takeover', QUANTILE_NAMES)]),
 };

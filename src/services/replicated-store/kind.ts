@@ -46,7 +46,7 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
       messageCost.kind === 'constant' &&
       shards === 1 &&
       configuration === undefined &&
-      replicationSchemes.get(consensus)?.spareCopies === undefined,
+      replicationSchemes.get(consensus)?.steadyCopies === undefined,
   },
   metrics: storeFamily,
   nodes: replicaNodes,

@@ -1,6 +1,6 @@
 /**
  * When a replicated store is idle. With a leader: every running member has the leader's log and nothing in flight, and replicas outside
- * the membership are silent. Without one: every key has enough running copies, and those agree.
+ * the membership are silent. Without one: see `idle-ring.ts`.
  */
 
 import type { ConsensusStatus, Quiescence } from '../../algorithms/consensus/consensus.ts';
@@ -14,14 +14,20 @@ import type { NodeId } from '../../kernel/observation.ts';
 import { votesAmong } from '../../verify/quorums.ts';
 import type { InstallContext } from '../service-kind.ts';
 import type { IdleServers, IdleState, SteadyState } from '../steady-state.ts';
-import { convergedRing, idleRing, ringObstacle } from './idle-ring.ts';
+import { ringSteadyState } from './idle-ring.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
 import { costsOf, runningOf } from './server-costs.ts';
 import { createWriteSkipper } from './skipped-writes.ts';
 
 export function storeSteadyState(context: InstallContext, shards: readonly ReplicatedStore[]): SteadyState {
   const { cluster } = context;
-  const isLeaderless = replicationSchemes.get(shards[0].spec.consensus)?.spareCopies !== undefined;
+  const common = {
+    costs: shards.map(costsOf),
+    stalled: () => (shards.every((shard) => isStalled(cluster, shard)) ? runningOf(cluster, shards[0]) : undefined),
+    skipWrites: createWriteSkipper(context, shards),
+  };
+  const isRing = replicationSchemes.get(shards[0].spec.consensus)?.steadyCopies !== undefined;
+  if (isRing) return { ...common, ...ringSteadyState(context, shards[0]) };
   /** The values of all shards, if each has one. */
   const ofAll = <T>(of: (shard: ReplicatedStore) => T | undefined): T[] | undefined => {
     const values: T[] = [];
@@ -32,12 +38,10 @@ export function storeSteadyState(context: InstallContext, shards: readonly Repli
     }
     return values;
   };
-  const converged = (): string | undefined =>
-    ofAll((shard) => (isLeaderless ? convergedRing(context, shard) : convergedShard(cluster, shard)))?.join('; ');
   return {
-    costs: shards.map(costsOf),
+    ...common,
     idle() {
-      const states = ofAll((shard) => (isLeaderless ? idleRing(context, shard) : idleShard(context, shard)));
+      const states = ofAll((shard) => idleShard(context, shard));
       if (states === undefined || states.length === 1) return states?.[0];
       return {
         name: states.map(({ name }) => name).join('; '),
@@ -48,11 +52,8 @@ export function storeSteadyState(context: InstallContext, shards: readonly Repli
         leases: states.flatMap(({ leases = [] }) => leases),
       };
     },
-    converged,
-    obstacle: () =>
-      shards.flatMap((shard) => (isLeaderless ? ringObstacle(context, shard) : obstacleOf(cluster, shard)) ?? [])[0],
-    stalled: () => ofAll((shard) => (isStalled(cluster, shard) ? runningOf(cluster, shard) : undefined))?.flat(),
-    skipWrites: createWriteSkipper(context, shards),
+    converged: () => ofAll((shard) => convergedShard(cluster, shard))?.join('; '),
+    obstacle: () => shards.flatMap((shard) => obstacleOf(cluster, shard) ?? [])[0],
   };
 }
 

@@ -24,6 +24,8 @@ export interface IdleCluster {
   readonly leases: readonly LeaseRenewals[];
   /** Names the steady state of all services. */
   readonly state: string;
+  /** The smallest `IdleState.lengthMax`. */
+  readonly lengthMax: Micros;
   /** Everything that happens repeats after this long; undefined if that is too long to be of use. */
   readonly period: Micros | undefined;
   /** A multiple of every `IdleState.phases`; 1 if there are none. */
@@ -65,6 +67,7 @@ export function findIdle(simulation: Simulation): IdleCluster | undefined {
     calls: states.flatMap(({ calls = [] }) => calls),
     leases: states.flatMap(({ leases = [] }) => leases),
     state: states.map(({ name }) => name).join('; '),
+    lengthMax: Math.min(...states.map(({ lengthMax = Number.POSITIVE_INFINITY }) => lengthMax)),
     period: periods.reduce<Micros | undefined>(commonPeriod, 1),
     phase: states.flatMap(({ phases = [] }) => phases).reduce((all, one) => commonPeriod(all, one) ?? all, 1),
   };

@@ -144,7 +144,7 @@ export class TimeSkipper {
   private offerFastForward(idle: IdleCluster, end: Micros): Offer | undefined {
     const { lead } = this;
     const { kernel } = this.simulation;
-    const wanted = Math.min(kernel.nextAppointment, end) - lead - kernel.now;
+    const wanted = Math.min(Math.min(kernel.nextAppointment, end) - lead - kernel.now, Math.max(lead, idle.lengthMax));
     const period = wanted < lead ? undefined : this.periodOf(idle);
     if (period === undefined) return undefined;
     const { length, take } = this.risk.fastForward(wanted, lead + period, idle);

@@ -36,8 +36,11 @@ const scenario = fc
     copies: fc.constantFrom(
       'consensus: raft, options: {heartbeatInterval: 300ms}',
       'consensus: multi-paxos, options: {heartbeatInterval: 300ms}',
-      // With a short log and few keys, so that a run of this length has leaps after the catch-up guard has had its writes.
       'replication: primary-backup, options: {snapshotEvery: 20, logKept: 10}',
+      'replication: chain',
+      'replication: craq, options: {snapshotEvery: 20, logKept: 10}',
+      'replication: quorum',
+      'consensus: raft, shards: 2, options: {heartbeatInterval: 300ms}',
     ),
     detector: fc.constantFrom('swim', 'lifeguard', 'phi-accrual', 'fixed-timeout'),
     watched: fc.constantFrom('swarm', '{detector: phi-accrual, platform: swarm}', '{detector: swim, platform: swarm}'),
@@ -114,7 +117,9 @@ describe('calendar skipped at rest', () => {
     const compared = [...differences.keys()];
     const missing = metricEntries()
       .map(({ name }) => name)
-      .filter((name) => !/^(pools|batches|elections|rareEvents)\./.test(name))
+      .filter((name) => !/^(pools|batches|elections|external|rareEvents)\./.test(name))
+      // There is one for each cause and each kind of fault. Those that occur are compared. Stores have no slots.
+      .filter((name) => !/\.(cause|source)\.|slotUtilization$/.test(name))
       // One run has no interval. Intervals are computed from the incidents, which are compared.
       .filter((name) => !name.includes('.ci95.'))
       .filter((name) => !compared.some((known) => new RegExp(`^${name.replace(/<[a-z]+>/g, '.+')}$`).test(known)));

@@ -10,6 +10,7 @@ import type { QuorumOptions } from './options.ts';
 
 export interface HintedHandoff {
   isAway(peer: ProcessId): boolean;
+  awayCount(): number;
   /** False once `home` has been away for longer than `hintWindow`: no more hints are stored for it. */
   takesHints(home: ProcessId): boolean;
   /** It has left something unanswered. */
@@ -92,6 +93,7 @@ export function createHintedHandoff(
 
   return {
     isAway: (peer) => away.has(peer),
+    awayCount: () => away.size,
     // Source: Cassandra, `StorageProxy.shouldHint`. The window stops new hints; those already stored are still delivered.
     takesHints: (home) => hintWindow === 0 || environment.now() - (away.get(home) ?? environment.now()) <= hintWindow,
     missed(peer) {

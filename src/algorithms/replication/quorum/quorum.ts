@@ -28,7 +28,7 @@ import { messageBytes, type QuorumMessage } from './messages.ts';
 import { checkOptions, quorumOptions, readOptions } from './options.ts';
 import { placeCopies } from './placement.ts';
 import { createRing } from './ring.ts';
-import { type QuorumReplica, spareCopies, writeKeys } from './skipped-time.ts';
+import { type QuorumReplica, steadyCopies, writeKeys } from './skipped-time.ts';
 import { contentOf, reconcile, standTheSame } from './versions.ts';
 
 /** Longer than it takes to notice that a replica is back, and to hand on what was kept for it. */
@@ -76,7 +76,7 @@ export const quorum: ReplicationScheme = {
     return antiEntropyInterval === 0 ? Number.POSITIVE_INFINITY : 2 * replicas * antiEntropyInterval + HANDED_ON;
   },
   disputed,
-  spareCopies,
+  steadyCopies,
   writeKeys,
   ordersByClock: (values) => readOptions(values).conflicts === 'last-write-wins',
   refuses: (values) => (readOptions(values).conflicts === 'siblings' ? ['cas'] : ['cas', 'append']),

@@ -2,7 +2,7 @@
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { ProcessId } from '../../environment.ts';
-import type { SchemeReplica, SkippedKeyWrite } from '../replication.ts';
+import type { SchemeReplica, SkippedKeyWrite, SteadyCopies } from '../replication.ts';
 import type { Copies } from './copies.ts';
 import type { HintedHandoff } from './hinted-handoff.ts';
 import type { KeyEntry } from './messages.ts';
@@ -27,8 +27,11 @@ const runningOf = (replicas: readonly (SchemeReplica | undefined)[]): Map<Proces
     replicas.flatMap((replica) => (replica as QuorumReplica | undefined)?.parts ?? []).map((one) => [one.self, one]),
   );
 
-/** See `ReplicationScheme.spareCopies`. */
-export function spareCopies(replicas: readonly (SchemeReplica | undefined)[], compare: boolean): number | undefined {
+/** See `ReplicationScheme.steadyCopies`. */
+export function steadyCopies(
+  replicas: readonly (SchemeReplica | undefined)[],
+  compare: boolean,
+): SteadyCopies | undefined {
   const running = runningOf(replicas);
   const [any] = running.values();
   if (any === undefined) return undefined;
@@ -38,6 +41,7 @@ export function spareCopies(replicas: readonly (SchemeReplica | undefined)[], co
   // Without anti-entropy a difference may last for ever. It does no harm while every read meets every acknowledged write.
   const mayDiffer = options.antiEntropyInterval === 0 && options.readQuorum + options.writeQuorum > options.copies;
   let spare = Number.POSITIVE_INFINITY;
+  let isFilling = false;
   for (let part = 0; part < ring.parts; part++) {
     const homes = ring.homesOf(part).flatMap((home) => running.get(home) ?? []);
     if (homes.length < (hasStandIns ? 1 : needed)) return undefined;
@@ -45,11 +49,14 @@ export function spareCopies(replicas: readonly (SchemeReplica | undefined)[], co
     if (compare && !mayDiffer && others.some((tree) => tree.some((digest, leaf) => digest !== first[leaf])))
       return undefined;
     spare = Math.min(spare, Math.max(1, homes.length - needed + 1));
+    const standIns = Math.min(options.copies, running.size) - homes.length;
+    isFilling ||= options.handoff === 'sloppy' && standIns >= options.readQuorum;
   }
   for (const { copies } of running.values()) {
     for (const home of copies.state.hints.keys()) if (running.has(home)) return undefined;
   }
-  return spare;
+  const down = replicas.length - running.size;
+  return { spare, isFilling, isNoticed: [...running.values()].every(({ handoff }) => handoff.awayCount() >= down) };
 }
 
 interface Batch {

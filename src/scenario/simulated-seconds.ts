@@ -1,0 +1,59 @@
+/** Estimates how much of a run is simulated event by event when idle time is skipped, to an order of magnitude. */
+
+import { createDistribution } from '../core/distributions/create-distribution.ts';
+import { type Micros, SECOND } from '../core/time.ts';
+import type { FaultSpec } from '../faults/fault.ts';
+import { faultKinds } from '../faults/registry.ts';
+import { type Scenario, whyNeverAtRest } from './scenario.ts';
+
+export type Skippable = Pick<Scenario, 'duration' | 'warmup' | 'services' | 'clients' | 'topology' | 'faults'>;
+
+/** Measured: the samples of the first steady state, and the time around the start or the end of a fault. */
+const SAMPLED: Micros = 180 * SECOND;
+const AROUND_CHANGE: Micros = 15 * SECOND;
+
+/** Why no time of this scenario can be skipped as idle, as the end of a sentence. Undefined if some can, as far as the file tells. */
+export function whyNoIdleSkips(scenario: Skippable): string | undefined {
+  const { nodes, links } = scenario.topology;
+  const disks = nodes.filter(({ role }) => role === 'server').map(({ machine }) => machine.disk);
+  const obstacle = whyNeverAtRest(scenario);
+  if (obstacle !== undefined) return obstacle;
+  if (
+    disks.some(({ bandwidth, capacity, groupCommit }) => Number.isFinite(Math.min(bandwidth, capacity)) || !groupCommit)
+  )
+    return 'a disk has a limited bandwidth or capacity, or no group commit';
+  const spans = (level: 'zone' | 'region'): boolean => nodes.some((node) => node[level] !== nodes[0][level]);
+  const used = [
+    links.sameZone,
+    ...(spans('zone') ? [links.crossZone] : []),
+    ...(spans('region') ? [links.crossRegion] : []),
+  ];
+  return used.some(({ bandwidth }) => Number.isFinite(bandwidth)) ? 'a link has a limited bandwidth' : undefined;
+}
+
+/** Of one run, with its warm-up. */
+export function simulatedSeconds(scenario: Skippable): number {
+  const { duration, warmup, faults } = scenario;
+  if (whyNoIdleSkips(scenario) !== undefined) return (warmup + duration) / SECOND;
+  const disturbed = faults.reduce((sum, fault) => sum + disturbedTime(fault, scenario), 0);
+  return (warmup + Math.min(duration, SAMPLED + disturbed)) / SECOND;
+}
+
+/** A machine that is down does not prevent skipping. Any other fault does for as long as it lasts. */
+function disturbedTime(fault: FaultSpec, { duration, topology }: Skippable): Micros {
+  const { kind, schedule, parameters, targets, limit = Number.POSITIVE_INFINITY } = fault;
+  const lasts = schedule.type === 'mtbf' ? schedule.repair : fault.length;
+  const length = lasts === undefined ? 0 : createDistribution(lasts).mean;
+  const level = (['node', 'rack', 'zone', 'region'] as const).find((each) => targets[0]?.startsWith(`each ${each}`));
+  const servers = topology.nodes.filter(({ role }) => role === 'server');
+  const places =
+    level === undefined ? 1 : new Set(servers.map((node) => (level === 'node' ? node.id : node[level]))).size;
+  const occurrences =
+    schedule.type === 'at'
+      ? schedule.times.length
+      : schedule.type === 'every'
+        ? duration / createDistribution(schedule.gap).mean
+        : duration / (createDistribution(schedule.mtbf).mean + length);
+  const isInert = faultKinds.get(kind)?.inert?.(parameters) === true;
+  return Math.min(limit, places * occurrences) * (2 * AROUND_CHANGE + (isInert ? 0 : length));
+}
