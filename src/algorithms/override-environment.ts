@@ -1,4 +1,4 @@
-/** The environment of a process with some of its parts replaced: for whoever stands between an algorithm and its world. */
+/** Returns a process's environment with some members replaced, for wrappers between an algorithm and its host. */
 import type { Environment, Message } from './environment.ts';
 
 export const overrideEnvironment = <M extends Message, R>(

@@ -1,4 +1,4 @@
-/** What lies in a journal and is not taken up, on standard error; nothing where that is of no account. */
+/** Reports on standard error the journal entries that are not resumed, unless they are irrelevant. */
 import { formatBytes, formatCount, formatDuration } from '../core/units/format-quantity.ts';
 import { type Build, describeBuild } from '../node/build.ts';
 import type { Amount, FinishedRuns } from '../node/journal/finished-runs.ts';
@@ -41,7 +41,7 @@ export function reportJournaledRuns(finished: Finished, build: Build, resume: bo
 
 const told = ({ seconds }: Amount): string => formatDuration(Math.round(seconds * 10) * 1e5);
 
-/** What lies in the journal of a hunt and is not taken up, on standard error. */
+/** Reports on standard error the entries in a hunt's journal that are not resumed. */
 export function reportJournaledHunt(file: string, journal: HuntJournal, build: Build, resume: boolean): void {
   const say = (text: string) => process.stderr.write(`${text}\n`);
   const { there, foreign, hasOtherHunts, movedTo, bytes } = journal;

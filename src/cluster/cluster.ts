@@ -1,6 +1,6 @@
 /**
- * The machines, as everything above this floor sees them: a place to put processes and the levers that faults pull.
- * `createCluster` is in `create-cluster.ts`.
+ * The machines as higher layers see them: hosts for processes, and the controls that faults use. `createCluster` is in
+ * `create-cluster.ts`.
  */
 import type { Environment, Message, Process, ProcessId } from '../algorithms/environment.ts';
 import type { Micros } from '../core/time.ts';
@@ -25,16 +25,16 @@ export interface ProcessPlan {
   readonly name: string;
   readonly service: string;
   readonly node: NodeId;
-  /** For messages that it sends. */
+  /** The transport of the messages that the process sends. */
   readonly transport: Transport;
   /** Called at every boot of the node: a process never outlives a crash. */
   create(environment: Environment<Message, unknown>): Process<Message, unknown>;
-  /** Called at the end of every life, after its process is gone: for the books of whoever placed it. */
+  /** Called at the end of every incarnation, after the process is gone, so that its owner can update its own state. */
   ended?(): void;
   cost?(message: Message): MessageCost;
   /**
-   * It is there whenever its machine is, and is no work: a machine that has one is on from the boot, and stands by while all
-   * others on it are off.
+   * The process runs whenever its machine does, and does not count as work. A machine with a daemon is on from the
+   * boot, and is on standby while all its other processes are off.
    */
   readonly daemon?: true;
   /** Messages that wait for the CPU beyond this many are passed to `refuse` (or dropped without one). */
@@ -43,7 +43,7 @@ export interface ProcessPlan {
 }
 
 export interface NodeStatistics {
-  /** Core-microseconds used, and core-microseconds there were while it was up. */
+  /** Core-microseconds used, and core-microseconds available while the machine was up. */
   readonly busy: number;
   readonly available: number;
   /** Integral of the run queue's length (waiting, not running) over time, in job·µs, and the time it was taken over. */
@@ -68,42 +68,43 @@ export interface Cluster extends ClusterControl {
    * processes are switched off. A node without processes stays up. Throws a RangeError for an id that was never assigned.
    */
   removeProcess(process: ProcessId): void;
-  /** Starts every node, but for those whose processes are all switched off. */
+  /** Starts every node, except those whose processes are all switched off. */
   boot(): void;
   /**
-   * Ends processes in order, as an operator does: they stay off whatever happens to their machine, until `switchOn`. A
-   * machine all of whose processes are off has no power, and a crash or stop only keeps it from starting until it is repaired;
-   * with a daemon it stands by, and its cores do not count. Before `boot`: not even started.
+   * Stops processes gracefully, as an operator does. They stay off until `switchOn`, whatever happens to their machine.
+   * A machine whose processes are all off is powered down; a crash or stop then only prevents it from starting until it
+   * is repaired. With a daemon it is on standby instead, and its cores do not count. If this is called before `boot`,
+   * the processes never start.
    */
   switchOff(processes: readonly ProcessId[]): void;
-  /** Starts those that are off; on a machine that has crashed, when it is repaired. */
+  /** Starts the processes that are off. On a crashed machine they start when it is repaired. */
   switchOn(processes: readonly ProcessId[]): void;
-  /** The machine has cores of this speed from now on, see `MachineSpec`. */
+  /** Replaces the machine's cores by cores of this speed. See `MachineSpec`. */
   exchangeCores(node: NodeId, speed: number): void;
-  /** Whether all of its processes are off, and so its machine: nobody needs it now. */
+  /** Whether all of the node's processes are switched off, so that the machine is not in use. */
   isSwitchedOff(node: NodeId): boolean;
   nodeOf(process: ProcessId): NodeId;
-  /** The living process, undefined while its node is down. For observers and tests; never for algorithms. */
+  /** The running process, or undefined while its node is down. For observers and tests; never for algorithms. */
   processAt(process: ProcessId): Process | undefined;
   /** Whether a message sent now from one node to the other could arrive: neither is down, no partition between them. */
   connected(from: NodeId, to: NodeId): boolean;
-  /** Whether the network lets nothing through from one machine to the other, be they up or down. */
+  /** Whether the network blocks all traffic from one machine to the other, regardless of whether they are up. */
   isCutOff(from: NodeId, to: NodeId): boolean;
   /**
-   * Puts `work` microseconds at nominal speed on a free core of the machine, or into its run queue; `Process.computed` hears
-   * when it is done. A process that ends takes its work with it. RangeError on a machine without a CPU.
+   * Runs a job of `work` microseconds at nominal speed on a free core, or queues it. `Process.computed` is called when
+   * it finishes. The jobs of a process are dropped when it ends. Throws a RangeError on a machine without a CPU.
    */
   compute(process: ProcessId, work: Micros, token: number): void;
-  /** Takes back all work that was put there with `token`: done or not, nothing more is heard of it. */
+  /** Cancels all jobs submitted with `token`. `Process.computed` is not called for them, even if they have finished. */
   cancelCompute(process: ProcessId, token: number): void;
-  /** Messages under way that a fault held up or copied: they may outlast it. */
+  /** The number of in-flight messages that a fault delayed or duplicated. They may arrive after the fault has ended. */
   lateMessages(): number;
   /**
-   * Makes the next sync of that machine one of the few that take longer than `limit`: for whoever skips calendar and knows
-   * that there would have been one. Answers whether it is over.
+   * Makes the machine's next sync one of the rare ones that take longer than `limit`. The time skipper uses this when
+   * such a sync would have occurred in skipped time. The returned function tells whether the sync has finished.
    */
   slowNextSync(node: NodeId, limit: Micros): () => boolean;
-  /** CPU figures since the boot. */
+  /** CPU statistics since the boot. */
   statistics(node: NodeId): NodeStatistics;
   /** `statistics(node).busy`, without an allocation. */
   busyTime(node: NodeId): number;

@@ -1,6 +1,6 @@
 /**
- * One life of a process: its environment, and what reaches it. After its end it does nothing, whoever still holds on to
- * it.
+ * One incarnation of a process: its environment, and the events delivered to it. After it has ended it does nothing,
+ * even if other code still holds a reference.
  */
 import type { Environment, Message, Process, ProcessId, Storage, TimerId } from '../algorithms/environment.ts';
 import type { ProtocolEvent } from '../algorithms/protocol-event.ts';

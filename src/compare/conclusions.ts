@@ -1,6 +1,7 @@
 /**
- * What a comparison says by one metric of the axis that it is about, in every setting of the other axes. It holds for all of
- * them together: a false claim has a chance of 5 % at most by each metric, since no difference counts that is not told.
+ * The conclusion of a comparison for one metric along its main axis, in every setting of the other axes. It holds for
+ * all settings jointly: only significant differences count, so the probability of a false claim is at most 5 % per
+ * metric.
  */
 import { studentTQuantile } from '../core/maths/student-t-quantile.ts';
 import { detectableDifference } from '../core/statistics/sample-size.ts';
@@ -40,11 +41,11 @@ const SEEDS_MOST = 100;
 /** Times the seeds that there are. */
 const TIMES_MOST = 10;
 
-/** By each metric that was asked for and has one. */
+/** Returns a conclusion for each requested metric that has one. */
 export const drawConclusions = (comparison: Comparison): Conclusion[] =>
   comparison.metrics.flatMap(({ asked }, metric) => (asked ? (drawConclusion(comparison, metric) ?? []) : []));
 
-/** undefined where the metric is not ranked, or no two variants have a figure with the same seed. */
+/** Returns undefined if the metric is not ranked, or if no two variants have a value for the same seed. */
 export function drawConclusion(comparison: Comparison, metric: number): Conclusion | undefined {
   const { axes, variants, metrics } = comparison;
   const axis = questionAxis(axes);

@@ -1,4 +1,4 @@
-/** Every sentence of this floor that a user can see when a comparison cannot be made. */
+/** The messages that users see when a comparison cannot be made. */
 import { formatCount } from '../core/units/format-quantity.ts';
 
 /** Beyond reading as powers of ten. */

@@ -1,9 +1,8 @@
 /**
- * In which order the runs of a grid are handed to idle threads. Seed by seed, so that a comparison that is interrupted has
- * the same seeds of every variant; but the last quarter longest first whatever the seed, so that no thread is left with a
- * long run while the others have nothing to do.
- * Source: R. L. Graham, "Bounds on Multiprocessing Timing Anomalies", SIAM J. Applied Mathematics 17 (1969): longest
- * processing time first ends at most a third later than the best order.
+ * The order in which the runs of a grid are assigned to idle threads. Runs go seed by seed, so that an interrupted
+ * comparison has the same seeds for every variant. The last quarter goes longest first, so that no thread is left with
+ * a long run while the others are idle. Source: R. L. Graham, "Bounds on Multiprocessing Timing Anomalies", SIAM J.
+ * Applied Mathematics 17 (1969): longest processing time first ends at most a third later than the best order.
  *
  * No result depends on it.
  */
@@ -26,9 +25,7 @@ export interface RunScheduler {
 /** Of the runs, dealt longest first. */
 const LAST_SHARE = 1 / 4;
 
-/**
- * `missing`: runs to be made, in the order of their seeds. `estimates`: by variant, in any measure of work, above 0.
- */
+/** `missing`: the runs to do, in seed order. `estimates`: the work of each variant, in any unit, above 0. */
 export function createRunScheduler(missing: readonly RunAssignment[], estimates: readonly number[]): RunScheduler {
   const made = estimates.map(() => ({ runs: 0, seconds: 0 }));
   let seconds = 0;

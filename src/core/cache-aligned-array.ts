@@ -1,8 +1,8 @@
 /**
- * Arrays of records that begin at a cache line: otherwise a record of 64 bytes lies on two lines, which is two waits for memory
- * in place of one. No program here can see an address. But glibc maps whatever is larger than 32 MiB by itself, a fixed number of
- * bytes behind the beginning of a page, so arrays are cut from slabs of that size. What is not touched of one takes no memory,
- * and nothing of it is used twice.
+ * Arrays of records that are aligned to cache lines. An unaligned 64-byte record spans two lines and causes two cache
+ * misses. JavaScript cannot see addresses, but glibc maps every allocation above 32 MiB separately, at a fixed offset
+ * from a page boundary, so arrays are cut from slabs of that size. Untouched parts of a slab take no memory, and no
+ * part is reused.
  */
 
 const LINE = 64;
@@ -16,7 +16,7 @@ const TO_NEXT_LINE = 48;
 let slab = new ArrayBuffer(0);
 let used = 0;
 
-/** So many zeros. If they are many, those at multiples of 8 begin a cache line. */
+/** Returns `length` zeros. In a large array, the elements at multiples of 8 begin a cache line. */
 export function cacheAlignedArray(length: number): Float64Array {
   const bytes = LINE * Math.ceil((8 * length) / LINE);
   if (bytes < LARGE) return new Float64Array(length);
@@ -29,7 +29,7 @@ export function cacheAlignedArray(length: number): Float64Array {
   return new Float64Array(slab, used - bytes, length);
 }
 
-/** The same numbers with zeros behind them. */
+/** Returns a longer copy, padded with zeros. */
 export function enlarged(numbers: Float64Array, length = 2 * numbers.length): Float64Array {
   const larger = cacheAlignedArray(length);
   larger.set(numbers);

@@ -1,6 +1,6 @@
 /**
- * What is wrong with a parameter's value that was given as data, in base units, and not read from a scenario file: whoever
- * writes `300ms` there is told of microseconds.
+ * Validates a parameter value that was given as data in base units, and not read from a scenario file. For a value such
+ * as `300ms`, the message says that microseconds are expected.
  */
 import { nearestName } from './nearest-name.ts';
 import type { Parameter, ParameterType } from './parameters.ts';
@@ -38,7 +38,7 @@ const EXPECTED: Readonly<Record<Extract<ParameterType, string>, Expected>> = {
   target: { what: 'a target such as "n1"', fits: isText },
 };
 
-/** As the end of a sentence: `must be true or false, not "yes"`. undefined if the value fits. */
+/** Returns the end of a sentence, such as `must be true or false, not "yes"`, or undefined if the value is valid. */
 export function parameterProblem(
   { type, min = -Infinity, max = Infinity }: Parameter,
   value: unknown,

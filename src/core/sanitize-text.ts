@@ -1,4 +1,4 @@
-/** Texts that others wrote, fit to be shown. */
+/** Makes untrusted text safe to display. */
 
 /**
  * Replaces what nobody sees but what moves the cursor, turns the direction of a line or hides words: control and format
@@ -9,15 +9,15 @@
 const HIDDEN =
   /(?![\u200c\u200d])(?!(?<=\u{1f3f4}[\u{e0020}-\u{e007f}]*)[\u{e0020}-\u{e007f}])[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 
-/** Each of them is replaced on its own; nothing takes its place unless told. */
+/** Replaces each hidden character separately. By default it is removed. */
 export const replaceHidden = (text: string, instead: (character: string) => string = () => ''): string =>
   text.replace(HIDDEN, instead);
 
 /**
- * A field of CSV (RFC 4180): in quotes where it needs them, and empty where there is no value. Text that a spreadsheet would
+ * Formats a CSV field (RFC 4180): quoted if necessary, and empty if there is no value. Text that a spreadsheet would
  * take for a formula gets an apostrophe in front (OWASP, "CSV Injection"); numbers stay numbers, as text too.
  *
- * It runs here and, as its own source text, in pages: so it refers to nothing outside itself.
+ * Its source text is also embedded in pages, so it must not refer to anything outside itself.
  */
 export function csvField(cell: string | number | boolean | null | undefined): string {
   if (cell === null || cell === undefined) return '';

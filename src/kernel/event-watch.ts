@@ -1,11 +1,11 @@
-/** For those who look at single events, to find where two runs part. Costs nothing while nobody does. */
+/** Lets tools observe individual events, to find where two runs diverge. It costs nothing when unused. */
 import type { Micros } from '../core/time.ts';
 import type { NodeId } from './observation.ts';
 
-/** What the events of one handler are called, and where they happen. */
+/** The name of a handler's events, and the node at which they happen. */
 export interface EventKind {
   readonly name: string;
-  /** The node of an event with these integers; absent for what happens at no node. */
+  /** Returns the node of an event with these integers. Absent for events that belong to no node. */
   readonly node?: (a: number, b: number) => NodeId;
   /**
    * For scheduled events that recur all the time, such as arrivals and the ticks of controllers. Any other scheduled event is
@@ -14,5 +14,5 @@ export interface EventKind {
   readonly routine?: true;
 }
 
-/** Called before the handler of each event. It may look, and must not touch. */
+/** Called before the handler of each event. It must not change anything. */
 export type EventWatcher = (time: Micros, handler: number, kind: EventKind, a: number, b: number) => void;

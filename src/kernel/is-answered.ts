@@ -1,4 +1,7 @@
-/** Whether the service did its work: a compare-and-set that found another value was answered, though it had no effect. */
+/**
+ * Whether the service answered an operation. A compare-and-set that found another value counts, although it had no
+ * effect.
+ */
 import type { OperationObservation } from './observation.ts';
 
 export const isAnsweredOutcome = ({ type, reason }: OperationObservation): boolean =>

@@ -2,9 +2,9 @@
  * The run loop. Events are delivered in the order (time, priority, sequence number): earlier first; at the same instant
  * the smaller priority; among those, in the order in which they were scheduled.
  *
- * There are two clocks. *Machine time* is what nodes live in: timers, messages, disks, CPUs. The *calendar* is what
- * faults, arrivals and measurements live on. They run in step, apart from `skip`, which lets the calendar jump while
- * machine time stands still: `calendar = start + machine + skipped`. Nothing that lives in machine time can notice.
+ * There are two clocks. *Machine time* drives the nodes: timers, messages, disks and CPUs. *Simulated time* (`calendar`
+ * in identifiers) drives faults, arrivals and measurements. Both advance together, except that `skip` advances only
+ * simulated time: `simulated = start + machine + skipped`. Nodes cannot observe a skip.
  */
 import { type Micros, wholeMicros } from '../core/time.ts';
 import { type EventHandle, EventQueue, type Prefetch } from './event-queue.ts';
@@ -23,7 +23,7 @@ export const PRIORITY = { machine: 0, workload: 1, fault: 2, measure: 3 } as con
 const UNNAMED: EventKind = { name: 'event' };
 
 export class Kernel {
-  /** Calendar time of the event being delivered. Negative during a warm-up. */
+  /** The simulated time of the event being delivered. Negative during a warm-up. */
   now: Micros;
   /** Events delivered so far. */
   events = 0;
@@ -46,19 +46,19 @@ export class Kernel {
   private appointment: Micros = Number.POSITIVE_INFINITY;
   private stopped = false;
 
-  /** `start`: where the calendar begins; a warm-up lies before zero, so that zero is where measuring starts. */
+  /** `start`: the initial simulated time. A warm-up lies before zero, so that measurement starts at zero. */
   constructor(start: Micros = 0) {
     this.now = start;
     this.start = start;
     this.offset = start;
   }
 
-  /** Machine time: 0 at the start; the calendar's pace less what was skipped. */
+  /** Machine time: 0 at the start. It advances with simulated time, except during skips. */
   get machineNow(): Micros {
     return this.now - this.offset;
   }
 
-  /** Calendar time that was skipped so far. */
+  /** The simulated time that has been skipped so far. */
   get skipped(): Micros {
     return this.offset - this.start;
   }
@@ -97,7 +97,7 @@ export class Kernel {
     return this.machine.push(this.now - this.offset + wait, PRIORITY.machine, handler, a, b, payload);
   }
 
-  /** As `after`, for an event that nobody will want to cancel or move. */
+  /** Like `after`, for an event that will not be cancelled or moved. */
   post(delay: Micros, handler: HandlerId, a: number, b: number, payload?: unknown): void {
     const wait = delay > 0 ? Math.round(delay) : 0;
     this.machine.place(this.now - this.offset + wait, PRIORITY.machine, handler, a, b, payload);
@@ -113,12 +113,18 @@ export class Kernel {
     return this.machine.cancel(handle);
   }
 
-  /** Cancels a machine event that may be wanted again: while this is true, `rearm` brings it back, cheaper than `after`. */
+  /**
+   * Cancels a machine event that may be needed again. If this returns true, `rearm` can restore it more cheaply than
+   * `after`.
+   */
   rest(handle: EventHandle): boolean {
     return this.machine.rest(handle);
   }
 
-  /** Moves a machine event that is pending or at rest to `delay` from now, or says that it is neither. */
+  /**
+   * Moves a machine event that is pending, or was cancelled by `rest`, to `delay` from now. Returns false if it is
+   * neither.
+   */
   rearm(handle: EventHandle, delay: Micros): boolean {
     const wait = delay > 0 ? Math.round(delay) : 0;
     return this.machine.rearm(handle, this.now - this.offset + wait);
@@ -133,7 +139,7 @@ export class Kernel {
     return this.machine.timeOf(handle) - (this.now - this.offset);
   }
 
-  /** Schedules a calendar event at an absolute time, not before now. */
+  /** Schedules an event at an absolute simulated time, which must not be in the past. */
   at(time: Micros, priority: number, handler: HandlerId, a = 0, b = 0, payload?: unknown): EventHandle {
     const due = time > this.now ? Math.round(time) : this.now;
     if (due < this.appointment) this.appointment = due;
@@ -142,7 +148,7 @@ export class Kernel {
     return handle;
   }
 
-  /** As `at`, for an event that nobody will want to cancel. */
+  /** Like `at`, for an event that will not be cancelled. */
   postScheduled(time: Micros, priority: number, handler: HandlerId): void {
     const due = time > this.now ? wholeMicros(time) : this.now;
     if (due < this.appointment) this.appointment = due;
@@ -153,12 +159,12 @@ export class Kernel {
     return this.calendar.cancel(handle);
   }
 
-  /** Time of the next calendar event; Infinity if there is none. */
+  /** The time of the next event scheduled in simulated time; Infinity if there is none. */
   get nextAppointment(): Micros {
     return this.calendar.peekTime();
   }
 
-  /** Lets the calendar jump by `duration` (not past its next event) while machine time stands still. O(1). */
+  /** Advances simulated time by `duration`, but not past its next event. Machine time does not advance. O(1). */
   skip(duration: Micros): void {
     if (!(duration >= 0) || this.now + duration > this.calendar.peekTime()) {
       throw new RangeError(`cannot skip ${duration} µs at ${this.now}: an event is scheduled before that`);
@@ -184,8 +190,8 @@ export class Kernel {
   }
 
   /**
-   * Delivers all events up to and including calendar time `until`, then stands there. Returns how many. Ends earlier, where
-   * it is, after `atMost` events: handlers that answer each other at once would keep it from getting anywhere.
+   * Delivers all events up to and including the simulated time `until`, advances to that time, and returns the number
+   * of events. Stops early after `atMost` events, which guards against handlers that trigger each other without delay.
    */
   run(until: Micros, atMost = Number.POSITIVE_INFINITY): number {
     const { machine, calendar, handlers, fingerprint } = this;

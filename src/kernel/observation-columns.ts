@@ -1,9 +1,10 @@
 /**
- * The two kinds of observations of which a run may have a million a second, in columns: operations of clients, and attempts at
- * servers of pools. Who only counts and sums takes hundreds or thousands of them at a time: a loop over numbers costs a tenth of as
- * many records, each handed to one watcher after the other. The n-th row is the n-th observation, in order of time.
+ * Columnar storage for the two kinds of observations that a run may produce a million times a second: client
+ * operations, and attempts at pool servers. Observers that only count and sum take hundreds or thousands of rows at a
+ * time, which costs a tenth as much as passing each record to every observer. Row n is the n-th observation in time
+ * order.
  *
- * Columns hold numbers. What many rows have in common, their *subject*, has a number, too.
+ * Columns hold numbers. The data that many rows share, their *subject*, is numbered too.
  */
 import type { Micros } from '../core/time.ts';
 import type { CallFailure } from './call-failure.ts';
@@ -20,33 +21,36 @@ const FILLINGS = 256;
 
 export abstract class Rows<Subject> {
   count = 0;
-  /** By row, the number of what it is about. */
+  /** The subject number of each row. */
   subjects = new Int32Array(FEW);
   times = new Float64Array(FEW);
-  /** Somebody wants a record of each: then it is to be published, which adds the row as well. */
+  /**
+   * True if an observer wants a record of each observation. The observation must then be published, which also adds the
+   * row.
+   */
   recorded = false;
   protected readonly known: Subject[] = [];
   private fillings = 0;
   private readonly takers: ((rows: this) => void)[] = [];
 
-  /** Whether anybody cares. */
+  /** Whether any observer wants these observations. */
   get wanted(): boolean {
     return this.recorded || this.takers.length > 0;
   }
 
-  /** Has `taker` told of many rows at a time. It asks for a `flush` before it reads its sums. */
+  /** Passes rows to `taker` in batches. It must call `flush` before it reads its totals. */
   take(taker: (rows: this) => void): void {
     this.takers.push(taker);
   }
 
-  /** Hands over what there is. */
+  /** Passes the pending rows to the takers. */
   flush(): void {
     if (this.count === 0) return;
     for (let i = 0; i < this.takers.length; i++) this.takers[i](this);
     this.count = 0;
   }
 
-  /** They are full. */
+  /** Called when the columns are full. */
   protected overflow(): void {
     this.flush();
     if (++this.fillings === FILLINGS) this.makeRoom(MANY);
@@ -57,12 +61,12 @@ export abstract class Rows<Subject> {
     this.times = new Float64Array(rows);
   }
 
-  /** The number of a new subject. */
+  /** Registers a new subject and returns its number. */
   enter(subject: Subject): number {
     return this.known.push(subject) - 1;
   }
 
-  /** What a taker keeps for each subject, by its number; made when it is first asked for. */
+  /** A table of a taker's state by subject number. Each entry is created on first use. */
   bySubject<V>(make: (subject: Subject) => V): BySubject<Subject, V> {
     return new BySubject(this.known, make);
   }
@@ -95,7 +99,7 @@ class BySubject<Subject, V> {
   }
 }
 
-/** What becomes of an operation: it is made, and ends in one of three ways. */
+/** The stages of an operation: it is invoked, and ends in one of three ways. */
 export const MADE = 0;
 export const ANSWERED = 1;
 export const FAILED = 2;
@@ -115,12 +119,15 @@ export class OperationRows extends Rows<Caller> {
   changes = new Uint8Array(FEW);
   madeAt = new Float64Array(FEW);
   users = new Int32Array(FEW);
-  /** Of those that were not answered. */
+  /** The reason for each operation that was not answered. */
   readonly reasons: (string | undefined)[] = [];
   readonly failures: (CallFailure | undefined)[] = [];
-  /** Of one that ends: how many were made from it on, a hint at where to look for it; 0 if nobody knows, and of the others. */
+  /**
+   * For a completion: how many operations have been invoked since it was, as a hint for finding it. 0 if that is
+   * unknown, and for other rows.
+   */
   ages = new Int32Array(FEW);
-  /** Operations so far. */
+  /** The number of operations invoked so far. */
   made = 0;
 
   add(
@@ -166,11 +173,11 @@ export class OperationRows extends Rows<Caller> {
   }
 }
 
-/** What becomes of an attempt, by its number in the rows. */
+/** The outcomes of an attempt, indexed by their number in the rows. */
 export const OUTCOMES = ['ok', 'refused', 'dropped', 'expired', 'cancelled', 'failed', 'lost'] as const;
 export const OK = 0;
 
-/** By service. */
+/** Attempts at pool servers. The subject is the service. */
 export class AttemptRows extends Rows<string> {
   nodes = new Int32Array(FEW);
   outcomes = new Uint8Array(FEW);
@@ -179,7 +186,7 @@ export class AttemptRows extends Rows<string> {
   arrivedAt = new Float64Array(FEW);
   waits = new Float64Array(FEW);
   inService = new Float64Array(FEW);
-  /** −1 where they are not told. */
+  /** −1 if the observation has none. */
   keys = new Float64Array(FEW);
   sessions = new Float64Array(FEW);
 

@@ -1,7 +1,7 @@
 /**
- * Everything that can be observed in a run. Measures, invariants and trace writers watch this stream; nothing in it
- * drives the run. Times are calendar time. High-rate kinds (`message`, `apply`, `log`, `proposal`, `attempt`) are published only while somebody
- * subscribes to them, see `Trace`.
+ * Everything that can be observed in a run. Measurements, invariants and trace writers subscribe to this stream, which
+ * never influences the run. Times are simulated time. High-rate kinds (`message`, `apply`, `log`, `proposal`,
+ * `attempt`) are published only while they have a subscriber, see `Trace`.
  */
 
 import type { Grounds } from '../algorithms/consensus/consensus.ts';
@@ -18,9 +18,9 @@ export interface NodeObservation {
   readonly kind: 'node';
   readonly time: Micros;
   readonly node: NodeId;
-  /** `halt`: a process gave up by itself (`Environment.halt`). `wipe`: the disk was replaced by an empty one. */
+  /** `halt`: a process stopped itself (`Environment.halt`). `wipe`: the disk was replaced by an empty one. */
   readonly change: 'start' | 'stop' | 'crash' | 'restart' | 'pause' | 'resume' | 'halt' | 'wipe';
-  /** The processes whose lives it begins or ends, if there may be others on the node that go on. */
+  /** The processes whose incarnations begin or end, if other processes on the node may be unaffected. */
   readonly processes?: readonly ProcessId[];
   readonly detail?: string;
 }
@@ -33,13 +33,13 @@ export interface FaultObservation {
   readonly phase: 'start' | 'end';
   /** The kind of fault: `crash`, `partition`, … */
   readonly fault: string;
-  /** As a person would say it: `crash of n3`, `partition: zone a | rest`. */
+  /** A readable description: `crash of n3`, `partition: zone a | rest`. */
   readonly description: string;
   /** The nodes that it touches. */
   readonly nodes: readonly NodeId[];
-  /** What was durable there is gone or wrong afterwards. */
+  /** The fault loses or corrupts durable data. */
   readonly losesData?: true;
-  /** Ends at this calendar time, if that is known at the start. */
+  /** The simulated time at which the fault ends, if that is known at its start. */
   readonly until?: Micros;
 }
 
@@ -63,8 +63,8 @@ export interface ApplyObservation {
   readonly term: number;
   readonly digest: number;
   /**
-   * What it did to the state machine: `new` it was carried out, `repeated` its session had carried it out before, `none`
-   * it is no command of a client or was refused.
+   * The effect on the state machine. `new`: the command was executed. `repeated`: its session had already executed it.
+   * `none`: it is not a client command, or was rejected.
    */
   readonly effect: 'new' | 'repeated' | 'none';
   /** Names a client's command, the same in every attempt: `client/session/sequence`. undefined for one without a session. */
@@ -86,7 +86,7 @@ export interface LogObservation {
   readonly digest: number;
 }
 
-/** A replica has decided something, and says what that rests on. */
+/** A replica made a decision and reports the evidence for it. */
 export interface GroundsObservation {
   readonly kind: 'grounds';
   readonly time: Micros;
@@ -96,7 +96,10 @@ export interface GroundsObservation {
   readonly grounds: Grounds;
 }
 
-/** A client's command is handed to the protocol here, which may refuse it: many are, while nobody leads. */
+/**
+ * A client's command was passed to the protocol on this replica. The protocol may reject it, which is common while
+ * there is no leader.
+ */
 export interface ProposalObservation {
   readonly kind: 'proposal';
   readonly time: Micros;
@@ -120,9 +123,9 @@ export interface OperationObservation {
   /** The client machine's node and its zone. */
   readonly node: NodeId;
   readonly zone: string;
-  /** Numbered from 0 within the client: whose uptime it counts towards. */
+  /** The user whose uptime the operation counts towards, numbered from 0 within the client. */
   readonly user: number;
-  /** `call`: of a pool of servers. */
+  /** `call` is a request to a pool of servers. */
   readonly f: 'read' | 'write' | 'cas' | 'append' | 'delete' | 'call';
   readonly key: string;
   readonly value: unknown;
@@ -131,8 +134,8 @@ export interface OperationObservation {
   /** Attempts so far, 1 for no retry. */
   readonly attempts: number;
   /**
-   * Of a store: the longest time that an attempt waited for the replica that had answered this machine last, whether in vain
-   * or not. Absent if others were asked.
+   * For stores: the longest time that an attempt waited, successfully or not, for the replica that last answered this
+   * machine. Absent if other replicas were asked.
    */
   readonly waited?: Micros;
   /** Why it failed or is unknown: `timeout`, `not-leader`, `overload`, … */
@@ -165,11 +168,11 @@ export interface DiskObservation {
   readonly node: NodeId;
   readonly change: 'lost-unsynced' | 'torn' | 'corrupt' | 'full';
   readonly records: number;
-  /** Of `lost-unsynced`, where somebody asks for grounds: what they are. */
+  /** For `lost-unsynced`: the lost records. Present only if an observer subscribes to `grounds`. */
   readonly lost?: readonly unknown[];
 }
 
-/** Work done by a service's replica for one client request: what load is measured from. */
+/** The work that a replica did for one client request. Load is measured from these observations. */
 export interface ServedObservation {
   readonly kind: 'served';
   readonly time: Micros;
@@ -179,7 +182,10 @@ export interface ServedObservation {
   readonly extrapolated?: number;
 }
 
-/** A server of a pool is done with an attempt, whatever became of it. Every attempt that arrives at a server has exactly one. */
+/**
+ * An attempt at a pool server has ended, with any outcome. Every attempt that arrives at a server has exactly one such
+ * observation.
+ */
 export interface AttemptObservation {
   readonly kind: 'attempt';
   readonly time: Micros;
@@ -191,18 +197,21 @@ export interface AttemptObservation {
   readonly wait: Micros;
   readonly inService: Micros;
   /**
-   * `ok`; `refused` on arrival (full queue, shed, not ready); `dropped` from the queue; `expired` in the queue; `cancelled`
-   * by its caller; `failed` for a service that it called; `lost` with its server.
+   * `ok`; `refused` on arrival (full queue, shed, not ready); `dropped` from the queue; `expired` in the queue;
+   * `cancelled` by its caller; `failed` because a downstream call failed; `lost` with its server.
    */
   readonly outcome: 'ok' | 'refused' | 'dropped' | 'expired' | 'cancelled' | 'failed' | 'lost';
-  /** Of `ok`: the caller had given up by then, as far as the server can know (`PoolRequest.patience`). Absent: not told. */
+  /**
+   * For `ok`: as far as the server can tell from the request's timeout (`PoolRequest.patience`), the caller had already
+   * given up. Absent: not reported.
+   */
   readonly late?: boolean;
-  /** `PoolRequest.key` and `session`. Absent: not told. */
+  /** `PoolRequest.key` and `session`. Absent: not reported. */
   readonly key?: number;
   readonly session?: number;
 }
 
-/** What a caller of a pool does about failures. `node`: where the caller runs. */
+/** A caller of a pool reacted to failures. `node`: where the caller runs. */
 export interface RoutingObservation {
   readonly kind: 'routing';
   readonly time: Micros;
@@ -220,18 +229,18 @@ export interface RoutingObservation {
     | 'returned'
     | 'unhealthy'
     | 'healthy';
-  /** Of `ejected`, `returned`, `unhealthy` and `healthy`: the server's node. */
+  /** For `ejected`, `returned`, `unhealthy` and `healthy`: the server's node. */
   readonly server?: NodeId;
 }
 
-/** An autoscaler has decided something else than before. */
+/** An autoscaler changed its decision. */
 export interface ScalingDecisionObservation {
   readonly kind: 'scaling';
   readonly time: Micros;
   readonly service: string;
   readonly from: number;
   readonly to: number;
-  /** Cores asked for by an instance; absent: as before. */
+  /** The cores requested per instance. Absent: unchanged. */
   readonly request?: number;
   readonly reason: string;
 }
@@ -245,20 +254,23 @@ export interface InstanceObservation {
   readonly change: 'requested' | 'started' | 'ready' | 'draining' | 'stopped';
   /** US dollars an hour, while it is paid for. */
   readonly price: number;
-  /** On the second place there: in a release old and new stand side by side, each paid for like one with a machine of its own. */
+  /**
+   * The server is in the machine's second slot. During a release, an old and a new server run side by side, and each is
+   * billed as if it had its own machine.
+   */
   readonly second?: true;
 }
 
-/** A new version of the software of a pool gets onto its servers, or does not. */
+/** A release of a pool's software made progress or failed. */
 export interface ReleaseObservation {
   readonly kind: 'release';
   readonly time: Micros;
   readonly service: string;
-  /** Counted from 1. */
+  /** The number of the admin operation, from 1. */
   readonly release: number;
   /**
-   * `step`: of a canary, has so many new servers now. `switched`: all requests go to new servers. `failed`: it is rolled back from now
-   * on, until it is `rolled-back`. `superseded`: another release has begun.
+   * `step`: a canary has reached a new number of updated servers. `switched`: all requests go to new servers. `failed`:
+   * the rollback starts, and ends with `rolled-back`. `superseded`: another release has begun.
    */
   readonly change: 'begun' | 'step' | 'switched' | 'stalled' | 'failed' | 'rolled-back' | 'superseded' | 'done';
   readonly detail?: string;
@@ -297,7 +309,7 @@ export interface JobObservation {
   readonly time: Micros;
   readonly service: string;
   readonly job: number;
-  /** Name of its class, and its user. */
+  /** The name of the job's class, and its user. */
   readonly jobClass: string;
   readonly user: string;
   readonly tasks: number;
@@ -308,7 +320,7 @@ export interface JobObservation {
   readonly late: boolean;
 }
 
-/** A write of a worker that acts as the leader of its group has reached the storage of the group. */
+/** A write from a worker that acts as the leader has reached the group's storage. */
 export interface StorageWriteObservation {
   readonly kind: 'storage-write';
   readonly time: Micros;
@@ -324,45 +336,51 @@ export interface StorageWriteObservation {
   readonly fence: boolean;
 }
 
-/** Somebody takes a machine, or his peer on it, for failed, or no longer does. */
+/** A failure detector changed its verdict on a machine, or on the peer that runs there. */
 export interface SuspicionObservation {
   readonly kind: 'suspicion';
   readonly time: Micros;
-  /** The service whose detector speaks, or the control plane. */
+  /** The service whose detector reports the verdict, or the control plane. */
   readonly service: string;
-  /** Where the accuser runs. */
+  /** The node on which the detector runs. */
   readonly by: NodeId;
-  /** The accused. */
+  /** The node that the verdict is about. */
   readonly node: NodeId;
-  /** `suspected`: it may still refute that; `failed`: it is treated as gone; `cleared`: it is taken to be well. */
+  /**
+   * `suspected`: the peer may still refute the suspicion. `failed`: it is treated as gone. `cleared`: it is considered
+   * healthy.
+   */
   readonly change: 'suspected' | 'failed' | 'cleared';
 }
 
-/** A rule of `alerts` begins to page, or stops. */
+/** An alert fired or resolved. */
 export interface AlertObservation {
   readonly kind: 'alert';
   readonly time: Micros;
   readonly alert: string;
   readonly service: string;
   readonly change: 'firing' | 'resolved';
-  /** What it is about, where it names machines. */
+  /** The machines that the alert is about, if it names any. */
   readonly nodes?: readonly NodeId[];
-  /** For people: `5.2 % of requests fail, more than 1.44 %`. */
+  /** A readable reason: `5.2 % of requests fail, more than 1.44 %`. */
   readonly reason: string;
 }
 
-/** Whoever repairs machines has something to do with some of them. */
+/** A repair rule noticed a problem on some machines, or an action on them began or ended. */
 export interface RepairObservation {
   readonly kind: 'repair';
   readonly time: Micros;
-  /** The rule of `repair` that he follows. */
+  /** The `repair` rule that applies. */
   readonly rule: string;
   /** `restart`, `replace`, `page`, …; absent when they are `noticed`. */
   readonly action?: string;
   readonly nodes: readonly NodeId[];
-  /** `noticed`: something looks wrong with them, and it is his affair. `begun`, `done`: an action, whatever it came to. */
+  /**
+   * `noticed`: the machines look broken and the rule applies to them. `begun`, `done`: an action started or ended,
+   * successfully or not.
+   */
   readonly change: 'noticed' | 'begun' | 'done';
-  /** Of `done`: the faults that no longer hold them, see `FaultObservation.id`. */
+  /** For `done`: the faults that no longer affect the machines, see `FaultObservation.id`. */
   readonly cured?: readonly number[];
 }
 
@@ -374,14 +392,14 @@ export type MaintenanceObservation = {
 } & (
   | {
       readonly node: NodeId;
-      /** `on`: it runs again; `done`: so does all that it is there for. */
+      /** `on`: the machine runs again. `done`: its services have recovered too. */
       readonly change: 'draining' | 'off' | 'on' | 'done';
     }
   /** Of all of it. `waiting`: nothing has happened for a while, and nobody is at work. */
   | { readonly node?: undefined; readonly change: 'begun' | 'waiting' | 'over'; readonly detail?: string }
 );
 
-/** A store is taken from the machines that it runs on to others, or to more or fewer. */
+/** A store is being moved to other machines, or to more or fewer. */
 export interface ReconfigurationObservation {
   readonly kind: 'reconfiguration';
   readonly time: Micros;
@@ -389,39 +407,42 @@ export interface ReconfigurationObservation {
   /** Counted from 1. */
   readonly order: number;
   /**
-   * `waiting`: it cannot go on. `superseded`: another order has begun. `given-up`: it has taken longer than the operator
-   * insists.
+   * `waiting`: the operation is blocked. `superseded`: another operation has begun. `given-up`: it exceeded the
+   * operator's time limit.
    */
   readonly change: 'begun' | 'step' | 'waiting' | 'superseded' | 'given-up' | 'done';
-  /** For people: `n4 catches up`. */
+  /** A readable description: `n4 catches up`. */
   readonly detail?: string;
-  /** Where a replica is to run now, and how many more those are than there are to be in the end. */
+  /** The nodes on which a replica should run now, and by how many they exceed the final number. */
   readonly running: readonly NodeId[];
   readonly surplus: number;
 }
 
-/** A replica of a store runs another version of its protocol than in its last life, or the cluster has finalized one. */
+/**
+ * A replica started with a different protocol version than its previous incarnation, or the cluster finalized a
+ * version.
+ */
 export interface UpgradeObservation {
   readonly kind: 'upgrade';
   readonly time: Micros;
   readonly service: string;
-  /** Of `started`: where, and what ran there before. */
+  /** For `started`: the node, and the version that ran there before. */
   readonly node?: NodeId;
   readonly before?: string;
   readonly version: string;
-  /** `finalized`: what earlier versions cannot read is written from now on, and nobody goes back. */
+  /** `finalized`: replicas may now write data that earlier versions cannot read, and none may roll back. */
   readonly change: 'started' | 'finalized';
 }
 
 /**
- * Calendar was skipped while the cluster was at rest. Requests that would have fallen into it are credited: they
- * would all have been answered.
+ * Simulated time was skipped while the cluster was idle. The requests that would have fallen into it are extrapolated:
+ * all of them would have been answered.
  */
 export interface SkipObservation {
   readonly kind: 'skip';
-  /** Where the calendar goes on. */
+  /** The end of the skipped time. */
   readonly time: Micros;
-  /** Where it stopped; the same as `time` where requests were only held back for a moment. */
+  /** The start of the skipped time. It equals `time` if requests were only held back briefly. */
   readonly from: Micros;
   /** Names the steady state that the cluster was in: who leads and who runs. */
   readonly state: string;
@@ -452,9 +473,9 @@ export interface RequestCredit {
   readonly probe: boolean;
   readonly f: OperationObservation['f'];
   readonly count: number;
-  /** When the first comes and how long after it each other, where they come in an even rhythm; absent: at random (Poisson). */
+  /** For evenly spaced requests: when the first arrives, and their interval. Absent: Poisson arrivals. */
   readonly rhythm?: { readonly first: Micros; readonly every: Micros };
-  /** The node that would have answered; undefined if that cannot be told. */
+  /** The node that would have answered; undefined if that is unknown. */
   readonly servedBy: NodeId | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Who watches what. Publishing costs one array look-up when nobody does. */
+/** Delivers observations to their subscribers. Publishing costs one array lookup if there are none. */
 import type { Observation, ObservationKind, ObservationOf } from './observation.ts';
 import { AttemptRows, OperationRows } from './observation-columns.ts';
 
@@ -6,13 +6,16 @@ type Watcher = (observation: Observation) => void;
 
 export interface Trace {
   subscribe<K extends ObservationKind>(kind: K, watcher: (observation: ObservationOf<K>) => void): void;
-  /** Whether publishing this kind reaches anybody: lets hot paths skip building the record. */
+  /** Whether this kind has a subscriber. Hot paths use it to avoid building the record. */
   wants(kind: ObservationKind): boolean;
-  /** Who has subscribed, in a list that grows: for who would ask `wants` at every event. */
+  /** The live list of this kind's subscribers, for callers that would otherwise call `wants` at every event. */
   watchersOf(kind: ObservationKind): readonly unknown[];
-  /** Who takes rows is told first of those that came before. */
+  /** Publishes an observation. Takers of rows first receive the rows that precede it. */
   publish(observation: Observation): void;
-  /** The same observations for who only counts them. While these are not `recorded`, rows may be added in place of records. */
+  /**
+   * The same observations as columns, for observers that only count them. Unless they are `recorded`, a publisher may
+   * add rows instead of records.
+   */
   readonly operations: OperationRows;
   readonly attempts: AttemptRows;
 }

@@ -1,10 +1,10 @@
-/** From what independent runs measured to the figures of a summary. */
+/** Aggregates the measurements of independent runs into the metrics of a summary. */
 import { getOrCreate } from '../core/get-or-create.ts';
 import { confidenceInterval } from '../core/statistics/confidence-interval.ts';
 import type { Histogram } from '../core/statistics/histogram.ts';
 import type { MeanOverRuns, Quantiles } from './result.ts';
 
-/** From one record a run to one list a name, in the order of first appearance; runs without the name are left out. */
+/** Turns one record per run into one list per name, in order of first appearance. Runs without the name are omitted. */
 export function groupByName<T>(records: readonly (Readonly<Record<string, T>> | undefined)[]): Map<string, T[]> {
   const groups = new Map<string, T[]>();
   for (const record of records) {
@@ -13,7 +13,7 @@ export function groupByName<T>(records: readonly (Readonly<Record<string, T>> | 
   return groups;
 }
 
-/** Of one value a run; `bounds` are those of the quantity, to which the interval is clipped. At least one value. */
+/** Takes one value per run, and at least one. The interval is clipped to `bounds`, the range of the quantity. */
 export function meanOverRuns(
   values: readonly number[],
   bounds: readonly [number, number] = [0, Infinity],
@@ -23,7 +23,7 @@ export function meanOverRuns(
   return { mean, ci95: [Math.max(bounds[0], ci95[0]), Math.min(bounds[1], ci95[1])] };
 }
 
-/** Without observations all figures are 0. */
+/** All values are 0 if the histogram is empty. */
 export const quantilesOf = (histogram: Histogram): Quantiles =>
   histogram.count === 0
     ? { count: 0, mean: 0, p50: 0, p90: 0, p99: 0, p999: 0, max: 0 }

@@ -1,8 +1,8 @@
-/** What a figure is measured in and which way is better. */
+/** The unit of a metric, and which direction is better. */
 
 export interface MetricMeaning {
   readonly unit: 'seconds' | 'share' | 'bytes' | 'count' | 'per second' | 'money' | 'number';
-  /** `neither`: more is not better nor worse. */
+  /** `neither`: no direction is better. */
   readonly better: 'lower' | 'higher' | 'neither';
 }
 

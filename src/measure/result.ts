@@ -45,7 +45,7 @@ export interface Violation {
 export interface HistoryVerdict {
   /** Empty if the history covers all services. */
   readonly service: string;
-  /** `unknown`: the search ran out of its budget. No violation, and no proof. */
+  /** `unknown`: the search exhausted its budget without finding a violation or a linearization. */
   readonly verdict: 'linearizable' | 'not-linearizable' | 'unknown';
   readonly operations: number;
   /** For an `unknown` verdict: the key, and the budget that ran out. */
@@ -127,7 +127,7 @@ export interface RunResult {
   readonly repair?: RunRepairs;
   /** Planned changes that have begun, by name; absent where none are planned. */
   readonly changes?: Readonly<Record<string, RunChange>>;
-  /** Sums over cycles simulated beside the run, where rare events are looked for. */
+  /** Sums over the cycles that were simulated besides the run. Present only with rare-event estimation. */
   readonly rareEvents?: CycleMoments;
   /** Kept for one chosen run only. */
   readonly timeline?: Timeline;
@@ -155,8 +155,9 @@ export interface Summary {
   readonly cost?: { readonly perYear: number };
   readonly availability: {
     /**
-     * Share of the calendar in which a write probed from a zone succeeds within its timeout, averaged over the zones: if one of
-     * three is cut off, a third of that time is downtime. `byZone`: the zones themselves, also where several clients probe.
+     * The share of simulated time in which a probe write from a zone succeeds within its timeout, averaged over the
+     * zones. If one of three zones is cut off, a third of that time is downtime. `byZone` has the value of each zone,
+     * even if several clients probe.
      */
     readonly time?: AvailabilityEstimate & { readonly byZone?: Readonly<Record<string, number>> };
     readonly requests?: AvailabilityEstimate & RequestCounts;
@@ -164,8 +165,8 @@ export interface Summary {
   };
   readonly windowedUserUptime: readonly WindowedUptime[];
   /**
-   * Where the downtime of availability by time comes from: the rows add up to it, and to `incidents`. An incident counts once,
-   * for the cause that it began with, its seconds for each of its causes.
+   * The downtime of availability by time, by cause. The rows add up to the total downtime and to `incidents`. An
+   * incident is counted once, under its first cause, while its seconds are split among all its causes.
    */
   readonly downtime: readonly {
     readonly cause: string;
@@ -197,7 +198,7 @@ export interface Summary {
   readonly repair?: RepairSummary;
   /** By name; absent where nothing was changed. */
   readonly changes?: Readonly<Record<string, ChangeSummary>>;
-  /** Only where rare events were looked for. */
+  /** Present only with rare-event estimation. */
   readonly rareEvents?: RareEventsSummary;
 }
 

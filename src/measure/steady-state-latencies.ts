@@ -1,10 +1,10 @@
 /**
- * Latencies of steady states, from which requests that fall into skipped calendar are credited. A steady state is who
- * leads and who runs: answers come from elsewhere, and wait for others, in each of them.
+ * The latencies of steady states, from which requests in skipped time are extrapolated. A steady state is defined by
+ * which nodes lead and which run, since these determine where a response comes from and what it waits for.
  *
- * An answer belongs to a steady state if the cluster was found at rest in it before the request was made, nothing has befallen it
- * since, and its client knew whom to ask: of the first request after a change of leaders there is only one, and it may
- * not stand for thousands.
+ * A response belongs to a steady state if the cluster was found idle in that state before the request, has not been
+ * disturbed since, and the client knew which replica to ask. The first request after a leader change is an exception,
+ * and must not represent thousands of others.
  */
 import { getOrCreate } from '../core/get-or-create.ts';
 import { createHistogram, type Histogram, type HistogramData } from '../core/statistics/histogram.ts';
@@ -13,7 +13,7 @@ import { isAnsweredOutcome } from '../kernel/is-answered.ts';
 import type { OperationObservation, ProtocolObservation, RequestCredit } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 
-/** Whose latencies they are. */
+/** The requests to which a set of latencies belongs. */
 export type ExtrapolatedRequest = Pick<RequestCredit, 'client' | 'zone' | 'f'>;
 
 export interface SteadyStateLatencies {
@@ -109,6 +109,6 @@ const keyOf = (state: string, client: string, f: string): string => [state, clie
 
 const senderOf = ({ client, zone }: OperationObservation): string => client + SEPARATOR + zone;
 
-/** What replicas do now and then in every steady state. */
+/** Whether an event is routine work that replicas do in every steady state. */
 export const isUpkeep = ({ event }: ProtocolObservation): boolean =>
   event.type === 'compacted' || (event.type === 'snapshot' && event.action === 'taken');

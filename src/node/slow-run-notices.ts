@@ -1,4 +1,7 @@
-/** Long stretches of a run that are simulated second by second, from its thread to the main one, in time to be of use. */
+/**
+ * Tells the main thread, while a run is in progress, that its worker thread is simulating a long period without
+ * skipping.
+ */
 import { performance } from 'node:perf_hooks';
 import { BroadcastChannel } from 'node:worker_threads';
 import type { UnskippedTime } from '../simulation/skipping/unskipped-time.ts';
@@ -14,7 +17,7 @@ const WORTH_TELLING_SECONDS = 5;
 
 let channels = 0;
 
-/** `tell` hears of the first one for each reason. Answers the name of the channel for `sendSlowRunNotices`. */
+/** Calls `tell` with the first notice for each reason. Returns the name of the channel for `sendSlowRunNotices`. */
 export function onSlowRunNotice(tell: (standstill: SlowRunNotice) => void): { readonly name: string; close(): void } {
   const name = `standstills/${++channels}`;
   const told = new Set<string>();
@@ -32,7 +35,7 @@ export function onSlowRunNotice(tell: (standstill: SlowRunNotice) => void): { re
 /** Of the first hours much goes into compiling: they say little about the others. */
 const HOURS_OF_WARMUP = 3;
 
-/** To be told after every hour of a standstill. */
+/** Returns the function to call after every simulated hour without a skip. */
 export function sendSlowRunNotices(name: string, seed: number): (standstill: UnskippedTime) => void {
   let hours = 0;
   let last = { since: -1, now: 0, at: 0 };

@@ -1,26 +1,29 @@
-/** What `fivenines compare` varies and looks at, as a scenario's `compare:` says it: plain data. */
+/** The `compare:` section of a scenario: what `fivenines compare` varies and measures. Plain data. */
 
 export interface CompareSpec {
   /** One variant for every combination of values, the last axis varying fastest. Empty only beside `changes`. */
   readonly vary: readonly CompareAxis[];
   /** Each is tried alone against the baseline. At least one, with different names. */
   readonly changes?: readonly CompareChange[];
-  /** Names of metrics, as expectations have them, in the order in which they matter. */
+  /** Metric names, as in expectations, in order of importance. */
   readonly metrics: readonly string[];
-  /** What to look at, what one should see, and the literature; empty for none. */
+  /** Explanatory text: what to look at, the expected result, and the literature. Empty if there is none. */
   readonly text: string;
-  /** Further seeds are run until the 95 % interval of every variant is as narrow; absent: as many seeds as `runs` says. */
+  /**
+   * More seeds are run until the 95 % interval of every variant is this narrow. Absent: `runs` gives the number of
+   * seeds.
+   */
   readonly until?: CompareUntil;
 }
 
 export interface CompareAxis {
-  /** Of the scenario, as in `--set`: `services.web.balancer`. Unique among the axes. */
+  /** A path in the scenario, as in `--set`: `services.web.balancer`. Unique among the axes. */
   readonly path: string;
-  /** What people call it; absent: the last part of the path. */
+  /** The axis label. Default: the last part of the path. */
   readonly label?: string;
   /** YAML of each value on one line, as in `--set`: `random`, `1000/s`, `{power-of-d-choices: {d: 3}}`. All different. */
   readonly values: readonly string[];
-  /** What people call each of them; absent: as they are written. */
+  /** The label of each value. Default: the value as written. */
   readonly names?: readonly string[];
 }
 

@@ -1,10 +1,10 @@
 /**
- * From the text of a scenario file to a validated scenario, or to every problem in it at once.
+ * Parses the text of a scenario file into a validated scenario, or reports all of its problems at once.
  *
  *     text ──readYaml──▶ tree ──applyOverrides──▶ tree ──scenarioShape──▶ draft ──compile──▶ scenario
  *
- * Each step reports what it finds and hands on what it has, so that one mistake hides no other. Nothing here runs code
- * from the file or reads a file by itself.
+ * Each step reports its problems and passes on a partial result, so that one mistake hides no other. Nothing here runs
+ * code from the file or reads a file by itself.
  */
 import type { TriedVariant } from './compile/compile-compare.ts';
 import { type CompiledScenario, compileScenario } from './compile/compile-scenario.ts';
@@ -30,11 +30,13 @@ export type Override = readonly [path: string, value: string, origin?: string];
 
 export interface ParseOptions {
   readonly overrides?: readonly Override[];
-  /** Instead of the built-in algorithms and faults. */
+  /** Replaces the built-in algorithms and faults. */
   readonly vocabulary?: Vocabulary;
-  /** Lets scenarios pass that would take too long; those that cannot be expanded are refused all the same. */
+  /**
+   * Accepts scenarios that would take too long to simulate. Scenarios that are too large to expand are still rejected.
+   */
   readonly force?: boolean;
-  /** One variant of a comparison: what else `compare:` varies has been tried before. */
+  /** The scenario is one variant of a comparison, so the other values of `compare:` have already been checked. */
   readonly variant?: boolean;
 }
 
@@ -43,7 +45,7 @@ export type ParsedScenario =
       readonly ok: true;
       readonly scenario: Scenario;
       readonly warnings: readonly Problem[];
-      /** Those that its results may have, by name. */
+      /** The metrics that the scenario's results may have, by name. */
       readonly metrics: ReadonlyMap<string, MetricUnit>;
     }
   | { readonly ok: false; readonly problems: readonly Problem[]; readonly warnings: readonly Problem[] };

@@ -17,9 +17,9 @@ import type { CompareSpec } from './compare-spec.ts';
 export interface Scenario {
   readonly name: string;
   readonly description: string;
-  /** Of the file's bytes, 64 hex digits. */
+  /** The SHA-256 hash of the file's bytes, 64 hex digits. */
   readonly sha256: string;
-  /** Calendar time measured, after the warm-up. */
+  /** The simulated time that is measured, after the warm-up. */
   readonly duration: Micros;
   /** Not measured. Faults and measurements start after it. */
   readonly warmup: Micros;
@@ -30,17 +30,21 @@ export interface Scenario {
   readonly topology: Topology;
   readonly services: readonly ServiceSpec[];
   readonly clients: readonly ClientSpec[];
-  /** Who submits jobs to batch clusters; absent: nobody. */
+  /** The classes of jobs that are submitted to batch clusters. Absent: none. */
   readonly jobs?: readonly JobClassSpec[];
   /**
-   * The platform that watches over the machines of pools and batch clusters, from the machine of that role in the topology: without
-   * one there is nothing in the scenario that could silence a machine. Absent: none, and deaths are known at once.
+   * The control plane that monitors the machines of pools and batch clusters. It runs on the topology's `control-plane`
+   * machine, which is missing if nothing in the scenario could make a machine unreachable. Absent: there is no control
+   * plane, and crashes are detected at once.
    */
   readonly controlPlane?: ControlPlaneSpec;
   readonly faults: readonly FaultSpec[];
-  /** Who watches it all, and which alerts there are; absent: nobody. */
+  /** The monitoring system and its alerts. Absent: none. */
   readonly monitoring?: MonitoringSpec;
-  /** Who repairs what does not end by itself; absent: nobody. With it there is a control plane, which watches over every machine. */
+  /**
+   * The rules for repairing faults that do not end by themselves. They imply a control plane that monitors every
+   * machine. Absent: none.
+   */
   readonly repair?: readonly RepairRule[];
   /** Planned work on machines; absent: none. */
   readonly maintenance?: readonly MaintenanceSpec[];
@@ -48,9 +52,9 @@ export interface Scenario {
   readonly verify: VerifySpec;
   /** Whether busy services are fast-forwarded. Absent: in runs that would otherwise take long. */
   readonly fastForward?: 'always' | 'never';
-  /** Absent: not looked for. */
+  /** Absent: no rare-event estimation. */
   readonly rareEvents?: RareEventsSpec;
-  /** What `fivenines compare` varies; absent: nothing. Runs do not look at it. */
+  /** What `fivenines compare` varies. Runs ignore it. Absent: nothing. */
   readonly compare?: CompareSpec;
 }
 
@@ -65,11 +69,11 @@ export interface Expectation {
   readonly value: number;
 }
 
-/** How rare events are looked for, beside the plain runs. */
+/** The settings of rare-event estimation, which is done in addition to the plain runs. */
 export interface RareEventsSpec {
   /** Regenerative cycles per run, each from everything up to everything up again. */
   readonly cycles: number;
-  /** The chance that a further failure comes before a repair of mean length is over, in (0, 1). */
+  /** The biased probability that another failure occurs before a repair of mean length ends, in (0, 1). */
   readonly bias: number;
 }
 

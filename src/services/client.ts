@@ -1,4 +1,4 @@
-/** An installed client, whatever it calls. */
+/** An installed client of any kind of service. */
 
 import type { ProcessId } from '../algorithms/environment.ts';
 import type { OperationObservation } from '../kernel/observation.ts';
@@ -7,11 +7,17 @@ import type { Load } from '../workload/load.ts';
 export interface Client {
   readonly name: string;
   readonly processes: readonly ProcessId[];
-  /** Where its requests come from, by machine; empty for a closed loop, whose callers wait for their answers, and for a script. */
+  /**
+   * The request source of each machine. Empty for a script, and for a closed loop, whose callers wait for their
+   * responses.
+   */
   readonly loads: readonly Load[];
   /** Operations in flight on all machines. */
   pending(): number;
-  /** The same one by one, but of pools, with what each has waited for whoever had answered its machine last. */
+  /**
+   * The operations in flight, except calls to pools, each with the time that it has waited for the replica that last
+   * answered its machine.
+   */
   waiting(): readonly WaitingOperation[];
 }
 

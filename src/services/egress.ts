@@ -1,4 +1,4 @@
-/** The way from a server to a service that it calls: a client library in a process of its own, on the same machine. */
+/** How a server calls another service: through a client library in a separate process on the same machine. */
 
 import type { ProcessId } from '../algorithms/environment.ts';
 import type { CallPolicy } from '../algorithms/retry/call-policy.ts';
@@ -11,15 +11,16 @@ export interface EgressCall {
   /** −1 for none. */
   readonly session: number;
   readonly priority: number;
-  /** How long it may take: no longer than the caller of the server still waits. Above 0. */
+  /** The call's time limit, above 0. It never exceeds the remaining time of the server's own caller. */
   readonly timeout: Micros;
 }
 
 export interface Egress {
   readonly process: ProcessId;
   /**
-   * `done` may be called at once. Not at all if the machine ends first. `failure` is evidence for observers; without it, the health
-   * of the service explains a failed call. The result is what `inspect` needs to find the call.
+   * `done` may be called at once, and is never called if the machine goes down first. `failure` is evidence for
+   * observers; without it, the health of the service explains a failed call. The result is what `inspect` needs to find
+   * the call.
    */
   call(request: EgressCall, done: (ok: boolean, failure?: CallFailure) => void): unknown;
   /** Why a call in flight has no answer yet. Absent: the health of the service explains it. */
@@ -29,11 +30,11 @@ export interface Egress {
 export interface CallSpec extends CallPolicy {
   /** A pool or a replicated store. */
   readonly target: string;
-  /** Of the requests, in 0..1, that make this call. */
+  /** The share of requests that make this call, in 0..1. */
   readonly share: number;
   /** On a store: a write instead of a read. */
   readonly write: boolean;
-  /** Goes on together with the call before it instead of after it. */
+  /** The call runs in parallel with the previous call instead of after it. */
   readonly parallel: boolean;
   /** A failure of this call fails the request. */
   readonly required: boolean;

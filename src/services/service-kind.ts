@@ -124,8 +124,8 @@ export interface ObserveContext extends MeasuredRun {
 export interface Overseer {
   /** `<service>/scheduler`; its machine is called `<service>/scheduler@<zone>`. */
   readonly name: string;
-  /** Whom it watches over. It stands near the first. */
+  /** The nodes that it manages. It is placed near the first. */
   readonly nodes: readonly NodeId[];
-  /** It stands in a zone of its own, which nothing happens to: it is taken not to fail. */
+  /** It is placed in a separate zone that no fault affects, so it never fails. */
   readonly apart?: true;
 }

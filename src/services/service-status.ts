@@ -7,32 +7,32 @@ import type { NodeId } from '../kernel/observation.ts';
 /** What a machine does for one service. */
 export interface ServiceStatus {
   readonly service: string;
-  /** A role, or what else there is to say of it: `ready`, `draining`, `runs tasks`. */
+  /** A role, or another short status: `ready`, `draining`, `runs tasks`. */
   readonly state: Role | (string & {});
-  /** Term, ballot, epoch or fencing token; 0 where nothing is counted. */
+  /** The term, ballot, epoch or fencing token; 0 if the service has none. */
   readonly term: number;
-  /** What its protocol calls that. Absent: a term. */
+  /** The protocol's word for `term`. Default: term. */
   readonly epoch?: 'ballot';
   /** Requests at a server of a pool, tasks of an executor. Absent for replicas. */
   readonly load?: number;
-  /** Whom it takes for the leader. */
+  /** The node that it believes to be the leader. */
   readonly leader?: string;
-  /** It has a vote in the configuration that it knows. Absent where nobody votes. */
+  /** Whether it is a voter in the configuration that it knows. Absent if the service has no voting. */
   readonly votes?: boolean;
   readonly committed?: number;
   readonly applied?: number;
-  /** Keys that this server was the last to serve, numbered from 0, where there are few: who goes where. */
+  /** The keys, numbered from 0, that this server was the last to serve. Present only if there are few keys. */
   readonly keys?: readonly number[];
-  /** The end of its log. Absent where copies are kept without one. */
+  /** The last entries of its log. Absent if the service keeps no log. */
   readonly log?: readonly LogCell[];
-  /** What has to come before it can go on; absent for nothing. */
+  /** What it is waiting for. Absent if it is not waiting. */
   readonly waits?: string;
 }
 
 export interface LogCell {
   readonly index: number;
   readonly term: number;
-  /** `k1=3`; empty for entries of the protocol's own. */
+  /** For example `k1=3`. Empty for the protocol's internal entries. */
   readonly text: string;
 }
 

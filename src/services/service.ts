@@ -1,4 +1,7 @@
-/** A service, as a scenario specifies it and as it runs. `service-kind.ts` has the contract that leads from one to the other. */
+/**
+ * The specification of a service, and the installed service. `service-kind.ts` has the contract that creates one from
+ * the other.
+ */
 
 import type { NodeId } from '../kernel/observation.ts';
 import type { SlotUse } from '../measure/causes/watch-system.ts';

@@ -83,12 +83,12 @@ export interface LeaseRenewals extends Pick<ServerCosts, 'transport' | 'messageC
 }
 
 export interface ServerCosts {
-  /** Of the service, or of the shard. */
+  /** The name of the service or the shard. */
   readonly name: string;
   /** The service that clients name as their target, and the share of its requests that this group gets, 0..1. */
   readonly service: string;
   readonly share: number;
-  /** Between the servers. */
+  /** The transport between the servers. */
   readonly transport: Transport;
   /** CPU time for a request, and for a message from another server. */
   readonly requestCost: DistributionSpec;

@@ -1,4 +1,4 @@
-/** From finished runs to the contents of result.json. */
+/** Assembles the contents of result.json from finished runs. */
 import { lookUpMetric } from '../measure/metrics.ts';
 import { summarizeRepairs } from '../measure/repair/repair-metrics.ts';
 import type { Result, RunResult, ScenarioText, Summary } from '../measure/result.ts';
@@ -17,7 +17,7 @@ export function summarizeRuns(scenario: Scenario, finished: readonly FinishedRun
   return summarize(runs, intervalContext(scenario, summarizeRepairs(runs)?.timeToRepair.mean));
 }
 
-/** At least one run. */
+/** Requires at least one run. */
 export function assembleResult(
   scenario: Scenario,
   finished: readonly FinishedRun[],

@@ -1,4 +1,4 @@
-/** From a validated scenario and a seed to a cluster ready to run. */
+/** Builds a cluster that is ready to run from a validated scenario and a seed. */
 
 import type { Cluster } from '../cluster/cluster.ts';
 import { createCluster } from '../cluster/create-cluster.ts';
@@ -45,7 +45,7 @@ export interface Simulation {
   readonly batches: readonly Batch[];
   /** @deprecated Use `services`: these are the `groups` of its worker groups. */
   readonly workerGroups: readonly WorkerGroup[];
-  /** Undefined where nothing can silence a machine, or nobody watches over them. */
+  /** Undefined if nothing can make a machine unreachable, or if the scenario has no control plane. */
   readonly controlPlane: ControlPlane | undefined;
   /** @deprecated Use `services` and `controlPlane.members`: these are the groups of members of both. */
   readonly memberships: readonly MembershipGroup[];
@@ -54,14 +54,14 @@ export interface Simulation {
   readonly faults: FaultEngine;
   /** Absent without alerts. */
   readonly monitoring?: Monitoring;
-  /** Calendar time at which measuring starts and ends; the warm-up lies before the start. */
+  /** The simulated times at which measurement starts and ends. The warm-up lies before the start. */
   readonly start: number;
   readonly end: number;
 }
 
 /**
  * Builds everything and boots the cluster; nothing has run yet. `watch` may subscribe to the trace before the first
- * observation is made, and watch the kernel's events; `schedule` puts the faults on the calendar.
+ * observation is made, and watch the kernel's events; `schedule` schedules the faults.
  */
 export function buildSimulation(...parts: Parameters<typeof assembleSimulation>): Simulation {
   const simulation = assembleSimulation(...parts);

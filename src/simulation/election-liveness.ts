@@ -1,10 +1,13 @@
-/** What a group of workers owes once nothing breaks any more: of those that reach their store, exactly one leads. */
+/**
+ * The liveness property of a worker group: after the last fault, exactly one of the workers that can reach their store
+ * is the leader.
+ */
 
 import type { NodeId } from '../kernel/observation.ts';
 import type { Simulation } from './build-simulation.ts';
 import { storesOf, workerGroupsOf } from './groups.ts';
 
-/** A line for each group of which that is not so now. */
+/** Returns one line for each group that violates the property now. */
 export function electionLivenessProblems({ cluster, scenario, services }: Simulation): readonly string[] {
   const workerGroups = workerGroupsOf(services);
   const stores = storesOf(services);

@@ -1,9 +1,10 @@
 /**
- * Lets a simulation go on after the measured period until the requests made in it are over: see
- * `measure/measured-requests.ts`. Most are within milliseconds, and all by their timeout.
+ * Continues a simulation after the measured period until the requests made in it have ended (see
+ * `measure/measured-requests.ts`). Most end within milliseconds, and all by their timeout.
  *
- * A timeout may be far longer than the run, where nobody is to give up. So this takes no longer than the period itself, or a
- * minute if that is more; what has no answer by then is of unknown outcome.
+ * A timeout may be far longer than the run, to model callers that never give up. The extension is therefore limited to
+ * the length of the period, or to a minute if that is longer. Requests that are still unanswered then have an unknown
+ * outcome.
  */
 import { MILLISECOND, MINUTE, SECOND } from '../core/time.ts';
 import type { Simulation } from './build-simulation.ts';
@@ -11,7 +12,7 @@ import type { Simulation } from './build-simulation.ts';
 const FIRST_STEP = MILLISECOND;
 const LONGEST_STEP = SECOND;
 
-/** `goesOn` is asked now and then; answers false as soon as that does. */
+/** Polls `goesOn`, and returns false as soon as it does. */
 export function finishRequests(
   { kernel, start, end }: Pick<Simulation, 'kernel' | 'start' | 'end'>,
   underWay: () => number,

@@ -1,13 +1,14 @@
 /**
- * What members that watch over each other owe once nothing breaks any more: nobody is held for failed by a member that he reaches and
- * that reaches him, and whom neither a member nor anybody whom it reaches can reach, it holds for failed.
+ * The liveness property of a membership group, after the last fault. No member marks a peer as failed if the two can
+ * reach each other. A member does mark a peer as failed if neither it nor any member that it reaches can reach that
+ * peer.
  */
 
 import type { NodeId } from '../kernel/observation.ts';
 import type { Simulation } from './build-simulation.ts';
 import { membershipsOf } from './groups.ts';
 
-/** A line for each pair of whom one is wrong about the other, as they are now. */
+/** Returns one line for each pair in which one member now has a wrong verdict on the other. */
 export function membershipLivenessProblems({
   cluster,
   scenario,

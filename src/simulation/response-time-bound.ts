@@ -1,7 +1,8 @@
 /**
- * How likely a call waits for long in a healthy cluster: what bounded response rests on. Each step of a call has a budget. If
- * at most one step exceeds its own, that one must have taken all the time that the budgets of the others leave; that two do
- * is the less likely the larger the budgets are. Every choice of them gives a bound, so the best of some does.
+ * Bounds the probability that a call is slow in a healthy cluster, for the bounded-response check. Each step of a call
+ * has a time budget. If only one step exceeds its budget, that step must have taken all the time that the other budgets
+ * leave. The probability that two steps do falls as the budgets grow. Every choice of budgets gives a valid bound, so
+ * the best of several choices is used.
  */
 import { consensusProtocols } from '../algorithms/consensus/registry.ts';
 import { linkBetween } from '../cluster/network/link.ts';
@@ -43,7 +44,7 @@ const CALL_BYTES = 150;
 /** Messages that a slow one may hold up. */
 const MESSAGES_PER_SECOND = 1000;
 
-/** `simulation`: once it is built. */
+/** `simulation` returns the simulation once it is built. */
 export function responseTimeBound(simulation: () => Simulation | undefined): Pace {
   let busy: boolean | undefined;
   let stores: readonly ReplicatedStore[] | undefined;

@@ -1,15 +1,16 @@
 /**
- * The log of one replica as it tells it (`LogObserver`): the term of each entry above a base, below which a snapshot or
- * what was forgotten stands for everything. Memory: the last `WINDOW` entries at least, twice as many at most.
+ * The log of one replica as it reports it (`LogObserver`): the term of each entry above a base. Entries up to the base
+ * are covered by a snapshot or have been dropped from memory. It keeps between `WINDOW` and twice as many of the latest
+ * entries.
  */
 const WINDOW = 65_536;
 
 export interface ReplicaLog {
-  /** Everything up to here is taken to be held. */
+  /** The replica is assumed to hold every entry up to this index. */
   base: number;
-  /** undefined where nobody said. */
+  /** The term at `base`; undefined if it was not reported. */
   baseTerm: number | undefined;
-  /** Of the entries `base + 1`, `base + 2`, … */
+  /** The terms of the entries `base + 1`, `base + 2`, … */
   readonly terms: number[];
 }
 

@@ -1,4 +1,4 @@
-/** One of the machines that a client stands on, and its part of the client's work. */
+/** One of a client's machines, and its share of the client's load. */
 export interface ClientLoadShare {
   readonly seed: number;
   /** Name of the client. */

@@ -1,4 +1,4 @@
-/** Who calls a service: plain data. */
+/** The specification of a client: plain data. */
 
 import type { OperationName } from '../algorithms/client-library/client-library.ts';
 import type { CallPolicy } from '../algorithms/retry/call-policy.ts';
@@ -36,9 +36,9 @@ export type ArrivalSpec =
       readonly reading?: RecordingOptions;
     };
 
-/** What a trace says of each job, in the order of their times; what is absent is drawn. */
+/** The properties of each job in a trace, in time order. Absent properties are drawn at random. */
 export interface RecordedJobs {
-  /** Of each of its tasks. */
+  /** The runtime of each of the job's tasks. */
   readonly runtimes?: readonly Micros[];
   readonly tasks?: readonly number[];
 }
@@ -53,7 +53,7 @@ interface ClientBase extends CallPolicy {
   readonly name: string;
   /** The service it calls. */
   readonly target: string;
-  /** Client machines stand in these zones, one each; arrivals and users are spread over them evenly. */
+  /** The zones of the client's machines, one machine in each. Arrivals and users are spread over them evenly. */
   readonly zones: readonly string[];
   readonly keys: KeySpec;
   /** Weights by operation; they add up to 1. */
@@ -61,7 +61,10 @@ interface ClientBase extends CallPolicy {
   readonly valueBytes: number;
   /** Distinct users of this client, for user uptime. */
   readonly users: number;
-  /** Of requests to a pool, drawn per request; shares add up to 1. Higher is more important. Absent: all 0. */
+  /**
+   * The priorities of requests to a pool, drawn per request. Shares add up to 1, and higher is more important. Default:
+   * 0 for all.
+   */
   readonly priorities?: readonly { readonly priority: number; readonly share: number }[];
 }
 
@@ -74,7 +77,7 @@ export interface ScriptedOperation {
   readonly value?: number | string;
   /** The expected value of a `cas`. */
   readonly expected?: number | string | null;
-  /** The node whose replica is asked first; absent: whoever the client believes to lead. */
+  /** The node whose replica is asked first. Default: the node that the client believes to be the leader. */
   readonly via?: NodeId;
 }
 

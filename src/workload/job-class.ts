@@ -11,19 +11,25 @@ export interface JobClassSpec {
   readonly priority: number;
   /** When jobs of this class are submitted. */
   readonly arrivals: ArrivalSpec;
-  /** Least and most tasks of a job, drawn evenly. */
+  /** The minimum and maximum number of tasks in a job, drawn uniformly. */
   readonly tasks: { readonly min: number; readonly max: number };
-  /** Of each task: whole cores, and bytes. */
+  /** The resources of each task: whole cores, and bytes of memory. */
   readonly cores: number;
   readonly memory: number;
-  /** Of a task on a machine of nominal speed. It belongs to the task: the same wherever it runs. */
+  /**
+   * The runtime of a task on a machine of nominal speed. It is drawn once per task, so it is the same wherever the task
+   * runs.
+   */
   readonly runtime: DistributionSpec;
   /** A chance in 0..1 that an attempt takes `factor` times as long, drawn anew for every attempt. */
   readonly straggler: { readonly chance: number; readonly factor: number };
   /** All tasks start together or none. */
   readonly gang: boolean;
-  /** Failed or preempted tasks start anew; this many failures of one task end the job. */
+  /** Failed or preempted tasks restart. This many failures of one task fail the job. */
   readonly maxFailures: number;
-  /** From submission to the end wanted; Infinity for none. Jobs that end later are counted as late. */
+  /**
+   * The time from submission by which the job should finish; Infinity for no deadline. Jobs that finish later count as
+   * late.
+   */
   readonly deadline: Micros;
 }

@@ -1,7 +1,6 @@
 /**
- * Where the requests of one client machine come from, as whoever skips calendar at rest needs to know it. Requests
- * that would have fallen into skipped calendar are not made but credited: they are counted as the source would have
- * made them.
+ * The request source of one client machine, as the time skipper sees it. Requests that would have fallen into skipped
+ * time are not simulated but extrapolated: they are counted as the source would have made them.
  */
 
 import type { OperationName } from '../algorithms/client-library/client-library.ts';
@@ -11,17 +10,22 @@ export interface Load {
   readonly client: string;
   readonly zone: string;
   readonly probe: boolean;
-  /** Requests per second for as long as the run lasts; undefined where that varies: such a load cannot be credited. */
+  /**
+   * The constant request rate per second. Undefined if the rate varies, in which case the load cannot be extrapolated.
+   */
   readonly perSecond: number | undefined;
-  /** If requests come in an even rhythm, its length. */
+  /** The interval between requests, if they are evenly spaced. */
   readonly period: Micros | undefined;
   /** Weights by operation; they add up to 1. */
   readonly mix: Readonly<Partial<Record<OperationName | 'call', number>>>;
-  /** When the next request comes. */
+  /** The time of the next request. */
   next(): Micros;
-  /** Takes it off the calendar. */
+  /** Cancels the next request. */
   suspend(): void;
-  /** Goes on after `suspend`, from calendar time `until`. Returns how many requests would have come before it. */
+  /**
+   * Continues after `suspend`, from the simulated time `until`. Returns the number of requests that would have been
+   * made before it.
+   */
   resume(until: Micros): number;
 }
 

@@ -1,8 +1,8 @@
 /**
- * From one evaluation of an alert to the next, as Prometheus 3 does it (rules/alerting.go): an element for which the
- * expression holds is *pending*, from the first evaluation at which it did, and *fires* at the first one that is `for` or
- * more later. One evaluation at which it does not hold starts that anew. What fires is *resolved* at the first evaluation
- * at which the expression no longer holds, or `keepFiringFor` after that if it has not held again.
+ * The states of an alert across evaluations, as in Prometheus 3 (rules/alerting.go). An element is *pending* from the
+ * first evaluation at which the expression is true for it, and *fires* at the first evaluation that is at least `for`
+ * later. One false evaluation resets that. A firing element is *resolved* at the first false evaluation, or
+ * `keepFiringFor` after it if the expression has not become true again.
  */
 import type { Micros } from '../../core/time.ts';
 import type { AlertElement } from './alerting.ts';
@@ -21,7 +21,7 @@ export interface AlertTiming {
 
 export type AlertChange = 'firing' | 'resolved';
 
-/** Elements that are pending or firing; `holding` are those for which the expression holds `now`. */
+/** Tracks the elements that are pending or firing. `holding` are those for which the expression is true at `now`. */
 export function trackAlertStates(
   states: Map<AlertElement, ElementState>,
   holding: readonly AlertElement[],

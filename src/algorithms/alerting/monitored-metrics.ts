@@ -1,4 +1,4 @@
-/** The figures that thresholds can be set on: what monitoring systems have of any service. */
+/** The metrics on which thresholds can be set. Monitoring systems have them for every service. */
 import type { Micros } from '../../core/time.ts';
 import { formatDecimal, formatDuration, formatShare } from '../../core/units/format-quantity.ts';
 import type { QuantityKind } from '../../core/units/parse-quantity.ts';
@@ -76,7 +76,7 @@ export const MONITORED_METRICS: ReadonlyMap<string, MonitoredMetric> = new Map<s
   ['up', { summary: '1 for a machine that answers, 0 for one that is silent', unit: 'number', reads: 'machines' }],
 ]);
 
-/** As reasons write it. */
+/** Formats a value for the reason of an alert. */
 export function formatMetricValue({ unit }: MonitoredMetric, value: number): string {
   if (unit === 'share') return formatShare(value);
   if (unit === 'duration') return formatDuration(value);

@@ -8,7 +8,7 @@ export interface TickOptions {
   readonly heartbeatInterval: Micros;
 }
 
-/** A clock that counts ticks can keep no other times. */
+/** Checks that the times in the options can be represented by a clock that counts ticks. */
 export function tickOptionProblems(options: TickOptions): OptionConflict | undefined {
   const { electionTick, electionTimeout, heartbeatInterval } = options;
   if (electionTick === 0) return undefined;

@@ -1,7 +1,7 @@
 /**
- * Reading a log from disk costs what is new since it was read last, however long it is and however often its process
- * restarts. Records are appended and never changed, so what all those up to one of them amount to is known by that one;
- * a rewritten log has new records.
+ * Caches the replay of a log, so that recovery costs only the records that are new since the last one, regardless of
+ * the log's length and the number of restarts. Records are appended and never changed, so a record identifies the state
+ * after all records up to it. A rewritten log has new records.
  */
 export interface LogReplayCache<R, S> {
   empty(): S;
@@ -11,7 +11,7 @@ export interface LogReplayCache<R, S> {
   reclaim?(folded: S): boolean;
 }
 
-/** Answers with what `records` amount to, which is changed when more of them are read. */
+/** The cache returns the state after `records`. That state is mutated when further records are replayed. */
 export function createLogReplayCache<R extends object, S>({
   empty,
   add,

@@ -1,4 +1,6 @@
-/** Copying a log, the receiver's side: see `ship-log.ts`. What does not fit the sender's log is taken back. */
+/**
+ * The receiver's side of log shipping (see `ship-log.ts`). Updates that conflict with the sender's log are truncated.
+ */
 import type { Environment, Message, ProcessId } from '../environment.ts';
 import type { AppliedState } from './applied-state.ts';
 import { termEnds } from './common-prefix.ts';
@@ -21,7 +23,10 @@ export interface LogReceiver {
   synced(to: ProcessId): void;
 }
 
-/** `acknowledged`: what `tell` answers for. `keepsRest`: updates after the sender's last may stay until others take their place. */
+/**
+ * `acknowledged`: the index that `tell` acknowledges. `keepsRest`: updates after the sender's last one may stay until
+ * they are overwritten.
+ */
 export function createLogReceiver(
   environment: Environment<Message, unknown>,
   { log, applied, stamp, term }: { log: UpdateLog; applied: AppliedState; stamp: () => number; term: () => number },

@@ -1,9 +1,9 @@
 /**
- * The contract of a replication scheme: how a store keeps its copies where no consensus protocol does. A scheme handles the
- * requests of clients itself, since schemes differ in who takes a request, who answers it, and what an answer means.
+ * The contract of a replication scheme: how a store keeps its copies without a consensus protocol. A scheme handles
+ * client requests itself, because schemes differ in which replica takes a request, which one answers it, and what the
+ * response means.
  *
- * What a scheme promises is part of the contract. Checks, hunts and reports follow it: nobody is blamed for what was never
- * promised, nor excused from what was.
+ * A scheme declares its guarantees as part of the contract. Checks, hunts and reports test exactly those guarantees.
  */
 import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
@@ -14,30 +14,33 @@ import type { ReplicatedStateMachine } from '../state-machine/state-machine.ts';
 import type { SkippedUpdates } from './backlog.ts';
 import type { ClientRequest, StoreAnswer } from './client-request.ts';
 
-/** What clients may rely on, whatever breaks that the scheme is made for. */
+/** The guarantees that clients can rely on, under any faults within the scheme's fault model. */
 export interface Guarantees {
-  /** All calls look as if there were one copy that carries them out one by one. */
+  /** All calls behave as if a single copy executed them one at a time. */
   readonly linearizable: boolean;
   /** A write that was acknowledged is not lost. */
   readonly durable: boolean;
-  /** Copies that hear each other end up equal once nobody writes. */
+  /** Connected replicas converge once writes stop. */
   readonly convergent: boolean;
   /**
-   * How many members of the configuration have a committed update on disk; Infinity: all of them. Absent where nothing like that is
-   * promised, or where there is no log to tell.
+   * How many members of the configuration have a committed update on disk; Infinity: all of them. Absent if the scheme
+   * gives no such guarantee or has no log.
    */
   readonly copiesKept?: number;
 }
 
 /**
- * Whom clients ask: `one` replica for everything, such as a primary; one for writes and one for reads, `ends` of a chain;
- * one for writes and `any` for reads; or `all`, where every replica takes every call. Who is wrong is told whom to ask.
+ * Which replicas clients contact. `one`: a single replica, such as a primary, takes everything. `ends`: one takes
+ * writes and another takes reads, as in a chain. `any-read`: one takes writes and any takes reads. `all`: every replica
+ * takes every call. A client that asks the wrong replica is redirected.
  */
 export type EntryPoints = 'one' | 'ends' | 'any-read' | 'all';
 
-/** The way back to the clients. */
+/** Sends responses to clients. */
 export interface Clients {
-  /** To be called once at most for a request, by whichever replica has it. `valueBytes`: of what was read. */
+  /**
+   * Call at most once per request, from the replica that holds it. `valueBytes`: the size of the value that was read.
+   */
   answer(request: ClientRequest, answer: StoreAnswer, valueBytes?: number): void;
 }
 
@@ -67,13 +70,13 @@ export interface ReplicationConfig {
   readonly replicas: readonly ProcessId[];
   /** The failure domains of `replicas`, in the same order. Absent: they all share one. */
   readonly domains?: readonly FailureDomains[];
-  /** Who keeps the configuration, for schemes that have one; see `configuration/`. */
+  /** The process that stores the configuration, for schemes that have one; see `configuration/`. */
   readonly configurationService: ProcessId;
   readonly options: ParameterValues;
-  /** What the store applies its commands to. */
+  /** The state machine to which the store applies its commands. */
   readonly machine: ReplicatedStateMachine;
   readonly machineOptions: ParameterValues;
-  /** Absent where nobody looks. */
+  /** Absent if the log is not observed. */
   readonly log?: LogObserver;
   /** The updates that fell into skipped time. Absent: there are none. */
   readonly skipped?: SkippedUpdates;
@@ -98,28 +101,34 @@ export interface SkippedKeyWrite {
   readonly count: number;
 }
 
-/** Two replicas, by place, keep different things of a key. */
+/** Two replicas, given by position, disagree about a key. */
 export interface Dispute {
   readonly key: string;
   readonly between: readonly [number, number];
 }
 
-/** A copy. `status` has what a consensus protocol says of itself: an epoch is a term, a primary a leader. */
+/** A replica. Its `status` uses the terms of consensus protocols: an epoch is a term, and a primary is a leader. */
 export interface SchemeReplica<M extends Message = Message, R = unknown>
   extends Process<M, R>,
     Pick<Consensus, 'status' | 'quiescence' | 'awaiting' | 'state'> {
   request(request: ClientRequest): void;
-  /** Client requests taken up and not answered yet. */
+  /** The number of client requests accepted and not yet answered. */
   pending(): number;
-  /** An operator wants this replica to be the primary: in order, if there is one that works. Absent: there is none. */
+  /**
+   * An operator asks this replica to become the primary, by an orderly handover if the current primary works. Absent:
+   * the scheme has no primary.
+   */
   takeOver?(): void;
-  /** An operator wants this replica to leave the store, which it does once it does not come first. Absent: it cannot. */
+  /**
+   * An operator asks this replica to leave the store. It leaves once it is not the first member. Absent: replicas
+   * cannot leave.
+   */
   leave?(): void;
-  /** So much time was skipped, during which its clocks and timers stood still. */
+  /** This much simulated time was skipped, during which the replica's clocks and timers were stopped. */
   skipped?(length: Micros): void;
 }
 
-/** A scheme as the registry knows it. */
+/** The registry entry of a replication scheme. */
 export interface ReplicationScheme {
   readonly name: string;
   /** One line for `fivenines list`. */
@@ -131,11 +140,11 @@ export interface ReplicationScheme {
   /** `options`: with defaults filled in, here and below. */
   guarantees(options: ParameterValues): Guarantees;
   entryPoints(options: ParameterValues): EntryPoints;
-  /** It asks a configuration service who belongs to it. */
+  /** The scheme gets its membership from a configuration service. */
   readonly configured: boolean;
   /**
-   * Present where nobody leads: how many replicas, of so many, have to reach one another so that whatever is written finds enough
-   * of its own among them.
+   * For leaderless schemes: how many of `replicas` replicas must be connected so that every key has a write quorum
+   * among them.
    */
   writesNeed?(options: ParameterValues, replicas: number): number;
   /**
@@ -148,20 +157,23 @@ export interface ReplicationScheme {
    * if the scheme is `configured`, otherwise a majority.
    */
   membersNeeded?(options: ParameterValues, members: number): MembersNeeded;
-  /** How many replicas keep a key. Absent: all. */
+  /** The number of replicas that store each key. Absent: all. */
   copies?(options: ParameterValues): number;
   /** With `copies`: the sets of replicas, by position, that keep the same keys. Default: any `copies` replicas may be such a set. */
   replicaSets?(options: ParameterValues, domains: readonly FailureDomains[]): readonly (readonly number[])[];
   /**
-   * Present where copies are kept by key and not by log: what is left of `key` once these replicas have told each other all that
-   * they have. For observers.
+   * For observers of schemes that store copies by key and have no log: the value of `key` after these replicas have
+   * merged all their data.
    */
   left?(replicas: readonly Pick<SchemeReplica, 'state'>[], key: string): Value;
-  /** With `left`: how long copies that hear each other take at most to become equal, once nobody writes. Infinity: they need not. */
+  /**
+   * With `left`: the maximum time for connected replicas to converge once writes stop. Infinity: they need not
+   * converge.
+   */
   equalWithin?(options: ParameterValues, replicas: number): Micros;
   /**
-   * With `left`: a key of which two replicas that are to keep it have different things, if there is one. `replicas`: all of them in
-   * their order, undefined for those that do not run; `hear`: whether two of them, by place, hear each other. For observers.
+   * With `left`, for observers: returns a key about which two of its replicas disagree, if there is one. `replicas`:
+   * all replicas in order, undefined for those that are down. `hear`: whether two of them, by position, are connected.
    */
   disputed?(
     options: ParameterValues,
@@ -184,7 +196,7 @@ export interface ReplicationScheme {
   ): void;
   /** Whether wall clocks decide which of two writes wins. Default: false. */
   ordersByClock?(options: ParameterValues): boolean;
-  /** Commands that it cannot carry out. Absent: it can all. */
+  /** The commands that the scheme does not support. Absent: it supports all. */
   refuses?(options: ParameterValues): readonly KeyValueCommand['op'][];
   create(environment: Environment<Message, unknown>, clients: Clients, config: ReplicationConfig): SchemeReplica;
 }

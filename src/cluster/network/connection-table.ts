@@ -1,6 +1,6 @@
 /**
- * What the two ends of every stream connection know, by the number of the flow on which an end sends. An end is the second
- * part of the record of its flow (`flow-table.ts`): a message and its answer touch two neighbouring cache lines, and no
+ * The state of both ends of every stream connection, indexed by the flow on which an end sends. An end is stored in the
+ * second part of its flow's record (`flow-table.ts`), so a message and its reply touch two adjacent cache lines and no
  * object.
  */
 import { integersOf } from '../../core/cache-aligned-array.ts';
@@ -8,13 +8,13 @@ import type { Micros } from '../../core/time.ts';
 import type { EventHandle } from '../../kernel/event-queue.ts';
 import type { FlowNumber } from './flow-table.ts';
 
-/** The record of a flow, in 32-bit integers and, the same memory, in doubles. */
+/** The size of a flow's record in 32-bit integers, and in doubles over the same memory. */
 export const WORDS = 16;
 const NUMBERS = WORDS / 2;
 
 /**
- * What both ends know of a connection. `NONE`: nobody has ever sent on it; `CLOSED`: nor since the last break;
- * `ESTABLISHED`: something got through, so both sides have state of it.
+ * The state of a connection. `NONE`: it was never used. `CLOSED`: it has not been used since it last broke.
+ * `ESTABLISHED`: a message got through, so both ends have state for it.
  */
 export const NONE = 0;
 export const CLOSED = 1;
@@ -239,7 +239,7 @@ export class ConnectionTable {
   }
 }
 
-/** Messages in the order in which they were sent: a ring, which doubles when full. */
+/** Messages in send order, in a ring buffer that doubles when full. */
 export class MessageQueue {
   length = 0;
   private head = 0;

@@ -1,6 +1,7 @@
 /**
- * What can befall a packet besides taking time: a link's own chances together with the impairments in force. Every kind
- * of chance draws from a stream of its own, made at its first draw. Kept only for links that need it.
+ * The faults that a packet may suffer besides latency: the link's own probabilities combined with the active
+ * impairments. Each kind of fault has its own random stream, created at its first draw. Only links that need this state
+ * have it.
  */
 import type { Distribution } from '../../core/distributions/distribution.ts';
 import { type RandomStream, randomStream } from '../../core/random/random-stream.ts';

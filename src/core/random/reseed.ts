@@ -1,10 +1,10 @@
 /**
- * Other luck from some moment on, for who asks what might have become of a run: its past stays, and every later draw is another
- * one, of streams that are open as of those that will be. Costs nothing per draw, and nobody else notices.
+ * Reseeds a run at a chosen moment, to explore how else it might have continued. Its past is unchanged, and all later
+ * draws differ, in existing and in new streams. This costs nothing per draw and is invisible to other code.
  */
 import { ALEA_STATE, drawAlea, seedAlea } from './alea.ts';
 
-/** Where the states of some streams lie, as long as they are used: from one place of the array up to another. */
+/** Locates the states of some streams while they are in use: a range of an array. */
 export type StreamPositions = () => readonly [states: Uint32Array, from: number, to: number];
 
 /** Alea's first outputs after seeding are correlated across similar seeds. */
@@ -14,7 +14,7 @@ const DISCARDED_DRAWS = 8;
 let open: StreamPositions[] | undefined;
 let luck = '';
 
-/** Writes the state of the stream `name` to `states[at]` and behind. */
+/** Writes the state of the stream `name` to `states[at]` and the following elements. */
 export function startReseeded(states: Uint32Array, at: number, name: string): void {
   seedAlea(states, at, name + luck);
   for (let i = 0; i < DISCARDED_DRAWS; i++) drawAlea(states, at);
@@ -23,17 +23,17 @@ export function startReseeded(states: Uint32Array, at: number, name: string): vo
 /** Enough for a loop to pay, few enough for the nearest cache. */
 const AHEAD = 128;
 
-/** How many numbers may be drawn at once. Those drawn before they are needed would be of the luck before a change. */
+/** How many numbers may be drawn ahead. Numbers drawn before they are needed would miss a reseed. */
 export const drawsAhead = (): number => (open === undefined ? AHEAD : 1);
 
-/** To be told of every stream, or of an array that will have many. */
+/** Must be called for every stream, or for an array that will hold many. */
 export function trackForReseed(places: StreamPositions): void {
   open?.push(places);
 }
 
 /**
- * Calls `act`, which may change its luck at any time; draws are those of `next` from then on, the same for the same number.
- * What is built within `act` is not to be used after it. Not to be called within itself.
+ * Calls `act`, which may reseed at any time. Draws are then determined by the number `next`. Objects built within `act`
+ * must not be used after it returns. Calls must not be nested.
  */
 export function withReseed<T>(act: (change: (next: number) => void) => T): T {
   if (open !== undefined) throw new Error('a reseed is already in progress');

@@ -1,11 +1,12 @@
 /**
- * Counts of non-negative numbers in buckets of constant relative width, mergeable. Unit-agnostic: values from 6·10⁻⁸
- * to 10¹³ have buckets 1.6 % wide, smaller ones count as 0, larger ones go to the last bucket (`max` and `sum` stay exact).
+ * Counts of non-negative numbers in buckets of constant relative width, mergeable. Unit-agnostic: values from 6·10⁻⁸ to
+ * 10¹³ have buckets 1.6 % wide, smaller ones count as 0, larger ones go to the last bucket (`max` and `sum` stay
+ * exact).
  *
  * A bucket is an exponent and the six leading bits of the mantissa (64 buckets an octave), read off the double's upper
- * half: what HdrHistogram (G. Tene) does for integers. Each knows its least and its greatest value: between them a quantile
- * is interpolated, so that where all values of a bucket are equal, as with constant latencies, it is exact. Recording
- * allocates only when the range of buckets grows.
+ * half: what HdrHistogram (G. Tene) does for integers. Each bucket stores its minimum and maximum, between which
+ * quantiles are interpolated. A quantile is therefore exact if all values in its bucket are equal, as with constant
+ * latencies. Recording allocates only when the range of buckets grows.
  */
 
 import { highWord } from '../maths/float-bits.ts';

@@ -1,7 +1,7 @@
 /** What the parsers of this folder return: the value, or one sentence saying what is wrong and what to write instead. */
 export type Parsed<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly message: string };
 
-/** Every sentence that a wrong quantity can earn. Each says what is wrong and, where it can, what to write. */
+/** The error messages for invalid quantities. Each says what is wrong and, if possible, what to write instead. */
 export const sentences = {
   empty: (what: string, example: string) => `expected ${what} such as ${example}`,
   tooLong: (what: string, example: string) => `too long for ${what}: expected one such as ${example}`,

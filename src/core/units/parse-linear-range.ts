@@ -1,6 +1,6 @@
 /**
- * Evenly spaced values of any quantity, `1000/s..9000/s:9` or `10..50:5`: both ends and what lies between, each as text
- * with its unit. Ends may run downwards. What the unit means is for whoever reads the values.
+ * Parses evenly spaced values of any quantity, such as `1000/s..9000/s:9` or `10..50:5`. It returns both ends and the
+ * values between them, each as text with its unit. A range may descend. The caller interprets the unit.
  */
 import { DECIMAL_PATTERN } from './decimal.ts';
 import { type Parsed, sentences } from './messages.ts';

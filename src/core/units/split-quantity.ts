@@ -3,7 +3,7 @@ import { nearestName } from '../nearest-name.ts';
 import { DECIMAL_PATTERN, type Decimal, readDecimal } from './decimal.ts';
 import { type Parsed, sentences } from './messages.ts';
 
-/** What the messages call the kind of quantity, and how one is written. */
+/** The name of a kind of quantity in messages, and an example. */
 export interface QuantityDescription {
   /** With its article: `a duration`. */
   readonly what: string;
@@ -24,7 +24,7 @@ export interface QuantityParts {
 const LONGEST = 100;
 const PATTERN = new RegExp(`^([+-]?)\\s*(${DECIMAL_PATTERN})\\s*(.*)$`);
 
-/** Does not know which units there are. */
+/** Does not validate the unit. */
 export function splitQuantity(text: string, { what, example, signed }: QuantityDescription): Parsed<QuantityParts> {
   const trimmed = text.trim();
   if (trimmed === '') return { ok: false, message: sentences.empty(what, example) };
@@ -57,10 +57,7 @@ export interface UnitTable<Factor> {
   readonly mistaken: ReadonlyMap<string, string>;
 }
 
-/**
- * Looks a unit up in a table of them, and turns an unknown one into advice. The factor of `unit`; otherwise the sentence
- * about it.
- */
+/** Looks up `unit` in a table and returns its factor, or an error message with advice if it is unknown. */
 export function lookUpUnit<Factor>(unit: string, { units, synonyms, mistaken }: UnitTable<Factor>): Parsed<Factor> {
   const factor = units.get(synonyms?.get(unit) ?? unit);
   if (factor !== undefined) return { ok: true, value: factor };
@@ -74,9 +71,9 @@ const GROUPED = /^[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$/;
 const CERTAIN = /,\d{3},|\.|,000$/;
 
 /**
- * Numbers as people write them, in the form that the parsers here read: `1,000/s` → `1000/s`, `.8` → `0.8`, `5.` → `5`. A
- * comma parts thousands where it can be nothing else; `1,250` may be meant as 1.25, and is asked about. `whole`: only whole
- * numbers are meant. What is written otherwise is left to the parsers.
+ * Normalizes a number for the parsers: `1,000/s` → `1000/s`, `.8` → `0.8`, `5.` → `5`. A comma is a thousands separator
+ * only if that is unambiguous; `1,250` may mean 1.25 and is rejected. `whole`: only integers are valid. Other text is
+ * passed on unchanged.
  */
 export function plainNumber(text: string, whole: boolean): Parsed<string> {
   const unclear = text.match(/\d[\d.,]*/g)?.find((number) => GROUPED.test(number) && !whole && !CERTAIN.test(number));

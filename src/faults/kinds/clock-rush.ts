@@ -1,6 +1,6 @@
 /**
- * A machine's clocks run ahead in an instant, as after a move to a host whose clocks are fast: what would have happened there later
- * happens now. Protocols must stay safe whenever a timer goes off; what they hold by a lease they may lose.
+ * A machine's clocks jump ahead instantly, as after a migration to a host with fast clocks, so its timers fire early.
+ * Protocols must stay safe whenever a timer fires, but they may lose their leases.
  */
 import { DAY } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';

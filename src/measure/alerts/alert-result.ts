@@ -7,7 +7,7 @@ import type { MeanOverRuns, Quantiles } from '../statistics-result.ts';
 export interface RunAlert {
   /** How often it began to fire in the measured period. */
   readonly firings: number;
-  /** Absent where no client is a probe: then no incident is known. */
+  /** Absent if no client is a probe, since incidents are then unknown. */
   readonly judged?: JudgedAlert;
 }
 

@@ -1,7 +1,7 @@
 /**
- * The requests of one client machine that fall into skipped calendar, as its users would have made them. They are not
- * drawn but spread evenly over their distributions: the k-th user has the share k·φ mod 1, φ being the golden ratio, which
- * leaves no gap larger than a few times the mean for any number of users.
+ * The requests of one client machine that fall into skipped time, as its users would have made them. They are not drawn
+ * at random but spread evenly over their distributions. The k-th user gets the quantile k·φ mod 1, where φ is the
+ * golden ratio, so for any number of users no gap exceeds a few times the mean.
  */
 import { ln } from '../../core/maths/ln.ts';
 import type { Micros } from '../../core/time.ts';
@@ -43,7 +43,7 @@ export function firstAndLastRequest(
   return { first: timeOf(until), last: timeOf(Math.max(until, last)) };
 }
 
-/** Times from one request of a user to its next: so many of them, ascending, as stand for all. */
+/** Returns `count` representative times between two requests of a user, in ascending order. */
 export function gapsOf(credited: ExtrapolatedRequests, count: number): Micros[] {
   const each = credited.rhythm?.every ?? credited.length / credited.requests;
   return Array.from({ length: count }, (_, i) => requestsBetween(credited, (i + 0.5) / count) * each);

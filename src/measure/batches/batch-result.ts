@@ -1,8 +1,8 @@
-/** What runs measure of a batch cluster, as it is stored in results. */
+/** The metrics of a batch cluster, as results store them. */
 import type { HistogramData } from '../../core/statistics/histogram.ts';
 import type { MeanOverRuns, Quantiles } from '../result.ts';
 
-/** One of at most `BATCH_WINDOWS` stretches of the measured period; means over it. */
+/** One of at most `BATCH_WINDOWS` windows of the measured period. Values are means over the window. */
 export interface BatchWindow {
   readonly startSeconds: number;
   readonly seconds: number;
@@ -11,7 +11,7 @@ export interface BatchWindow {
   readonly memory: number;
   /** Jobs of which no task has started. */
   readonly waiting: number;
-  /** Seconds that jobs had waited whose first task started in it; 0 without any. */
+  /** The wait in seconds of the jobs whose first task started in this window; 0 if there were none. */
   readonly p50: number;
   readonly p99: number;
   readonly max: number;
@@ -23,7 +23,7 @@ export interface RunBatch {
   readonly nodes: readonly string[];
   /** Share of each row's cores that tasks hold, by window; kept for the run with the timeline. */
   readonly heat?: readonly (readonly number[])[];
-  /** Jobs submitted in the measured period, and what became of them by its end. */
+  /** The jobs submitted in the measured period, and their state at its end. */
   readonly submitted: number;
   readonly finished: number;
   readonly failed: number;
@@ -35,7 +35,10 @@ export interface RunBatch {
   readonly wait: Readonly<Record<string, HistogramData>>;
   readonly response: Readonly<Record<string, HistogramData>>;
   readonly windows: readonly BatchWindow[];
-  /** Mean shares of cores and memory held by tasks, and of core time that went into tasks which were thrown away. */
+  /**
+   * The mean shares of cores and memory held by tasks, and the share of core time spent on tasks whose work was
+   * discarded.
+   */
   readonly cores: number;
   readonly memory: number;
   readonly wasted: number;
@@ -45,11 +48,14 @@ export interface RunBatch {
 
 /** A batch cluster over all runs. */
 export interface BatchSummary {
-  /** A run, on average. */
+  /** Means per run. */
   readonly submitted: MeanOverRuns;
   readonly finished: MeanOverRuns;
   readonly failed: MeanOverRuns;
-  /** Neither by the end of the run, which does not wait for jobs: with the two above, all that were submitted. */
+  /**
+   * The jobs that had not ended when the run did; the run does not wait for them. With the two counts above, they add
+   * up to all submitted jobs.
+   */
   readonly unfinished: MeanOverRuns;
   readonly late: MeanOverRuns;
   readonly preemptions: MeanOverRuns;
@@ -62,7 +68,7 @@ export interface BatchSummary {
   readonly fairness: MeanOverRuns;
   /** By user. */
   readonly dominantShare: Readonly<Record<string, number>>;
-  /** By class of job, of all runs together, in seconds. */
+  /** By job class, over all runs, in seconds. */
   readonly wait: Readonly<Record<string, Quantiles>>;
   readonly response: Readonly<Record<string, Quantiles>>;
 }

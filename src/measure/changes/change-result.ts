@@ -28,7 +28,7 @@ export interface ChangeSummary {
   readonly what: string;
   /** The number of runs with each outcome. */
   readonly outcomes: Readonly<Partial<Record<ChangeOutcome, number>>>;
-  /** Share of the runs in which it was not done. */
+  /** The share of the runs in which the change did not finish. */
   readonly undone: number;
   /** Why it was blocked, in one of the runs in which it did not finish. */
   readonly waitsFor?: string;

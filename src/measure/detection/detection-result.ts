@@ -1,8 +1,11 @@
-/** What runs measure of a group of members, as it is stored in results. */
+/** The metrics of a membership group, as results store them. */
 import type { HistogramData } from '../../core/statistics/histogram.ts';
 import type { MeanOverRuns, Quantiles } from '../result.ts';
 
-/** A stretch in which a member was `well`, `impaired` (paused, slow, cut off) or `down`, or was held for something by others. */
+/**
+ * An interval in which a member was `well`, `impaired` (paused, slow, partitioned) or `down`, or in which other members
+ * had a given verdict on it.
+ */
 export interface DetectionSpan {
   readonly node: string;
   readonly state: 'well' | 'impaired' | 'down' | 'suspected' | 'failed for some' | 'failed for most';
@@ -10,28 +13,40 @@ export interface DetectionSpan {
   readonly endSeconds: number;
 }
 
-/** A group of members that watch over each other in one run: see `detection/watch-detection.ts`. */
+/** A group of members that monitor each other, in one run. See `detection/watch-detection.ts`. */
 export interface RunDetection {
-  /** Seconds from a crash in the measured period until somebody suspected it, and until every member that was well held it for failed. */
+  /**
+   * Seconds from a crash in the measured period until the first suspicion, and until every healthy member had marked it
+   * as failed.
+   */
   readonly firstSuspicion: HistogramData;
   readonly everybodyKnows: HistogramData;
-  /** Crashes that were over before everybody knew, or not known at the end of the run. */
+  /** Crashes that ended before all members had detected them, or were still undetected at the end of the run. */
   readonly undetected: number;
-  /** Members held for failed though they were well, once for each who believed it; and those of them who were well themselves. */
+  /**
+   * How often a healthy member was marked as failed, counted once per accusing member; and how often the accuser was
+   * healthy itself.
+   */
   readonly falsePositives: number;
   readonly falsePositivesByHealthy: number;
-  /** How often a member that had been up all the time was held for failed by some, and then by nobody any more. */
+  /** How often a member that stayed up was marked as failed by some members and then cleared by all. */
   readonly flaps: number;
-  /** Seconds that members were held for failed by somebody though they were well, added up: what false alarms cost. */
+  /**
+   * The total seconds for which healthy members were marked as failed by at least one member: the cost of false
+   * positives.
+   */
   readonly wrongedSeconds: number;
-  /** Sent, for each member and second. */
+  /** Sent per member and second. */
   readonly messages: number;
   readonly bytes: number;
-  /** Kept for the run with the timeline: what members were, and what they were held for. */
+  /** Only for the run with the timeline: the members' actual states, and the verdicts on them. */
   readonly timeline?: { readonly truth: readonly DetectionSpan[]; readonly beliefs: readonly DetectionSpan[] };
 }
 
-/** A group of members over all runs: the figures of `RunDetection` for a run, on average, and times of all runs together. */
+/**
+ * A membership group over all runs. The metrics of `RunDetection` are means per run, and times are pooled over all
+ * runs.
+ */
 export interface DetectionSummary {
   readonly firstSuspicion: Quantiles;
   readonly everybodyKnows: Quantiles;

@@ -1,8 +1,8 @@
-/** What runs measure of a worker group, as it is stored in results. */
+/** The metrics of a worker group, as results store them. */
 import type { HistogramData } from '../../core/statistics/histogram.ts';
 import type { MeanOverRuns, Quantiles } from '../result.ts';
 
-/** A stretch of a worker's time. `waits`: it does not lead, `leads`: it believes so. */
+/** An interval in the state of a worker. `waits`: it does not lead. `leads`: it believes that it is the leader. */
 export interface LeaderSpan {
   readonly node: string;
   readonly state: 'waits' | 'leads' | 'paused' | 'down';
@@ -14,10 +14,13 @@ export interface LeaderSpan {
 export interface RunElection {
   /** Leaders elected in the measured period. */
   readonly elections: number;
-  /** Of the period, without an acting leader and with more than one. */
+  /** Seconds of the measured period without an acting leader, and with more than one. */
   readonly leaderlessSeconds: number;
   readonly twoLeadersSeconds: number;
-  /** Writes of acting leaders that reached the storage; of them, those that it refused, and those that took effect though a later leader had written. */
+  /**
+   * The writes of acting leaders that reached the storage; those that the storage rejected; and those that took effect
+   * although a later leader had already written.
+   */
   readonly writes: number;
   readonly refusedWrites: number;
   readonly staleWrites: number;
@@ -34,7 +37,7 @@ export interface RunElection {
   };
 }
 
-/** A group of workers over all runs: the figures of `RunElection` for a run, on average. */
+/** A worker group over all runs. The metrics of `RunElection` are means per run. */
 export interface ElectionSummary {
   readonly elections: MeanOverRuns;
   /** Seconds. */
@@ -43,6 +46,6 @@ export interface ElectionSummary {
   readonly writes: MeanOverRuns;
   readonly refusedWrites: MeanOverRuns;
   readonly staleWrites: MeanOverRuns;
-  /** Of all runs together. */
+  /** Pooled over all runs. */
   readonly takeover: Quantiles;
 }

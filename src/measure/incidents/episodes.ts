@@ -8,17 +8,17 @@ import type { Leader } from './leader-reports.ts';
 
 export interface Episode {
   readonly start: Micros;
-  /** Why no leader worked when it began. */
+  /** Why there was no working leader when the episode began. */
   cause: Cause;
-  /** The fault that set it off. */
+  /** The fault that triggered the episode. */
   trigger?: FaultRecord;
   /** First suspicion by a voter. */
   suspected?: Micros;
-  /** A leader works again. */
+  /** When a leader worked again. */
   led?: Micros;
   /** The first write answered after that. */
   answered?: Micros;
-  /** Of the leader that ended it. */
+  /** The term of the leader that ended the episode. */
   term: number;
   /** It ended by an election, not by the old leader's return. */
   elected: boolean;

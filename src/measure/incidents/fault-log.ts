@@ -19,9 +19,15 @@ export interface FaultRecord {
 export interface FaultLog {
   /** In the order in which they began. */
   readonly faults: readonly FaultRecord[];
-  /** The fault that began last of those active at `time` that touch one of `nodes` (a fault without nodes touches all). */
+  /**
+   * The most recent of the faults that are active at `time` and affect one of `nodes`. A fault without nodes affects
+   * all.
+   */
   latestAt(time: Micros, nodes: ReadonlySet<NodeId>): FaultRecord | undefined;
-  /** Of the degrading faults active within [from, to] that touch one of `nodes`: first by cause, then the latest. */
+  /**
+   * Selects one of the degrading faults that are active within [from, to] and affect one of `nodes`: by the precedence
+   * of its cause, then the most recent.
+   */
   degradation(from: Micros, to: Micros, nodes: ReadonlySet<NodeId>): Degradation | undefined;
 }
 

@@ -45,6 +45,6 @@ export interface Failover {
   readonly service: string;
   readonly cause: string;
   readonly term: number;
-  /** Rounds of voting without a winner on the way. */
+  /** The number of voting rounds without a winner during the failover. */
   readonly splitVotes: number;
 }

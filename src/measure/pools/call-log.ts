@@ -1,12 +1,15 @@
-/** Calls of one pool that count (`measured-requests.ts`), and those of them that were answered in time, by when they were made. */
+/**
+ * Counts the measured calls to one pool (`measured-requests.ts`), and those answered in time, by the time at which they
+ * were made.
+ */
 import type { Micros } from '../../core/time.ts';
 import { isMeasured } from '../measured-requests.ts';
 import type { Windows } from '../windows.ts';
 
-/** To be told of every call to a pool, whoever makes it. */
+/** Notified of every call to a pool, from any caller. */
 export interface CallWatcher {
   called(now: Micros): void;
-  /** The caller has its answer in time. */
+  /** The caller received its response in time. */
   answered(madeAt: Micros): void;
 }
 

@@ -1,7 +1,10 @@
 import type { AttemptCount } from '../../kernel/extrapolation.ts';
 import type { PoolCounts } from './pool-result.ts';
 
-/** Attempts that came to nothing, at a server or for want of one. A cancelled one has not: its twin was answered first. */
+/**
+ * Counts the attempts that failed at a server or found none. A cancelled attempt has not failed: the other attempt of
+ * its hedged pair was answered first.
+ */
 export const countFailedAttempts = (counts: Pick<PoolCounts, Exclude<AttemptCount, 'unanswered'>>): number =>
   counts.late +
   counts.refused +

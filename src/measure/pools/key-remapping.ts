@@ -1,13 +1,14 @@
 /**
- * How many keys move to another server when the list of servers changes: what consistent hashing is about (Karger et
- * al., STOC 1997, call it monotonicity and spread). Told from who answered which key, without asking the balancer.
+ * Measures how many keys move to another server when the server list changes, which consistent hashing minimizes
+ * (Karger et al., STOC 1997, call it monotonicity and spread). It uses only which server answered which key, and does
+ * not query the balancer.
  *
- * A key is looked at once for each list under which it was answered again: its last server under that list against its
- * last one under the list before. The last, since callers hear of a change later than others. Keys that nobody asks for
- * are not seen, and a retry that went elsewhere counts as a move. Beside it, how often a key came back to the same
- * server while the list stood still: a balancer that does not go by keys shows there.
+ * A key is counted once for each list under which it was answered again. Its last server under that list is compared
+ * with its last server under the previous list; the last one is used because callers learn of a change with a delay.
+ * Keys that are never requested are not seen, and a retry that went elsewhere counts as a move. It also measures how
+ * often a key returned to the same server under an unchanged list, which exposes balancers that ignore keys.
  *
- * Memory is bounded: beyond `KEYS_MAX` keys, those whose hash ends in one more zero bit are followed.
+ * Memory is bounded: beyond `KEYS_MAX` keys, only those whose hash ends in one more zero bit are tracked.
  */
 import type { NodeId } from '../../kernel/observation.ts';
 import type { KeyMoves } from './pool-result.ts';
@@ -23,7 +24,7 @@ const SERVER = 2;
 const BEFORE = 3;
 const SMALLEST = 256;
 
-/** A class, since it works once an answer: what closures share is checked at every use. */
+/** This is a class for speed: it runs once per response, and variables that closures share are checked at every use. */
 export class KeyRemappingLog {
   private readonly keysMax: number;
   /** Open addressing: a row is a quarter of a cache line. At least half of the rows are free. */

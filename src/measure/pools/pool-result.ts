@@ -1,25 +1,28 @@
-/** What runs measure of a pool, as it is stored in results. */
+/** The metrics of a pool, as results store them. */
 import type { HistogramData } from '../../core/statistics/histogram.ts';
 import type { MeanOverRuns, Quantiles } from '../result.ts';
 
-/** What became of the calls to a pool and of the attempts that reached its servers in the measured period, and what callers did. */
+/**
+ * The outcomes of the calls to a pool and of the attempts that reached its servers in the measured period, and the
+ * callers' reactions.
+ */
 export interface PoolCounts {
-  /** Calls that were made, and those of them that their caller had an answer to in time, however many attempts it took. */
+  /** The calls that were made, and those that were answered in time, after any number of attempts. */
   readonly calls: number;
   readonly answered: number;
-  /** The sum of those that follow up to `unfinished`, but for `late`, which is part of `ok`. */
+  /** The sum of the following counts up to `unfinished`, except `late`, which is part of `ok`. */
   readonly arrived: number;
   readonly ok: number;
-  /** Answered ok when the caller had given up: work for nothing. */
+  /** Answered ok after the caller had given up: wasted work. */
   readonly late: number;
   readonly refused: number;
   readonly dropped: number;
   readonly expired: number;
-  /** Overtaken by the other of a hedged pair. */
+  /** Cancelled because the other attempt of a hedged pair was answered first. */
   readonly cancelled: number;
   readonly failed: number;
   readonly lost: number;
-  /** Still at a server when all calls were over: their callers had given up. */
+  /** Still at a server when all calls had ended, because their callers had given up. */
   readonly unfinished: number;
   readonly retries: number;
   readonly hedges: number;
@@ -29,11 +32,11 @@ export interface PoolCounts {
   readonly ejections: number;
 }
 
-/** One of at most `POOL_WINDOWS` stretches of the measured period. */
+/** One of at most `POOL_WINDOWS` windows of the measured period. */
 export interface PoolWindow {
   readonly startSeconds: number;
   readonly seconds: number;
-  /** Calls answered in time, attempts that came to nothing (also for want of a server), and retries, per second. */
+  /** Per second: calls answered in time, failed attempts (including those that found no server), and retries. */
   readonly goodput: number;
   readonly failures: number;
   readonly retries: number;
@@ -43,17 +46,20 @@ export interface PoolWindow {
   readonly queued: number;
   /** Core time in use over core time of the servers that were on; 0 if none was. */
   readonly utilization: number;
-  /** Seconds at the server of attempts answered ok; 0 without any. */
+  /** Seconds that successful attempts spent at the server; 0 if there were none. */
   readonly p50: number;
   readonly p99: number;
   readonly max: number;
 }
 
-/** What a heat map shows, kept for the run with the timeline: a row for each of `RunPool.nodes`, a column for each window. */
+/**
+ * The data of a heat map, kept only for the run with the timeline. It has a row for each of `RunPool.nodes` and a
+ * column for each window.
+ */
 export interface PoolHeat {
   /** Busy share of the cores; −1 while all of them are off. */
   readonly busy: readonly (readonly number[])[];
-  /** Mean number of requests that wait, a server. */
+  /** The mean number of queued requests per server. */
   readonly queued: readonly (readonly number[])[];
 }
 
@@ -65,12 +71,18 @@ export interface ScalingStep {
   readonly reason: string;
 }
 
-/** How keys moved between servers, of up to some thousand keys: see `pools/key-remapping.ts`. */
+/** How keys moved between servers, for a sample of up to a few thousand keys. See `pools/key-remapping.ts`. */
 export interface KeyMoves {
-  /** Keys looked at after changes of the list of servers, and those that another server answered from then on. */
+  /**
+   * The keys that were seen again after a change of the server list, and those that a different server answered from
+   * then on.
+   */
   readonly followed: number;
   readonly moved: number;
-  /** Answers to keys that had been answered before under the same list, and those by the same server. */
+  /**
+   * The responses for keys that had already been answered under the same server list, and those that came from the same
+   * server.
+   */
   readonly repeated: number;
   readonly same: number;
 }
@@ -80,7 +92,7 @@ export interface RunPool {
   /** Rows of the heat map: a machine each, or `n1 … n12` where there are too many. */
   readonly nodes: readonly string[];
   readonly counts: PoolCounts;
-  /** Seconds at the server of attempts answered ok: waiting, and waiting and in progress. */
+  /** Seconds that successful attempts spent at the server: in the queue, and in total. */
   readonly wait: HistogramData;
   readonly sojourn: HistogramData;
   readonly windows: readonly PoolWindow[];
@@ -90,7 +102,7 @@ export interface RunPool {
   /** Means over the measured period. */
   readonly readyMean: number;
   readonly queueMean: number;
-  /** US dollars, for servers that were on or being provisioned; and for how many hours that was. */
+  /** The cost in US dollars of the servers that were on or being provisioned, and their hours. */
   readonly cost: number;
   readonly serverHours: number;
   /** The first `POOL_DECISIONS`. */
@@ -98,7 +110,10 @@ export interface RunPool {
   /** More decisions may have been taken than are kept here. */
   readonly decisionCount: number;
   readonly keys: KeyMoves;
-  /** Answers to sessions that had been answered before, and those by the same server as the last time. */
+  /**
+   * The responses for sessions that had been answered before, and those that came from the same server as the previous
+   * one.
+   */
   readonly sessions: Pick<KeyMoves, 'repeated' | 'same'>;
 }
 
@@ -107,11 +122,11 @@ export interface PoolSummary {
   /** Calls answered in time, and calls that were not, per second: together, all that were made. */
   readonly goodput: MeanOverRuns;
   readonly unanswered: MeanOverRuns;
-  /** Attempts that came to nothing (also for want of a server), per second. */
+  /** Failed attempts per second, including those that found no server. */
   readonly failures: MeanOverRuns;
   /** The share of retries among the attempts that callers made. */
   readonly retryShare: MeanOverRuns;
-  /** Attempts answered too late, of those answered ok. */
+  /** The share of successful attempts that were answered too late. */
   readonly lateShare: MeanOverRuns;
   readonly utilization: MeanOverRuns;
   /** Servers that are ready, and requests in all queues. */
@@ -123,13 +138,19 @@ export interface PoolSummary {
   readonly scalingDecisions: MeanOverRuns;
   /** Share of the keys that moved to another server when the list of servers changed; absent if it never did. */
   readonly keysMoved?: MeanOverRuns;
-  /** Share of answers by the server that answered the same key before, the list being unchanged; absent without any. */
+  /**
+   * The share of responses from the server that last answered the same key, under an unchanged server list. Absent if
+   * there were none.
+   */
   readonly affinity?: MeanOverRuns;
-  /** Share of answers by the server that answered the same session before, whatever has happened since; absent without any. */
+  /**
+   * The share of responses from the server that last answered the same session, regardless of changes in between.
+   * Absent if there were none.
+   */
   readonly sessionAffinity?: MeanOverRuns;
-  /** A run, on average. */
+  /** Means per run. */
   readonly counts: PoolCounts;
-  /** Of all runs together, in seconds. */
+  /** Pooled over all runs, in seconds. */
   readonly wait: Quantiles;
   readonly sojourn: Quantiles;
 }

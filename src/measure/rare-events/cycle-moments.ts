@@ -1,17 +1,21 @@
 /**
- * What is kept of simulated regenerative cycles: sums over cycles, so that runs on different threads add up. A cycle
- * begins with everything up and ends when everything is up again. Of the time before its first failure only the mean is
- * kept, which is known. Each cycle has a weight: the likelihood ratio of what happened in it, plain law to biased.
+ * The sums over simulated regenerative cycles, which can be added across runs and threads. A cycle begins with
+ * everything up and ends when everything is up again. For the time before its first failure, only the known mean is
+ * kept. Each cycle has a weight: the likelihood ratio of its events under the original distribution to that under the
+ * biased one.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 
-/** A quantity of a cycle, weighted so that its mean over biased cycles is its mean over plain ones. */
+/** A per-cycle quantity, weighted so that its mean over biased cycles equals its mean over unbiased ones. */
 export interface WeightedSums {
   readonly sum: number;
   readonly squares: number;
-  /** Times the weighted busy time of the same cycle. */
+  /** The sum of its products with the weighted busy time of the same cycle. */
   readonly withBusy: number;
-  /** Unweighted squares, and products with the busy time, times the weight: n times what they are under the plain law. */
+  /**
+   * The sums of unweighted squares, and of products with the busy time, each multiplied by the weight. They estimate n
+   * times their means under the original distribution.
+   */
   readonly plainSquares: number;
   readonly plainWithBusy: number;
 }
@@ -24,14 +28,14 @@ export interface CauseSums {
 
 export interface CycleMoments {
   readonly cycles: number;
-  /** Cycles that did not come to rest in time; they count nowhere else. */
+  /** Cycles that did not become idle in time. They are excluded from all other sums. */
   readonly cutOff: number;
   /** Mean time from the beginning of a cycle to its first failure. */
   readonly restSeconds: number;
   /** Seconds from the first failure to the end, and its likelihood ratio. */
   readonly busy: Pick<WeightedSums, 'sum' | 'squares' | 'plainSquares'>;
   readonly weight: Pick<WeightedSums, 'sum' | 'squares'>;
-  /** Events simulated, and what they would have been under the plain law. */
+  /** The events simulated, and their estimated number under the original distribution. */
   readonly events: number;
   readonly plainEvents: number;
   readonly skippedSeconds: number;

@@ -1,33 +1,36 @@
-/** What the cycles of all runs say together: `summary.rareEvents` of result.json. Times in seconds, shares in 0..1. */
+/**
+ * The estimates from the cycles of all runs: `summary.rareEvents` in result.json. Times are in seconds and shares in
+ * 0..1.
+ */
 
-/** A share of the calendar that is lost, or a rate, with what its estimate is worth. */
+/** An estimated share of simulated time, or a rate, with its precision. */
 export interface RareEstimate {
   readonly mean: number;
   /** 95 % confidence interval, clipped at 0. */
   readonly ci95: readonly [number, number];
-  /** Standard error over the mean; null if nothing was seen. */
+  /** The standard error divided by the mean. Null if no event was observed. */
   readonly relativeError: number | null;
-  /** (Σy)² / Σy² over the cycles' contributions y: as many equal ones would say as much (Kish). */
+  /** Kish's effective sample size: (Σy)² / Σy² over the cycles' contributions y. */
   readonly effectiveCycles: number;
   /**
-   * By how much more events plain simulation would need for the same error: its variance per cycle times its events per
-   * cycle over ours, both estimated from the biased cycles. null if nothing was seen.
+   * The factor by which plain simulation would need more events for the same error. It is the ratio of the products of
+   * variance per cycle and events per cycle, both estimated from the biased cycles. Null if no event was observed.
    */
   readonly varianceReduction: number | null;
 }
 
 export interface RareDowntime {
-  /** Share of the calendar. */
+  /** A share of simulated time. */
   readonly unavailability: RareEstimate;
-  /** −log10 of the unavailability; null if nothing was seen. */
+  /** −log10 of the unavailability. Null if no downtime was observed. */
   readonly nines: number | null;
   readonly downtimeSecondsPerYear: number;
   readonly incidentsPerYear: RareEstimate;
 }
 
 /**
- * `few-effective-cycles`: fewer than 100 for the unavailability, so its interval is not to be trusted. `weights-off`: the mean
- * likelihood ratio is not 1 within four standard errors. `cycles-cut-off`: some did not come to rest in time.
+ * `few-effective-cycles`: fewer than 100 for the unavailability, so its interval is unreliable. `weights-off`: the mean
+ * likelihood ratio is not 1 within four standard errors. `cycles-cut-off`: some cycles did not become idle in time.
  */
 export type RareEventsWarning = 'few-effective-cycles' | 'weights-off' | 'cycles-cut-off';
 
@@ -35,7 +38,7 @@ export interface RareEventsSummary extends RareDowntime {
   readonly method: 'failure-biasing';
   readonly cycles: number;
   readonly cutOff: number;
-  /** Mean length of a cycle under the plain law, of which up to the first failure. */
+  /** The mean length of a cycle under the original distribution, and its part up to the first failure. */
   readonly cycleSeconds: number;
   readonly restSeconds: number;
   readonly events: number;

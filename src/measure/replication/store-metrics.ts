@@ -1,6 +1,6 @@
 /**
- * The figures of stores that are replicated by a scheme and not by consensus, by name (`stores.<service>.<name>`). Each run has
- * those that its scheme has; a summary has their means over runs.
+ * The metrics of stores that use a replication scheme instead of consensus, named `stores.<service>.<name>`. A run has
+ * those that apply to its scheme, and a summary has their means over runs.
  */
 
 import type { MetricFamily } from '../metric-family.ts';
@@ -30,5 +30,5 @@ export type StoreFigures = Readonly<Partial<Record<StoreFigure, number>>>;
 
 export const storeFamily: MetricFamily = scalarFamily({ section: 'stores', metrics: STORE_METRICS });
 
-/** Means over the runs that have the figure. */
+/** Means over the runs that have the metric. */
 export type StoreSummary = Readonly<Partial<Record<StoreFigure, MeanOverRuns>>>;

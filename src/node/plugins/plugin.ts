@@ -1,4 +1,4 @@
-/** What a plug-in is, to whoever writes one: `import type { Plugin } from 'fivenines'`. */
+/** The contract of a plug-in: `import type { Plugin } from 'fivenines'`. */
 import type { AlertingRule } from '../../algorithms/alerting/alerting.ts';
 import { registerAlertingRule } from '../../algorithms/alerting/registry.ts';
 import type { AutoscalingAlgorithm } from '../../algorithms/autoscaling/autoscaler.ts';
@@ -28,7 +28,7 @@ import { registerInvariant } from '../../verify/invariants.ts';
 import { registerModel } from '../../verify/linearizability/models.ts';
 import type { SequentialSpecification } from '../../verify/linearizability/sequential-specification.ts';
 
-/** Each adds a thing of its kind, under its name; as often as there are things to add. */
+/** Each function registers one item of its kind under the item's name, and may be called any number of times. */
 export interface PluginRegistries {
   registerConsensus(protocol: ConsensusProtocol): void;
   registerReplication(scheme: ReplicationScheme): void;

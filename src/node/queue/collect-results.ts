@@ -1,6 +1,6 @@
 /**
- * What threads of one machine would make, made by the workers of a queue: the same runs and chunks, so that whoever called goes on
- * as if it had made them itself.
+ * Has the workers of a queue do the work of local threads. They produce the same runs and chunks, so the caller
+ * continues as if it had computed them itself.
  */
 import { performance } from 'node:perf_hooks';
 import { CANARY } from '../../hunt/canary.ts';
@@ -95,7 +95,7 @@ export interface CollectedChunks {
   readonly lost: readonly Failure[];
 }
 
-/** All chunks of a hunt that its journal does not have, into the journal. */
+/** Collects the chunks of a hunt that its journal lacks, and writes them to the journal. */
 export async function collectChunks(options: ChunksOptions, campaign: QueuedCampaign): Promise<CollectedChunks> {
   const { runs, seconds = Number.POSITIVE_INFINITY, journal, signal, onProgress } = options;
   const begin = performance.now();

@@ -1,4 +1,7 @@
-/** Makes pieces of a campaign on threads that stay warm: the thread that has the event loop renews the locks of its chunks. */
+/**
+ * Runs the tasks of a campaign on long-lived worker threads, so that the main thread is free to renew the locks of its
+ * chunks.
+ */
 import { CANARY } from '../../hunt/canary.ts';
 import { compareModule } from '../compare/compare-all.ts';
 import type { CompareAnswer, CompareTask } from '../compare/compare-worker.ts';

@@ -1,4 +1,7 @@
-/** What a shard leaves beside its journal, so that `merge` knows which call it was a share of: shard.json. */
+/**
+ * shard.json: the manifest that a shard writes beside its journal, so that `merge` knows which command it was a part
+ * of.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Build, describeBuild, isSameBuild } from '../build.ts';
@@ -31,7 +34,7 @@ export const writeShardManifest = (folder: string, note: ShardManifest): void =>
 /** Options that may differ from shard to shard, and whether a value follows them. */
 const PER_SHARD: Readonly<Record<string, boolean>> = { shard: true, out: true, jobs: true, resume: false };
 
-/** The words of a call that all its shards have in common. */
+/** The command-line arguments that all shards of a command share. */
 export const commonWords = (words: readonly string[]): string[] => wordsWithout(words, PER_SHARD);
 
 export type ReadShardManifest =
@@ -60,7 +63,10 @@ export interface ShardFolder {
   readonly note: ShardManifest;
 }
 
-/** Why these are not all shards of one call, each reason a sentence. `build`: the one that merges them. */
+/**
+ * Returns the reasons, one sentence each, why these are not the complete shards of one command. `build`: the build that
+ * merges them.
+ */
 export function whyNotWhole(shards: readonly ShardFolder[], build: Build): string[] {
   const [first, ...others] = shards;
   const reasons: string[] = [];

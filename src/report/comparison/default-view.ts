@@ -1,10 +1,10 @@
-/** Where a reader of a comparison begins: with which metric, which chart, which ranking and which trade-off. */
+/** The initial view of a comparison page: its metric, chart, ranking and trade-off. */
 import { isChosen } from '../../compare/axes.ts';
 import type { Comparison, MetricInfo } from '../../compare/comparison.ts';
 import { drawConclusions } from '../../compare/conclusions.ts';
 import type { PageData } from './page-data.ts';
 
-/** What of a comparison the main chart shows. */
+/** The part of a comparison that the main chart shows. */
 export interface View {
   /** Index into the metrics of the page. */
   readonly metric: number;
@@ -27,7 +27,8 @@ const RATIO_FOR_LOG = 30;
 const SHOWN_MAX = 7;
 
 /**
- * Quantities on x, names as lines, the last value of every other axis. `metric`: an index.
+ * Puts a numeric axis on x and a categorical one as lines, and fixes every other axis at its last value. `metric` is an
+ * index.
  */
 export function defaultView(data: PageData, metric: number): View {
   const live = data.axes.flatMap(({ texts }, axis) => (texts.length > 1 ? [axis] : []));
@@ -65,8 +66,8 @@ function shownSeries({ axes, at, rankings }: PageData, metric: number, series: n
 }
 
 /**
- * Which metric a reader sees first: the first one asked for, unless it is the same in every variant and another tells more.
- * An index.
+ * The index of the metric that is shown first: the first one requested, unless it is equal in all variants and another
+ * one is more informative.
  */
 export function defaultMetric(comparison: Comparison): number {
   const answers = drawConclusions(comparison);
@@ -75,8 +76,8 @@ export function defaultMetric(comparison: Comparison): number {
 }
 
 /**
- * Which of a metric's rankings comes first: along the axis that the comparison is about, at the highest of other
- * quantities. An index; undefined where the metric is not ranked.
+ * The index of the ranking that is shown first for a metric: along the comparison's main axis, at the highest value of
+ * other numeric axes. Undefined if the metric is not ranked.
  */
 export function defaultRanking({ question, axes, rankings }: PageData, metric: number): number | undefined {
   const own = rankings.flatMap((ranking, i) => (ranking.metric === metric && ranking.pairs.length > 0 ? [i] : []));
@@ -105,8 +106,8 @@ const quantityOf = (name: string): string =>
   name === 'downtime.seconds' ? 'availability.time' : (/^availability\.\w+/.exec(name)?.[0] ?? name);
 
 /**
- * Which two metrics are set against each other first: what it costs and what one gets for it. Undefined with fewer than two
- * quantities that have a better and a worse. `at`: values at which axes of the world are held.
+ * The two metrics that are first plotted against each other: a cost and a benefit. Undefined if fewer than two metrics
+ * have a better direction. `at`: the values at which the axes that describe the environment are fixed.
  */
 export function defaultTradeOff(
   { axes }: Comparison,

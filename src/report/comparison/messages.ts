@@ -1,4 +1,4 @@
-/** What there is to say about a comparison beside its answer. Those that follow another begin with a space. */
+/** The notes that accompany the answer of a comparison. Those that follow another sentence begin with a space. */
 import type { Comparison, Ranking } from '../../compare/comparison.ts';
 import { formatCount } from '../../core/units/format-quantity.ts';
 import { formatFigure } from '../format.ts';
@@ -12,7 +12,7 @@ export function countVariants({ variants }: Pick<Comparison, 'variants'>): strin
   return `${formatCount(variants.length)} variants, ${most === 1 && least === 1 ? 'one seed' : `${range} ${most === 1 ? 'seed' : 'seeds'} each`}`;
 }
 
-/** What stands behind places and differences, and how sure they are. */
+/** Explains how ranks and differences are determined, and their confidence. */
 export function judgedSentence({ metrics, seeds }: Pick<Comparison, 'metrics' | 'seeds'>): string {
   if (seeds.length < 2) return 'One seed cannot show which differences are real: use more with --runs.';
   const asked = metrics.filter((metric) => metric.asked).length;
@@ -26,7 +26,10 @@ export function judgedSentence({ metrics, seeds }: Pick<Comparison, 'metrics' | 
 /** From this difference on, who answers least may look fastest. */
 const DIFFERENCE_WORTH_SAYING = 0.01;
 
-/** Where latencies were asked for and variants answer different shares of their calls. Begins with a space; empty elsewhere. */
+/**
+ * A note for when latencies are compared and the variants answer different shares of their calls. It begins with a
+ * space, and is empty otherwise.
+ */
 export function answeredSentence({ metrics, variants }: Pick<Comparison, 'metrics' | 'variants'>): string {
   const answered = metrics.findIndex(({ name }) => name === 'availability.requests');
   if (answered < 0 || !metrics.some(({ name, asked }) => asked && name.startsWith('latency.'))) return '';
@@ -45,7 +48,7 @@ export function answeredSentence({ metrics, variants }: Pick<Comparison, 'metric
 /** More would be a list that nobody reads. */
 const NAMES_MAX = 3;
 
-/** Which variants miss what the file expects, or leave it undecided: a sentence for each such expectation. */
+/** One sentence for each expectation that some variants fail or leave undecided. */
 export const missedSentences = ({ expectations, variants }: Comparison): string[] =>
   expectations.flatMap(({ expression, missedBy, undecidedBy = [] }) => [
     ...(missedBy.length > 0 ? [`${expression} is missed by ${variantNames(variants, missedBy)}.`] : []),
@@ -81,8 +84,8 @@ export function withheldVariantNotes({ metrics, variants, expectations }: Compar
 const REDUCTION_WORTH_SAYING = 1.1;
 
 /**
- * What common random numbers bring: the median over all pairs of which both vary. Begins with a space; empty if there are
- * none.
+ * The benefit of common random numbers, as the median over all pairs in which both variants vary. It begins with a
+ * space, and is empty if there are no such pairs.
  */
 export function pairingSentence(rankings: readonly Pick<Ranking, 'pairs'>[]): string {
   const reductions = rankings

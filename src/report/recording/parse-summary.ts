@@ -1,4 +1,4 @@
-/** What was made of a recorded file, line by line: which columns, which clock, which rows were left out and why. */
+/** Summarizes how a recorded file was parsed: its columns, its clock, and which rows were omitted and why. */
 import { DAY, type Micros, SECOND } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import { dateFromDays } from '../../scenario/files/recording/parse-date.ts';
@@ -56,7 +56,7 @@ const timeWords = (understood: Understood): string => {
   }
 };
 
-/** Why rows do not count, with how many they are. */
+/** The reasons for which rows were omitted, with their counts. */
 export const leftOut = ({
   understood,
   reading: { where = {} },

@@ -148,9 +148,8 @@ const find = (tree: TreeNode, path: Ineffective['path']): TreeNode | undefined =
   }, tree);
 
 /**
- * Warns of settings without effect: legal, and meant to do something. Each rule says where one would stand and why it would
- * be idle; whether it stands there is looked up here. What a single value cannot mean at all is an error where it is
- * decoded.
+ * Warns of settings that are valid but have no effect. Each rule gives the path of such a setting and the reason; this
+ * function checks whether the file contains it. A value that is invalid on its own is an error during decoding instead.
  */
 export const warnOfIneffectiveSettings = (scenario: Scenario, tree: TreeNode, reporter: Reporter) => {
   for (const { path, why } of RULES.flatMap((rule) => rule(scenario))) {

@@ -1,11 +1,14 @@
-/** Where nodes stand, as counts by rack: small whatever the counts are, so that sizes can be judged before expanding. */
+/**
+ * The locations of nodes, as counts by rack. The layout is small for any node count, so sizes can be checked before it
+ * is expanded.
+ */
 import { attempted } from '../decode/shape.ts';
 import type { TopologyDraft, ZoneDraft } from '../format/topology-shape.ts';
 import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { TreeNode } from '../yaml/tree.ts';
 
-/** Nodes that stand in one rack. */
+/** The nodes of one rack. */
 export interface Stand {
   readonly region: string;
   readonly zone: string;

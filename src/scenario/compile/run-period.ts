@@ -1,11 +1,11 @@
-/** Calendar times that make no difference: legal, but hardly meant. */
+/** Warns of times outside the run, which are valid but probably unintended. */
 import type { Micros } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';
 
-/** The calendar of a run, which counts from the end of the warm-up. */
+/** The simulated period of a run, counted from the end of the warm-up. */
 export interface RunPeriod {
   readonly end: Micros;
 }

@@ -18,7 +18,7 @@ export interface ServiceContext {
   readonly calendar: RunPeriod;
   readonly vocabulary: Vocabulary;
   readonly reporter: Reporter;
-  /** Of all services of the file, by name; null for one that did not decode. */
+  /** The formats of all services in the file, by name; null for a service that did not decode. */
   readonly formats: ReadonlyMap<string, ServiceFormat | null>;
 }
 

@@ -1,4 +1,4 @@
-/** What a topology defines, by name, and what is meant by nodes and zones that the rest of the file names. */
+/** Indexes a topology by name, and resolves the node and zone expressions in the rest of the file. */
 
 import type { NodePlan } from '../../cluster/topology.ts';
 import { nearestName } from '../../core/nearest-name.ts';
@@ -20,7 +20,7 @@ export interface TopologyIndex extends Layout {
   readonly ofServices?: ReadonlyMap<string, readonly NodeId[]>;
 }
 
-/** What a topology defines, by name: what every reference in the rest of the file is checked against. */
+/** Indexes a topology by name. Every reference in the rest of the file is checked against this index. */
 export const indexTopology = (layout: Layout, nodes: readonly NodePlan[]): TopologyIndex => ({
   ...layout,
   nodes,
@@ -109,8 +109,8 @@ const selectNode = (part: Part, places: TopologyIndex, reporter: Reporter): read
 };
 
 /**
- * Which nodes an expression in `services` means: `n1`, `n1..n5`, `zone a`, `rack a/r1`, `region eu`, `nodes of web`,
- * `all nodes`. In the order written, each once; what is unknown or repeated is reported.
+ * Resolves a node expression in `services`: `n1`, `n1..n5`, `zone a`, `rack a/r1`, `region eu`, `nodes of web`, `all
+ * nodes`. Returns each node once, in the order written, and reports unknown or repeated names.
  */
 export const selectNodes = (
   written: readonly ScalarNode[],
@@ -160,8 +160,8 @@ const selectOne = (written: ScalarNode, places: Layout, reporter: Reporter): rea
 };
 
 /**
- * Which zones `from` of a client means: `each zone`, `zone a`, `a`, `region eu`, or a list of them. In the order written,
- * each once; everything where nothing is written.
+ * Resolves the `from` of a client: `each zone`, `zone a`, `a`, `region eu`, or a list of them. Returns each zone once,
+ * in the order written. Default: all zones.
  */
 export const selectZones = (
   written: readonly ScalarNode[] | undefined,

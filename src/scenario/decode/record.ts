@@ -120,7 +120,7 @@ export const decodeDefault = <T>(
   };
 };
 
-/** One key of a record: its shape, what it is for, and what holds where it is absent. */
+/** One key of a record: its shape, its description, and its default. */
 export interface Field<T> {
   readonly what: string;
   readonly required: boolean;

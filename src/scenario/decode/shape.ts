@@ -14,10 +14,10 @@ export type JsonSchema = { readonly [keyword: string]: JsonValue };
 export type Definitions = Map<string, JsonSchema>;
 
 export interface Shape<T> {
-  /** What a message says was expected: `a duration such as 150ms`. */
+  /** A description of valid input for messages: `a duration such as 150ms`. */
   readonly what: string;
   schema(definitions: Definitions): JsonSchema;
-  /** Undefined when it does not decode, which has then been reported. */
+  /** Returns undefined if the node does not decode, after reporting the problem. */
   decode(node: TreeNode, reporter: Reporter): T | undefined;
 }
 

@@ -16,7 +16,7 @@ import { lineSource } from './table/table.ts';
 
 export interface ArrivalsContext {
   readonly readFile: ReadFile | undefined;
-  /** Read before, by how they are read. */
+  /** A cache of recordings that were already read, keyed by how they were read. */
   readonly recordings: Map<string, Recording>;
   readonly calendar: RunPeriod;
   readonly reporter: Reporter;

@@ -1,8 +1,8 @@
-/** What the parser is given: texts, never paths of its own. Reading files is up to whoever calls. */
+/** The parser's input is text. It never opens a file itself; the caller supplies a function that does. */
 
 export type ReadFile = (relativePath: string) => FileText | { readonly ok: false; readonly message: string };
 
-/** A long file comes in pieces, cut anywhere, from the start again each time they are asked for. */
+/** A long file is read in chunks with arbitrary boundaries. Each iteration restarts at the beginning of the file. */
 export type FileText =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: true; readonly pieces: Iterable<string> };
@@ -11,10 +11,10 @@ export type FileText =
 export class UnreadableRest extends Error {}
 
 export interface ScenarioSource {
-  /** Of the file, as messages show it. */
+  /** The file name as messages show it. */
   readonly name: string;
   readonly text: string;
-  /** Of the file's bytes, 64 hex digits. */
+  /** The SHA-256 hash of the file's bytes, 64 hex digits. */
   readonly sha256: string;
   /** Reads a file that the scenario names, relative to the scenario's folder. Without it, none can be named. */
   readonly readFile?: ReadFile;

@@ -1,4 +1,4 @@
-/** How a caller makes its attempts, as far as it differs from what such callers do. */
+/** Prints the settings of a call policy that differ from the caller's defaults. */
 
 import { STANDARD_BUDGET } from '../../algorithms/retry/budgets.ts';
 import type { CallPolicy, HedgeSpec, RetrySpec } from '../../algorithms/retry/call-policy.ts';
@@ -9,7 +9,7 @@ import { hedgeShape } from '../format/call-policy-shape.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';
 import { differing, type Mapping, mapping, unlessEmpty, type Written } from './yaml-layout.ts';
 
-/** Of all services, by name. */
+/** The kind of every service, by name. */
 export type ServiceKinds = ReadonlyMap<string, ServiceSpec['kind']>;
 
 const duration = (value: number): string => printQuantity('duration', value);

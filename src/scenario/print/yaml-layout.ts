@@ -1,11 +1,11 @@
-/** From what is to be written to YAML: collections in brackets where they fit on a line, indented lines where not. */
+/** Lays out YAML. Collections use flow style if they fit on one line, and block style otherwise. */
 
 import { printText } from './print-text.ts';
 
 const WIDTH = 120;
 const STEP = '  ';
 
-/** On one line. */
+/** Formats a value in flow style, on one line. */
 export const inBrackets = (written: Written): string => {
   if (typeof written === 'string') return written;
   if ('fields' in written) {
@@ -47,7 +47,7 @@ export const layOutSection = (key: string, value: Exclude<Written, string>): str
   ...linesBelow(value, STEP),
 ];
 
-/** Whether two pieces of plain data are equal. A key that is undefined is as good as absent. */
+/** Whether two plain data values are deeply equal. An undefined key counts as absent. */
 export const same = (a: unknown, b: unknown): boolean => {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return Object.is(a, b);
   if (Array.isArray(a) !== Array.isArray(b)) return false;
@@ -55,7 +55,7 @@ export const same = (a: unknown, b: unknown): boolean => {
   return [...new Set([...Object.keys(left), ...Object.keys(right)])].every((key) => same(left[key], right[key]));
 };
 
-/** What `value` is written as; undefined where it is the `standard` one, which needs no mention. */
+/** Writes `value`, or returns undefined if it equals the default, `standard`. */
 export const differing = <T>(value: T, standard: T, write: (value: T) => Written): Written | undefined =>
   same(value, standard) ? undefined : write(value);
 
@@ -76,14 +76,14 @@ export type Written = string | readonly Written[] | Mapping | BlockSequence;
 
 export type WrittenField = readonly [key: string, value: Written];
 
-/** Without what is undefined. */
+/** Creates a mapping, omitting undefined values. */
 export const mapping = (...fields: readonly (readonly [key: string, value: Written | undefined])[]): Mapping => ({
   fields: fields.filter((entry): entry is WrittenField => entry[1] !== undefined),
 });
 
-/** Undefined for a mapping of nothing. */
+/** Returns undefined for an empty mapping. */
 export const unlessEmpty = (written: Mapping): Mapping | undefined =>
   written.fields.length === 0 ? undefined : written;
 
-/** One item stands for itself. */
+/** Writes a single item as a scalar, and several as a list. */
 export const oneOrMore = (items: readonly string[]): Written => (items.length === 1 ? items[0] : items);

@@ -1,8 +1,8 @@
-/** What is wrong with a scenario and where, as plain data, and as text. */
+/** A problem in a scenario and its location, as plain data and as text. */
 import stringWidth from 'string-width';
 import { replaceHidden } from '../../core/sanitize-text.ts';
 
-/** Closed: programs may switch over it. */
+/** A closed set, so programs may switch over it. */
 export type ProblemCode =
   | 'syntax'
   | 'duplicate-key'
@@ -36,7 +36,7 @@ export interface Problem {
   readonly line: number;
   /** From 1, in UTF-16 code units. */
   readonly column: number;
-  /** Of the marked stretch, within its first line; at least 1. */
+  /** The length of the marked span within its first line; at least 1. */
   readonly length: number;
   /** What is wrong, in one sentence without a full stop. */
   readonly message: string;
@@ -47,7 +47,7 @@ export interface Problem {
   readonly sourceLine: string;
 }
 
-/** A problem before it has a place: what `messages.ts` makes. */
+/** A problem without a location, as `messages.ts` creates it. */
 export type Sentence = Pick<Problem, 'code' | 'message' | 'expected' | 'suggestion'>;
 
 /** Columns of a quoted line that are shown; longer lines are cut around the mark. */

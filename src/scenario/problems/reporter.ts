@@ -1,4 +1,4 @@
-/** Collects problems and warnings; every reader and decoder of the scenario floor reports here and carries on. */
+/** Collects problems and warnings. Every reader and decoder of the scenario layer reports here and continues. */
 import type { Problem, Sentence } from './problem.ts';
 import { lineText, positionAt, type Span } from './source-text.ts';
 

@@ -6,11 +6,11 @@ export interface SourceText {
   readonly text: string;
   /** Offsets at which lines begin, ascending; the first is 0. */
   readonly lineStarts: readonly number[];
-  /** Of an excerpt: the line of the whole text that it begins with, from 1. */
+  /** For an excerpt: the line of the whole text at which it begins, from 1. */
   readonly firstLine?: number;
 }
 
-/** A stretch of a source: offsets in UTF-16 code units, `end` exclusive. */
+/** A range in a source: offsets in UTF-16 code units, `end` exclusive. */
 export interface Span {
   readonly source: SourceText;
   readonly start: number;

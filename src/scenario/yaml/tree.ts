@@ -7,14 +7,14 @@ import type { SourceText, Span } from '../problems/source-text.ts';
 interface NodeBase extends Span {
   /** `services.store.options`, `faults[2]`; empty for the document. */
   readonly path: string;
-  /** The key under which it stands. */
+  /** The key of which this node is the value. */
   readonly key?: ScalarNode;
 }
 
 export interface ScalarNode extends NodeBase {
   readonly type: 'scalar';
   readonly text: string;
-  /** Written without quotes: `null`, `~` and `true` are words only then. */
+  /** The scalar has no quotes. Only then are `null`, `~` and `true` keywords. */
   readonly plain: boolean;
 }
 

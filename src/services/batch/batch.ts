@@ -10,41 +10,41 @@ export interface BatchSpec {
   readonly name: string;
   /** Machines that run tasks. Cores are those of the machine. */
   readonly nodes: readonly NodeId[];
-  /** Bytes on each of `nodes`. */
+  /** The memory of each of `nodes`, in bytes. */
   readonly memory: readonly number[];
   /** Name of the scheduling algorithm in its registry. */
   readonly scheduler: string;
   readonly options: ParameterValues;
-  /** Second copies of tasks that take long; the first to end counts. Absent: none. */
+  /** Speculative copies of slow tasks; the first copy to finish counts. Absent: none. */
   readonly speculation?: SpeculationSpec;
 }
 
 export interface SpeculationSpec {
   /** A task is a straggler when it has run for this many times the median of its job's finished tasks. */
   readonly slowerThan: number;
-  /** Of a job's tasks, in 0..1, that must be finished before. */
+  /** The share of a job's tasks, in 0..1, that must have finished before a copy starts. */
   readonly finishedShare: number;
-  /** Of a job's tasks, in 0..1, that may have a copy. */
+  /** The share of a job's tasks, in 0..1, that may have a copy. */
   readonly maxShare: number;
 }
 
-/** A job as it is handed in. */
+/** A job as it is submitted. */
 export interface SubmittedJob {
   readonly jobClass: string;
   readonly user: string;
   readonly priority: number;
-  /** Of each task: whole cores, and bytes. */
+  /** The resources of each task: whole cores, and bytes of memory. */
   readonly cores: number;
   readonly memory: number;
   /** All tasks start together or none. */
   readonly gang: boolean;
-  /** Failures of one task that end the job. */
+  /** The number of failures of one task that fails the job. */
   readonly maxFailures: number;
-  /** From now to the end wanted; Infinity for none. */
+  /** The time from now by which the job should finish; Infinity for no deadline. */
   readonly deadline: Micros;
-  /** Of each task, on a machine of nominal speed: the same wherever and however often it runs. */
+  /** The runtime of each task on a machine of nominal speed. It is the same on every machine and in every attempt. */
   readonly runtimes: readonly Micros[];
-  /** How many times as long an attempt takes; attempts are numbered from 0. The same in every run of a seed. */
+  /** The slowdown factor of an attempt, numbered from 0. It is the same in every run of a seed. */
   stretch(task: number, attempt: number): number;
 }
 

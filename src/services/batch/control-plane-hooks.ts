@@ -1,4 +1,7 @@
-/** What a control plane does for a batch cluster: its scheduler is told who is silent and who is gone, and starts tasks anew itself. */
+/**
+ * Connects a batch cluster to the control plane. Its scheduler is told which machines are silent or gone, and restarts
+ * their tasks itself.
+ */
 import type { Batch } from '../batch/install-batch.ts';
 import type { ManagedService } from '../control-plane/managed-service.ts';
 

@@ -1,4 +1,4 @@
-/** Puts a batch cluster onto its machines: an executor on each, and their manager on a machine of its own. */
+/** Installs a batch cluster: an executor on each of its machines, and the manager on a separate machine. */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { schedulingAlgorithms } from '../../algorithms/scheduling/registry.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
@@ -11,24 +11,26 @@ import { BatchManager, type TaskCounts } from './batch-manager.ts';
 import { createBatchObserver } from './batch-observer.ts';
 import { createExecutor } from './executor.ts';
 
-/** A batch cluster as those who submit jobs, faults and observers know it. A `ServiceView` (faults/world.ts), too. */
+/** A batch cluster as job submitters, faults and observers see it. It is also a `ServiceView` (faults/world.ts). */
 export interface Batch {
   readonly name: string;
   readonly spec: BatchSpec;
-  /** From the boot on. */
+  /** May be called any time after the boot. */
   submit(job: SubmittedJob): void;
   tasks(): TaskCounts;
-  /** What a control plane says of one of its machines: see `BatchManager`. */
+  /** Reports whether the control plane hears from one of the machines. See `BatchManager`. */
   setHeard(node: NodeId, heard: boolean): void;
   giveUp(node: NodeId): void;
-  /** Nothing new starts on one of its machines. The answer, called once while that is off, ends it. */
+  /**
+   * Starts no new tasks on the machine until the returned function is called. Call it once, while the machine is off.
+   */
   vacate(node: NodeId): () => void;
-  /** What runs there is stopped and started elsewhere. */
+  /** Stops the tasks on the machine and restarts them elsewhere. */
   evict(node: NodeId): void;
   isEmpty(node: NodeId): boolean;
   /** Its machines. */
   replicas(): readonly NodeId[];
-  /** It has none that could fail. */
+  /** A batch cluster has no leader that could fail. */
   leader(): undefined;
 }
 

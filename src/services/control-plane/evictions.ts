@@ -1,12 +1,13 @@
 /**
- * When silent machines are given up, after Kubernetes' node lifecycle controller (`handleDisruption`): `evictAfter` later, unless too
- * much looks broken. Where much of a zone is silent, the time of its machines begins to run more slowly, or in a small zone not at all.
+ * Decides when unreachable machines are evicted, following Kubernetes' node lifecycle controller (`handleDisruption`).
+ * A machine is evicted after `evictAfter`, unless too many machines look broken. If much of a zone is unreachable, its
+ * evictions slow down, and in a small zone they stop.
  */
 import type { Environment } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
 import type { PlatformRules } from './platform.ts';
 
-/** What a control plane takes a machine for. `well`: as far as anybody knows. */
+/** The control plane's view of a machine. `well`: no failure has been detected. */
 export type MachineStatus = 'well' | 'silent' | 'gone';
 
 export interface EvictionParts {

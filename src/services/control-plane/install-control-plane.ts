@@ -1,6 +1,6 @@
 /**
- * Puts a control plane onto its machine, and an agent onto each machine that it watches over. It publishes `suspicion`: a
- * machine that is silent is `suspected`, one that is gone has `failed`.
+ * Installs a control plane on its machine, and an agent on each machine that it monitors. It publishes `suspicion`
+ * observations: a silent machine is `suspected`, and one that is gone has `failed`.
  */
 
 import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
@@ -25,21 +25,24 @@ export const CONTROL_PLANE = 'control-plane';
 export interface ControlPlane {
   /** Its machine. */
   readonly node: NodeId;
-  /** Those that it watches over. */
+  /** The machines that it monitors. */
   readonly machines: readonly NodeId[];
-  /** Undefined for a machine that it does not watch over. */
+  /** Undefined for a machine that it does not monitor. */
   status(node: NodeId): MachineStatus | undefined;
-  /** Decides that a machine is gone, whoever found that out. What ran there is wanted there no more. */
+  /** Declares a machine gone, regardless of what detected the failure. Its work should no longer run there. */
   giveUp(node: NodeId): void;
-  /** Starts elsewhere what is missing, as far as there is room. */
+  /** Restarts missing work on other machines, as far as capacity allows. */
   replace(): void;
-  /** Whether it has found out all that it will, should everything stay as it is. */
+  /** Whether it has detected everything that it will detect if nothing else changes. */
   settled(): boolean;
-  /** What it does repeats itself after these times. */
+  /** The periods of its timers. */
   readonly rhythms: readonly Micros[];
-  /** How often machines report, and how late one may be before it is taken to be silent. Absent where a detector says so. */
+  /**
+   * How often machines report, and the timeout after which one counts as silent. Absent if a failure detector decides
+   * that.
+   */
   readonly reports?: { readonly every: Micros; readonly patience: Micros };
-  /** Itself and its machines, where they watch over each other by a failure detector. */
+  /** The group of the control plane and its machines, if they monitor each other with a failure detector. */
   readonly members?: MembershipGroup;
 }
 

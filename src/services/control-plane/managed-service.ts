@@ -1,22 +1,22 @@
 /**
- * A service whose machines the control plane watches over, and what it does about news of them. To decide that a machine is gone
- * and to start elsewhere what ran there are two steps: whoever repairs by rules of its own takes them one by one.
+ * A service whose machines the control plane monitors, and its reactions to changes of their status. Declaring a
+ * machine gone and restarting its work elsewhere are separate steps, so that repair rules can take them separately.
  */
 import type { NodeId } from '../../kernel/observation.ts';
 
 export interface ManagedService {
   readonly nodes: readonly NodeId[];
-  /** Nothing is heard of it: no requests and no new work go there. */
+  /** The machine is unreachable, so it gets no requests and no new work. */
   silent(node: NodeId): void;
-  /** It is gone: what runs there is wanted there no more, and is stopped if it is heard again. */
+  /** The machine is gone. Its work should no longer run there, and is stopped if the machine comes back. */
   gone(node: NodeId): void;
-  /** Starts elsewhere what is missing, as far as there is room. */
+  /** Restarts missing work on other machines, as far as capacity allows. */
   replace(): void;
-  /** It is heard again. */
+  /** The machine is reachable again. */
   back(node: NodeId): void;
 }
 
-/** Machines that are watched over for the sake of whoever repairs them: what runs there runs nowhere else. */
+/** Machines that are monitored only so that they can be repaired. Their work cannot run elsewhere. */
 export const watchedOnly = (nodes: readonly NodeId[]): ManagedService => ({
   nodes,
   silent() {},

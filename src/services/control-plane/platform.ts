@@ -1,14 +1,14 @@
 /**
- * What a platform does about machines that fall silent: how often they report, how long silence is borne, and how long it takes
- * from there until what ran on them is started elsewhere.
+ * How a platform handles unreachable machines: how often machines report, how long it tolerates silence, and how long
+ * it then waits before it restarts their work elsewhere.
  */
 import type { AlgorithmChoice, Parameter, Parameters, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { DetectorSpec } from '../membership/membership.ts';
 
-/** Who watches over machines: a platform with its rules. Plain data. */
+/** The control plane: a platform and its options. Plain data. */
 export interface ControlPlaneSpec extends AlgorithmChoice {
-  /** Says who is silent, in place of the platform's own heartbeats; absent: these. */
+  /** A failure detector that replaces the platform's own heartbeats. Absent: the heartbeats are used. */
   readonly detection?: DetectorSpec;
 }
 

@@ -1,8 +1,8 @@
 /**
- * How many machines of a service may be out at a time, whatever the reason. Those that have failed by themselves, that are
- * being released to or have not caught up count as well. A machine is never held up by what is wrong with itself: the work
- * on it may be the cure. Nor is one whose server has not worked for long, whatever else is out: nothing is lost with it
- * (kubernetes#72320).
+ * Limits how many machines of a service may be unavailable at a time, for any reason. Machines that have failed, are
+ * being updated by a release or have not caught up all count. A machine's own unavailability never blocks its
+ * maintenance, which may be the repair. A machine whose server has long been broken is never blocked either, because
+ * taking it down costs nothing (kubernetes#72320).
  */
 
 import { shareOf } from '../../core/maths/share-of.ts';
@@ -14,9 +14,9 @@ export interface Disrupted {
   readonly name: string;
   readonly nodes: readonly NodeId[];
   isWell(node: NodeId): boolean;
-  /** Nobody would miss it there, nor soon. Absent: nowhere. */
+  /** Whether the service gets no use from the node, now or soon. Absent: false for all nodes. */
   isHopeless?(node: NodeId): boolean;
-  /** Takes note of how things are. */
+  /** Records the current state. */
   look?(): void;
 }
 

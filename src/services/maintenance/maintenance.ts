@@ -1,4 +1,4 @@
-/** Work on machines that is planned, such as a new kernel for all of them: plain data. */
+/** Planned maintenance of machines, such as a kernel update on all of them: plain data. */
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
@@ -19,19 +19,24 @@ export interface MaintenanceSpec {
   readonly takes: DistributionSpec;
   readonly order: keyof typeof MAINTENANCE_ORDERS;
   /**
-   * The disruption budget: of each service, so many of its machines may be out at a time, whatever the reason; a share is
-   * rounded up. `as-listed` looks at its own machines only.
+   * The disruption budget: how many machines of each service may be unavailable at a time, for any reason. A share is
+   * rounded up. `as-listed` counts only its own machines.
    */
   readonly unavailable: ServerAmount;
-  /** Tasks of batch clusters have so long to end, then they are started elsewhere; Infinity: they are waited for. */
+  /**
+   * The time that batch tasks get to finish before they are restarted elsewhere. Infinity: maintenance waits for them.
+   */
   readonly grace: Micros;
-  /** Of the cores, as in `MachineSpec`, from then on; absent: as before. */
+  /** The speed of the cores afterwards, as in `MachineSpec`. Absent: unchanged. */
   readonly speed?: number;
   /**
-   * What the machines get meanwhile: a version of the protocol that a store on them is replicated by. It is finalized once
-   * all its replicas run it, unless it is to be rolled back.
+   * A protocol version to install for the store that runs on these machines. It is finalized once all replicas run it,
+   * unless a rollback is planned.
    */
   readonly version?: string;
-  /** Calendar time at which that is rolled back: nobody gets the version any more, and who has it gets the former one. */
+  /**
+   * The simulated time of a rollback. No more machines get the version from then on, and those that have it return to
+   * the previous one.
+   */
   readonly rollback?: Micros;
 }

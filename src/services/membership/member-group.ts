@@ -1,6 +1,6 @@
 /**
- * The members of a group while they live: each hosts a failure detector. Their messages go over the network and wait for the CPU,
- * while their timers do not: on a slow machine answers come late, as they do in reality.
+ * The running members of a group, each of which hosts a failure detector. Their messages cross the network and wait for
+ * the CPU, but their timers do not. A slow machine therefore answers late, as it does in reality.
  */
 import type { Detector, DetectorEnvironment, Watchfulness } from '../../algorithms/detection/detector.ts';
 import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
@@ -14,18 +14,18 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { MembershipSpec } from './membership.ts';
 
-/** A group of members as faults and observers know it. A `ServiceView` (faults/world.ts), too. */
+/** A membership group as faults and observers see it. It is also a `ServiceView` (faults/world.ts). */
 export interface MembershipGroup {
   readonly name: string;
   readonly spec: MembershipSpec;
   replicas(): readonly NodeId[];
-  /** It has none. */
+  /** A membership group has no leader. */
   leader(): undefined;
-  /** Of the member on that node; see `Detector`. undefined also where none runs. */
+  /** The quiescence of the member on that node, see `Detector`. Also undefined if no member runs there. */
   quiescence(node: NodeId): Watchfulness | undefined;
-  /** Whether the member on `by` holds the one on `node` for failed. */
+  /** Whether the member on `by` has marked the member on `node` as failed. */
   convicts(by: NodeId, node: NodeId): boolean;
-  /** Told of every message that a member sends, with its size; must not influence anything. */
+  /** Calls `sent` for every message that a member sends, with its size. The callback must not influence the run. */
   watchTraffic(sent: (time: Micros, bytes: number) => void): void;
 }
 

@@ -1,4 +1,4 @@
-/** A group of members that watch over each other: plain data. */
+/** A group of members that monitor each other: plain data. */
 
 import type { Transport } from '../../cluster/topology.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
@@ -19,7 +19,7 @@ export interface DetectorSpec {
 export interface MembershipSpec extends DetectorSpec {
   readonly kind: 'membership';
   readonly name: string;
-  /** One member on each. */
+  /** The nodes, each of which runs one member. */
   readonly nodes: readonly NodeId[];
 }
 

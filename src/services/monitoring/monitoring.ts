@@ -1,28 +1,28 @@
-/** Who watches the services, and what makes somebody look: plain data. */
+/** The monitoring system and its alerts: plain data. */
 import type { AlertTiming } from '../../algorithms/alerting/alert-states.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 
 export interface MonitoringSpec {
-  /** How often machines and services are asked for their figures. */
+  /** How often the metrics of machines and services are scraped. */
   readonly scrapeInterval: Micros;
-  /** From there to where alerts are evaluated. */
+  /** The delay from a scrape until its samples reach alert evaluation. */
   readonly delay: Micros;
   readonly evaluationInterval: Micros;
-  /** Share of the requests that are to be answered over `period`. */
+  /** The target share of successful requests over `period`. */
   readonly objective: number;
   readonly period: Micros;
-  /** Share of the error budget from which on an incident is worth a page. */
+  /** The share of the error budget at which an incident becomes worth a page. */
   readonly significant: number;
   readonly alerts: readonly AlertSpec[];
 }
 
 export interface AlertSpec extends AlertTiming {
   readonly name: string;
-  /** In the registry of `algorithms/alerting/`. */
+  /** The name of the rule in the registry of `algorithms/alerting/`. */
   readonly rule: string;
   readonly options: ParameterValues;
-  /** Absent: every service, each by itself. */
+  /** Absent: the alert applies to each service separately. */
   readonly service?: string;
   readonly severity: 'page' | 'ticket';
 }

@@ -1,13 +1,15 @@
 /**
- * What the monitoring system has collected of one service, sample by sample, as its rules may ask for it. Requests are
- * counted at their callers (clients and the servers of pools), when they end: a call that times out has failed by then, and not before.
+ * The samples that the monitoring system has collected for one service, and the queries that rules run on them.
+ * Requests are counted at their callers (clients and the servers of pools), when they end: a call that times out has
+ * failed by then, and not before.
  *
- * As in Prometheus, a rate has no value unless its window holds two samples (`extrapolatedRate` in promql/functions.go), and a sample
- * on the window's left edge is outside it. This applies to errors, requests, latencies and utilization.
+ * As in Prometheus, a rate has no value unless its window holds two samples (`extrapolatedRate` in
+ * promql/functions.go), and a sample on the window's left edge is outside it. This applies to errors, requests,
+ * latencies and utilization.
  *
- * Skipped calendar is at rest. Counters go on in it as they were credited. How hard servers work and how long answers take
- * is in it as it was when nothing had befallen the cluster either: so samples of such *calm* time stand for all that was skipped
- * since, and only others leave a window when their time is over.
+ * The cluster is idle in skipped time, and counters advance by the extrapolated requests. Utilization and latency are
+ * then the same as in *calm* time, that is, simulated time without a disturbance. Calm samples therefore represent all
+ * time skipped since, and only other samples expire from a window.
  */
 
 import type { MonitoredService } from '../../algorithms/alerting/alerting.ts';
@@ -26,15 +28,15 @@ import { type KnownHistory, RequestHistory } from './request-history.ts';
 
 export interface MonitoredTarget {
   readonly name: string;
-  /** What calls to it say that they are for: its shards, if it has any. */
+  /** The names under which it is called: those of its shards, if it has any. */
   readonly calledAs: readonly string[];
   /** All machines that it may ever use. */
   readonly nodes: readonly NodeId[];
-  /** Machines that are to answer now. */
+  /** The machines that should answer scrapes now. */
   machines(): readonly NodeId[];
   /** Servers that take requests now; absent: machines that answer. */
   ready?(): number;
-  /** Request-microseconds that requests have waited so far; absent: what its machines say of their run queues. */
+  /** The total queueing time so far, in request-microseconds. Absent: that of the run queues of its machines. */
   waited?(): number;
   /** Its requests before monitoring began. Absent for a canary, which has had none. */
   readonly history?: KnownHistory;

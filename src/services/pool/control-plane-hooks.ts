@@ -1,4 +1,7 @@
-/** What a control plane does for a pool: service discovery by what it hears, and servers where machines are free. */
+/**
+ * Connects a pool to the control plane, which lists the reachable machines in service discovery and starts replacement
+ * servers on free machines.
+ */
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { ManagedService } from '../control-plane/managed-service.ts';

@@ -1,6 +1,7 @@
 /**
- * How callers hear of changes in service discovery: at once, or through a control plane, which may be down or cut off from some.
- * These keep the list that they have, and hear of what has changed when it reaches them again.
+ * Delivers service discovery updates to callers, either at once or through a control plane. While the control plane is
+ * down or partitioned from a caller, the caller keeps its old list, and it gets the changes when the control plane
+ * reaches it again.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { SECOND } from '../../core/time.ts';
@@ -11,9 +12,9 @@ const RECONNECT_INTERVAL = SECOND;
 
 /** The control plane as a pool sees it. */
 export interface UpdateChannel {
-  /** Whether it runs: nothing is scaled without it. */
+  /** Whether the control plane is running. The pool cannot scale without it. */
   works(): boolean;
-  /** Whether it can tell this caller something now. */
+  /** Whether the control plane can reach this caller now. */
   reaches(caller: ProcessId): boolean;
 }
 
@@ -23,7 +24,7 @@ export interface DiscoveryUpdates {
   tell(server: number): void;
 }
 
-/** `channel`: undefined where everybody hears at once. */
+/** `channel` returns undefined if all callers get updates at once. */
 export function createDiscoveryUpdates(kernel: Kernel, channel: () => UpdateChannel | undefined): DiscoveryUpdates {
   const listeners = new Map<ProcessId, (server: number) => void>();
   /** By caller: the servers of which it has not heard. */

@@ -1,4 +1,4 @@
-/** What callers and the servers of a pool say to each other. */
+/** The messages between callers and the servers of a pool. */
 import type { Message } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';

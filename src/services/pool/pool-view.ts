@@ -7,11 +7,11 @@ import type { PoolOutcome } from './caller/pool-call.ts';
 import type { PoolSpec } from './pool.ts';
 import type { ServerFailure } from './pool-messages.ts';
 
-/** A place where a server of the pool may run. They are numbered from 0, in the order of `PoolSpec.nodes`. */
+/** A slot in which a server of the pool may run. Slots are numbered from 0, in the order of `PoolSpec.nodes`. */
 export interface ServerPlace {
   readonly process: ProcessId;
   readonly node: NodeId;
-  /** Of the machine: `n1`. */
+  /** The name of the machine: `n1`. */
   readonly name: string;
   readonly zone: string;
   readonly weight: number;
@@ -51,28 +51,31 @@ export interface PoolView {
   readonly trafficSplit?: TrafficSplit;
   /** Absent: failed calls carry no evidence. */
   readonly diagnosis?: PoolDiagnosis;
-  /** Theirs: all that a request needs to know. */
+  /** The process of each server, which is all that a request needs. */
   readonly processes: readonly ProcessId[];
   /**
-   * Whether service discovery lists it: started, ready, and not told to stop. A crash does not take a server off the
-   * list; that is for health checks and ejection to find out.
+   * Whether service discovery lists the server: it is started, ready and not told to stop. A crash does not remove it
+   * from the list; health checks and outlier ejection must detect that.
    */
   listed(server: number): boolean;
   /**
-   * Calls back at once whenever `listed` of a server changes. Callers add their own `discovery` delay. A caller that is
-   * started anew asks again: of one process, only the last to ask is called back.
+   * Calls back at once whenever `listed` changes for a server. Callers add their own `discovery` delay. A restarted
+   * caller subscribes again, which replaces the previous callback of its process.
    */
   onListed(caller: ProcessId, changed: (server: number) => void): void;
   /** Requests at the server now, waiting and in progress; 0 while it is down. */
   load(server: number): number;
-  /** To be told of every call; says when that is on the calendar. */
+  /** Must be called for every call. Returns the current simulated time. */
   called(): Micros;
-  /** The call made then has had its answer: what goodput counts, whatever it took to get it. */
+  /** The call made at `madeAt` was answered. It counts as goodput, however many attempts it took. */
   answered(madeAt: Micros): void;
   /** A call has ended without an answer. */
   unanswered?(): void;
-  /** Of all balancers in front of this pool, the share in a zone; 0..1. */
+  /** The share of this pool's balancers that are in a zone, in 0..1. */
   balancerShare(zone: string): number;
-  /** A balancer that wants to hear of idle servers (`PoolIdle`) lives in this process. Said at every start of it. */
+  /**
+   * Registers a process whose balancer wants to be notified of idle servers (`PoolIdle`). Called at every start of the
+   * process.
+   */
   addCaller(process: ProcessId): void;
 }

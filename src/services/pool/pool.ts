@@ -15,7 +15,7 @@ export interface PoolSpec {
   readonly name: string;
   /** Machines that may run a server, one each. `initial` of them have one at the start (`placement.ts`). */
   readonly nodes: readonly NodeId[];
-  /** For balancers that count them, in the order of `nodes`; above 0. */
+  /** The weights for balancers that use them, in the order of `nodes`; above 0. */
   readonly weights: readonly number[];
   readonly initial: number;
   readonly transport: Transport;
@@ -24,7 +24,7 @@ export interface PoolSpec {
    * attempt and for every balancer (common random numbers).
    */
   readonly serviceTime: DistributionSpec;
-  /** What a server adds to it, drawn anew for every attempt: pauses, cache misses. Absent: nothing. */
+  /** Extra time that a server may add, drawn for every attempt, as for pauses and cache misses. Absent: none. */
   readonly hiccup?: { readonly chance: number; readonly time: DistributionSpec };
   /** Requests in progress at once on a server, computing or waiting for services that it calls; others queue. */
   readonly concurrency: number;
@@ -33,16 +33,19 @@ export interface PoolSpec {
   readonly shedding?: SheddingSpec;
   /** Drops queued requests whose caller has given up by now. */
   readonly dropExpired: boolean;
-  /** After its start a server is ready after `readiness` and takes `1 + slowdown` times as long at first, linearly less until `length` is over. */
+  /**
+   * A server is ready `readiness` after its start. Requests then take `1 + slowdown` times as long at first, and the
+   * slowdown falls linearly to 0 over `length`.
+   */
   readonly startUp: { readonly readiness: DistributionSpec; readonly length: Micros; readonly slowdown: number };
-  /** How long a server that is to stop finishes what it has, without new requests. */
+  /** How long a stopping server may finish its requests, while it accepts no new ones. */
   readonly drain: Micros;
-  /** Made in this order, after the computing, while the request is in progress. */
+  /** Downstream calls, made in this order after the CPU work, while the request is in progress. */
   readonly calls: readonly CallSpec[];
   readonly routing: RoutingSpec;
   readonly scaling?: ScalingSpec;
   readonly releases: readonly ReleaseSpec[];
-  /** US dollars for a machine that is on; where there is an autoscaler, its node pools say so instead. */
+  /** US dollars per hour for a machine that is on. With an autoscaler, the prices of its node pools apply instead. */
   readonly pricePerHour: number;
   /** Bytes on the wire beside the headers. */
   readonly requestBytes: number;
@@ -55,13 +58,19 @@ export interface QueueSpec {
    * above `target` for `interval` (Nichols & Jacobson, "Controlling queue delay", ACM Queue 10, 2012).
    */
   readonly discipline: DisciplineName;
-  /** Requests that may wait; one more is refused (`lifo`: the oldest; `priority`: the lowest, the latest of equals). */
+  /**
+   * The maximum number of queued requests. Beyond it one request is refused (`lifo`: the oldest; `priority`: the newest
+   * of the lowest priority).
+   */
   readonly limit: number;
   readonly target: Micros;
   readonly interval: Micros;
 }
 
-/** Refuses on arrival what would wait longer than `expectedWait`, by what the server knows of its queue and of past service times. */
+/**
+ * Refuses an arriving request if its estimated wait exceeds `expectedWait`. The server estimates it from its queue and
+ * past service times.
+ */
 export interface SheddingSpec {
   readonly expectedWait: Micros;
   /** Requests of this priority or higher are never shed. */
@@ -72,48 +81,54 @@ export interface RoutingSpec {
   /** Name of the balancing algorithm in its registry. */
   readonly balancer: string;
   readonly options: ParameterValues;
-  /** Balancers on every client machine, each with a share of the requests; servers that call have one each. */
+  /** The number of balancers on each client machine, which share its requests. A server that makes calls has one. */
   readonly instances: number;
-  /** What balancers are told of the load: every `poll`, as it was `propagation` ago. `poll` 0: as it is now. */
+  /**
+   * Balancers learn the servers' load every `poll`, as it was `propagation` earlier. With `poll` 0 they see the current
+   * load.
+   */
   readonly view: { readonly poll: Micros; readonly propagation: Micros };
-  /** Until an instance knows of servers that came or went. */
+  /** The delay until a balancer learns that a server was added or removed. */
   readonly discovery: Micros;
   readonly healthChecks?: HealthCheckSpec;
   readonly outlierEjection?: OutlierEjectionSpec | MaxFailsSpec;
   readonly circuitBreaker?: CircuitBreakerSpec;
-  /** While fewer than this share of the listed servers is available, all of them are. Absent: 0, never. */
+  /** If less than this share of the listed servers is available, all count as available. Default: 0, never. */
   readonly panicThreshold?: number;
   readonly slowStart?: SlowStartSpec;
 }
 
-/** As in Envoy: a new server gets less at first. */
+/** Slow start as in Envoy: a new server gets less traffic at first. */
 export interface SlowStartSpec {
   readonly window: Micros;
-  /** 1: its share grows in a line; more: faster at first. */
+  /** With 1, the server's share grows linearly. With more, it grows faster at first. */
   readonly aggression: number;
-  /** Share of its weight that it has at least, in 0..1. */
+  /** The minimum share of its weight, in 0..1. */
   readonly least: number;
 }
 
-/** Requests of their own, answered at once by a server that is up and ready. */
+/** Active health checks: separate requests that a server answers at once if it is up and ready. */
 export interface HealthCheckSpec {
   readonly every: Micros;
   readonly timeout: Micros;
-  /** In a row. */
+  /** The number of consecutive checks. */
   readonly unhealthyAfter: number;
   readonly healthyAfter: number;
 }
 
-/** As in Envoy: a server that fails again and again gets nothing for `baseTime` × how often that happened. */
+/**
+ * Outlier ejection as in Envoy: a server that fails repeatedly gets no requests for `baseTime` × the number of its
+ * ejections.
+ */
 export interface OutlierEjectionSpec {
   readonly consecutiveFailures: number;
   readonly baseTime: Micros;
   readonly maxTime: Micros;
-  /** Of the servers, in 0..1, that may be ejected at a time. */
+  /** The share of the servers that may be ejected at a time, in 0..1. */
   readonly maxShare: number;
 }
 
-/** As in nginx: a server with so many failures within the time is left out for as long. */
+/** As in nginx: a server with this many failures within the time is excluded for the same time. */
 export interface MaxFailsSpec {
   readonly maxFails: number;
   readonly failTimeout: Micros;
@@ -126,7 +141,7 @@ export interface MaxFailsSpec {
 /** Per instance, over the whole pool (Nygard, "Release It!", 2007, §5.2): closed → open → half-open. */
 export interface CircuitBreakerSpec {
   readonly window: Micros;
-  /** Answers in the window before it may open. */
+  /** The minimum number of responses in the window before the breaker may open. */
   readonly minimum: number;
   /** Share of failures in the window at which it opens. */
   readonly failures: number;
@@ -134,7 +149,7 @@ export interface CircuitBreakerSpec {
   readonly open: Micros;
   /** Requests let through half-open; all must succeed to close it. */
   readonly probes: number;
-  /** Requests that an instance may have under way; Infinity for no limit. */
+  /** The maximum number of requests that an instance may have in flight; Infinity for no limit. */
   readonly maxInFlight: number;
 }
 
@@ -148,7 +163,7 @@ export interface ScalingSpec {
   readonly every: Micros;
   /** Instances report every `every` an average over `window`, which arrives after `delay`. */
   readonly metrics: { readonly every: Micros; readonly window: Micros; readonly delay: Micros };
-  /** Cores that an instance asks for at first: what its use is compared with. */
+  /** The cores that an instance requests initially. Its usage is compared with this. */
   readonly request: number;
   /** Filled in this order, emptied from the end. Together all nodes of the pool. */
   readonly nodePools: readonly NodePoolSpec[];

@@ -1,4 +1,4 @@
-/** What can be done about machines that are not well, by name. Plug-ins add theirs before a scenario is read. */
+/** The registry of repair actions, by name. Plug-ins add theirs before a scenario is read. */
 import type { MachineRepairs } from '../../cluster/control.ts';
 import { addToRegistry, whileInRegistry } from '../../core/add-to-registry.ts';
 import { constantSpec, type DistributionSpec } from '../../core/distributions/distribution.ts';
@@ -14,20 +14,20 @@ export interface RepairWorld {
   readonly controlPlane: ControlPlane;
   readonly stores: readonly ReplicatedStore[];
   readonly memberships: readonly MembershipGroup[];
-  /** Machines of services that the control plane starts elsewhere. */
+  /** The machines whose work the control plane can restart elsewhere. */
   readonly movable: ReadonlySet<NodeId>;
   isRunning(node: NodeId): boolean;
   now(): Micros;
 }
 
-/** What something is to be done about. */
+/** One repair that an action is asked to perform. */
 export interface RepairOrder {
-  /** One machine; all of a service where nobody says which it is. */
+  /** One machine, or all machines of a service if the signal does not identify the broken one. */
   readonly nodes: readonly NodeId[];
   readonly world: RepairWorld;
   /** Calls `then` after the time that the action takes. */
   after(then: () => void): void;
-  /** To be called once. `cured`: faults that no longer hold the machine. */
+  /** Call this once. `cured`: the faults that no longer affect the machine. */
   done(cured?: readonly number[]): void;
 }
 
@@ -35,15 +35,17 @@ export interface RepairAction {
   /** Kebab-case, as scenarios write it. */
   readonly name: string;
   readonly summary: string;
-  /** `takes`: how long it takes, if that is not simulated. `reacts`: how long until somebody begins. */
+  /** `takes`: the action's duration, if that is not simulated. `reacts`: the time until an operator begins. */
   readonly options: Parameters;
-  /** Done by people: they need no network to the machine, and nobody limits them. */
+  /**
+   * Human operators perform the action. They need no network path to the machine, and the repair limits do not apply.
+   */
   readonly byPeople?: true;
-  /** It is about what runs on the machine, which stays as broken as it is. */
+  /** The action affects only the work on the machine, and does not repair the machine itself. */
   readonly sparesMachine?: true;
-  /** It finds the machine by itself where only the service is known. */
+  /** The action can locate the broken machine if only the service is known. */
   readonly findsMachine?: true;
-  /** Whether there is anything for it to do there. Absent: always. */
+  /** Whether the action is applicable to these machines. Absent: always. */
   applies?(nodes: readonly NodeId[], world: RepairWorld): boolean;
   run(order: RepairOrder): void;
 }

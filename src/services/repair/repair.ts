@@ -1,6 +1,6 @@
 /**
- * Who repairs machines, and by which rules: plain data. What a rule goes by is a *signal*: something says that a machine, or a
- * service, is not well. Who says so does not matter to what is done about it.
+ * The rules for repairing machines: plain data. A rule is triggered by a *signal*, a report that a machine or a service
+ * is unhealthy. The repair does not depend on the source of the signal.
  */
 import type { AlgorithmChoice } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
@@ -15,24 +15,26 @@ export const SIGNALS = {
 
 export interface RepairRule {
   readonly name: string;
-  /** A signal, or the name of an alert or of a group of members. */
+  /** A signal, or the name of an alert or of a membership group. */
   readonly when: string;
   /** Absent: machines of all services. */
   readonly service?: string;
-  /** Machines that it is about. */
+  /** The machines that the rule covers. */
   readonly nodes: readonly NodeId[];
-  /** In the registry of actions; the next is taken where one has not helped. */
+  /** Registered repair actions. If one does not help, the next is tried. */
   readonly do: readonly AlgorithmChoice[];
   readonly limits: RepairLimits;
 }
 
-/** What automation may do. People know their limits. */
+/** The limits on automated repairs. They do not apply to human operators. */
 export interface RepairLimits {
-  /** At most so many actions within any `budgetPeriod`. */
+  /** The maximum number of actions within any `budgetPeriod`. */
   readonly budget: number;
   readonly budgetPeriod: Micros;
-  /** Nothing more is done to a machine for so long after an action. */
+  /** The time after an action during which the machine gets no further action. */
   readonly coolDown: Micros;
-  /** Nothing is done while more than this share of the machines looks broken or is being repaired, and more than one. */
+  /**
+   * No action starts while more than this share of the machines, and more than one, looks broken or is being repaired.
+   */
   readonly maxBroken: number;
 }

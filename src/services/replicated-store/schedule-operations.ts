@@ -1,12 +1,12 @@
 /**
- * The operator of a store: gives orders at calendar times to whoever leads, one after the other.
+ * The operator of a store: sends admin operations to the current leader at their scheduled times, one after the other.
  *
- * A membership change is repeated until the leader's configuration shows it and the entry that made it is committed, since a
- * leader may crash or be deposed after it accepted the order. An order that cannot be carried out (no quorum) holds up those
- * after it, unless the operator insists on it for so long only: it may then still be carried out, by a leader that has
- * accepted it, while others give other orders to another. A transfer of leadership is ordered once, as soon as there is a
- * leader: whether it comes off is the protocol's affair. Restarts take effect at once, whoever leads; an upgrade is
- * finalized when all replicas run the new version.
+ * A membership change is retried until the leader's configuration shows it and its entry is committed, since a leader
+ * may crash or be deposed after accepting it. An operation that cannot complete (no quorum) blocks later ones, unless
+ * it has a time limit. After that limit, a leader that accepted it may still complete it while later operations go to
+ * another leader. A leadership transfer is requested once, as soon as there is a leader, and its success is up to the
+ * protocol. Restarts take effect at once, regardless of the leader. An upgrade is finalized when all replicas run the
+ * new version.
  */
 import type { Consensus, ConsensusStatus, MembershipChange } from '../../algorithms/consensus/consensus.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
@@ -16,7 +16,7 @@ import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { ServiceOperation } from './store-spec.ts';
 
-/** One order to whoever leads. */
+/** An admin operation that consists of a single step. */
 export type SingleOperation = Exclude<ServiceOperation, { readonly type: 'run-on' }>;
 
 export interface OperatedStore {
@@ -36,11 +36,12 @@ export interface OperatedStore {
 const LOOK_AGAIN = 100 * MILLISECOND;
 
 export interface StoreOperator {
-  /** One more order, behind those that are due. `over` is called when it has been carried out, or been given up. */
+  /** Queues an operation behind those that are due. `over` is called when it has completed or been abandoned. */
   order(operation: SingleOperation, over?: () => void): void;
   /**
-   * The change of the membership that it insists on, if that was due by `dueBy` and could be done: the store has taken an order
-   * before, as one that knows of none never does, and some voter would be left.
+   * The membership change that the operator is retrying, if it was due by `dueBy` and is feasible. It is feasible if a
+   * voter would remain and the store has accepted an operation before, which a protocol without admin operations never
+   * does.
    */
   outstanding(dueBy: Micros): MembershipChange | undefined;
 }

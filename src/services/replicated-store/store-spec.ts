@@ -8,29 +8,31 @@ import type { NodeId } from '../../kernel/observation.ts';
 import type { BaseSpec } from '../service.ts';
 import type { ReconfigurationOrder } from './reconfiguration/reconfiguration.ts';
 
-/** A key-value store with several copies. */
+/** A replicated key-value store. */
 export interface ReplicatedStoreSpec {
   readonly kind: 'replicated-store';
   readonly name: string;
-  /** Name of what keeps its copies in step: a consensus protocol or, beside those, a replication scheme. */
+  /** The name of its consensus protocol or replication scheme. */
   readonly consensus: string;
   readonly options: ParameterValues;
-  /** With a scheme that needs one: the store that keeps its configuration; absent: a service that does not fail. */
+  /**
+   * For a scheme that needs a configuration service: the store that provides it. Absent: a service that never fails.
+   */
   readonly configuration?: string;
-  /** What applies its log; absent: `key-value`. */
+  /** The state machine. Default: `key-value`. */
   readonly stateMachine?: AlgorithmChoice;
-  /** How its clients ask it; absent: `session-client`. */
+  /** The client library. Default: `session-client`. */
   readonly clientLibrary?: AlgorithmChoice;
-  /** Groups of replicas that share the machines and the keys; absent: one. */
+  /** The number of replica groups, which share the machines and partition the keys. Default: 1. */
   readonly shards?: number;
-  /** Of a shard: which one it is, and of what store. */
+  /** For a shard: its position, and the store to which it belongs. */
   readonly shard?: { readonly index: number; readonly of: number; readonly store: string };
-  /** One replica on each. All of them, with a replication scheme. */
+  /** The nodes of the initial voters, one replica on each. With a replication scheme, these are all the replicas. */
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
   /** Nodes that run a replica outside the initial membership, waiting to be added. */
   readonly spares: readonly NodeId[];
-  /** Nodes on which a replica is started when an order needs it; absent: none. */
+  /** Nodes on which a replica is started when an admin operation needs it. Absent: none. */
   readonly reserves?: readonly NodeId[];
   readonly transport: Transport;
   /** CPU time for a client request, on any core. */
@@ -39,14 +41,14 @@ export interface ReplicatedStoreSpec {
   readonly messageCost: DistributionSpec;
   /** Requests that may wait for the CPU before more are refused. */
   readonly queueLimit: number;
-  /** Orders from an operator: membership changes, leadership transfers, restarts and upgrades, at calendar times. */
+  /** Admin operations at given simulated times: membership changes, leadership transfers, restarts and upgrades. */
   readonly operations: readonly ServiceOperation[];
 }
 
 interface OperationBase {
-  /** Calendar time. */
+  /** In simulated time. */
   readonly at: Micros;
-  /** How long the operator insists on it before it turns to the next; absent: until it is carried out. */
+  /** How long the operator retries before it moves on to the next operation. Absent: until the operation completes. */
   readonly for?: Micros;
 }
 

@@ -1,8 +1,8 @@
 /**
- * Which version of its protocol each replica of a store runs: the one that was on its machine when it last started. Another
- * one may have been installed since.
+ * Tracks the protocol version that each replica of a store runs: the one that was installed on its machine when it last
+ * started. Another version may have been installed since.
  *
- * Publishes `upgrade` whenever a replica starts as another version than before.
+ * Publishes `upgrade` whenever a replica starts with a different version than before.
  */
 import type { ConsensusProtocol } from '../../algorithms/consensus/consensus.ts';
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
@@ -14,14 +14,17 @@ import type { Trace } from '../../kernel/trace.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
 
 export interface StoreVersions {
-  /** Whether it is one that the replicas of this store can run. */
+  /** Whether the replicas of this store can run this version. */
   has(version: string): boolean;
-  /** Puts it onto that machine, for the next life of the replica there. RangeError for one that this store does not have. */
+  /**
+   * Installs the version on a machine, for the replica's next incarnation. Throws a RangeError if the store does not
+   * have that version.
+   */
   install(node: NodeId, version: string): void;
   installed(node: NodeId): string;
-  /** A life begins there: what it runs. */
+  /** Records that an incarnation starts on the node, and returns the version that it runs. */
   begin(node: NodeId): ConsensusProtocol;
-  /** The version of the last life there. */
+  /** The version of the node's latest incarnation. */
   runs(node: NodeId): string;
   isAtLeast(version: string, other: string): boolean;
 }

@@ -1,9 +1,9 @@
 /**
- * Puts a group of workers onto a cluster: on each of its machines a worker, and beside it the client library through which
- * it asks the store that holds the lock. The storage stands on a machine of its own.
+ * Installs a worker group. Each of its machines gets a worker, and a client library through which the worker calls the
+ * store that holds the lock. The storage has a separate machine.
  *
- * It publishes `storage-write` for every write that reaches the storage; who leads is a `protocol` observation, the fencing
- * token being the term.
+ * It publishes `storage-write` for every write that reaches the storage. Leadership is published as a `protocol`
+ * observation, with the fencing token as the term.
  */
 import type { OperationOutcome } from '../../algorithms/client-library/client-library.ts';
 import type { LockAnswer, LockRequest } from '../../algorithms/election/election.ts';
@@ -23,14 +23,14 @@ import { createStorage } from './storage.ts';
 import { createWorker, type Worker } from './worker.ts';
 import type { WorkerGroupSpec } from './worker-group.ts';
 
-/** A group of workers as faults and observers know it. A `ServiceView` (faults/world.ts), too. */
+/** A worker group as faults and observers see it. It is also a `ServiceView` (faults/world.ts). */
 export interface WorkerGroup {
   readonly name: string;
   readonly spec: WorkerGroupSpec;
   replicas(): readonly NodeId[];
-  /** The node of the worker that acts as the leader; of several, the one that was elected last. */
+  /** The node of the worker that acts as the leader. If there are several, the one that was elected last. */
   leader(): NodeId | undefined;
-  /** Whether the worker on that node takes itself for the leader. */
+  /** Whether the worker on that node believes that it is the leader. */
   leads(node: NodeId): boolean;
   /** Whether the store has answered the last call of the worker on that node, and no fault has begun or ended since. */
   isAnswered(node: NodeId): boolean;

@@ -1,4 +1,7 @@
-/** A group of workers of which one leads: plain data, and what the leader and the storage say to each other. */
+/**
+ * A group of workers that elect a leader: its specification as plain data, and the messages between the leader and the
+ * storage.
+ */
 
 import type { Message } from '../../algorithms/environment.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
@@ -9,14 +12,14 @@ import type { BaseSpec } from '../service.ts';
 export interface WorkerGroupSpec {
   readonly kind: 'worker-group';
   readonly name: string;
-  /** One worker on each. */
+  /** The nodes, each of which runs one worker. */
   readonly nodes: readonly NodeId[];
   /** The replicated store that holds the lock. */
   readonly store: string;
   /** Name of the election recipe in the registry. */
   readonly election: string;
   readonly options: ParameterValues;
-  /** From one write of the leader to the next. */
+  /** The time between two writes of the leader. */
   readonly writeEvery: DistributionSpec;
   /** Whether the storage that the leader writes to checks fencing tokens. */
   readonly fence: boolean;

@@ -34,7 +34,7 @@ export interface IdleCluster {
 
 const NEVER_IDLE: SteadyState = { idle: () => undefined };
 
-/** Of every service, and of the control plane's failure detector. */
+/** The steady states of every service and of the control plane's failure detector. */
 export function steadyStatesOf({ services, cluster, controlPlane }: Simulation): SteadyState[] {
   const all = [...services.values()].map(({ steadyState }) => steadyState ?? NEVER_IDLE);
   return controlPlane?.members === undefined ? all : [...all, membershipSteadyState(cluster, controlPlane.members)];

@@ -1,6 +1,6 @@
 /**
- * How likely a message between two machines takes longer than it may, bounded from above. On a stream it also waits for
- * those before it: for a slow one, and for a lost one until that is sent again.
+ * An upper bound on the probability that a message between two machines is late. On a stream, a message also waits for
+ * earlier ones that are slow, or that were lost and must be retransmitted.
  */
 import { STREAM_OPTIONS } from '../../cluster/network/stream.ts';
 import type { LinkSpec, Transport } from '../../cluster/topology.ts';

@@ -1,6 +1,6 @@
 /**
- * What machines would have done in skipped time, for shares of busy cores and lengths of queues: as much as they do in
- * the same steady state while it is simulated.
+ * Extrapolates the CPU utilization and queue lengths of machines in skipped time from the simulated time in the same
+ * steady state.
  */
 import type { Cluster, NodeStatistics } from '../../cluster/cluster.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';

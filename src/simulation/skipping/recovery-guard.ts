@@ -1,6 +1,6 @@
 /**
- * After a disturbance, clients have something left to find out: when writes are answered again, and whom
- * to ask; so has a client that was not answered. That is simulated when it happens, and not after the next fast-forward.
+ * After a disturbance, clients must find out when writes are answered again and which replica to ask. So must a client
+ * whose request was not answered. This guard has that simulated when it happens, and not after the next fast-forward.
  */
 import { isAnsweredOutcome } from '../../kernel/is-answered.ts';
 import { isUpkeep } from '../../measure/steady-state-latencies.ts';

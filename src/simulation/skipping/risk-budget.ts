@@ -1,7 +1,7 @@
 /**
- * How much time may be skipped before the chance that something would have happened in it exceeds what is accepted.
- * Requests that wait for a slow disk may use up half of that; where they would take more, slow syncs are drawn and not
- * risked (`slow-syncs.ts`).
+ * Limits skipped time so that the probability of missing an event in it stays within the accepted risk. Requests that
+ * wait for a slow disk may use half of that budget. If they would need more, slow syncs are sampled and simulated
+ * instead (`slow-syncs.ts`).
  */
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { Simulation } from '../build-simulation.ts';

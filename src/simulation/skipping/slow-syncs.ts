@@ -1,9 +1,10 @@
 /**
- * Where the voters that run are just a quorum, a write waits for the slowest of their disks. That one takes longer than a
- * client waits is rare, but in months it happens. So it is not risked but drawn: how many such syncs there are in skipped
- * time is known, and at each the run stops and lets it happen.
+ * If the running voters are a bare quorum, a write waits for the slowest of their disks. A sync that outlasts a
+ * client's timeout is rare, but happens over months. Such syncs are therefore sampled: their rate in skipped time is
+ * known, and the run stops at each one to simulate it.
  *
- * A sync that others share counts for each of them: at the low utilization at which time is skipped that is seldom.
+ * A sync that several writes share is counted for each of them, which is rare at the low utilization at which time is
+ * skipped.
  */
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { ln } from '../../core/maths/ln.ts';

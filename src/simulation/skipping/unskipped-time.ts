@@ -14,8 +14,10 @@ export interface UnskippedTime {
   readonly until: Micros;
 }
 
-/** Calls `tell` after every hour of it. What is returned is to be told at each look whether anything was skipped, and which alert
- * prevents leaps, if any. */
+/**
+ * Calls `tell` after every simulated hour without a skip. Call the returned function at each check, with whether
+ * anything was skipped and which alert, if any, prevents fast-forwarding.
+ */
 export function watchUnskippedTime(
   simulation: Simulation,
   tell: (standstill: UnskippedTime) => void,

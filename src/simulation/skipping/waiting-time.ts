@@ -1,9 +1,10 @@
 /**
- * How long work waits for a server, bounded from above.
+ * Upper bounds on the time that work waits for a server.
  *
  * Pollaczek and Khinchine: the wait in an M/G/1 queue is a sum of N residual service times, with P(N ≥ n) = ρⁿ. So it
  * exceeds t only if N > K, or if one of at most K residuals exceeds t / K: P(W > t) ≤ ρᴷ⁺¹ + ρ/(1−ρ) · P(R > t/K), for
- * every K. Arrivals are taken to be Poisson; those in an even rhythm wait less. More servers than one only help.
+ * every K. Arrivals are taken to be Poisson; evenly spaced arrivals wait less, and further servers only shorten the
+ * wait.
  */
 import type { Distribution } from '../../core/distributions/distribution.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
@@ -23,8 +24,8 @@ const DOUBLINGS = 60;
 const STEPS = 4;
 
 /**
- * λ · ∫ P(S > u) du from `from` on, from above: the share of time in which work is in progress that has longer than that to
- * go. Infinity where the integral does not visibly end.
+ * An upper bound on λ · ∫ P(S > u) du from `from` onwards: the share of time in which the work in progress has more
+ * than `from` remaining. Infinity if the integral does not appear to converge.
  */
 export function underWay({ perSecond, time }: Work, from: Micros): number {
   if (perSecond === 0) return 0;
@@ -45,8 +46,8 @@ export function underWay({ perSecond, time }: Work, from: Micros): number {
 const SLICES = 16;
 
 /**
- * The chance that two independent times together exceed `limit`, bounded from above; each says how likely it exceeds a
- * time. Where the first ends in some slice of the limit, the second has what is left after that slice.
+ * An upper bound on the probability that the sum of two independent times exceeds `limit`, given their tail functions.
+ * If the first time ends in some slice of the limit, the second has the time that remains after that slice.
  */
 export function sumExceeds(limit: Micros, first: Exceeds, second: Exceeds): number {
   let chance = 0;

@@ -1,6 +1,6 @@
 /**
- * Golden transcripts: a script that drives replicas of a protocol by hand, message by message, with what came of each step
- * written below it. They are meant to be read, and to be made anew after an intended change.
+ * Golden transcripts: a script that drives replicas of a protocol by hand, message by message, with the output of each
+ * step below it. Transcripts are meant to be read, and to be regenerated after an intended change.
  *
  * In the manner of etcd's rafttest (github.com/etcd-io/raft, rafttest/ and testdata/).
  *
@@ -12,8 +12,8 @@
  *     n1 ⇢ n2  pre-vote: term 0, nextTerm 1, lastIndex 0, lastTerm 0
  *     …
  *
- * `⇢` a message is sent and waits, `→` it arrives, `✗` it is lost. Where `latency` or `fsync` has a duration, lines begin
- * with the time in milliseconds, and messages are shown when they arrive.
+ * `⇢` a message is sent and waits, `→` it arrives, `✗` it is lost. Where `latency` or `fsync` has a duration, lines
+ * begin with the time in milliseconds, and messages are shown when they arrive.
  */
 import type { ConsensusProtocol } from '../../algorithms/consensus/consensus.ts';
 import { nearestName } from '../../core/nearest-name.ts';

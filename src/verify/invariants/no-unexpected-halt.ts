@@ -1,7 +1,6 @@
 /**
- * A process gives up only over its disk: one that ran full, forgot what it had said was synced, or changed what it held.
- * Any other contradiction that a process finds in its own state was put there by the protocol. Memory: one entry per node
- * whose disk failed.
+ * A process may halt only because of its disk: one that filled up, lost synced data, or corrupted data. Any other
+ * inconsistency that a process finds in its state is a protocol bug. Memory: one entry per node whose disk failed.
  */
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Invariant } from '../invariant.ts';

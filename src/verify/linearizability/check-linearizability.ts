@@ -1,11 +1,12 @@
 /**
- * Whether a history is linearizable: whether every operation that returned, and some of those of unknown outcome, can be
- * put into an order that their model accepts and that keeps to real time (Herlihy & Wing, 1990). Exact, within a budget:
- * linearizability is NP-complete (Gibbons & Korach, 1997). Deterministic, but for `shouldStop`.
+ * Checks whether a history is linearizable: whether every operation that returned, and some of those of unknown
+ * outcome, can be put into an order that their model accepts and that respects real-time order (Herlihy & Wing, 1990).
+ * The check is exact but has a budget, because the problem is NP-complete (Gibbons & Korach, 1997). It is
+ * deterministic, except for `shouldStop`.
  *
- * A history is linearizable if it is for each object (locality, Herlihy & Wing, theorem 1; as a checking technique: Horn
- * & Kroening, "Faster linearizability checking via P-compositionality", 2015), so each group of operations that the
- * model's partition makes is checked by itself.
+ * A history is linearizable if it is for each object (locality, Herlihy & Wing, theorem 1; as a checking technique:
+ * Horn & Kroening, "Faster linearizability checking via P-compositionality", 2015), so each of the model's partitions
+ * is checked separately.
  */
 import type { Operation } from '../history/operation.ts';
 import type { Assumptions, NilReads, Start } from './assumptions.ts';

@@ -1,6 +1,6 @@
 /**
- * How a recorded file is to be read: which of its columns, in which units, which of its rows. Plain data, as written;
- * what is absent follows from the file itself. `recording-parameters.ts` says what each of them means.
+ * How to read a recorded file: which columns, units and rows to use. Plain data, as written in the scenario; absent
+ * values are inferred from the file. `recording-parameters.ts` describes each option.
  */
 import type { Micros } from '../../core/time.ts';
 
@@ -24,20 +24,20 @@ export interface RecordingOptions {
   readonly time?: string;
   readonly unit?: TimeUnit;
   readonly dates?: DateOrder;
-  /** By column: the values of which a row has one. */
+  /** By column: the accepted values. */
   readonly where?: Readonly<Record<string, readonly string[]>>;
   readonly separator?: Separator;
   readonly decimal?: DecimalMark;
   readonly start?: Micros;
   readonly share?: number;
   readonly spread?: Micros;
-  /** Of `rates`. */
+  /** For `rates`. */
   readonly rate?: string;
   readonly values?: ValueMeaning;
   readonly per?: Micros;
   readonly counts?: string;
   readonly sum?: boolean;
-  /** Of jobs in `timestamps`. */
+  /** For jobs in `timestamps`. */
   readonly runtime?: string;
   readonly runtimeUnit?: TimeUnit;
   readonly end?: string;

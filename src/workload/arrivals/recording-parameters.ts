@@ -2,7 +2,7 @@
 import type { Parameters } from '../../core/parameters.ts';
 import { DATE_ORDERS, DECIMAL_MARKS, SEPARATORS, TIME_UNITS, VALUE_MEANINGS } from './recording-options.ts';
 
-/** Of any recording. `arrivals: {timestamps: FILE}` is short for a file that needs none of them. */
+/** The parameters of any recording. `arrivals: {timestamps: FILE}` is short for a file that needs none of them. */
 export const RECORDING_PARAMETERS = {
   time: {
     type: 'text',
@@ -55,7 +55,7 @@ export const RECORDING_PARAMETERS = {
   },
 } as const satisfies Parameters;
 
-/** Of `rates`. */
+/** The parameters for `rates`. */
 export const RATE_PARAMETERS = {
   rate: {
     type: 'text',
@@ -89,7 +89,7 @@ export const RATE_PARAMETERS = {
   },
 } as const satisfies Parameters;
 
-/** Of `timestamps` of jobs. */
+/** The parameters for `timestamps` of jobs. */
 export const JOB_PARAMETERS = {
   runtime: {
     type: 'text',

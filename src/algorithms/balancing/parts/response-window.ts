@@ -1,6 +1,6 @@
 /**
- * Answers by backend over a sliding window: successes, failures and the summed latency of successes. The window moves in
- * slices of a tenth: it covers the last ten whole ones; what the running slice gathers counts once that has ended.
+ * Responses by backend over a sliding window: successes, failures and the summed latency of successes. The window moves
+ * in slices of a tenth of its length and covers the last ten complete ones. The current slice counts once it has ended.
  */
 import type { Micros } from '../../../core/time.ts';
 import { carried } from './backend-records.ts';
@@ -20,7 +20,7 @@ export interface ResponseWindow {
   latency(backend: number): number;
 }
 
-/** `length`: of the window. */
+/** `length`: the length of the window. */
 export function createResponseWindow(length: Micros): ResponseWindow {
   const sliceLength = length / WHOLE_SLICES;
   const slices = (): Slices => Array.from({ length: WHOLE_SLICES + 1 }, () => new Float64Array(0));

@@ -1,4 +1,4 @@
-/** What follows every handler, in one place: apply what is chosen → what that entails → snapshot → sync. */
+/** The steps that follow every handler: apply chosen values → handle their consequences → snapshot → sync. */
 import { resumeMachine } from '../resume-machine.ts';
 import { broadcastHeartbeat } from './heartbeat.ts';
 import { configurationInForce, isChanging, retireConfigurations } from './membership.ts';

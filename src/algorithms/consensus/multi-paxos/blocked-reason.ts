@@ -1,4 +1,4 @@
-/** What a replica waits for, in one line for people: what to look at when a cluster does not get on. */
+/** Describes in one line what a replica is waiting for, to diagnose a cluster that makes no progress. */
 import type { ProcessId } from '../../environment.ts';
 import { votesOfAll } from '../votes.ts';
 import { configurationAt, configurationInForce, mayCampaign } from './membership.ts';

@@ -1,4 +1,6 @@
-/** What follows every handler, in one place: commit → apply → what commits entail → snapshot → sync → answers. */
+/**
+ * The steps that follow every handler: commit → apply → handle the consequences of commits → snapshot → sync → respond.
+ */
 import { resumeMachine } from '../resume-machine.ts';
 import { answerAppends } from './follow.ts';
 import { entryAt, termAt } from './log.ts';

@@ -1,4 +1,4 @@
-/** What has to come before a replica can go on, in one line for people: what a failed check of liveness prints. */
+/** Describes in one line what a replica is waiting for. A failed liveness check prints it. */
 import type { ProcessId } from '../../environment.ts';
 import type { Membership } from '../../protocol-event.ts';
 import { votesOfAll } from '../votes.ts';
@@ -9,7 +9,7 @@ import type { Leadership, Raft } from './state.ts';
 /** What processes are called. */
 type Name = (process: ProcessId) => string;
 
-/** undefined for a replica that is up to date, or halted: it waits for nothing but its next message. */
+/** Returns undefined for a replica that is up to date or halted, and so waits only for its next message. */
 export function blockedReason(raft: Raft, name: Name = String): string | undefined {
   const { state, environment } = raft;
   const { role, term, leadership, leader, installing, receiving } = state;

@@ -1,8 +1,8 @@
-/** What records hold, for people, whichever version of a protocol has written them. */
+/** Describes disk records for users, for any version of a protocol. */
 import type { ConsensusProtocol } from '../consensus.ts';
 import { isVersionedRecord } from './mixed-versions.ts';
 
-/** `protocol`: whose records those without a signature are. Undefined where it does not describe its own. */
+/** `protocol` describes the records that have no version tag. Returns undefined if it has no `describeRecord`. */
 export function describeVersionedRecords(
   protocol: ConsensusProtocol | undefined,
   protocols: ReadonlyMap<string, ConsensusProtocol>,

@@ -1,10 +1,11 @@
 /**
- * A protocol in a cluster whose replicas may run other versions of it: whatever it sends or puts on its disk is signed with
- * its version, and it reads what others have signed by the `Succession` of the versions in between.
+ * Wraps a protocol for a cluster whose replicas may run different versions of it. Every message and disk record is
+ * tagged with its version, and those of other versions are translated by the `Succession` of the versions in between.
  *
- * An upgrade is *finalized* by an entry of the log, once every replica runs the new version. Whoever applies it may write
- * what the versions before cannot read, and nobody may go back: an earlier version that meets it gives up. LogCabin does so
- * with the version of its state machine (`RaftConsensus::stateMachineUpdaterThreadMain`), etcd with its cluster version.
+ * A log entry *finalizes* an upgrade once every replica runs the new version. A replica that has applied it may write
+ * data that earlier versions cannot read, and no replica may roll back: an earlier version halts when it meets the
+ * entry. LogCabin does the same with the version of its state machine (`RaftConsensus::stateMachineUpdaterThreadMain`),
+ * and etcd with its cluster version.
  */
 import { defaultValues } from '../../../core/parameters.ts';
 import type { Message } from '../../environment.ts';
@@ -18,7 +19,7 @@ interface Finalization {
 
 const FINALIZATION_BYTES = 32;
 
-/** To be proposed to whoever leads, when every replica runs that version. */
+/** The command to propose to the leader when every replica runs that version. */
 export const finalization = (version: string): Command => ({
   data: { finalize: version } satisfies Finalization,
   bytes: FINALIZATION_BYTES,
@@ -27,7 +28,7 @@ export const finalization = (version: string): Command => ({
 const isFinalization = (data: unknown): data is Finalization =>
   typeof data === 'object' && data !== null && 'finalize' in data;
 
-/** A record as it lies on the disk of such a replica. */
+/** A disk record, tagged with the version that wrote it. */
 export interface VersionedRecord {
   readonly writtenBy: string;
   readonly record: unknown;
@@ -45,7 +46,10 @@ interface SignedSnapshot extends Finalization {
   readonly data: unknown;
 }
 
-/** `own`: one of the lineage. `first`: the version that the cluster began with, which is finalized from the start. */
+/**
+ * `own`: the version in the lineage that this replica runs. `first`: the cluster's initial version, which is finalized
+ * from the start.
+ */
 export function withMixedVersions(own: ConsensusProtocol, lineage: Lineage, first: string): ConsensusProtocol {
   const placeOf = (version: string): number => lineage.findIndex(({ name }) => name === version);
   const place = placeOf(own.name);

@@ -1,7 +1,7 @@
 /**
- * What a member takes the others for, and how news changes that. Of two pieces of news about somebody the one of the higher
- * incarnation counts; of the same incarnation, dead beats suspect and suspect beats alive. Only a member itself raises its
- * incarnation, when it hears that it is accused.
+ * A member's view of its peers, and how updates change it. An update with a higher incarnation number wins. For equal
+ * numbers, dead overrides suspect and suspect overrides alive. Only a member itself raises its incarnation, when it
+ * hears that it is accused.
  *
  * Source: Das et al. 2002, §4.2; hashicorp/memberlist, state.go.
  */

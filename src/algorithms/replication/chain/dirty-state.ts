@@ -1,4 +1,4 @@
-/** What a key holds once all updates on the disk of a replica have been applied, committed or not. */
+/** The value of a key after applying all updates on a replica's disk, committed or not. */
 import type { Cell } from '../../state-machine/state-machine.ts';
 import { createAppliedState } from '../applied-state.ts';
 import type { ReplicationConfig } from '../replication.ts';

@@ -11,11 +11,11 @@ export interface MachineAllocation {
   available: boolean;
 }
 
-/** Machines that have nothing to run yet, and are not there yet. */
+/** Creates the allocations of machines that are empty and not yet available. */
 export const machineAllocations = (capacities: readonly Resources[]): MachineAllocation[] =>
   capacities.map((capacity, id) => ({ id, capacity, free: [...capacity], running: [], available: false }));
 
-/** Whether `demand` is at most `amounts`, in every kind. */
+/** Whether `demand` is at most `amounts` for every kind of resource. */
 export function fits(demand: Resources, amounts: Resources): boolean {
   for (let kind = 0; kind < demand.length; kind++) if (demand[kind] > amounts[kind]) return false;
   return true;
@@ -32,15 +32,15 @@ export function stopOn(machine: MachineAllocation, task: RunningTask): void {
 }
 
 /**
- * Where a unit could run if nothing else ran: tasks in their order, each on the first machine with room, machines with
- * the most to spare now first, so that few others have to be waited for.
+ * Where a unit could run in an empty cluster. Its tasks are placed in order, each on the first machine that fits.
+ * Machines with the most free resources now come first, so that the unit waits for few other tasks.
  */
 export interface PlannedTask {
   readonly task: WaitingTask;
   readonly machine: MachineAllocation;
 }
 
-/** undefined if it does not fit even then. O(m log m). */
+/** Returns undefined if the unit does not fit even in an empty cluster. O(m log m). */
 export function emptyPlan(unit: Unit, machines: readonly MachineAllocation[]): PlannedTask[] | undefined {
   const there = machines
     .filter(({ available }) => available)
@@ -76,7 +76,7 @@ export interface Unit {
   readonly id: number;
 }
 
-/** Of at least one task. Those of a gang share user, class and priority. */
+/** Requires at least one task. The tasks of a gang share user, class and priority. */
 export function unitOf(tasks: readonly WaitingTask[]): Unit {
   const [{ priority, user, jobClass, submittedAt, id }] = tasks;
   return { tasks, priority, user, jobClass, submittedAt, id };

@@ -38,7 +38,7 @@ export const firstOf = ({ units, head }: Group): Unit => units[head];
 const earlier = (a: Unit, b: Unit): boolean =>
   a.submittedAt !== b.submittedAt ? a.submittedAt < b.submittedAt : a.id < b.id;
 
-/** `machines`: how many there are. */
+/** `machines`: the number of machines. */
 export function createPendingQueue(machines: number): PendingQueue {
   const groups: Group[] = [];
   const byKey = new Map<string, Group>();

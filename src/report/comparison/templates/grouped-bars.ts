@@ -13,7 +13,10 @@ import {
   WORDS,
 } from './parts.ts';
 
-/** Beside names: bars from zero, or dots where zero has no place on the scale; a row for each series of a name. */
+/**
+ * A chart over a categorical axis: bars from zero, or dots if the scale cannot include zero. Each series of a category
+ * has its own row.
+ */
 export function groupedBars(mark: 'bar' | 'dot', log: boolean): Spec {
   const bar = mark === 'bar';
   const x = {

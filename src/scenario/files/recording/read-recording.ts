@@ -56,7 +56,7 @@ export interface Understood {
   readonly omitted: readonly { readonly rows: number; readonly why: string }[];
   readonly emptyCells: number;
   readonly gaps?: SeriesGaps;
-  /** Of the rows that passed the filters. */
+  /** Counted among the rows that passed the filters. */
   readonly beforeStart: number;
   readonly notInShare: number;
 }

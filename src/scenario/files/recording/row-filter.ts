@@ -1,13 +1,16 @@
-/** Rows that count: `{metric_name: http_reqs}`, `{status: [200, 204]}`, `{priority: ">= 9"}`, `{user: "!= probe"}`. */
+/**
+ * A filter that selects rows: `{metric_name: http_reqs}`, `{status: [200, 204]}`, `{priority: ">= 9"}`, `{user: "!=
+ * probe"}`.
+ */
 
 export interface ColumnFilter {
   /** As the scenario names it. */
   readonly column: string;
   readonly at: number;
   passes(field: string): boolean;
-  /** Some of the values that there are, for messages. */
+  /** A sample of the column's values, for messages. */
   readonly seen: Set<string>;
-  /** Rows that it has left out. */
+  /** The number of rows that the filter excluded. */
   left: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Times of a recording, each row alike: seconds from the start, a clock that began in 1970, dates, or the time of day. The first
- * row tells which.
+ * Parses the times of a recording: seconds from the start, Unix time, dates, or times of day. The first row determines
+ * the format of all rows.
  */
 import { HOUR, MINUTE, type Micros, SECOND } from '../../../core/time.ts';
 import { parseDuration } from '../../../core/units/parse-duration.ts';
@@ -9,14 +9,14 @@ import type { Sentence } from '../../problems/problem.ts';
 import { messages } from '../messages.ts';
 import { parseDate } from './parse-date.ts';
 
-/** `start`: times count from there. The others count from the earliest row. */
+/** With `start`, times count from the start of the run. With the other clocks they count from the earliest row. */
 export type Clock = 'start' | 'unix' | 'date' | 'day';
 
 export interface TimeColumn {
   readonly clock: Clock;
-  /** Of numbers without one; undefined for dates. */
+  /** The unit of numbers that have none; undefined for dates. */
   readonly unit: TimeUnit | undefined;
-  /** Microseconds; NaN where the text is none of these times. */
+  /** Returns microseconds, or NaN if the text is not a time of this format. */
   read(text: string): Micros;
   /** What is wrong with a text that cannot be read. */
   why(text: string): Sentence;

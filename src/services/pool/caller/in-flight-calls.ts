@@ -1,16 +1,16 @@
 /**
- * The calls that a caller has under way. Each has a record, in a slot that later calls use again: a call allocates nothing that
- * stays but its messages. A record is a cache line of integers and one of doubles; as objects, a call with its request and its
- * times would take a dozen. A field is a view of these that begins at its place in the first record, so `phase[flight]` is what
- * `flight.phase` would be.
+ * The calls that a caller has in flight. Each has a record in a reusable slot, so a call makes no lasting allocation
+ * except its messages. A record is one cache line of integers and one of doubles; as objects, a call with its request
+ * and times would take a dozen lines. Each field is a view that begins at its offset in the first record, so
+ * `phase[flight]` corresponds to `flight.phase`.
  */
 import type { BalancedRequest } from '../../../algorithms/balancing/balancer.ts';
 import { cacheAlignedArray, enlarged, integersOf } from '../../../core/cache-aligned-array.ts';
 import type { PoolCall, PoolCallEnd } from './pool-call.ts';
 
-/** Where the record of a call begins. */
+/** The offset of a call's record. */
 export type CallHandle = number;
-/** A request at a server: a call itself stands for its first, `hedgeOf` it for the other. */
+/** A request at a server. A call's handle identifies its primary request, and `hedgeOf` gives its hedge. */
 export type Attempt = number;
 
 const SIZE = 16;
@@ -19,16 +19,19 @@ export const callInSlot = (slot: number): CallHandle => slot << 4;
 export const slotOf = (flight: CallHandle): number => flight >> 4;
 export const hedgeOf = (flight: CallHandle): Attempt => flight + SIZE / 2;
 
-/** The slot is free; requests are under way; the call waits for its next attempt; it waits to be told that nothing was sent. */
+/**
+ * The phases of a call: its slot is free; requests are in flight; it waits for its next attempt; it waits to learn that
+ * nothing was sent.
+ */
 export const OVER = 0;
 export const ATTEMPTING = 1;
 export const BACKING_OFF = 2;
 export const REFUSED = 3;
 
-/** The `number` of a hedge whose call has not had its chance of one. */
+/** The `number` of a hedge that its call has not yet had the chance to send. */
 export const NOT_YET = -1;
 
-/** Times are the machine's but for `calledAt`. */
+/** Times are machine time, except `calledAt`. */
 export class CallFields {
   /** Of an attempt: its server, −1 if it is not under way; its number within the call, from 1; */
   readonly server: Int32Array;

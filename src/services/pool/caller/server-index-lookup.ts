@@ -1,7 +1,10 @@
 import type { ProcessId } from '../../../algorithms/environment.ts';
 import type { ServerPlace } from '../pool-view.ts';
 
-/** The number of the server that is a process; −1 if none is. Process ids of a pool lie close together: a table. */
+/**
+ * Returns a function from a process id to its server number, or −1. It uses a table, since the process ids of a pool
+ * are close together.
+ */
 export function serverIndexLookup(servers: readonly ServerPlace[]): (process: ProcessId) => number {
   const first = servers.reduce((least, { process }) => Math.min(least, process), Number.POSITIVE_INFINITY);
   const last = servers.reduce((most, { process }) => Math.max(most, process), Number.NEGATIVE_INFINITY);

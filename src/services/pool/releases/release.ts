@@ -1,13 +1,16 @@
-/** How a new version of the software gets onto the servers of a pool, and what may be wrong with it: plain data. */
+/** How a new software version is rolled out to the servers of a pool, and its defects: plain data. */
 import type { Micros } from '../../../core/time.ts';
 import type { AlertSpec } from '../../monitoring/monitoring.ts';
 
-/** Of the servers: a share, or so many. */
+/** A number of servers, given as a share or as a count. */
 export type ServerAmount = { readonly share: number } | { readonly value: number };
 
 export type ReleaseSpec = BatchRelease | GuidedRelease;
 
-/** Servers are drained, restarted and awaited, `batch` at a time, with `pause` between batches. None is there in addition. */
+/**
+ * Servers are drained, restarted and awaited, `batch` at a time, with `pause` between batches. No extra servers are
+ * started.
+ */
 export interface BatchRelease {
   readonly at: Micros;
   readonly batch: number;
@@ -21,19 +24,24 @@ export interface GuidedRelease {
   readonly strategy: ReleaseStrategy;
   /** A new server is available once it has been ready for so long. */
   readonly minReady: Micros;
-  /** With nothing new available for so long a release is stalled: without an analysis that is only said, as in Kubernetes. */
+  /**
+   * A release is stalled if no new server becomes available for this long. As in Kubernetes, that is only reported,
+   * unless there is an analysis.
+   */
   readonly progressDeadline: Micros;
-  /** From when a server is off the lists until it refuses requests: callers have to hear of it. */
+  /**
+   * The time from a server's removal from service discovery until it refuses requests, so that callers can learn of it.
+   */
   readonly preStop: Micros;
-  /** Absent: nobody looks, and nothing is rolled back. */
+  /** Absent: the release is not analysed and never rolled back. */
   readonly analysis?: ReleaseAnalysis;
   readonly bad?: DefectSpec;
 }
 
 export interface ReplacementLimits {
-  /** Servers that there may be in addition. */
+  /** The maximum number of extra servers. */
   readonly surge: ServerAmount;
-  /** Servers that may be missing. */
+  /** The maximum number of unavailable servers. */
   readonly unavailable: ServerAmount;
 }
 
@@ -52,28 +60,28 @@ export interface CanaryStrategy extends ReplacementLimits {
 }
 
 export interface CanaryStep {
-  /** In 0..1: of the servers (see `canary-size.ts`), or of the requests with traffic routing. */
+  /** A share in 0..1 of the servers (see `canary-size.ts`) or, with traffic routing, of the requests. */
   readonly share: number;
   readonly for: Micros;
 }
 
-/** One of the alerts fires for the new servers: the release is rolled back. */
+/** Rolls the release back if one of the alerts fires for the new servers. */
 export interface ReleaseAnalysis {
   readonly every: Micros;
-  /** Share of the requests that are to be answered, where an alert has none. */
+  /** The target share of successful requests, for alerts that specify none. */
   readonly objective: number;
   readonly alerts: readonly AlertSpec[];
 }
 
-/** Servers of a bad version fail requests, as far as all of this holds. */
+/** Servers of a bad version fail requests when all of these conditions hold. */
 export interface DefectSpec {
-  /** Share of the requests concerned that fail, in 0..1. */
+  /** The share of the affected requests that fail, in 0..1. */
   readonly errors: number;
-  /** Only while so many requests, this one included, are at the server. */
+  /** The server has at least this many requests, including this one. */
   readonly load: number;
-  /** Only once the server has run for so long. */
+  /** The server has run for at least this long. */
   readonly after: Micros;
-  /** Share of the keys that are concerned, in 0..1. */
+  /** The share of the keys that are affected, in 0..1. */
   readonly keys: number;
 }
 

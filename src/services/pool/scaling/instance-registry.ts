@@ -1,10 +1,10 @@
-/** What the control plane knows of the servers of a pool: which it has asked for, what has become of them, since when. */
+/** The control plane's record of a pool's servers: which it has requested, their phases, and since when. */
 import type { ObservedInstance } from '../../../algorithms/autoscaling/autoscaler.ts';
 import { type Micros, YEAR } from '../../../core/time.ts';
 import type { MetricReport } from './metric-pipeline.ts';
 import type { ServerNews } from './server-watcher.ts';
 
-/** `pending`: asked for, and not started yet. `terminating`: on its way out. */
+/** `pending`: requested but not yet started. `terminating`: shutting down. */
 export type InstancePhase = 'absent' | 'pending' | 'running' | 'terminating';
 
 export interface InstanceRegistry {
