@@ -16,6 +16,7 @@ import { DISTRIBUTION_KINDS } from '../core/distributions/distribution-kinds.ts'
 import type { Parameters } from '../core/parameters.ts';
 import { faultKinds } from '../faults/registry.ts';
 import { TARGET_FORMS } from '../faults/target-forms.ts';
+import { isZeroIfAbsent } from '../measure/causes/cause-metrics.ts';
 import { CAUSES } from '../measure/incidents/causes.ts';
 import { AVAILABILITY_DEFINITIONS, metricInfo } from '../measure/metric-info.ts';
 import type { MetricMeaning } from '../measure/metric-meaning.ts';
@@ -239,6 +240,8 @@ function placeholders(name: string): string {
   const last = parts[parts.length - 1];
   if (TIMES.test(name) && QUANTILES.includes(last)) return [...parts.slice(0, -1), '<quantile>'].join('.');
   if (first === 'load') return `load.<service>.${last}`;
+  if (isZeroIfAbsent(name) && first !== 'errors') return `${first}.${second}.<${second}>.${last}`;
+  if (first === 'services') return `services.<service>.${last}`;
   if (first === 'windowedUserUptime') return `${first}.<seconds>`;
   if (first === 'errors' && second !== undefined) return `${first}.<reason>`;
   const isCause = Object.keys(CAUSES).some((cause) => cause.replaceAll(' ', '-') === second);

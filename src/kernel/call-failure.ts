@@ -18,6 +18,8 @@ export type Symptom =
   | 'breaker-open'
   /** The network let nothing through between the caller and the instance. */
   | 'cut-off'
+  /** A service outside the simulated system sent an error reply while it was up. */
+  | 'error'
   /** A bad version failed the request. */
   | 'defect'
   /** All request slots of the instance were taken, while it had CPU time to spare. */

@@ -15,9 +15,13 @@ export const observedSystem = ({ scenario, services, cluster }: Simulation): Obs
     return {
       name,
       kind,
+      nodes: byNodes.nodes,
       calls: dependenciesOf(spec).map(({ target, share, required }) => ({ target, share, required })),
       health: (context) => service.health?.(context) ?? (kindOf(spec).callable ? [sampleHealth(context, byNodes)] : []),
       lacksCores: () => service.view.replicas().some(cluster.isSaturated),
+      isCutOff: (caller) =>
+        caller >= 0 &&
+        service.view.replicas().some((node) => cluster.isCutOff(caller, node) || cluster.isCutOff(node, caller)),
       slotUse: service.slotUse,
     };
   });

@@ -32,14 +32,20 @@ describe('overload of a pool', () => {
     expect(warnings(web(', hiccup: {chance: 10%, time: 100ms}'), users('{poisson: 400/s}'))).toEqual(
       over('400', '8', '6'),
     );
-    const front = 'front: {kind: pool, serviceTime: 1us, calls: [{target: web, share: 50%}, {target: web}]}';
+    const front =
+      'front: {kind: pool, serviceTime: 1us, concurrency: 9, calls: [{target: web, share: 50%}, {target: web}]}';
     const more = `more: {target: front, arrivals: {poisson: 400/s}}, ${users('{poisson: 100/s}')}`;
     expect(warnings(`${front}, ${web()}`, more)).toEqual(over('700', '7', '6'));
   });
 
-  it('is about the long run: the mean of a day, and of bursts; callers that wait cannot overload', () => {
-    expect(warnings(web(), users('{diurnal: {low: 0/s, high: 1200/s}}'))).toEqual([]);
-    expect(warnings(web(), users('{diurnal: {low: 10/s, high: 1200/s}}'))).toEqual(over('605', '6.05', '6'));
+  it('is about the peak within the run, but for short bursts; callers that wait cannot overload', () => {
+    expect(warnings(web(), users('{diurnal: {low: 10/s, high: 1200/s}}'))).toEqual([]);
+    expect(warnings(web(), users('{diurnal: {low: 0/s, high: 700/s, peak: 30min}}'))).toEqual(over('700', '7', '6'));
+    const shifts = (peak: string) => `${users('{diurnal: {low: 0/s, high: 400/s, period: 1h, peak: 0s}}')},
+  more: {target: web, arrivals: {diurnal: {low: 0/s, high: 400/s, period: 1h, peak: ${peak}}}}`;
+    expect(warnings(web(), shifts('30min'))).toEqual([]);
+    expect(warnings(web(), shifts('0s'))).toEqual(over('800', '8', '6'));
+    expect(warnings(web(), users('{on-off: {rate: 700/s, on: 1min, off: 9min}}'))).toEqual(over('700', '7', '6'));
     expect(warnings(web(), users('{on-off: {rate: 2000/s, on: 1s, off: 3s}}'))).toEqual([]);
     expect(warnings(web(), users('{on-off: {rate: 2000/s, on: 1s, off: 1s}}'))).toEqual(over('1,000', '10', '6'));
     expect(warnings(web(), 'users: {target: web, concurrency: 100}')).toEqual([]);
@@ -57,9 +63,37 @@ describe('overload of a pool', () => {
   });
 });
 
+describe('too few request slots', () => {
+  const edge = (calls: string, more = '') =>
+    `edge: {kind: pool, nodes: n1..n2, serviceTime: 1ms, calls: [${calls}]${more}}, web: {kind: pool, nodes: n3, serviceTime: 10ms}`;
+  const load = 'users: {target: edge, arrivals: {poisson: 190/s}}';
+  const needs = (slots: number, time: number, has: number) => [
+    `4: edge needs ${slots} request slots at its peak (190/s × ${time} ms, including its calls), and has ${has}`,
+  ];
+
+  it('is the rate times the time that a request holds its slot', () => {
+    expect(warnings(edge('{target: web}'), load)).toEqual([]);
+    expect(warnings(edge('{target: web}', ', concurrency: 1'), load)).toEqual(needs(3, 11, 2));
+    expect(warnings(edge('{target: web}', ', autoscaler: fixed, scaling: {max: 1}'), load)).toEqual(needs(3, 11, 2));
+  });
+
+  it('counts the latency of an external service', () => {
+    const bank = `${edge('{target: bank, share: 10%}')}, bank: {kind: external, latency: 300ms}`;
+    expect(warnings(bank, load)).toEqual(needs(6, 31, 4));
+  });
+
+  it('counts the share of a call, its timeout, and parallel calls once', () => {
+    const halves = (more: string) =>
+      edge(`{target: web, share: 50%}, {target: web, share: 50%${more}}`, ', concurrency: 1');
+    expect(warnings(halves(''), load)).toEqual(needs(3, 11, 2));
+    expect(warnings(halves(', parallel: true'), load)).toEqual([]);
+    expect(warnings(halves(', timeout: 2ms'), load)).toEqual([]);
+  });
+});
+
 describe('outlier ejection', () => {
   it('is warned of where it can eject nobody', () => {
-    const said = '4: of the 3 servers of web, maxShare allows less than one ejection, so no server is ever ejected';
+    const said = '4: with the 3 servers of web, maxShare allows less than one ejection, so no server is ever ejected';
     expect(warnings(web(', outlierEjection: {}'), users('{poisson: 1/s}'))).toEqual([said]);
     expect(warnings(web(', outlierEjection: {maxShare: 34%}'), users('{poisson: 1/s}'))).toEqual([]);
   });

@@ -25,8 +25,12 @@ export interface Blame {
 export interface WatchedPart {
   readonly service: string;
   readonly log: HealthLog;
+  /** Every node on which the service may run. */
+  readonly allNodes: ReadonlySet<NodeId>;
   /** Whether one of the service's machines has no free core now. */
   lacksCores(): boolean;
+  /** Whether the network now separates a node from one of the service's machines. */
+  isCutOff(node: NodeId): boolean;
 }
 
 /** After a service has recovered, callers need about this long to find its new leader. */
@@ -106,13 +110,16 @@ class Inquiry {
     const { episode, time } = found.condition;
     const isStarved = CPU_SYMPTOMS.has(cause) && episode?.trigger === undefined && this.part.lacksCores();
     const source =
+      found.condition.source ??
       episode?.trigger ??
-      sourceOfCause(this.find, this.part.log, cause, { since, until, began: time }, this.failure.node);
+      sourceOfCause(this.find, this.part, cause, { since, until, began: time }, this.failure.node);
     return this.blame(isStarved ? 'overload' : cause, source);
   }
 
   private source(nodes: ReadonlySet<NodeId> | undefined, accepts: Filter | undefined, aftermath: boolean) {
     const { service, since, until } = this.failure;
+    // No fault affects a service without nodes.
+    if (this.part.log.nodes.size === 0) return undefined;
     return this.find({ service, nodes, since, until, accepts, aftermath });
   }
 }
@@ -123,7 +130,7 @@ const SOURCES_OF: Partial<Record<Cause, Filter>> = {
   maintenance: ({ kind }) => kind === 'maintenance',
   partition: hitsNetwork,
   'replica down': (source) => !degrades(source) || source.kind === 'bad-release' || source.degradation === 'disk full',
-  'leadership transfer': (source) => !degrades(source),
+  'leadership transfer': takesCapacity,
   'membership change': isPlanned,
   'orderly stop': (source) => !degrades(source),
   unknown: () => false,
@@ -143,7 +150,7 @@ const CONNECTIVITY: ReadonlySet<Cause> = new Set<Cause>([
  */
 export function sourceOfCause(
   find: FindSource,
-  { name: service, nodes }: HealthLog,
+  { log: { name: service, nodes }, allNodes }: WatchedPart,
   cause: Cause,
   { since, until, began }: { readonly since: Micros; readonly until: Micros; readonly began: Micros },
   node?: NodeId,
@@ -155,6 +162,8 @@ export function sourceOfCause(
     find(stopping) ??
     find({ ...query, since: began, until: began }) ??
     find(query) ??
+    // A store may have removed the member by now.
+    find({ ...stopping, nodes: allNodes, aftermath: true }) ??
     // The configuration store runs on other nodes.
     (cause === 'configuration down' ? find({ ...query, nodes: undefined }) : undefined) ??
     (CONNECTIVITY.has(cause) ? find({ ...query, nodes: undefined, accepts: partitions }) : undefined)
@@ -193,6 +202,8 @@ export class FailureAttribution {
     switch (symptom) {
       case 'defect':
         return inquiry.blame('release', releaseSource(service, release, true));
+      case 'error':
+        return inquiry.blame('dependency', undefined);
       case 'cut-off':
         return inquiry.blame(
           'partition',
@@ -267,10 +278,13 @@ function missingInstance(inquiry: Inquiry): Blame {
 
 /** Tries the same explanations in the same order as for a probe of the service (`incidents/attribute-outage.ts`). */
 function unanswered(inquiry: Inquiry): Blame | undefined {
+  const partition = (): ActingSource | undefined =>
+    inquiry.onPath(partitions) ??
+    (inquiry.part.isCutOff(inquiry.failure.caller) ? inquiry.anywhere(partitions) : undefined);
   return (
     inquiry.byHealth(0) ??
     inquiry.byHealth(REDISCOVERY) ??
-    inquiry.bySource(inquiry.onPath(partitions) ?? inquiry.onPath() ?? inquiry.onService(degrades)) ??
+    inquiry.bySource(partition() ?? inquiry.onPath() ?? inquiry.onService(degrades)) ??
     (inquiry.part.lacksCores() ? inquiry.blame('overload', inquiry.onService(takesCapacity, true)) : undefined)
   );
 }

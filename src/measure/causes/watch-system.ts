@@ -1,5 +1,6 @@
 /** Watches the health and the request slots of all services, whatever their kind. */
 import type { Micros } from '../../core/time.ts';
+import type { NodeId } from '../../kernel/observation.ts';
 import { forEachCondition, type HealthContext, type HealthLog } from '../incidents/health.ts';
 import type { Period } from '../measured-requests.ts';
 import type { WatchedPart } from './attribute-failure.ts';
@@ -14,10 +15,14 @@ export interface SlotUse {
 /** A service as the observers of causes need to know it. */
 export interface ObservedService extends Pick<RunService, 'kind' | 'calls'> {
   readonly name: string;
+  /** Every node on which it may run. */
+  readonly nodes: readonly NodeId[];
   /** See `Service.health`. */
   health(context: HealthContext): readonly HealthLog[];
   /** Whether one of its machines has no free core now. */
   lacksCores?(): boolean;
+  /** Whether the network now separates a node from one of its machines. */
+  isCutOff?(node: NodeId): boolean;
   slotUse?(): SlotUse;
 }
 
@@ -33,8 +38,9 @@ export interface SystemWatch {
 export function watchSystem(services: readonly ObservedService[], context: HealthContext, period: Period): SystemWatch {
   const logs = services.map((service) => service.health(context));
   const parts = new Map<string, WatchedPart>();
-  for (const [i, { name, lacksCores = () => false }] of services.entries()) {
-    for (const log of logs[i]) parts.set(log.name, { service: name, log, lacksCores });
+  for (const [i, { name, nodes, lacksCores = () => false, isCutOff = () => false }] of services.entries()) {
+    const allNodes = new Set(nodes);
+    for (const log of logs[i]) parts.set(log.name, { service: name, log, allNodes, lacksCores, isCutOff });
   }
   const sampleSlots = () => services.map(({ slotUse }) => slotUse?.());
   let first: ReturnType<typeof sampleSlots> | undefined;

@@ -3,14 +3,18 @@ import { firstIndex } from '../../core/first-index.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
+import type { FaultSource } from '../causes/fault-sources.ts';
 import type { Cause } from './causes.ts';
 import type { Episode } from './episodes.ts';
 import type { FaultLog } from './fault-log.ts';
 
-/** `degraded`: some requests may fail for the cause. `down`: all of them do, or all writes to a store. */
+/**
+ * `degraded`: some requests may fail for the cause. `down`: all of them do, or all writes to a store.
+ * `source`: what is behind it, if that is not a fault, release or maintenance of the scenario.
+ */
 export type Health =
-  | { readonly state: 'serving'; readonly cause?: undefined }
-  | { readonly state: 'degraded' | 'down'; readonly cause: Cause };
+  | { readonly state: 'serving'; readonly cause?: undefined; readonly source?: undefined }
+  | { readonly state: 'degraded' | 'down'; readonly cause: Cause; readonly source?: FaultSource };
 
 export const SERVING: Health = { state: 'serving' };
 
@@ -87,17 +91,20 @@ export interface SampledService {
   readonly nodes: readonly NodeId[];
   /** Must not change the run. */
   health(): Health;
+  /** Has `listener` called with the time of every change that neither a node nor a fault announces. */
+  onChange?(listener: (time: Micros) => void): void;
 }
 
 /**
  * The health log of a service that can tell its health from its present state. It is asked whenever a node or a fault has changed,
  * and whenever a call to the service has failed.
  */
-export function sampleHealth({ trace }: HealthContext, { name, nodes, health }: SampledService): HealthLog {
+export function sampleHealth({ trace }: HealthContext, { name, nodes, health, onChange }: SampledService): HealthLog {
   const conditions: Condition[] = [];
   const sample = (time: Micros): void =>
     setCondition(conditions, { ...health(), time: Math.max(time, conditions.at(-1)?.time ?? time) });
   for (const kind of ['node', 'fault'] as const) trace.subscribe(kind, ({ time }) => sample(time));
+  onChange?.(sample);
   // A service can recover without an observation of its own.
   trace.subscribe('operation', ({ time }) => {
     if (conditions.at(-1)?.cause !== undefined) sample(time);

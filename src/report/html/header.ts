@@ -11,6 +11,7 @@ import {
 } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
 import { coverageSentence, repairSentence } from '../messages.ts';
+import { bottleneckSentences, byServiceAndCause, hasSeveralCalledServices } from '../system/messages.ts';
 import { verdictOf } from '../verdict.ts';
 import { type Html, html } from './html.ts';
 
@@ -50,6 +51,13 @@ const missedExpectations = ({ expectations }: Result): Html[] =>
 
 /** What cost the most, of time or, where none was lost or probed, of requests; empty if all was well. */
 function mainCause({ summary }: Result): string {
+  const { causes } = summary;
+  if (causes !== undefined && hasSeveralCalledServices(summary)) {
+    const [what, table] =
+      causes.downtime.total > 0 ? ['downtime', causes.downtime] : ['lost requests', causes.lostRequests];
+    const [main] = byServiceAndCause(table);
+    return main === undefined ? '' : `Main cause of ${what}: ${main.name}, ${formatShare(main.share)}.`;
+  }
   const [downtime] = summary.downtime;
   if (downtime !== undefined && downtime.seconds > 0) {
     return `Main cause of downtime: ${downtime.cause} (${formatShare(downtime.share)}).`;
@@ -86,7 +94,9 @@ export function renderHeader(result: Result, version: string): Html {
 <h1>${result.scenario.name}</h1>
 ${verdictSentence(result)}${missedExpectations(result)}
 ${notes.filter(({ isWarning }) => isWarning).map(({ text }) => html`<p class="warning">${holdNumbers(text)}</p>`)}${repairs !== undefined && html`<p><strong>${holdNumbers(repairs)}</strong></p>`}
-${cause !== '' && html`<p>${holdNumbers(cause)}</p>`}
+${cause !== '' && html`<p>${holdNumbers(cause)}</p>`}${bottleneckSentences(result.summary)
+  .slice(0, MISSED_MAX)
+  .map((text) => html`<p class="warning">${holdNumbers(text)}</p>`)}
 ${
   cards.length > 0
     ? html`<div class="cards">${cards}</div>`

@@ -6,7 +6,9 @@
 import type { Result, RunResult } from '../../measure/result.ts';
 import type { Chart } from '../chart.ts';
 import { metricTables } from '../metric-tables.ts';
+import { DIAGRAM_STYLE, systemDiagram } from '../system/system-diagram.ts';
 import { alertsTable } from './alerts-table.ts';
+import { downtimeTables, lostRequestTables } from './cause-tables.ts';
 import { changesTable } from './changes-table.ts';
 import { detectionTable } from './detection-table.ts';
 import { interpreterAsClassicScript, type PageAssets, renderDocument } from './document.ts';
@@ -69,6 +71,7 @@ export async function renderPage(input: PageInput): Promise<string> {
     });
   const noDowntime = result.summary.downtime.length === 0 && result.summary.availability.time !== undefined;
   const sections = [
+    section('Services and calls', systemDiagram(result.summary)),
     section('Waiting for repair', chart('repair'), repairTable(result)),
     section('Violations', violationsTable(result)),
     section('Expectations', expectationsTable(result)),
@@ -76,7 +79,7 @@ export async function renderPage(input: PageInput): Promise<string> {
     section(
       'Downtime',
       noDowntime ? html`<p>None was seen.</p>` : undefined,
-      downtimeTable(result),
+      downtimeTables(result.summary, downtimeTable(result)),
       chart('downtime', 'incidents'),
       incidentsTable(runs),
     ),
@@ -93,7 +96,7 @@ export async function renderPage(input: PageInput): Promise<string> {
       section(title, renderTable([{ title: 'service' }, { title: 'metric' }, ...numbers('over all runs')], rows)),
     ),
     section('Load', loadTables(result), chart('lorenz', 'pool-busy', 'pool-queues', 'load')),
-    section('Lost requests', errorsTable(result)),
+    section('Lost requests', lostRequestTables(result.summary, errorsTable(result))),
     section(
       'More',
       figures.filter((figure) => !placed.has(figure.name)).map((figure) => figure.html),
@@ -103,7 +106,7 @@ export async function renderPage(input: PageInput): Promise<string> {
   const scripts = [assets.vega, interpreterAsClassicScript(assets.interpreter), PAGE_SCRIPT];
   return renderDocument({
     title: result.scenario.name,
-    style: PAGE_STYLE,
+    style: PAGE_STYLE + DIAGRAM_STYLE,
     content: html`${renderHeader(result, version)}
 ${input.play !== undefined && playLink(input.play)}
 ${sections}`,

@@ -4,7 +4,6 @@
  * whatever is longer says how much it left out.
  */
 
-import { formatShare } from '../../core/units/format-quantity.ts';
 import { failoverRows } from '../../measure/failover.ts';
 import type { RareDowntime } from '../../measure/rare-events/rare-events-summary.ts';
 import type {
@@ -27,15 +26,15 @@ import {
 import { intervalNotes } from '../interval-messages.ts';
 import {
   coverageSentence,
-  downtimeSentence,
   rareEventsSentences,
   seenCauses,
   simulatedSentence,
   unansweredSentence,
 } from '../messages.ts';
 import { metricTables } from '../metric-tables.ts';
-import { lostRequests, undecidedHistories, verdictOf } from '../verdict.ts';
+import { undecidedHistories, verdictOf } from '../verdict.ts';
 import { alertsSection } from './alerts-section.ts';
+import { downtimeSection, lostRequestsSection, servicesSection } from './cause-sections.ts';
 import { changesSection } from './changes-section.ts';
 import { detectionSection } from './detection-section.ts';
 import { electionsSection } from './elections-section.ts';
@@ -50,7 +49,6 @@ export interface SummaryOptions {
   readonly width: number;
 }
 
-const MAX_CAUSES = 5;
 const MAX_LATENCIES = 6;
 const MAX_EXPECTATIONS = 6;
 const MAX_VIOLATIONS = 3;
@@ -93,70 +91,6 @@ function availabilitySection(result: Result, paint: Paint, width: number): Secti
   const { attempted, failed, unknown } = requests;
   const counts = `  ${formatCount(attempted, ' ')} requests, ${formatCount(failed, ' ')} failed, ${formatCount(unknown, ' ')} of unknown outcome`;
   return [...lines, paint('dim', counts)];
-}
-
-function downtimeSection(result: Result, paint: Paint, width: number): Section {
-  const causes = result.summary.downtime;
-  const { availability } = result.summary;
-  if (availability.time === undefined && availability.requests === undefined) return [];
-  if (causes.length === 0) {
-    const measured = result.summary.availability.time !== undefined;
-    return [`${paint('bold', 'Downtime')}  ${measured ? 'none seen' : 'not measured: no client is a probe'}`];
-  }
-  const sum = (entries: typeof causes, pick: (entry: (typeof causes)[number]) => number): number =>
-    entries.reduce((total, entry) => total + pick(entry), 0);
-  const secondsOf = (entries: typeof causes): number => sum(entries, ({ seconds }) => seconds);
-  const all = secondsOf(causes);
-  const line = (name: string, entries: typeof causes): string[] => [
-    plain(name, 24),
-    formatCount(
-      sum(entries, ({ incidents }) => incidents),
-      ' ',
-    ),
-    formatSeconds(secondsOf(entries)),
-    // Shares that are added up need not come to 100 %.
-    formatShare(secondsOf(entries) / all),
-  ];
-  const rest = causes.slice(MAX_CAUSES);
-  const table = tableSection(
-    paint,
-    ['Downtime', 'incidents', 'time', 'share'],
-    [
-      ...causes.slice(0, MAX_CAUSES).map((entry) => line(entry.cause, [entry])),
-      ...(rest.length > 0 ? [line(`${rest.length} other causes`, rest)] : []),
-      ...(causes.length > 1 ? [line('all', causes)] : []),
-    ],
-    ['left', 'right', 'right', 'right'],
-  );
-  return [...table, ...notes(downtimeSentence(result.summary), paint, width)];
-}
-
-/** What clients of a store are told while it is down: the causes of its downtime say more. */
-const WHILE_DOWN = new Set(['timeout', 'not-leader', 'leadership-lost', 'disconnected']);
-
-/** Where requests went that had no answer. */
-function lostRequestsSection({ summary }: Result, paint: Paint): Section {
-  const isTold = summary.pools === undefined && summary.downtime.length > 0;
-  if (isTold && Object.keys(summary.errors).every((reason) => WHILE_DOWN.has(reason))) return [];
-  const lost = lostRequests(summary);
-  if (lost.length === 0) return [];
-  const sum = (entries: typeof lost): number => entries.reduce((total, { requests }) => total + requests, 0);
-  const line = (name: string, entries: typeof lost): string[] => [
-    plain(name, 40),
-    formatCount(sum(entries), ' '),
-    formatShare(sum(entries) / sum(lost)),
-  ];
-  const rest = lost.slice(MAX_CAUSES);
-  return tableSection(
-    paint,
-    ['Lost requests', 'requests', 'share'],
-    [
-      ...lost.slice(0, MAX_CAUSES).map((entry) => line(entry.reason, [entry])),
-      ...(rest.length > 0 ? [line(`${rest.length} other reasons`, rest)] : []),
-      ...(lost.length > 1 ? [line('all', lost)] : []),
-    ],
-    ['left', 'right', 'right'],
-  );
 }
 
 const MAX_RARE_CAUSES = 3;
@@ -276,10 +210,11 @@ export function renderSummary(result: Result, options: SummaryOptions): string {
     ],
     repairSection(result, paint, options.width),
     availabilitySection(result, paint, options.width),
+    servicesSection(result.summary, paint, options.width),
     downtimeSection(result, paint, options.width),
     alertsSection(result, paint, options.width),
     changesSection(result, paint, options.width),
-    lostRequestsSection(result, paint),
+    lostRequestsSection(result, paint, options.width),
     rareEventsSection(result, paint, options.width),
     timesSection(result, paint, options.width),
     electionsSection(result, paint),

@@ -1,34 +1,47 @@
-/** Warns about services that are offered more work than they can do: without an end, their queues only grow. */
+/** Warns about services that are offered more work at their peak than they can do, so that their queues grow. */
 
-import { SECOND } from '../../core/time.ts';
+import { type Micros, SECOND } from '../../core/time.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import { offered } from '../cost-estimate.ts';
 import { formatOf } from '../kinds/registry.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
 import type { ScalarNode } from '../yaml/tree.ts';
-import { meanRate } from './mean-rate.ts';
+import { peakTime, rateAt } from './peak-rate.ts';
 import type { TopologyIndex } from './topology-index.ts';
 
 /** Callers of a closed loop wait for their answers: they cannot offer too much for long. */
-const offeredBy = (client: ClientSpec): number => {
+const offeredBy = (client: ClientSpec, time: Micros): number => {
   if (client.kind === 'probe') return (client.zones.length * SECOND) / client.every;
-  return client.kind === 'open' ? meanRate(client.arrivals) : 0;
+  return client.kind === 'open' ? rateAt(client.arrivals, time) : 0;
 };
 
 /** `keys`: where each service is named. */
 export const checkLoad = (
-  { services, clients, jobs }: Pick<Scenario, 'services' | 'clients' | 'jobs'>,
+  { services, clients, jobs, duration }: Pick<Scenario, 'services' | 'clients' | 'jobs' | 'duration'>,
   keys: ReadonlyMap<string, ScalarNode>,
   places: TopologyIndex,
   reporter: Reporter,
 ) => {
-  const rates = offered(services, clients, offeredBy);
+  // Clients need not peak together, so the load is added up at the peak of each.
+  const peaks = new Set(clients.map((client) => (client.kind === 'open' ? peakTime(client.arrivals, duration) : 0)));
+  const loads = [...peaks].map((time) => offered(services, clients, (client) => offeredBy(client, time)));
+  const times = new Map<string, Micros>();
+  const responseTimeOf = (name: string): Micros => {
+    const service = services.find((each) => each.name === name);
+    if (service !== undefined && !times.has(name)) {
+      // A cycle of calls is an error of its own, and must not loop here.
+      times.set(name, 0);
+      times.set(name, formatOf(service).responseTime?.(service, { places, responseTimeOf }) ?? 0);
+    }
+    return times.get(name) ?? 0;
+  };
   for (const service of services) {
     const key = keys.get(service.name);
     if (key === undefined) continue;
     formatOf(service).checkLoad?.(service, {
-      rate: rates.get(service.name) ?? 0,
+      rate: loads.reduce((most, rates) => Math.max(most, rates.get(service.name) ?? 0), 0),
+      responseTimeOf,
       services,
       jobs,
       key,

@@ -171,7 +171,7 @@ export const compileScenario = (
   const jobs = places && compileJobs(draft.jobs ?? [], { places, services: known, calendar, reporter, ...recorded });
   if (places !== undefined && services !== undefined) {
     const keys = new Map((draft.services ?? []).map((service) => [service.name, service.key]));
-    checkLoad({ services, clients: clients ?? [], jobs }, keys, places, reporter);
+    checkLoad({ services, clients: clients ?? [], jobs, duration: calendar.end }, keys, places, reporter);
   }
   const repaired = draft.repair !== undefined;
   const watched = draft.controlPlane !== 'off' && (repaired || (services ?? []).some(isMovable));

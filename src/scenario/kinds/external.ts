@@ -1,5 +1,6 @@
 /** Services of kind `external` in scenario files. */
 
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { SECOND } from '../../core/time.ts';
 import type { ExternalSpec } from '../../services/external/external.ts';
 import { externalKind } from '../../services/external/kind.ts';
@@ -125,6 +126,7 @@ export const externalFormat: ServiceFormat<ExternalSpec, ExternalDraft> = {
     if (hedge !== undefined) reporter.report(node.key ?? node, cannotHedge(name));
   },
   failsAtRandom: ({ availability }) => availability > 0 && availability < 1,
+  responseTime: ({ latency }) => createDistribution(latency).mean,
   print: printExternal,
   cost: () => ({ eventsPerRequest: 1 }),
 };

@@ -2,7 +2,8 @@
 
 import { poolKind } from '../../services/pool/kind.ts';
 import type { PoolSpec } from '../../services/pool/pool.ts';
-import { callTargets, checkCallCycles, checkPoolLoad, checkSharedNodes } from './pool/check-pools.ts';
+import { checkPoolLoad, holdingTime } from './pool/check-pool-load.ts';
+import { callTargets, checkCallCycles, checkSharedNodes } from './pool/check-pools.ts';
 import { compilePool } from './pool/compile-pool.ts';
 import { idleInPools } from './pool/idle-settings.ts';
 import { configureBackends, LOAD_BALANCER, loadBalancerShape } from './pool/load-balancer.ts';
@@ -31,6 +32,7 @@ export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
     checkCallCycles(file);
     checkSharedNodes(file);
   },
+  responseTime: holdingTime,
   checkLoad: checkPoolLoad,
   idleSettings: idleInPools,
   print: printPool,

@@ -4,6 +4,7 @@
  */
 
 import type { NodePlan } from '../../cluster/topology.ts';
+import type { Micros } from '../../core/time.ts';
 import type { QUANTILE_METRICS } from '../../measure/metric-meaning.ts';
 import type { BaseSpec, ServiceSpec } from '../../services/service.ts';
 import type { ServiceKind } from '../../services/service-kind.ts';
@@ -59,6 +60,8 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
   check?(file: CompiledServices<Draft>): void;
   /** Checks a client that calls the service. `node` is the client's entry in the file. */
   checkClient?(spec: Spec, client: ClientSpec, node: TreeNode, context: ClientContext): void;
+  /** The mean time in which it answers a call when it is idle. Absent: the checks of load take it as 0. */
+  responseTime?(spec: Spec, load: Pick<OfferedLoad, 'places' | 'responseTimeOf'>): Micros;
   /** Warns if the service is offered more work than it can do. */
   checkLoad?(spec: Spec, load: OfferedLoad): void;
   /** Settings that have no effect if the file has them. Called once for each file, even without services of this kind. */
@@ -85,8 +88,10 @@ export interface CompiledServices<Draft> extends Omit<ServiceContext, 'formats'>
 }
 
 export interface OfferedLoad extends Pick<Scenario, 'services' | 'jobs'> {
-  /** Requests per second, from clients and through other services. */
+  /** Requests per second at the peak, from clients and through other services. */
   readonly rate: number;
+  /** See `ServiceFormat.responseTime`. */
+  responseTimeOf(service: string): Micros;
   /** The service's name in the file. */
   readonly key: ScalarNode;
   readonly places: TopologyIndex;

@@ -3,6 +3,7 @@
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
+import { type Health, SERVING, sampleHealth } from '../../measure/incidents/health.ts';
 import { scalarFamily } from '../../measure/metric-family.ts';
 import { means } from '../../measure/metric-meaning.ts';
 import type { CallerSite, Egress } from '../egress.ts';
@@ -27,10 +28,19 @@ export const externalKind: ServiceKind<ExternalSpec, Outages> = {
   nodes: () => [],
   install(spec, { kernel, seed }) {
     const outages = new Outages(kernel, spec, seed);
+    const source = { kind: 'outage', description: `outage of ${spec.name}` };
+    const down: Health = { state: 'down', cause: 'dependency', source };
     return {
       spec,
       groups: [outages],
       view: { name: spec.name, replicas: () => [], leader: () => undefined },
+      health: (context) => [
+        sampleHealth(context, {
+          ...{ name: spec.name, nodes: [] },
+          health: () => (outages.isDown ? down : SERVING),
+          onChange: (listener) => outages.listeners.push(() => listener(kernel.now)),
+        }),
+      ],
       monitored: { ready: () => (outages.isDown ? 0 : 1) },
     };
   },
@@ -46,9 +56,11 @@ function measureOutages({ all }: Outages, end: Micros): Record<string, number> {
   return { uptime: 1 - down / end, outages: begun.length, downtime: toSeconds(down) };
 }
 
+const SYMPTOMS = { error: 'error', outage: 'no-answer', slow: 'slow' } as const;
+
 /** Uses the streams `external/<service>/<process>` and `retry/<process>`. */
 function connect(spec: ExternalSpec, { name, service, node, call }: CallerSite, context: InstallContext): Egress {
-  const { cluster, seed } = context;
+  const { cluster, kernel, seed } = context;
   const latencies = createDistribution(spec.latency);
   const random = randomStream(seed, `external/${spec.name}/${name}`);
   const backoff = randomStream(seed, `retry/${name}`);
@@ -70,5 +82,14 @@ function connect(spec: ExternalSpec, { name, service, node, call }: CallerSite, 
       caller = undefined;
     },
   });
-  return { process, call: ({ timeout }, done) => caller?.call(timeout, (outcome) => done(outcome === 'ok')) };
+  return {
+    process,
+    call({ timeout }, done) {
+      const since = kernel.now;
+      caller?.call(timeout, (outcome) => {
+        if (outcome === 'ok') done(true);
+        else done(false, { service: spec.name, symptom: SYMPTOMS[outcome], caller: node, since, until: kernel.now });
+      });
+    },
+  };
 }

@@ -105,6 +105,22 @@ it('blames a timeout on the service that was too slow', () => {
   expect(labels(run(shop({ call: 'timeout: 100us' })).lostRequests)).toEqual(['db: slow response (no fault)']);
 });
 
+it('tells the outages, the errors and the slow answers of an external service apart', () => {
+  const { lostRequests, services } = run(`
+duration: 40s
+services:
+  web: {kind: pool, instances: 1, serviceTime: 1ms, concurrency: 50, calls: [{target: bank}]}
+  bank: {kind: external, errors: 10%, latency: {exponential: 300ms}, outages: [{at: 10s, for: 10s}]}
+clients: {users: {target: web, arrivals: {constant: 10/s}, timeout: 1s, retry: none}}`);
+  expect(labels(lostRequests)).toEqual([
+    'bank: dependency (outage of bank)',
+    'bank: dependency (no fault)',
+    'bank: slow response (no fault)',
+  ]);
+  expect(lostRequests.rows[0].amount).toBeCloseTo(100, -1);
+  expect(services.web.availability).toBe(1);
+});
+
 it('has metrics by service, cause and kind of source, which are 0 for what never happened', () => {
   const expectations = 'expect: [downtime.service.db.seconds < 1min, lostRequests.source.partition.count == 0]';
   const { result, summary, downtime, lostRequests } = run(

@@ -5,6 +5,7 @@ import { watchLeadership } from '../../../src/measure/incidents/leadership.ts';
 export const observedRaft = (connected?: (from: number, to: number) => boolean): ObservedService => ({
   name: 'store',
   kind: 'replicated-store',
+  nodes: [0, 1, 2],
   calls: [],
   health: ({ trace, ...context }) => [
     watchLeadership(trace, { service: 'store', voters: [0, 1, 2], connected, ...context }),

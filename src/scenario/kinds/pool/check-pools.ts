@@ -1,15 +1,10 @@
-/** Checks of pools against other services and against their load. */
+/** Checks of pools against other services. */
 
-import { createDistribution } from '../../../core/distributions/create-distribution.ts';
-import { SECOND } from '../../../core/time.ts';
-import type { PoolSpec } from '../../../services/pool/pool.ts';
 import { isPool } from '../../../services/pool/pool.ts';
 import { nodesOf } from '../../../services/registry.ts';
 import type { ServiceSpec } from '../../../services/service.ts';
-import { rounded } from '../../compile/mean-rate.ts';
-import type { TopologyIndex } from '../../compile/topology-index.ts';
 import type { ScalarNode } from '../../yaml/tree.ts';
-import type { CompiledServices, OfferedLoad } from '../service-format.ts';
+import type { CompiledServices } from '../service-format.ts';
 import { poolMessages } from './messages.ts';
 import type { PoolDraft } from './pool-shape.ts';
 
@@ -56,23 +51,3 @@ export function checkSharedNodes({ services, drafts, places, reporter }: Compile
     else reporter.warn(place, poolMessages.scaledBesideOthers(name, other.name, service.name));
   }
 }
-
-/** Cores of nominal speed that it can ever use. */
-const capacityOf = ({ nodes, initial, concurrency, scaling }: PoolSpec, places: TopologyIndex): number =>
-  nodes.slice(0, scaling === undefined ? initial : scaling.max).reduce((sum, id) => {
-    const { cores, speed } = places.nodes[id].machine;
-    return sum + Math.min(cores, concurrency) * speed;
-  }, 0);
-
-/** Core time of a request at nominal speed, microseconds. */
-const workOf = ({ serviceTime, hiccup }: PoolSpec): number =>
-  createDistribution(serviceTime).mean +
-  (hiccup === undefined ? 0 : hiccup.chance * createDistribution(hiccup.time).mean);
-
-export const checkPoolLoad = (pool: PoolSpec, { rate, key, places, reporter }: OfferedLoad): void => {
-  const work = rate === 0 ? 0 : (rate * workOf(pool)) / SECOND;
-  const capacity = capacityOf(pool, places);
-  if (work > capacity) {
-    reporter.warn(key, poolMessages.overloaded(pool.name, rounded(rate), rounded(work), rounded(capacity)));
-  }
-};

@@ -92,6 +92,18 @@ export const poolMessages = {
         expected: `a maxShare of ${Math.ceil(100 / servers)}% or more`,
       },
     ),
+  tooFewSlots: (
+    service: string,
+    demand: string,
+    { needed, servers, concurrency }: Readonly<Record<'needed' | 'servers' | 'concurrency', number>>,
+  ) =>
+    say(
+      'questionable',
+      `${service} needs ${needed} request slots at its peak (${demand}, including its calls), and has ${servers * concurrency}`,
+      {
+        expected: `concurrency well above ${Math.ceil(needed / servers)} (it is ${concurrency}) or more servers, unless the overload is intended`,
+      },
+    ),
   overloaded: (service: string, rate: string, work: string, capacity: string) =>
     say(
       'questionable',

@@ -64,17 +64,24 @@ export class FailedAttempts {
   }
 
   private diagnose(flight: CallHandle, attempt: Attempt, outcome: PoolOutcome, now: Micros, reply?: ServerFailure) {
-    const { server, call, number, sentAt } = this.flights.fields;
+    const { server, call, number, sentAt, calledAt } = this.flights.fields;
+    const elapsed = Math.max(0, now - sentAt[attempt]);
     const failure = this.pool.diagnosis?.diagnose(server[attempt], {
       from: this.self,
       call: call[flight],
       attempt: number[attempt],
-      elapsed: Math.max(0, now - sentAt[attempt]),
+      elapsed,
       outcome,
       reply,
     });
-    // A retry may be too slow only because earlier attempts have used up the time.
-    const earlier = failure?.symptom === 'slow' || failure?.symptom === 'no-answer' ? this.earlier(flight) : undefined;
-    return failure === undefined || earlier === undefined ? failure : { ...failure, suspect: earlier };
+    const earlier = this.earlier(flight);
+    if (failure === undefined || earlier === undefined) return failure;
+    // A retry may time out only because the attempts before it have used up most of the call's time.
+    const isCutShort = outcome === 'timeout' && 2 * elapsed < failure.until - calledAt[flight];
+    if (isCutShort) return isVague(earlier) ? { ...earlier, suspect: earlier.suspect ?? failure } : earlier;
+    return isVague(failure) && failure.suspect === undefined ? { ...failure, suspect: earlier } : failure;
   }
 }
+
+/** It may turn out to have no explanation of its own. */
+const isVague = ({ symptom }: CallFailure): boolean => symptom === 'slow' || symptom === 'no-answer';

@@ -1,0 +1,78 @@
+/** What reports say about causes and services. */
+import { formatShare } from '../../core/units/format-quantity.ts';
+import {
+  type Attribution,
+  type Bottleneck,
+  type CauseGroup,
+  type CauseTable,
+  NO_SOURCE,
+  type ServiceSummary,
+} from '../../measure/causes/attribution.ts';
+import type { Summary } from '../../measure/result.ts';
+
+export const RESOURCES: Readonly<Record<Bottleneck, string>> = { slots: 'slots', cpu: 'CPU', queue: 'queue' };
+
+const REMEDIES: Readonly<Record<Bottleneck, string>> = {
+  slots: 'A request holds its slot while it waits for calls: raise concurrency or add servers.',
+  cpu: 'Add machines or cores, or reduce the work of a request.',
+  queue: 'Bursts overflow it: allow a longer queue, or raise concurrency.',
+};
+
+export const SYSTEM_CAPTION =
+  'Arrows are calls; dashed ones are optional. Each failure is charged to the deepest service that failed the request. ' +
+  'The availability of a service counts only its own failures: it is the lowest of the shares of time in which it was not down, ' +
+  'of time in which it caused no downtime, and of requests that it did not lose.';
+
+/** `db: leader crash (crash of n9)`, `web: bad release v7`, `edge: all slots busy`. */
+export function describeAttribution({ service, cause, source, sourceKind }: Attribution): string {
+  if (sourceKind === NO_SOURCE.sourceKind) return `${service}: ${cause}`;
+  const own = source.endsWith(` of ${service}`) ? source.slice(0, -` of ${service}`.length) : source;
+  const namesCause = (cause === 'release' || cause === 'maintenance') && source.includes(cause);
+  return namesCause ? `${service}: ${own}` : `${service}: ${cause} (${source})`;
+}
+
+/** The rows of one service and cause, taken together. */
+export interface ServiceCause extends CauseGroup, Pick<Attribution, 'service' | 'cause'> {}
+
+/** One entry for each service and cause, the largest first. Its name has the source if there is only one. */
+export function byServiceAndCause({ rows }: CauseTable): ServiceCause[] {
+  const entries = new Map<string, ServiceCause>();
+  for (const row of rows) {
+    const { service, cause, amount, share } = row;
+    const plain = `${service}: ${cause}`;
+    const before = entries.get(plain);
+    entries.set(plain, {
+      ...{ service, cause, name: before === undefined ? describeAttribution(row) : plain },
+      ...{ amount: amount + (before?.amount ?? 0), share: Math.min(1, share + (before?.share ?? 0)) },
+    });
+  }
+  return [...entries.values()].sort((a, b) => b.amount - a.amount);
+}
+
+/** Whether more than one service can be to blame. */
+export const hasSeveralCalledServices = ({ system }: Summary): boolean =>
+  Object.values(system?.services ?? {}).filter(({ availability }) => availability !== undefined).length > 1;
+
+export const bottleneckSentences = ({ system }: Summary): string[] =>
+  Object.entries(system?.services ?? {}).flatMap(([name, service]) =>
+    service.bottleneck === undefined ? [] : [bottleneckSentence(name, service, service.bottleneck)],
+  );
+
+function bottleneckSentence(name: string, service: ServiceSummary, bottleneck: Bottleneck): string {
+  const use = describeUse(service);
+  const mean = use === '' ? '' : ` (mean use: ${use})`;
+  return `Bottleneck: the ${RESOURCES[bottleneck]} of ${name}${mean}. ${REMEDIES[bottleneck]}`;
+}
+
+/** A share to two digits. */
+export const roughShare = (share: number): string =>
+  share > 0 && share < 0.001 ? '< 0.1 %' : formatShare(Number(share.toPrecision(2)));
+
+/** `CPU 2.6 %, slots 100 %`. Slots are left out where they only follow the CPU, in a pool that calls nothing. */
+export function describeUse({ utilization, slotUtilization, calls, bottleneck }: ServiceSummary): string {
+  const showsSlots = slotUtilization !== undefined && (calls.length > 0 || bottleneck === 'slots');
+  return [
+    ...(utilization === undefined ? [] : [`CPU ${roughShare(utilization)}`]),
+    ...(showsSlots ? [`slots ${roughShare(slotUtilization)}`] : []),
+  ].join(', ');
+}

@@ -1,0 +1,154 @@
+/** The services of a system, and its downtime and lost requests by service, cause and fault source, in a terminal. */
+import { formatShare } from '../../core/units/format-quantity.ts';
+import type { CauseGroup, CauseTable } from '../../measure/causes/attribution.ts';
+import type { Result, Summary } from '../../measure/result.ts';
+import { formatAvailability, formatCount, formatSeconds } from '../format.ts';
+import { downtimeSentence } from '../messages.ts';
+import { bottleneckSentences, byServiceAndCause, hasSeveralCalledServices, roughShare } from '../system/messages.ts';
+import { lostRequests } from '../verdict.ts';
+import { type Paint, plain, type Section, tableSection, wrap } from './typeset.ts';
+
+const ROWS_MAX = 5;
+const GROUPS_MAX = 4;
+const SERVICES_MAX = 8;
+const NAME_WIDTH = 48;
+
+interface Row {
+  readonly name: string;
+  readonly amount: number;
+  readonly incidents?: number;
+}
+
+const sumOf = (rows: readonly Row[], field: 'amount' | 'incidents'): number =>
+  rows.reduce((total, row) => total + (row[field] ?? 0), 0);
+
+/** The largest rows, one row for the rest, and the total. `cells` gives the columns between the name and the share. */
+function shareTable(
+  paint: Paint,
+  heading: readonly string[],
+  rows: readonly Row[],
+  rest: string,
+  cells: (rows: readonly Row[]) => string[],
+): Section {
+  const line = (name: string, of: readonly Row[]): string[] => [
+    plain(name, NAME_WIDTH),
+    ...cells(of),
+    formatShare(sumOf(of, 'amount') / sumOf(rows, 'amount')),
+  ];
+  const others = rows.slice(ROWS_MAX);
+  return tableSection(
+    paint,
+    heading,
+    [
+      ...rows.slice(0, ROWS_MAX).map((row) => line(row.name, [row])),
+      ...(others.length > 0 ? [line(`${others.length} other ${rest}`, others)] : []),
+      ...(rows.length > 1 ? [line('all', rows)] : []),
+    ],
+    heading.map((_, column) => (column === 0 ? 'left' : 'right')),
+  );
+}
+
+const note = (text: string | undefined, paint: Paint, width: number): string[] =>
+  text === undefined ? [] : wrap(plain(text, 400), width - 2).map((line) => paint('dim', `  ${line}`));
+
+/** `By service: db 70 %, web 30 %.` */
+function grouping(title: string, groups: readonly Row[]): string {
+  const rest = groups.slice(GROUPS_MAX);
+  const shown = [
+    ...groups.slice(0, GROUPS_MAX),
+    ...(rest.length > 0 ? [{ name: 'others', amount: sumOf(rest, 'amount') }] : []),
+  ];
+  const parts = shown.map(({ name, amount }) => `${plain(name, 40)} ${formatShare(amount / sumOf(groups, 'amount'))}`);
+  return `By ${title}: ${parts.join(', ')}.`;
+}
+
+/** Many sources, such as the crashes of a year, are given by kind. */
+const sourcesOf = ({ bySource, bySourceKind }: CauseTable): readonly CauseGroup[] =>
+  bySource.length <= GROUPS_MAX
+    ? bySource
+    : bySourceKind.map((group) => (group.name === 'none' ? { ...group, name: 'no fault' } : group));
+
+/** The groupings that a table by service and cause does not show at a glance. */
+const groupings = (table: CauseTable): string[] =>
+  table.rows.length === 1
+    ? []
+    : [grouping('service', table.byService), grouping('cause', table.byCause), grouping('source', sourcesOf(table))];
+
+/** An incident counts for the service and cause with which it began. */
+function downtimeRows({ runs }: Result, table: CauseTable): Row[] {
+  const firsts = runs.flatMap(({ incidents }) => incidents.map(({ segments }) => segments[0]));
+  return byServiceAndCause(table).map(({ name, amount, service, cause }) => ({
+    ...{ name, amount },
+    incidents: firsts.filter((first) => first.service === service && first.cause === cause).length,
+  }));
+}
+
+export function downtimeSection(result: Result, paint: Paint, width: number): Section {
+  const { summary } = result;
+  const { availability, downtime, causes } = summary;
+  if (availability.time === undefined && availability.requests === undefined) return [];
+  if (downtime.length === 0) {
+    return [`${paint('bold', 'Downtime')}  ${availability.time ? 'none seen' : 'not measured: no client is a probe'}`];
+  }
+  const table = causes?.downtime;
+  const isTiered = table !== undefined && hasSeveralCalledServices(summary);
+  const rows = isTiered
+    ? downtimeRows(result, table)
+    : downtime.map(({ cause, seconds, incidents }) => ({ name: plain(cause, 24), amount: seconds, incidents }));
+  const notes = isTiered ? groupings(table) : table === undefined ? [] : [grouping('source', sourcesOf(table))];
+  return [
+    ...shareTable(paint, ['Downtime', 'incidents', 'time', 'share'], rows, 'causes', (of) => [
+      formatCount(sumOf(of, 'incidents'), ' '),
+      formatSeconds(sumOf(of, 'amount')),
+    ]),
+    ...[...notes, downtimeSentence(summary)].flatMap((text) => note(text, paint, width)),
+  ];
+}
+
+/** What the clients of a store are told while it is down. The causes of its downtime say more. */
+const WHILE_DOWN = new Set(['timeout', 'not-leader', 'leadership-lost', 'disconnected']);
+
+/** With several services the rows are services and causes. With one they are the errors that its clients saw. */
+export function lostRequestsSection({ summary }: Result, paint: Paint, width: number): Section {
+  const table = summary.causes?.lostRequests;
+  const isTiered = table !== undefined && hasSeveralCalledServices(summary);
+  const isExplained = !isTiered && summary.pools === undefined && summary.downtime.length > 0;
+  if (isExplained && Object.keys(summary.errors).every((reason) => WHILE_DOWN.has(reason))) return [];
+  const errors = lostRequests(summary).map(({ reason, requests }) => ({ name: plain(reason, 40), amount: requests }));
+  if (errors.length === 0) return [];
+  const ofOne = table === undefined ? [] : [grouping('cause', table.byCause), grouping('source', sourcesOf(table))];
+  const notes = isTiered ? [...groupings(table), grouping('error', errors)] : ofOne;
+  const [rows, rest] = isTiered ? [byServiceAndCause(table), 'causes'] : [errors, 'reasons'];
+  return [
+    ...shareTable(paint, ['Lost requests', 'requests', 'share'], rows, rest, (of) => [
+      formatCount(sumOf(of, 'amount'), ' '),
+    ]),
+    ...notes.flatMap((text) => note(text, paint, width)),
+  ];
+}
+
+/** A table of the services if there are several, and the bottlenecks. */
+export function servicesSection(summary: Summary, paint: Paint, width: number): Section {
+  const bottlenecks = bottleneckSentences(summary)
+    .slice(0, GROUPS_MAX)
+    .flatMap((text) => wrap(plain(text, 400), width).map((line) => paint('yellow', line)));
+  if (!hasSeveralCalledServices(summary)) return bottlenecks;
+  const share = (value: number | undefined): string => (value === undefined ? '' : roughShare(value));
+  const isProbed = summary.availability.time !== undefined;
+  const services = Object.entries(summary.system?.services ?? {});
+  // Where not all fit, those that lose the most are shown.
+  if (services.length > SERVICES_MAX)
+    services.sort(([, a], [, b]) => b.downtimeShare - a.downtimeShare || b.lostShare - a.lostShare);
+  const rows = services
+    .slice(0, SERVICES_MAX)
+    .map(([name, service]) => [
+      plain(name, 18),
+      service.availability === undefined ? '' : formatAvailability(service.availability),
+      ...[service.utilization, service.slotUtilization].map(share),
+      ...(isProbed ? [share(service.downtimeShare)] : []),
+      share(service.lostShare),
+    ]);
+  if (services.length > SERVICES_MAX) rows.push([`… ${services.length - SERVICES_MAX} more`]);
+  const heading = ['Services', 'availability', 'CPU', 'slots', ...(isProbed ? ['downtime'] : []), 'lost requests'];
+  return [...tableSection(paint, heading, rows, ['left', 'right', 'right', 'right', 'right', 'right']), ...bottlenecks];
+}

@@ -1,0 +1,67 @@
+/** The highest rate that clients offer during a run. Bursts that a queue can absorb are averaged out. */
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { firstIndex } from '../../core/first-index.ts';
+import { cosineOfTurns } from '../../core/maths/cosine-of-turns.ts';
+import { type Micros, SECOND } from '../../core/time.ts';
+import type { ArrivalSpec } from '../../workload/client.ts';
+import { meanRate } from './mean-rate.ts';
+
+/** A rate counts if it holds for this long. */
+const WINDOW: Micros = 10 * SECOND;
+
+/** Requests per second in the window that begins at `time`. */
+export function rateAt(arrivals: ArrivalSpec, time: Micros): number {
+  switch (arrivals.kind) {
+    case 'diurnal':
+      if (arrivals.period < 2 * WINDOW) return meanRate(arrivals);
+      return (
+        arrivals.low +
+        ((arrivals.high - arrivals.low) * (1 + cosineOfTurns((time - arrivals.peak) / arrivals.period))) / 2
+      );
+    case 'on-off':
+      return createDistribution(arrivals.on).mean >= WINDOW ? arrivals.rate : meanRate(arrivals);
+    case 'timestamps': {
+      const before = (limit: Micros): number => firstIndex(arrivals.times, (each) => each >= limit);
+      return ((before(time + WINDOW) - before(time)) * SECOND) / WINDOW;
+    }
+    case 'rates': {
+      const { steps } = arrivals;
+      let rate = 0;
+      for (let i = Math.max(0, firstIndex(steps, ({ at }) => at > time) - 1); steps[i]?.at < time + WINDOW; i++) {
+        const end = Math.min(steps[i + 1]?.at ?? Number.POSITIVE_INFINITY, time + WINDOW);
+        rate += steps[i].rate * ((end - Math.max(steps[i].at, time)) / WINDOW);
+      }
+      return rate;
+    }
+    default:
+      return arrivals.rate;
+  }
+}
+
+/** When the rate is highest within a run of this duration. */
+export function peakTime(arrivals: ArrivalSpec, duration: Micros): Micros {
+  let peak = { time: 0, rate: rateAt(arrivals, 0) };
+  for (const time of candidates(arrivals, duration)) {
+    if (time > duration) break;
+    const rate = rateAt(arrivals, time);
+    if (rate > peak.rate) peak = { time, rate };
+  }
+  return peak.time;
+}
+
+/** Ascending times, at least a second apart for recordings, which may have millions of rows. */
+function* candidates(arrivals: ArrivalSpec, duration: Micros): Iterable<Micros> {
+  if (arrivals.kind === 'diurnal') yield Math.min(arrivals.peak % arrivals.period, duration);
+  const times =
+    arrivals.kind === 'rates'
+      ? arrivals.steps.map(({ at }) => at)
+      : arrivals.kind === 'timestamps'
+        ? arrivals.times
+        : [];
+  let last = Number.NEGATIVE_INFINITY;
+  for (const time of times) {
+    if (time < last + SECOND) continue;
+    last = time;
+    yield time;
+  }
+}

@@ -1,0 +1,89 @@
+/** The diagram of the services, and the tables of causes in the terminal and on the page. */
+import { describe, expect, it } from 'vitest';
+import type { ServiceSummary, SystemSummary } from '../../../src/measure/causes/attribution.ts';
+import { downtimeTables } from '../../../src/report/html/cause-tables.ts';
+import { callGraph } from '../../../src/report/system/call-graph.ts';
+import { layOutInList, layOutInTiers } from '../../../src/report/system/layouts.ts';
+import { describeAttribution } from '../../../src/report/system/messages.ts';
+import { systemDiagram } from '../../../src/report/system/system-diagram.ts';
+import { renderSummary } from '../../../src/report/text/summary.ts';
+import { assembleResult } from '../../../src/simulation/assemble-result.ts';
+import { runScenario } from '../../../src/simulation/run-scenario.ts';
+import { scenarioOf } from '../../services/control-plane/clusters.ts';
+
+const scenario = scenarioOf(`
+duration: 30s
+services:
+  edge: {kind: pool, instances: 1, serviceTime: 1ms, concurrency: 1, calls: [{target: web}]}
+  web: {kind: pool, instances: 1, serviceTime: {constant: 100ms}}
+clients:
+  users: {target: edge, arrivals: {constant: 12/s}, timeout: 500ms, retry: none}
+  probes: {kind: probe, target: web, every: 1s}
+faults: [{crash: nodes of web, at: 20s}]`);
+const finished = [{ result: runScenario(scenario, 1), wallSeconds: 0 }];
+const result = assembleResult(scenario, finished, { version: '', interrupted: false, text: '', overrides: [] });
+
+const service = (...targets: string[]): ServiceSummary => ({
+  ...{ kind: 'pool', availability: 1, downtimeShare: 0, lostShare: 0 },
+  calls: targets.map((target) => ({ target, share: 1, required: true })),
+});
+
+describe('the diagram of services', () => {
+  it('shows the availability, utilization and share of downtime of each, and the bottleneck', () => {
+    const { html } = systemDiagram(result.summary) ?? { html: '' };
+    expect(html).toMatch(/web; pool; 6[56]\.\d+\s% available; CPU [\d.]+\s%; 100\s% of downtime/);
+    expect(html).toMatch(/edge; bottleneck: slots; .*slots \d+\s%; 0\s% of downtime/);
+    expect(html).toContain('edge calls web');
+  });
+
+  it('escapes names', () => {
+    const system = { clients: [{ name: '"><i>', target: '<b>', probe: false }], services: { '<b>': service() } };
+    const { html } = systemDiagram({ ...result.summary, system }) ?? { html: '' };
+    expect(html).toContain('&lt;b&gt;');
+    expect(html).not.toMatch(/<[bi]>/);
+  });
+
+  it.each([layOutInTiers, layOutInList])(
+    'places twenty services in the order of their calls, without overlap (%#)',
+    (layOut) => {
+      const targetsOf = (i: number): string[] =>
+        [2 * i + 1, 2 * i + 2, 19].filter((n) => n > i && n < 20).map((n) => `s${n}`);
+      const services = Object.fromEntries(
+        Array.from({ length: 20 }, (_, i) => [`s${19 - i}`, service(...targetsOf(19 - i))]),
+      );
+      const system: SystemSummary = { clients: [{ name: 'users', target: 's0', probe: false }], services };
+      const { boxes, arrows, width, height } = layOut(callGraph(system));
+      expect([boxes.length, arrows.length]).toEqual([21, 38]);
+      for (const { edge } of arrows) expect(edge.to.tier).toBeGreaterThan(edge.from.tier);
+      for (const a of boxes) {
+        expect(a.x >= 0 && a.y >= 0 && a.x + a.width <= width && a.y + a.height <= height).toBe(true);
+        const overlapping = boxes.filter(
+          (b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height,
+        );
+        expect(overlapping).toEqual([a]);
+      }
+    },
+  );
+});
+
+describe('the tables of causes', () => {
+  it('name service, cause and source in the terminal, within 80 columns', () => {
+    const text = renderSummary(result, { color: false, width: 80 });
+    expect(text).toMatch(/web: too few replicas \(crash of nodes of web\) +1 +10 s +100 %/);
+    expect(text).toMatch(/edge: all slots busy +\d+/);
+    expect(text).toMatch(/By service: .*\n.*By cause: .*\n.*By source: /);
+    expect(text).toContain('Bottleneck: the slots of edge');
+    expect(text.split('\n').filter((line) => line.length > 80)).toEqual([]);
+  });
+
+  it('have each grouping on the page', () => {
+    const { html } = downtimeTables(result.summary, undefined) ?? { html: '' };
+    for (const title of ['By service', 'By cause', 'By fault source'])
+      expect(html).toContain(`<summary>${title}</summary>`);
+  });
+
+  it('do not repeat a release as both cause and source', () => {
+    const release = { service: 'web', cause: 'release', source: 'bad release v7 of web', sourceKind: 'bad-release' };
+    expect(describeAttribution(release)).toBe('web: bad release v7');
+  });
+});
