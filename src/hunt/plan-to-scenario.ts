@@ -17,7 +17,7 @@ import { unspoken, unspokenService } from '../scenario/print/default-values.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { membershipKind } from '../services/membership/kind.ts';
 import type { MembershipSpec } from '../services/membership/membership.ts';
-import { overseerOf } from '../services/registry.ts';
+import { auxiliaryMachineOf } from '../services/registry.ts';
 import { storeKind } from '../services/replicated-store/kind.ts';
 import type { ReplicatedStoreSpec, ServiceOperation } from '../services/replicated-store/store-spec.ts';
 import type { VerifySpec } from '../verify/verify-spec.ts';
@@ -76,7 +76,7 @@ function castOf(plan: Plan): Cast {
 function workersOf(plan: Plan): Cast {
   const [store, workers] = lockServices(plan);
   const servers = [...workers.nodes, ...store.voters].map((id) => server(id, plan.fsync));
-  const storage = [overseerOf(workers) ?? []].flat().map(({ name }) => clientMachine(servers.length, name));
+  const storage = [auxiliaryMachineOf(workers) ?? []].flat().map(({ name }) => clientMachine(servers.length, name));
   return {
     topology: { nodes: [...servers, ...storage], links: linksOf(plan.latency) },
     services: [store, workers],
@@ -129,7 +129,7 @@ function storeOf(plan: Plan): Cast {
     queueLimit: 5000,
     operations: plan.orders.map(toOperation),
   };
-  const others = [...clients, ...[overseerOf(store) ?? []].flat()];
+  const others = [...clients, ...[auxiliaryMachineOf(store) ?? []].flat()];
   const nodes = [
     ...Array.from({ length: servers }, (_, id) => server(id, plan.fsync)),
     ...others.map(({ name }, index) => clientMachine(servers + index, name)),

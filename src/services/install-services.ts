@@ -7,7 +7,7 @@ import type { KeySpace } from '../workload/probe-keys.ts';
 import { ONE_PARTITION } from '../workload/probe-keys.ts';
 import type { Client } from './client.ts';
 import { installCallingClient } from './install-calling-client.ts';
-import { dependenciesOf, kindOf, nodesOf, overseerOf, serviceKinds } from './registry.ts';
+import { auxiliaryMachineOf, dependenciesOf, kindOf, nodesOf, serviceKinds } from './registry.ts';
 import type { BaseSpec, Service, Services } from './service.ts';
 import type { Callable, ClientSite, InstallContext, ServiceKind, SystemSpec } from './service-kind.ts';
 
@@ -31,7 +31,7 @@ export function createServiceInstaller({ callEnded, ...world }: InstallerOptions
   const services = new Map<string, Service>();
   const context: InstallContext = {
     ...world,
-    overseerNode: (spec) => overseerNode(system.topology.nodes, spec),
+    auxiliaryNode: (spec) => auxiliaryNode(system.topology.nodes, spec),
     service(name) {
       const service = services.get(name);
       if (service === undefined) throw new RangeError(`unknown service ${name}`);
@@ -109,11 +109,11 @@ function findCallable(
   return { target, callable };
 }
 
-/** RangeError if the service has an overseer and the topology has no machine for it. */
-function overseerNode(nodes: readonly NodePlan[], service: BaseSpec): NodeId | undefined {
-  const overseer = overseerOf(service);
-  if (overseer === undefined) return undefined;
-  const machine = nodes.find(({ role, name }) => role === 'client' && name.startsWith(`${overseer.name}@`));
-  if (machine === undefined) throw new RangeError(`no machine for ${overseer.name}`);
+/** RangeError if the service needs an auxiliary machine and the topology lacks it. */
+function auxiliaryNode(nodes: readonly NodePlan[], service: BaseSpec): NodeId | undefined {
+  const auxiliary = auxiliaryMachineOf(service);
+  if (auxiliary === undefined) return undefined;
+  const machine = nodes.find(({ role, name }) => role === 'client' && name.startsWith(`${auxiliary.name}@`));
+  if (machine === undefined) throw new RangeError(`no machine for ${auxiliary.name}`);
   return machine.id;
 }

@@ -10,7 +10,7 @@ import { membershipKind } from './membership/kind.ts';
 import { poolKind } from './pool/kind.ts';
 import { storeKind } from './replicated-store/kind.ts';
 import type { BaseSpec } from './service.ts';
-import type { Overseer, ServiceKind } from './service-kind.ts';
+import type { AuxiliaryMachine, ServiceKind } from './service-kind.ts';
 import { workerGroupKind } from './worker-group/kind.ts';
 
 /** The order is that of installation, which determines process ids and thus fingerprints: add new kinds at the end. */
@@ -39,6 +39,7 @@ export const nodesOf = (spec: BaseSpec): readonly NodeId[] => kindOf(spec).nodes
 
 export const dependenciesOf = (spec: BaseSpec): readonly CallSpec[] => kindOf(spec).dependencies?.(spec) ?? [];
 
-export const overseerOf = (spec: BaseSpec): Overseer | undefined => kindOf(spec).overseer?.(spec);
+export const auxiliaryMachineOf = (spec: BaseSpec): AuxiliaryMachine | undefined =>
+  kindOf(spec).auxiliaryMachine?.(spec);
 
 export const isMovable = (spec: BaseSpec): boolean => kindOf(spec).movable === true;

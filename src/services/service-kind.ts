@@ -50,7 +50,7 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
   /** The calls that it makes to other services for each request. */
   dependencies?(spec: Spec): readonly CallSpec[];
   /** The auxiliary machine that it needs, such as that of a scheduler. */
-  overseer?(spec: Spec): Overseer | undefined;
+  auxiliaryMachine?(spec: Spec): AuxiliaryMachine | undefined;
   /** How many changes of each type are planned. They are reported as `changes.<service>.<type>-<number>`. */
   plannedChanges?(spec: Spec): Readonly<Record<string, number>>;
   /** Adds its processes to the cluster, which has not booted yet. */
@@ -92,8 +92,8 @@ export interface InstallContext {
   readonly seed: number;
   readonly system: SystemSpec;
   readonly hasControlPlane: boolean;
-  /** The node of the service's `overseer`; undefined if it has none. */
-  overseerNode(spec: BaseSpec): NodeId | undefined;
+  /** The node of the service's `auxiliaryMachine`; undefined if it has none. */
+  auxiliaryNode(spec: BaseSpec): NodeId | undefined;
   /** RangeError unless it is installed. All services are installed by the time that processes start. */
   service(name: string): Service;
   /** Connects a service to the target of `caller.call`, whatever its kind. Monitoring counts these calls. */
@@ -121,7 +121,7 @@ export interface ObserveContext extends MeasuredRun {
   isIdle(): boolean;
 }
 
-export interface Overseer {
+export interface AuxiliaryMachine {
   /** `<service>/scheduler`; its machine is called `<service>/scheduler@<zone>`. */
   readonly name: string;
   /** The nodes that it manages. It is placed near the first. */

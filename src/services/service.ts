@@ -39,7 +39,7 @@ export interface Service<Group = unknown> {
   /** Called once all services of its kind are installed, before the cluster boots. */
   start?(): void;
   /** How the control plane on `node` manages the service. Required for a kind that is `movable`. */
-  tenant?(node: NodeId): ManagedService;
+  controlPlaneHooks?(node: NodeId): ManagedService;
   /** Overrides the defaults of monitoring, which scrapes every node and counts the calls made under the service's name. */
   readonly monitored?: Partial<Pick<MonitoredTarget, 'calledAs' | 'machines' | 'ready' | 'waited'>>;
   /** How maintenance drains its nodes. */

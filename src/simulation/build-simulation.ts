@@ -89,13 +89,13 @@ export function assembleSimulation(
   });
   // The order of these steps determines process ids, and thus fingerprints.
   install(isInstalledFirst);
-  const tenants = (node: NodeId): ManagedService[] => [
-    ...[...services.values()].flatMap(({ tenant }) => tenant?.(node) ?? []),
+  const managed = (node: NodeId): ManagedService[] => [
+    ...[...services.values()].flatMap(({ controlPlaneHooks }) => controlPlaneHooks?.(node) ?? []),
     ...(repair ?? []).map(({ nodes }) => watchedOnly(nodes)),
   ];
   const controlPlane =
     platform && watcher !== undefined
-      ? installControlPlane(cluster, kernel, trace, { platform, node: watcher, tenants: tenants(watcher) }, seed)
+      ? installControlPlane(cluster, kernel, trace, { platform, node: watcher, managed: managed(watcher) }, seed)
       : undefined;
   for (const spec of jobs) submitJobs(kernel, spec, seed, groupOf(batchKind, service(spec.target)).submit);
   install((kind) => !isInstalledFirst(kind));

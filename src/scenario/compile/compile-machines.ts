@@ -1,7 +1,7 @@
 /** Machines with every default filled in: those of the topology, of clients, of schedulers, and of the control plane. */
 import type { MachineSpec, NodePlan } from '../../cluster/topology.ts';
 import { CONTROL_PLANE } from '../../services/control-plane/install-control-plane.ts';
-import type { Overseer } from '../../services/service-kind.ts';
+import type { AuxiliaryMachine } from '../../services/service-kind.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import { decodeDefault } from '../decode/record.ts';
 import { DEFAULTS } from '../defaults.ts';
@@ -73,14 +73,14 @@ export const machineOfClient = (client: string, zone: string): string => `${clie
  */
 export const clientMachines = (
   clients: readonly ClientSpec[],
-  overseers: readonly Overseer[],
+  auxiliaries: readonly AuxiliaryMachine[],
   places: TopologyIndex,
 ): NodePlan[] => {
   const machine = clientMachine();
   const regionOf = new Map(places.zones.map(({ name, region }) => [name, region]));
   const regions = new Set(regionOf.values());
   const standing = (name: string, zone: string, region = regionOf.get(zone) ?? '') => ({ name, zone, region });
-  const others = overseers.map(({ name, nodes: [first], apart }) => {
+  const others = auxiliaries.map(({ name, nodes: [first], apart }) => {
     const { zone, region } = places.nodes[first];
     return apart ? standing(name, APART, regions.size > 1 ? APART : region) : standing(name, zone);
   });

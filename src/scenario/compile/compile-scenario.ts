@@ -4,7 +4,7 @@ import { formatCount } from '../../core/units/format-quantity.ts';
 import { CONTROL_PLANE } from '../../services/control-plane/install-control-plane.ts';
 import { membershipKind } from '../../services/membership/kind.ts';
 import { plannedChanges } from '../../services/planned-changes.ts';
-import { isMovable, kindOf, overseerOf } from '../../services/registry.ts';
+import { auxiliaryMachineOf, isMovable, kindOf } from '../../services/registry.ts';
 import { repairActions } from '../../services/repair/actions.ts';
 import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
@@ -249,7 +249,7 @@ export const compileScenario = (
     ...clientMachines(
       clients,
       // A file that is wrong may name no machine.
-      services.flatMap((service) => overseerOf(service) ?? []).filter(({ nodes }) => nodes.length > 0),
+      services.flatMap((service) => auxiliaryMachineOf(service) ?? []).filter(({ nodes }) => nodes.length > 0),
       places,
     ),
   ];

@@ -38,7 +38,7 @@ export interface ManagerParts {
   readonly speculation: SpeculationSpec | undefined;
   readonly observer: BatchObserver;
   /** Whether a control plane decides which machines are lost. */
-  readonly overseen?: boolean;
+  readonly hasControlPlane?: boolean;
 }
 
 export class BatchManager implements Process {
@@ -120,7 +120,7 @@ export class BatchManager implements Process {
       claims.incarnations[machine] = message.life;
       this.parts.scheduler.machine(machine, !this.cordoned.has(machine));
     } else if (message.kind === 'batch/finished') {
-      if (this.parts.overseen) claims.send(machine, { kind: 'batch/noted', attempt: message.attempt });
+      if (this.parts.hasControlPlane) claims.send(machine, { kind: 'batch/noted', attempt: message.attempt });
       if (!this.jobs.finishTask(message.job, message.task, message.attempt)) return;
     }
     this.scheduleSoon();
@@ -138,7 +138,7 @@ export class BatchManager implements Process {
 
   disconnected(peer: ProcessId): void {
     const machine = this.machineOf.get(peer);
-    if (machine !== undefined && !this.parts.overseen) this.giveUp(machine);
+    if (machine !== undefined && !this.parts.hasControlPlane) this.giveUp(machine);
   }
 
   synced(): void {}

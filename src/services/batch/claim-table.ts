@@ -65,7 +65,7 @@ export class ClaimTable {
 
   /** Throws a RangeError if the machine is lost or too full. */
   start(claim: Claim, machine: number): void {
-    const { algorithm, overseen } = this.parts;
+    const { algorithm, hasControlPlane } = this.parts;
     const { id, task, copy } = claim;
     const life = this.incarnations[machine];
     if (life === undefined)
@@ -77,7 +77,7 @@ export class ClaimTable {
     const { of } = task.job;
     const work = Math.round(of.runtimes[task.index] * of.stretch(task.index, task.attempts++));
     const attempt = { id, job: task.job.id, task: task.index, copy, cores: of.cores, memory: of.memory, work };
-    if (overseen) this.sent.set(id, attempt);
+    if (hasControlPlane) this.sent.set(id, attempt);
     this.send(machine, { kind: 'batch/start', life, attempt });
   }
 

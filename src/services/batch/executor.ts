@@ -24,11 +24,11 @@ export interface ExecutorPlace {
   readonly cluster: Pick<Cluster, 'compute' | 'cancelCompute'>;
   readonly observer: BatchObserver;
   /** Whether a control plane decides who is gone. */
-  readonly overseen?: boolean;
+  readonly hasControlPlane?: boolean;
 }
 
 export function createExecutor(environment: Environment<Message, unknown>, place: ExecutorPlace): Process {
-  const { node, manager, cluster, observer, overseen = false } = place;
+  const { node, manager, cluster, observer, hasControlPlane = false } = place;
   const { self } = environment;
   /** By attempt; with the number of cores that are not done. */
   const running = new Map<number, { readonly attempt: TaskAttempt; cores: number }>();
@@ -82,16 +82,16 @@ export function createExecutor(environment: Environment<Message, unknown>, place
       const { attempt } = entry;
       observer.ended(attempt, 'finished');
       const message: BatchMessage = { kind: 'batch/finished', attempt: id, job: attempt.job, task: attempt.task };
-      if (overseen) unheard.set(id, message);
+      if (hasControlPlane) unheard.set(id, message);
       tell(message);
     },
     disconnected() {
-      if (!overseen) startAnew();
+      if (!hasControlPlane) startAnew();
     },
     timeout() {
       for (const message of unheard.values()) tell(message);
       const attempts = [...running.keys(), ...unheard.keys()];
-      tell(overseen ? { kind: 'batch/heartbeat', has: { life, attempts } } : { kind: 'batch/heartbeat' });
+      tell(hasControlPlane ? { kind: 'batch/heartbeat', has: { life, attempts } } : { kind: 'batch/heartbeat' });
       environment.setTimer(HEARTBEAT, HEARTBEAT_INTERVAL);
     },
     synced() {},

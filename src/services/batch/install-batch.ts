@@ -35,7 +35,7 @@ export interface Batch {
 }
 
 /**
- * All of it before `cluster.boot`. `managerNode`: takes no faults. `overseen`: a control plane decides who is gone. RangeError
+ * All of it before `cluster.boot`. `managerNode`: takes no faults. `hasControlPlane`: a control plane decides who is gone. RangeError
  * for an unknown algorithm.
  */
 export function installBatch(
@@ -45,7 +45,7 @@ export function installBatch(
   spec: BatchSpec,
   managerNode: NodeId,
   seed: number,
-  overseen = false,
+  hasControlPlane = false,
 ): Batch {
   const { name, nodes, memory, options, speculation } = spec;
   const algorithm = schedulingAlgorithms.get(spec.scheduler);
@@ -64,7 +64,7 @@ export function installBatch(
     transport: 'stream',
     create(environment) {
       living = new BatchManager(environment, {
-        ...{ executors, scheduler, machines, speculation, observer, overseen },
+        ...{ executors, scheduler, machines, speculation, observer, hasControlPlane },
         algorithm: algorithm.name,
       });
       return living;
@@ -76,7 +76,7 @@ export function installBatch(
       service: name,
       node,
       transport: 'stream',
-      create: (environment) => createExecutor(environment, { node, manager, cluster, observer, overseen }),
+      create: (environment) => createExecutor(environment, { node, manager, cluster, observer, hasControlPlane }),
     });
     executors.push(executor);
   }

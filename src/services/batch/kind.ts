@@ -14,14 +14,14 @@ export const batchKind: ServiceKind<BatchSpec, Batch> = {
   hasLoad: true,
   metrics: batchFamily,
   nodes: ({ nodes }) => nodes,
-  overseer: ({ name, nodes }) => ({ name: `${name}/scheduler`, nodes }),
-  install(spec, { cluster, kernel, trace, seed, overseerNode, hasControlPlane }) {
-    const batch = installBatch(cluster, kernel, trace, spec, overseerNode(spec) as NodeId, seed, hasControlPlane);
+  auxiliaryMachine: ({ name, nodes }) => ({ name: `${name}/scheduler`, nodes }),
+  install(spec, { cluster, kernel, trace, seed, auxiliaryNode, hasControlPlane }) {
+    const batch = installBatch(cluster, kernel, trace, spec, auxiliaryNode(spec) as NodeId, seed, hasControlPlane);
     return {
       spec,
       groups: [batch],
       view: batch,
-      tenant: () => batchControlPlaneHooks(batch),
+      controlPlaneHooks: () => batchControlPlaneHooks(batch),
       maintenance: { vacate: batch.vacate, isEmpty: batch.isEmpty, evict: batch.evict },
       statusOn: (node, observed) => [
         { service: spec.name, state: 'runs tasks', term: 0, load: observed.tasks(spec.name, node) },

@@ -49,7 +49,7 @@ export interface ControlPlane {
 export interface ControlPlanePlan {
   readonly platform: ControlPlaneSpec;
   readonly node: NodeId;
-  readonly tenants: readonly ManagedService[];
+  readonly managed: readonly ManagedService[];
 }
 
 /** Machines a second. Those that are given up more slowly are waited for no longer. */
@@ -66,11 +66,11 @@ export function installControlPlane(
   cluster: Cluster,
   kernel: Kernel,
   trace: Trace,
-  { platform, node, tenants }: ControlPlanePlan,
+  { platform, node, managed }: ControlPlanePlan,
   seed: number,
 ): ControlPlane {
   const rules = rulesOf(platform.options);
-  const machines = [...new Set(tenants.flatMap(({ nodes }) => nodes))].sort((a, b) => a - b);
+  const machines = [...new Set(managed.flatMap(({ nodes }) => nodes))].sort((a, b) => a - b);
   /** Longer than it takes to give up any number of machines, or to leave it. */
   const settling =
     rules.grace +
@@ -98,8 +98,8 @@ export function installControlPlane(
       seed,
     );
 
-  const tell = (machine: number, news: (tenant: ManagedService) => void): void =>
-    tenants.filter(({ nodes }) => nodes.includes(machines[machine])).forEach(news);
+  const tell = (machine: number, news: (service: ManagedService) => void): void =>
+    managed.filter(({ nodes }) => nodes.includes(machines[machine])).forEach(news);
 
   function decide(machine: number, status: MachineStatus): void {
     if (statuses[machine] === status) return;
@@ -114,13 +114,13 @@ export function installControlPlane(
       node: accused,
       change: CHANGES[status],
     });
-    if (status === 'silent') tell(machine, (tenant) => tenant.silent(accused));
-    else if (status === 'gone') tell(machine, (tenant) => tenant.gone(accused));
-    else tell(machine, (tenant) => tenant.back(accused));
+    if (status === 'silent') tell(machine, (service) => service.silent(accused));
+    else if (status === 'gone') tell(machine, (service) => service.gone(accused));
+    else tell(machine, (service) => service.back(accused));
   }
 
   const replace = (): void => {
-    for (const tenant of tenants) tenant.replace();
+    for (const service of managed) service.replace();
   };
 
   const controller = cluster.addProcess({

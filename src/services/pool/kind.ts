@@ -53,7 +53,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       start() {
         if (spec.scaling !== undefined) installScaling(cluster, kernel, trace, pool, spec.scaling, seed);
       },
-      tenant: (node) => poolControlPlaneHooks(cluster, node, pool),
+      controlPlaneHooks: (node) => poolControlPlaneHooks(cluster, node, pool),
       maintenance: maintainPool(pool, () => kernel.now),
       monitored: monitoredPool(pool),
       extrapolator: pool.extrapolator,

@@ -50,17 +50,17 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
   },
   metrics: storeFamily,
   nodes: replicaNodes,
-  overseer: ({ name, consensus, configuration, voters }) =>
+  auxiliaryMachine: ({ name, consensus, configuration, voters }) =>
     configuration === undefined && replicationSchemes.get(consensus)?.configured === true
       ? { name: `${name}/configuration`, nodes: voters, apart: true }
       : undefined,
   plannedChanges: ({ operations }) => ({ 'run-on': operations.filter(({ type }) => type === 'run-on').length }),
   install(spec, context) {
-    const { cluster, kernel, trace, seed, system, overseerNode, service } = context;
+    const { cluster, kernel, trace, seed, system, auxiliaryNode, service } = context;
     const versions = (system.maintenance ?? []).flatMap(({ version }) => version ?? []);
     const storeOf = (name: string): ReplicatedStore => groupOf(storeKind, service(name));
     const shards = shardsOf(spec).map((shard) =>
-      installReplicatedStore(cluster, kernel, trace, shard, seed, overseerNode(shard), storeOf, versions),
+      installReplicatedStore(cluster, kernel, trace, shard, seed, auxiliaryNode(shard), storeOf, versions),
     );
     return {
       spec,

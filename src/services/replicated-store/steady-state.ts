@@ -119,14 +119,14 @@ function idleShard(context: InstallContext, store: ReplicatedStore): IdleState |
 
 /** How the members renew their leases: at the store's own configuration service, or through the store that keeps its configuration. */
 function renewalsOf(
-  { overseerNode }: InstallContext,
+  { auxiliaryNode }: InstallContext,
   { spec, processes }: ReplicatedStore,
   members: readonly NodeId[],
   { interval, lasts }: NonNullable<Quiescence['lease']>,
 ): Pick<IdleState, 'calls' | 'leases'> {
   const { configuration: target, transport, messageCost } = spec;
   if (target === undefined) {
-    const grantor = overseerNode(spec) as NodeId;
+    const grantor = auxiliaryNode(spec) as NodeId;
     return { leases: members.map((holder) => ({ holder, grantor, interval, lasts, transport, messageCost })) };
   }
   // An agent writes its lease, reads the configuration, and then reads the other leases at once (`configuration-agent.ts`).

@@ -24,12 +24,12 @@ export const workerGroupKind: ServiceKind<WorkerGroupSpec, WorkerGroup> = {
   },
   metrics: electionFamily,
   nodes: ({ nodes }) => nodes,
-  overseer: ({ name, nodes }) => ({ name: `${name}/storage`, nodes }),
-  install(spec, { cluster, kernel, trace, seed, overseerNode, service }) {
+  auxiliaryMachine: ({ name, nodes }) => ({ name: `${name}/storage`, nodes }),
+  install(spec, { cluster, kernel, trace, seed, auxiliaryNode, service }) {
     const store = groupOf(storeKind, service(spec.store));
     const group = installWorkerGroup(cluster, kernel, trace, spec, {
       store,
-      storageNode: overseerNode(spec) as NodeId,
+      storageNode: auxiliaryNode(spec) as NodeId,
       seed,
     });
     return {
