@@ -19,6 +19,8 @@ export type ExtrapolatedRequest = Pick<RequestCredit, 'client' | 'zone' | 'f'>;
 export interface SteadyStateLatencies {
   /** The cluster was found at rest in this state. */
   found(state: string): void;
+  /** No answer is sampled until the next call of `found`. */
+  interrupt(): void;
   /** The state that it was last found in, unless something has befallen it since. */
   readonly present: string | undefined;
   /** Answers to an operation of a client in this state, whatever zone it was sent from. */
@@ -76,6 +78,7 @@ export function watchSteadyStateLatencies(trace: Trace): SteadyStateLatencies {
     get present() {
       return present;
     },
+    interrupt: disturb,
     found(state) {
       present = state;
     },

@@ -134,6 +134,8 @@ export class TimeSkipper {
     if (accepted !== undefined) this.fastForward(accepted, idle);
     this.resume(this.loads, from, idle);
     monitoring?.resume();
+    // The run stops at every slow sync, so the requests that wait for it would be overrepresented in the samples.
+    if (this.risk.awaitsSync) this.steady?.interrupt();
 
     const isLikelyLater = offer !== undefined || this.risk.awaitsSync;
     this.drain.foundIdle(accepted !== undefined ? 'skipped' : isLikelyLater ? 'too soon' : 'refused');

@@ -23,7 +23,7 @@ const UTILIZATION_MAX = 0.25;
  * Shares of the shortest timeout from which on a sync is simulated. The first one is taken with which the faster syncs add less than
  * `RESIDUAL_RISK` to the run. A write that waits for several syncs in a row needs a smaller share.
  */
-const SLOW_SYNC_SHARES = [0.266, 0.2, 0.15, 0.1];
+const SLOW_SYNC_SHARES = [0.8, 0.6, 0.4, 0.27, 0.18, 0.1];
 const RESIDUAL_RISK = 1e-7;
 
 export type IdleServices = Pick<IdleCluster, 'servers' | 'detectors' | 'calls' | 'leases'>;

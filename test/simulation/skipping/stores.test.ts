@@ -119,6 +119,15 @@ it.each([
   expectAgreement(parts, { 'stores.store.lostWrites': 0.1 });
 });
 
+it('the slow syncs that a run stops for are not taken as typical latencies', () => {
+  const clients = PROBES.replace('1s', '1s, timeout: 200ms');
+  const metrics = metricsOf(
+    summarize([runText(textOf({ store: 'replication: primary-backup', clients, duration: '30d' }))]),
+  );
+  expect(metrics.get('latency.probes.write.max')).toBeGreaterThan(0.1);
+  expect(metrics.get('latency.probes.write.p99')).toBeLessThan(0.04);
+});
+
 it('a worker group writes as often, and causes as much load', () => {
   const parts = {
     store: 'consensus: raft, options: {heartbeatInterval: 300ms}',
