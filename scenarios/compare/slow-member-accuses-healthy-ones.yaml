@@ -17,7 +17,7 @@ faults:
 
 expect:
   - detection.members.falsePositives < 5
-  - detection.members.everybodyKnows.max < 20s
+  - detection.members.timeToFullDetection.max < 20s
 
 compare:
   vary:
@@ -31,7 +31,7 @@ compare:
         Lifeguard: lifeguard
   metrics:
     - detection.members.falsePositives
-    - detection.members.everybodyKnows.mean
+    - detection.members.timeToFullDetection.mean
     - detection.members.messages
   text: |-
     The slow member probes healthy members, processes none of their acknowledgements in time, and suspects them. It

@@ -27,7 +27,7 @@ faults:
 expect:
   - violations == 0
   - availability.requests > 96%
-  - detection.control-plane.everybodyKnows.max < 10s
+  - detection.control-plane.timeToFullDetection.max < 10s
   - detection.control-plane.falsePositives < 3
 
 compare:
@@ -45,7 +45,7 @@ compare:
   metrics:
     - availability.requests
     - detection.control-plane.falsePositives
-    - detection.control-plane.everybodyKnows.mean
+    - detection.control-plane.timeToFullDetection.mean
   text: |-
     As long as the four dead servers get requests, four ninths of all requests fail. After that, the other five are
     overloaded until the replacements are warm. A long timeout is therefore expensive: 30 s loses over 1 % more of all

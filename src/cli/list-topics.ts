@@ -17,6 +17,7 @@ import type { Parameters } from '../core/parameters.ts';
 import { faultKinds } from '../faults/registry.ts';
 import { TARGET_FORMS } from '../faults/target-forms.ts';
 import { isZeroIfAbsent } from '../measure/causes/cause-metrics.ts';
+import { DETECTION_ALIASES } from '../measure/detection/detection-metrics.ts';
 import { CAUSES } from '../measure/incidents/causes.ts';
 import { AVAILABILITY_DEFINITIONS, metricInfo } from '../measure/metric-info.ts';
 import type { MetricMeaning } from '../measure/metric-meaning.ts';
@@ -199,7 +200,7 @@ function describe(kinds: readonly (Omit<ListEntry, 'parameters'> & { parameters?
 
 const QUANTILES = ['mean', 'p50', 'p90', 'p99', 'p999', 'max'];
 const TIMES =
-  /^(failover|latency|pools\.<pool>\.(wait|sojourn)|batches\.<batch>\.(wait|response)|elections\.<group>\.takeover|detection\.<members>\.(firstSuspicion|everybodyKnows)|alerts\.(<alert>\.)?timeTo(Detect|Reset)|repair\.timeToRepair)\./;
+  /^(failover|latency|pools\.<pool>\.(wait|sojourn)|batches\.<batch>\.(wait|response)|elections\.<group>\.takeover|detection\.<members>\.(firstSuspicion|timeToFullDetection|everybodyKnows)|alerts\.(<alert>\.)?timeTo(Detect|Reset)|repair\.timeToRepair)\./;
 
 const WAYS: Readonly<Record<MetricMeaning['better'], string>> = {
   lower: 'lower is better',
@@ -229,7 +230,9 @@ export function metricEntries(): ListEntry[] {
   const alike = new Map([...names].map((name) => [placeholders(name), name]));
   return [...alike].map(([name, one]): ListEntry => {
     const { unit, better } = metricInfo(one);
-    const more = name.endsWith('<quantile>') ? QUANTILES.join(', ') : DEFINITIONS.get(name);
+    const alias = Object.entries(DETECTION_ALIASES).find(([, old]) => name.includes(old));
+    const about = name.endsWith('<quantile>') ? QUANTILES.join(', ') : DEFINITIONS.get(name);
+    const more = alias === undefined ? about : `an alias of ${alias[0]}`;
     return { name, summary: `${unit}, ${WAYS[better]}${more === undefined ? '' : `; ${more}`}`, unit, better };
   });
 }

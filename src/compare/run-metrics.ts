@@ -33,7 +33,7 @@ const USUAL: readonly RegExp[] = [
   /^pools\..+\.goodput$/,
   /^batches\..+\.response\..+\.p50$/,
   /^elections\..+\.(leaderless|staleWrites)$/,
-  /^detection\..+\.(everybodyKnows\.mean|falsePositives)$/,
+  /^detection\..+\.(timeToFullDetection\.mean|falsePositives)$/,
 ];
 /** More would bury the question. */
 const MOST = 4;

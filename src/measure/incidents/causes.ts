@@ -5,34 +5,40 @@ import { type Micros, SECOND } from '../../core/time.ts';
  * order is also the tie-break order.
  */
 export const CAUSES = {
-  'loss of quorum': "fewer than a majority of the service's voters were running and in contact, or just had been",
+  'loss of quorum':
+    "fewer than a majority of the service's voters were running and connected, or the service was still " +
+    'recovering from that',
   'too few replicas':
-    'the service needs no majority, but fewer of its replicas or servers were running and in contact than a write or a failover needs, or just had been',
+    'the service needs no majority, but fewer replicas or servers were running and connected than a write or a ' +
+    'failover needs, or it was still recovering from that',
   'disk full': 'a disk that the service writes to was full',
-  'leader crash': 'the leader lost power or gave up, until another one worked',
-  'leader pause': 'the leader stood still (garbage collection, a frozen machine), until it or another one worked',
+  'leader crash': 'the leader crashed or halted, and no other leader was working yet',
+  'leader pause':
+    'the leader was paused (garbage collection, a frozen machine), until it resumed or another leader took over',
   'leader isolated': 'the leader ran, but could not reach a majority or, where it needs none, any other replica',
-  'split vote': 'voting had to be repeated, from the first round without a winner to the election',
-  'leadership transfer': 'an orderly hand-over of leadership was under way',
+  'split vote':
+    'an election had to be repeated; counted from the first round without a winner until a leader was elected',
+  'leadership transfer': 'a planned leadership transfer was in progress',
   'orderly stop': 'the leader was shut down on purpose',
   'membership change': 'the set of voters was being changed',
   partition:
-    'a leader worked, but the caller could not reach it, or it not all copies that it had to wait for; where nobody leads, some replicas were cut off',
+    'a leader was working, but the caller could not reach it, or it could not reach all replicas that it had ' +
+    'to wait for; in a leaderless store, some replicas were cut off',
   'replica down':
-    'a replica or server did not run: callers had still to turn away from it, or writes that need every copy waited until it was left out',
+    'a replica or server was down, and callers still used it, or writes that need every replica waited for its removal',
   release: 'a bad version of a pool failed requests, or a release had taken its servers out of service',
   maintenance: 'planned maintenance had drained or switched off servers of a pool',
   dependency: 'a service outside the simulated system was down or returned errors',
   'configuration down':
     'the primary or the head of a chain could not renew its lease with the configuration store, and stopped serving',
-  'disk stall': 'a disk was slow while a leader stood or elections went on',
+  'disk stall': 'a disk was slow, and that delayed the leader or an election',
   'network degradation': 'loss, delay or lack of bandwidth on the network',
-  overload: 'CPUs were short of time or requests were refused',
+  overload: 'CPUs were saturated, or requests were rejected',
   'all slots busy': 'every request slot of a server was taken (`concurrency`), while its CPU had time to spare',
   'queue full': 'a burst of requests overflowed the short queue of a server that was not saturated',
   'slow response': 'the service ran and was not saturated, but the request took longer than its caller waited',
   clock: 'a clock was wrong',
-  election: 'leadership changed, or was being decided, with no fault near',
+  election: 'leadership changed or an election ran, although no fault had occurred shortly before',
   unknown: 'none of the above was observed',
 } as const;
 

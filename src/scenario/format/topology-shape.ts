@@ -12,8 +12,12 @@ const disk = record('a disk: write, fsync, bandwidth, capacity, groupCommit', {
   write: inherited(randomDuration, DEFAULTS.write, 'time of a buffered append'),
   fsync: inherited(randomDuration, DEFAULTS.fsync, 'time of an fsync'),
   bandwidth: inherited(unlimitedOr('bandwidth', { above: 0 }), DEFAULTS.unlimited, 'bytes a second'),
-  capacity: inherited(unlimitedOr('size', { above: 0 }), DEFAULTS.unlimited, 'size; appends fail beyond it'),
-  groupCommit: inherited(truth, DEFAULTS.groupCommit, 'syncs that wait while one is under way are served together'),
+  capacity: inherited(
+    unlimitedOr('size', { above: 0 }),
+    DEFAULTS.unlimited,
+    'the capacity of the disk; appends beyond it fail',
+  ),
+  groupCommit: inherited(truth, DEFAULTS.groupCommit, 'syncs that wait while another is in progress share one fsync'),
 });
 
 const clock = record('a clock: offset, drift', {
@@ -21,7 +25,7 @@ const clock = record('a clock: offset, drift', {
   drift: inherited(
     quantity('ppm', { min: 0, max: 500_000 }),
     DEFAULTS.clockDrift,
-    'bound of the rate error, drawn per node',
+    'the maximum rate error of the clocks; each node draws its own',
   ),
 });
 
@@ -29,7 +33,11 @@ export const SPEED_BOUNDS = { min: 0.001, max: 1000 };
 
 export const machineShape = record('a machine: cores, speed, disk, clock', {
   cores: inherited(quantity('integer', { min: 1, max: 1024 }), DEFAULTS.cores, 'CPU cores'),
-  speed: inherited(quantity('number', SPEED_BOUNDS), DEFAULTS.speed, '0.5 takes twice as long'),
+  speed: inherited(
+    quantity('number', SPEED_BOUNDS),
+    DEFAULTS.speed,
+    'the relative speed of the cores; at 0.5, work takes twice as long',
+  ),
   disk: optional(disk, 'the disk'),
   clock: optional(clock, 'the clock'),
   price: inherited(
@@ -45,11 +53,15 @@ const chance = quantity('share', { min: 0, max: 1 });
 
 const linkShape = (name: keyof typeof LATENCY_DEFAULTS) =>
   record('a link: latency, loss, duplicate, reorder, bandwidth', {
-    latency: inherited(randomDuration, LATENCY_DEFAULTS[name], 'time one way'),
+    latency: inherited(randomDuration, LATENCY_DEFAULTS[name], 'the one-way latency'),
     loss: inherited(chance, DEFAULTS.none, 'share of the packets lost'),
     duplicate: inherited(chance, DEFAULTS.none, 'share of the datagrams delivered twice'),
     reorder: inherited(chance, DEFAULTS.none, 'share of the datagrams that later ones overtake'),
-    bandwidth: inherited(unlimitedOr('bandwidth', { above: 0 }), DEFAULTS.unlimited, 'bytes a second each way'),
+    bandwidth: inherited(
+      unlimitedOr('bandwidth', { above: 0 }),
+      DEFAULTS.unlimited,
+      'bytes per second in each direction',
+    ),
   });
 
 /** `topology.links`: how messages fare between two places. */
@@ -68,12 +80,12 @@ const linksShape = record('links: same-zone, cross-zone, …', {
       'a table of round trips such as {eu: {us: 68ms}}',
       mapOf('round trips from this region such as {us: 68ms}', roundTrip),
     ),
-    'round-trip times between regions; half of it each way. One direction is enough',
+    'round-trip times between regions; each direction takes half. Give each pair only once',
   ),
   'round-trip-jitter': withDefault(
     quantity('share', { min: 0, max: 100 }),
     DEFAULTS.jitter,
-    'how far the 99th percentile of the times in round-trips lies above them; 0 makes them constant',
+    'how far the 99th percentile lies above the times in round-trips; 0 makes them constant',
   ),
 });
 
@@ -82,10 +94,10 @@ export type LinksDraft = Decoded<typeof linksShape>;
 /** How many nodes stand there. Not expanded before `compile-topology.ts` has seen how many there are. */
 const count = located(quantity('integer', { min: 1 }));
 
-const rack = record('a rack such as {nodes: 2}', { nodes: optional(count, 'how many nodes stand in the rack') });
+const rack = record('a rack such as {nodes: 2}', { nodes: optional(count, 'the number of nodes in the rack') });
 
 const zone = record('a zone such as {nodes: 2}', {
-  nodes: optional(count, 'how many nodes stand in the zone'),
+  nodes: optional(count, 'the number of nodes in the zone'),
   racks: optional(mapOrNames('racks such as {r1: {nodes: 2}}', rack), 'racks by name, instead of nodes'),
 });
 
@@ -93,19 +105,19 @@ const zones = mapOrNames('zones such as [a, b] or {a: {nodes: 2}, b: {nodes: 1}}
 
 const region = record('a region such as {zones: {a: {nodes: 2}}}', {
   zones: optional(zones, 'zones by name'),
-  nodes: optional(count, 'shorthand for one zone `a` with so many nodes'),
+  nodes: optional(count, 'shorthand for one zone `a` with this many nodes'),
 });
 
 /** `topology`: regions, zones, racks and nodes, the links between them and the machines. */
 export const topologyShape = record('a topology: nodes, zones or regions, and links and node', {
   nodes: optional(
     either(count, mapOf('overrides by node such as {n3: {cores: 1}}', machineShape)),
-    'a number: so many nodes in one zone. A mapping: machines that differ from `node`, by name (n1, n2, …)',
+    'a number: that many nodes in one zone. A mapping: nodes that differ from `node`, by name (n1, n2, …)',
   ),
   zones: optional(zones, 'shorthand for one region with these zones; a list of names if the services have `instances`'),
   regions: optional(mapOrNames('regions such as {eu: {zones: {a: {nodes: 2}}}}', region), 'regions by name'),
-  links: optional(linksShape, 'how messages fare between two places'),
-  node: optional(machineShape, 'what every node is made of'),
+  links: optional(linksShape, 'the latency, loss and bandwidth of links, by the distance between their ends'),
+  node: optional(machineShape, 'the hardware of every node'),
 });
 
 export type TopologyDraft = Decoded<typeof topologyShape>;

@@ -45,10 +45,10 @@ export function watchUnskippedTime(
 function whyNotIdle(simulation: Simulation): string {
   const { faults, clients } = simulation;
   const active = faults.active().find(({ inert }) => !inert);
-  if (active !== undefined) return `a fault is in force (${active.description})`;
+  if (active !== undefined) return `a fault is active (${active.description})`;
   const [obstacle] = steadyStatesOf(simulation).flatMap((service) => service.obstacle?.() ?? []);
   if (obstacle !== undefined) return obstacle;
-  if (findIdle(simulation) !== undefined) return 'a message or a disk would be too late too often';
+  if (findIdle(simulation) !== undefined) return 'the risk of a late message or disk sync is too high';
   const caller = clients.find((client) => client.pending() > 0);
   return caller === undefined ? 'messages are in flight' : `${caller.name} always has requests in flight`;
 }

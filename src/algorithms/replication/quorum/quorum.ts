@@ -38,7 +38,8 @@ const TIMER = { requests: 1, handoff: 2, antiEntropy: 3, tombstones: 4 } as cons
 export const quorum: ReplicationScheme = {
   name: 'quorum',
   summary:
-    'every replica takes calls; a write waits for W copies, a read for R answers, of N. The ring is fixed: replicas neither join nor leave',
+    'leaderless replication: a write waits for W of N copies and a read for R responses, and any replica can ' +
+    'coordinate. The ring is fixed: replicas neither join nor leave',
   source: 'DeCandia et al., Dynamo, SOSP 2007; last write wins as in Cassandra',
   options: quorumOptions,
   check: checkOptions,

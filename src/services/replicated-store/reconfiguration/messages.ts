@@ -24,5 +24,5 @@ const MESSAGES: Readonly<Record<Topic, (node: string) => string>> = {
   leader: () => 'waits for a leader',
   membership: () => 'waits until the last change of the membership has taken effect',
   machine: (node) => `waits for ${node}, which is down`,
-  health: (node) => `waits for ${node}, without which the store would bear fewer failures than it is made for`,
+  health: (node) => `waits for ${node}, without which the store would tolerate fewer failures than it is designed for`,
 };

@@ -96,7 +96,7 @@ describe('a store that is to run elsewhere', () => {
     expect(steps.indexOf('n3 leaves')).toBeLessThan(steps.indexOf('n5 gets its vote'));
   });
 
-  it('pauses while the store would bear fewer failures, and says for whom it waits', () => {
+  it('pauses while the store would tolerate fewer failures, and says for whom it waits', () => {
     const store = 'consensus: raft, nodes: n1..n5, operations: [{at: 10s, run-on: n1..n3}]';
     const { steps, voters } = reconfigure({ store, more: 'faults: [{crash: n2, at: 5s}]' });
     expect(steps.at(-1)).toMatch(/^waiting: waits for n2, without which/);
