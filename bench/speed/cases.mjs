@@ -178,11 +178,11 @@ export function cases(quick) {
     case: 'scenario',
     parameters: { file, duration: Math.round(seconds * share), skip },
   });
-  const scenarioRows = [scenarioRow('event by event', false, 20_000), scenarioRow('skipping rest', true, 40_000)];
+  const scenarioRows = [scenarioRow('event by event', false, 20_000), scenarioRow('skipping idle time', true, 40_000)];
 
   const years = {
     group: 'node-years.yaml',
-    subject: 'a year, skipping rest',
+    subject: 'a year, skipping idle time',
     case: 'years',
     parameters: { file: 'scenarios/node-years.yaml', years: quick ? 4 : 16, repeats: 1 },
     wanted: '0.3 s a year',
@@ -230,9 +230,9 @@ export function cases(quick) {
       const one = { subject: 'made', kind, count: 5000, keys: 1, processes: 5000 };
       return [
         historyRow(kind, `${many.count.toLocaleString('en')} on ${many.keys} keys`, many),
-        historyRow(kind, '5,000 at once on one key', one),
-        historyRow(kind, 'the same, spoilt', { ...one, spoilt: true }),
-        historyRow(kind, '50 at once, spoilt', { ...one, processes: 50, spoilt: true }),
+        historyRow(kind, '5,000 concurrent on one key', one),
+        historyRow(kind, 'the same, with a stale read', { ...one, spoilt: true }),
+        historyRow(kind, '50 concurrent, with a stale read', { ...one, processes: 50, spoilt: true }),
       ];
     }),
   ];

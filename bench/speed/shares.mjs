@@ -22,7 +22,7 @@ const CASES = [
   ['M/M/1', 'mm1', { subject: 'fivenines', customers: 1e6 }],
   ['Raft, 3 nodes, window 1', 'raft', { nodes: 3, window: 1, commits: 3e5 }],
   ['five-nines, event by event', 'scenario', scenario],
-  ['node-years, skipping rest', 'years', { file: 'scenarios/node-years.yaml', years: 16 }],
+  ['node-years, skipping idle time', 'years', { file: 'scenarios/node-years.yaml', years: 16 }],
   ['100,000 nodes', 'scale', { nodes: 1e5, events: 8e6 }],
   ['100 servers, power of two', 'pool', { ...pool, servers: 100, requests: 1e6 }],
   ['10,000 servers, power of two', 'pool', { ...pool, servers: 1e4, requests: 1e6 }],

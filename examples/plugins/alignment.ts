@@ -1,6 +1,6 @@
 /**
- * A scheduler that packs by alignment: a task goes to the machine that has the most left of what the task needs the most,
- * by the dot product of the two (Grandl et al., "Multi-Resource Packing for Cluster Schedulers", SIGCOMM 2014).
+ * A scheduler that packs by alignment: a task goes to the machine whose free resources best match its demands, measured
+ * by their dot product (Grandl et al., "Multi-Resource Packing for Cluster Schedulers", SIGCOMM 2014).
  */
 import type { Plugin } from 'fivenines';
 import { composeScheduler, type SchedulingAlgorithm } from 'fivenines/algorithms';
@@ -12,7 +12,7 @@ export const alignment: SchedulingAlgorithm = {
   options: {},
   create: ({ machines }) =>
     composeScheduler(machines, {
-      // As they were submitted.
+      // Submission order.
       order: { compare: () => 0 },
       score: (capacity, free, demand) =>
         demand.reduce((sum, amount, kind) => sum + (amount / capacity[kind]) * (free[kind] / capacity[kind]), 0),

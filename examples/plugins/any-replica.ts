@@ -1,7 +1,7 @@
 /**
- * A client library that asks the replicas for reads in turn, for stores whose followers answer, too (`readMode: stale`): the
- * leader has less to do, and what is read may be old (Terry, "Replicated data consistency explained through baseball", 2013).
- * Everything else it leaves to the usual library.
+ * A client library that spreads reads round-robin, for stores whose followers serve reads (`readMode: stale`). This
+ * unloads the leader, but reads may be stale (Terry, "Replicated data consistency explained through baseball", 2013).
+ * It delegates everything else to the default library.
  */
 import type { Plugin } from 'fivenines';
 import { type ClientLibrary, clientLibraries, type ProcessId, type StoreResponse } from 'fivenines/algorithms';
@@ -10,7 +10,7 @@ const usual = clientLibraries.get('session-client')!;
 
 export const anyReplica: ClientLibrary = {
   name: 'any-replica',
-  summary: 'asks the replicas in turn for reads, and whoever leads for all else',
+  summary: 'sends reads to the replicas in turn, and all other requests to the leader',
   source: 'Terry 2013',
   options: {},
   create(environment, plan, observer) {
@@ -25,7 +25,7 @@ export const anyReplica: ClientLibrary = {
       },
       receive(from, message) {
         const { answer } = message as StoreResponse;
-        // Only what was written has a place in the log.
+        // Only the response to a write has a log position, so it identifies the leader.
         if ('position' in answer && answer.position !== undefined) leader = from;
         client.receive(from, message);
       },

@@ -22,15 +22,15 @@ import { stack } from './stack.ts';
 import { ledger, ledger2 } from './two-versions.ts';
 import { withMemory } from './with-memory.ts';
 
-it('keeps the laws of balancers', () => checkBalancer(withMemory));
-it('keeps the laws of autoscalers', () => checkAutoscaler(squareRootStaffing));
-it('keeps the laws of schedulers', () => checkScheduler(alignment));
-it('keeps the laws of state machines', () => checkStateMachine(sortedRows));
-it('keeps the laws of client libraries', () => checkClientLibrary(anyReplica));
-it('keeps the laws of faults', () => checkFault(raidRebuild));
-it('keeps the laws of invariants', () => checkInvariant(realTimeOrder));
-it('keeps the laws of models', () => checkModel(stack));
-it('keeps its promises while it is upgraded', () => {
+it('passes the conformance tests for balancers', () => checkBalancer(withMemory));
+it('passes the conformance tests for autoscalers', () => checkAutoscaler(squareRootStaffing));
+it('passes the conformance tests for schedulers', () => checkScheduler(alignment));
+it('passes the conformance tests for state machines', () => checkStateMachine(sortedRows));
+it('passes the conformance tests for client libraries', () => checkClientLibrary(anyReplica));
+it('passes the conformance tests for faults', () => checkFault(raidRebuild));
+it('passes the conformance tests for invariants', () => checkInvariant(realTimeOrder));
+it('passes the conformance tests for models', () => checkModel(stack));
+it('keeps its guarantees during an upgrade', () => {
   for (const version of [ledger, ledger2]) registerConsensus(version);
   checkCluster(ledger, { upgrade: ledger2.name, numRuns: 40 });
 });

@@ -1,4 +1,4 @@
-/** An array of disks is rebuilt after one of them was replaced: every access takes longer, and parity costs CPU time. */
+/** A RAID array is rebuilt after a disk replacement: every access takes longer, and parity costs CPU time. */
 import type { FaultKind, Plugin } from 'fivenines';
 
 export const raidRebuild: FaultKind = {

@@ -1,14 +1,14 @@
-/** One half of linearizability that needs no search: the log keeps to the order in which clients were answered. */
+/** The part of linearizability that needs no search: the log order respects the real-time order of writes. */
 import type { Invariant, Plugin } from 'fivenines';
 
 export const realTimeOrder: Invariant = {
   name: 'real-time-order',
-  statement: 'A write that is made after another one was acknowledged stands behind it in the log.',
+  statement: 'A write that starts after another was acknowledged comes after it in the log.',
   source: 'follows from linearizability',
   cost: 'always',
   of: 'logs',
   watch(trace, { report }) {
-    /** By service, in order of time: the furthest index that was acknowledged by then. */
+    /** For each service, in time order: the highest index that had been acknowledged by then. */
     const known = new Map<string, { readonly time: number; readonly index: number }[]>();
     trace.subscribe('operation', ({ time, type, service, client, invokedAt, position }) => {
       if (type !== 'ok' || position === undefined) return;

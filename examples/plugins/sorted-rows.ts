@@ -70,7 +70,7 @@ function carryOut(state: State, { op, key, value = null, expected = null, valueB
   return { status: 'ok', value: null } as const;
 }
 
-/** A register becomes the list of what it held. */
+/** Appending to a register turns it into a list that starts with its previous value. */
 function appended(held: Value, element: Scalar): Value {
   if (held === null) return [element];
   return typeof held === 'object' ? [...held, element] : [held, element];

@@ -1,18 +1,18 @@
 /**
- * An autoscaler by the square-root rule: what the load needs by itself, R cores, and β√R on top of it for its fluctuations
- * (Halfin & Whitt, Operations Research 29, 1981). Large services get by with a smaller share to spare than small ones.
+ * An autoscaler that follows the square-root staffing rule: R cores for the offered load, plus β√R for its fluctuations
+ * (Halfin & Whitt, Operations Research 29, 1981). Large services need relatively less headroom than small ones.
  */
 import type { Plugin } from 'fivenines';
 import type { AutoscalingAlgorithm } from 'fivenines/algorithms';
 
 export const squareRootStaffing: AutoscalingAlgorithm = {
   name: 'square-root-staffing',
-  summary: 'the cores in use, and a multiple of their square root to spare',
+  summary: 'the cores in use, plus a multiple of their square root as headroom',
   source: 'Halfin & Whitt, Operations Research 29 (1981)',
   options: {
     beta: {
       type: 'number',
-      doc: 'square roots of the cores in use that are added to them',
+      doc: 'the headroom, in multiples of the square root of the cores in use',
       default: 1,
       min: 0,
       max: 100,

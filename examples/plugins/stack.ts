@@ -1,4 +1,4 @@
-/** A stack, to check histories of one: `fivenines linearizable FILE --plugin stack.ts --model stack`. */
+/** A model of a stack, for checking histories: `fivenines linearizable FILE --plugin stack.ts --model stack`. */
 import type { HistoryValue, Plugin, SequentialSpecification } from 'fivenines';
 
 export const stack: SequentialSpecification<readonly HistoryValue[]> = {

@@ -1,5 +1,5 @@
 /**
- * Two versions of a protocol of one's own, which work together while a cluster is upgraded. The second one has shorter
+ * Two versions of a custom protocol that interoperate during a rolling upgrade. The second one has shorter
  * heartbeats, and sends them only when the upgrade is finalized, since the first one would not understand them.
  *
  *   npx fivenines hunt scenarios/hunt/raft.yaml --plugin examples/plugins/two-versions.ts --upgrade ledger..ledger-2
@@ -7,8 +7,8 @@
 import type { Plugin } from 'fivenines';
 import { type ConsensusProtocol, type Message, overrideEnvironment, raft } from 'fivenines/algorithms';
 
-/** In the place of a protocol that you have written. */
-export const ledger: ConsensusProtocol = { ...raft, name: 'ledger', summary: 'Raft under a name of our own' };
+/** A placeholder for your own protocol. */
+export const ledger: ConsensusProtocol = { ...raft, name: 'ledger', summary: 'Raft under a different name' };
 
 interface Beat extends Message {
   readonly kind: 'ledger/beat';
@@ -22,7 +22,7 @@ export const ledger2: ConsensusProtocol = {
   ...ledger,
   name: 'ledger-2',
   summary: 'its next version, with short heartbeats',
-  /** The adapter: what the first version makes of the second one. The second one understands the first as it is. */
+  /** Translates the second version's messages for the first. The second version reads the first's unchanged. */
   succeeds: {
     of: 'ledger',
     down: { message: (message) => (message.kind === 'ledger/beat' ? undefined : message) },

@@ -1,2 +1,2 @@
-/** In place of that of the project around it. */
+/** Keeps vitest from using the configuration of the enclosing project. */
 export default {};

@@ -1,14 +1,14 @@
 /**
- * Load balancing with memory: a request goes to the less loaded of a backend that is drawn at random and the one that was
- * remembered; of the two, the less loaded one is then remembered for the next request. One look in place of the two of
- * `power-of-two`, and nearly as good (Mitzenmacher, Prabhakar & Shah, "Load Balancing with Memory", FOCS 2002).
+ * Load balancing with memory: a request goes to the less loaded of a randomly sampled backend and a remembered one.
+ * The less loaded of the two is then remembered for the next request. It takes one sample instead of the two of
+ * `power-of-two`, and is nearly as good (Mitzenmacher, Prabhakar & Shah, "Load Balancing with Memory", FOCS 2002).
  */
 import type { Plugin } from 'fivenines';
 import type { Backend, BalancingAlgorithm } from 'fivenines/algorithms';
 
 export const withMemory: BalancingAlgorithm = {
   name: 'with-memory',
-  summary: 'the least loaded of some backends drawn at random and the best of last time',
+  summary: 'the least loaded of some random backends and the best one of the previous pick',
   source: 'Mitzenmacher, Prabhakar & Shah, FOCS 2002',
   complexity: 'pick O(n), update O(1)',
   options: {
@@ -23,14 +23,14 @@ export const withMemory: BalancingAlgorithm = {
   ignoresWeights: () => true,
   create(environment, options) {
     const draws = Number(options.draws);
-    /** Requests under way, by name: positions change with every update. */
-    const underway = new Map<string, number>();
+    /** In-flight requests by backend name, because positions change with every update. */
+    const inFlight = new Map<string, number>();
     let backends: readonly Backend[] = [];
     let remembered: string | undefined;
 
-    const load = (backend: number): number => underway.get(backends[backend].name) ?? 0;
+    const load = (backend: number): number => inFlight.get(backends[backend].name) ?? 0;
     const count = (backend: number, change: number): void => {
-      underway.set(backends[backend].name, Math.max(0, load(backend) + change));
+      inFlight.set(backends[backend].name, Math.max(0, load(backend) + change));
     };
     const leastLoaded = (candidates: readonly number[]): number =>
       candidates.reduce((least, backend) => (load(backend) < load(least) ? backend : least));

@@ -1,18 +1,18 @@
 // @ts-check
 /**
  * A replicated log with views, about as small as consensus gets. Views are numbered; view v belongs to replica v modulo n.
- * Whoever hears nothing of a primary for too long opens the next view of its own: it asks everybody for their log and a
- * promise to take part in no earlier view, and with the answers of a majority it leads. A primary sends its whole log,
- * again and again; what a majority has on disk is committed.
+ * A replica that times out waiting for the primary opens its next view. It asks all replicas for their log and for a
+ * promise to join no earlier view, and becomes the primary once a majority has answered. A primary repeatedly sends its
+ * whole log. An entry is committed once a majority has it on disk.
  *
  * After: Oki & Liskov, Viewstamped Replication (PODC 1988), and Lamport, Paxos Made Simple (2001). Left out on purpose:
- * changes of membership, snapshots, leases, and sending less than everything.
+ * membership changes, snapshots, leases, and incremental replication.
  *
  * @import { ConsensusProtocol, Consensus, Command, StateMachine, ConsensusConfig } from 'fivenines/algorithms'
  * @import { Environment, Message, ProcessId, Role } from 'fivenines/algorithms'
  *
- * @typedef {{ readonly view: number, readonly command: Command | undefined }} Entry  `view`: the one it was added in
- * @typedef {{ readonly logView: number, readonly log: readonly Entry[] }} Log  `logView`: the last one it took part in
+ * @typedef {{ readonly view: number, readonly command: Command | undefined }} Entry  `view`: the view that added it
+ * @typedef {{ readonly logView: number, readonly log: readonly Entry[] }} Log  `logView`: the last view that wrote the log
  * @typedef {Log & { readonly promised: number }} Saved
  *
  * @typedef {{ readonly kind: 'view-log/prepare', readonly view: number }} Prepare
@@ -21,7 +21,7 @@
  * @typedef {{ readonly kind: 'view-log/accepted', readonly view: number, readonly length: number }} Accepted
  */
 
-const PATIENCE = 1;
+const ELECTION_TIMEOUT = 1;
 const HEARTBEAT = 2;
 const SAVE_AGAIN = 3;
 const MILLISECOND = 1000;
@@ -58,19 +58,19 @@ function createReplica(environment, machine, { voters, options, log: observer })
   const timeout = /** @type {{ min: number, max: number }} */ (options.electionTimeout);
   const heartbeatInterval = /** @type {number} */ (options.heartbeatInterval);
 
-  /** What must survive a crash. */
+  /** Durable state, which must survive a crash. */
   let promised = 0;
   let logView = 0;
-  /** @type {readonly Entry[]} Messages and the disk share it: it is replaced, never changed. */
+  /** @type {readonly Entry[]} Shared with messages and the disk, so it is replaced and never modified. */
   let log = [];
 
-  /** What need not. */
+  /** Volatile state. */
   let role = /** @type {Role} */ ('follower');
   let primary = /** @type {ProcessId | undefined} */ (undefined);
   let committed = 0;
   let applied = 0;
   let durable = { view: 0, length: 0 };
-  /** @type {Map<ProcessId, Log>} Answers to this candidate. */
+  /** @type {Map<ProcessId, Log>} The promises that this candidate has received. */
   let promises = new Map();
   /** @type {Map<ProcessId, number>} How much of this primary's log each replica has on disk. */
   let accepted = new Map();
@@ -78,18 +78,21 @@ function createReplica(environment, machine, { voters, options, log: observer })
   let reads = [];
   /** @type {(() => void)[]} */
   const onSynced = [];
-  /** @type {number[]} Of saves that the disk had no room for. */
+  /** @type {number[]} The tokens of saves that failed because the disk was full. */
   const unsaved = [];
 
-  /** Calls `then` once everything that must survive a crash does. @param {() => void} then */
+  /** Calls `then` once the durable state is on disk. @param {() => void} then */
   const save = (then) => write(onSynced.push(then) - 1);
   /** @param {number} token */
   const write = (token) => {
     environment.storage.rewrite([{ promised, logView, log }], 64 * (log.length + 1));
     environment.storage.sync(token);
   };
-  const patience = () =>
-    environment.setTimer(PATIENCE, timeout.min + Math.floor(environment.random() * (timeout.max - timeout.min + 1)));
+  const resetElectionTimer = () =>
+    environment.setTimer(
+      ELECTION_TIMEOUT,
+      timeout.min + Math.floor(environment.random() * (timeout.max - timeout.min + 1)),
+    );
   /** @param {readonly ProcessId[]} to @param {Prepare | Promised | Accept | Accepted} message */
   const send = (to, message) => {
     for (const replica of to) environment.send(replica, message, 'log' in message ? 64 * (message.log.length + 1) : 64);
@@ -102,7 +105,7 @@ function createReplica(environment, machine, { voters, options, log: observer })
     environment.observe({ type: 'role', role, term: promised, leader });
     machine.leaderChanged(leader, promised);
     if (next === 'leader') environment.setTimer(HEARTBEAT, heartbeatInterval);
-    else patience();
+    else resetElectionTimer();
     if (!led || next === 'leader') return;
     environment.cancelTimer(HEARTBEAT);
     for (const { token } of reads) machine.readFailed(token);
@@ -110,7 +113,7 @@ function createReplica(environment, machine, { voters, options, log: observer })
     machine.leadershipLost();
   };
 
-  /** Takes over a log. @param {readonly Entry[]} next */
+  /** Replaces the log, and reports the changes to the observer. @param {readonly Entry[]} next */
   const replaceLog = (next) => {
     let same = 0;
     while (same < Math.min(log.length, next.length) && log[same].view === next[same].view) same++;
@@ -121,7 +124,7 @@ function createReplica(environment, machine, { voters, options, log: observer })
 
   const sendLog = () => send(others, { kind: 'view-log/accept', view: promised, log, commit: committed });
 
-  /** As primary. @param {Command | undefined} command */
+  /** Appends a command. Only the primary calls this. @param {Command | undefined} command */
   const append = (command) => {
     replaceLog([...log, { view: promised, command }]);
     const { length } = log;
@@ -169,7 +172,7 @@ function createReplica(environment, machine, { voters, options, log: observer })
   const countPromise = (from, theirs) => {
     promises.set(from, theirs);
     if (promises.size < majority) return;
-    // Whatever was committed is in the log of one of a majority: the log that got furthest has it.
+    // Every majority includes a replica with all committed entries, so take the longest log.
     const [furthest] = [...promises.values()].sort((a, b) => b.log.length - a.log.length);
     replaceLog(furthest.log);
     logView = promised;
@@ -196,7 +199,7 @@ function createReplica(environment, machine, { voters, options, log: observer })
     const isNew = view > logView || theirs.length > log.length;
     promised = view;
     if (primary !== from) become('follower', from);
-    patience();
+    resetElectionTimer();
     const answer = () => send([from], { kind: 'view-log/accepted', view, length: theirs.length });
     if (isNew) {
       replaceLog(theirs);
@@ -225,7 +228,7 @@ function createReplica(environment, machine, { voters, options, log: observer })
       observer?.truncated(1);
       for (const [i, { view, command }] of log.entries()) observer?.appended(i + 1, view, command);
       environment.observe({ type: 'role', role, term: promised });
-      if (voters.includes(self)) patience();
+      if (voters.includes(self)) resetElectionTimer();
     },
     receive(from, /** @type {Prepare | Promised | Accept | Accepted} */ message) {
       if (message.kind === 'view-log/prepare') onPrepare(from, message);
@@ -234,7 +237,7 @@ function createReplica(environment, machine, { voters, options, log: observer })
       else if (role === 'candidate' && message.view === promised) countPromise(from, message);
     },
     timeout(timer) {
-      if (timer === PATIENCE) return openView();
+      if (timer === ELECTION_TIMEOUT) return openView();
       if (timer === SAVE_AGAIN) return unsaved.splice(0).forEach(write);
       sendLog();
       environment.setTimer(HEARTBEAT, heartbeatInterval);
@@ -251,7 +254,7 @@ function createReplica(environment, machine, { voters, options, log: observer })
       if (role !== 'leader') return { status: 'not-leader', leader: primary };
       return { status: 'accepted', position: append(command) };
     },
-    // A read goes through the log, as a write that writes nothing: slow, and right.
+    // A read goes through the log as a no-op entry, which is slow but correct.
     read(token) {
       if (role !== 'leader') return machine.readFailed(token);
       reads.push({ token, index: log.length + 1 });

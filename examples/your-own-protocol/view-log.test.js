@@ -5,7 +5,7 @@ import { viewLog } from './view-log.js';
 
 expect.extend(matchers);
 
-it('keeps what it promises, whatever breaks', () => {
+it('keeps its guarantees under faults', () => {
   checkCluster(viewLog, {
     numRuns: 100,
     writeTo: 'reports/view-log',
@@ -13,11 +13,11 @@ it('keeps what it promises, whatever breaks', () => {
   });
 });
 
-it('does the same thing again', () => {
+it('is deterministic', () => {
   const plan = planOf(viewLog, { operations: [{ at: 2_000_000, f: 'write', key: 'x', client: 0 }] });
   /** @type {any} */ (expect(plan)).toReplay(viewLog);
 });
 
 it('opens a view', () => {
-  checkTranscript(new URL('./first-view.txt', import.meta.url), viewLog, { timers: { patience: 1, heartbeat: 2 } });
+  checkTranscript(new URL('./first-view.txt', import.meta.url), viewLog, { timers: { election: 1, heartbeat: 2 } });
 });

@@ -1,4 +1,4 @@
 import { defineConfig } from 'vitest/config';
 
-/** A cluster takes longer than vitest's 5 s for a test; what is built need not be transformed once more. */
+/** A cluster check takes longer than vitest's default 5 s. The built package needs no further transformation. */
 export default defineConfig({ test: { testTimeout: 60_000, server: { deps: { external: [/\/dist\//] } } } });

@@ -69,7 +69,7 @@ export const allChecks: readonly Check[] = [
 
 /** Figures of the same sources that are missed, or that the simulator has nothing to show for yet. */
 export const NOT_YET: readonly string[] = [
-  'Lifeguard (DSN 2018), the size of the first two steps. LHA-Probe spares a third of the false positives there and 8 % here; the Buddy System 6 % there and about 1 % here, so little that other seeds can turn that step round. memberlist itself, blocked in the same way, does as the simulator does (`bench/truth/README.md`)',
+  'Lifeguard (DSN 2018), the size of the first two steps. LHA-Probe removes a third of the false positives in the paper and 8 % here. The Buddy System removes 6 % in the paper and about 1 % here, so little that other seeds can reverse that step. memberlist itself, blocked in the same way, behaves like the simulator (`bench/truth/README.md`)',
   "Envoy's least request with unequal weights (Envoy then weighs round robin by 1/(active + 1)^bias)",
   'correlated failures at Google, OSDI 2010 (a preset with its rates and bursts)',
   'OSDI ’04, outage after the failure of a middle replica, 4 messages (its neighbours talk to each other here and not to a master: 3)',

@@ -39,7 +39,7 @@ function worst(balance: number, requests: number): { readonly above: number; rea
 
 export const boundedLoads: Check = {
   name: 'hashing/bounded-loads',
-  title: `Bounded loads, ${BACKENDS} backends, ${UNDER_WAY} requests under way, half of them for one key`,
+  title: `Bounded loads, ${BACKENDS} backends, ${UNDER_WAY} requests in flight, half of them for one key`,
   source: 'Mirrokni, Thorup & Zadimoghaddam, SODA 2018',
   exercised: 'bounded-load-hash',
   figures: BALANCES.flatMap((balance) => [

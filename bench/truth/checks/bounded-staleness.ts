@@ -174,7 +174,11 @@ const latencies = (name: string, write: DistributionSpec, freshAtOnce: number, r
   source: SOURCE,
   exercised: EXERCISED,
   figures: [
-    { quantity: 'R=1 W=1: reads fresh at once', expected: freshAtOnce, tolerance: { kind: 'absolute', by: 0.01 } },
+    {
+      quantity: 'R=1 W=1: share of fresh reads right after a write',
+      expected: freshAtOnce,
+      tolerance: { kind: 'absolute', by: 0.01 },
+    },
     ...rows.flatMap(([r, w, read, written]): Figure[] => [
       { quantity: `R=${r} W=${w}: reads, p99.9, ms`, expected: read, tolerance: LATENCY },
       { quantity: `R=${r} W=${w}: writes, p99.9, ms`, expected: written, tolerance: LATENCY },
@@ -199,7 +203,11 @@ const freshness = (name: string, write: DistributionSpec, rows: readonly Row[], 
   exercised: EXERCISED,
   figures: rows.map(([r, w, , , fresh]) =>
     fresh === 0
-      ? { quantity: `R=${r} W=${w}: reads stale at once`, expected: 0, tolerance: { kind: 'below', by: STALE } }
+      ? {
+          quantity: `R=${r} W=${w}: share of stale reads right after a write`,
+          expected: 0,
+          tolerance: { kind: 'below', by: STALE },
+        }
       : {
           quantity: `R=${r} W=${w}: until 99.9 % of reads are fresh, ms`,
           expected: fresh,

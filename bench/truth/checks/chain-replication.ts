@@ -1,5 +1,5 @@
 /**
- * Chain replication beside primary–backup, as its paper simulates them: a millisecond a message, 50 ms for an update where it
+ * Chain replication beside primary–backup, as its paper simulates them: 1 ms per message, 50 ms for an update where it
  * enters, 20 ms at every other replica, 5 ms for a query, and servers that take up one thing after another.
  *
  * Source: van Renesse and Schneider, "Chain Replication for Supporting High Throughput and Availability", OSDI '04: §4 counts
@@ -53,7 +53,7 @@ const EXACT: Tolerance = { kind: 'relative', by: 1e-9 };
 
 const latencies: Check = {
   name: 'chains/latency',
-  title: 'Latency of a chain of three, nothing else under way',
+  title: 'Latency of a chain of three, no other request in flight',
   source: `${SOURCE}, §5.1`,
   exercised: 'chain replication, messages and work as in the paper',
   figures: [
@@ -99,7 +99,7 @@ function requestsPerSecond({ name, scheme, options, reader }: Line, updates: num
 
 const rates: Check = {
   name: 'chains/throughput',
-  title: 'Requests a second of 25 clients, three replicas',
+  title: 'Requests per second from 25 clients, three replicas',
   source: `${SOURCE}, figure 4`,
   exercised: 'chain and primary–backup replication, messages and work as in the paper',
   figures: LINES.flatMap(({ name, expected }) =>
@@ -157,9 +157,9 @@ const ABOUT: Tolerance = { kind: 'absolute', by: 0.1 };
 
 const outages: Check = {
   name: 'chains/outages',
-  title: 'Outages after a failure, in messages since the configuration service knows',
+  title: 'Outages after a failure, in message delays after the configuration service detects it',
   source: `${SOURCE}, §4`,
-  exercised: 'chain and primary–backup replication and their configuration, a millisecond a message',
+  exercised: 'chain and primary–backup replication and their configuration, 1 ms per message',
   figures: [
     { quantity: 'head: updates', expected: 2, tolerance: ABOUT },
     { quantity: 'head: queries', expected: 0, tolerance: ABOUT },

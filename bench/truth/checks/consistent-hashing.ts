@@ -64,8 +64,8 @@ const ringMoves: Check = {
   source: 'Karger et al. 1997',
   exercised: 'ring-hash',
   figures: [
-    { quantity: 'its keys that moved, share', expected: 1, tolerance: { kind: 'absolute', by: 0 } },
-    { quantity: 'keys of others that moved', expected: 0, tolerance: { kind: 'absolute', by: 0 } },
+    { quantity: 'share of its keys that moved', expected: 1, tolerance: { kind: 'absolute', by: 0 } },
+    { quantity: 'keys of other backends that moved', expected: 0, tolerance: { kind: 'absolute', by: 0 } },
   ],
   trials: { full: 1, short: 1 },
   simulate() {
@@ -91,22 +91,22 @@ function placesOf(count: number, weights: readonly number[] = []): number[] {
 
 const maglevShares: Check = {
   name: 'hashing/maglev',
-  title: `Maglev's table of ${PLACES} places`,
+  title: `Maglev's table of ${PLACES} entries`,
   source: 'Maglev, NSDI 2016, §3.4; Envoy, maglev_lb_test.cc',
   exercised: "maglev's table",
   figures: [
     {
-      quantity: `of ${MAGLEV} backends have 65 places`,
+      quantity: `of ${MAGLEV} backends have 65 entries`,
       expected: MAGLEV - (PLACES % MAGLEV),
       tolerance: { kind: 'absolute', by: 0 },
     },
     {
-      quantity: `of ${MAGLEV} backends have 66 places`,
+      quantity: `of ${MAGLEV} backends have 66 entries`,
       expected: PLACES % MAGLEV,
       tolerance: { kind: 'absolute', by: 0 },
     },
-    { quantity: 'places for weight 1 beside weight 2', expected: 21_846, tolerance: { kind: 'absolute', by: 0 } },
-    { quantity: 'places for weight 2 beside weight 1', expected: 43_691, tolerance: { kind: 'absolute', by: 0 } },
+    { quantity: 'entries for weight 1 beside weight 2', expected: 21_846, tolerance: { kind: 'absolute', by: 0 } },
+    { quantity: 'entries for weight 2 beside weight 1', expected: 43_691, tolerance: { kind: 'absolute', by: 0 } },
   ],
   trials: { full: 1, short: 1 },
   simulate() {

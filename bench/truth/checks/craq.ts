@@ -35,7 +35,7 @@ function readsPerSecond(scheme: string, links: number, anywhere: boolean, reads:
 
 export const craqReads: Check = {
   name: 'chains/craq-reads',
-  title: 'Reads a second of CRAQ, in those of a chain whose tail answers them',
+  title: 'Read throughput of CRAQ, relative to a chain that reads from its tail',
   source: 'Terrace & Freedman 2009, §6',
   exercised: 'CRAQ and chain replication, saturated with reads',
   figures: SPEED_UPS.map(({ links, expected }) => ({

@@ -60,7 +60,7 @@ export const deadTcpPeer: Check = {
   exercised: 'cluster: streams',
   figures: [
     {
-      quantity: 'until it would be sent for the 16th time again, s',
+      quantity: 'time until the 16th retransmission would be due, s',
       expected: 924.6,
       tolerance: { kind: 'absolute', by: 0.05 },
     },

@@ -70,7 +70,7 @@ export const horizontalAutoscaler: Check = {
   exercised: 'replicas as the horizontal autoscaler proposes them',
   figures: [
     {
-      quantity: `cases in which replicas and metric are the same, of ${kubernetesCases.length}`,
+      quantity: `cases in which replicas and metric match, of ${kubernetesCases.length}`,
       expected: kubernetesCases.length,
       tolerance: { kind: 'absolute', by: 0 },
     },

@@ -14,8 +14,8 @@ const SKEWED = 0.1;
 
 export const leaderLeases: Check = {
   name: 'leases/client-go',
-  title: 'Leader by lease as client-go takes it, one candidate',
-  source: 'client-go, leaderelection.go: 200,000 draws of its loop; its documentation for clocks',
+  title: 'Lease-based leader election as in client-go, one candidate',
+  source: 'client-go, leaderelection.go: 200,000 samples of its retry loop; its documentation for clock rates',
   exercised: 'whole simulator: leader-leases.yaml',
   figures: [
     { quantity: 'crash to next leader, mean, s', expected: 17.4, tolerance: { kind: 'absolute', by: 0.3 } },

@@ -36,7 +36,7 @@ export const meaningfulAvailability: readonly Check[] = [
   {
     ...common,
     name: 'availability/mcr-by-evidence',
-    exercised: 'measure: evidence handed in',
+    exercised: 'the metric alone, on given request outcomes',
     figures: figures(() => ({ kind: 'absolute', by: 1e-12 })),
     trials: { full: 1, short: 1 },
     simulate() {

@@ -21,7 +21,7 @@ export const memberlistSuspicion: Check = {
   source: 'hashicorp/memberlist, suspicion_test.go',
   exercised: 'swim: remainingSuspicion',
   figures: VECTORS.map(([accusers, elapsed, expected]) => ({
-    quantity: `left after ${elapsed} s with ${accusers} more accusers, s`,
+    quantity: `left after ${elapsed} s with ${accusers} confirmations, s`,
     expected,
     tolerance: { kind: 'absolute', by: 1e-6 },
   })),

@@ -62,7 +62,7 @@ export const peakEwmaFormula: Check = {
   exercised: 'peak-ewma',
   figures: [
     {
-      quantity: `requests that go where the formula says, of ${REQUESTS}`,
+      quantity: `requests routed as the formula predicts, of ${REQUESTS}`,
       expected: REQUESTS,
       tolerance: { kind: 'absolute', by: 0 },
     },

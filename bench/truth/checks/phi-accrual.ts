@@ -24,8 +24,8 @@ const figure = (quantity: string, expected: number, by: number): Figure => ({
 
 export const phiFormulas: Check = {
   name: 'detection/phi',
-  title: 'φ of a silence, as Akka and as Cassandra compute it',
-  source: "the tests of both, and Akka's formula",
+  title: 'φ after a silence, as Akka and Cassandra compute it',
+  source: "the tests of Akka and Cassandra, and Akka's formula",
   exercised: 'phi-accrual: φ and its window',
   figures: [
     ...VALUES.map(([silence, phi]) => figure(`normal, after ${silence} ms`, phi, 0.1)),

@@ -30,7 +30,7 @@ const sojourn = (balancer: string, servers: number, load: number, requests: numb
 const choices = (d: number, load: number): Check => ({
   name: `pools/power-of-${d}-${load}`,
   title: `The least loaded of ${d} among ${SERVERS} servers, λ = ${load}`,
-  source: 'Mitzenmacher 2001, closed form for infinitely many',
+  source: 'Mitzenmacher 2001, closed form for infinitely many servers',
   exercised: 'whole simulator: pool.yaml, as clients see it',
   figures: [{ quantity: 'mean sojourn', expected: supermarketSojourn(d, load), tolerance: bandOf(load) }],
   trials: { full: 500_000, short: 40_000 },
@@ -45,7 +45,7 @@ const ordered: Check = {
   name: 'pools/shortest-two-random',
   title: `Join shortest queue ≤ power of two ≤ random, ${FEW_SERVERS} servers, λ = ${HEAVY_LOAD}`,
   source: 'Winston 1977; Mitzenmacher 2001',
-  exercised: 'whole simulator: pool.yaml, the same requests for each',
+  exercised: 'whole simulator: pool.yaml, the same requests for each balancer',
   figures: [
     { quantity: 'mean sojourn, shortest queue ÷ two', expected: 0, tolerance: { kind: 'below', by: 1 } },
     { quantity: 'mean sojourn, two ÷ random', expected: 0, tolerance: { kind: 'below', by: 1 } },

@@ -42,7 +42,7 @@ export const quorumOfMachines: readonly Check[] = [
     name: 'availability/quorum-of-three',
     title: '2 of 3, MTBF 99 h, MTTR 1 h',
     source: 'closed form',
-    exercised: 'faults, machines, Raft at rest: quorum-of-three.yaml, from observations of machines',
+    exercised: 'faults, machines, idle Raft: quorum-of-three.yaml, from observations of machines',
     figures: [
       { quantity: 'availability', expected: availabilityOf(2, 3), tolerance: WITHIN },
       { quantity: 'outages a year', expected: OUTAGE_RATE * HOURS_PER_YEAR, tolerance: WITHIN },
@@ -62,7 +62,7 @@ export const quorumOfMachines: readonly Check[] = [
     name: 'availability/three-of-five',
     title: '3 of 5, a = .99',
     source: 'closed form',
-    exercised: 'faults, machines, Raft at rest: three-of-five.yaml, from observations of machines',
+    exercised: 'faults, machines, idle Raft: three-of-five.yaml, from observations of machines',
     figures: [{ quantity: 'availability', expected: availabilityOf(3, 5), tolerance: WITHIN }],
     trials: { full: 1000, short: 25 },
     simulate: (trials) => [estimate(runsOf('three-of-five', 3, trials).map(({ availability }) => availability))],

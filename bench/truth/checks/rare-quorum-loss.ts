@@ -44,7 +44,7 @@ const rareCheck = (n: number, p: number, trials: Check['trials']): Check => {
   return {
     name: `availability/rare-${(n + 1) / 2}-of-${n}-${p}`,
     title: `${(n + 1) / 2} of ${n}, each down for ${p} of the time`,
-    source: 'closed form; births and deaths',
+    source: 'closed form; birth–death process',
     exercised: 'failure biasing on the whole simulator: rare-quorum-loss.yaml, as probes see it',
     figures: [
       { quantity: 'unavailability', expected: lossOfMajority(n, p), tolerance: WITHIN },

@@ -13,10 +13,10 @@ const decides: Check = {
   name: 'releases/kubernetes',
   title: "Kubernetes' rolling updates",
   source: 'kubernetes/kubernetes, rolling_test.go and sync_test.go of its deployment controller',
-  exercised: 'how many new servers may be started, and what each version gets when a pool is scaled in mid-release',
+  exercised: 'how many new servers may be started, and the size of each version when a pool is scaled during a release',
   figures: [
     {
-      quantity: `cases in which all sizes are the same, of ${newPodCases.length + scalingCases.length}`,
+      quantity: `cases in which all sizes match, of ${newPodCases.length + scalingCases.length}`,
       expected: newPodCases.length + scalingCases.length,
       tolerance: { kind: 'absolute', by: 0 },
     },

@@ -24,8 +24,8 @@ const kubernetes: Check = {
       expected: GRACE + LOOKS + LOOKS / 2 - HEARTBEATS / 2,
       tolerance: { kind: 'sigma', by: 4 },
     },
-    { quantity: 'share of them within 45 to 60 s', expected: 1, tolerance: { kind: 'absolute', by: 0 } },
-    { quantity: 'from there until its pods leave, s', expected: 300, tolerance: { kind: 'absolute', by: 0.01 } },
+    { quantity: 'share detected within 45 to 60 s', expected: 1, tolerance: { kind: 'absolute', by: 0 } },
+    { quantity: 'time from Unknown to pod eviction, s', expected: 300, tolerance: { kind: 'absolute', by: 0.01 } },
   ],
   trials: { full: 20, short: 2 },
   simulate(trials) {
@@ -46,8 +46,10 @@ const hdfs: Check = {
   name: 'detection/hdfs',
   title: 'A dead datanode of HDFS',
   source: 'Hadoop, DatanodeManager: 2 × 5 min + 10 × 3 s',
-  exercised: 'whole simulator: the same with the delays of a namenode, which looks every second here',
-  figures: [{ quantity: 'silence until it is dead, s', expected: 630, tolerance: { kind: 'absolute', by: 1.01 } }],
+  exercised: 'whole simulator: a control plane with the delays of a namenode, checking every second',
+  figures: [
+    { quantity: 'time until it is declared dead, s', expected: 630, tolerance: { kind: 'absolute', by: 1.01 } },
+  ],
   trials: { full: 3, short: 1 },
   simulate(trials) {
     const plan = { controlPlane: '{hdfs: {look: 1s}}', crashes: 3, apart: 13.7, wait: 700 };
@@ -87,7 +89,9 @@ const nginx: Check = {
   title: 'A failed server behind nginx',
   source: 'nginx, ngx_http_upstream_module: max_fails and fail_timeout',
   exercised: 'whole simulator: a pool of three with outlierEjection: nginx',
-  figures: [{ quantity: 'left out after one failure, s', expected: 10, tolerance: { kind: 'absolute', by: 0.001 } }],
+  figures: [
+    { quantity: 'time excluded after one failure, s', expected: 10, tolerance: { kind: 'absolute', by: 0.001 } },
+  ],
   trials: { full: 3, short: 1 },
   simulate: (trials) => [{ value: mean(Array.from({ length: trials }, (_, seed) => timeLeftOut(seed + 1))) }],
 };

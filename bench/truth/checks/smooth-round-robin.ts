@@ -57,7 +57,7 @@ export const smoothRoundRobin: Check = {
   source: 'nginx, commit message of 2012',
   exercised: 'whole simulator: pool.yaml; smooth-weighted-round-robin',
   figures: [
-    { quantity: 'requests that follow a a b a c a a, of 700', expected: 700, tolerance: EXACT },
+    { quantity: 'requests that follow the sequence a a b a c a a, of 700', expected: 700, tolerance: EXACT },
     { quantity: 'steps with the same current weights, of 7', expected: CURRENT.length, tolerance: EXACT },
   ],
   trials: { full: 1, short: 1 },

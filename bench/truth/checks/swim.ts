@@ -46,13 +46,13 @@ function periodsToDetection(crashes: number, targets: 'random' | 'round-robin', 
 
 export const swimDetection: Check = {
   name: 'detection/swim',
-  title: 'SWIM: periods from a crash to the first probe, ten members that draw whom they probe',
+  title: 'SWIM: periods from a crash to the first probe, ten members with random probe targets',
   source: 'Das, Gupta and Motivala 2002: closed form',
   exercised: 'whole simulator: members.yaml',
   figures: [
     { quantity: 'mean, periods', expected: 1.53, tolerance: { kind: 'relative', by: 0.02 } },
     {
-      quantity: 'longest of a tenth as many where everybody is probed once a round, periods',
+      quantity: 'maximum with round-robin probing (a tenth as many trials), periods',
       expected: 0,
       tolerance: { kind: 'below', by: 2 * MEMBERS - 1 },
     },
@@ -67,7 +67,7 @@ export const swimDetection: Check = {
 export const swimAmongMany: Check = {
   ...swimDetection,
   name: 'detection/swim-100',
-  title: 'SWIM: the same among a hundred members',
+  title: 'SWIM: periods from a crash to the first probe, a hundred members',
   figures: [{ quantity: 'mean, periods', expected: 1.5773, tolerance: { kind: 'relative', by: 0.02 } }],
   trials: { full: 5000, short: 40 },
   simulate: (trials) => [estimate(periodsToDetection(trials, 'random', 100))],

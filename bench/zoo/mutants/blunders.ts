@@ -12,10 +12,10 @@ const paxos = slipsIn('multi-paxos');
 export const blunders: readonly Mutant[] = [
   raft.slip(
     'Z1',
-    'a candidate that has gone back to asking for pre-votes still takes late votes of its term',
+    'a candidate that has returned to the pre-vote phase still counts late votes of its term',
     'own: they are then counted together with pre-votes',
     ['election-safety', 'halted', 'log-matching', ...LOST],
-    'two of five stand in one term, hold a vote for the loser back, deliver it when the loser has one pre-vote',
+    'two of five campaign in one term, delay a vote for the loser, deliver it when the loser has one pre-vote',
     5,
     raft.patch(
       'election.ts',
@@ -25,7 +25,7 @@ export const blunders: readonly Mutant[] = [
   ),
   raft.slip(
     'Z2',
-    'after a restart, all that is on the disk counts as matching the log of the leader',
+    'after a restart, all entries on the disk count as matching the leader’s log',
     'own: the term may have been written before the tail was repaired',
     [...LOST, 'log-matching', 'exception'],
     'a deposed leader with a tail learns the new term and restarts, then gets fewer entries than its tail had',
@@ -48,7 +48,7 @@ export const blunders: readonly Mutant[] = [
   ),
   raft.slip(
     'Z4',
-    'a follower spares itself a snapshot if its log reaches that far, whatever the term there',
+    'a follower skips a snapshot if its log reaches that index, regardless of the term there',
     'own: step 6 of Figure 13 asks for the same index and term',
     [...LOST, 'log-matching', 'configuration-agreement'],
     'an isolated leader appends a long tail, the others write up to a snapshot, heal',
@@ -57,10 +57,10 @@ export const blunders: readonly Mutant[] = [
   ),
   raft.slip(
     'Z5',
-    'a read through the log waits for the last entry that is under way instead of appending its own',
+    'a read through the log waits for the last in-flight entry instead of appending its own',
     'own: that entry may have been acknowledged before the read began',
     STALE_READ,
-    'hold the acknowledgements of a write back, isolate the leader, write elsewhere, read from it, deliver them',
+    'delay the acknowledgements of a write, isolate the leader, write elsewhere, read from it, deliver them',
     5,
     raft.patch(
       'reads.ts',
@@ -75,8 +75,8 @@ export const blunders: readonly Mutant[] = [
   ),
   raft.slip(
     'Z6',
-    'the answer to a heartbeat makes a leader look for what it has not sent, not for what was not acknowledged',
-    'own: only a later entry then shows that the last one was lost',
+    'a heartbeat response makes the leader send only unsent entries, not unacknowledged ones',
+    'own: the loss of the last entry is then detected only by a later one',
     STUCK,
     'lose the last write on its way to the followers, write no more',
     2,
@@ -89,7 +89,7 @@ export const blunders: readonly Mutant[] = [
   raft.slip(
     'Z7',
     'chunks are cut from the latest snapshot, not from the one that is being sent',
-    'own: the leader may take another one halfway',
+    'own: the leader may take another snapshot during the transfer',
     STUCK,
     'a follower lags behind a snapshot of several chunks, the leader takes the next before the last has left',
     4,
@@ -97,8 +97,8 @@ export const blunders: readonly Mutant[] = [
   ),
   raft.slip(
     'Z8',
-    'what was appended just before a snapshot shares the sync of the rewrite',
-    'own: if the rewrite fails, nothing has made it durable',
+    'entries appended just before a snapshot share the sync of the rewrite',
+    'own: if the rewrite fails, they are not durable',
     [...STUCK, ...LOST, 'halted', 'one-vote-per-term', 'monotonic-term'],
     'an entry comes with the commit that makes a snapshot due, the disk refuses the snapshot, the follower is needed',
     4,
@@ -110,7 +110,7 @@ export const blunders: readonly Mutant[] = [
   ),
   raft.slip(
     'Z9',
-    'of several configurations in one message, a follower notes only the last',
+    'a follower records only the last of several configurations in one message',
     'own: the one before is in force again when the last is truncated, and belongs in a snapshot until then',
     SPLIT,
     'a follower gets a whole change and the beginning of the next at once, a new leader truncates that, cut the follower off with a removed voter, write on both sides',
@@ -123,8 +123,8 @@ export const blunders: readonly Mutant[] = [
   ),
   raft.slip(
     'Z10',
-    'the session that was dropped last can be opened again',
-    'own: the number that is remembered is closed itself',
+    'the most recently expired session can be reopened',
+    'own: the remembered session number is itself closed',
     ['session-exactly-once', 'linearizability'],
     'few sessions are remembered: write, others write until the session is dropped, its duplicate reaches a leader',
     3,
@@ -133,9 +133,9 @@ export const blunders: readonly Mutant[] = [
   paxos.slip(
     'Z11',
     'phase 1 ends when it is won, not when a higher ballot is promised',
-    'own: a candidate that has its promises may still be learning, and then leads in the ballot of another',
+    'own: a candidate that has its promises may still be learning, and then leads in another proposer’s ballot',
     ['election-safety', 'one-value-per-ballot', 'exception', ...LOST],
-    'a lagging candidate has its promises, lose its request to learn, another wins and teaches it, write at both',
+    'a lagging candidate has its promises, lose its request to learn, another wins and sends it the chosen values, write at both',
     6,
     paxos.patch(
       'roles.ts',
@@ -150,8 +150,8 @@ export const blunders: readonly Mutant[] = [
   ),
   paxos.slip(
     'Z12',
-    'of the values that it is taught, a learner stores only those for empty slots',
-    'own: what it accepted in a lower ballot need not be what was chosen',
+    'a learner stores chosen values only for empty slots',
+    'own: a value that it accepted in a lower ballot need not be the chosen one',
     [...LOST, 'configuration-agreement'],
     'isolate the leader, write on both sides, heal',
     3,
@@ -163,10 +163,10 @@ export const blunders: readonly Mutant[] = [
   ),
   paxos.slip(
     'Z13',
-    'what waited for the disk is let go whatever its ballot, since receivers compare ballots',
-    'own: what the own acceptor says is not compared',
+    'responses that waited for the disk are released regardless of their ballot, since receivers compare ballots',
+    'own: responses of the local acceptor are not compared',
     [...LOST, 'election-safety', 'one-value-per-ballot', 'promise-kept', 'exception'],
-    'a replica with a stalled disk stands, accepts a value of another and stands again; the disk goes on, write',
+    'a replica with a stalled disk campaigns, accepts another proposer’s value and campaigns again; the disk resumes, write',
     6,
     paxos.patch(
       'persistence.ts',
@@ -177,7 +177,7 @@ export const blunders: readonly Mutant[] = [
   ),
   paxos.slip(
     'Z14',
-    'whoever acknowledges a value counts towards its quorum, voter of the slot or not',
+    'every acknowledgement counts towards a value’s quorum, even from a non-voter of that slot',
     'own: learners and the voters of other configurations are sent values, too',
     [...LOST, 'quorum-intersection'],
     'cut the leader off with a learner, write on both sides',
@@ -186,8 +186,8 @@ export const blunders: readonly Mutant[] = [
   ),
   paxos.slip(
     'Z15',
-    'a teacher takes the base of its slots for the first that it still has',
-    'own: it is the last that is compacted',
+    'a replica that serves chosen values treats the base of its slots as the first that it still has',
+    'own: the base is the last compacted slot',
     ['exception'],
     'a follower misses the last slot that compaction drops and none before it, and asks for it',
     3,
@@ -195,7 +195,7 @@ export const blunders: readonly Mutant[] = [
   ),
   paxos.slip(
     'Z16',
-    'a restart takes the commit index from what was accepted only, not from the snapshot',
+    'a restart takes the commit index only from accept records, not from the snapshot',
     'own: nothing may have been accepted since the snapshot was written',
     [...STUCK, ...LOST, 'exception', 'halted', 'monotonic-commit', 'monotonic-apply'],
     'a follower installs a snapshot and restarts before it accepts anything, write',
@@ -204,10 +204,10 @@ export const blunders: readonly Mutant[] = [
   ),
   paxos.slip(
     'Z17',
-    'a new leader holds a lease from the start, of those who promised its ballot',
+    'a new leader holds a lease from the start, based on the promises for its ballot',
     'own: a promise does not keep an acceptor from promising a higher one',
     STALE_READ,
-    'hold a promise back, another wins and writes, deliver it, read from its proposer',
+    'delay a promise, another wins and writes, deliver it, read from its proposer',
     4,
     paxos.patch(
       'phase2.ts',
@@ -217,8 +217,8 @@ export const blunders: readonly Mutant[] = [
   ),
   paxos.slip(
     'Z18',
-    'a leader passes over the promise of an acceptor that is far ahead of it, and goes on leading',
-    'own: a leader learns from nobody, and its heartbeats keep the others from standing',
+    'a leader ignores the promise of an acceptor that is far ahead of it, and keeps leading',
+    'own: a leader never learns from others, and its heartbeats keep them from campaigning',
     [...STUCK, 'joint-completion'],
     'old voters miss the end of a change, the new ones write on, isolate the leader, an old voter wins, heal, write',
     6,
@@ -230,10 +230,10 @@ export const blunders: readonly Mutant[] = [
   ),
   paxos.slip(
     'Z19',
-    'asking again for the hand-over that is under way starts its time limit anew',
-    'own: the preference for a leader asks again at every look, and the order is sent only once',
+    'a repeated request for the leadership transfer in progress restarts its timeout',
+    'own: the leader preference repeats the request at every check, and the takeover request is sent only once',
     STUCK,
-    'a preferred replica catches up, lose the order to take over, write',
+    'a preferred replica catches up, lose the takeover request, write',
     3,
     paxos.patch(
       'transfer.ts',
@@ -243,8 +243,8 @@ export const blunders: readonly Mutant[] = [
   ),
   paxos.slip(
     'Z20',
-    'the copy of the sessions is shallow: those of a snapshot go on changing, its values do not',
-    'own: commands after the snapshot are then taken for repeated when they are applied to it',
+    'the session table is copied shallowly, so a snapshot’s sessions keep changing while its values do not',
+    'own: commands after the snapshot are then treated as duplicates when they are applied to it',
     ['linearizability', 'session-exactly-once', 'state-machine-agreement', 'durable-acknowledgement'],
     'write up to a snapshot and once more, restart a replica, it comes to lead, read',
     5,

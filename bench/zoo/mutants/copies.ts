@@ -23,9 +23,9 @@ const mutant = (
 export const copies: readonly Mutant[] = [
   mutant(
     'B1',
-    'promotes a backup without asking enough others who has acknowledged',
+    'promotes a backup without asking enough replicas what they have acknowledged',
     'cloudnative-pg#1688',
-    'the one that waited is away, the primary dies',
+    'the backup that the write waited for is down, the primary crashes',
     3,
     {
       file: ACKNOWLEDGE,
@@ -35,7 +35,7 @@ export const copies: readonly Mutant[] = [
   ),
   mutant(
     'B2',
-    'promotes the next in line and not the one that has come furthest',
+    'promotes the next backup in order instead of the most up-to-date one',
     'MySQL 8 manual, semisynchronous replication: "the most up to date"',
     'a write that reached one backup only, then the primary dies',
     3,
@@ -47,9 +47,9 @@ export const copies: readonly Mutant[] = [
   ),
   mutant(
     'B3',
-    'goes on as primary though nobody has answered it for longer than its lease',
+    'stays primary although no replica has responded for longer than its lease',
     'cilium PR#42920; PacificA §2.4',
-    'cut off the primary and read there what was overwritten elsewhere',
+    'cut off the primary, overwrite a key elsewhere, read it at the primary',
     2,
     {
       file: GROUP,
@@ -59,7 +59,7 @@ export const copies: readonly Mutant[] = [
   ),
   mutant(
     'B4',
-    'counts as its lease only who is a member already, not who is being taken in',
+    'its lease depends only on current members, and ignores a replica that is joining',
     'found by a hunt of this project',
     'cut off a primary that was alone while a second replica joins',
     2,
@@ -71,9 +71,9 @@ export const copies: readonly Mutant[] = [
   ),
   mutant(
     'B5',
-    'a backup acknowledges what is not on its disk yet',
+    'a backup acknowledges updates that are not on its disk yet',
     'KIP-966',
-    'crash the primary, then the backup before its disk is done',
+    'crash the primary, then the backup before its sync finishes',
     2,
     {
       file: TAKE,
@@ -88,9 +88,9 @@ export const copies: readonly Mutant[] = [
   ),
   mutant(
     'B6',
-    'a new primary answers reads before what it took over counts',
+    'a new primary serves reads before the updates that it inherited are committed',
     'PacificA §2.3, reconciliation',
-    'a read right after a fail-over, and another fail-over',
+    'a read right after a failover, and another failover',
     3,
     {
       file: PRIMARY,
@@ -100,9 +100,9 @@ export const copies: readonly Mutant[] = [
   ),
   mutant(
     'B7',
-    'a full copy that arrives late replaces a log that has gone on',
+    'a late full copy replaces a log that has advanced since',
     'found by a hunt of this project',
-    'hold up the copy, then a write and a fail-over',
+    'delay the copy, then a write and a failover',
     4,
     {
       file: TAKE,
@@ -113,9 +113,9 @@ export const copies: readonly Mutant[] = [
   ),
   mutant(
     'B8',
-    'a replica that comes back keeps what it has in place of what was written meanwhile',
+    'a rejoining replica keeps its own updates instead of those written in the meantime',
     'KIP-841',
-    'a write that nobody else has, a fail-over, a write, a fail-over back',
+    'a write that no other replica has, a failover, a write, a failover back',
     4,
     {
       file: TAKE,
@@ -127,7 +127,7 @@ export const copies: readonly Mutant[] = [
     'B9',
     'a write whose client has given up waiting for the backups counts as committed, and is read',
     'patroni#1412',
-    'cut off the primary from its backups, and write there until the client asks again',
+    'cut off the primary from its backups, and write there until the client retries',
     2,
     {
       file: PRIMARY,

@@ -17,9 +17,9 @@ const inSwim = (
 export const detectors: readonly Mutant[] = [
   inSwim(
     'D1',
-    'takes an accusation under its own name, as exchanges of all that is known bring it, for an echo and does not refute it',
+    'treats a suspicion under its own name, as a full state exchange delivers it, as an echo and does not refute it',
     'serf#336',
-    'cut a member off until it is held for failed',
+    'cut a member off until it is marked as failed',
     1,
     {
       file: `${FOLDER}/peer-states.ts`,
@@ -29,7 +29,7 @@ export const detectors: readonly Mutant[] = [
   ),
   inSwim(
     'D2',
-    'refutes an accusation with the incarnation that was accused, which nobody believes',
+    'refutes a suspicion without raising its incarnation number, so its peers ignore the refutation',
     'Das et al. 2002, §4.2',
     'cut a member off until it is suspected',
     1,
@@ -41,9 +41,9 @@ export const detectors: readonly Mutant[] = [
   ),
   inSwim(
     'D3',
-    'looks for nobody again whom it holds for failed',
-    'memberlist leaves it to whoever uses it: Serf, reconnect',
-    'a partition for longer than failed members are told of news',
+    'never tries to reconnect to members that it has marked as failed',
+    'memberlist leaves this to its user: Serf, reconnect',
+    'a partition that lasts longer than gossip to failed members',
     1,
     {
       file: `${FOLDER}/member.ts`,

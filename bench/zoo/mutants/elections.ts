@@ -53,7 +53,7 @@ export const elections: readonly Mutant[] = [
     wrong: 'forgets its vote when it steps down within a term',
     source: 'ktoso/akka-raft#56',
     properties: TWO_LEADERS,
-    pattern: 'an append of the term, then a late request for a vote of the same term',
+    pattern: 'an append of the current term, then a late vote request of the same term',
     decisions: 2,
     patches: [
       {
@@ -69,7 +69,7 @@ export const elections: readonly Mutant[] = [
     wrong: 'keeps term and vote in memory only',
     source: 'ktoso/akka-raft#62, tikv/tikv#3572',
     properties: [...TWO_LEADERS, 'monotonic-term'],
-    pattern: 'crash and restart between two requests for a vote of one term',
+    pattern: 'crash and restart between two vote requests of one term',
     decisions: 2,
     patches: [
       {
@@ -85,7 +85,7 @@ export const elections: readonly Mutant[] = [
     wrong: 'sends a vote before it is durable',
     source: 'Raft, Figure 2: "updated on stable storage before responding to RPCs"',
     properties: [...TWO_LEADERS, 'monotonic-term'],
-    pattern: 'crash and restart between two requests for a vote of one term',
+    pattern: 'crash and restart between two vote requests of one term',
     decisions: 2,
     patches: [
       {
@@ -101,7 +101,7 @@ export const elections: readonly Mutant[] = [
     wrong: 'recovers the term but not the vote',
     source: 'Raft, Figure 2: votedFor is persistent state',
     properties: TWO_LEADERS,
-    pattern: 'crash and restart between two requests for a vote of one term',
+    pattern: 'crash and restart between two vote requests of one term',
     decisions: 2,
     patches: [{ file: PERSISTENCE, find: '    state.votedFor = record.votedFor;\n', replace: '' }],
   },
@@ -188,10 +188,10 @@ export const elections: readonly Mutant[] = [
   {
     id: 'E9',
     protocol: 'raft',
-    wrong: 'a candidate takes entries from a leader of a lower term',
+    wrong: 'a candidate accepts entries from a leader of a lower term',
     source: 'vesoft-inc/nebula#685',
     properties: LOST_ENTRY,
-    pattern: 'a candidate with many timeouts hears a leader of a lower term',
+    pattern: 'a candidate that has timed out many times hears a leader of a lower term',
     decisions: 3,
     patches: [
       {
@@ -224,7 +224,7 @@ export const elections: readonly Mutant[] = [
     wrong: 'a replica without entries does not save term and vote',
     source: 'tikv/tikv#3572, #9579',
     properties: [...TWO_LEADERS, 'monotonic-term'],
-    pattern: 'crash and restart between two requests for a vote of the first term',
+    pattern: 'crash and restart between two vote requests of the first term',
     decisions: 2,
     patches: [
       {

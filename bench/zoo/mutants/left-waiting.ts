@@ -10,7 +10,7 @@ const paxos = slipsIn('multi-paxos');
 export const leftWaiting: readonly Mutant[] = [
   raft.slip(
     'L14',
-    'a follower that acknowledged a part of what it was sent believes that it has answered',
+    'a follower that acknowledged only some of the entries it received believes that it has responded',
     'own: Raft §5.3; several AppendEntries that share a sync share an answer',
     ['bounded-response', ...STUCK],
     'two writes close together',
@@ -23,7 +23,7 @@ export const leftWaiting: readonly Mutant[] = [
   ),
   raft.slip(
     'L15',
-    'compaction drops what was applied while the snapshot was written',
+    'compaction drops entries that were applied while the snapshot was written',
     'own: Raft §7: "discards the log entries … up through the last included index"',
     STUCK,
     'a lagging follower, writes while the leader saves a snapshot',
@@ -36,7 +36,7 @@ export const leftWaiting: readonly Mutant[] = [
   ),
   raft.slip(
     'L16',
-    'a snapshot that the follower has already is not answered',
+    'a follower does not respond to a snapshot that it already has',
     'own: Raft, Figure 13, step 6: "retain log entries following it and reply"',
     STUCK,
     'a lagging follower installs a snapshot, its answer is lost',
@@ -71,7 +71,7 @@ export const leftWaiting: readonly Mutant[] = [
     'a leader without a lease refuses reads rather than ask a majority',
     'own: dissertation §6.4.1 with §3.10',
     STUCK,
-    'lose the order of a transfer, read',
+    'lose the takeover request of a transfer, read',
     3,
     raft.patch(
       'reads.ts',
@@ -81,10 +81,10 @@ export const leftWaiting: readonly Mutant[] = [
   ),
   paxos.slip(
     'L6',
-    'reads go on waiting for voters that have been replaced, and all later reads for them',
+    'reads keep waiting for replaced voters, and block all later reads',
     'own: Reconfiguring a State Machine §2; reads as dissertation §6.4',
     STUCK,
-    'replace far voters by near ones while reads are under way',
+    'replace distant voters by near ones while reads are in flight',
     2,
     paxos.patch('apply-and-sync.ts', '    restartReads(leadership);\n', ''),
     paxos.patch('apply-and-sync.ts', 'import { restartReads, serveLogReads,', 'import { serveLogReads,'),
@@ -92,7 +92,7 @@ export const leftWaiting: readonly Mutant[] = [
   paxos.slip(
     'L7',
     'an acceptor whose connection broke once is sent no proposals any more',
-    'own: as etcd-io/raft tracker.Progress: an answer shows that a peer is there again',
+    'own: as etcd-io/raft tracker.Progress: a response shows that a peer is reachable again',
     STUCK,
     'restart one follower, then the other, and write',
     3,

@@ -8,7 +8,7 @@ export const liveness: readonly Mutant[] = [
   {
     id: 'L2',
     protocol: 'raft',
-    wrong: 'a refused pre-vote does not spread the higher term',
+    wrong: 'a rejected pre-vote does not propagate the higher term',
     source: 'databendlabs/openraft#1796, canonical/raft#279, etcd-io/etcd#8501',
     properties: ['liveness'],
     pattern: 'longer log with a low term against a short log with a high term',

@@ -109,7 +109,7 @@ export const membership: readonly Mutant[] = [
     wrong: 'a configuration stays in force when its entry is truncated',
     source: 'canonical/raft#354',
     properties: ['configuration-agreement', ...TWO_QUORUMS, 'liveness'],
-    pattern: 'truncate the entry of a configuration',
+    pattern: 'truncate a configuration entry',
     decisions: 3,
     patches: [{ file: FOLLOW, find: '    rollBackMembership(raft, from);\n', replace: '' }],
   },

@@ -25,9 +25,9 @@ export const memory: readonly Mutant[] = [
   slip(
     'R19',
     'a leader counts acknowledgements of an earlier term',
-    'own: Raft §5.1, requests with a stale term are rejected; answers as well',
+    'own: Raft §5.1 rejects requests with a stale term, and the same applies to responses',
     LOST,
-    'a leader with a tail of its own, another one, the first again, and an answer that is late',
+    'a leader with an uncommitted tail, another leader, the first again, and a late response',
     5,
     patch(
       'raft.ts',
@@ -50,7 +50,7 @@ export const memory: readonly Mutant[] = [
   ),
   slip(
     'D22',
-    'a sync that failed is tried again, as if nothing had been lost',
+    'a failed sync is retried as if no data had been lost',
     'own: what PostgreSQL did until 2018 (fsyncgate)',
     ['monotonic-term', 'one-vote-per-term', ...LOST],
     'a full disk for a while, then power failure',
@@ -63,7 +63,7 @@ export const memory: readonly Mutant[] = [
   ),
   slip(
     'D23',
-    'a snapshot that could not be written is used all the same',
+    'a snapshot is used although it could not be written',
     'own: Raft, Figure 13, step 5: "save snapshot file"',
     LOST,
     'a lagging follower with a full disk, then power failure',
@@ -73,7 +73,7 @@ export const memory: readonly Mutant[] = [
   ),
   slip(
     'Q7',
-    'a restart forgets that a lease may run',
+    'a restart forgets that a lease may still be valid',
     'own: dissertation §6.4.1 with §4.2.3',
     STALE_READ,
     'isolate the leader, restart a follower, elect another within the lease, write there, read from the old one',
@@ -82,10 +82,10 @@ export const memory: readonly Mutant[] = [
   ),
   slip(
     'Q8',
-    'the lease is back once a transfer is given up',
+    'the lease is restored when a leadership transfer is aborted',
     'own: dissertation §6.4.1 with §3.10',
     STALE_READ,
-    'an order to take over that arrives late, write at the new leader, read from the old one',
+    'a takeover request that arrives late, write at the new leader, read from the old one',
     4,
     patch(
       'transfer.ts',
@@ -95,7 +95,7 @@ export const memory: readonly Mutant[] = [
   ),
   slip(
     'Q9',
-    'learners confirm that a leader leads',
+    'learners count towards confirming leadership',
     'own: dissertation §4.2.1 and §6.4, step 3',
     STALE_READ,
     'isolate the leader with as many learners, write elsewhere, read from it',
@@ -108,7 +108,7 @@ export const memory: readonly Mutant[] = [
   ),
   slip(
     'M15',
-    'a leader leaves only the joint configurations that it began',
+    'a leader exits only the joint configurations that it entered itself',
     'own: Raft §6; dissertation §4.3',
     ['joint-completion'],
     'crash the leader in the middle of a change',

@@ -21,10 +21,10 @@ const paxos = slipsIn('multi-paxos');
 export const mixUps: readonly Mutant[] = [
   raft.slip(
     'E15',
-    'a vote that is asked for twice is given at once the second time, on disk or not',
+    'a repeated vote request is granted at once, even if the vote is not durable yet',
     'own: Raft, Figure 2: "updated on stable storage before responding to RPCs"',
     ['one-vote-per-term', 'election-safety', 'monotonic-term'],
-    'double a request for a vote, power failure of the voter, another candidate',
+    'duplicate a vote request, power failure of the voter, another candidate',
     3,
     raft.patch(
       'election.ts',
@@ -39,8 +39,8 @@ export const mixUps: readonly Mutant[] = [
   ),
   raft.slip(
     'Q10',
-    'a lease is measured by the time of day',
-    'own: dissertation §6.4.1; clocks that are set',
+    'a lease is measured by the wall clock',
+    'own: dissertation §6.4.1; wall clocks can jump',
     STALE_READ,
     'cut the leader off, set its clock back, write elsewhere, read from it',
     4,
@@ -56,7 +56,7 @@ export const mixUps: readonly Mutant[] = [
   ),
   raft.slip(
     'Q11',
-    'in a joint configuration, the new voters alone confirm that a leader leads',
+    'in a joint configuration, the new voters alone confirm leadership',
     'own: Raft §6, "separate majorities", with dissertation §6.4, step 3',
     STALE_READ,
     'cut a leader off with newcomers, have them replace the others, write there, read from it',
@@ -69,7 +69,7 @@ export const mixUps: readonly Mutant[] = [
   ),
   paxos.slip(
     'P21',
-    'acknowledgements of single slots are joined to one of all between them',
+    'acknowledgements of single slots are merged into a range that includes the slots between them',
     'own: Paxos Made Simple §2.2, P1a; acknowledgements that share a sync',
     AGREEMENT,
     'lose one of several accept requests while the disk of the acceptor is busy',
@@ -78,10 +78,10 @@ export const mixUps: readonly Mutant[] = [
   ),
   paxos.slip(
     'P22',
-    'a candidate that lags behind takes whatever an acceptor reports for chosen',
+    'a lagging candidate treats every value that an acceptor reports as chosen',
     'Paxos Made Simple §2.3',
     AGREEMENT,
-    'a leader that is cut off proposes, and answers the prepare request of one that lags behind',
+    'a partitioned leader proposes, and answers the prepare request of a lagging replica',
     4,
     paxos.patch(
       'phase1.ts',
@@ -91,7 +91,7 @@ export const mixUps: readonly Mutant[] = [
   ),
   paxos.slip(
     'P23',
-    'after a restart, all that is on the disk counts as accepted in the current ballot',
+    'after a restart, all values on the disk count as accepted in the current ballot',
     'Paxos Made Simple §2.2, P2b',
     AGREEMENT,
     'a deposed leader with values of its own promises, restarts and follows',
@@ -114,7 +114,7 @@ export const mixUps: readonly Mutant[] = [
   ),
   paxos.slip(
     'P25',
-    'a leader heeds what was accepted before it led, but not what the acceptors of a new configuration report',
+    'a leader respects values accepted before it led, but not those that the acceptors of a new configuration report',
     'Reconfiguring a State Machine §2; Paxos Made Simple §2.2, P2c',
     // The leader waits for slots that it knows of and never proposes for.
     [...AGREEMENT, 'liveness'],
@@ -125,10 +125,10 @@ export const mixUps: readonly Mutant[] = [
   ),
   paxos.slip(
     'Q8',
-    'an order to take over sets aside the lease of any leader, not only of the one that gave it',
-    'own: dissertation §6.4.1 with §3.10; an order may arrive long after it was given',
+    'a takeover request overrides the lease of any leader, not only that of its sender',
+    'own: dissertation §6.4.1 with §3.10; the request may arrive long after it was sent',
     STALE_READ,
-    'hold an order to take over back, let a third replica lead, deliver it, write there, read from the third',
+    'delay a takeover request, let a third replica lead, deliver it, write there, read from the third',
     6,
     paxos.patch('acceptor.ts', 'if (transfer === state.ballot || (', 'if (transfer !== undefined || ('),
   ),

@@ -10,7 +10,7 @@ const paxos = slipsIn('multi-paxos');
 export const oversights: readonly Mutant[] = [
   raft.slip(
     'O1',
-    'the bound on drift is read as parts per billion: the lease has next to no margin',
+    'the drift bound is read as parts per billion, so the lease has almost no margin',
     'own: `leaseDriftBound` is in parts per million',
     STALE_READ,
     'a slow clock at the leader, fast ones elsewhere, isolate it, write elsewhere, read from it',
@@ -19,10 +19,10 @@ export const oversights: readonly Mutant[] = [
   ),
   raft.slip(
     'O2',
-    'entries that come a second time are acknowledged at once, on disk or not',
-    'own: what is in the log need not be durable yet',
+    'duplicate entries are acknowledged at once, even if they are not durable yet',
+    'own: entries in the log need not be durable yet',
     [...LOST, 'log-matching', 'liveness'],
-    'double an append, power failure of the follower before its sync, lose the leader',
+    'duplicate an append, power failure of the follower before its sync, lose the leader',
     4,
     raft.patch(
       'follow.ts',
@@ -36,10 +36,10 @@ export const oversights: readonly Mutant[] = [
   ),
   raft.slip(
     'O3',
-    'who was told to take over says so in every election until it wins one',
-    'own: an order to take over sets one lease aside, for one election',
+    'the target of a transfer marks every election as a transfer until it wins one',
+    'own: a takeover request overrides one lease, for one election',
     STALE_READ,
-    'a hand-over whose election fails, cut its target off from the next leader, write at the target, read from that leader',
+    'a leadership transfer whose election fails, cut its target off from the next leader, write at the target, read from that leader',
     5,
     raft.patch('state.ts', '  /** As a candidate. */\n', '  /** As a candidate. */\n  takingOver?: boolean;\n'),
     raft.patch(
@@ -56,10 +56,10 @@ export const oversights: readonly Mutant[] = [
   ),
   raft.slip(
     'O4',
-    'an order to take over is obeyed whatever its term',
-    'own: only the leader that gave the order has given up its lease',
+    'a takeover request is obeyed whatever its term',
+    'own: only the leader that sent the request has given up its lease',
     STALE_READ,
-    'hold an order to take over back until a later term, write at its target, read from the leader of that term',
+    'delay a takeover request until a later term, write at its target, read from the leader of that term',
     6,
     raft.patch(
       'raft.ts',
@@ -69,7 +69,7 @@ export const oversights: readonly Mutant[] = [
   ),
   raft.slip(
     'O5',
-    'a new leader counts the tail that it inherits as under way, and counts off only its own entries',
+    'a new leader counts its inherited tail as uncommitted bytes, but subtracts only its own entries',
     'own: `maxUncommittedBytes`',
     STUCK,
     'several writes, a replica that has restarted leads, write',
@@ -83,10 +83,10 @@ export const oversights: readonly Mutant[] = [
   ),
   raft.slip(
     'O6',
-    'a new leader that knows its whole log to be committed spares the no-op, which reads wait for',
-    'own: reads and changes of the membership wait for an entry of the term',
+    'a new leader whose whole log is committed skips the no-op that reads wait for',
+    'own: reads and membership changes wait for an entry of the term',
     STUCK,
-    'crash the leader of an idle cluster, read before anybody writes',
+    'crash the leader of an idle cluster, read before any write',
     2,
     raft.patch(
       'election.ts',
@@ -97,10 +97,10 @@ export const oversights: readonly Mutant[] = [
   ),
   raft.slip(
     'O7',
-    'a replica that takes itself for a learner refuses its vote',
-    'own: a learner may be the last to hear that it has a vote',
+    'a replica that believes it is a learner refuses to vote',
+    'own: a learner may be the last to learn of its promotion',
     STUCK,
-    'give a learner a vote while it is cut off, lose the leader for good',
+    'promote a learner while it is cut off, lose the leader permanently',
     4,
     raft.patch(
       'election.ts',
@@ -123,8 +123,8 @@ export const oversights: readonly Mutant[] = [
   ),
   raft.slip(
     'O9',
-    'a request for an earlier chunk of a snapshot is taken for a late answer',
-    'own: a follower that has lost the chunks begins anew',
+    'a request for an earlier snapshot chunk is treated as a late response',
+    'own: a follower that has lost its chunks starts again',
     STUCK,
     'a lagging follower loses power between two chunks, or cannot write the snapshot',
     3,
@@ -132,7 +132,7 @@ export const oversights: readonly Mutant[] = [
   ),
   raft.slip(
     'O10',
-    'a retried command is answered with success, whatever came of it the first time',
+    'a retried command is answered with success, regardless of its original outcome',
     'own: a session keeps the response, not only the number',
     ['linearizability', 'session-exactly-once'],
     'a compare-and-set that does not match, the leader crashes before it answers, retry at the next one',
@@ -157,7 +157,7 @@ export const oversights: readonly Mutant[] = [
     'an accept request that writes nothing new is answered without waiting for the disk',
     'own: the first copy of the request may still wait for its sync',
     LOST,
-    'double an accept request, power failure of the acceptor before its sync, lose the leader',
+    'duplicate an accept request, power failure of the acceptor before its sync, lose the leader',
     4,
     paxos.patch(
       'acceptor.ts',
@@ -177,8 +177,8 @@ export const oversights: readonly Mutant[] = [
   ),
   paxos.slip(
     'O13',
-    'a lease rests on a majority, whatever the sizes of the quorums',
-    'own: those who grant a lease must meet every quorum of phase 1',
+    'a lease needs only a majority, regardless of the quorum sizes',
+    'own: the grantors of a lease must intersect every phase 1 quorum',
     STALE_READ,
     'quorums of two and four of five: two elect another, two more change sides, write there, read from the old leader',
     4,
@@ -190,10 +190,10 @@ export const oversights: readonly Mutant[] = [
   ),
   paxos.slip(
     'O14',
-    'requests of a lower ballot are dropped without a word',
+    'requests of a lower ballot are dropped without a response',
     'own: with pre-votes, nothing else tells a leader that an acceptor has left it',
     STUCK,
-    'hand over, lose the prepare requests of the target, then it is needed',
+    'transfer leadership, lose the prepare requests of the target, then it is needed',
     3,
     paxos.patch(
       'multi-paxos.ts',
@@ -203,10 +203,10 @@ export const oversights: readonly Mutant[] = [
   ),
   paxos.slip(
     'O15',
-    'the last promise says how far there is something to recover, not the longest',
-    'own: every slot that any acceptor reports must be proposed for again',
+    'the last promise, not the longest, determines how many slots to recover',
+    'own: every slot that any acceptor reports must be proposed again',
     LOST,
-    'two writes under way, one acceptor misses the second and is the last to promise',
+    'two writes in flight, one acceptor misses the second and is the last to promise',
     4,
     paxos.patch('phase1.ts', 'Math.max(phase1.recovered, value.slot)', 'value.slot'),
   ),
@@ -234,7 +234,7 @@ export const oversights: readonly Mutant[] = [
   ),
   paxos.slip(
     'O18',
-    'a candidate takes the lead with promises of a quorum of phase 2, and then may propose nothing',
+    'a candidate takes the lead with promises from only a phase 2 quorum, and then cannot propose',
     'own: the quorums of the two phases may differ in size',
     [...STUCK, 'quorum-intersection', 'leader-completeness'],
     'quorums of three and two of four: crash the leader, lose one prepare request, write',
@@ -259,10 +259,10 @@ export const oversights: readonly Mutant[] = [
   ),
   paxos.slip(
     'O20',
-    'the time limit of a hand-over ends when the order is sent',
-    'own: the order to take over may be lost',
+    'the timeout of a leadership transfer is cancelled when the takeover request is sent',
+    'own: the takeover request may be lost',
     STUCK,
-    'hand over, lose the order, write',
+    'transfer leadership, lose the takeover request, write',
     3,
     paxos.patch(
       'transfer.ts',

@@ -51,10 +51,10 @@ export const paxosSlips: readonly Mutant[] = [
   ),
   slip(
     'P16',
-    'leads before it has learned what an acceptor knows to be chosen',
+    'leads before it has learned the values that an acceptor knows to be chosen',
     'Paxos Made Simple §3',
     [...AGREEMENT, 'liveness'],
-    'a lagging replica leads, a few slots a message',
+    'a lagging replica leads, with few slots per message',
     2,
     patch(
       'phase1.ts',
@@ -86,7 +86,7 @@ export const paxosSlips: readonly Mutant[] = [
   ),
   slip(
     'Q4d',
-    'a leader keeps its lease while it hands over',
+    'a leader keeps its lease during a leadership transfer',
     'as dissertation §6.4.1 with §3.10',
     ['linearizability'],
     'transfer the leadership, write at the new leader, read from the old one',
@@ -95,7 +95,7 @@ export const paxosSlips: readonly Mutant[] = [
   ),
   slip(
     'P1d',
-    'a proposer leaves out what it has accepted itself',
+    'a proposer omits the values that it has accepted itself',
     'Paxos Made Simple §2.2, P2c',
     AGREEMENT,
     'a second proposer after a partial accept',
@@ -108,16 +108,16 @@ export const paxosSlips: readonly Mutant[] = [
   ),
   slip(
     'P19',
-    'a leader counts the promise of an acceptor that knows more to be chosen than it tells',
+    'a leader counts the promise of an acceptor that knows of more chosen values than it reports',
     'Paxos Made Simple §3; Reconfiguring a State Machine §2',
     [...AGREEMENT, 'exception'],
-    'a change of the membership, the leader is cut off, one that lags behind leads',
+    'a membership change, the leader is cut off, a lagging replica leads',
     3,
     patch('phase1.ts', 'message.after > state.commitIndex) {', 'message.after < 0) {'),
   ),
   slip(
     'P20',
-    'learns values behind others that it has not learned',
+    'learns values beyond a gap of slots that it has not learned',
     'Paxos Made Simple §3: commands are executed in order',
     AGREEMENT,
     'a lagging replica, one answer to it is lost',
@@ -135,7 +135,7 @@ export const paxosSlips: readonly Mutant[] = [
   ),
   slip(
     'Q7',
-    'a restart forgets that a leader may count on not being abandoned yet',
+    'a restart forgets that a leader’s lease may still depend on this acceptor',
     'as dissertation §6.4.1',
     ['linearizability'],
     'isolate the leader, restart a follower, elect another within the lease, write there, read from the old one',

@@ -23,7 +23,7 @@ export const paxos: readonly Mutant[] = [
   {
     id: 'P1',
     protocol: 'multi-paxos',
-    wrong: 'a proposer ignores what was accepted before',
+    wrong: 'a proposer ignores previously accepted values',
     source: '6.824 Paxos pseudo-code, line 5; P2c of Paxos Made Simple',
     properties: AGREEMENT,
     pattern: 'a second proposer after a partial accept',
@@ -59,7 +59,7 @@ export const paxos: readonly Mutant[] = [
   {
     id: 'P2b',
     protocol: 'multi-paxos',
-    wrong: 'what is accepted is kept in memory only',
+    wrong: 'accepted values are kept in memory only',
     source: '6.824 Paxos pseudo-code, line 9',
     properties: PROMISE,
     pattern: 'power failure of a majority',
@@ -75,7 +75,7 @@ export const paxos: readonly Mutant[] = [
   {
     id: 'P2c',
     protocol: 'multi-paxos',
-    wrong: 'answers leave before what they promise is durable',
+    wrong: 'responses are sent before the state that they report is durable',
     source: 'Paxos Made Simple §2.5',
     properties: PROMISE,
     pattern: 'power failure of a majority',
@@ -123,7 +123,7 @@ export const paxos: readonly Mutant[] = [
   {
     id: 'P6',
     protocol: 'multi-paxos',
-    wrong: 'a lease outlasts the patience of the acceptors',
+    wrong: 'a lease outlasts the acceptors’ timeout',
     source: 'ceph commit fa1d957 (#7736)',
     properties: STALE_READ,
     pattern: 'isolate the leader, write elsewhere, read from it within its lease',
@@ -158,7 +158,7 @@ export const paxos: readonly Mutant[] = [
     wrong: 'proposes beyond the window of α slots',
     source: 'Reconfiguring a State Machine §2; Paxos Made Moderately Complex §4',
     properties: [...PROMISE, 'quorum-intersection', 'liveness'],
-    pattern: 'a change of the membership with commands in flight',
+    pattern: 'a membership change with commands in flight',
     decisions: 3,
     patches: [
       patch(
@@ -174,7 +174,7 @@ export const paxos: readonly Mutant[] = [
     wrong: 'a configuration is in force at once, not α slots later',
     source: 'Reconfiguring a State Machine §2',
     properties: [...PROMISE, 'quorum-intersection', 'liveness'],
-    pattern: 'a change of the membership with commands in flight',
+    pattern: 'a membership change with commands in flight',
     decisions: 3,
     patches: [
       patch(
@@ -187,7 +187,7 @@ export const paxos: readonly Mutant[] = [
   {
     id: 'P10',
     protocol: 'multi-paxos',
-    wrong: 'a commit index counts for values of older ballots, too',
+    wrong: 'a commit index is also applied to values of older ballots',
     source: 'as willemt/raft#118.2',
     properties: AGREEMENT,
     pattern: 'a deposed leader with values of its own is healed',
@@ -203,7 +203,7 @@ export const paxos: readonly Mutant[] = [
   {
     id: 'P11',
     protocol: 'multi-paxos',
-    wrong: 'compaction forgets what is accepted beyond the snapshot',
+    wrong: 'compaction drops values accepted beyond the snapshot',
     source: 'as databendlabs/openraft#511; Paxos Made Live §5.5',
     properties: PROMISE,
     pattern: 'snapshot, then power failure',
@@ -219,7 +219,7 @@ export const paxos: readonly Mutant[] = [
   {
     id: 'P12',
     protocol: 'multi-paxos',
-    wrong: 'the late answer of a sync counts for a later ballot',
+    wrong: 'a late sync completion counts for a later ballot',
     source: 'etcd-io/raft rawnode.go (ABA)',
     properties: PROMISE,
     pattern: 'slow disk, two proposers in turn',
@@ -238,7 +238,7 @@ export const paxos: readonly Mutant[] = [
     wrong: 'proposes to acceptors of a new configuration that have promised nothing',
     source: 'Reconfiguring a State Machine §2; Paxos Made Simple §2.2, P1a',
     properties: [...PROMISE, 'quorum-intersection'],
-    pattern: 'a change of the membership, two proposers',
+    pattern: 'a membership change, two proposers',
     decisions: 3,
     patches: [
       patch(
@@ -267,7 +267,7 @@ export const paxos: readonly Mutant[] = [
   {
     id: 'Q2',
     protocol: 'multi-paxos',
-    wrong: 'reads before what phase 1 reported is chosen',
+    wrong: 'serves reads before the values reported in phase 1 are chosen',
     source: 'etcd-io/etcd#7331, RedisLabs/redisraft#22',
     properties: STALE_READ,
     pattern: 'write, change of leader, read right after it',

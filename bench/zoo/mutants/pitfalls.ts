@@ -14,9 +14,9 @@ export const pitfalls: readonly Mutant[] = [
   raft.slip(
     'W1',
     'a candidate votes for itself after the record of its new term is written',
-    'Raft, Figure 2: votedFor is persistent, the own vote too',
+    'Raft, Figure 2: votedFor is persistent, including a vote for oneself',
     TWO_VOTES,
-    'a candidate wins and crashes before its no-op is durable, another stands in the same term and asks it',
+    'a candidate wins and crashes before its no-op is durable, another campaigns in the same term and asks it',
     4,
     raft.patch(
       'election.ts',
@@ -27,7 +27,7 @@ export const pitfalls: readonly Mutant[] = [
   raft.slip(
     'W2',
     'a pre-vote that is granted from a lower term is dropped like any stale answer',
-    'own: who grants one stays in its term, and a newcomer cannot stand to learn a later one',
+    'own: a replica that grants one stays in its term, and a newcomer cannot campaign to learn a later one',
     [...STUCK, 'joint-completion'],
     'a change needs the votes of newcomers that are cut off, the leader steps down before they hear of it',
     2,
@@ -35,7 +35,7 @@ export const pitfalls: readonly Mutant[] = [
   ),
   raft.slip(
     'W3',
-    'an entry gives way only to one of a later term',
+    'an entry is overwritten only by one of a later term',
     'Raft §5.3 and Figure 8: terms that differ conflict, whichever is later',
     ['log-matching', ...LOST, ...STUCK],
     'a leader appends alone, so does the next at the same index, the first is elected again and reaches the second',
@@ -45,16 +45,16 @@ export const pitfalls: readonly Mutant[] = [
   raft.slip(
     'W4',
     'the commit rule runs when a follower answers, not when the disk of the leader does',
-    'dissertation §10.2.1: the own write may be the last of a majority',
+    'dissertation §10.2.1: the leader’s own write may complete the majority',
     [...STUCK, 'joint-completion'],
-    'every majority needs the leader, as of two voters, and its sync ends after the answers of the others',
+    'every majority needs the leader, as with two voters, and its sync ends after the others respond',
     2,
     raft.patch('replication.ts', '  if (own.match > raft.state.commitIndex) advanceCommit(raft, leadership);\n', ''),
   ),
   raft.slip(
     'W5',
-    'a torn last record is taken for a corrupt log',
-    'own: what a crash tore was never acknowledged',
+    'a torn last record is treated as a corrupt log',
+    'own: a record torn by a crash was never acknowledged',
     ['halted', ...STUCK],
     'a crash tears a write, the replica restarts',
     2,
@@ -62,7 +62,7 @@ export const pitfalls: readonly Mutant[] = [
   ),
   raft.slip(
     'W6',
-    'a snapshot is taken in while another is being written',
+    'a snapshot is accepted while another is being written',
     'own: until it is durable, nothing else shows that it has arrived',
     ['exception', 'halted', 'monotonic-commit', 'monotonic-apply', ...LOST],
     'a follower needs a snapshot, which comes a second time before its disk has written the first',
@@ -93,7 +93,7 @@ export const pitfalls: readonly Mutant[] = [
   ),
   raft.slip(
     'W8',
-    'a follower that hears a leader ignores only those requests for a vote that would raise its term',
+    'a follower that hears a leader ignores only those vote requests that would raise its term',
     'dissertation §6.4.1: the term may have come by another message, and the lease still runs',
     STALE_READ,
     'a follower that renews a lease learns a term from a late refusal, then is asked for its vote; write there, read here',
@@ -102,10 +102,10 @@ export const pitfalls: readonly Mutant[] = [
   ),
   raft.slip(
     'W9',
-    'whoever is no learner is taken for a voter to hand over to',
+    'every non-learner is accepted as the target of a leadership transfer',
     'own: it may have been removed, or not have been added yet',
     ['exception'],
-    'remove a voter, then hand over to it',
+    'remove a voter, then transfer leadership to it',
     2,
     raft.patch(
       'transfer.ts',
@@ -115,7 +115,7 @@ export const pitfalls: readonly Mutant[] = [
   ),
   raft.slip(
     'W10',
-    'the copy of the sessions that follows a snapshot leaves out which ones were dropped',
+    'the copy of the sessions after a snapshot omits which ones were dropped',
     'dissertation §6.3: a session that has expired must not be opened again',
     ['session-exactly-once', 'linearizability', 'state-machine-agreement'],
     'a session is dropped, a snapshot is taken, another command is applied, the command of that session comes again',
@@ -137,10 +137,10 @@ export const pitfalls: readonly Mutant[] = [
   ),
   paxos.slip(
     'W12',
-    'the commit index moves to the highest slot that is chosen, over those that are not',
+    'the commit index jumps to the highest chosen slot, past slots that are not chosen',
     'Paxos Made Simple §3: slots are chosen in any order',
     LOST,
-    'a value reaches nobody and the next a quorum, the leader is cut off, the next one fills the gap',
+    'a value reaches no acceptor and the next reaches a quorum, the leader is cut off, the next one fills the gap',
     4,
     paxos.patch(
       'phase2.ts',
@@ -151,7 +151,7 @@ export const pitfalls: readonly Mutant[] = [
   ),
   paxos.slip(
     'W13',
-    'an acknowledgement that may leave takes along its neighbours that still wait for the disk',
+    'a durable acknowledgement is merged with adjacent ones that still wait for the disk',
     'Paxos Made Simple §2.5: each answer waits for its own record',
     LOST,
     'a value comes while an acceptor syncs the one before, it crashes between the two syncs and leads with a third',
@@ -191,9 +191,9 @@ export const pitfalls: readonly Mutant[] = [
   paxos.slip(
     'W16',
     'the first slot of a configuration is proposed before its voters have learned what came before',
-    'own: once it is chosen the old voters stand no more, and the new ones must know that they may',
+    'own: once it is chosen the old voters no longer campaign, and the new ones must know that they may',
     [...STUCK, 'joint-completion', 'durable-acknowledgement', 'commit-quorum'],
-    'replace all voters, the new ones accept but what they ask to learn is lost until the leader has left',
+    'replace all voters, the new ones accept but their requests to learn are lost until the leader has left',
     2,
     paxos.patch(
       'phase2.ts',
@@ -203,10 +203,10 @@ export const pitfalls: readonly Mutant[] = [
   ),
   paxos.slip(
     'W17',
-    'acceptors stand by a leader only where it checks its quorum, lease or not',
-    'Paxos Made Live §5.2: nobody else is promised while a lease runs',
+    'acceptors stay loyal to a leader only if check-quorum is on, even with leases',
+    'Paxos Made Live §5.2: no other proposer gets a promise during a lease',
     STALE_READ,
-    'leases without the check of the quorum: a replica that is cut off from the leader wins and writes; read at the old one',
+    'leases without check-quorum: a replica that is cut off from the leader wins and writes; read at the old one',
     4,
     paxos.patch(
       'acceptor.ts',
@@ -225,10 +225,10 @@ export const pitfalls: readonly Mutant[] = [
   ),
   paxos.slip(
     'W19',
-    'an order to take over counts as the promise of who gave it, since the heir has all that it had',
-    'own: the order may come after the hand-over was given up',
+    'a takeover request counts as its sender’s promise, since the target has all of the sender’s values',
+    'own: the request may arrive after the transfer was aborted',
     [...LOST, 'election-safety'],
-    'an order to take over is late, the leader goes on and has a value chosen without the heir, which then leads and writes',
+    'a takeover request is late, the leader continues and has a value chosen without the target, which then leads and writes',
     5,
     paxos.patch(
       'phase1.ts',

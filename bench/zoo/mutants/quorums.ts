@@ -18,8 +18,8 @@ const mutant = (
 export const quorums: readonly Mutant[] = [
   mutant(
     'N1',
-    'of two writes of the same instant each replica keeps the one that it heard first',
-    'Cassandra: equal time-stamps are decided by value',
+    'for two writes with the same timestamp, each replica keeps the one that it received first',
+    'Cassandra: ties between timestamps are broken by value',
     EQUAL,
     'two writes at once, at two replicas',
     2,
@@ -31,10 +31,10 @@ export const quorums: readonly Mutant[] = [
   ),
   mutant(
     'N2',
-    'keeps what arrives last, so that a repair puts back something older',
+    'keeps the version that arrives last, so a repair restores an older one',
     'Dynamo §4.4',
     [...KEPT, ...EQUAL],
-    'a replica that was away, and a read that asks it',
+    'a replica that was down, and a read that includes it',
     3,
     {
       file: `${FOLDER}/copies.ts`,
@@ -44,10 +44,10 @@ export const quorums: readonly Mutant[] = [
   ),
   mutant(
     'N3',
-    'the later of two siblings replaces the other, which its writer did not know',
+    'the later of two siblings replaces the other, although its writer had not seen it',
     'Dynamo §4.4',
     KEPT,
-    'two appends at two replicas that do not hear each other',
+    'two appends at two replicas that are partitioned from each other',
     3,
     {
       file: `${FOLDER}/versions.ts`,
@@ -57,10 +57,10 @@ export const quorums: readonly Mutant[] = [
   ),
   mutant(
     'N4',
-    'is the same writer after a crash, so that its next version replaces one that it has forgotten',
+    'reuses its writer id after a crash, so its next version replaces one that it has forgotten',
     'Preguiça et al., Dotted Version Vectors (2010)',
     KEPT,
-    'an append, the replica that took it up restarts, another one there',
+    'an append, its coordinator restarts, another append there',
     3,
     {
       file: `${FOLDER}/copies.ts`,
@@ -70,10 +70,10 @@ export const quorums: readonly Mutant[] = [
   ),
   mutant(
     'N5',
-    'drops what it kept for another replica when it has sent it, not when it has arrived',
+    'drops a hint when it has sent it, not when it has been delivered',
     'Dynamo §4.6',
     KEPT,
-    'two homes of a key away, a write, and what is handed over is lost',
+    'two home replicas of a key are down, a write, and the hinted handoff is lost',
     3,
     {
       file: `${FOLDER}/hinted-handoff.ts`,
@@ -83,7 +83,7 @@ export const quorums: readonly Mutant[] = [
   ),
   mutant(
     'N6',
-    'says that a version is written before it is on disk',
+    'acknowledges a version before it is on disk',
     'KIP-966; Dynamo §6 trades it away on purpose',
     KEPT,
     'a write, and a power failure of all replicas',

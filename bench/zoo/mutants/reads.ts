@@ -46,7 +46,7 @@ export const reads: readonly Mutant[] = [
   {
     id: 'Q3',
     protocol: 'raft',
-    wrong: 'credits the answer to an old heartbeat to the latest read',
+    wrong: 'counts the response to an old heartbeat towards the latest read',
     source: 'etcd-io/etcd#20418',
     properties: STALE_READ,
     pattern: 'hold the answer to a heartbeat, write elsewhere, read',
@@ -62,7 +62,7 @@ export const reads: readonly Mutant[] = [
   {
     id: 'Q4',
     protocol: 'raft',
-    wrong: 'counts the lease from when the answer arrived, not from when the heartbeat was sent',
+    wrong: 'starts the lease when the response arrives, not when the heartbeat was sent',
     source: 'etcd-io/etcd#6005, tikv/tikv#964, sofa-jraft#34, nebula#2723',
     properties: STALE_READ,
     pattern: 'late answers to heartbeats, write elsewhere, read',
@@ -110,7 +110,7 @@ export const reads: readonly Mutant[] = [
   {
     id: 'Q4d',
     protocol: 'raft',
-    wrong: 'a leader keeps its lease while it hands over',
+    wrong: 'a leader keeps its lease during a leadership transfer',
     source: 'dissertation §6.4.1 with §3.10',
     properties: STALE_READ,
     pattern: 'transfer the leadership, write at the new leader, read from the old one',
@@ -120,7 +120,7 @@ export const reads: readonly Mutant[] = [
   {
     id: 'Q5',
     protocol: 'raft',
-    wrong: 'a retried command is carried out twice',
+    wrong: 'a retried command is executed twice',
     source: 'CurvineIO/curvine#676',
     properties: ['session-exactly-once', 'linearizability'],
     pattern: 'lose the answer, retry',

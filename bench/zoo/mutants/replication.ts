@@ -17,7 +17,7 @@ export const replication: readonly Mutant[] = [
     wrong: 'commits entries of older terms by counting copies',
     source: 'logcabin/logcabin#44, bakwc/PySyncObj#169',
     properties: LOST_ENTRY,
-    pattern: 'Figure 8: the lead goes S1, S5, S1, S5',
+    pattern: 'Figure 8: the leaders are S1, S5, S1, S5',
     decisions: 4,
     patches: [
       {
@@ -30,7 +30,7 @@ export const replication: readonly Mutant[] = [
   {
     id: 'R2',
     protocol: 'raft',
-    wrong: 'takes over the commit index of the leader even if it is lower',
+    wrong: 'adopts the leader’s commit index even if it is lower',
     source: 'bakwc/PySyncObj#166',
     properties: ['monotonic-commit', 'monotonic-apply'],
     pattern: 'a new leader with a lower commit index',
@@ -62,7 +62,7 @@ export const replication: readonly Mutant[] = [
   {
     id: 'R5',
     protocol: 'raft',
-    wrong: 'acknowledges its own last index instead of what matched',
+    wrong: 'acknowledges its own last index instead of the matched index',
     source: 'microsoft/CCF#6001',
     properties: [...NO_QUORUM, 'exception'],
     pattern: 'a heartbeat reaches a follower with a divergent tail',
@@ -83,7 +83,7 @@ export const replication: readonly Mutant[] = [
   {
     id: 'R7',
     protocol: 'raft',
-    wrong: 'moves the commit index on a heartbeat that matched nothing',
+    wrong: 'advances the commit index on a heartbeat that matched no entry',
     source: 'willemt/raft#118.2',
     properties: NO_QUORUM,
     pattern: 'a deposed leader with a divergent tail is healed',
@@ -101,7 +101,7 @@ export const replication: readonly Mutant[] = [
     id: 'R7b',
     protocol: 'raft',
     wrong:
-      'moves the commit index to the end of its own log, not of what matched; its leaders probe one entry at a time',
+      'advances the commit index to the end of its own log instead of the matched prefix; its leaders probe one entry at a time',
     source: 'Raft, Figure 2, AppendEntries step 5: "index of last new entry"',
     properties: NO_QUORUM,
     pattern: 'a deposed leader with a divergent tail catches up in pieces',
@@ -127,7 +127,7 @@ export const replication: readonly Mutant[] = [
     wrong: 'does not compare the previous entry',
     source: 'Raft §5.3, consistency check',
     properties: LOST_ENTRY,
-    pattern: 'a follower with a divergent tail gets entries behind it',
+    pattern: 'a follower with a divergent tail receives the entries after it',
     decisions: 2,
     patches: [
       {
@@ -143,7 +143,7 @@ export const replication: readonly Mutant[] = [
     wrong: 'commits the most frequent match index, not the median',
     source: 'ktoso/akka-raft#42',
     properties: NO_QUORUM,
-    pattern: 'delay acknowledgements, elect another',
+    pattern: 'delay acknowledgements, elect another leader',
     decisions: 2,
     patches: [
       {
@@ -199,7 +199,7 @@ export const replication: readonly Mutant[] = [
     wrong: 'the missing term of a compacted entry is 0',
     source: 'etcd-io/raft#31',
     properties: [...LOST_ENTRY, 'liveness', 'exception', 'halted'],
-    pattern: 'a lagging follower, compaction, a refusal',
+    pattern: 'a lagging follower, compaction, a rejected append',
     decisions: 2,
     patches: [
       {
@@ -228,10 +228,10 @@ export const replication: readonly Mutant[] = [
   {
     id: 'G1',
     protocol: 'raft',
-    wrong: 'an old leader counts acknowledgements of those who have voted for another',
+    wrong: 'an old leader counts acknowledgements from followers that have voted for another candidate',
     source: 'MongoDB SERVER-22136, ajdavis/mongo-repl-tla',
     properties: NO_QUORUM,
-    pattern: 'the term moves while an entry is replicated',
+    pattern: 'the term changes while an entry is replicated',
     decisions: 3,
     patches: [
       {

@@ -45,8 +45,8 @@ export const slips: readonly Mutant[] = [
   ),
   slip(
     'R18',
-    'what matched the log of a former leader is acknowledged to the next one',
-    'Raft, Figure 2: matchIndex is of a leader',
+    'the match index with a former leader is acknowledged to the next leader',
+    'Raft, Figure 2: matchIndex is per leader',
     [...LOST_ENTRY, 'exception'],
     'a deposed leader with a tail of its own follows',
     2,
@@ -54,7 +54,7 @@ export const slips: readonly Mutant[] = [
   ),
   slip(
     'D8',
-    'probes a follower for entries that are compacted, again and again',
+    'probes a follower for compacted entries forever',
     'databendlabs/openraft#1828, #1830',
     STUCK,
     'a lagging follower, compaction',
@@ -67,7 +67,7 @@ export const slips: readonly Mutant[] = [
   ),
   slip(
     'D15',
-    'goes on sending a snapshot that has arrived',
+    'keeps sending a snapshot that has already arrived',
     'Raft, Figure 13; etcd-io/raft tracker.Progress',
     STUCK,
     'a lagging follower, compaction',
@@ -76,7 +76,7 @@ export const slips: readonly Mutant[] = [
   ),
   slip(
     'D18',
-    'truncating the log leaves the index that is durable where it was',
+    'truncating the log does not lower the durable index',
     'Raft, Figure 2, "updated on stable storage before responding"',
     LOST_ENTRY,
     'a deposed leader follows, then power failure',
@@ -85,10 +85,10 @@ export const slips: readonly Mutant[] = [
   ),
   slip(
     'D20',
-    'compaction forgets on disk what is not committed yet',
+    'compaction drops uncommitted entries from the disk',
     'as databendlabs/openraft#511',
     [...LOST_ENTRY, 'halted'],
-    'snapshot with entries behind it, then power failure',
+    'a snapshot with entries after it, then power failure',
     2,
     patch(
       'persistence.ts',
@@ -142,7 +142,7 @@ export const slips: readonly Mutant[] = [
   ),
   slip(
     'Q6',
-    'a read joins the round of heartbeats that is under way',
+    'a read joins a heartbeat round that is already in flight',
     'dissertation §6.4, step 3',
     STALE_READ,
     'isolate the leader, write elsewhere, read from it',
@@ -155,10 +155,10 @@ export const slips: readonly Mutant[] = [
   ),
   slip(
     'L5b',
-    'a window that is full of lost messages never opens again',
+    'an in-flight window that is full of lost messages never reopens',
     'etcd-io/raft tracker.Inflights: the answer to a heartbeat frees a slot',
     STUCK,
-    'lose an append where one may be under way',
+    'lose an append when only one may be in flight',
     1,
     patch(
       'heartbeat.ts',
@@ -190,19 +190,19 @@ export const slips: readonly Mutant[] = [
   ),
   slip(
     'L9',
-    'a transfer of the leadership is never given up',
+    'a leadership transfer never times out',
     'dissertation §3.10',
     STUCK,
-    'hand over to a machine that is down',
+    'transfer leadership to a machine that is down',
     2,
     patch('raft.ts', '      abortTransfer(raft, leadership);\n      break;', '      break;'),
   ),
   slip(
     'L10',
-    'the bytes that are under way are never counted off',
+    'the count of uncommitted bytes is never decreased',
     'own: `maxUncommittedBytes`',
     STUCK,
-    'more writes than may be under way',
+    'more writes than may be in flight',
     2,
     patch(
       'apply-and-sync.ts',
@@ -228,7 +228,7 @@ export const slips: readonly Mutant[] = [
     'a leader checks its quorum once and never again',
     'dissertation §6.2',
     STUCK,
-    'the leader is heard and does not hear',
+    'the leader can send but cannot receive',
     1,
     patch(
       'heartbeat.ts',
@@ -238,7 +238,7 @@ export const slips: readonly Mutant[] = [
   ),
   slip(
     'Q5b',
-    'a snapshot does not hold the sessions of clients',
+    'a snapshot omits the client sessions',
     'dissertation §6.3',
     ['session-exactly-once', 'linearizability'],
     'lose an answer, snapshot, restart, retry',

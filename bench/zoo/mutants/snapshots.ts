@@ -28,7 +28,7 @@ export const snapshots: readonly Mutant[] = [
     'a restart brings back a configuration whose entry was replaced',
     'own: dissertation §4.1: "a server … must be prepared to fall back to the previous configuration in its log"',
     TWO_QUORUMS,
-    'cut a leader off that changes the membership, write elsewhere, heal, restart it',
+    'cut off a leader during a membership change, write elsewhere, heal, restart it',
     4,
     raft.patch(
       'persistence.ts',
@@ -38,10 +38,10 @@ export const snapshots: readonly Mutant[] = [
   ),
   raft.slip(
     'M17',
-    'a snapshot is taken before the configuration is noted that its last entries committed',
+    'a snapshot is taken before the configuration that its last entries committed is recorded',
     'own: Raft §7: "the latest configuration in the log as of last included index"',
     TWO_QUORUMS,
-    'a change of the membership at whose entry a snapshot is due, then a restart',
+    'a membership change at whose entry a snapshot is due, then a restart',
     3,
     raft.patch(
       'apply-and-sync.ts',
@@ -56,7 +56,7 @@ export const snapshots: readonly Mutant[] = [
   ),
   raft.slip(
     'D24',
-    'the index that is durable does not go back when a snapshot replaces a longer log',
+    'the durable index is not lowered when a snapshot replaces a longer log',
     'own: Raft, Figure 13, step 7, with Figure 2, "updated on stable storage before responding"',
     LOST_ENTRY,
     'a leader that is cut off takes more writes than the others, catches up by a snapshot, then power failure',
@@ -72,7 +72,7 @@ export const snapshots: readonly Mutant[] = [
     'a follower takes entries while the snapshot that replaces its log is being written',
     'own: Raft, Figure 13, step 7: "discard the entire log"',
     ['monotonic-commit', 'monotonic-apply', 'halted', 'exception', ...LOST_ENTRY],
-    'hold an AppendEntries back until the follower is writing a snapshot, then restart it',
+    'delay an AppendEntries until the follower is writing a snapshot, then restart it',
     4,
     raft.patch(
       'follow.ts',

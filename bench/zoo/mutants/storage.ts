@@ -61,7 +61,7 @@ export const storage: readonly Mutant[] = [
   {
     id: 'D4',
     protocol: 'raft',
-    wrong: 'the late answer of a sync marks entries as durable that replaced what it wrote',
+    wrong: 'a late sync completion marks entries as durable that have replaced the synced ones',
     source: 'etcd-io/raft rawnode.go (ABA)',
     // Whoever lost what it had acknowledged is never sent it again.
     properties: [...LOST_ENTRY, 'liveness'],
@@ -97,7 +97,7 @@ export const storage: readonly Mutant[] = [
   {
     id: 'D7',
     protocol: 'raft',
-    wrong: 'a chunk of a snapshot that is not the one due is dropped without an answer',
+    wrong: 'an out-of-order snapshot chunk is dropped without a response',
     source: 'camunda/camunda#10180, #10183',
     properties: ['liveness'],
     pattern: 'lose the answer to a chunk',
@@ -114,7 +114,7 @@ export const storage: readonly Mutant[] = [
     id: 'D9',
     protocol: 'raft',
     wrong: 'recovery keeps entries that later records replaced',
-    source: 'own: the log on disk is records in which later ones supersede',
+    source: 'own: later records on disk supersede earlier ones',
     properties: [...LOST_ENTRY, 'exception', 'halted'],
     pattern: 'truncate, crash, restart',
     decisions: 3,
@@ -140,10 +140,10 @@ export const storage: readonly Mutant[] = [
   {
     id: 'D11',
     protocol: 'raft',
-    wrong: 'the values in a snapshot of the state machine change with it, the sessions do not',
-    source: 'own: what `snapshot` hands out must not be changed by later entries',
+    wrong: 'the values in a state machine snapshot keep changing with the live state, but its sessions do not',
+    source: 'own: later entries must not modify the data that `snapshot` returns',
     properties: ['linearizability', 'session-exactly-once'],
-    pattern: 'entries behind a snapshot, then a follower that installs it',
+    pattern: 'entries after a snapshot, then a follower that installs it',
     decisions: 3,
     patches: [
       { file: KEY_VALUE, find: '  state.shared = true;\n', replace: '' },

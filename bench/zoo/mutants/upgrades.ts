@@ -20,10 +20,10 @@ const MEMBERS = "const members: Members = { kind: 'members', position: { index, 
 export const upgrades: readonly Mutant[] = [
   slip(
     'U1',
-    'the new place is written only when somebody comes or goes: a learner that was given a vote is a learner again once that place is read',
+    'the new membership record is written only when a member is added or removed, so a promoted learner is a learner again once that record is read',
     'etcd-io/etcd#19557',
     OTHER_CONFIGURATION,
-    'upgrade, add a learner, give it a vote, restart',
+    'upgrade, add a learner, promote it, restart',
     5,
     patch(
       'raft-2.ts',
@@ -40,10 +40,10 @@ export const upgrades: readonly Mutant[] = [
   ),
   slip(
     'U2',
-    'a snapshot of a replica of the old version leaves in the new place what was there before',
+    'installing a snapshot from an old-version replica leaves the new membership record stale',
     'etcd-io/etcd#20793',
     OTHER_CONFIGURATION,
-    'upgrade a replica, cut it off, change the membership, let it catch up by a snapshot of an old one, restart it',
+    'upgrade a replica, cut it off, change the membership, let it catch up by a snapshot from an old-version replica, restart it',
     5,
     patch(
       'raft-2.ts',
@@ -75,10 +75,10 @@ export const upgrades: readonly Mutant[] = [
   ),
   slip(
     'U3',
-    'back to the old version and up again: the new place counts, though the old version has gone on without it',
+    'after a rollback and another upgrade, the new membership record is used although the old version did not update it',
     'etcd-io/etcd#13514',
     OTHER_CONFIGURATION,
-    'upgrade a replica, take it back, change the membership, upgrade it again',
+    'upgrade a replica, roll it back, change the membership, upgrade it again',
     5,
     patch(
       'raft-2.ts',
@@ -88,16 +88,16 @@ export const upgrades: readonly Mutant[] = [
   ),
   slip(
     'U4',
-    'snapshots are written in the new form before everybody runs the new version: the old one does not start on them',
+    'snapshots are written in the new format before all replicas run the new version, and the old version cannot start from them',
     'etcd-io/etcd#6457',
     ['halted'],
-    'upgrade a replica, take it back',
+    'upgrade a replica, roll it back',
     2,
     patch('raft-2.ts', 'finalized() ? bareRecord(first) : first', 'bareRecord(first)'),
   ),
   slip(
     'U5',
-    'whether everybody runs the new version is asked before snapshots are written, and not before they are sent',
+    'checks that all replicas run the new version before writing a snapshot, but not before sending one',
     'CASSANDRA-6678',
     ['liveness'],
     'upgrade the leader, and let a replica of the old version catch up by a snapshot',
