@@ -1,4 +1,7 @@
-/** What `fivenines list` and the reference of the format show: every name of a scenario file, described by the registries themselves. */
+/**
+ * The topics of `fivenines list` and the format reference: every name in a scenario file, as the registries describe
+ * it.
+ */
 
 import { ALERT_OPTIONS } from '../algorithms/alerting/alerting.ts';
 import { alertPresets } from '../algorithms/alerting/presets.ts';
@@ -212,7 +215,10 @@ const DEFINITIONS = new Map(
   Object.entries(AVAILABILITY_DEFINITIONS).map(([kind, definition]) => [`availability.${kind}`, definition]),
 );
 
-/** All metrics that any scenario may have, with what a scenario names in angle brackets, and what is alike on one line. */
+/**
+ * Lists all metrics that a scenario may have. Names that the scenario chooses are in angle brackets, and similar
+ * metrics share a line.
+ */
 export function metricEntries(): ListEntry[] {
   const names = knownMetrics(
     [{ name: '<client>', operations: ['<operation>' as 'call'] }],

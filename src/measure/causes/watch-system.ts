@@ -6,7 +6,7 @@ import type { Period } from '../measured-requests.ts';
 import type { WatchedPart } from './attribute-failure.ts';
 import type { RunService } from './attribution.ts';
 
-/** Integrals since the boot, in slot-microseconds: of the slots that were taken, and of those that there were. */
+/** Integrals since the boot, in slot-microseconds, of the occupied slots and of all slots. */
 export interface SlotUse {
   readonly taken: number;
   readonly available: number;

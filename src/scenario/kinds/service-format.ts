@@ -139,7 +139,7 @@ export function refusalOf(
 export const prefixed = (prefix: string, metrics: Iterable<string>): string[] =>
   [...metrics].map((metric) => `${prefix}.${metric}`);
 
-/** What is asked for most comes first. */
+/** The quantile names, with the most commonly used first. */
 export const QUANTILE_NAMES: readonly (keyof typeof QUANTILE_METRICS)[] = [
   'p50',
   'p90',
