@@ -17,7 +17,10 @@ export interface Membership {
 }
 
 export type ProtocolEvent =
-  /** `term` stands for the ballot or view in other protocols. `leader` is who this process believes in, if known. */
+  /**
+   * `term` stands for the ballot or view in other protocols. `leader` is the process that this one believes to be the
+   * leader, if any.
+   */
   | {
       readonly type: 'role';
       readonly role: Role;
@@ -39,13 +42,16 @@ export type ProtocolEvent =
     }
   | { readonly type: 'vote'; readonly term: number; readonly candidate: ProcessId; readonly granted: boolean }
   /**
-   * A replica promises `proposer` to accept nothing of a term (a ballot) below `term`: in Raft, by its vote, its own for
-   * itself included. Told when the promise leaves, so that it must be durable by then.
+   * A replica promises `proposer` to accept nothing from a term (ballot) below `term`. In Raft this is a vote,
+   * including a vote for itself. Report it when the promise is sent, by which time it must be durable.
    */
   | { readonly type: 'promise'; readonly term: number; readonly proposer: ProcessId }
   /** A round of voting ended without a winner and the candidate starts over. */
   | { readonly type: 'split-vote'; readonly term: number }
-  /** Told when it is in the log, when that is taken back or committed, and for all that count at the start of a life. */
+  /**
+   * Report a configuration when it is appended, truncated or committed, and all that apply at the start of an
+   * incarnation.
+   */
   | {
       readonly type: 'membership';
       readonly index: number;
@@ -59,9 +65,14 @@ export type ProtocolEvent =
       readonly term: number;
       readonly peer?: ProcessId;
     }
-  /** Whoever leads from now on, without consensus about the log, goes on with its own up to `index`; the rest is given up. */
+  /**
+   * For schemes without consensus on the log: the new leader continues from its own log up to `index`, and later
+   * entries are discarded.
+   */
   | { readonly type: 'takeover'; readonly term: number; readonly index: number }
-  /** A replica that had missed something has it now. `bytes`: of data that was sent to it since it came back, `took` so long. */
+  /**
+   * A lagging replica has caught up. `bytes`: the data sent to it since it came back. `took`: the time that this took.
+   */
   | { readonly type: 'caught-up'; readonly peer: ProcessId; readonly bytes: number; readonly took: Micros }
   | { readonly type: 'transfer'; readonly to: ProcessId; readonly phase: 'started' | 'sent' | 'aborted' }
   | { readonly type: 'truncated'; readonly from: number; readonly term: number }

@@ -7,7 +7,7 @@ import type { ForeignWork } from '../node/journal/journal.ts';
 
 /** Runs that took less altogether are soon made again. */
 const WORTH_SECONDS = 10;
-/** Whoever edits a scenario and runs it again and again does not want to hear of every attempt. */
+/** A user who edits and reruns a scenario does not want a notice about every earlier attempt. */
 const OTHERS_WORTH_SECONDS = 60;
 
 export interface Finished extends Pick<FinishedRuns<never>, 'own' | 'others' | 'foreign' | 'movedTo' | 'bytes'> {
@@ -79,10 +79,10 @@ function tellForeign(
   );
 }
 
-/** Until then nobody minds that a journal keeps the work of every scenario that was ever run there. */
+/** Below this size it does not matter that a journal keeps the runs of every scenario that used the folder. */
 const LARGE = 256 * 1024 * 1024;
 
-/** Journals only grow: whoever has a large one is told how to be rid of it. */
+/** Journals only grow, so the user is told how to remove a large one. */
 function tellSize(file: string, bytes: number, say: (text: string) => void): void {
   if (bytes < LARGE) return;
   say(

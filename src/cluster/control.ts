@@ -50,7 +50,7 @@ export type DiskFault =
   | { readonly type: 'slow'; readonly factor: number; readonly stall: Micros }
   /** Writes fail with `full`. */
   | { readonly type: 'full' }
-  /** fsync answers but does nothing until the fault ends. */
+  /** fsync reports success but makes nothing durable until the fault ends. */
   | { readonly type: 'lying-fsync' };
 
 export interface ClusterControl {

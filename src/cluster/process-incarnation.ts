@@ -38,7 +38,7 @@ type Door = 'open' | 'guarded' | 'shut';
 export class ProcessIncarnation implements Environment<Message, unknown>, Correspondent {
   // In this order, so that what every message needs shares a cache line.
   door: Door = 'shut';
-  /** Undefined after the end; nobody as long as it has not been created. */
+  /** Undefined after the end. A placeholder until the process has been created. */
   instance: Process<Message, unknown> | undefined = NOBODY;
   answer: FlowNumber = NO_FLOW;
   readonly self: ProcessId;

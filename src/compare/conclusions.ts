@@ -15,21 +15,24 @@ export interface Conclusion {
   readonly axis: number;
   /** Along the axis, one for each setting of the others. */
   readonly rankings: readonly Ranking[];
-  /** Of the axis: those that none is told to be better than, in any setting. */
+  /** The values of the axis than which no other is significantly better in any setting. */
   readonly unbeaten: readonly number[];
   /** The largest difference that is told; undefined if there is none. */
   readonly told: PairedDifference | undefined;
   /** The largest difference that has the same sign with every seed, but is not significant. Undefined if there is none. */
   readonly lead: PairedDifference | undefined;
-  /** Whether all variants have the same figure, seed by seed. */
+  /** Whether all variants have the same value, seed by seed. */
   readonly same: boolean;
-  /** Whether there is a best: not where neither direction is better, nor among loads and faults, which nobody chooses. */
+  /**
+   * Whether a best value exists. It does not if neither direction is better, or if the axis varies loads or faults,
+   * which users cannot choose.
+   */
   readonly ranked: boolean;
   /** Whether one value is told to be better than every other in every setting: the only unbeaten one. */
   readonly winner: boolean;
   /**
-   * Whether all that is beaten has worse means than what is not, if there is a best. Where it has not, seeds are so few that the near are told
-   * apart and the far are not.
+   * Whether all beaten values have worse means than the unbeaten ones, if there is a best. With too few seeds, small
+   * differences may be significant while large ones are not.
    */
   readonly clear: boolean;
   /** What more seeds would show between those that may be best, if it is there. */

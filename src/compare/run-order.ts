@@ -22,7 +22,7 @@ export interface RunScheduler {
   readonly left: number;
 }
 
-/** Of the runs, dealt longest first. */
+/** The share of the runs that is assigned longest first. */
 const LAST_SHARE = 1 / 4;
 
 /** `missing`: the runs to do, in seed order. `estimates`: the work of each variant, in any unit, above 0. */

@@ -1,9 +1,9 @@
 /** Makes untrusted text safe to display. */
 
 /**
- * Replaces what nobody sees but what moves the cursor, turns the direction of a line or hides words: control and format
- * characters, separators of lines, halves of surrogate pairs. Joiners stay, since Persian words, Indian scripts and
- * families of emojis are spelt with them, and so do the tags that make a black flag that of Scotland.
+ * Matches invisible characters that move the cursor, reverse the text direction or hide words: control and format
+ * characters, line separators and lone surrogates. Joiners are kept, because Persian, Indic scripts and emoji sequences
+ * need them, and so are the tag characters of flags such as Scotland's.
  */
 
 const HIDDEN =

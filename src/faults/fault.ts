@@ -14,11 +14,11 @@ export const TIMING_KEYS = [
 /** When a fault is injected, in simulated time. */
 export type FaultSchedule =
   | { readonly type: 'at'; readonly times: readonly Micros[] }
-  /** Again and again, the gap drawn anew each time, counted from the start of the previous one. */
+  /** Repeats. Each gap is drawn separately and counted from the start of the previous occurrence. */
   | { readonly type: 'every'; readonly gap: DistributionSpec }
   /**
-   * Per target (`each node`, `each zone`, …): up for `mtbf`, down for `repair`, and so on, independently. Without `repair` it is
-   * down until somebody repairs it.
+   * Each target (`each node`, `each zone`, …) independently alternates between up for `mtbf` and down for `repair`.
+   * Without `repair`, it stays down until a repair rule fixes it.
    */
   | { readonly type: 'mtbf'; readonly mtbf: DistributionSpec; readonly repair?: DistributionSpec };
 

@@ -1,4 +1,4 @@
-/** What faults can see and touch. */
+/** The parts of a simulation that faults can observe and change. */
 import type { ClusterControl } from '../cluster/control.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';

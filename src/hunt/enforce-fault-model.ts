@@ -121,7 +121,7 @@ export function enforceFaultModel(plan: Plan, end: number, space: HuntSpace, pro
 /** A member that is looked for every half a minute, and was suspected for as long as may be, is known by all to be well again. */
 const REDISCOVERY = 4 * MINUTE;
 
-/** Nobody calls and nobody leads: who should be the leader is the first member. */
+/** A detector has no clients and no leader, so the first member replaces the leader as a target. */
 function enforceForDetector(plan: Plan, end: number, space: HuntSpace, protocol: HuntedAlgorithm): Plan {
   const options = defaultValues(protocol.options, plan.options);
   const timing = timingOf(options, plan);
@@ -143,7 +143,7 @@ function enforceForDetector(plan: Plan, end: number, space: HuntSpace, protocol:
   };
 }
 
-/** Of messages and disks where an election is hunted: what takes longer is a fault, and has an end. */
+/** The longest message and disk delay when an election is hunted. Any longer delay is a fault, and ends. */
 const PROMPT = 5 * MILLISECOND;
 /** Trips within which a store answers, also one who has to look for its leader. */
 const TRIPS_TO_ANSWER = 10;

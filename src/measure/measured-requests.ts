@@ -1,11 +1,11 @@
 /**
- * Which requests count, the same in every measure: **those made in the measured period, each from when it was made and with
- * the outcome that it has in the end.**
+ * Defines which requests count in every metric: **those made in the measured period, each at the time when it was made
+ * and with its final outcome.**
  *
- * So that there is an outcome, the run goes on after the period, under load and faults as before, until the last of them is
- * over (`simulation/finish-requests.ts`). Nothing else of that time is measured. What was made in the warm-up never counts, even if it
- * ends in the period. To leave out what is under way at the end would favour quick answers; to judge it by how long it has
- * waited would depend on what else was seen.
+ * To get that outcome, the run continues after the period, with the same load and faults, until the last such request
+ * has ended (`simulation/finish-requests.ts`). Nothing else in that time is measured. Requests made in the warm-up
+ * never count, even if they end in the period. Omitting the requests in flight at the end would favour quick responses,
+ * and judging them by their wait so far would depend on the other observations.
  */
 import type { Micros } from '../core/time.ts';
 import type { Trace } from '../kernel/trace.ts';
@@ -21,7 +21,7 @@ export const isMeasured = ({ start, end }: Period, madeAt: Micros): boolean => m
 /** Why a request is of unknown outcome that had none when the run was given up, long after the period. */
 export const UNANSWERED = 'unanswered at the end';
 
-/** A trace as it is up to a time, for observers of what happens in the measured period: the run may go on after it. */
+/** A view of a trace that ends at a given time, for observers of the measured period. The run may continue after it. */
 export const observeUntil = (trace: Trace, end: Micros): Trace => ({
   ...trace,
   subscribe: (kind, watcher) =>

@@ -11,7 +11,7 @@ export const means = (unit: MetricMeaning['unit'], better: MetricMeaning['better
   better,
 });
 
-/** The figures of times in a summary (`Quantiles`), in seconds but for their number. */
+/** The metrics of `Quantiles` in a summary. All but the count are in seconds. */
 export const QUANTILE_METRICS = {
   count: means('count', 'neither'),
   mean: means('seconds', 'lower'),

@@ -17,7 +17,7 @@ import type { Trace } from '../kernel/trace.ts';
 export type ExtrapolatedRequest = Pick<RequestCredit, 'client' | 'zone' | 'f'>;
 
 export interface SteadyStateLatencies {
-  /** The cluster was found at rest in this state. */
+  /** The cluster was found idle in this state. */
   found(state: string): void;
   /** No answer is sampled until the next call of `found`. */
   interrupt(): void;

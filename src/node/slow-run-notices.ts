@@ -8,11 +8,11 @@ import type { UnskippedTime } from '../simulation/skipping/unskipped-time.ts';
 
 export interface SlowRunNotice extends UnskippedTime {
   readonly seed: number;
-  /** Until it may be over, at the speed of the last hour of calendar. */
+  /** The estimated time until the slow period may end, at the speed of the last simulated hour. */
   readonly secondsLeft: number;
 }
 
-/** Nobody needs to be told of less. */
+/** Shorter waits are not reported. */
 const WORTH_TELLING_SECONDS = 5;
 
 let channels = 0;
@@ -32,7 +32,7 @@ export function onSlowRunNotice(tell: (standstill: SlowRunNotice) => void): { re
   return { name, close: () => channel.close() };
 }
 
-/** Of the first hours much goes into compiling: they say little about the others. */
+/** The first hours include JIT compilation, so they do not predict the speed of later ones. */
 const HOURS_OF_WARMUP = 3;
 
 /** Returns the function to call after every simulated hour without a skip. */

@@ -13,13 +13,13 @@ export interface PlayOptions {
   readonly shorten: boolean;
 }
 
-/** The calendar time after so many events; undefined where no segment has it. */
+/** The simulated time after this many events; undefined if no segment covers it. */
 export function timeAfter(event: number, segmentOf: (event: number) => TraceSegment | undefined): Micros | undefined {
   const segment = segmentOf(event);
   return segment?.times[event - segment.first];
 }
 
-/** Where `seconds` later one is. Stands still where the segments end. */
+/** The playback position `seconds` later. It stops where the segments end. */
 export function advancePlayback(
   moment: Moment,
   seconds: number,

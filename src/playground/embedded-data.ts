@@ -18,6 +18,6 @@ export interface EmbeddedData {
   readonly engine: string;
   /** More than one: a menu comes first. */
   readonly scenes: readonly Scene[];
-  /** Of the only scene. */
+  /** The start position, if there is only one scene. */
   readonly start: { readonly seed?: number; readonly time?: Micros };
 }

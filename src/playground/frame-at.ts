@@ -2,13 +2,13 @@
 import type { Micros } from '../core/time.ts';
 import type { FaultState, MachineView, SentMessage, ShownCall, Since, TraceSegment } from './engine/trace-segment.ts';
 
-/** A place in a run: so many events have happened, and it is this late. Between two events time goes on. */
+/** A position in a run: a number of events, and a simulated time, which also advances between events. */
 export interface Moment {
   readonly event: number;
   readonly time: Micros;
 }
 
-/** A message on its way. */
+/** A message in flight. */
 export interface VisibleMessage {
   readonly flight: SentMessage;
   /** 0 at the sender, 1 at the receiver. */
@@ -33,7 +33,7 @@ const HALF_WAY = 0.55;
 /** An answer is shown for so many times as long as a message flies. */
 const ANSWER_STAYS = 3;
 
-/** `usual`: how long a message flies; what was lost at once is seen leaving for as long. */
+/** `usual`: the typical message latency. A message that was lost at once is shown leaving for that long. */
 export function frameAt(segment: TraceSegment, { event, time }: Moment, usual: Micros): Frame {
   return {
     views: segment.views.map((changes) => valueAt(changes, event)),

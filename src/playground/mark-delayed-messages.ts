@@ -6,13 +6,19 @@ import { getOrCreate } from '../core/get-or-create.ts';
 import type { Micros } from '../core/time.ts';
 import type { SentMessage } from './engine/trace-segment.ts';
 
-/** Of the messages of a link, so many are taken to be quick; what takes so many times as long was held up. */
+/**
+ * This share of a link's messages counts as quick. A message that takes the given multiple of their latency counts as
+ * delayed.
+ */
 const QUICK = 0.1;
 const HELD = 10;
 
 const linkOf = ({ from, to }: SentMessage): string => `${from}/${to}`;
 
-/** Sets `leaves` of all of them anew. `now`: how far they are known; `usual`: how long a message flies. */
+/**
+ * Recomputes `leaves` for all messages. `now`: the time up to which they are known. `usual`: the typical message
+ * latency.
+ */
 export function markDelayedMessages(flights: readonly SentMessage[], now: Micros, usual: Micros): void {
   const times = new Map<string, Micros[]>();
   for (const flight of flights) {

@@ -69,7 +69,10 @@ export function buildSimulation(...parts: Parameters<typeof assembleSimulation>)
   return simulation;
 }
 
-/** The same before anything has booted. What it throws is wrong with the scenario; what booting throws, with an algorithm. */
+/**
+ * Builds the simulation without booting it. An error thrown here is a problem of the scenario; one thrown by the boot
+ * is a bug in an algorithm.
+ */
 export function assembleSimulation(
   scenario: Scenario,
   seed: number,

@@ -31,15 +31,18 @@ interface Step {
 
 /** How often a step may exceed its budget; never, where delays have an end. */
 const SHARES = [0, 1e-3, 1e-4, 1e-5, 1e-6];
-/** Of messages among replicas: the one under way, which a read may have come too late for, and its own. */
+/** The message rounds among replicas: the one in flight, which a read may have missed, and its own. */
 const ROUNDS = 2;
 /** Where a message has overtaken another: a heartbeat, a refusal that shows the gap, and what is sent again. */
 const ROUNDS_TO_MEND = 3;
-/** A log, and what a protocol writes besides, each behind a sync that is under way; and a snapshot, with its folder. */
+/**
+ * The syncs of a log and of the protocol's other data, each behind a sync in progress; and those of a snapshot and its
+ * folder.
+ */
 const SYNCS = 6;
 /** That a call is sent, that it is answered, that others hear of it. */
 const HEARTBEATS = 3;
-/** Of a small write in a log. */
+/** The size of a small write in a log. */
 const CALL_BYTES = 150;
 /** Messages that a slow one may hold up. */
 const MESSAGES_PER_SECOND = 1000;

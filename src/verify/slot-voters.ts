@@ -13,7 +13,7 @@ export interface SlotVoters {
   readonly voters: readonly ProcessId[];
   /** How many votes must accept a value for it to be chosen. */
   readonly quorum: number;
-  /** Of some of `voters`. */
+  /** The total votes of a subset of `voters`. */
   votesOf(voters: readonly ProcessId[]): number;
 }
 
@@ -22,7 +22,7 @@ interface VoterChange {
   readonly voters: readonly ProcessId[];
 }
 
-/** The answer is undefined for a service of which it is not known what they depend on. */
+/** The returned function gives undefined for a service whose slot rule is unknown. */
 export function watchSlotVoters(
   trace: Pick<Trace, 'subscribe'>,
   { service: serviceOf }: Pick<InvariantContext, 'service'>,

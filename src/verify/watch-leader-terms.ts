@@ -4,7 +4,7 @@ import { affectsProcess } from '../kernel/node-change-scope.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 
-/** The answer is undefined for a replica that does not lead, or is down. */
+/** The returned function gives undefined for a replica that is not a leader or is down. */
 export function watchLeaderTerms(trace: Pick<Trace, 'subscribe'>): (process: ProcessId) => number | undefined {
   const leading = new Map<ProcessId, { readonly node: NodeId; readonly term: number }>();
   trace.subscribe('node', (observation) => {

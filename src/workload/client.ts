@@ -82,7 +82,7 @@ export interface ScriptedOperation {
 }
 
 export type ClientSpec =
-  /** One write per zone and shard at every tick: what availability by time is measured from. */
+  /** One write per zone and shard at every tick. Availability by time is measured from these writes. */
   | (ClientBase & { readonly kind: 'probe'; readonly every: Micros })
   | (ClientBase & { readonly kind: 'open'; readonly arrivals: ArrivalSpec })
   /** Calls at set times, ascending, all from the machine in the first zone. */

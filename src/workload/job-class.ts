@@ -21,7 +21,7 @@ export interface JobClassSpec {
    * runs.
    */
   readonly runtime: DistributionSpec;
-  /** A chance in 0..1 that an attempt takes `factor` times as long, drawn anew for every attempt. */
+  /** The probability, in 0..1, that an attempt takes `factor` times as long. It is drawn for every attempt. */
   readonly straggler: { readonly chance: number; readonly factor: number };
   /** All tasks start together or none. */
   readonly gang: boolean;

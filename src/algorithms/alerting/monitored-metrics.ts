@@ -8,7 +8,7 @@ export interface MonitoredMetric {
   readonly summary: string;
   readonly unit: Extract<QuantityKind, 'share' | 'duration' | 'rate' | 'number'>;
   readonly reads: ReturnType<AlertingRule['reads']>;
-  /** Of the service as a whole; absent: each machine has its own, see `up`. */
+  /** The value for the whole service. Absent if each machine has its own value, see `up`. */
   of?(service: MonitoredService, window: Micros): number;
 }
 

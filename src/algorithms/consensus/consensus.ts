@@ -55,7 +55,7 @@ export interface StateMachine {
 export type Proposal =
   | { readonly status: 'accepted'; readonly position: LogPosition }
   | { readonly status: 'not-leader'; readonly leader: ProcessId | undefined }
-  /** The leader refuses for now: too much in flight, or it is handing over its leadership. */
+  /** The leader refuses for now, because too much is in flight or it is transferring its leadership. */
   | { readonly status: 'busy' };
 
 export type MembershipChange =
@@ -150,9 +150,11 @@ export interface LogObserver {
 
 /** The evidence on which a replica based a decision. Annotated traces use it to explain a run. */
 export type Grounds =
-  /** Reads may be answered: these have confirmed that nobody else leads, lately or, for a `lease`, a while ago. */
+  /**
+   * Reads may be answered because these replicas confirmed the leadership, either just now or earlier for a `lease`.
+   */
   | { readonly of: 'read'; readonly by: readonly ProcessId[]; readonly lease: boolean }
-  /** A new leader goes by these promises: they reported what had been accepted, of each slot in the highest ballot. */
+  /** A new leader relies on these promises. `reports` has the accepted value with the highest ballot for each slot. */
   | { readonly of: 'leadership'; readonly by: readonly ProcessId[]; readonly reports: readonly LogPosition[] };
 
 export type LogStructure = 'contiguous' | 'slots';
@@ -169,7 +171,7 @@ export interface SlotRule {
 }
 
 export interface ConsensusConfig {
-  /** The voters when the cluster first boots; after that membership lives in the log. */
+  /** The voters when the cluster first boots. After that, the membership is stored in the log. */
   readonly voters: readonly ProcessId[];
   readonly learners: readonly ProcessId[];
   readonly options: ParameterValues;

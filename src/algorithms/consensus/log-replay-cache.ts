@@ -7,7 +7,7 @@ export interface LogReplayCache<R, S> {
   empty(): S;
   /** Takes in the next record. */
   add(folded: S, record: R): void;
-  /** Where what comes out is lent to a life that changes it: puts it back as it came out, or says that it cannot. */
+  /** For a state that an incarnation borrows and modifies: restores it, or returns false if that is impossible. */
   reclaim?(folded: S): boolean;
 }
 

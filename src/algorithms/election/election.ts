@@ -16,17 +16,17 @@ import type { Scalar, Value } from '../state-machine/key-value-command.ts';
 export type LockRequest =
   | { readonly op: 'read' | 'delete'; readonly key: string }
   | { readonly op: 'write' | 'append'; readonly key: string; readonly value: number | string }
-  /** `expected`: null for a key that is not there. */
+  /** `expected` is null for a key that does not exist. */
   | { readonly op: 'cas'; readonly key: string; readonly value: number | string; readonly expected: Scalar };
 
 export type LockAnswer =
   /** `value`: what a `read` found. */
   | { readonly status: 'ok'; readonly value: Value }
-  /** It had no effect, because the store holds something else. */
+  /** The request had no effect, because the store holds a different value. */
   | { readonly status: 'mismatch' }
-  /** It certainly had no effect: nobody took it. */
+  /** The request certainly had no effect: no replica accepted it. */
   | { readonly status: 'failed' }
-  /** It may have had an effect, or still have one. */
+  /** The request may have taken effect, or may still do so. */
   | { readonly status: 'unknown' };
 
 export interface CandidateEnvironment

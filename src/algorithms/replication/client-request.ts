@@ -23,13 +23,13 @@ export interface StoreResult {
 }
 
 export type StoreRefusal =
-  /** No effect. `leader`: whom to ask, if this replica knows. */
+  /** No effect. `leader`: the replica to ask instead, if this one knows it. */
   | { readonly status: 'not-leader'; readonly leader: ProcessId | undefined }
-  /** No effect: too much to do (`busy` of the protocol, or a full CPU queue). */
+  /** No effect: the protocol answered `busy`, or the CPU queue is full. */
   | { readonly status: 'overload' }
-  /** Leadership was lost on the way: the command may take effect or not, now or later. */
+  /** Leadership was lost while the command was in flight. It may or may not take effect, now or later. */
   | { readonly status: 'unknown'; readonly leader: ProcessId | undefined }
-  /** The session was dropped: this attempt had no effect, but earlier ones may have had. */
+  /** The session has expired. This attempt had no effect, but earlier ones may have had one. */
   | { readonly status: 'expired' };
 
 export type StoreAnswer = StoreResult | StoreRefusal;

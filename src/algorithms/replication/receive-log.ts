@@ -12,7 +12,7 @@ const POSITION_BYTES = 16;
 export interface LogReceiver {
   /** Plain data. `matched`: up to here the log is known to be the sender's. */
   readonly state: { matched: number };
-  /** Of what is known to be the sender's, on disk. */
+  /** The index up to which the log is on disk and known to match the sender's. */
   durable(): number;
   /** Answers whether the updates fitted and are in the log now. If not, the sender was told what is wanted. */
   append(from: ProcessId, message: Extract<LogMessage, { kind: 'log/append' }>): boolean;

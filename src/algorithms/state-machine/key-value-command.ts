@@ -29,7 +29,7 @@ export interface KeyValueCommand {
 export type KeyValueResponse =
   /** `value`: what a `read` found; null otherwise. */
   | { readonly status: 'ok'; readonly value: Value }
-  /** A `cas` that found something else. No effect. */
+  /** A `cas` found a different value, and had no effect. */
   | { readonly status: 'mismatch'; readonly value: Value }
   /** The session had been dropped, so whether this command was applied before is not known. This entry had no effect. */
   | { readonly status: 'expired' }

@@ -22,12 +22,12 @@ export const OPEN = 2;
 export const ESTABLISHED = 3;
 export type Connection = typeof NONE | typeof CLOSED | typeof OPEN | typeof ESTABLISHED;
 
-/** Of the integers, those behind the ones of the table: */
+/** The offsets of the integers that follow those of the flow table. */
 const MARKS = 6;
 const LENGTH = 7;
 const IN_FLIGHT = 8;
 const GENERATION = 9;
-/** of the doubles: */
+/** The offsets of the doubles. */
 const LAST_ARRIVAL = 5;
 const WAITING_SINCE = 6;
 const RETRY = 7;
@@ -65,7 +65,7 @@ export class ConnectionTable {
     return (this.words[flow * WORDS + MARKS] & CONNECTION) as Connection;
   }
 
-  /** Of both ends. */
+  /** Sets the state of both ends. */
   setConnection(flow: FlowNumber, connection: Connection): void {
     const { words } = this;
     const one = flow * WORDS + MARKS;
@@ -128,7 +128,7 @@ export class ConnectionTable {
     this.numbers[flow * NUMBERS + LAST_ARRIVAL] = arrival;
   }
 
-  /** Everything under way counts as lost and waits to be sent again. */
+  /** Treats all in-flight messages as lost, and queues them for retransmission. */
   takeBack(flow: FlowNumber, now: Micros): void {
     this.words[flow * WORDS + GENERATION]++;
     this.words[flow * WORDS + IN_FLIGHT] = 0;
@@ -156,7 +156,7 @@ export class ConnectionTable {
     this.numbers[flow * NUMBERS + RETRY] = event;
   }
 
-  /** Established, without a mark, and nothing is under way. */
+  /** Whether the connection is established, has no marks and has nothing in flight. */
   isIdle(flow: FlowNumber): boolean {
     const at = flow * WORDS;
     return this.words[at + MARKS] === ESTABLISHED && this.words[at + LENGTH] === 0;
@@ -175,7 +175,7 @@ export class ConnectionTable {
     return arrival;
   }
 
-  /** What arrives is the only message under way, and nothing is amiss at either end. */
+  /** Whether the arriving message is the only one in flight, and neither end has a problem. */
   isAlone(flow: FlowNumber, generation: number): boolean {
     const { words } = this;
     const at = flow * WORDS;

@@ -24,7 +24,7 @@ export type DistributionSpec =
   | { readonly kind: 'exponential'; readonly mean: number }
   /** Truncated at zero by resampling. */
   | { readonly kind: 'normal'; readonly mean: number; readonly standardDeviation: number }
-  /** By its median and its 99th percentile: what people measure. */
+  /** Given by its median and its 99th percentile, which are commonly measured. */
   | { readonly kind: 'lognormal'; readonly median: number; readonly p99: number }
   /** P(X > x) = (scale/x)^shape for x ≥ scale. */
   | { readonly kind: 'pareto'; readonly scale: number; readonly shape: number }

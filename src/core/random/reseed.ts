@@ -10,7 +10,7 @@ export type StreamPositions = () => readonly [states: Uint32Array, from: number,
 /** Alea's first outputs after seeding are correlated across similar seeds. */
 const DISCARDED_DRAWS = 8;
 
-/** undefined: nobody will want to change them. */
+/** Undefined if the run will not be reseeded. */
 let open: StreamPositions[] | undefined;
 let luck = '';
 

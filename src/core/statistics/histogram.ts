@@ -57,7 +57,7 @@ export const createHistogram = (data?: HistogramData): Histogram => {
   return histogram;
 };
 
-/** A class with fields of its own: numbers that closures change would be allocated anew at each change. */
+/** This is a class for speed: numbers that closures modify would be boxed again at each change. */
 export class Histogram {
   count = 0;
   sum = 0;
@@ -146,7 +146,7 @@ export class Histogram {
     return above / this.count;
   }
 
-  /** Forgets everything but how wide the values were spread, so that the next ones find their buckets. */
+  /** Resets the counts but keeps the range of buckets, so that further values need no allocation. */
   clear(): void {
     this.count = 0;
     this.sum = 0;

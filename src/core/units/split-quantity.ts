@@ -67,7 +67,9 @@ export function lookUpUnit<Factor>(unit: string, { units, synonyms, mistaken }: 
 }
 
 const GROUPED = /^[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$/;
-/** Two groups, decimals after them, or a round number: nobody writes a decimal comma for that. */
+/**
+ * The comma is certainly a thousands separator: there are two groups, decimals follow, or the number ends in `,000`.
+ */
 const CERTAIN = /,\d{3},|\.|,000$/;
 
 /**

@@ -25,7 +25,7 @@ export interface ClientProfile {
 /** Absent fields are drawn at random, except `via`. */
 export interface CallOptions {
   readonly client?: number;
-  /** The replica asked first; absent: whoever the client believes to lead. */
+  /** The replica asked first. Default: the one that the client believes to be the leader. */
   readonly via?: number;
   readonly key?: string;
 }

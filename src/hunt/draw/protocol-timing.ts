@@ -101,7 +101,7 @@ export function messagesOfCopy({ snapshotChunk, copyChunk }: ParameterValues): n
   return chunk === undefined ? 0 : Math.ceil(COPY_BYTES / chunk);
 }
 
-/** The others leave everybody the vote. */
+/** Whether an operation may remove a voter. The other operations keep all voters. */
 export const changesVoters = ({ type }: Pick<PlannedAdminOperation, 'type'>): boolean =>
   type !== 'transfer-leadership' && type !== 'restart' && type !== 'finalize';
 

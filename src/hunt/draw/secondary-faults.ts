@@ -38,7 +38,7 @@ const duplicateAll: SecondaryFault = (builder, at) => {
   duplicateMessages(builder, at, ['all nodes'], builder.mediumDelay(), by);
 };
 
-/** Somebody is to take over, and may not get there. */
+/** A leadership transfer, which may fail. */
 const handOver: SecondaryFault = (builder, at) => {
   const { draw, voters } = builder;
   const to = draw.integer(voters);
@@ -46,7 +46,7 @@ const handOver: SecondaryFault = (builder, at) => {
   if (draw.chance(0.5)) builder.fault(at + builder.shortDelay(), 'isolate', [machineName(to)], builder.mediumDelay());
 };
 
-/** Answers to clients are lost, so that they ask again, whoever leads then. */
+/** Responses to clients are lost, so they retry, possibly at a new leader. */
 const loseAnswers: SecondaryFault = (builder, at) => {
   const parameters = { messages: 'store/response', count: 1 + builder.draw.integer(4) };
   builder.fault(at, 'tamper', ['all nodes'], builder.mediumDelay(), parameters);
@@ -54,7 +54,7 @@ const loseAnswers: SecondaryFault = (builder, at) => {
   if (builder.draw.chance(0.7)) builder.fault(at + builder.shortDelay(), 'crash', [LEADER], builder.longDelay());
 };
 
-/** What is under way is lost, and both ends know it. */
+/** In-flight messages are lost, and both ends are notified. */
 const resetConnections: SecondaryFault = (builder, at) => {
   if (builder.transport === 'stream')
     builder.fault(at, 'reset', [builder.draw.chance(0.3) ? 'all nodes' : builder.target()]);

@@ -4,7 +4,7 @@ import { createPlanBuilder, type PlanBuilder } from '../draw/plan-builder.ts';
 import type { Plan } from '../plan.ts';
 import type { MutationContext } from './mutation.ts';
 
-/** Of the kinds of messages, how many a fault pattern may meddle with. */
+/** The share of the message kinds that a fault pattern may tamper with. */
 const KINDS = 0.3;
 
 export function builderForPlan(plan: Plan, { draw, space, protocol }: MutationContext): PlanBuilder {

@@ -11,7 +11,7 @@ import { decisionsOf, timeOf, withDecisions } from './decisions.ts';
 const RESEEDED = 0.35;
 const ALONE = 0.5;
 const FAULTS = 0.7;
-/** Of a message there, synced, and its answer back. */
+/** The trips of a message, its sync and its response. */
 const TRIPS_MAX = 3;
 
 /** A pure function of the plan and the number of the attempt. */

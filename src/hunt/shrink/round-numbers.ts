@@ -31,7 +31,7 @@ export function* rounderTimes(time: number, least = 0): Generator<number> {
   }
 }
 
-/** Simpler numbers that are no larger: what was borne before is borne still. */
+/** Yields simpler numbers that are no larger, so a fault that was tolerable stays tolerable. */
 export function* smallerNumbers(value: number): Generator<number> {
   if (value === 0) return;
   yield 0;

@@ -1,9 +1,6 @@
 import { type Micros, SECOND } from '../../core/time.ts';
 
-/**
- * The closed list of causes of downtime. Where several hold at once the one that stands first here is charged: the
- * order is also the tie-break order.
- */
+/** The closed list of causes of downtime. If several apply at once, the first in this list is charged. */
 export const CAUSES = {
   'loss of quorum':
     "fewer than a majority of the service's voters were running and connected, or the service was still " +

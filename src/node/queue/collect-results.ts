@@ -89,9 +89,9 @@ function refuseLost(lost: readonly Failure[]): void {
 }
 
 export interface CollectedChunks {
-  /** Whether the planted mistake was found; undefined if nobody came to look. */
+  /** Whether the planted bug was found; undefined if no worker ran that check. */
   readonly canary: boolean | undefined;
-  /** What nobody could make; the others stand for themselves. */
+  /** The chunks that no worker could complete. The others remain valid. */
   readonly lost: readonly Failure[];
 }
 

@@ -17,7 +17,7 @@ import type { PieceRecord } from './campaign-store.ts';
 export interface TaskRunner {
   /** As many at a time as there are threads. undefined if it was stopped before its end. Rejects as `WorkerPool.run` does. */
   make(piece: CampaignPiece): Promise<PieceRecord | undefined>;
-  /** Ends early what is under way. */
+  /** Stops the tasks in progress early. */
   stop(): void;
   close(): Promise<void>;
 }

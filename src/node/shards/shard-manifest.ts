@@ -13,7 +13,7 @@ import { printShard, type Shard } from './shard.ts';
 export interface ShardManifest {
   /** Format 1 names no engine. */
   readonly schema: 1 | 2;
-  /** Of fivenines. */
+  /** The version of fivenines. */
   readonly version: string;
   readonly engine?: string;
   readonly command: 'run' | 'compare' | 'hunt';

@@ -6,7 +6,7 @@
 import { openWorkerPool, type TaskInFlight } from './worker-pool.ts';
 
 export interface RunOnWorkersOptions<Item, Task, Answer> {
-  /** Of the threads; calls `serveTasks`. */
+  /** The module that the threads run. It must call `serveTasks`. */
   readonly module: URL;
   readonly threads: number;
   /** Absolute paths of modules that register algorithms. */
@@ -18,7 +18,7 @@ export interface RunOnWorkersOptions<Item, Task, Answer> {
   readonly nameOf: (item: Item) => string;
   /** Not called for what was stopped before its end, which answers undefined. An error that it throws ends everything. */
   readonly onAnswer: (item: Item, answer: Answer) => void;
-  /** Now and then, with how far each task under way is. */
+  /** Called periodically with the progress of each task in flight. */
   readonly onTick: (inFlight: ReadonlyMap<Item, number>) => void;
   readonly signal?: AbortSignal;
 }

@@ -19,11 +19,14 @@ const STRIDE = 500;
 
 export interface ViolationCount {
   readonly broken: number;
-  /** Of the event, on the calendar. */
+  /** The simulated time of the event. */
   readonly time: Micros;
 }
 
-/** Of the branches `from` up to `from + runs` that begin after `event`, in how many `property` breaks. */
+/**
+ * Counts the branches that violate `property`, among those numbered `from` up to `from + runs` that begin after
+ * `event`.
+ */
 export function countViolations(
   run: PlayedRun,
   property: string,

@@ -12,7 +12,10 @@ const STEPS: readonly Micros[] = [10, 100, 1000, 10_000, 100_000].flatMap((decad
   [1, 2, 5].map((step) => step * decade * MILLISECOND),
 );
 
-/** At the calendar time `time`; `place`: in the layout. undefined where no timer does anything. */
+/**
+ * `time` is simulated time, and `place` the machine's position in the layout. Returns undefined if no timer has an
+ * effect.
+ */
 export function findClockAdvance(scenario: Scenario, seed: number, time: Micros, place: number): Micros | undefined {
   const node = layoutOf(scenario).nodes[place];
   let acts = false;

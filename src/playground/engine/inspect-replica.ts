@@ -14,7 +14,7 @@ export interface ReplicaInspector {
   inspect(event: number, place: number): string;
 }
 
-/** Keeps a run of its own, which goes on with the questions and begins anew when they go back. */
+/** The inspector has its own run, which advances with the queries and restarts when one goes back in time. */
 export function createReplicaInspector(scenario: Scenario, seed: number): ReplicaInspector {
   const { layout, nodes } = layoutOf(scenario);
   let simulation: Simulation | undefined;

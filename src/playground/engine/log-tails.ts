@@ -18,7 +18,7 @@ export interface LogTails {
   /** Learns what commands say, from the requests that bring them. */
   read(message: Message): void;
   note(observation: LogObservation): void;
-  /** A process has ended: its next life tells its log anew. */
+  /** A process has ended. Its next incarnation reports its log again. */
   forget(process: ProcessId): void;
   /** The same array as long as nothing changes; undefined for who never told of a log. */
   endOf(process: ProcessId): readonly LogCell[] | undefined;

@@ -2,7 +2,10 @@
 import { MILLISECOND, type Micros } from '../../core/time.ts';
 import type { TraceSegment } from './trace-segment.ts';
 
-/** The median of those that arrive, between machines that run a service if there are any: who oversees them may be nearer. */
+/**
+ * The median latency of delivered messages, between machines that run a service if there are any. Control machines may
+ * be nearer.
+ */
 export function medianLatency({ flights, views }: Pick<TraceSegment, 'flights' | 'views'>): Micros {
   const serves = views.map(([first]) => first.value.parts.length > 0);
   const arrived = flights.filter(({ ended, lost }) => ended !== undefined && lost === undefined);

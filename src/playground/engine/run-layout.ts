@@ -13,7 +13,7 @@ export interface IndexedLayout {
   readonly layout: RunLayout;
   /** Node ids, in the order of `layout.machines`. */
   readonly nodes: readonly NodeId[];
-  /** Place of a node in the layout; undefined for whoever is not shown. */
+  /** The position of a node in the layout; undefined if it is not shown. */
   placeOf(node: NodeId): number | undefined;
 }
 

@@ -23,12 +23,12 @@ import { tellLostEntries, tellServices } from './tell-services.ts';
 import { SEGMENT_EVENTS } from './trace-segment.ts';
 import { watchCalls } from './watch-calls.ts';
 
-/** A sentence of the story, and after which event it is true. */
+/** A line of the annotated trace, and the event after which it is true. */
 export interface OverviewLine extends Pick<TraceLine, 'time' | 'text' | 'routine'> {
   /** `broken`: an invariant, from here on. */
   readonly subject: TraceLine['subject'] | 'broken';
   readonly event: number;
-  /** Place in the layout; absent for what happened to several, or to nobody who is shown. */
+  /** The position in the layout. Absent for an event that concerns several machines, or none that is shown. */
   readonly at?: number;
 }
 
@@ -45,13 +45,13 @@ export interface RunOverview {
   readonly events: number;
   readonly time: Micros;
   readonly fingerprint: string;
-  /** `run`: the run is over; `patience`: it goes on, but nobody looks any further. */
+  /** `run`: the run has ended. `patience`: it continues, but the overview has reached its event limit. */
   readonly end: 'run' | 'patience' | undefined;
-  /** By segment, the calendar time at which it opens. */
+  /** The simulated time at which each segment begins. */
   readonly openings: readonly Micros[];
   readonly lines: readonly OverviewLine[];
   readonly violations: readonly ViolatedInvariant[];
-  /** What the run is held against. */
+  /** The invariants against which the run is checked. */
   readonly rules: readonly Pick<Invariant, 'name' | 'statement'>[];
   /** By machine of the layout. */
   readonly lives: readonly (readonly Lifespan[])[];
@@ -68,12 +68,12 @@ const TOLD: readonly ObservationKind[] = [
   ...(['node', 'fault', 'disk', 'protocol', 'log', 'grounds', 'apply', 'operation', 'message', 'upgrade'] as const),
   ...(['routing', 'scaling', 'instance', 'suspicion', 'alert'] as const),
 ];
-/** Of one kind: a story has no use for more, and so much of it is load and no story. */
+/** The most observations of one kind that are kept. More would be load, which an annotated trace cannot use. */
 const KEPT = 30_000;
 const FEW_CALLS = 400;
 /** So few lines about calls are all of interest. */
 const EACH_TOLD = 60;
-/** Events after which nobody looks any further: a few seconds of work. */
+/** The number of events after which the overview stops: a few seconds of work. */
 const EVENTS_MAX = 4_000_000;
 
 const isStopOf = (other: Observation, { node, time }: NodeObservation): boolean =>

@@ -8,17 +8,20 @@
 import type { Micros } from '../../core/time.ts';
 import type { ServiceStatus } from '../../services/service-status.ts';
 
-/** Events of a segment; the last of a run may have fewer. Few, since the first picture waits for the first segment. */
+/**
+ * The number of events in a segment; the last of a run may have fewer. It is small because the first frame waits for
+ * the first segment.
+ */
 export const SEGMENT_EVENTS = 2000;
 
-/** Who is there, the same all through a run. */
+/** The machines of a run, which do not change during it. */
 export interface RunLayout {
   readonly machines: readonly ShownMachine[];
-  /** Machines that are there as well and are not shown: a picture of thousands shows nobody. */
+  /** The number of further machines that are not shown, because a picture of thousands would be unreadable. */
   readonly unseen: number;
   /** Stores that take calls. */
   readonly stores: readonly string[];
-  /** Calendar times; before 0 the cluster warms up. */
+  /** Simulated times. The warm-up lies before 0. */
   readonly start: Micros;
   readonly end: Micros;
 }
@@ -30,26 +33,26 @@ export interface ShownMachine {
   readonly isServer: boolean;
 }
 
-/** How a machine stands between two of its events. */
+/** The state of a machine between two of its events. */
 export interface MachineView {
-  /** `off`: nobody wants it now, as a server that an autoscaler has sent away. */
+  /** `off`: the machine is not needed now, like a server that an autoscaler has stopped. */
   readonly power: 'up' | 'down' | 'paused' | 'off';
   readonly parts: readonly ServiceStatus[];
 }
 
-/** A message. Events count from 1; `sent` and `ended` are calendar times. */
+/** A message. Events count from 1; `sent` and `ended` are simulated times. */
 export interface SentMessage {
   readonly id: number;
   readonly from: number;
   readonly to: number;
   readonly kind: string;
-  /** Its fields, for people. */
+  /** Its fields, as readable text. */
   readonly text: string;
   readonly sent: Micros;
   readonly sentBy: number;
   /** Messages of its kind that its link had taken in the same microsecond, before it. */
   readonly before: number;
-  /** Absent while it is under way at the end of the segment; the next one knows. */
+  /** Absent if the message is still in flight at the end of the segment. A later segment has the time. */
   ended?: Micros;
   endedBy?: number;
   /** When it gets on, if something holds it up where it was sent; see `markDelayedMessages`. */
@@ -72,7 +75,7 @@ export interface ShownCall {
   answer?: string;
 }
 
-/** The faults that are active, and who cannot reach whom because of them. */
+/** The active faults, and the pairs of machines that they disconnect. */
 export interface FaultState {
   readonly faults: readonly {
     readonly name: string;
@@ -84,7 +87,7 @@ export interface FaultState {
   readonly cut: readonly (readonly [number, number])[];
 }
 
-/** Something that holds from an event on. */
+/** A value that applies from an event onwards. */
 export interface Since<T> {
   readonly event: number;
   readonly value: T;
@@ -94,14 +97,14 @@ export interface TraceSegment {
   readonly number: number;
   /** Events before it. */
   readonly first: number;
-  /** `times[i]` is the calendar time after `first + i` events. */
+  /** `times[i]` is the simulated time after `first + i` events. */
   readonly times: Float64Array;
   /** `fingerprints[i]`: of the run up to there. */
   readonly fingerprints: readonly string[];
   /** By machine, ascending; the first holds when the segment opens. */
   readonly views: readonly (readonly Since<MachineView>[])[];
   readonly faultState: readonly Since<FaultState>[];
-  /** By `sentBy`; those under way when it opens come first. */
+  /** Ordered by `sentBy`. Messages that are in flight when the segment begins come first. */
   readonly flights: readonly SentMessage[];
   readonly calls: readonly ShownCall[];
   /** The run ends with it. */

@@ -18,7 +18,7 @@ export type UserAction = { readonly at: Micros } & (
       readonly do: 'write' | 'read';
       readonly store: string;
       readonly key: string;
-      /** Of a write. Absent: a number that nobody else writes. */
+      /** The value of a write. Absent: a unique number. */
       readonly value?: number;
       readonly via?: string;
     }
@@ -40,7 +40,7 @@ export interface MessageAction {
   readonly to: string;
   readonly kind: string;
   readonly before: number;
-  /** Of one that is held: how much later it arrives. Of one that is delivered: how long after it was sent. */
+  /** For a held message: its extra delay. For a delivered one: the time from sending to delivery. */
   readonly by?: Micros;
 }
 
@@ -50,7 +50,7 @@ export type Edited =
 
 /** The client that makes calls by hand. */
 const CALLER = 'you';
-/** Of a message that is held: long enough to do something else, and then to deliver it. */
+/** The default delay of a held message: long enough to do something else and then deliver it. */
 const USUAL_HOLD = 10 * SECOND;
 
 const duration = (time: Micros): string => printQuantity('duration', time);

@@ -20,7 +20,7 @@ const FIRST_LOOK = 10_000;
 
 export type OpenedScenario = Extract<Opened, { readonly ok: true }>;
 
-/** An action in words, and the line of the scenario that it is. */
+/** The description of an action, and its line in the scenario. */
 export interface AppliedAction {
   readonly words: string;
   readonly line?: string;
@@ -38,7 +38,7 @@ export class Branch {
   /** How long a message usually flies. */
   latency: Micros = 1000;
   error: string | undefined;
-  /** Of the violation that was asked about last. */
+  /** The estimate for the violation that was last queried. */
   probability: ViolationProbability | undefined;
   private readonly url: string;
   private readonly changed: () => void;
@@ -90,7 +90,7 @@ export class Branch {
     return before !== undefined && before.first + before.times.length - 1 === event ? before : undefined;
   }
 
-  /** Where one stands at a time of the calendar; undefined while its segment is on its way. */
+  /** The position at a simulated time; undefined while its segment is loading. */
   momentAt(time: Micros): Moment | undefined {
     const { layout } = this.opened;
     const openings = this.overview?.openings ?? [layout.start];
@@ -139,7 +139,7 @@ export class Branch {
     return this.recorder;
   }
 
-  /** How far a machine's clocks have to run ahead for a timer to make it act; undefined if nobody can tell. */
+  /** How far a machine's clocks must advance for a timer to make it act; undefined if that cannot be determined. */
   async findClockAdvance(time: Micros, place: number): Promise<Micros | undefined> {
     try {
       return await (await this.openRecorder()).ask('findClockAdvance', time, place);
@@ -149,7 +149,7 @@ export class Branch {
     }
   }
 
-  /** What a replica knows after so many events; empty if nobody can tell. */
+  /** The state of a replica after this many events; empty if it is unavailable. */
   async inspect(event: number, place: number): Promise<string> {
     try {
       return await (await this.openRecorder()).ask('inspect', event, place);
@@ -179,7 +179,7 @@ export class Branch {
     if (this.segments.size > SEGMENTS_KEPT) this.segments.delete(oldest);
   }
 
-  /** Looks ahead to the end of the run, or as far as patience goes. */
+  /** Computes the overview up to the end of the run, or up to the event limit. */
   async lookAhead(): Promise<void> {
     if (this.isLooking || this.overview?.end !== undefined || this.error !== undefined) return;
     this.isLooking = true;
@@ -229,7 +229,7 @@ export class Branch {
     if (!(error instanceof Closed)) this.error = error instanceof Error ? error.message : String(error);
   }
 
-  /** Nobody looks at it any more: it keeps what it has. */
+  /** Called when the branch is no longer shown. It keeps its data. */
   leave(): void {
     this.recorder?.close();
     this.overviewEngine?.close();
@@ -243,7 +243,7 @@ export class Branch {
   }
 }
 
-/** Where two branches begin to differ, by what is told of them; undefined if they do not, as far as is known. */
+/** Where the annotated traces of two branches first differ; undefined if no difference is known. */
 export function divergenceOf(
   a: Branch,
   b: Branch,

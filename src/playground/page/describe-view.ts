@@ -29,7 +29,7 @@ export const answerOf = ({ outcome, answer }: ShownCall): string => {
 /** `ann` for the machine `ann@a`. */
 export const shortName = (machine: string): string => machine.split('@')[0];
 
-/** The picture in words. */
+/** Describes the current frame as text. */
 export function describe({ opened }: Branch, { views, flights }: Frame): string {
   const { machines } = opened.layout;
   const states = new Map<string, string[]>();
@@ -60,7 +60,7 @@ const viewsDiffer = (a: MachineView, b: MachineView): boolean =>
     );
   });
 
-/** Machines of one branch that are not as in the other, by place. */
+/** The machines whose state differs between two branches, by position. */
 export function differingFrom(one: Branch, frame: Frame, other: Branch, beside: Frame): ReadonlySet<number> {
   const places = new Map(other.opened.layout.machines.map(({ name }, place) => [name, place]));
   const differing = one.opened.layout.machines.flatMap(({ name, isServer }, place) => {

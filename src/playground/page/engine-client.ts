@@ -9,7 +9,7 @@ export interface Engine {
 
 export class Closed extends Error {}
 
-/** `url`: of the engine's code, a blob, since `file:` loads no other workers. */
+/** `url`: a blob URL of the engine's code, since pages on `file:` can load no other workers. */
 export function startEngine(url: string): Engine {
   const worker = new Worker(url);
   const waiting = new Map<

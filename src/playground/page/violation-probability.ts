@@ -26,7 +26,7 @@ const POINTS = 24;
 const RUNS = [4, 10, 20, 40, 60];
 /** After each look, so many moments more where the curve is steepest: in the end the event is found that decided the most. */
 const REFINEMENTS = 3;
-/** A run that takes longer until it breaks would take minutes to ask about. */
+/** For a run with more events before its violation, the estimate would take minutes. */
 export const PROBABILITY_EVENTS_MAX = 60_000;
 
 /** `tell` is called with every new point. */
@@ -61,7 +61,7 @@ const inOrder = (points: ReadonlyMap<number, ProbabilityPoint>): ProbabilityPoin
 
 export const shareOf = ({ broken, runs }: ProbabilityPoint): number => broken / runs;
 
-/** Between which two points the most was decided; undefined if nothing was. */
+/** The two points between which the probability rises most; undefined if it does not rise. */
 export function steepest(
   points: readonly ProbabilityPoint[],
 ): readonly [ProbabilityPoint, ProbabilityPoint] | undefined {

@@ -23,7 +23,7 @@ export interface View {
 
 /** Above this ratio of the means, a linear scale shows only the largest. */
 const RATIO_FOR_LOG = 30;
-/** More lines in colour cannot be told apart. */
+/** More coloured lines would be indistinguishable. */
 const SHOWN_MAX = 7;
 
 /**
@@ -98,7 +98,7 @@ export interface TradeOff {
   readonly held: readonly number[];
 }
 
-/** Nobody reads the names of more. */
+/** More labels would be unreadable. */
 const POINTS_MAX = 12;
 
 /** What a metric is a measure of: availability by time and downtime a year say the same, and trade nothing off. */

@@ -45,7 +45,7 @@ export function answeredSentence({ metrics, variants }: Pick<Comparison, 'metric
   return ` Latencies cover only successful calls, which are ${told(least)} and ${told(most)}.`;
 }
 
-/** More would be a list that nobody reads. */
+/** A longer list would be unreadable. */
 const NAMES_MAX = 3;
 
 /** One sentence for each expectation that some variants fail or leave undecided. */

@@ -107,7 +107,7 @@ const idleInCalls = ({ services, clients }: Scenario): readonly Ineffective[] =>
 const idleControlPlane = ({ services, repair }: Scenario): readonly Ineffective[] =>
   repair !== undefined || services.some(isMovable) ? [] : [{ path: ['controlPlane'], why: REASONS.nobodyWatched }];
 
-/** A service that nobody calls, as monitoring sees its requests. */
+/** The metrics of a service that receives no calls. */
 const UNCALLED: MonitoredService = {
   ...{
     name: '',
@@ -119,7 +119,7 @@ const UNCALLED: MonitoredService = {
   ...{ queue: () => 0, ready: () => 0, silent: () => [], answering: () => [], nameOf: String },
 };
 
-/** Alerts that can never fire, and monitoring for nobody. */
+/** Alerts that can never fire, and monitoring settings without alerts. */
 const idleInAlerts = ({ monitoring, clients, services }: Scenario): readonly Ineffective[] => {
   if (monitoring === undefined) return [{ path: ['monitoring'], why: REASONS.noAlerts }];
   const { alerts, objective } = monitoring;

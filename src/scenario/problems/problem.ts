@@ -24,9 +24,9 @@ export type ProblemCode =
   | 'bad-file'
   | 'bad-override'
   | 'too-costly'
-  /** Only as a warning: legal, and probably not what was meant. */
+  /** A warning: the setting is valid, but probably unintended. */
   | 'questionable'
-  /** Only as a warning: means nothing beside the rest of the file. */
+  /** A warning: the setting has no effect, given the rest of the file. */
   | 'no-effect';
 
 export interface Problem {

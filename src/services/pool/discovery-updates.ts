@@ -19,7 +19,7 @@ export interface UpdateChannel {
 }
 
 export interface DiscoveryUpdates {
-  /** A caller that is started anew listens again: of one process, only the last to listen is told. */
+  /** A restarted caller subscribes again, which replaces the previous callback of its process. */
   listen(caller: ProcessId, changed: (server: number) => void): void;
   tell(server: number): void;
 }

@@ -7,11 +7,11 @@ export interface PoolRequest extends Message {
   readonly kind: 'pool/request';
   /** Numbers the calls of the calling process: the same in every attempt. */
   readonly call: number;
-  /** Where the caller keeps the call: comes back with the answer, so that it need not be looked up. */
+  /** The caller's slot for the call. The response echoes it, which saves a lookup. */
   readonly slot: number;
   /** From 1; hedges count as attempts. */
   readonly attempt: number;
-  /** Integer in [0, 2³²): hash of what it is about. */
+  /** The hash of the request's key, an integer in [0, 2³²). */
   readonly key: number;
   /** −1 for none. */
   readonly session: number;
@@ -19,7 +19,7 @@ export interface PoolRequest extends Message {
   readonly priority: number;
   /** CPU time at nominal speed. */
   readonly work: Micros;
-  /** How long the caller still waits for this attempt, at the time of sending. A length and not a time: clocks differ. */
+  /** The caller's remaining timeout for this attempt when it was sent. It is a duration because clocks differ. */
   readonly patience: Micros;
 }
 

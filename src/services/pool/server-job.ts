@@ -1,15 +1,15 @@
 /**
- * The requests at all servers of a pool, each from its arrival to its end. A job is the number of a record of two cache lines:
- * as an object it would take six, since each of its times would be an object, too. The message is not kept: of those that wait
- * for long there may be very many. Servers share the records: the one that was given back last, which is still in the caches, is
- * the next to be used, wherever that is.
+ * The requests at all servers of a pool, each from its arrival to its end. A job is the index of a record of two cache
+ * lines; as an object it would take six, because each of its times would be boxed. The message is not kept, since very
+ * many requests may be queued. Servers share the records, and the most recently freed one, which is still cached, is
+ * reused first.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { cacheAlignedArray, enlarged, integersOf } from '../../core/cache-aligned-array.ts';
 import type { Micros } from '../../core/time.ts';
 import type { PoolRequest } from './pool-messages.ts';
 
-/** Also the token of its computing. */
+/** It is also the token of the job's CPU work. */
 export type ServerJob = number;
 export const NO_JOB: ServerJob = -1;
 
@@ -42,7 +42,10 @@ const ARRIVED_ON = 12;
 
 const NO_SERVER = -1;
 
-/** Times *at* are on the server's clock; times *on* are on the calendar, for the books only. The rest is as in `PoolRequest`. */
+/**
+ * Times named *at* are on the server's clock. Times named *on* are simulated time, for statistics only. Other fields
+ * are as in `PoolRequest`.
+ */
 export class ServerJobs {
   private numbers = cacheAlignedArray(16 * NUMBERS);
   private words = integersOf(this.numbers);
@@ -139,7 +142,7 @@ export class ServerJobs {
     return this.numbers[job * NUMBERS + ARRIVED_ON];
   }
 
-  /** Means something once it no longer waits. */
+  /** Valid only once the job has left the queue. */
   startedAt(job: ServerJob): Micros {
     return this.numbers[job * NUMBERS + STARTED_AT];
   }
@@ -175,7 +178,10 @@ export class ServerJobs {
     this.words[job * WORDS + PREVIOUS] = previous;
   }
 
-  /** The server has ended; `lost` is told of each that was there. Others may end at the same time: theirs stay known. */
+  /**
+   * Ends all jobs of a server that has stopped, and calls `lost` for each. The jobs of other servers that stop at the
+   * same time are kept.
+   */
   clear(server: number, lost: (job: ServerJob) => void): void {
     const present = this.at(server);
     for (const job of present) {
@@ -186,7 +192,7 @@ export class ServerJobs {
     this.grouped = this.changes;
   }
 
-  /** Those at a server, the oldest first. Who asks for one server mostly asks for all. */
+  /** The jobs at a server, oldest first. Callers usually query all servers in a row. */
   at(server: number): readonly ServerJob[] {
     if (this.grouped !== this.changes) this.group();
     return this.byServer[server] ?? [];

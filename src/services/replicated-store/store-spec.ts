@@ -56,11 +56,13 @@ export type ServiceOperation = OperationBase &
   (
     | { readonly type: 'add-voter' | 'add-learner' | 'remove' | 'transfer-leadership'; readonly node: NodeId }
     | { readonly type: 'replace'; readonly voters: readonly NodeId[]; readonly learners: readonly NodeId[] }
-    /** Not one step but all that it takes until these vote and nobody else does, see `reconfiguration/`. */
+    /** All the steps needed to make exactly these nodes the voters. See `reconfiguration/`. */
     | { readonly type: 'run-on'; readonly nodes: readonly NodeId[]; readonly order: ReconfigurationOrder }
-    /** In order, and at once. `version`: of the protocol, which it runs from then on; absent: the one that is installed. */
+    /**
+     * An immediate, graceful restart. `version`: the protocol version to run from then on. Default: the installed one.
+     */
     | { readonly type: 'restart'; readonly node: NodeId; readonly version?: string }
-    /** As soon as all replicas run it. From then on nobody may go back. */
+    /** Finalizes the version as soon as all replicas run it. No replica may roll back afterwards. */
     | { readonly type: 'finalize'; readonly version: string }
   );
 

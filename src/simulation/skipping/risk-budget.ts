@@ -25,7 +25,7 @@ export interface Offer {
   take(length: Micros): void;
 }
 
-/** Of what is accepted. */
+/** The share of the accepted risk that slow disks may use. */
 const RISKED_ON_DISKS = 0.5;
 
 const NOTHING: Offer = { length: 0, take() {} };

@@ -15,7 +15,7 @@ import type { Bench, BenchReplica } from './bench.ts';
 import type { MessageInFlight } from './bench-network.ts';
 import { replicaName } from './describe.ts';
 
-/** What is wrong with a directive; its line is added by whoever runs it. */
+/** An error in a directive. The transcript runner adds the line number. */
 export class BadDirective extends Error {}
 
 export interface DirectiveArguments {
@@ -95,8 +95,8 @@ export function replicaNamed(word: string, replicas: readonly BenchReplica[]): B
 const ANY = '*';
 
 /**
- * The messages that `deliver`, `drop` and `duplicate` are about: `n1->n2 append 2`, `n1->*`, `*`. In the order in which
- * they were sent; they stay in flight.
+ * Selects the messages for `deliver`, `drop` and `duplicate`: `n1->n2 append 2`, `n1->*`, `*`. They are returned in
+ * send order and stay in flight.
  */
 export function takeFlights({ network, replicas }: Bench, words: DirectiveArguments): readonly MessageInFlight[] {
   const link = words.next('a link');
@@ -125,8 +125,8 @@ const listed = (flights: readonly MessageInFlight[]): string =>
     : flights.map(({ from, to, message }) => `${replicaName(from)}->${replicaName(to)} ${message.kind}`).join(', ');
 
 /**
- * Options of a protocol as a script sets them: `electionTimeout=300ms..600ms preVote=false`, with the errors of scenario
- * files. Only those that are named.
+ * Parses protocol options from a script, such as `electionTimeout=300ms..600ms preVote=false`, with the error messages
+ * of scenario files. Returns only the options that are named.
  */
 export function readOptions(text: string, parameters: Parameters): ParameterValues {
   const pairs = text.split(/\s+/).map((pair) => /^([^=]+)=(.+)$/.exec(pair) ?? undefined);

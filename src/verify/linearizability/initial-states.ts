@@ -11,7 +11,7 @@ export function initialStateProblem(model: Model, initial: Assumptions['initial'
   return model.start.all === undefined ? `the model ${model.name} needs a value to begin with` : undefined;
 }
 
-/** Undefined: as the model has it. */
+/** Returns undefined if the model's default applies. */
 export function initialStatesOf(
   members: readonly Operation[],
   { start }: Model,

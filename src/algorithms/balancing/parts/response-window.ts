@@ -16,7 +16,7 @@ export interface ResponseWindow {
   record(backend: number, latency: Micros, ok: boolean): void;
   successes(backend: number): number;
   failures(backend: number): number;
-  /** Of successes, in microseconds. */
+  /** The summed latency of successes, in microseconds. */
   latency(backend: number): number;
 }
 

@@ -58,7 +58,10 @@ function awaitedByLeader(raft: Raft, leadership: Leadership, name: Name): string
   return `answers to heartbeat round ${reads[0].round === 0 ? round + 1 : reads[0].round}: ${missing ?? 'has them'}`;
 }
 
-/** Who has given what a majority of each half must give, and who else could; undefined if that is enough. */
+/**
+ * Describes which voters have responded towards a majority of each half, and which others could. Undefined if they
+ * suffice.
+ */
 function gap(membership: Membership, name: Name, has: (voter: ProcessId) => boolean): string | undefined {
   const { voters, outgoing } = membership;
   const needs = [voters, outgoing].flatMap((half) => {

@@ -41,7 +41,7 @@ interface SignedMessage extends Message {
   readonly writtenBy: string;
 }
 
-/** Of the state machine, with what was finalized by then. */
+/** A snapshot of the state machine, with the version that was finalized at that point. */
 interface SignedSnapshot extends Finalization {
   readonly data: unknown;
 }

@@ -53,7 +53,7 @@ export interface PeerStates {
   readonly size: number;
   hear(news: News): void;
   suspicionOver(peer: number): void;
-  /** Of every member, this one included. */
+  /** The state of every member, including this one. */
   all(): News[];
   /** Up to `count` different peers at random, of those that are `wanted`. */
   choose(count: number, wanted: (peer: PeerState) => boolean): PeerState[];
@@ -114,7 +114,7 @@ export function createPeerStates(environment: DetectorEnvironment, parts: PeerSt
     parts.setSuspicionTimer(peer.number, Math.max(0, left));
   }
 
-  /** Also of a former life, which others remember. */
+  /** Handles an update about this member, which may be about a previous incarnation that its peers remember. */
   function hearOfSelf(news: News): void {
     const isHarmless = news.state === 'alive' ? news.incarnation <= incarnation : news.incarnation < incarnation;
     if (isHarmless) return;

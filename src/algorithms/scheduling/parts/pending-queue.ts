@@ -16,7 +16,10 @@ export interface Group {
   head: number;
   /** The only machines where its first may fit; undefined: any. */
   candidates: number[] | undefined;
-  /** Whether its units would fit if nothing ran; undefined: nobody has looked since machines came or went. */
+  /**
+   * Whether the group's units would fit in an empty cluster. Undefined if that was not checked since the machines last
+   * changed.
+   */
   possible: boolean | undefined;
 }
 

@@ -23,7 +23,7 @@ export const failoverToStaleReplica: FaultPattern = {
     builder.draw.chance(0.6) ? followerMissesWrites(builder, at) : followersRejoin(builder, at),
 };
 
-/** So shortly that nobody gives it up. */
+/** The outage is so short that the follower is not removed. */
 function followerMissesWrites(builder: PlanBuilder, at: Micros): Micros {
   const { draw, timing } = builder;
   const span = draw.between(timing.timeout.min / 20, timing.timeout.min / 2);
@@ -55,7 +55,7 @@ function followersRejoin(builder: PlanBuilder, at: Micros): Micros {
 /** Messages of a link: as many as it has in that time. */
 const ALL = 1000;
 
-/** The others belong to the store again, and whoever was alone goes on as if they did not. */
+/** The others have rejoined the store, but the replica that was alone continues as if they had not. */
 function primaryMissesConfiguration(builder: PlanBuilder, back: Micros, joining: Micros): Micros {
   const { draw, timing } = builder;
   // Long enough, now and then, for the others to go on without it.

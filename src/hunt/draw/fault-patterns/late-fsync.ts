@@ -11,7 +11,7 @@ import type { FaultPattern } from '../fault-pattern.ts';
 
 /** Messages of a link. */
 const LOST = 40;
-/** A client waits at least so long before it asks somebody else. */
+/** The minimum time that a client waits before it tries another replica. */
 const RETRY = 200 * MILLISECOND;
 
 export const lateFsync: FaultPattern = {

@@ -7,7 +7,7 @@ import { MILLISECOND } from '../../../core/time.ts';
 import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 
-/** A client waits at least so long before it asks somebody else. */
+/** The minimum time that a client waits before it tries another replica. */
 const RETRY = 200 * MILLISECOND;
 
 export const replacedMajority: FaultPattern = {

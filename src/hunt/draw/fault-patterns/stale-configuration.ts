@@ -8,7 +8,7 @@ import type { FaultPattern } from '../fault-pattern.ts';
 
 /** Messages of a link: as many as it has in that time. */
 const ALL = 1000;
-/** It hears that somebody wants to be taken in, that this one has what it lacked, and that it belongs to the store. */
+/** The replica learns that another wants to join, that the other has caught up, and that it is a member. */
 const ROUNDS = 6;
 
 export const staleConfiguration: FaultPattern = {

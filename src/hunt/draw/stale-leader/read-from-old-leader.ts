@@ -18,7 +18,7 @@ export type LeaderIsolation = (builder: PlanBuilder, at: Micros, old: number, ot
 
 /** How often the other one has led before, or was asked to. */
 const HANDED = 0.25;
-/** How often clocks drift apart meanwhile, as far as they may, and how often somebody sets them. */
+/** The probabilities that clocks drift apart as far as allowed, and that they are set. */
 const APART = 0.7;
 const SET = 0.25;
 
@@ -29,7 +29,10 @@ function driftApart(builder: PlanBuilder, at: Micros, old: number, length: Micro
   }
 }
 
-/** The old leader's time of day is set back, or that of the others forward: for whoever goes by it, no time has passed, or enough. */
+/**
+ * Sets the old leader's wall clock back, or those of the others forward. By the wall clock, the old leader's lease then
+ * seems valid to it, or expired to the others.
+ */
 function setClocks(builder: PlanBuilder, at: Micros, old: number): void {
   const { draw, timing } = builder;
   const by = draw.between(timing.timeout.min / 2, 8 * timing.timeout.max);

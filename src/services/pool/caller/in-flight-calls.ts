@@ -33,7 +33,7 @@ export const NOT_YET = -1;
 
 /** Times are machine time, except `calledAt`. */
 export class CallFields {
-  /** Of an attempt: its server, −1 if it is not under way; its number within the call, from 1; */
+  /** Per attempt: its server, or −1 if it is not in flight; its number within the call, from 1; */
   readonly server: Int32Array;
   readonly number: Int32Array;
   /** `BackendList.departures` of the server and `CircuitBreaker.era` at the time of sending, and that time. */
@@ -51,9 +51,9 @@ export class CallFields {
   readonly lost: Int32Array;
   /** Why nothing was sent, in `POOL_OUTCOMES`. */
   readonly refusal: Int32Array;
-  /** Whom the last request that failed was sent to. */
+  /** The server to which the last failed request was sent. */
   readonly failedServer: Int32Array;
-  /** On the calendar. */
+  /** In simulated time. */
   readonly calledAt: Float64Array;
   readonly deadline: Float64Array;
   /** When the attempt is given up, with its hedge. */
@@ -61,7 +61,7 @@ export class CallFields {
   /** When the attempt gets a hedge, if it may have one. */
   readonly hedgeAt: Float64Array;
 
-  /** Of the `PoolCall`. */
+  /** Copied from the `PoolCall`. */
   readonly key: Float64Array;
   readonly session: Float64Array;
   readonly priority: Int32Array;
@@ -133,7 +133,7 @@ export class InFlightCalls {
     return { key: this.fields.key[flight], session: this.fields.session[flight] };
   }
 
-  /** Those with requests under way, the oldest first. */
+  /** The calls with requests in flight, oldest first. */
   attempting(): CallHandle[] {
     const { phase, call } = this.fields;
     return this.done
@@ -142,7 +142,7 @@ export class InFlightCalls {
       .sort((a, b) => (call[a] - call[b]) | 0);
   }
 
-  /** It is over, and none of its requests is under way. */
+  /** Frees the record of a call that has ended and has no request in flight. */
   giveBack(flight: CallHandle): void {
     this.fields.phase[flight] = OVER;
     this.free.push(flight);

@@ -1,4 +1,4 @@
-/** What a caller asks of a pool, and how that can end. */
+/** A call to a pool, and its possible outcomes. */
 import type { Micros } from '../../../core/time.ts';
 import type { CallFailure } from '../../../kernel/call-failure.ts';
 
@@ -18,9 +18,9 @@ export interface PoolCall {
 }
 
 /**
- * `ok`; `timeout`: no answer in time; `overload`, `not-ready`, `failed`: as the last server said; `disconnected`: the
- * connection broke; `retry-budget`: one of these, and a retry was due that the budget did not allow; `no-backend`: the
- * list is empty; `breaker-open`: refused here, by the circuit breaker or its limit of requests under way.
+ * `ok`; `timeout`: no answer in time; `overload`, `not-ready`, `failed`: the last server's reply; `disconnected`: the
+ * connection broke; `retry-budget`: one of these failures, after which the budget allowed no retry; `no-backend`: the
+ * list is empty; `breaker-open`: refused by the caller, by the circuit breaker or its limit of requests in flight.
  */
 export const POOL_OUTCOMES = [
   ...(['ok', 'timeout', 'overload', 'not-ready', 'failed'] as const),

@@ -1,4 +1,7 @@
-/** The queueing disciplines of servers by name: who is served next, and who has to go where there is no room. */
+/**
+ * The queueing disciplines of servers, by name. A discipline decides which request is served next, and which is dropped
+ * when the queue is full.
+ */
 import type { ServerJob, ServerJobs } from '../server-job.ts';
 import { type CodelOptions, createCodel } from './codel.ts';
 import { Fifo } from './fifo.ts';
@@ -9,9 +12,9 @@ import type { RequestQueue } from './request-queue.ts';
 interface Discipline {
   /** `drop` is told of requests that the discipline drops when others are to be served. */
   create(jobs: ServerJobs, settings: CodelOptions, drop: (job: ServerJob) => void): RequestQueue;
-  /** It goes by the priorities of requests. */
+  /** The discipline uses the priorities of requests. */
   readonly byPriority?: true;
-  /** It looks at `target` and `interval`. */
+  /** The discipline uses `target` and `interval`. */
   readonly byWait?: true;
 }
 

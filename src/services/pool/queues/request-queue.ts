@@ -1,15 +1,25 @@
-/** What a queueing discipline is: who waits, who is next, and who has to go when there are too many. */
+/**
+ * The contract of a queueing discipline: it holds waiting jobs, picks the next one, and picks one to drop when it is
+ * full.
+ */
 import type { Micros } from '../../../core/time.ts';
 import type { ServerJob } from '../server-job.ts';
 
 export interface RequestQueue {
   readonly length: number;
-  /** Takes the job in. Answers who has to go for it because the queue is full: it itself, or another; else `NO_JOB`. */
+  /**
+   * Enqueues the job. If the queue is full, returns the job to drop, which may be this one. Otherwise returns `NO_JOB`.
+   */
   push(job: ServerJob): ServerJob;
-  /** Takes out whose turn it is at `now`, on the clock of `arrivedAt`, or `NO_JOB`. What the discipline drops on the way goes to its `drop`. */
+  /**
+   * Dequeues the next job, or returns `NO_JOB`. `now` is on the clock of `arrivedAt`. Jobs that the discipline drops
+   * meanwhile are passed to its `drop`.
+   */
   shift(now: Micros): ServerJob;
-  /** Takes out a job that waits. */
+  /** Removes a waiting job. */
   remove(job: ServerJob): void;
-  /** How many of those that wait would be served before a job of this priority that arrives now, if nobody came after it. */
+  /**
+   * How many waiting jobs would be served before a job of this priority that arrives now, if no other arrived later.
+   */
   ahead(priority: number): number;
 }

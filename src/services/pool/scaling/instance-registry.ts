@@ -10,7 +10,7 @@ export type InstancePhase = 'absent' | 'pending' | 'running' | 'terminating';
 export interface InstanceRegistry {
   phase(server: number): InstancePhase;
   setPhase(server: number, phase: InstancePhase): void;
-  /** Numbers the lives of a server from 1; 0 while it is not there. */
+  /** The server's incarnation number, from 1; 0 while it is absent. */
   life(server: number): number;
   ready(server: number): boolean;
   /** Records a server that exists when the run starts: it has been running and ready for a year. */

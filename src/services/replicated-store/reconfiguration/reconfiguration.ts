@@ -1,4 +1,4 @@
-/** From the machines that a store runs on to those that it is to run on: plain data. */
+/** Moving a store from its current machines to others: plain data. */
 
 export const RECONFIGURATION_ORDERS = {
   'learner-first':

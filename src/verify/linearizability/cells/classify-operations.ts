@@ -5,7 +5,9 @@ import type { Operation } from '../../history/operation.ts';
 export const isRead = (f: string): boolean => f === 'read' || f === 'get';
 export const isWrite = (f: string): boolean => f === 'write' || f === 'put';
 
-/** What it found, or expected to find. Undefined: it says nothing of that, or was mistaken. */
+/**
+ * The value that an operation found or expected to find. Undefined if it observed none, or its expectation was wrong.
+ */
 export function observedBy({ f, value, result, outcome }: Operation): HistoryValue | undefined {
   if (isRead(f)) return outcome === 'ok' ? (result ?? null) : undefined;
   return f === 'cas' && outcome !== 'fail' ? (value as readonly HistoryValue[])[0] : undefined;
