@@ -1,6 +1,6 @@
-/** Numbers as the table shows them: enough digits to tell the simulated from the expected, and no more. */
+/** Formats numbers for the table, with just enough digits to distinguish simulated from expected values. */
 const DIGITS = 4;
-/** Shares this close to 1 are told apart by their distance from it. */
+/** Shares this close to 1 are distinguished by their distance from 1. */
 const NEARLY_ONE = 0.99;
 
 export function formatFigure(value: number): string {

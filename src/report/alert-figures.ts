@@ -1,4 +1,4 @@
-/** How good alerts were, as the terminal and the page show it: a row for all that page, and one for each. */
+/** The table of alert quality, for the terminal and the page: one row for all paging alerts, and one for each alert. */
 import { formatShare } from '../core/units/format-quantity.ts';
 import type { AlertSummary, Quantiles, Result, Summary } from '../measure/result.ts';
 import { formatRate, formatSeconds } from './format.ts';
@@ -7,7 +7,9 @@ const share = (value: number | undefined): string => (value === undefined ? '' :
 const mean = (times: Quantiles | undefined): string =>
   times === undefined || times.count === 0 ? '' : formatSeconds(times.mean);
 
-/** Its name, how often it fires a week, precision, recall, time to detect and to reset. Empty where nobody watched. */
+/**
+ * Each row has the name, firings per week, precision, recall, and times to detect and to reset. Empty without alerts.
+ */
 export function alertFigures({ summary: { alerts } }: Result, separator?: string): string[][] {
   if (alerts === undefined) return [];
   const rowOf = (name: string, { perWeek, precision, recall, timeToDetect, timeToReset }: AlertSummary): string[] => [
@@ -22,7 +24,7 @@ export function alertFigures({ summary: { alerts } }: Result, separator?: string
   ];
 }
 
-/** Why there is no more to say about alerts than how often they fire; undefined where there is. */
+/** Explains why only the firing rate of alerts is known; undefined if more is known. */
 export function unjudgedSentence({ alerts, availability }: Summary): string | undefined {
   if (alerts === undefined || availability.time !== undefined) return undefined;
   return 'The scenario has no probe, so there are no known incidents to check the alerts against.';

@@ -1,10 +1,10 @@
-/** What planned changes cost, the same in the terminal and on the page. */
+/** The table of the cost of planned changes, for the terminal and the page. */
 import type { ChangeSummary, Result } from '../measure/result.ts';
 import { formatRate, formatSeconds } from './format.ts';
 
 export const CHANGE_COLUMNS = ['took', 'lost requests', 'downtime', 'machine hours'] as const;
 
-/** A row for each, with its name first. Empty where nothing was changed. */
+/** One row per change, with its name first. Empty if there were no changes. */
 export function changeRows({ summary: { changes = {} } }: Result, separator?: string): string[][] {
   return Object.values(changes).map(({ what, outcomes, seconds, lostRequests, downSeconds, machineHours }) => [
     what,
@@ -16,7 +16,7 @@ export function changeRows({ summary: { changes = {} } }: Result, separator?: st
   ]);
 }
 
-/** Of each that was not done in all runs, what became of it. */
+/** Describes the outcomes of each change that did not finish in all runs. */
 export function undoneSentences({ summary: { changes = {} }, runs }: Result): string[] {
   return Object.values(changes).flatMap(({ what, outcomes, waitsFor }: ChangeSummary) =>
     Object.entries(outcomes).flatMap(([outcome, times]) => {

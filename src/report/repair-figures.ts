@@ -1,4 +1,4 @@
-/** Repairs as rows of a table, the same in the terminal and on the page. */
+/** The table of repairs, for the terminal and the page. */
 import type { RepairPhases, RepairSummary } from '../measure/result.ts';
 import { formatRate, formatSeconds } from './format.ts';
 
@@ -6,7 +6,7 @@ export const REPAIR_COLUMNS = ['noticing', 'deciding', 'doing', 'no repair', 'al
 
 const time = (seconds: number): string => (seconds === 0 ? '' : formatSeconds(seconds));
 
-/** What is waited for: downtime, and a machine that is broken. Each with its name, and what they add up to last. */
+/** The rows for downtime and for the time to repair a machine. Each has its name first and its total last. */
 export function repairRows({ downtime, timeToRepair, phases }: RepairSummary): string[][] {
   const row = (name: string, { noticing, deciding, doing }: RepairPhases, otherwise: number): string[] => {
     const all = noticing + deciding + doing + otherwise;
@@ -19,7 +19,7 @@ export function repairRows({ downtime, timeToRepair, phases }: RepairSummary): s
   ];
 }
 
-/** What was done, a run on average, and how much of it to machines that were well. */
+/** The mean number of actions per run, and how many of them were applied to healthy machines. */
 export function actionsSentence({ actions, unrepaired }: RepairSummary, separator?: string): string {
   const count = (value: number): string => formatRate(value, separator);
   const done = Object.entries(actions).map(([action, { needed, needless }]) => {

@@ -1,11 +1,11 @@
-/** The figures of replicated stores as reports show them. */
+/** The table of the metrics of replicated stores. */
 import { STORE_METRICS, type StoreFigure } from '../measure/replication/store-metrics.ts';
 import type { Result } from '../measure/result.ts';
 import { formatCount, formatFigure } from './format.ts';
 
 /**
- * Store, figure, mean over runs and, of several runs, its interval. The store is left out where there is but one. Nothing of
- * stores with consensus: they lose nothing, or the report begins with that.
+ * Each row has the store, the metric, its mean over runs and, with several runs, its interval. A single store is not
+ * named. Stores with consensus have no rows: they lose no writes, or else the report begins with that violation.
  */
 export function storeFigures(result: Result, separator?: string): (readonly string[])[] {
   const stores = Object.entries(result.summary.stores ?? {}).filter(([, figures]) => 'singleCopySeconds' in figures);

@@ -1,4 +1,4 @@
-/** The film of a run against the run itself, as the command line makes it. */
+/** The recording of a run is checked against the same run on the command line. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -19,10 +19,10 @@ function scenarioOf(file: string): Scenario {
 }
 
 const repair = scenarioOf('scenarios/scenes/03-log-repair.yaml');
-/** Pools, callers, a slow minute: many more events than a reel has. */
+/** Pools, callers and a slow minute: many more events than one segment holds. */
 const storm = { ...scenarioOf('scenarios/compare/retry-storm.yaml'), duration: 20_000_000, warmup: 0 };
 
-describe('a film', () => {
+describe('a recording', () => {
   it.each([
     ['a store', repair],
     ['a pool', storm],

@@ -1,4 +1,7 @@
-/** What takes long is not given up before its caller has to, unless the scenario says so; and what is lost is not waited for. */
+/**
+ * A slow request is not abandoned before its caller's timeout unless the scenario says so, and a lost one is not waited
+ * for.
+ */
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { watched } from './pool/pool-world.ts';

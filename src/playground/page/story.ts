@@ -1,4 +1,4 @@
-/** What is told of the run, what should hold in it, and what does not. */
+/** The panel with the annotated trace of a run, its invariants and its violations. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { guard } from 'lit-html/directives/guard.js';
 import { live } from 'lit-html/directives/live.js';
@@ -7,7 +7,7 @@ import { formatTime } from './format-time.ts';
 import type { Show } from './show.ts';
 import { PROBABILITY_EVENTS_MAX } from './violation-probability.ts';
 
-/** What is told of the run; a click goes there. */
+/** Renders the annotated trace. A click on a line seeks to its event. */
 export function story(show: Show): TemplateResult {
   const told = show.told();
   const { event } = show.moment;
@@ -44,7 +44,7 @@ function violation(show: Show, rule: ViolatedInvariant): TemplateResult {
     ${event > PROBABILITY_EVENTS_MAX ? nothing : html`<button class="deed" @click=${ask}>When did it become likely?</button>`}</p>`;
 }
 
-/** What should hold, and whether it does now. */
+/** The invariants, and whether each holds now. */
 function rules({ rules: all, violations, end }: RunOverview, event: number): TemplateResult {
   const brokenBy = new Map(violations.toReversed().map((one) => [one.property, one]));
   const hold = all.filter(({ name }) => !brokenBy.has(name)).length;

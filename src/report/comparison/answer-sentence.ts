@@ -1,7 +1,7 @@
 /**
- * The first thing that somebody wants to know of a comparison, in one sentence: what is best by the first metric asked for,
- * or that no difference was found and what more seeds would show. What speaks against it follows: an expectation that the
- * best misses, or another metric by which it is not. No difference is claimed that is not told (see `conclusions.ts`).
+ * The answer of a comparison in one sentence: the best variant by the first requested metric, or that no difference was
+ * found and what more seeds would show. Caveats follow: an expectation that the best variant fails, or another metric
+ * by which it is not the best. Only significant differences are claimed (see `conclusions.ts`).
  */
 import type { Comparison, MetricInfo, PairedDifference } from '../../compare/comparison.ts';
 import { type Conclusion, drawConclusions } from '../../compare/conclusions.ts';
@@ -10,7 +10,7 @@ import { changeSentence } from '../changes/change-sentence.ts';
 import { formatCount, formatFigure, formatSpread } from '../format.ts';
 import { plain } from '../text/typeset.ts';
 
-/** Of more in a row nobody reads the names. */
+/** A longer list of names would be unreadable. */
 const NAMES_MAX = 3;
 const NAME_MAX = 40;
 
@@ -47,7 +47,7 @@ const nothingDiffers = ({ variants, values }: Comparison): boolean =>
   variants.every(({ runs }) => runs > 0) &&
   values.every((runs) => runs.every((run, seed) => run.every((figure, at) => figure === values[0][seed][at])));
 
-/** By the other metric something is told that the first one does not tell, or tells otherwise. */
+/** Whether the other metric shows a significant difference that the first one lacks or contradicts. */
 function speaksAgainst(other: Conclusion, first: Conclusion): boolean {
   if (other.told === undefined || !other.clear) return false;
   if (first.told === undefined || !first.clear) return true;
@@ -109,7 +109,9 @@ function leadClaim(
   return `${first} has a ${direction} than ${second} with ${seeds}, by ${size(info, difference.mean)} on average, which is not significant yet`;
 }
 
-/** What weighs more than any metric: a broken invariant, or an expectation that the best misses, or all. */
+/**
+ * Caveats that outweigh any metric: a violated invariant, or an expectation that the best variant or all variants fail.
+ */
 function missed(
   comparison: Comparison,
   { axis, unbeaten, told, ranked, winner, clear }: Conclusion,
@@ -132,7 +134,7 @@ function missed(
   return undefined;
 }
 
-/** What stands behind a claim that nothing speaks against. */
+/** The evidence for a claim that has no caveat. */
 function detail(
   comparison: Comparison,
   { metric, axis, rankings, unbeaten, told, lead, ranked, winner, more }: Conclusion,
@@ -170,7 +172,7 @@ const namesOf = (comparison: Comparison, axis: number, values: readonly number[]
     word,
   );
 
-/** What is no name by itself, as `4` or `true`, has that of its axis in front. */
+/** A value that is not a name by itself, such as `4` or `true`, is prefixed with the name of its axis. */
 function nameOf({ axes }: Comparison, axis: number, value: number): string {
   const text = plain(axes[axis].values[value].text, NAME_MAX);
   return /^([-+]?[\d.].*|true|false|none|null)$/.test(text) ? `${plain(axes[axis].label, NAME_MAX)}=${text}` : text;

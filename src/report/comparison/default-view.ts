@@ -27,8 +27,8 @@ const RATIO_FOR_LOG = 30;
 const SHOWN_MAX = 7;
 
 /**
- * Puts a numeric axis on x and a categorical one as lines, and fixes every other axis at its last value. `metric` is an
- * index.
+ * Puts a numeric axis on x and a categorical one as lines, and fixes other numeric axes at their last value.
+ * `metric` is an index.
  */
 export function defaultView(data: PageData, metric: number): View {
   const live = data.axes.flatMap(({ texts }, axis) => (texts.length > 1 ? [axis] : []));

@@ -1,4 +1,4 @@
-/** A chart on the page: its drawing as it stands without scripts, and what the script needs to bring it to life. */
+/** A chart in an HTML `<figure>`: its static drawing, and the data that the script needs to make it interactive. */
 import type { Spec } from 'vega';
 import type { Chart } from '../chart.ts';
 import { chartToSvg } from '../chart-formats.ts';

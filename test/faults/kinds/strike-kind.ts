@@ -1,4 +1,4 @@
-/** One fault, struck at 1 ms in a fresh fake world. */
+/** Injects one fault at 1 ms into a fresh fake world. */
 import type { ParameterValues } from '../../../src/core/parameters.ts';
 import { type FaultEngine, scheduleFaults } from '../../../src/faults/schedule-faults.ts';
 import { createFakeWorld, type FakeWorld, topology } from '../fake-world.ts';
