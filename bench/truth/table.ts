@@ -1,6 +1,6 @@
 /** The table source / expected / simulated / tolerance / verdict, as Markdown. */
 import type { Check, Figure, Tolerance } from './check.ts';
-import { formatFigure } from './format-figure.ts';
+import { formatValue } from './format-value.ts';
 import type { Verdict } from './verdict.ts';
 
 export interface CheckResult {
@@ -32,28 +32,28 @@ const row = (check: Check, { figure, simulated, allowed, pass }: Verdict): strin
   figure.quantity,
   check.source,
   formatExpected(figure),
-  formatFigure(simulated.value),
+  formatValue(simulated.value),
   formatTolerance(figure.tolerance, allowed),
   pass ? 'pass' : '**FAIL**',
   check.exercised,
 ];
 
 const formatExpected = ({ expected, tolerance }: Figure): string =>
-  tolerance.kind === 'below' ? `< ${tolerance.by}` : formatFigure(expected);
+  tolerance.kind === 'below' ? `< ${tolerance.by}` : formatValue(expected);
 
 /** `allowed`: how far the value may be off, in the figure's unit. */
 function formatTolerance(tolerance: Tolerance, allowed: number): string {
   if (tolerance.kind === 'band') {
-    return `−${formatFigure(tolerance.below * 100)}…+${formatFigure(tolerance.above * 100)} %`;
+    return `−${formatValue(tolerance.below * 100)}…+${formatValue(tolerance.above * 100)} %`;
   }
   const { kind, by } = tolerance;
   switch (kind) {
     case 'relative':
-      return by < 1e-6 ? 'exact' : `±${formatFigure(by * 100)} %`;
+      return by < 1e-6 ? 'exact' : `±${formatValue(by * 100)} %`;
     case 'absolute':
-      return by < 1e-6 ? 'exact' : `±${formatFigure(by)}`;
+      return by < 1e-6 ? 'exact' : `±${formatValue(by)}`;
     case 'sigma':
-      return `±${by}σ = ${formatFigure(allowed)}`;
+      return `±${by}σ = ${formatValue(allowed)}`;
     case 'below':
       return 'below';
   }

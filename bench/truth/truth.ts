@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeFileWhole } from '../../src/node/write-file.ts';
 import { allChecks, NOT_YET } from './checks/all-checks.ts';
-import { formatFigure } from './format-figure.ts';
+import { formatValue } from './format-value.ts';
 import { projectRoot } from './project-root.ts';
 import { replaceBlock } from './replace-block.ts';
 import { type CheckResult, markdownTable } from './table.ts';
@@ -28,9 +28,9 @@ const results = chosen.map((check): CheckResult => {
   const wallSeconds = (performance.now() - before) / 1000;
   const verdicts = check.figures.map((figure, index) => verdict(figure, simulated[index]));
   for (const { figure, simulated, off, allowed, pass } of verdicts) {
-    const error = simulated.standardError === undefined ? '' : ` ± ${formatFigure(simulated.standardError)}`;
-    const values = `${formatFigure(simulated.value)}${error}, expected ${formatFigure(figure.expected)}`;
-    const margin = `off by ${formatFigure(off)} of ${formatFigure(allowed)}`;
+    const error = simulated.standardError === undefined ? '' : ` ± ${formatValue(simulated.standardError)}`;
+    const values = `${formatValue(simulated.value)}${error}, expected ${formatValue(figure.expected)}`;
+    const margin = `off by ${formatValue(off)} of ${formatValue(allowed)}`;
     process.stdout.write(`${pass ? 'pass' : 'FAIL'}  ${check.name}: ${figure.quantity} ${values}, ${margin}\n`);
   }
   return { check, verdicts, wallSeconds };

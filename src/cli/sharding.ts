@@ -4,7 +4,7 @@ import { formatCount } from '../core/units/format-quantity.ts';
 import { commandText } from '../node/command-text.ts';
 import { printShard, type Shard, shardOf } from '../node/shards/shard.ts';
 import {
-  commonWords,
+  commonArguments,
   type ShardFolder,
   type ShardManifest,
   writeShardManifest,
@@ -58,7 +58,7 @@ export function noteShard(
   shard: Shard,
   { args, ...about }: Pick<ShardManifest, 'command' | 'keys'> & { readonly args: object },
 ): void {
-  const words = commonWords(process.argv.slice(2));
+  const words = commonArguments(process.argv.slice(2));
   writeShardManifest(folder, {
     ...{ schema: 2, ...currentBuild(), ...about, shard, words },
     args: { ...args, shard: undefined },

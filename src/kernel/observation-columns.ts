@@ -100,14 +100,14 @@ class BySubject<Subject, V> {
 }
 
 /** The stages of an operation: it is invoked, and ends in one of three ways. */
-export const MADE = 0;
+export const INVOKED = 0;
 export const ANSWERED = 1;
 export const FAILED = 2;
 export const UNKNOWN = 3;
-export type Change = typeof MADE | typeof ANSWERED | typeof FAILED | typeof UNKNOWN;
+export type Change = typeof INVOKED | typeof ANSWERED | typeof FAILED | typeof UNKNOWN;
 
 const changeOf = (operation: OperationObservation): Change => {
-  if (operation.type === 'invoke') return MADE;
+  if (operation.type === 'invoke') return INVOKED;
   if (isAnsweredOutcome(operation)) return ANSWERED;
   return operation.type === 'fail' ? FAILED : UNKNOWN;
 };
@@ -146,8 +146,8 @@ export class OperationRows extends Rows<Caller> {
     this.times[row] = time;
     this.madeAt[row] = madeAt;
     this.users[row] = user;
-    if (change === MADE) this.made++;
-    this.ages[row] = change === MADE ? 0 : age;
+    if (change === INVOKED) this.made++;
+    this.ages[row] = change === INVOKED ? 0 : age;
     if (change > ANSWERED) {
       this.reasons[row] = reason;
       this.failures[row] = failure;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { assembleComparison } from '../../src/compare/assemble-comparison.ts';
 import { axisOfChanges, mergeChanges } from '../../src/compare/changes.ts';
-import { answerSentence } from '../../src/report/comparison/answer-sentence.ts';
+import { answerSentence } from '../../src/report/comparison/headline.ts';
 import type { CompareChange } from '../../src/scenario/compare-spec.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../src/scenario/print/print-scenario.ts';

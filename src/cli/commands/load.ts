@@ -6,7 +6,7 @@ import { MINUTE, SECOND } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import { explain, STANDARD_INPUT } from '../../node/input.ts';
 import { readRecordingFile, recordingFrom } from '../../node/read-recording-file.ts';
-import { leftOut } from '../../report/recording/parse-summary.ts';
+import { omittedRowReasons } from '../../report/recording/parse-summary.ts';
 import { renderLoad } from '../../report/recording/render-load.ts';
 import { summarizeRecording } from '../../report/recording/summarize-recording.ts';
 import { readLoad } from '../../scenario/files/read-arrivals.ts';
@@ -219,7 +219,7 @@ function plainOutcome(file: string, recording: Recording, { warnings }: Reporter
     clock: understood.clock?.clock ?? null,
     rows: understood.rows,
     disordered: understood.disordered,
-    leftOut: leftOut(recording),
+    leftOut: omittedRowReasons(recording),
     gaps: { count: understood.gaps?.count ?? 0, seconds: (understood.gaps?.length ?? 0) / SECOND },
     emptyCells: understood.emptyCells,
     unusedColumns: understood.unusedColumns,

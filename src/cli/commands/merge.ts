@@ -4,7 +4,7 @@
  */
 import type { CommandModule } from 'yargs';
 import { commandText } from '../../node/command-text.ts';
-import { readShardManifest, type ShardFolder, whyNotWhole } from '../../node/shards/shard-manifest.ts';
+import { readShardManifest, type ShardFolder, shardSetProblems } from '../../node/shards/shard-manifest.ts';
 import { currentBuild } from '../command-line.ts';
 import { UsageError } from '../exit.ts';
 import { loadCommands } from '../load-commands.ts';
@@ -55,7 +55,7 @@ function readShards(folders: readonly string[]): ShardFolder[] {
     if (read.ok) shards.push({ folder, note: read.note });
     else problems.push(read.message);
   }
-  if (problems.length === 0) problems.push(...whyNotWhole(shards, currentBuild()));
+  if (problems.length === 0) problems.push(...shardSetProblems(shards, currentBuild()));
   if (problems.length > 0) throw new UsageError(problems.join('\n'));
   return shards.sort((a, b) => a.note.shard.index - b.note.shard.index);
 }

@@ -20,17 +20,20 @@ const ENOUGH = 60;
 
 export function narrate(run: RecordedRun): readonly TraceLine[] {
   const end = Math.round(run.violation.atSeconds * SECOND);
-  return [...thinned(storyOf(run, { until: end, others: [tellSuspicions] })), conclusion(run, end)];
+  return [...thinned(annotatedTraceOf(run, { until: end, others: [tellSuspicions] })), conclusion(run, end)];
 }
 
-export interface StoryOptions {
+export interface AnnotatedTraceOptions {
   readonly until?: Micros;
   /** Who tell of what else was observed. */
   readonly others?: readonly ((run: RecordedRun) => TraceLine[])[];
 }
 
 /** All that there is to tell, in order of time. */
-export function storyOf(run: RecordedRun, { until = Infinity, others = [] }: StoryOptions = {}): TraceLine[] {
+export function annotatedTraceOf(
+  run: RecordedRun,
+  { until = Infinity, others = [] }: AnnotatedTraceOptions = {},
+): TraceLine[] {
   const ofLeaders = run.workers === undefined ? [tellElections, tellLogs] : [tellWorkers];
   const tellers = [tellMachines, tellOperations, tellMessages, ...ofLeaders, ...others];
   const places = new Map(run.observations.map((observation, place) => [observation, place]));

@@ -4,7 +4,7 @@ import { firstIndex } from '../../core/first-index.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { SECOND } from '../../core/time.ts';
 import type { ExtrapolationObservation } from '../../kernel/extrapolation.ts';
-import { ANSWERED, MADE } from '../../kernel/observation-columns.ts';
+import { ANSWERED, INVOKED } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 
 /** Seconds lost between two times, in seconds, by the service that lost most. */
@@ -59,7 +59,7 @@ export function watchRequestLosses({ operations, subscribe }: Trace): RequestLos
   subscribe('extrapolation', (observation) => extrapolate(observation, tallyOfService));
   operations.take(({ count, subjects, changes, times }) => {
     for (let i = 0; i < count; i++) {
-      if (changes[i] === MADE) continue;
+      if (changes[i] === INVOKED) continue;
       const tally = tallyOf.get(subjects[i]);
       const second = Math.floor(times[i] / SECOND);
       if (second !== tally.second) turnTo(tally, second);

@@ -8,7 +8,7 @@
  * included, how many had no answer: they are missing from its latencies.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
-import { ANSWERED, type Caller, FAILED, MADE } from '../../kernel/observation-columns.ts';
+import { ANSWERED, type Caller, FAILED, INVOKED } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { isMeasured, type Period, UNANSWERED } from '../measured-requests.ts';
 import { countsProbes, type ObservedClient } from '../observed-client.ts';
@@ -65,7 +65,7 @@ export function watchRequests(trace: Trace, observed: readonly ObservedClient[],
       const change = changes[i];
       if (change <= ANSWERED) {
         // Without a branch: calls and answers follow each other at random.
-        const answered = change - MADE;
+        const answered = change - INVOKED;
         of.made += 1 - answered;
         of.ok += answered;
         underWay += 1 - 2 * answered;

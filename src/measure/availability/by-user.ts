@@ -15,7 +15,7 @@
  */
 import { valueOfRank } from '../../core/statistics/value-of-rank.ts';
 import type { Micros } from '../../core/time.ts';
-import { ANSWERED, type Caller, MADE } from '../../kernel/observation-columns.ts';
+import { ANSWERED, type Caller, INVOKED } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { InOrder, isMeasured, type Period } from '../measured-requests.ts';
 import { countsProbes, type ObservedClient } from '../observed-client.ts';
@@ -76,7 +76,7 @@ export function watchUsers(trace: Trace, clients: readonly ObservedClient[], per
       const { counts, first, step } = usersOf.get(subjects[i]);
       if (!counts || !isMeasured(period, madeAt[i])) continue;
       const user = first + step * own[i];
-      if (changes[i] === MADE) inOrder.made(madeAt[i], user);
+      if (changes[i] === INVOKED) inOrder.made(madeAt[i], user);
       else inOrder.ended(madeAt[i], user, changes[i] === ANSWERED ? OK : 0, ages[i]);
     }
   });

@@ -7,7 +7,7 @@
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { HOUR, type Micros, toSeconds } from '../../core/time.ts';
-import { ANSWERED, type Caller, MADE } from '../../kernel/observation-columns.ts';
+import { ANSWERED, type Caller, INVOKED } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { outagesOfPlace, type Stretch, totalWeight, weightOf } from '../availability/by-time.ts';
 import type { ProbePlace } from '../availability/probe-log.ts';
@@ -149,7 +149,7 @@ export function watchCosts(
     for (let i = 0; i < rows; i++) {
       const caller = callers.get(subjects[i]);
       if (caller === undefined || !isMeasured(period, madeAt[i])) continue;
-      if (changes[i] === MADE) {
+      if (changes[i] === INVOKED) {
         if (madeAt[i] !== latest.time) countLatest();
         latest.time = madeAt[i];
         latest.made++;

@@ -35,7 +35,7 @@ export const writeShardManifest = (folder: string, note: ShardManifest): void =>
 const PER_SHARD: Readonly<Record<string, boolean>> = { shard: true, out: true, jobs: true, resume: false };
 
 /** The command-line arguments that all shards of a command share. */
-export const commonWords = (words: readonly string[]): string[] => wordsWithout(words, PER_SHARD);
+export const commonArguments = (words: readonly string[]): string[] => wordsWithout(words, PER_SHARD);
 
 export type ReadShardManifest =
   | { readonly ok: true; readonly note: ShardManifest }
@@ -67,7 +67,7 @@ export interface ShardFolder {
  * Returns the reasons, one sentence each, why these are not the complete shards of one command. `build`: the build that
  * merges them.
  */
-export function whyNotWhole(shards: readonly ShardFolder[], build: Build): string[] {
+export function shardSetProblems(shards: readonly ShardFolder[], build: Build): string[] {
   const [first, ...others] = shards;
   const reasons: string[] = [];
   for (const { folder, note } of shards) {

@@ -6,7 +6,7 @@
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { describeVersionedRecords } from '../../algorithms/consensus/versions/describe-versioned-records.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
-import { storyOf } from '../../hunt/explain/narrate.ts';
+import { annotatedTraceOf } from '../../hunt/explain/narrate.ts';
 import type { TraceLine } from '../../hunt/explain/trace-line.ts';
 import type { NodeObservation, Observation, ObservationKind } from '../../kernel/observation.ts';
 import type { Violation } from '../../measure/result.ts';
@@ -150,7 +150,7 @@ export function createOverviewBuilder(scenario: Scenario, seed: number): Overvie
         observations,
         violation: first ?? { property: '', seed, atSeconds: kernel.now / SECOND, detail: '' },
       };
-      const story = storyOf(run, { others: [tellServices, tellLostEntries] });
+      const story = annotatedTraceOf(run, { others: [tellServices, tellLostEntries] });
       const fewCalls = story.filter(({ subject }) => subject === 'operation').length <= EACH_TOLD;
       const lines = story.map(({ time, text, subject, node, about, ...line }): OverviewLine => {
         // What is stopped by who runs the service is told as such.

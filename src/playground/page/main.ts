@@ -16,7 +16,7 @@ import { legend } from './legend.ts';
 import { machineList } from './machine-list.ts';
 import { branchList, scenario } from './scenario-text.ts';
 import { Show, type StartAt } from './show.ts';
-import { story } from './story.ts';
+import { tracePanel } from './trace-panel.ts';
 
 const { engine, scenes, start, version } = JSON.parse(
   document.getElementById(EMBEDDED_DATA_ID)!.textContent!,
@@ -129,7 +129,7 @@ function panels(): TemplateResult {
     redraw();
   };
   return html`<section class="panels"><div class="tabs" role="tablist">${tab('story', 'What happens')}${tab('scenario', 'Its scenario')}</div>
-    <div id="panel" role="tabpanel" aria-labelledby="tab-${panel}">${panel === 'story' ? story(show) : scenario(show, draft, edit)}</div></section>`;
+    <div id="panel" role="tabpanel" aria-labelledby="tab-${panel}">${panel === 'story' ? tracePanel(show) : scenario(show, draft, edit)}</div></section>`;
 }
 
 function menu(): TemplateResult {

@@ -3,7 +3,7 @@ import type { TopLevelSpec } from 'vega-lite';
 import type { ChangeRanking, RankedChange } from '../../compare/comparison.ts';
 import { type Chart, ROWS, type Row } from '../chart.ts';
 import { WIDTH } from '../charts/layout.ts';
-import { figureExpression, TICK_COUNT, ticksExpression } from '../comparison/templates/parts.ts';
+import { TICK_COUNT, ticksExpression, valueExpression } from '../comparison/templates/parts.ts';
 import { INK } from '../theme.ts';
 import {
   costPerHourSaved,
@@ -54,7 +54,7 @@ function specOf(ranking: ChangeRanking): TopLevelSpec {
     axis: {
       title: gainName(ranking),
       values: { expr: ticksExpression(unit, JSON.stringify(domain), false) },
-      labelExpr: `(datum.value < 0 ? '−' : '') + ${figureExpression('abs(datum.value)', unit)}`,
+      labelExpr: `(datum.value < 0 ? '−' : '') + ${valueExpression('abs(datum.value)', unit)}`,
       tickCount: TICK_COUNT,
       labelOverlap: true,
       grid: false,

@@ -1,7 +1,7 @@
 /** What programs read of a comparison: comparison.json and values.csv. */
 import type { Comparison } from '../../compare/comparison.ts';
 import { csvField } from '../../core/sanitize-text.ts';
-import { answerSentence } from './answer-sentence.ts';
+import { answerSentence } from './headline.ts';
 
 /**
  * The text of comparison.json: the answer first, and all on one line but for `values`, of which each variant has one. In

@@ -11,11 +11,11 @@ import { renderFigure } from '../html/figure.ts';
 import { type Html, html, type Part } from '../html/html.ts';
 import { PAGE_STYLE } from '../html/page-style.ts';
 import { scenarioText } from '../html/sections.ts';
-import { answerSentence } from './answer-sentence.ts';
 import { differencesChart, mainChart, tradeOffChart } from './comparison-charts.ts';
 import { COMPARISON_SCRIPT } from './comparison-script.ts';
 import { COMPARISON_STYLE } from './comparison-style.ts';
 import { defaultMetric, defaultRanking, defaultTradeOff, defaultView, type View } from './default-view.ts';
+import { answerSentence } from './headline.ts';
 import {
   answeredSentence,
   countVariants,

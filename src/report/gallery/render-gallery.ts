@@ -4,9 +4,9 @@
  */
 import type { Comparison } from '../../compare/comparison.ts';
 import type { Chart } from '../chart.ts';
-import { answerSentence } from '../comparison/answer-sentence.ts';
 import { mainChart } from '../comparison/comparison-charts.ts';
 import { defaultMetric, defaultView } from '../comparison/default-view.ts';
+import { answerSentence } from '../comparison/headline.ts';
 import { countVariants } from '../comparison/messages.ts';
 import { pageData } from '../comparison/page-data.ts';
 import { comparisonTemplates } from '../comparison/templates.ts';

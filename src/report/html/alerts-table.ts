@@ -1,10 +1,10 @@
 /** How good alerts were: undefined where nobody watched. */
 import type { Result } from '../../measure/result.ts';
-import { alertFigures, unjudgedSentence } from '../alert-figures.ts';
+import { alertRows, unjudgedSentence } from '../alert-table.ts';
 import { type Html, html, numbers, renderTable } from './html.ts';
 
 export function alertsTable(result: Result): Html | undefined {
-  const [all, ...each] = alertFigures(result);
+  const [all, ...each] = alertRows(result);
   if (all === undefined) return undefined;
   const note = unjudgedSentence(result.summary);
   return html`${renderTable(

@@ -1,6 +1,6 @@
 /** What planned changes cost: undefined where there were none. */
 import type { Result } from '../../measure/result.ts';
-import { CHANGE_COLUMNS, CHANGE_NOTE, changeRows, undoneSentences } from '../change-figures.ts';
+import { CHANGE_COLUMNS, CHANGE_NOTE, changeRows, undoneSentences } from '../change-table.ts';
 import { type Html, html, renderTable } from './html.ts';
 
 export function changesTable(result: Result): Html | undefined {

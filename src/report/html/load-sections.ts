@@ -3,7 +3,7 @@ import { formatShare } from '../../core/units/format-quantity.ts';
 import type { MeanOverRuns, Quantiles, Result } from '../../measure/result.ts';
 import { formatCount, formatRate, holdNumbers, quantileTexts, timeText } from '../format.ts';
 import { poolSentences } from '../messages.ts';
-import { storeFigures } from '../store-figures.ts';
+import { storeRows } from '../store-table.ts';
 import { type Html, html, numbers, renderTable } from './html.ts';
 
 /** With its interval, if it has one. */
@@ -81,7 +81,7 @@ export function batchesTable(result: Result): Html | undefined {
 }
 
 export function storesTable(result: Result): Html | undefined {
-  const figures = storeFigures(result);
+  const figures = storeRows(result);
   if (figures.length === 0) return undefined;
   const several = result.runs.length > 1 ? ['95 % interval'] : [];
   return renderTable(

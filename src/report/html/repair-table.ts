@@ -1,6 +1,6 @@
 /** What was waited for while something was broken, and what was done about it: undefined where nobody repairs. */
 import type { Result } from '../../measure/result.ts';
-import { actionsSentence, REPAIR_COLUMNS, repairRows } from '../repair-figures.ts';
+import { actionsSentence, REPAIR_COLUMNS, repairRows } from '../repair-table.ts';
 import { type Html, html, renderTable } from './html.ts';
 
 export function repairTable({ summary: { repair } }: Result): Html | undefined {

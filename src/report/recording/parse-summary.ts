@@ -57,7 +57,7 @@ const timeWords = (understood: Understood): string => {
 };
 
 /** The reasons for which rows were omitted, with their counts. */
-export const leftOut = ({
+export const omittedRowReasons = ({
   understood,
   reading: { where = {} },
 }: Recording): readonly { readonly rows: number; readonly why: string }[] => {
@@ -87,7 +87,7 @@ const rateWords = ({ understood, reading: { values, per } }: Recording): string 
 export const parseSummaryLines = (recording: Recording): readonly (readonly [string, string])[] => {
   const { understood, jobs, reading } = recording;
   const { columns, rows, disordered, gaps, emptyCells, unusedColumns } = understood;
-  const left = leftOut(recording);
+  const left = omittedRowReasons(recording);
   const inGaps = reading.values === 'count' ? 'without requests' : 'at the previous rate';
   return [
     ['Time', timeWords(understood)],

@@ -1,12 +1,12 @@
 /** Alerts in the summary: all that page together, then a line for each. */
 import type { Result } from '../../measure/result.ts';
-import { alertFigures, unjudgedSentence } from '../alert-figures.ts';
+import { alertRows, unjudgedSentence } from '../alert-table.ts';
 import { type Paint, plain, type Section, tableSection, wrap } from './typeset.ts';
 
 const MAX_ALERTS = 7;
 
 export function alertsSection(result: Result, paint: Paint, width: number): Section {
-  const rows = alertFigures(result, ' ').map(([name, ...figures]) => [plain(name, 26), ...figures]);
+  const rows = alertRows(result, ' ').map(([name, ...figures]) => [plain(name, 26), ...figures]);
   if (rows.length === 0) return [];
   const shown = rows.slice(0, MAX_ALERTS);
   const table = tableSection(

@@ -1,6 +1,6 @@
 /** Planned changes in the summary: what each cost, then those that came to nothing. */
 import type { Result } from '../../measure/result.ts';
-import { CHANGE_COLUMNS, CHANGE_MEANS, changeRows, undoneSentences } from '../change-figures.ts';
+import { CHANGE_COLUMNS, CHANGE_MEANS, changeRows, undoneSentences } from '../change-table.ts';
 import { type Paint, plain, type Section, tableSection, wrap } from './typeset.ts';
 
 const MAX_CHANGES = 6;

@@ -7,7 +7,7 @@ import { questionAxis } from '../../compare/axes.ts';
 import type { ChangeRanking, Comparison, Interval, MetricInfo, Ranking } from '../../compare/comparison.ts';
 import { COST_METRIC } from '../../compare/rank-changes.ts';
 import { baselineSentence, changeTable, gainName, METHOD_NOTE } from '../changes/change-rows.ts';
-import { answerSentence } from '../comparison/answer-sentence.ts';
+import { answerSentence } from '../comparison/headline.ts';
 import {
   answeredSentence,
   countVariants,

@@ -4,7 +4,7 @@ import type { BatchSummary } from '../../measure/batches/batch-result.ts';
 import type { Quantiles, Result } from '../../measure/result.ts';
 import { formatCount, formatRate, timeText } from '../format.ts';
 import { poolSentences } from '../messages.ts';
-import { storeFigures } from '../store-figures.ts';
+import { storeRows } from '../store-table.ts';
 import { type Paint, plain, type Section, tableSection, wrap } from './typeset.ts';
 
 const MAX_POOLS = 6;
@@ -41,7 +41,7 @@ export function poolsSection(result: Result, paint: Paint, width: number): Secti
 
 /** A line for each figure of the stores that are replicated by a scheme. */
 export function storesSection(result: Result, paint: Paint): Section {
-  const figures = storeFigures(result, ' ');
+  const figures = storeRows(result, ' ');
   if (figures.length === 0) return [];
   const columns = ['Copies', 'mean', ...(result.runs.length > 1 ? ['95 % interval'] : [])];
   return tableSection(

@@ -1,6 +1,6 @@
 /** Repairs in the summary: what was waited for, then what was done. */
 import type { Result } from '../../measure/result.ts';
-import { actionsSentence, REPAIR_COLUMNS, repairRows } from '../repair-figures.ts';
+import { actionsSentence, REPAIR_COLUMNS, repairRows } from '../repair-table.ts';
 import { type Paint, type Section, tableSection, wrap } from './typeset.ts';
 
 export function repairSection({ summary: { repair } }: Result, paint: Paint, width: number): Section {

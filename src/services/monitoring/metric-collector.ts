@@ -3,7 +3,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { ANSWERED, MADE } from '../../kernel/observation-columns.ts';
+import { ANSWERED, INVOKED } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { isUpkeep } from '../../measure/steady-state-latencies.ts';
 import { longestWindow, watchesService } from './alert-watch.ts';
@@ -65,7 +65,7 @@ export function collectMetrics(
   trace.operations.take(({ count, subjects, changes, times, madeAt }) => {
     for (let row = 0; row < count; row++) {
       const change = changes[row];
-      if (change === MADE || times[row] < start) continue;
+      if (change === INVOKED || times[row] < start) continue;
       monitorOfCaller.get(subjects[row]).monitor?.count(change === ANSWERED, times[row] - madeAt[row]);
       if (change !== ANSWERED) disturb(times[row]);
     }

@@ -14,7 +14,7 @@ import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId, OperationObservation } from '../../kernel/observation.ts';
-import { ANSWERED, type Change, FAILED, MADE, UNKNOWN } from '../../kernel/observation-columns.ts';
+import { ANSWERED, type Change, FAILED, INVOKED, UNKNOWN } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { createArrivals } from '../../workload/arrivals/create-arrivals.ts';
 import { startClosedLoop, startProbe, startUnbrokenLoop } from '../../workload/call-loops.ts';
@@ -66,7 +66,7 @@ const ANY_USER = -1;
 const SERIAL_UNIT = 1_000_000;
 /** As records name what rows count. */
 const TYPES: Readonly<Record<Change, OperationObservation['type']>> = {
-  [MADE]: 'invoke',
+  [INVOKED]: 'invoke',
   [ANSWERED]: 'ok',
   [FAILED]: 'fail',
   [UNKNOWN]: 'info',
@@ -134,7 +134,7 @@ function installMachine(
     call.tag = operations.made;
     if (operations.recorded) living.call(call, record(user, probed ?? keyName(source.keys[row])));
     else {
-      operations.add(caller, MADE, kernel.now, kernel.now, user, undefined);
+      operations.add(caller, INVOKED, kernel.now, kernel.now, user, undefined);
       living.call(call, count);
     }
   }
@@ -179,7 +179,7 @@ function installMachine(
         reason,
         failure,
       });
-    publish(MADE, 1, undefined);
+    publish(INVOKED, 1, undefined);
     return (outcome, attempts, lost, _calledAt, _session, _tag, failure) => {
       publish(changeOf(outcome, lost), attempts, reasonOf(outcome), failure);
       completed?.(user);

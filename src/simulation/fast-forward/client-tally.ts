@@ -4,7 +4,7 @@ import { createHistogram, type Histogram } from '../../core/statistics/histogram
 import { toSeconds } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
 import type { FailureExample } from '../../kernel/extrapolation.ts';
-import { ANSWERED, type Caller, MADE, type OperationRows } from '../../kernel/observation-columns.ts';
+import { ANSWERED, type Caller, INVOKED, type OperationRows } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 
@@ -96,7 +96,7 @@ export class ClientCounter {
     trace.operations.take((rows) => {
       for (let i = 0; i < rows.count; i++) {
         const of = callers.get(rows.subjects[i]);
-        if (of !== null && rows.changes[i] !== MADE) this.count(of.known, of.latencies, rows, i);
+        if (of !== null && rows.changes[i] !== INVOKED) this.count(of.known, of.latencies, rows, i);
       }
     });
   }

@@ -6,7 +6,7 @@ import { STREAM_OPTIONS } from '../../cluster/network/stream.ts';
 import type { LinkSpec, Transport } from '../../cluster/topology.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
-import { underWay } from './waiting-time.ts';
+import { residualShare } from './waiting-time.ts';
 
 export interface Passage {
   readonly link: LinkSpec;
@@ -29,7 +29,7 @@ export function isLate({ link, transport, perSecond, lossesToNotice }: Passage, 
     // A call is lost with either of its messages.
     return tail + power(2 * link.loss, lossesToNotice);
   }
-  const late = latency.survival(limit) + underWay({ perSecond, time: latency }, limit);
+  const late = latency.survival(limit) + residualShare({ perSecond, time: latency }, limit);
   return link.loss > 0 ? late + isStalled(link, perSecond, limit) : late;
 }
 

@@ -14,7 +14,7 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { createDelayBounds, type DelayBound, type DelayBounds } from './delay-bound.ts';
 import { type CallingMachine, type MachineDemand, type Served, slowCpu } from './demand.ts';
 import { isLate } from './late-message.ts';
-import { underWay, waitsLonger } from './waiting-time.ts';
+import { residualShare, waitsLonger } from './waiting-time.ts';
 
 /** Late requests per second. `syncMax`: no sync takes longer, because longer ones are simulated. */
 export type LateRequests = (servers: Served, demand: MachineDemand, syncMax?: Micros) => number;
@@ -145,7 +145,7 @@ class RequestPaths {
         (time) => 2 * (write.survival(0.2 * time) + waitsLonger([{ perSecond, time: write }], 0.3 * time)),
       );
       const rest = bounds.of(disk, `rest/${perSecond}/${syncMax}`, (time) =>
-        time < syncMax ? underWay({ perSecond, time: fsync }, time) : 0,
+        time < syncMax ? residualShare({ perSecond, time: fsync }, time) : 0,
       );
       const own = bounds.of(disk, `own/${syncMax}`, (time) => (time < syncMax ? fsync.survival(time) : 0));
       return bounds.sum([writing, rest, own]);

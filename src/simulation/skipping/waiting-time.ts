@@ -27,7 +27,7 @@ const STEPS = 4;
  * An upper bound on λ · ∫ P(S > u) du from `from` onwards: the share of time in which the work in progress has more
  * than `from` remaining. Infinity if the integral does not appear to converge.
  */
-export function underWay({ perSecond, time }: Work, from: Micros): number {
+export function residualShare({ perSecond, time }: Work, from: Micros): number {
   if (perSecond === 0) return 0;
   // Nothing doubles from there; the integral is the mean.
   if (from <= 0) return (perSecond * time.mean) / SECOND;
@@ -74,7 +74,7 @@ export function waitsLonger(works: readonly Work[], limit: Micros): number {
   for (const count of TERMS) {
     for (; terms < count; terms++) overflow *= busy;
     let residual = 0;
-    for (const work of works) residual += underWay(work, limit / count);
+    for (const work of works) residual += residualShare(work, limit / count);
     best = Math.min(best, overflow + residual / (1 - busy));
   }
   return best;

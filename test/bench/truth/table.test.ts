@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Check } from '../../../bench/truth/check.ts';
 import { allChecks, NOT_YET } from '../../../bench/truth/checks/all-checks.ts';
-import { formatFigure } from '../../../bench/truth/format-figure.ts';
+import { formatValue } from '../../../bench/truth/format-value.ts';
 import { projectRoot } from '../../../bench/truth/project-root.ts';
 import { replaceBlock } from '../../../bench/truth/replace-block.ts';
 import { markdownTable } from '../../../bench/truth/table.ts';
@@ -74,7 +74,7 @@ describe('figures', () => {
     [0.9755859375, '0.9756'],
     [31.536, '31.54'],
     [0, '0'],
-  ])('%d is %s', (value, text) => expect(formatFigure(value)).toBe(text));
+  ])('%d is %s', (value, text) => expect(formatValue(value)).toBe(text));
 });
 
 describe('replaceBlock', () => {

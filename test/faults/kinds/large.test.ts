@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../../src/core/time.ts';
-import { strikeKind } from './strike-kind.ts';
+import { injectKind } from './inject-kind.ts';
 
 describe('outage', () => {
   it('takes a zone down at once, and brings it back', () => {
-    const { cluster, engine, observations } = strikeKind('outage', ['zone a']);
+    const { cluster, engine, observations } = injectKind('outage', ['zone a']);
     expect(cluster.calls).toEqual(['crash n1', 'crash n2']);
     expect(cluster.impairments()).toEqual([]);
     expect(observations[0]).toMatchObject({ description: 'outage of zone a', nodes: [0, 1, 6] });
@@ -13,7 +13,7 @@ describe('outage', () => {
   });
 
   it('can cut off its network, clients included', () => {
-    const { cluster, engine } = strikeKind('outage', ['zone a'], { network: true });
+    const { cluster, engine } = injectKind('outage', ['zone a'], { network: true });
     expect(cluster.blocked(6, 2)).toBe(true);
     expect(cluster.blocked(2, 6)).toBe(true);
     expect(cluster.blocked(7, 2)).toBe(false);
@@ -22,7 +22,7 @@ describe('outage', () => {
   });
 
   it('can spread the crashes; a heal in between drops those to come', () => {
-    const { cluster, engine, runFor } = strikeKind('outage', ['region eu'], { spread: 1000 });
+    const { cluster, engine, runFor } = injectKind('outage', ['region eu'], { spread: 1000 });
     runFor(500);
     const crashed = cluster.calls.length;
     expect(crashed).toBeGreaterThan(0);
@@ -32,13 +32,13 @@ describe('outage', () => {
     expect(cluster.calls).toHaveLength(2 * crashed);
     expect(cluster.state()).toMatchObject({ down: [] });
 
-    const whole = strikeKind('outage', ['region eu'], { spread: 1000 });
+    const whole = injectKind('outage', ['region eu'], { spread: 1000 });
     whole.runFor(1000);
     expect(whole.cluster.state()).toMatchObject({ down: [0, 1, 2, 3, 4] });
   });
 
   it('of a random zone says which', () => {
-    expect(strikeKind('outage', ['a random zone']).observations[0].description).toMatch(/^outage of zone [abcd]$/);
+    expect(injectKind('outage', ['a random zone']).observations[0].description).toMatch(/^outage of zone [abcd]$/);
   });
 });
 
@@ -46,7 +46,7 @@ describe('rolling-restart', () => {
   const parameters = { down: 5 * SECOND, gap: 10 * SECOND };
 
   it('restarts node after node and ends by itself', () => {
-    const { cluster, engine, runFor, observations } = strikeKind('rolling-restart', ['n1 and n2 and n3'], parameters);
+    const { cluster, engine, runFor, observations } = injectKind('rolling-restart', ['n1 and n2 and n3'], parameters);
     expect(cluster.calls).toEqual(['stop n1']);
     runFor(5 * SECOND);
     expect(cluster.calls).toEqual(['stop n1', 'restart n1']);
@@ -60,7 +60,7 @@ describe('rolling-restart', () => {
   });
 
   it('healed halfway, starts the node that is down and stops no other', () => {
-    const { cluster, engine, runFor } = strikeKind('rolling-restart', ['n1 and n2 and n3'], parameters);
+    const { cluster, engine, runFor } = injectKind('rolling-restart', ['n1 and n2 and n3'], parameters);
     runFor(16 * SECOND);
     engine.healAll();
     runFor(60 * SECOND);
@@ -71,7 +71,7 @@ describe('rolling-restart', () => {
 describe('bad-release', () => {
   it('slows node after node, as many as the share says, until rolled back', () => {
     const parameters = { restart: 2 * SECOND, gap: 8 * SECOND, factor: 4, share: 0.4 };
-    const { cluster, engine, runFor } = strikeKind('bad-release', ['nodes of store'], parameters);
+    const { cluster, engine, runFor } = injectKind('bad-release', ['nodes of store'], parameters);
     runFor(SECOND);
     expect(cluster.calls).toEqual(['stop n1']);
     runFor(9 * SECOND);
@@ -89,7 +89,7 @@ describe('bad-release', () => {
       restart: SECOND,
       uptime: { kind: 'constant', value: 3 * SECOND },
     } as const;
-    const { cluster, engine, runFor } = strikeKind('bad-release', ['n2'], parameters);
+    const { cluster, engine, runFor } = injectKind('bad-release', ['n2'], parameters);
     runFor(9.5 * SECOND);
     expect(cluster.calls).toEqual(['stop n2', 'restart n2', 'crash n2', 'restart n2', 'crash n2', 'restart n2']);
     runFor(12.5 * SECOND);

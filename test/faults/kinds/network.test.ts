@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { constantSpec } from '../../../src/core/distributions/distribution.ts';
 import { topology } from '../fake-world.ts';
-import { strikeKind } from './strike-kind.ts';
+import { injectKind } from './inject-kind.ts';
 
 const A = ['n1', 'n2', 'web@a'];
 const REST = ['n3', 'n4', 'n5', 'n6', 'web@b'];
@@ -42,7 +42,7 @@ describe('partitions', () => {
     ['isolate', ['leader of store'], between(['n1'], ALL), 'isolation of n1 (leader of store)'],
     ['isolate', ['n1 and n2'], between(['n1', 'n2'], ALL), 'isolation of n1 and n2'],
   ])('%s %j', (kind, targets, pairs, description) => {
-    const { blockedPairs, cluster, engine, observations } = strikeKind(kind, targets);
+    const { blockedPairs, cluster, engine, observations } = injectKind(kind, targets);
     expect(sorted(blockedPairs())).toEqual(sorted(pairs));
     expect(observations[0].description).toBe(description);
     engine.healAll();
@@ -50,18 +50,18 @@ describe('partitions', () => {
   });
 
   it('isolate can leave clients connected', () => {
-    const { blockedPairs } = strikeKind('isolate', ['n1'], { clients: false });
+    const { blockedPairs } = injectKind('isolate', ['n1'], { clients: false });
     expect(sorted(blockedPairs())).toEqual(sorted(between(['n1'], SERVERS)));
   });
 
   it('blocks each directed pair once', () => {
-    const { cluster } = strikeKind('isolate', ['all nodes']);
+    const { cluster } = injectKind('isolate', ['all nodes']);
     const pairs = cluster.impairments().flatMap(({ from, to }) => from.flatMap((a) => to.map((b) => `${a}→${b}`)));
     expect(new Set(pairs).size).toBe(pairs.length);
   });
 
   it('a bridge splits the other servers in half at random, and clients see everybody', () => {
-    const { blockedPairs } = strikeKind('bridge', ['n6']);
+    const { blockedPairs } = injectKind('bridge', ['n6']);
     const seen = (name: string): string[] => SERVERS.filter((other) => !blockedPairs().includes(`${name}→${other}`));
     expect(seen('n6')).toEqual(SERVERS);
     expect(seen('web@a')).toEqual(SERVERS);
@@ -70,7 +70,7 @@ describe('partitions', () => {
   });
 
   it('in a ring of majorities every server sees a majority, and no two the same', () => {
-    const { blockedPairs, cluster, engine } = strikeKind('majorities-ring', ['nodes of store']);
+    const { blockedPairs, cluster, engine } = injectKind('majorities-ring', ['nodes of store']);
     const replicas = SERVERS.slice(0, 5);
     const pairs = blockedPairs();
     const views = replicas.map((name) => replicas.filter((other) => !pairs.includes(`${name}→${other}`)));
@@ -82,7 +82,7 @@ describe('partitions', () => {
   });
 
   it('the nodes of a partition are those of the groups that were named', () => {
-    expect(strikeKind('partition', ['zone a', 'rest']).observations[0].nodes).toEqual([0, 1, 6]);
+    expect(injectKind('partition', ['zone a', 'rest']).observations[0].nodes).toEqual([0, 1, 6]);
   });
 });
 
@@ -98,33 +98,33 @@ describe('link faults', () => {
     ['bandwidth', { rate: 1000 }, { bandwidth: 1000 }],
     ['flap', {}, { blocked: true }],
   ])('%s %j', (kind, parameters, impairment) => {
-    const one = strikeKind(kind, ['n1 and n2'], parameters);
+    const one = injectKind(kind, ['n1 and n2'], parameters);
     for (const each of one.cluster.impairments()) expect(each).toMatchObject(impairment);
     const pairs = covered(one.cluster.impairments());
     expect(pairs.toSorted()).toEqual(sorted(between(['n1', 'n2'], ALL)));
     one.engine.healAll();
     expect(one.cluster.impairments()).toEqual([]);
 
-    const two = strikeKind(kind, ['zone a', 'n3'], parameters);
+    const two = injectKind(kind, ['zone a', 'n3'], parameters);
     expect(covered(two.cluster.impairments()).toSorted()).toEqual(sorted(between(A, ['n3'])));
 
     const asymmetric = { ...parameters, oneWay: true };
-    const sent = strikeKind(kind, ['n1'], asymmetric);
+    const sent = injectKind(kind, ['n1'], asymmetric);
     expect(covered(sent.cluster.impairments()).toSorted()).toEqual(sorted(oneWay(['n1'], ALL)));
-    const towards = strikeKind(kind, ['zone a', 'n3'], asymmetric);
+    const towards = injectKind(kind, ['zone a', 'n3'], asymmetric);
     expect(covered(towards.cluster.impairments()).toSorted()).toEqual(sorted(oneWay(A, ['n3'])));
   });
 
   it('tamper picks out single messages one way, of every kind unless one is named', () => {
-    const all = strikeKind('tamper', ['n1']);
+    const all = injectKind('tamper', ['n1']);
     expect(covered(all.cluster.impairments()).toSorted()).toEqual(sorted(oneWay(['n1'], ALL)));
     const messages = { action: 'drop', by: 0, skip: 0, count: 1 };
     expect(all.cluster.impairments()[0].messages).toEqual(messages);
     expect(all.observations[0].description).toBe('tampering (drop any message): n1 → everybody');
-    const mesh = strikeKind('tamper', ['n1 and n2']);
+    const mesh = injectKind('tamper', ['n1 and n2']);
     expect(covered(mesh.cluster.impairments()).toSorted()).toEqual(sorted(oneWay(['n1', 'n2'], ALL)));
 
-    const one = strikeKind('tamper', ['n1', 'zone b'], { messages: 'raft/x', action: 'hold', by: 300_000, skip: 2 });
+    const one = injectKind('tamper', ['n1', 'zone b'], { messages: 'raft/x', action: 'hold', by: 300_000, skip: 2 });
     expect(covered(one.cluster.impairments()).toSorted()).toEqual(sorted(oneWay(['n1'], ['n3', 'n4', 'web@b'])));
     const hold = { kind: 'raft/x', action: 'hold', by: 300_000, skip: 2, count: 1 };
     expect(one.cluster.impairments()[0].messages).toEqual(hold);
@@ -135,7 +135,7 @@ describe('link faults', () => {
   });
 
   it('flap is down for its share of every period, until healed', () => {
-    const { cluster, engine, runFor } = strikeKind('flap', ['n1', 'n2'], { period: 100, down: 0.3 });
+    const { cluster, engine, runFor } = injectKind('flap', ['n1', 'n2'], { period: 100, down: 0.3 });
     const downAt: boolean[] = [];
     for (let time = 5; time < 300; time += 10) {
       runFor(time);

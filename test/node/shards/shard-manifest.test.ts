@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readShard } from '../../../src/cli/sharding.ts';
 import {
-  commonWords,
+  commonArguments,
   readShardManifest,
   type ShardManifest,
-  whyNotWhole,
+  shardSetProblems,
   writeShardManifest,
 } from '../../../src/node/shards/shard-manifest.ts';
 
@@ -23,7 +23,7 @@ const shard = (folder: string, index: number, of: number, other: Partial<ShardMa
 
 describe('the shards of a call', () => {
   it('are whole in any order', () => {
-    expect(whyNotWhole([shard('b', 2, 2), shard('a', 1, 2)], BUILD)).toEqual([]);
+    expect(shardSetProblems([shard('b', 2, 2), shard('a', 1, 2)], BUILD)).toEqual([]);
   });
 
   it.each([
@@ -55,7 +55,7 @@ describe('the shards of a call', () => {
       /^b was written by fivenines 1 \(engine f\), .* again with npx fivenines run a\.yaml --shard 2\/2 --out b --resume$/,
     ],
   ])('are told where they are %s', (_, shards, message) => {
-    expect(whyNotWhole(shards, BUILD).join('\n')).toMatch(message);
+    expect(shardSetProblems(shards, BUILD).join('\n')).toMatch(message);
   });
 });
 
@@ -76,7 +76,7 @@ describe('the note of a shard', () => {
 
   it('has the words that all shards have in common', () => {
     const words = 'run a.yaml --shard 1/2 --out=x --set out=3 --resume --jobs 4 --runs 9 --resume true --out y';
-    expect(commonWords(words.split(' '))).toEqual('run a.yaml --set out=3 --runs 9'.split(' '));
+    expect(commonArguments(words.split(' '))).toEqual('run a.yaml --set out=3 --runs 9'.split(' '));
   });
 });
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { createDistribution } from '../../../src/core/distributions/create-distribution.ts';
 import { exp } from '../../../src/core/maths/exp.ts';
-import { sumExceeds, underWay, utilization, waitsLonger } from '../../../src/simulation/skipping/waiting-time.ts';
+import { residualShare, sumExceeds, utilization, waitsLonger } from '../../../src/simulation/skipping/waiting-time.ts';
 
 const exponential = createDistribution({ kind: 'exponential', mean: 1000 });
 
@@ -24,7 +24,7 @@ describe('waiting for a server', () => {
 
   it('adds up what is under way: ρ · P(residual > t), within the width of its steps', () => {
     const exact = 0.1 * exp(-3);
-    const bound = underWay({ perSecond: 100, time: exponential }, 3000);
+    const bound = residualShare({ perSecond: 100, time: exponential }, 3000);
     expect(bound).toBeGreaterThanOrEqual(exact);
     expect(bound).toBeLessThan(2 * exact);
   });
@@ -44,16 +44,16 @@ describe('waiting for a server', () => {
 
   it('is under way at all for the share of time that is worked', () => {
     const works = [{ perSecond: 100, time: exponential }];
-    expect(underWay(works[0], 0)).toBeCloseTo(utilization(works), 12);
+    expect(residualShare(works[0], 0)).toBeCloseTo(utilization(works), 12);
   });
 
   it('knows no bound for tails whose integral does not end', () => {
     const pareto = createDistribution({ kind: 'pareto', scale: 1000, shape: 1.01 });
-    expect(underWay({ perSecond: 1, time: pareto }, 1000)).toBe(Number.POSITIVE_INFINITY);
+    expect(residualShare({ perSecond: 1, time: pareto }, 1000)).toBe(Number.POSITIVE_INFINITY);
   });
 
   it('is nothing where nothing comes', () => {
-    expect(underWay({ perSecond: 0, time: exponential }, 1)).toBe(0);
+    expect(residualShare({ perSecond: 0, time: exponential }, 1)).toBe(0);
     expect(waitsLonger([{ perSecond: 0, time: exponential }], 1)).toBe(0);
   });
 });

@@ -1,6 +1,6 @@
 import { NAME_LIMIT, WIDTH } from '../../charts/layout.ts';
 import { INK } from '../../theme.ts';
-import { figureExpression, param, type Spec, TITLES, TOOLTIP, WORDS } from './parts.ts';
+import { param, type Spec, TITLES, TOOLTIP, valueExpression, WORDS } from './parts.ts';
 
 const HEAT = ['rgba(11,121,191,0.06)', 'rgba(11,121,191,0.75)'];
 
@@ -29,7 +29,7 @@ export function heat(log: boolean): Spec {
             field: 'mean',
             type: 'quantitative',
             scale: { type: log ? 'log' : 'linear', domain: { expr: 'domain' }, range: HEAT, interpolate: 'rgb' },
-            legend: { title: null, gradientLength: 200, labelExpr: figureExpression('datum.value', 'unit') },
+            legend: { title: null, gradientLength: 200, labelExpr: valueExpression('datum.value', 'unit') },
           },
         },
       },

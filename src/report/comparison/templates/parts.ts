@@ -12,9 +12,9 @@ export const TICK_COUNT = { expr: 'ceil(min(width, 640) / 90)' };
 
 /** Text for tooltips and labels. */
 export const WORDS = [
-  { calculate: figureExpression('datum.mean', 'unit'), as: 'mean_text' },
+  { calculate: valueExpression('datum.mean', 'unit'), as: 'mean_text' },
   {
-    calculate: `isValid(datum.low) && isValid(datum.high) ? ${figureExpression('datum.low', 'unit')} + ' … ' + ${figureExpression('datum.high', 'unit')} : ''`,
+    calculate: `isValid(datum.low) && isValid(datum.high) ? ${valueExpression('datum.low', 'unit')} + ' … ' + ${valueExpression('datum.high', 'unit')} : ''`,
     as: 'interval_text',
   },
 ];
@@ -27,7 +27,7 @@ export const TOOLTIP = {
  * Vega expressions that write a figure in its unit, as `formatFigure` does: `12.3 ms`, `99.987 %`, `1,234/s`. `value`,
  * `unit`: expressions. Three digits; of shares above one half, three of what is missing to 100 %.
  */
-export function figureExpression(value: string, unit: string): string {
+export function valueExpression(value: string, unit: string): string {
   const v = `(${value})`;
   const a = `abs${v}`;
   const seconds = [
@@ -59,13 +59,13 @@ export function figureExpression(value: string, unit: string): string {
 /** Of a difference, as `formatDifference` does: with its sign, and of shares in percentage points. */
 export function differenceExpression(value: string, unit: string): string {
   const size = `abs(${value})`;
-  const text = `(${unit} == 'share' ? format(100 * ${size}, '.3~r') + ' pp' : ${figureExpression(size, unit)})`;
+  const text = `(${unit} == 'share' ? format(100 * ${size}, '.3~r') + ' pp' : ${valueExpression(size, unit)})`;
   return `((${value}) < 0 ? '−' : (${value}) > 0 ? '+' : '') + ${text}`;
 }
 
 /** Of ticks, which are round in tens: no digit is lost, and sizes have decimal units. */
 export function tickExpression(unit: string): string {
-  const text = figureExpression('datum.value', unit);
+  const text = valueExpression('datum.value', unit);
   const size = `replace(format(datum.value, '.3~s'), /([kMGTP]?)$/, ' $1B')`;
   return `(${unit} == 'share' ? format(100 * datum.value, '.9~f') + ' %' : ${unit} == 'bytes' ? ${size} : ${text})`;
 }

@@ -1,7 +1,6 @@
 import { WIDTH } from '../../charts/layout.ts';
 import { CATEGORY_COLOURS, INK } from '../../theme.ts';
 import {
-  figureExpression,
   param,
   SCALE_OF,
   type Spec,
@@ -9,6 +8,7 @@ import {
   TITLES,
   tickExpression,
   ticksExpression,
+  valueExpression,
 } from './parts.ts';
 
 /** Two figures of each variant against each other; the line joins those that none is better than in both. */
@@ -40,8 +40,8 @@ export function tradeOff(overLog: boolean, log: boolean): Spec {
     width: WIDTH,
     height: 340,
     transform: [
-      { calculate: figureExpression('datum.x', 'x_unit'), as: 'x_label' },
-      { calculate: figureExpression('datum.y', 'unit'), as: 'y_label' },
+      { calculate: valueExpression('datum.x', 'x_unit'), as: 'x_label' },
+      { calculate: valueExpression('datum.y', 'unit'), as: 'y_label' },
     ],
     layer: [
       {

@@ -23,13 +23,13 @@ export const hedgeOf = (flight: CallHandle): Attempt => flight + SIZE / 2;
  * The phases of a call: its slot is free; requests are in flight; it waits for its next attempt; it waits to learn that
  * nothing was sent.
  */
-export const OVER = 0;
+export const FREE = 0;
 export const ATTEMPTING = 1;
 export const BACKING_OFF = 2;
 export const REFUSED = 3;
 
 /** The `number` of a hedge that its call has not yet had the chance to send. */
-export const NOT_YET = -1;
+export const NOT_HEDGED_YET = -1;
 
 /** Times are machine time, except `calledAt`. */
 export class CallFields {
@@ -115,7 +115,7 @@ export class InFlightCalls {
     const { fields } = this;
     // Mostly it is the same, and to write an object costs more than to compare it.
     if (this.done[slotOf(flight)] !== done) this.done[slotOf(flight)] = done;
-    fields.number[hedgeOf(flight)] = NOT_YET;
+    fields.number[hedgeOf(flight)] = NOT_HEDGED_YET;
     fields.sent[flight] = 0;
     fields.tries[flight] = 0;
     fields.lost[flight] = 0;
@@ -144,7 +144,7 @@ export class InFlightCalls {
 
   /** Frees the record of a call that has ended and has no request in flight. */
   giveBack(flight: CallHandle): void {
-    this.fields.phase[flight] = OVER;
+    this.fields.phase[flight] = FREE;
     this.free.push(flight);
   }
 

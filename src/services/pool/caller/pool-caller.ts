@@ -47,10 +47,10 @@ import {
   BACKING_OFF,
   type CallHandle,
   callInSlot,
+  FREE,
   hedgeOf,
   InFlightCalls,
-  NOT_YET,
-  OVER,
+  NOT_HEDGED_YET,
   REFUSED,
   slotOf,
 } from './in-flight-calls.ts';
@@ -230,7 +230,7 @@ export class PoolCaller implements Process {
   }
 
   private mayHedge(flight: CallHandle): boolean {
-    return this.hedgeBudget !== undefined && this.flights.fields.number[hedgeOf(flight)] === NOT_YET;
+    return this.hedgeBudget !== undefined && this.flights.fields.number[hedgeOf(flight)] === NOT_HEDGED_YET;
   }
 
   private isUnderWay(attempt: Attempt): boolean {
@@ -255,7 +255,7 @@ export class PoolCaller implements Process {
     const { fields, done } = this.flights;
     if (slot >= done.length) return;
     const flight = callInSlot(slot);
-    if (fields.call[flight] !== call || fields.phase[flight] === OVER) return;
+    if (fields.call[flight] !== call || fields.phase[flight] === FREE) return;
     const answered = fields.number[flight] === attempt ? flight : hedgeOf(flight);
     if (!this.isUnderWay(answered) || fields.number[answered] !== attempt) return;
     const now = this.environment.now();

@@ -1,6 +1,6 @@
 import { parse, View } from 'vega';
 import { expect, it } from 'vitest';
-import { figureExpression, tickExpression } from '../../../src/report/comparison/templates/parts.ts';
+import { tickExpression, valueExpression } from '../../../src/report/comparison/templates/parts.ts';
 import { formatFigure } from '../../../src/report/format.ts';
 
 const evaluate = (expression: string): unknown =>
@@ -11,7 +11,7 @@ it.each([
   ['seconds', [0, 0.000_25, 0.0421, 1.5, 90]],
 ] as const)('charts write %s as tables do', (unit, values) => {
   for (const value of values)
-    expect(evaluate(figureExpression(`${value}`, `'${unit}'`))).toBe(formatFigure(unit, value));
+    expect(evaluate(valueExpression(`${value}`, `'${unit}'`))).toBe(formatFigure(unit, value));
 });
 
 it('ticks of sizes are as round as they lie', () => {

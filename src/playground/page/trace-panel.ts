@@ -8,7 +8,7 @@ import type { Show } from './show.ts';
 import { PROBABILITY_EVENTS_MAX } from './violation-probability.ts';
 
 /** Renders the annotated trace. A click on a line seeks to its event. */
-export function story(show: Show): TemplateResult {
+export function tracePanel(show: Show): TemplateResult {
   const told = show.told();
   const { event } = show.moment;
   const present = told.findLastIndex((line) => line.event <= event);

@@ -3,7 +3,7 @@ const DIGITS = 4;
 /** Shares this close to 1 are distinguished by their distance from 1. */
 const NEARLY_ONE = 0.99;
 
-export function formatFigure(value: number): string {
+export function formatValue(value: number): string {
   if (Number.isInteger(value)) return String(value);
   if (value > NEARLY_ONE && value < 1) return trimmed(value.toFixed(decimalsOf(1 - value)));
   return trimmed(value.toFixed(decimalsOf(Math.abs(value))));

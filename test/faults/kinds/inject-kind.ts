@@ -4,9 +4,9 @@ import { type FaultEngine, scheduleFaults } from '../../../src/faults/schedule-f
 import { createFakeWorld, type FakeWorld, topology } from '../fake-world.ts';
 import { faultSpec } from '../fault-spec.ts';
 
-export const STRUCK_AT = 1000;
+export const INJECTED_AT = 1000;
 
-export interface Struck extends FakeWorld {
+export interface Injected extends FakeWorld {
   readonly engine: FaultEngine;
   /** Runs until so long after the strike. */
   runFor(time: number): void;
@@ -14,15 +14,15 @@ export interface Struck extends FakeWorld {
   blockedPairs(): string[];
 }
 
-export function strikeKind(kind: string, targets: readonly string[], parameters: ParameterValues = {}): Struck {
+export function injectKind(kind: string, targets: readonly string[], parameters: ParameterValues = {}): Injected {
   const world = createFakeWorld();
   const engine = scheduleFaults(world, [faultSpec(kind, targets, { parameters })], 0, 1e9);
-  world.kernel.run(STRUCK_AT);
+  world.kernel.run(INJECTED_AT);
   return {
     ...world,
     engine,
     runFor(time) {
-      world.kernel.run(STRUCK_AT + time);
+      world.kernel.run(INJECTED_AT + time);
     },
     blockedPairs: () =>
       topology.nodes.flatMap((from) =>

@@ -10,7 +10,7 @@ const mean = (times: Quantiles | undefined): string =>
 /**
  * Each row has the name, firings per week, precision, recall, and times to detect and to reset. Empty without alerts.
  */
-export function alertFigures({ summary: { alerts } }: Result, separator?: string): string[][] {
+export function alertRows({ summary: { alerts } }: Result, separator?: string): string[][] {
   if (alerts === undefined) return [];
   const rowOf = (name: string, { perWeek, precision, recall, timeToDetect, timeToReset }: AlertSummary): string[] => [
     name,

@@ -7,7 +7,7 @@ import { formatCount, formatFigure } from './format.ts';
  * Each row has the store, the metric, its mean over runs and, with several runs, its interval. A single store is not
  * named. Stores with consensus have no rows: they lose no writes, or else the report begins with that violation.
  */
-export function storeFigures(result: Result, separator?: string): (readonly string[])[] {
+export function storeRows(result: Result, separator?: string): (readonly string[])[] {
   const stores = Object.entries(result.summary.stores ?? {}).filter(([, figures]) => 'singleCopySeconds' in figures);
   return stores.flatMap(([store, figures]) =>
     Object.entries(figures).map(([name, { mean, ci95 }]) => {

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { assembleComparison, type ComparisonContext } from '../../../src/compare/assemble-comparison.ts';
 import type { Comparison } from '../../../src/compare/comparison.ts';
 import { drawConclusion } from '../../../src/compare/conclusions.ts';
-import { answerSentence } from '../../../src/report/comparison/answer-sentence.ts';
 import { defaultMetric } from '../../../src/report/comparison/default-view.ts';
+import { answerSentence } from '../../../src/report/comparison/headline.ts';
 import { missedSentences } from '../../../src/report/comparison/messages.ts';
 
 const P99 = 'latency.web.call.p99';

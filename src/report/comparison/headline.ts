@@ -6,7 +6,7 @@
 import type { Comparison, MetricInfo, PairedDifference } from '../../compare/comparison.ts';
 import { type Conclusion, drawConclusions } from '../../compare/conclusions.ts';
 import { UNBROKEN } from '../../compare/judge-expectations.ts';
-import { changeSentence } from '../changes/change-sentence.ts';
+import { changeSentence } from '../changes/change-headline.ts';
 import { formatCount, formatFigure, formatSpread } from '../format.ts';
 import { plain } from '../text/typeset.ts';
 
