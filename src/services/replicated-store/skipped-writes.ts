@@ -59,9 +59,9 @@ export function createWriteSkipper(
     shards.forEach((shard, number) => {
       const count = writes.count * ofShards[number];
       const replicas = scheme === undefined ? [] : schemeReplicasOf(cluster, shard);
-      if (isNewSkip) for (const replica of replicas) replica?.skipped?.(length);
+      const { lastIndex: index = 0, commitIndex = 0 } = shard.status(shard.leader() ?? -1) ?? {};
+      if (isNewSkip) for (const replica of replicas) replica?.skipped?.(length, commitIndex);
       if (count === 0) return;
-      const index = shard.status(shard.leader() ?? -1)?.lastIndex ?? 0;
       shard.skippedUpdates.add(index, { ...writes, count });
       // A store with a replication scheme has a single shard.
       if (drawn.length > 0) scheme?.writeKeys?.(replicas, drawn, length, random);

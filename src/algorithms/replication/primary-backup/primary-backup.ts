@@ -71,9 +71,9 @@ function createPrimaryBackup(
     awaiting: (name = String) => replica.awaiting(name),
     status: () => statusOf(group, store.committed(), store.log.last.index),
     quiescence: (alive) => replica.quiescence(alive),
-    skipped() {
+    skipped(_, committed) {
       // The beacons of the skipped time would have brought the commit index.
-      if (!group.isFirst()) backup.commitUpTo(store.log.last.index);
+      if (!group.isFirst()) backup.commitUpTo(committed);
     },
     state: {
       group: group.state,
