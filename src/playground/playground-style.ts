@@ -134,8 +134,8 @@ button[disabled] { opacity: 0.4; cursor: default; text-decoration: none; }
 .lines .fault span, .lines .machine span { color: var(--bad); }
 .lines .broken span { color: var(--bad); font-weight: 650; }
 .lines .to-come span { opacity: 0.8; }
-.machines { list-style: none; margin: 0 0 1.4rem; padding: 0; font-size: 0.875rem; border-top: 1px solid var(--line); }
-.machines li { display: grid; grid-template-columns: 2.6rem 8.2rem minmax(0, 1fr); align-items: center; gap: 0 0.5rem; padding: 0.28rem 0.4rem; border-bottom: 1px solid var(--line); }
+.machines { display: grid; grid-template-columns: minmax(3rem, max-content) 8.2rem minmax(0, 1fr); column-gap: 0.5rem; list-style: none; margin: 0 0 1.4rem; padding: 0; font-size: 0.875rem; border-top: 1px solid var(--line); }
+.machines li { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; align-items: center; gap: 0 0.5rem; padding: 0.28rem 0.4rem; border-bottom: 1px solid var(--line); }
 .machines button { padding: 0; text-align: left; font-weight: 560; }
 .machines .is { white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
 .machines .waits { grid-column: 2 / -1; min-height: 1.3em; font-size: 0.75rem; line-height: 1.3; color: var(--quiet); }

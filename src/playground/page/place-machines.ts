@@ -41,7 +41,11 @@ export function placeMachines({ machines }: Pick<RunLayout, 'machines'>): Machin
   const ring = servers.length === 1 ? 0 : RING;
   // One of an odd number stands on top. An even number stands on its side, so that none is close to who calls from below.
   const start = -Math.PI / 2 + (servers.length % 2 === 0 && zones.length === 1 ? step / 2 : 0);
-  const angles = servers.map(({ zone }, i) => start + step * (i + gap * zones.indexOf(zone)));
+  // The nodes of one service alternate between zones, so the layout's order is not that of the circle.
+  const byZone = new Map(
+    zones.flatMap((zone) => servers.filter((each) => each.zone === zone)).map((each, i) => [each, i]),
+  );
+  const angles = servers.map((each) => start + step * ((byZone.get(each) ?? 0) + gap * zones.indexOf(each.zone)));
   let server = 0;
   let other = 0;
   return {
