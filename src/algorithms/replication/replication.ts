@@ -125,7 +125,7 @@ export interface SchemeReplica<M extends Message = Message, R = unknown>
    */
   leave?(): void;
   /** This much simulated time was skipped, during which the replica's clocks and timers were stopped. */
-  skipped?(length: Micros): void;
+  skipped?(length: Micros, committed: number): void;
 }
 
 /** The registry entry of a replication scheme. */
