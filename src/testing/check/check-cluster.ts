@@ -16,7 +16,7 @@ import { findCounterexample } from './find-counterexample.ts';
  * `protocol` is registered under its name, replacing any protocol of that name.
  *
  * @example
- * it('keeps its promises', () => checkCluster(myProtocol, { numRuns: 2000, plugin: './my-protocol.js' }));
+ * it('keeps its guarantees', () => checkCluster(myProtocol, { numRuns: 2000, plugin: './my-protocol.js' }));
  */
 export function checkCluster(protocol: StoreAlgorithm, options: ClusterCheckOptions = {}): void {
   const found = findCounterexample(protocol, options);

@@ -43,7 +43,7 @@ const services = fc
  * - `repeatability`: the same metrics give the same result.
  *
  * @example
- * it('keeps the laws of alerting rules', () => checkAlertingRule(fewServers, { options: { fewServers: [1, 3] } }));
+ * it('conforms', () => checkAlertingRule(fewServers, { options: { fewServers: [1, 3] } }));
  */
 export function checkAlertingRule(rule: AlertingRule, options: ConformanceOptions = {}): void {
   const values = optionValues(rule.options, options.options);

@@ -55,7 +55,7 @@ type Looks = typeof looks extends fc.Arbitrary<infer T> ? T : never;
  * - `caution`: the instance count does not change while no metric arrives.
  *
  * @example
- * it('keeps the laws of autoscalers', () => checkAutoscaler(squareRootStaffing));
+ * it('conforms', () => checkAutoscaler(squareRootStaffing));
  */
 export function checkAutoscaler(algorithm: AutoscalingAlgorithm, options: ConformanceOptions = {}): void {
   const values = optionValues(algorithm.options, options.options).filter(

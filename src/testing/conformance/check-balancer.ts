@@ -53,7 +53,7 @@ const steps = fc.array(
  * - `reachability`: the only remaining backend is always found, and no backend is starved among equal ones.
  *
  * @example
- * it('keeps the laws of balancers', () => checkBalancer(withMemory));
+ * it('conforms', () => checkBalancer(withMemory));
  */
 export function checkBalancer(algorithm: BalancingAlgorithm, options: ConformanceOptions = {}): void {
   const cases = [

@@ -75,7 +75,7 @@ interface Told {
  * - `repeatability`: the same calls and responses give the same requests.
  *
  * @example
- * it('keeps the laws of client libraries', () => checkClientLibrary(anyReplica));
+ * it('conforms', () => checkClientLibrary(anyReplica));
  */
 export function checkClientLibrary(library: ClientLibrary, options: ConformanceOptions = {}): void {
   const values = optionValues(library.options, options.options);

@@ -58,7 +58,7 @@ const troubles = fc.array(
  * - `repeatability`: the same seed gives the same run.
  *
  * @example
- * it('keeps the laws of failure detectors', () => checkDetector(heartbeatsInARing));
+ * it('conforms', () => checkDetector(heartbeatsInARing));
  */
 export function checkDetector(algorithm: DetectionAlgorithm, options: ConformanceOptions = {}): void {
   const scenario = plainScenario();

@@ -65,7 +65,7 @@ const troubles = (...kinds: readonly string[]): fc.Arbitrary<readonly Trouble[]>
  * - `repeatability`: the same seed gives the same run.
  *
  * @example
- * it('keeps the laws of election recipes', () => checkElection(bully));
+ * it('conforms', () => checkElection(bully));
  */
 export function checkElection(recipe: ElectionRecipe, options: ConformanceOptions = {}): void {
   const scenario = plainScenario();

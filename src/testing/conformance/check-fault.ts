@@ -37,7 +37,7 @@ const RUNS = 20;
  * - `cause`: the downtime that the fault causes is attributed to a known cause.
  *
  * @example
- * it('keeps the laws of faults', () => checkFault(raidRebuild));
+ * it('conforms', () => checkFault(raidRebuild));
  */
 export const checkFault = (kind: FaultKind, options: Omit<ConformanceOptions, 'options'> = {}): void =>
   withFault(kind, () => runConformanceTests(kind.name, lawsOf(kind), { numRuns: RUNS, ...options }));

@@ -19,7 +19,7 @@ const RUNS = 50;
  * - `restraint`: a run is the same with and without the invariant.
  *
  * @example
- * it('keeps the laws of invariants', () => checkInvariant(realTimeOrder));
+ * it('conforms', () => checkInvariant(realTimeOrder));
  */
 export function checkInvariant(invariant: Invariant, options: Omit<ConformanceOptions, 'options'> = {}): void {
   const { name } = invariant;

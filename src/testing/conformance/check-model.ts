@@ -33,7 +33,7 @@ interface Call {
  * States that are mutated in place, or are not plain data, fail both tests.
  *
  * @example
- * it('keeps the laws of models', () => checkModel(stack));
+ * it('conforms', () => checkModel(stack));
  */
 export function checkModel<State extends HistoryValue>(
   specification: SequentialSpecification<State>,

@@ -56,7 +56,7 @@ interface Repaired {
  * - `repeatability`: the same seed gives the same run.
  *
  * @example
- * it('keeps the laws of repair actions', () => checkRepairAction(reimage, { options: { takes: [constantSpec(60e6)] } }));
+ * it('conforms', () => checkRepairAction(reimage, { options: { takes: [constantSpec(60e6)] } }));
  */
 export function checkRepairAction(action: RepairAction, options: ConformanceOptions = {}): void {
   const scenario = plainScenario();

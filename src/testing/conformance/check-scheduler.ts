@@ -53,7 +53,7 @@ const steps = fc.array(
  * - `repeatability`: the same random numbers give the same steps.
  *
  * @example
- * it('keeps the laws of schedulers', () => checkScheduler(alignment));
+ * it('conforms', () => checkScheduler(alignment));
  */
 export function checkScheduler(algorithm: SchedulingAlgorithm, options: ConformanceOptions = {}): void {
   const values = optionValues(algorithm.options, options.options);

@@ -42,7 +42,7 @@ const calls = fc.array(
  * - `repeatability`: the same commands give the same responses.
  *
  * @example
- * it('keeps the laws of state machines', () => checkStateMachine(sortedRows));
+ * it('conforms', () => checkStateMachine(sortedRows));
  */
 export function checkStateMachine<State extends MachineState, Snapshot>(
   machine: ReplicatedStateMachine<State, Snapshot>,
