@@ -38,6 +38,25 @@ export function settings(pairs: readonly string[]): [path: string, value: string
   });
 }
 
+export const FAST_FORWARD_OPTION = {
+  'fast-forward': {
+    boolean: true,
+    describe:
+      'Extrapolate the steady periods of busy services in a run of any length, or never (--no-fast-forward) [in long runs]',
+  },
+} as const;
+
+/** The overrides of `--set`, and the one that `--fast-forward` stands for. */
+export function overridesOf({
+  set,
+  fastForward,
+}: {
+  set: readonly string[];
+  fastForward?: boolean;
+}): [path: string, value: string][] {
+  return settings(fastForward === undefined ? set : [...set, `fastForward=${fastForward ? 'always' : 'never'}`]);
+}
+
 export const SET_OPTION = {
   set: {
     array: true,

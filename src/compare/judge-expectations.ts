@@ -18,7 +18,7 @@ export const UNBROKEN: Expectation = {
 
 /** Counted over all runs. */
 const TOTAL =
-  /^(incidents|violations|errors\b.*|(virtual|skipped)Seconds|downtime\..*(seconds|incidents)|(failover|latency|availability|lostRequests)\..*(count|unanswered|simulated|attempted|ok|failed|unknown))$/;
+  /^(incidents|violations|errors\b.*|(virtual|skipped|extrapolated)Seconds|downtime\..*(seconds|incidents)|(failover|latency|availability|lostRequests)\..*(count|unanswered|simulated|attempted|ok|failed|unknown))$/;
 const LARGEST = /^(failover|latency)\..*max$/;
 
 /** Leaves out the expectations about metrics that not every variant has. `estimates` is by variant. */

@@ -35,7 +35,7 @@ const MEANINGS: readonly (readonly [pattern: RegExp, meaning: MetricMeaning])[] 
   [/^(incidents|violations|errors)$/, means('count', 'lower')],
   [/^cost\./, means('money', 'lower')],
   [/^errors\./, means('count', 'lower')],
-  [/^(virtual|skipped)Seconds$/, means('seconds', 'neither')],
+  [/^(virtual|skipped|extrapolated)Seconds$/, means('seconds', 'neither')],
 ];
 
 const figureOf = (name: string, known: Readonly<Record<string, MetricMeaning>>): MetricMeaning | undefined => {

@@ -20,7 +20,7 @@
  * | `downtime.seconds`, `downtime.<cause>.seconds`, `.share`, `.incidents` | over all runs; causes with hyphens (`loss-of-quorum`) |
  * | `cost.perYear` | US dollars for all machines; see `simulation/system-cost.ts` |
  * | `downtime.service.…`, `downtime.source.…`, `lostRequests.…`, `services.…` | see `causes/cause-metrics.ts` |
- * | `incidents`, `violations`, `errors`, `errors.<reason>`, `virtualSeconds`, `skippedSeconds` | over all runs |
+ * | `incidents`, `violations`, `errors`, `errors.<reason>`, `virtualSeconds`, `skippedSeconds`, `extrapolatedSeconds` | over all runs |
  * | `rareEvents.<figure>`, `rareEvents.<cause>.<figure>` | `unavailability`, `unavailability.ci95.lo`, `.hi`, `.relativeError`, `nines`, `downtimeSecondsPerYear`, `incidentsPerYear`; a cause never seen has none |
  *
  * What each is measured in and which way is better: `metricInfo`. Latency without a single answer has no quantile; a run without failovers has failovers of 0 s.
@@ -94,7 +94,8 @@ export function metricsOf(summary: Summary): ReadonlyMap<string, number> {
       addRareEvents(metrics, `rareEvents.${row.cause.replaceAll(' ', '-')}`, row);
     }
   }
-  const { incidents, violations, virtualSeconds, skippedSeconds } = summary;
+  const { incidents, violations, virtualSeconds, skippedSeconds, fastForward } = summary;
+  metrics.set('extrapolatedSeconds', fastForward?.extrapolatedSeconds ?? 0);
   for (const [name, value] of Object.entries({ incidents, violations, virtualSeconds, skippedSeconds })) {
     metrics.set(name, value);
   }

@@ -93,6 +93,7 @@ export function momentOfInterest({ runs, violations }: Result, seed: number): Mi
   const run = runs.find((one) => one.seed === seed);
   const seconds = violations.find((violation) => violation.seed === seed)?.atSeconds ?? run?.incidents[0]?.startSeconds;
   if (run === undefined || seconds === undefined) return undefined;
-  const eventsPerSecond = run.events / Math.max(run.virtualSeconds - run.skippedSeconds, 1);
+  const simulated = run.virtualSeconds - run.skippedSeconds - (run.fastForward?.extrapolatedSeconds ?? 0);
+  const eventsPerSecond = run.events / Math.max(simulated, 1);
   return seconds * eventsPerSecond > WITHIN_REACH ? undefined : Math.round(seconds * SECOND);
 }

@@ -1,6 +1,8 @@
 /** The sentences that explain why an availability has no confidence interval. */
+
 import { INCIDENTS_MIN } from '../measure/intervals/observed-interval.ts';
 import type { AvailabilityEstimate, PrecisionOutcome, Result, Summary, UnvisitedState } from '../measure/result.ts';
+import { extrapolationSentences } from './fast-forward-messages.ts';
 import { formatAvailability, formatCount, formatNines, formatRare } from './format.ts';
 
 type Shortcomings = Pick<AvailabilityEstimate, 'withheld' | 'unvisitedStates' | 'corrected'>;
@@ -54,6 +56,9 @@ export interface IntervalNote {
 /** What belongs next to the availabilities of a result. */
 export const intervalNotes = ({ summary, precision, runs }: Result): IntervalNote[] => [
   ...withheldNotes(summary),
+  ...(summary.fastForward === undefined ? [] : [extrapolationSentences(summary).join(' ')])
+    .filter((text) => text !== '')
+    .map((text) => ({ text, isWarning: false })),
   ...(precision === undefined ? [] : [precisionNote(precision, runs.length)]),
 ];
 

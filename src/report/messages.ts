@@ -1,14 +1,16 @@
 /** What there is to say about a result beside its figures, for the page and the terminal. */
+
 import { formatShare } from '../core/units/format-quantity.ts';
 import type { PoolSummary } from '../measure/pools/pool-result.ts';
 import { EFFECTIVE_CYCLES_MIN } from '../measure/rare-events/estimate-rare-events.ts';
 import type { RareEventsSummary, RareEventsWarning } from '../measure/rare-events/rare-events-summary.ts';
 import type { LoadSummary, RepairPhases, Result, Summary } from '../measure/result.ts';
+import { extrapolationClause } from './fast-forward-messages.ts';
 import { formatCount, formatRate, formatSeconds } from './format.ts';
 
 /** How much calendar a result stands on, and how much of it was skipped: one honest sentence. */
 export function coverageSentence(result: Result): string {
-  const { virtualSeconds, skippedSeconds } = result.summary;
+  const { virtualSeconds, skippedSeconds, fastForward } = result.summary;
   const runs = result.runs.length;
   const events = result.runs.reduce((sum, run) => sum + run.events, 0);
   const each = result.scenario.durationSeconds;
@@ -23,7 +25,8 @@ export function coverageSentence(result: Result): string {
     skippedSeconds > 0
       ? `${formatShare(skippedSeconds / virtualSeconds)} of it skipped while the cluster was idle`
       : 'none of it skipped';
-  return `${covered}; ${skipped}; ${formatCount(events)} events.${stopped}`;
+  const passed = fastForward === undefined ? skipped : extrapolationClause(fastForward, virtualSeconds);
+  return `${covered}; ${passed}; ${formatCount(events)} events.${stopped}`;
 }
 
 const MAX_ZONES = 3;

@@ -35,13 +35,14 @@ import { EXIT, type ExitCode, explainFailure, interruptSignal, UsageError } from
 import { reportJournaledRuns } from '../journal-notices.ts';
 import {
   choices,
+  FAST_FORWARD_OPTION,
   last,
   loadNamedPlugins,
+  overridesOf,
   PAGE_OPTION,
   PLUGIN_OPTION,
   type PluginArguments,
   SET_OPTION,
-  settings,
   wholeNumber,
 } from '../options.ts';
 import { holdFolders, labelFiles } from '../output-folders.ts';
@@ -84,6 +85,7 @@ interface RunArguments extends TraceArguments, PluginArguments, ShardArguments, 
   timelineSeed?: string | string[];
   resume: boolean;
   skip: boolean;
+  fastForward?: boolean;
   verifyDeterminism: boolean;
   json: boolean;
   force: boolean;
@@ -140,8 +142,9 @@ export const runCommand: CommandModule<object, RunArguments> = {
         skip: {
           boolean: true,
           default: true,
-          describe: 'Fast-forward while the cluster is idle (--no-skip simulates every second)',
+          describe: 'Skip idle time and extrapolate steady periods (--no-skip simulates every second)',
         },
+        ...FAST_FORWARD_OPTION,
         resume: {
           boolean: true,
           default: false,
@@ -180,7 +183,7 @@ async function run(args: RunArguments): Promise<void> {
   const out = last(args.out);
   const trace = readTraceOptions(args);
   const cycles = wholeNumber('rare-events', last(args.rareEvents), 1, CYCLES_MAX);
-  const overrides = settings(args.set);
+  const overrides = overridesOf(args);
   if (cycles !== undefined) overrides.push(['rareEvents.cycles', String(cycles)]);
   if (out === '') throw new UsageError('--out takes a folder name');
   if (args.resume && !args.report)

@@ -1,6 +1,7 @@
 /** The command line of `fivenines compare`. */
+
 import { CHART_FORMATS } from '../../node/write-report.ts';
-import { PAGE_OPTION, PLUGIN_OPTION, type PluginArguments } from '../options.ts';
+import { FAST_FORWARD_OPTION, PAGE_OPTION, PLUGIN_OPTION, type PluginArguments } from '../options.ts';
 import { QUEUE_OPTION, type QueueArguments } from '../queueing.ts';
 import { SHARD_OPTION, type ShardArguments } from '../sharding.ts';
 
@@ -19,6 +20,7 @@ export interface CompareArguments extends PluginArguments, ShardArguments, Queue
   set: string[];
   out?: string | string[];
   skip: boolean;
+  fastForward?: boolean;
   resume: boolean;
   json: boolean;
   csv: boolean;
@@ -79,8 +81,9 @@ export const COMPARE_OPTIONS = {
   skip: {
     boolean: true,
     default: true,
-    describe: 'Fast-forward where possible (--no-skip simulates every second)',
+    describe: 'Skip idle time and extrapolate steady periods (--no-skip simulates every second)',
   },
+  ...FAST_FORWARD_OPTION,
   resume: { boolean: true, default: false, describe: 'Reuse the finished runs of an earlier or interrupted command' },
   ...SHARD_OPTION,
   ...QUEUE_OPTION,

@@ -21,7 +21,7 @@ import { formatProblem } from '../../scenario/problems/problem.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { currentBuild } from '../command-line.ts';
 import { UsageError } from '../exit.ts';
-import { choices, last, loadNamedPlugins, settings, wholeNumber } from '../options.ts';
+import { choices, last, loadNamedPlugins, overridesOf, wholeNumber } from '../options.ts';
 import { readQueue } from '../queueing.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
 import { readShard } from '../sharding.ts';
@@ -95,7 +95,7 @@ function readFlags(args: CompareArguments) {
   const chartFormats = choices('charts', last(args.charts), CHART_FORMATS);
   if (out === '') throw new UsageError('--out takes a folder name');
   if (args.json && args.csv) throw new UsageError('--json and --csv both print to standard output: use one of them');
-  const common = settings(args.set);
+  const common = overridesOf(args);
   if (runs !== undefined) common.push(['runs', String(runs)]);
   if (seed !== undefined) common.push(['seed', String(seed)]);
   return { runs, maxRuns, jobs, out, chartFormats, common };

@@ -60,7 +60,10 @@ export const latencyOverTimeChart: ChartMaker = (_result, runs) => {
     ),
   );
   const axis = logSecondsAxis(rows.map((row) => Number(row.seconds)));
-  const skipped = run.skippedSeconds > 0 ? ' Latencies in skipped time are extrapolated from the steady state.' : '';
+  const skipped =
+    run.skippedSeconds > 0 || run.fastForward !== undefined
+      ? ' Latencies in skipped time are extrapolated from the steady state.'
+      : '';
   const joined = size > 1 ? ` Each dash is the worst of ${size} windows.` : '';
   return {
     name: 'latency-over-time',

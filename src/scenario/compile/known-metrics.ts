@@ -127,7 +127,7 @@ export const knownMetrics = (
   for (const cause of causes) addAll(`rareEvents.${cause}`, RARE_EVENTS);
   addAll('errors', REASONS);
   addAll('windowedUserUptime', WINDOWS.map(String));
-  names.push('cost.perYear', 'virtualSeconds', 'skippedSeconds');
+  names.push('cost.perYear', 'virtualSeconds', 'skippedSeconds', 'extrapolatedSeconds');
   return new Map(names.map((name) => [name, UNITS[metricInfo(name).unit]]));
 };
 

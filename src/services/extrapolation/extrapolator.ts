@@ -16,6 +16,8 @@ export interface ExtrapolatorContext {
   readonly random: RandomStream;
   /** Whether this service accounts for the CPU time of the node. Of the services that share a node, only one does. */
   ownsCpu(node: NodeId): boolean;
+  /** Reports a disturbance that publishes no observation, such as the start or end of an outage of the service's own. */
+  disturb(): void;
 }
 
 /** The part that counts. Monitoring has one for each service, too. */

@@ -134,7 +134,7 @@ export class ChangeWatch {
     this.onChange();
   }
 
-  private disturb(): void {
+  disturb(): void {
     const { now } = this.simulation.kernel;
     this.trial = undefined;
     this.disturbedUntil = now + this.participants.reactionTimes.fault + this.timeout;

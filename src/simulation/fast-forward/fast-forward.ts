@@ -50,10 +50,10 @@ export class FastForward {
     const { kernel, trace, scenario, seed, start } = simulation;
     const random = randomStream(seed, 'fast-forward');
     const offered = new ClientLoad(scenario);
-    const participants = new Participants(simulation, offered, random);
+    const participants = new Participants(simulation, offered, { random, disturb: () => changes.disturb() });
     const counter = new ClientCounter(trace, scenario.clients);
     const traffic = new ClientTraffic(simulation, counter, offered, random);
-    const changes = new ChangeWatch(simulation, participants, counter, () => {
+    const changes: ChangeWatch = new ChangeWatch(simulation, participants, counter, () => {
       if (this.held !== undefined) kernel.stop();
     });
     const store = new SampleStore();

@@ -1,8 +1,12 @@
 /** All services of a simulation, and monitoring, as one extrapolator. */
-import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { type Extrapolator, type Meter, NO_PRESSURE } from '../../services/extrapolation/extrapolator.ts';
+import {
+  type Extrapolator,
+  type ExtrapolatorContext,
+  type Meter,
+  NO_PRESSURE,
+} from '../../services/extrapolation/extrapolator.ts';
 import type { MonitoringPace } from '../../services/monitoring/extrapolate-monitoring.ts';
 import { nodesOf } from '../../services/registry.ts';
 import type { Simulation } from '../build-simulation.ts';
@@ -29,7 +33,11 @@ export class Participants {
   private readonly simulation: Simulation;
 
   /** RangeError for a service without an extrapolator. */
-  constructor(simulation: Simulation, offered: ClientLoad, random: RandomStream) {
+  constructor(
+    simulation: Simulation,
+    offered: ClientLoad,
+    { random, disturb }: Pick<ExtrapolatorContext, 'random' | 'disturb'>,
+  ) {
     const services = [...simulation.services.values()];
     const owners = new Map<NodeId, string>();
     const nodes = simulation.scenario.services.flatMap((spec) =>
@@ -42,7 +50,11 @@ export class Participants {
     this.extrapolators = services.map(({ spec: { name }, extrapolator }) => {
       if (extrapolator === undefined)
         throw new RangeError(`${name} has no extrapolator, although its kind declares fastForward`);
-      return extrapolator({ random, ownsCpu: this.sharesNodes ? (node) => owners.get(node) === name : () => true });
+      return extrapolator({
+        random,
+        disturb,
+        ownsCpu: this.sharesNodes ? (node) => owners.get(node) === name : () => true,
+      });
     });
     this.monitoring = simulation.monitoring?.extrapolate(random);
     const meters = [

@@ -1,22 +1,37 @@
-/** Which scenarios are fast-forwarded. */
-import { estimateCost } from '../../scenario/cost-estimate.ts';
-import { type Scenario, whyNeverAtRest } from '../../scenario/scenario.ts';
-import { kindOf } from '../../services/registry.ts';
-import type { ClientSpec } from '../../workload/client.ts';
-import { rateCurveOf } from '../../workload/rate-curve.ts';
-import { obstacles } from './messages.ts';
+/** Which scenarios get the statistical fast-forward (`simulation/fast-forward/`). */
+
+import type { NodeId } from '../kernel/observation.ts';
+import { kindOf, nodesOf } from '../services/registry.ts';
+import type { ClientSpec } from '../workload/client.ts';
+import { rateCurveOf } from '../workload/rate-curve.ts';
+import { estimateCost } from './cost-estimate.ts';
+import { type Scenario, whyNeverAtRest } from './scenario.ts';
 
 /** A run with fewer estimated events is cheap enough to be exact. */
 export const EXACT_EVENTS_MAX = 1e8;
+
+/** Each is a clause that follows "because". */
+const obstacles = {
+  switchedOff: 'the scenario sets fastForward: never',
+  kind: (service: string, kind: string) => `${service} is a ${kind}, and that kind has no fast-forward`,
+  scripted: (client: string) => `${client} follows a script`,
+  closedLoop: (client: string) => `${client} is a closed loop that calls a store directly`,
+  arrivals: (client: string, kind: string) => `${client} has ${kind} arrivals, which have no steady rate`,
+  diskCapacity: (service: string) => `the disks of ${service} have a limited capacity, which every write uses up`,
+  noClients: 'the scenario has no clients',
+  history: 'the linearizability check needs every operation',
+} as const;
 
 /** Why the scenario cannot be fast-forwarded, as a clause; undefined if it can. */
 export function whyNoFastForward(scenario: Scenario): string | undefined {
   const { services, clients, verify, jobs = [] } = scenario;
   if (scenario.fastForward === 'never') return obstacles.switchedOff;
   for (const spec of services) {
-    const { fastForward } = kindOf(spec);
+    const { fastForward, holdsData } = kindOf(spec);
     const obstacle = fastForward === undefined ? obstacles.kind(spec.name, spec.kind) : fastForward.obstacle?.(spec);
     if (obstacle !== undefined) return obstacle;
+    const fillsUp = (node: NodeId): boolean => Number.isFinite(scenario.topology.nodes[node].machine.disk.capacity);
+    if (holdsData === true && nodesOf(spec).some(fillsUp)) return obstacles.diskCapacity(spec.name);
   }
   if (clients.length + jobs.length === 0) return obstacles.noClients;
   if (verify.linearizability) return obstacles.history;

@@ -1,0 +1,31 @@
+/** What a result says about time that was extrapolated. */
+import { formatShare } from '../core/units/format-quantity.ts';
+import type { FastForwardSummary } from '../measure/fast-forward/fast-forward-result.ts';
+import type { Summary } from '../measure/result.ts';
+import { formatCount, formatRare, formatSeconds } from './format.ts';
+
+/** Simulating more than this share of the time needs an explanation. */
+const MUCH_SIMULATED = 0.01;
+
+/** How the time divides into simulated and extrapolated, as a clause. */
+export function extrapolationClause({ extrapolatedSeconds }: FastForwardSummary, virtualSeconds: number): string {
+  if (extrapolatedSeconds === 0) return 'none of it skipped or extrapolated';
+  return `${formatSeconds(virtualSeconds - extrapolatedSeconds)} of it simulated in full and ${formatSeconds(extrapolatedSeconds)} extrapolated`;
+}
+
+/** The sentences that belong next to the availabilities. Empty unless the runs were fast-forwarded. */
+export function extrapolationSentences({ fastForward, virtualSeconds }: Summary): string[] {
+  if (fastForward === undefined) return [];
+  const { extrapolatedSeconds, sampledRequests, sampledFailures, backgroundBound, simulatedBecause } = fastForward;
+  const [[reason, seconds] = ['', 0]] = Object.entries(simulatedBecause);
+  const share = seconds / virtualSeconds;
+  const why =
+    share < MUCH_SIMULATED ? [] : [`${formatShare(share)} of the time was simulated in full because ${reason}.`];
+  if (extrapolatedSeconds === 0) return why;
+  const failed = sampledFailures === 0 ? 'none' : formatCount(sampledFailures, ' ');
+  return [
+    `Extrapolated time is an estimate from ${formatCount(sampledRequests, ' ')} sampled requests, of which ${failed} failed.`,
+    `They cannot rule out a further unavailability of ${formatRare(backgroundBound)} between incidents; intervals include it.`,
+    ...why,
+  ];
+}
