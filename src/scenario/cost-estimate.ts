@@ -37,6 +37,9 @@ const GIB = 1_073_741_824;
  */
 export const COST_LIMIT = { events: 1e15, bytesAtStart: 4 * GIB, bytes: 64 * GIB } as const;
 
+/** Beyond this the parser warns. */
+export const EVENTS_OF_HOURS = 1e10;
+
 /** Measured order of magnitude: a machine, its replica and what observers keep about it. */
 export const BYTES_PER_NODE = 20_000;
 const BYTES_PER_KEY = 200;

@@ -374,9 +374,17 @@ export const sentences = {
   emptyOverride: (path: string) => say('bad-override', `no value is given for ${path}`),
 
   // Cost.
-  takesHours: (estimate: string, obstacle: string) =>
-    say('too-costly', `this takes hours: ${estimate}, and no time can be skipped, because ${obstacle}`, {
-      expected: 'a shorter duration, or fewer runs',
+  takesHours: (events: number, reason: string) =>
+    say(
+      'too-costly',
+      `this takes hours: about ${events.toExponential(1).replace('e+', 'e')} events, because ${reason}`,
+      {
+        expected: 'a shorter duration, or fewer runs',
+      },
+    ),
+  noFastForward: (obstacle: string) =>
+    say('questionable', `this scenario cannot be fast-forwarded, because ${obstacle}`, {
+      expected: 'fastForward: auto',
     }),
   tooCostly: (estimate: string) =>
     say('too-costly', `this would take ${estimate}`, { expected: 'smaller sizes, or --force to run it anyway' }),

@@ -40,10 +40,20 @@ export function simulatedSeconds(scenario: Skippable): number {
 }
 
 /** A machine that is down does not prevent skipping. Any other fault does for as long as it lasts. */
-function disturbedTime(fault: FaultSpec, { duration, topology }: Skippable): Micros {
-  const { kind, schedule, parameters, targets, limit = Number.POSITIVE_INFINITY } = fault;
-  const lasts = schedule.type === 'mtbf' ? schedule.repair : fault.length;
-  const length = lasts === undefined ? 0 : createDistribution(lasts).mean;
+function disturbedTime(fault: FaultSpec, scenario: Skippable): Micros {
+  const isInert = faultKinds.get(fault.kind)?.inert?.(fault.parameters) === true;
+  return occurrencesOf(fault, scenario) * (2 * AROUND_CHANGE + (isInert ? 0 : meanLength(fault)));
+}
+
+function meanLength({ schedule, length }: FaultSpec): Micros {
+  const lasts = schedule.type === 'mtbf' ? schedule.repair : length;
+  return lasts === undefined ? 0 : createDistribution(lasts).mean;
+}
+
+/** How often the fault is expected to occur in a run. */
+export function occurrencesOf(fault: FaultSpec, { duration, topology }: Skippable): number {
+  const { schedule, targets, limit = Number.POSITIVE_INFINITY } = fault;
+  const length = meanLength(fault);
   const level = (['node', 'rack', 'zone', 'region'] as const).find((each) => targets[0]?.startsWith(`each ${each}`));
   const servers = topology.nodes.filter(({ role }) => role === 'server');
   const places =
@@ -54,6 +64,5 @@ function disturbedTime(fault: FaultSpec, { duration, topology }: Skippable): Mic
       : schedule.type === 'every'
         ? duration / createDistribution(schedule.gap).mean
         : duration / (createDistribution(schedule.mtbf).mean + length);
-  const isInert = faultKinds.get(kind)?.inert?.(parameters) === true;
-  return Math.min(limit, places * occurrences) * (2 * AROUND_CHANGE + (isInert ? 0 : length));
+  return Math.min(limit, places * occurrences);
 }

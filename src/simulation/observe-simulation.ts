@@ -112,7 +112,8 @@ export function observeSimulation(
         ...run,
         controlPlane,
         skipped: () => kernel.skipped,
-        isIdle: () => steady?.present !== undefined,
+        // A fast-forward extrapolates from all simulated time, whether the cluster was idle or not.
+        isIdle: () => steady === undefined || steady.present !== undefined,
       }),
     alerts: scenario.monitoring && observedAlerts(scenario.monitoring),
     clients: scenario.clients.map((client) => ({

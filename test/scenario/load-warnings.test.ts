@@ -147,13 +147,11 @@ describe('a run that takes hours', () => {
 
   it('is one in which no time can be skipped', () => {
     expect(year('arrivals: {poisson: 100/s}')).toEqual([]);
-    expect(year('arrivals: {diurnal: {low: 50/s, high: 150/s}}')).toEqual([
-      expect.stringMatching(
-        /^2: this takes hours: about .* no time can be skipped, because users does not send at one rate$/,
-      ),
-    ]);
+    expect(year('arrivals: {diurnal: {low: 50/s, high: 150/s}}')).toEqual([]);
     expect(year('concurrency: 10, think: 100ms')).toEqual([
-      expect.stringMatching(/users sends whenever it has an answer$/),
+      expect.stringMatching(
+        /^2: this takes hours: about .* no time can be skipped or extrapolated: users is a closed loop/,
+      ),
     ]);
   });
 });

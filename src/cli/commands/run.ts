@@ -1,4 +1,5 @@
 /** `fivenines run FILE…`: simulate, print the verdict, write the report. */
+
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { CommandModule } from 'yargs';
@@ -33,6 +34,7 @@ import { planCycles } from '../../simulation/rare-events/plan-cycles.ts';
 import { commandLine, currentBuild } from '../command-line.ts';
 import { EXIT, type ExitCode, explainFailure, interruptSignal, UsageError } from '../exit.ts';
 import { reportJournaledRuns } from '../journal-notices.ts';
+import { longRunNotice } from '../long-run-notice.ts';
 import {
   choices,
   FAST_FORWARD_OPTION,
@@ -306,6 +308,9 @@ async function runOne(job: Job, connection?: QueueConnection): Promise<{ result?
     progress.end();
     process.stderr.write(`${job.label}: ${text}\n`);
   };
+  const notice =
+    merging === undefined ? longRunNotice([{ ...scenario, runs: seeds.length * passes }], args.skip) : undefined;
+  if (notice !== undefined) process.stderr.write(`${job.label}: ${notice}\n`);
   let traced: TraceOutcome | undefined;
   try {
     const keys = scenarioKeys([scenario], { ...build, plugins: job.plugins, skip: args.skip });

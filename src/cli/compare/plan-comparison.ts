@@ -1,4 +1,5 @@
 /** From the command line and the scenario file to the variants that are to run. Every error of input is found here. */
+
 import { availableParallelism } from 'node:os';
 import type { ComparisonContext } from '../../compare/assemble-comparison.ts';
 import { axisOfChanges, mergeChanges } from '../../compare/changes.ts';
@@ -21,6 +22,7 @@ import { formatProblem } from '../../scenario/problems/problem.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { currentBuild } from '../command-line.ts';
 import { UsageError } from '../exit.ts';
+import { longRunNotice } from '../long-run-notice.ts';
 import { choices, last, loadNamedPlugins, overridesOf, wholeNumber } from '../options.ts';
 import { readQueue } from '../queueing.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
@@ -75,6 +77,8 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
   }
   if (!args.force) checkEvents(variants.scenarios);
   reportWarnings(variants.warnings);
+  const notice = args.merging === undefined ? longRunNotice(variants.scenarios, args.skip) : undefined;
+  if (notice !== undefined) process.stderr.write(`${notice}\n`);
 
   const scenario = {
     ...{ name, description, sha256, text: read.source.text },

@@ -189,6 +189,11 @@ export class FailureAttribution {
     return this.confirm(failure) ?? refusal ?? this.guess(inquiry);
   }
 
+  /** The saturation at `from` has gone on through extrapolated time. */
+  extendSaturation(from: Micros, until: Micros): void {
+    this.saturation.extend(from, until);
+  }
+
   private inquire(failure: CallFailure): Inquiry | undefined {
     const part = this.parts.get(failure.service);
     part?.log.settle(failure.until);

@@ -98,7 +98,8 @@ export function watchCauses(
     countLost(blame, 1);
     watcher?.(blame, since, 1);
   });
-  trace.subscribe('extrapolation', ({ from, time, requests }) => {
+  trace.subscribe('extrapolation', ({ from, time, requests, carriedSince }) => {
+    if (carriedSince !== undefined) attribution.extendSaturation(from, time);
     for (const { caller, failures } of requests) {
       const { service, node, probe, f } = caller;
       const ticks: { readonly tick: Micros; readonly blame: Blame }[] = [];

@@ -41,7 +41,11 @@ export function summarizeFastForward(runs: readonly RunResult[]): FastForwardSum
   };
 }
 
-function omittedMetrics({ pools }: RunResult): Record<string, string> {
+function omittedMetrics({ pools, stores }: RunResult): Record<string, string> {
   const reason = 'single keys and sessions are not followed through extrapolated time';
-  return pools === undefined ? {} : { 'pools.*.keysMoved': reason, 'pools.*.sessionAffinity': reason };
+  const names = [
+    ...(pools === undefined ? [] : ['pools.*.keysMoved', 'pools.*.sessionAffinity']),
+    ...(stores === undefined ? [] : ['stores.*.staleReads']),
+  ];
+  return Object.fromEntries(names.map((name) => [name, reason]));
 }

@@ -38,6 +38,11 @@ export const watchKeys: StoreWatch = (trace, { name, period, left, steady }) => 
     if (service === name) keys.forEach(written.noteSkipped);
   });
 
+  let isExtrapolated = false;
+  trace.subscribe('extrapolation', () => {
+    isExtrapolated = true;
+  });
+
   const staleShare = (): number => {
     let { reads, stale } = seen;
     for (const state of states.values()) {
@@ -50,7 +55,8 @@ export const watchKeys: StoreWatch = (trace, { name, period, left, steady }) => 
     seen.reads === 0
       ? {}
       : {
-          staleReads: staleShare(),
+          // The simulated reads of a fast-forward lie around disturbances, so their share would be too high.
+          ...(isExtrapolated ? {} : { staleReads: staleShare() }),
           versionsBehind: Math.round(seen.versions),
           secondsBehind: toSeconds(seen.time),
         };

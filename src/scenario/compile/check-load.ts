@@ -4,6 +4,7 @@ import { type Micros, SECOND } from '../../core/time.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import { offered } from '../cost-estimate.ts';
 import { formatOf } from '../kinds/registry.ts';
+import type { LoadContext } from '../kinds/service-format.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
 import type { ScalarNode } from '../yaml/tree.ts';
@@ -16,16 +17,15 @@ const offeredBy = (client: ClientSpec, time: Micros): number => {
   return client.kind === 'open' ? rateAt(client.arrivals, time) : 0;
 };
 
-/** `keys`: where each service is named. */
-export const checkLoad = (
-  { services, clients, jobs, duration }: Pick<Scenario, 'services' | 'clients' | 'jobs' | 'duration'>,
-  keys: ReadonlyMap<string, ScalarNode>,
-  places: TopologyIndex,
-  reporter: Reporter,
-) => {
-  // Clients need not peak together, so the load is added up at the peak of each.
-  const peaks = new Set(clients.map((client) => (client.kind === 'open' ? peakTime(client.arrivals, duration) : 0)));
-  const loads = [...peaks].map((time) => offered(services, clients, (client) => offeredBy(client, time)));
+/** Requests per second, by service. */
+export const offeredAt = ({ services, clients }: Pick<Scenario, 'services' | 'clients'>, time: Micros) =>
+  offered(services, clients, (client) => offeredBy(client, time));
+
+/** See `ServiceFormat.responseTime`. */
+export function responseTimes(
+  services: Scenario['services'],
+  places: LoadContext['places'],
+): LoadContext['responseTimeOf'] {
   const times = new Map<string, Micros>();
   const responseTimeOf = (name: string): Micros => {
     const service = services.find((each) => each.name === name);
@@ -36,6 +36,20 @@ export const checkLoad = (
     }
     return times.get(name) ?? 0;
   };
+  return responseTimeOf;
+}
+
+/** `keys`: where each service is named. */
+export const checkLoad = (
+  { services, clients, jobs, duration }: Pick<Scenario, 'services' | 'clients' | 'jobs' | 'duration'>,
+  keys: ReadonlyMap<string, ScalarNode>,
+  places: TopologyIndex,
+  reporter: Reporter,
+) => {
+  // Clients need not peak together, so the load is added up at the peak of each.
+  const peaks = new Set(clients.map((client) => (client.kind === 'open' ? peakTime(client.arrivals, duration) : 0)));
+  const loads = [...peaks].map((time) => offeredAt({ services, clients }, time));
+  const responseTimeOf = responseTimes(services, places);
   for (const service of services) {
     const key = keys.get(service.name);
     if (key === undefined) continue;

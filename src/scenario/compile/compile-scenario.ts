@@ -10,14 +10,16 @@ import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { JobClassSpec } from '../../workload/job-class.ts';
 import type { CompareSpec } from '../compare-spec.ts';
-import { COST_LIMIT, estimateCost } from '../cost-estimate.ts';
+import { COST_LIMIT, EVENTS_OF_HOURS, estimateCost } from '../cost-estimate.ts';
+import { expectedCost } from '../expected-cost.ts';
+import { whyNoFastForward } from '../fast-forward-eligibility.ts';
 import { recordingsOf } from '../files/read-arrivals.ts';
 import type { ScenarioSource } from '../files/scenario-source.ts';
 import type { ScenarioDraft } from '../format/scenario-shape.ts';
 import { formatOf } from '../kinds/registry.ts';
 import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { type Scenario, whyNeverAtRest } from '../scenario.ts';
+import type { Scenario } from '../scenario.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { checkLoad } from './check-load.ts';
@@ -129,16 +131,18 @@ const placeFaults = (draft: ScenarioDraft, tree: TreeNode): PlacedFault[] => {
   return (draft.faults ?? []).map(({ value, node }) => ({ draft: value, position: positions.get(node) ?? 0 }));
 };
 
-/** At half a million events a second. */
-const EVENTS_OF_HOURS = 1e10;
-
 const checkCost = (scenario: Scenario, draft: ScenarioDraft, reporter: Reporter) => {
   const { events, bytesAtStart, bytes, text } = estimateCost(scenario);
   const tooLong = events > COST_LIMIT.events;
-  const obstacle = whyNeverAtRest(scenario);
-  if (!tooLong && events > EVENTS_OF_HOURS && obstacle !== undefined && draft.duration !== undefined) {
+  const expected = !tooLong && events > EVENTS_OF_HOURS ? expectedCost(scenario) : undefined;
+  if (expected !== undefined && expected.events > EVENTS_OF_HOURS && draft.duration !== undefined) {
     const { node } = draft.duration;
-    reporter.warn(node.key ?? node, sentences.takesHours(text, obstacle));
+    reporter.warn(node.key ?? node, sentences.takesHours(expected.events, expected.reason));
+  }
+  const obstacle = scenario.fastForward === 'always' ? whyNoFastForward(scenario) : undefined;
+  if (obstacle !== undefined && draft.fastForward !== undefined) {
+    const { node } = draft.fastForward;
+    reporter.warn(node.key ?? node, sentences.noFastForward(obstacle));
   }
   if (!tooLong && bytesAtStart <= COST_LIMIT.bytesAtStart && bytes <= COST_LIMIT.bytes) return;
   const blamed = tooLong ? draft.duration?.node : sizeInFile(draft);

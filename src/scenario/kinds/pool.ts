@@ -2,7 +2,7 @@
 
 import { poolKind } from '../../services/pool/kind.ts';
 import type { PoolSpec } from '../../services/pool/pool.ts';
-import { checkPoolLoad, holdingTime } from './pool/check-pool-load.ts';
+import { checkPoolLoad, holdingTime, poolCapacity } from './pool/check-pool-load.ts';
 import { callTargets, checkCallCycles, checkSharedNodes } from './pool/check-pools.ts';
 import { compilePool } from './pool/compile-pool.ts';
 import { idleInPools } from './pool/idle-settings.ts';
@@ -33,6 +33,7 @@ export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
     checkSharedNodes(file);
   },
   responseTime: holdingTime,
+  capacity: poolCapacity,
   checkLoad: checkPoolLoad,
   idleSettings: idleInPools,
   print: printPool,

@@ -61,7 +61,9 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
   /** Checks a client that calls the service. `node` is the client's entry in the file. */
   checkClient?(spec: Spec, client: ClientSpec, node: TreeNode, context: ClientContext): void;
   /** The mean time in which it answers a call when it is idle. Absent: the checks of load take it as 0. */
-  responseTime?(spec: Spec, load: Pick<OfferedLoad, 'places' | 'responseTimeOf'>): Micros;
+  responseTime?(spec: Spec, load: LoadContext): Micros;
+  /** The most requests that it can serve, and what limits them. Absent: it is taken not to saturate. */
+  capacity?(spec: Spec, load: LoadContext): { readonly perSecond: number; readonly resource: string };
   /** Warns if the service is offered more work than it can do. */
   checkLoad?(spec: Spec, load: OfferedLoad): void;
   /** Settings that have no effect if the file has them. Called once for each file, even without services of this kind. */
@@ -149,3 +151,8 @@ export const QUANTILE_NAMES: readonly (keyof typeof QUANTILE_METRICS)[] = [
   'max',
   'count',
 ];
+
+/** What the arithmetic of a service's load depends on. */
+export interface LoadContext extends Pick<OfferedLoad, 'responseTimeOf'> {
+  readonly places: Pick<TopologyIndex, 'nodes'>;
+}

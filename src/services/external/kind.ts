@@ -11,11 +11,13 @@ import { groupOf } from '../service.ts';
 import type { InstallContext, ServiceKind } from '../service-kind.ts';
 import type { ExternalSpec } from './external.ts';
 import { type DrawnAttempt, ExternalCaller } from './external-caller.ts';
+import { externalExtrapolator } from './external-extrapolator.ts';
 import { Outages } from './outages.ts';
 
 export const externalKind: ServiceKind<ExternalSpec, Outages> = {
   name: 'external',
   callable: { connect },
+  fastForward: {},
   metrics: scalarFamily({
     section: 'external',
     title: 'External services',
@@ -41,6 +43,7 @@ export const externalKind: ServiceKind<ExternalSpec, Outages> = {
           onChange: (listener) => outages.listeners.push(() => listener(kernel.now)),
         }),
       ],
+      extrapolator: (context) => externalExtrapolator(outages, context),
       monitored: { ready: () => (outages.isDown ? 0 : 1) },
     };
   },

@@ -7,7 +7,7 @@ import { SECOND } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
-import type { SteadyState } from '../steady-state.ts';
+import type { SkippedWrites, SteadyState } from '../steady-state.ts';
 import { type Extrapolator, type ExtrapolatorContext, NO_PRESSURE, type Pressure } from './extrapolator.ts';
 import { fastForwardMessages } from './messages.ts';
 import type { Tally } from './tally.ts';
@@ -20,11 +20,11 @@ export interface SteadyService {
   /** The names under which it publishes `served`. Absent: `name`. */
   readonly servesAs?: readonly string[];
   /** The writes that it has taken so far, and the size of a value. Absent: it keeps no data. */
-  readonly writes?: { count(): number; readonly valueBytes: number };
+  readonly writes?: { count(): number; readonly like: Pick<SkippedWrites, 'valueBytes' | 'keys' | 'byClient'> };
+  /** See `Extrapolator.needsRequests`. */
+  needsRequests?(): string | undefined;
   /** Requests in flight, and writes that a running replica has yet to apply. */
   backlog?(): number;
-  /** What else its statistics depend on, such as the versions of its replicas. */
-  variant?(): string;
 }
 
 export interface SteadyWorld {
@@ -65,10 +65,10 @@ export function steadyStateExtrapolator(
 
   return {
     reactionTimes: { fault: SECOND, step: 0 },
-    regime: () => `${stateName()} ${service.variant?.() ?? ''} ${nodes.map((node) => cluster.speedOf(node))}`,
+    regime: () => `${stateName()} ${nodes.map((node) => cluster.speedOf(node))}`,
     needsRequests: () =>
       steadyState.converged === undefined || stateName() !== undefined
-        ? undefined
+        ? service.needsRequests?.()
         : fastForwardMessages.notConverged(name),
     isIdle: () => steadyState.idle() !== undefined || steadyState.stalled?.() !== undefined,
     isSettled: () => stateName() !== undefined,
@@ -86,7 +86,7 @@ export function steadyStateExtrapolator(
       },
       finish(_from, load) {
         if (writes !== undefined && steadyState.converged?.() !== undefined) {
-          steadyState.skipWrites?.({ count: rates[WRITES] * load, valueBytes: writes.valueBytes });
+          steadyState.skipWrites?.({ ...writes.like, count: rates[WRITES] * load });
         }
         nodes.forEach((node, index) => {
           servesAs.forEach((as, part) => {

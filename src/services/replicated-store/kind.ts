@@ -17,6 +17,7 @@ import { shardsOf, viewOfShards } from './shards.ts';
 import { storeSteadyState } from './steady-state.ts';
 import { storeAsDisrupted } from './store-disruption.ts';
 import { createStoreEgress } from './store-egress.ts';
+import { storeExtrapolator } from './store-extrapolator.ts';
 import { watchStoreHealth } from './store-health.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
 import { replicaNodes } from './store-spec.ts';
@@ -48,6 +49,7 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
       configuration === undefined &&
       replicationSchemes.get(consensus)?.steadyCopies === undefined,
   },
+  fastForward: {},
   metrics: storeFamily,
   nodes: replicaNodes,
   auxiliaryMachine: ({ name, consensus, configuration, voters }) =>
@@ -62,11 +64,13 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
     const shards = shardsOf(spec).map((shard) =>
       installReplicatedStore(cluster, kernel, trace, shard, seed, auxiliaryNode(shard), storeOf, versions),
     );
+    const steadyState = storeSteadyState(context, shards);
     return {
       spec,
       groups: shards,
       view: viewOfShards(spec.name, shards),
-      steadyState: storeSteadyState(context, shards),
+      steadyState,
+      extrapolator: storeExtrapolator(spec, shards, steadyState, { cluster, kernel, trace, system }),
       health: (context) => shards.map((shard) => watchStoreHealth(shard, cluster, kernel.now, context)),
       monitored: { calledAs: shards.map(({ name }) => name) },
       maintenance: { disrupted: () => shards.map((shard) => storeAsDisrupted(cluster, shard)) },

@@ -15,7 +15,7 @@ export interface StoreEgressPlan extends CallerSite {
   readonly store: () => ReplicatedStore;
 }
 
-const VALUE_BYTES = 100;
+export const VALUE_BYTES = 100;
 
 export function createStoreEgress(plan: StoreEgressPlan): Egress {
   const { cluster, seed, name, service, node, index, call, store } = plan;

@@ -1,4 +1,7 @@
 /** A replicated store in the statistical fast-forward. */
+import { replicationSchemes } from '../../algorithms/replication/registry.ts';
+import { HOUR, type Micros } from '../../core/time.ts';
+import { fastForwardMessages } from '../extrapolation/messages.ts';
 import {
   type SteadyService,
   type SteadyWorld,
@@ -8,10 +11,11 @@ import type { Service } from '../service.ts';
 import type { SystemSpec } from '../service-kind.ts';
 import type { SteadyState } from '../steady-state.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
+import { VALUE_BYTES } from './store-egress.ts';
 import { type ReplicatedStoreSpec, replicaNodes } from './store-spec.ts';
 
-/** Bytes in a value that another service writes. */
-const CALL_VALUE_BYTES = 100;
+/** A scheme without a log cannot be told of writes in bulk. While a replica is down they are simulated, for this long at most. */
+const MISSED_WRITES_MAX: Micros = HOUR;
 
 export function storeExtrapolator(
   spec: ReplicatedStoreSpec,
@@ -19,29 +23,42 @@ export function storeExtrapolator(
   steadyState: SteadyState,
   world: SteadyWorld & { readonly system: SystemSpec },
 ): NonNullable<Service['extrapolator']> {
-  const logEnds = (shard: ReplicatedStore): number[] =>
-    shard.replicas().flatMap((node) => shard.status(node)?.lastIndex ?? []);
-  const members = (shard: ReplicatedStore): number[] =>
-    shard.replicas().flatMap((node) => {
-      const status = shard.status(node);
-      return status?.membership.voters.includes(shard.processOn(node)) === true ? status.lastIndex : [];
-    });
+  const { cluster, kernel, system } = world;
+  const hasLog = replicationSchemes.get(spec.consensus)?.writeKeys === undefined;
   const sum = (of: (shard: ReplicatedStore) => number): number => shards.reduce((total, shard) => total + of(shard), 0);
-  const lagOf = (shard: ReplicatedStore): number => {
-    const ends = shard.leader() === undefined ? [] : members(shard);
-    return ends.length === 0 ? 0 : Math.max(...ends) - Math.min(...ends);
-  };
-  const client = world.system.clients.find(({ target, kind }) => target === spec.name && kind !== 'probe');
+  const users = system.clients.filter(({ kind }) => kind !== 'probe');
+  const direct = users.find(({ target }) => target === spec.name);
+  // The calls of a pool have the keys of its clients.
+  const keys = hasLog ? (direct ?? users[0])?.keys : undefined;
+  let downSince: Micros | undefined;
   const service: SteadyService = {
     name: spec.name,
     nodes: replicaNodes(spec),
     steadyState,
     servesAs: shards.map(({ name }) => name),
     writes: {
-      count: () => sum((shard) => Math.max(0, ...logEnds(shard))),
-      valueBytes: client?.valueBytes ?? CALL_VALUE_BYTES,
+      count: () => (hasLog ? sum((shard) => Math.max(0, ...logEnds(shard))) : 0),
+      like: { valueBytes: direct?.valueBytes ?? VALUE_BYTES, keys, byClient: direct !== undefined },
     },
-    backlog: () => sum((shard) => shard.pending() + lagOf(shard)),
+    backlog: () => sum((shard) => shard.pending() + (hasLog ? lagOf(shard) : 0)),
+    needsRequests() {
+      downSince = hasLog || spec.voters.every(cluster.isRunning) ? undefined : (downSince ?? kernel.now);
+      return kernel.now < (downSince ?? -Infinity) + MISSED_WRITES_MAX
+        ? fastForwardMessages.missingWrites(spec.name)
+        : undefined;
+    },
   };
   return (context) => steadyStateExtrapolator(service, world, context);
+}
+
+/** The last index of each running voter. */
+const logEnds = (shard: ReplicatedStore): number[] =>
+  shard.replicas().flatMap((node) => {
+    const status = shard.status(node);
+    return status?.membership.voters.includes(shard.processOn(node)) === true ? status.lastIndex : [];
+  });
+
+function lagOf(shard: ReplicatedStore): number {
+  const ends = logEnds(shard);
+  return ends.length === 0 ? 0 : Math.max(...ends) - Math.min(...ends);
 }

@@ -117,6 +117,7 @@ export class ClientTraffic {
       if (answers === undefined || answers.count < STAND_IN.answers) return false;
       if (failed[client] > STAND_IN.failures * ended[client]) return false;
       if (failed[probe] === 0) return true;
+      if (this.differs(probe)) return false;
       const share = failed[client] / ended[client] + answers.shareAbove(toSeconds(this.specs[probe].timeout));
       return share > 0 && failed[probe] <= 1 + 5 * share * ended[probe];
     });

@@ -5,7 +5,7 @@ import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
 import type { PoolSpec } from '../../../services/pool/pool.ts';
 import { rounded } from '../../compile/mean-rate.ts';
-import type { OfferedLoad } from '../service-format.ts';
+import type { LoadContext, OfferedLoad } from '../service-format.ts';
 import { poolMessages } from './messages.ts';
 
 /** The machines of the most servers that it can have. */
@@ -21,10 +21,7 @@ const workOf = ({ serviceTime, hiccup }: PoolSpec): Micros =>
  * A lower bound on how long a request holds its slot on average: its own work and its calls, without queues and without the
  * network.
  */
-export function holdingTime(
-  pool: PoolSpec,
-  { places, responseTimeOf }: Pick<OfferedLoad, 'places' | 'responseTimeOf'>,
-): Micros {
+export function holdingTime(pool: PoolSpec, { places, responseTimeOf }: LoadContext): Micros {
   const speed = machinesOf(pool).reduce((fastest, id) => Math.max(fastest, places.nodes[id].machine.speed), 0);
   let total = workOf(pool) / speed;
   let group = 0;
@@ -38,12 +35,27 @@ export function holdingTime(
   return total + group;
 }
 
+/** The cores of nominal speed that it can use at most. */
+const coresOf = (pool: PoolSpec, { places }: LoadContext): number =>
+  machinesOf(pool).reduce(
+    (sum, id) => sum + Math.min(places.nodes[id].machine.cores, pool.concurrency) * places.nodes[id].machine.speed,
+    0,
+  );
+
+export function poolCapacity(pool: PoolSpec, load: LoadContext): { perSecond: number; resource: string } {
+  const ofCores = (coresOf(pool, load) * SECOND) / workOf(pool);
+  const ofSlots = (machinesOf(pool).length * pool.concurrency * SECOND) / holdingTime(pool, load);
+  return pool.calls.length > 0 && ofSlots < ofCores
+    ? { perSecond: ofSlots, resource: 'slots' }
+    : { perSecond: ofCores, resource: 'cores' };
+}
+
 export function checkPoolLoad(pool: PoolSpec, load: OfferedLoad): void {
-  const { rate, key, places, reporter } = load;
+  const { rate, key, reporter } = load;
   if (rate === 0) return;
-  const machines = machinesOf(pool).map((id) => places.nodes[id].machine);
+  const machines = machinesOf(pool);
   const work = (rate * workOf(pool)) / SECOND;
-  const cores = machines.reduce((sum, machine) => sum + Math.min(machine.cores, pool.concurrency) * machine.speed, 0);
+  const cores = coresOf(pool, load);
   if (work > cores) {
     reporter.warn(key, poolMessages.overloaded(pool.name, rounded(rate), rounded(work), rounded(cores)));
     return;
