@@ -395,7 +395,7 @@ export type MaintenanceObservation = {
       /** `on`: the machine runs again. `done`: its services have recovered too. */
       readonly change: 'draining' | 'off' | 'on' | 'done';
     }
-  /** Of all of it. `waiting`: nothing has happened for a while, and nobody is at work. */
+  /** An event of the whole plan. `waiting`: nothing has happened for a while, and no machine is being worked on. */
   | { readonly node?: undefined; readonly change: 'begun' | 'waiting' | 'over'; readonly detail?: string }
 );
 

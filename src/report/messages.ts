@@ -1,4 +1,4 @@
-/** What there is to say about a result beside its figures, for the page and the terminal. */
+/** The notes that accompany the metrics of a result, on the page and in the terminal. */
 
 import { formatShare } from '../core/units/format-quantity.ts';
 import type { PoolSummary } from '../measure/pools/pool-result.ts';
@@ -8,7 +8,7 @@ import type { LoadSummary, RepairPhases, Result, Summary } from '../measure/resu
 import { extrapolationClause } from './fast-forward-messages.ts';
 import { formatCount, formatRate, formatSeconds } from './format.ts';
 
-/** How much calendar a result stands on, and how much of it was skipped: one honest sentence. */
+/** One sentence on how much simulated time a result covers, and how much of it was skipped. */
 export function coverageSentence(result: Result): string {
   const { virtualSeconds, skippedSeconds, fastForward } = result.summary;
   const runs = result.runs.length;
@@ -32,8 +32,8 @@ export function coverageSentence(result: Result): string {
 const MAX_ZONES = 3;
 
 /**
- * What downtime means where there are several zones, and which of them were down; undefined where it needs no saying. Over
- * all runs, as the table of causes is.
+ * Explains what downtime means with several zones, and which zones were down. Undefined if no explanation is needed.
+ * Like the table of causes, it covers all runs.
  */
 export function downtimeSentence({ availability, virtualSeconds }: Summary): string | undefined {
   const zones = Object.entries(availability.time?.byZone ?? {});
@@ -57,7 +57,10 @@ function phasesIn(phases: RepairPhases): string {
   return parts.length < 2 ? parts.join() : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 }
 
-/** What downtime waited for, or where there was none what repairs are made of. Undefined where nobody repairs, or nothing broke. */
+/**
+ * Says which repair phases the downtime waited for or, without downtime, how long the phases took. Undefined if there
+ * are no repair rules or nothing broke.
+ */
 export function repairSentence({ repair }: Summary): string | undefined {
   if (repair === undefined) return undefined;
   const { downtime, timeToRepair, phases } = repair;
@@ -92,15 +95,16 @@ function named(
   return `${first.join(', ')}${rest > 0 ? `, and ${rest} more` : ''}`;
 }
 
-/**
- * What the table of latencies does not show: which requests are missing from it. Undefined if every request had an answer.
- */
+/** Says which requests are missing from the latency table. Undefined if every request was answered. */
 export function unansweredSentence(summary: Summary): string | undefined {
   const missing = named(summary, ({ unanswered }) => unanswered);
   return missing && `Requests without a response are not in these latencies: ${missing}.`;
 }
 
-/** And after whose example requests in it are credited. Undefined if every answer was simulated. */
+/**
+ * Says from how many simulated responses the table's other latencies are extrapolated. Undefined if every response was
+ * simulated.
+ */
 export function simulatedSentence(summary: Summary): string | undefined {
   const simulated = named(summary, (quantiles) => quantiles.simulated);
   return simulated && `Simulated requests: ${simulated}. The other latencies are extrapolated from them.`;
@@ -110,8 +114,8 @@ export function simulatedSentence(summary: Summary): string | undefined {
 const EVEN = 1.01;
 
 /**
- * What there is to say about a pool beside its figures: each a sentence without a full stop, none where nothing happened.
- * With plain spaces; counts are those of a run, on average.
+ * Notes on a pool, as sentences without a full stop and with plain spaces. Empty if nothing happened. Counts are means
+ * per run.
  */
 export function poolSentences(pool: PoolSummary, load: LoadSummary | undefined): string[] {
   const { counts, lateShare, cost, serverHours, scalingDecisions, keysMoved, affinity } = pool;
@@ -157,14 +161,14 @@ const WARNINGS: Readonly<Record<RareEventsWarning, string>> = {
   'cycles-cut-off': 'cycles that did not become idle in time are omitted, so the unavailability is too low',
 };
 
-/** Below this a figure rests on a handful of cycles and is not shown. */
+/** An estimate from fewer cycles than this is not shown. */
 const SHOWN_MIN = 10;
 
-/** The causes of rare events that were seen often enough to speak of, largest first. */
+/** The causes of rare events that were observed often enough to report, largest first. */
 export const seenCauses = ({ causes }: RareEventsSummary): RareEventsSummary['causes'] =>
   causes.filter(({ unavailability }) => unavailability.effectiveCycles >= SHOWN_MIN);
 
-/** What the figures on rare events stand on, and where they are not to be trusted. With plain spaces. */
+/** Says what the rare-event estimates are based on, and when they are unreliable. Uses plain spaces. */
 export function rareEventsSentences(rare: RareEventsSummary): string[] {
   const { cycles, cycleSeconds, warnings } = rare;
   const gains = seenCauses(rare)

@@ -23,7 +23,7 @@ import { type UnskippedTime, watchUnskippedTime } from './skipping/unskipped-tim
 import { systemCost } from './system-cost.ts';
 
 export interface RunOptions {
-  /** Skip calendar at rest (default). */
+  /** Whether to skip simulated time while the cluster is idle. Default: true. */
   readonly skip?: boolean;
   /** Overrides the scenario's `fastForward`. It has no effect without `skip`. */
   readonly fastForward?: Scenario['fastForward'];
@@ -31,9 +31,13 @@ export interface RunOptions {
   readonly timeline?: boolean;
   /** Further observers; they cannot change the run. */
   readonly watch?: (trace: Trace, kernel: Kernel) => void;
-  /** Called about a thousand times a run with the share of the calendar done; answering false stops the run. */
+  /**
+   * Called about a thousand times per run with the completed share of simulated time. Returning false stops the run.
+   */
   readonly onProgress?: (share: number) => boolean;
-  /** Called after every hour of calendar in which nothing could be skipped though much might have been. */
+  /**
+   * Called after every simulated hour in which nothing could be skipped, although skipping could have saved much time.
+   */
   readonly onStandstill?: (standstill: UnskippedTime) => void;
 }
 
@@ -41,9 +45,9 @@ const SLICES = 1000;
 /** Of the progress, where rare events are looked for after the run itself. */
 const PLAIN_SHARE = 0.5;
 
-/** The whole run. */
+/** Simulates the whole run. */
 export function runScenario(scenario: Scenario, seed: number): RunResult;
-/** undefined if `onProgress` stopped it. */
+/** Returns undefined if `onProgress` stopped the run. */
 export function runScenario(scenario: Scenario, seed: number, options: RunOptions): RunResult | undefined;
 export function runScenario(scenario: Scenario, seed: number, options: RunOptions = {}): RunResult | undefined {
   const { simulation, check } = buildChecked(scenario, seed, options.watch);

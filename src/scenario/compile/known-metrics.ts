@@ -30,13 +30,13 @@ export interface MeasuredClient {
   readonly operations: readonly (OperationName | 'call')[];
 }
 
-/** Of an unknown kind it may have the figures of any. */
+/** A service whose metrics are listed. If its kind is unknown, it may have the metrics of any kind. */
 export interface MeasuredService {
   readonly name: string;
   readonly kind: string | null;
   /** Absent: any service of the kind. */
   readonly spec?: ServiceSpec;
-  /** Whose jobs it runs. */
+  /** The job classes that it runs. */
   readonly jobs: readonly Pick<JobClassSpec, 'name' | 'user'>[];
 }
 

@@ -54,7 +54,7 @@ export interface Extrapolator extends Meter {
   sampleSize?(): number;
   /** When the regime next changes by itself, without an observation. Absent or Infinity: never. */
   nextChange?(): Micros;
-  /** Tells planned steps apart that have different effects, such as those of different release strategies. */
+  /** Distinguishes planned steps that have different effects, such as those of different release strategies. */
   stepVariant?(): string;
 }
 
