@@ -24,7 +24,7 @@ const RETIRED: readonly (readonly [RegExp, string])[] = [
   [/\bunder way\b/i, 'in flight, in progress'],
   [/\b(story|stories)\b/i, 'annotated trace'],
   [/\bluck\b/i, 'random numbers, reseed'],
-  [/(?<!(['’]s|power)[ -])\blaws?\b/i, 'conformance test'],
+  [/(?<!['’]s |power |-)\blaws?\b/i, 'conformance test'],
   [/\b(truth|zoo)\b/i, 'validation, mutation benchmark'],
   [/\bdeeds?\b|\bfutures\b|\b(another|one|this|that|a) future\b(?! \w)/i, 'action, branch'],
   [/\b(reels?|camera)\b/i, 'trace segment, recorder'],
