@@ -14,34 +14,41 @@ export interface SkippedUpdates {
 }
 
 export interface Padding {
+  /** Sent in `roundTrips` chunks, each of which waits for the one before. */
   readonly snapshotBytes: number;
+  readonly roundTrips: number;
+  /** Sent at once. */
   readonly updateBytes: number;
 }
 
-/** For a replica whose log ends at `index`. Undefined if it has missed no skipped update. */
+/** For a replica whose log ends at `index`. Undefined if skipped updates make no difference to it. */
 export function paddingFor(
   log: UpdateLog,
   skipped: SkippedUpdates,
   index: number,
-  { snapshotEvery, logKept }: Pick<CommonOptions, 'snapshotEvery' | 'logKept'>,
+  { snapshotEvery, logKept, copyChunk }: Pick<CommonOptions, 'snapshotEvery' | 'logKept' | 'copyChunk'>,
 ): Padding | undefined {
   const { copy, base } = log.state;
   const last = log.last.index;
   const [held, all] = [skipped.upTo(index), skipped.upTo(last)];
-  if (!(all.count > held.count)) return undefined;
-  const needsCopy = index < base.index;
-  const sentCopy = needsCopy ? copy.bytes : 0;
-  const sentUpdates = updateBytes(
-    log.from((needsCopy ? copy.position.index : index) + 1, last, Number.POSITIVE_INFINITY),
-  );
-
   const updates = last + all.count;
   const missed = last - index + all.count - held.count;
   const sinceSnapshot = updates % snapshotEvery;
-  const each = (all.bytes - held.bytes) / (all.count - held.count);
-  const isInLog = updates < snapshotEvery || missed <= sinceSnapshot + logKept;
-  const snapshot = isInLog ? 0 : Math.max(copy.bytes, skipped.stateBytes(updates - sinceSnapshot));
-  const extra = Math.max(0, snapshot + (isInLog ? missed : sinceSnapshot) * each - sentCopy - sentUpdates);
-  const snapshotBytes = Math.round(Math.min(extra, Math.max(0, snapshot - sentCopy)));
-  return { snapshotBytes, updateBytes: Math.max(0, Math.round(extra) - snapshotBytes) };
+  // Whether a snapshot is sent without the skipped updates, and whether one is needed with them.
+  const sendsSnapshot = index < base.index;
+  const missedSkipped = all.count > held.count;
+  const needsSnapshot = missedSkipped ? updates >= snapshotEvery && missed > sinceSnapshot + logKept : sendsSnapshot;
+  if (all.count === 0 || (!missedSkipped && !sendsSnapshot)) return undefined;
+
+  const snapshot = needsSnapshot ? Math.max(copy.bytes, skipped.stateBytes(updates - sinceSnapshot)) : 0;
+  const tail = missedSkipped ? sinceSnapshot : last - copy.position.index;
+  const needed = snapshot + ((needsSnapshot ? tail : missed) * all.bytes) / all.count;
+  const firstSent = (sendsSnapshot ? copy.position.index : index) + 1;
+  const sent = (sendsSnapshot ? copy.bytes : 0) + updateBytes(log.from(firstSent, last, Number.POSITIVE_INFINITY));
+  const extra = Math.round(Math.max(0, needed - sent));
+  // One round trip shows that the log does not reach back far enough.
+  const tripsFor = (bytes: number): number => 1 + Math.ceil(bytes / copyChunk);
+  const roundTrips = Math.max(0, (needsSnapshot ? tripsFor(snapshot) : 0) - (sendsSnapshot ? tripsFor(copy.bytes) : 0));
+  const snapshotBytes = roundTrips * Math.max(1, Math.floor(Math.min(extra, snapshot) / Math.max(1, roundTrips)));
+  return { snapshotBytes, roundTrips, updateBytes: Math.max(0, extra - snapshotBytes) };
 }

@@ -74,8 +74,8 @@ export interface Shipment {
   /** The full copy on its way, and how much of it has arrived. */
   copy: Copy | undefined;
   offset: number;
-  /** `copy` is only padding, see `backlog.ts`. */
-  isPadding: boolean;
+  /** Defined if `copy` is only padding (`backlog.ts`): the size of its chunks. */
+  paddingChunk: number | undefined;
   /** When something was sent or answered last. */
   activeAt: Micros;
   /** Since when, and how many bytes of data have been sent. */
@@ -114,7 +114,7 @@ export const newShipment = (next: number, now: Micros): Shipment => ({
   first: next,
   copy: undefined,
   offset: 0,
-  isPadding: false,
+  paddingChunk: undefined,
   activeAt: now,
   begunAt: now,
   bytes: 0,
@@ -131,7 +131,7 @@ export function ship(shipping: Shipping, to: ProcessId, shipment: Shipment, empt
     if (log.termAt(shipment.next - 1) === undefined) {
       shipment.copy = log.state.copy;
       shipment.offset = 0;
-      shipment.isPadding = false;
+      shipment.paddingChunk = undefined;
       copying(to, shipment.copy);
       sendChunk(shipping, to, shipment);
       return;
@@ -177,7 +177,7 @@ export function sendPadding(shipping: Shipping, to: ProcessId, shipment: Shipmen
   shipment.bytes += padding.updateBytes;
   if (padding.snapshotBytes === 0) return;
   shipment.copy = { position, data: undefined, bytes: padding.snapshotBytes };
-  shipment.isPadding = true;
+  shipment.paddingChunk = padding.snapshotBytes / padding.roundTrips;
   sendChunk(shipping, to, shipment);
 }
 
@@ -190,7 +190,7 @@ function startPass(shipment: Shipment, next: number): void {
 function sendChunk({ options, stamp, send, now }: Shipping, to: ProcessId, shipment: Shipment): void {
   const copy = shipment.copy!;
   const { position } = copy;
-  const bytes = Math.min(options.copyChunk, copy.bytes - shipment.offset);
+  const bytes = Math.min(shipment.paddingChunk ?? options.copyChunk, copy.bytes - shipment.offset);
   const last = shipment.offset + bytes >= copy.bytes;
   const offset = shipment.offset + bytes;
   const message = {
@@ -198,7 +198,7 @@ function sendChunk({ options, stamp, send, now }: Shipping, to: ProcessId, shipm
     stamp: stamp(),
     position,
     offset,
-    copy: last && !shipment.isPadding ? copy : undefined,
+    copy: last && shipment.paddingChunk === undefined ? copy : undefined,
   } as const;
   send(to, message, HEADER_BYTES + bytes);
   shipment.bytes += bytes;
@@ -255,7 +255,7 @@ export function handleCopied(
     return;
   }
   shipment.copy = undefined;
-  if (shipment.isPadding) {
+  if (shipment.paddingChunk !== undefined) {
     ship(shipping, from, shipment, true);
     return;
   }
