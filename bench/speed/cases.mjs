@@ -210,6 +210,18 @@ export function cases(quick) {
     wanted: '3 s a year',
   }));
 
+  const busyYears = [
+    ['a pool', 'pool-year', '10 s a year'],
+    ...(quick ? [] : [['a shop of four tiers', 'shop-year', '120 s a year']]),
+  ].map(([subject, file, wanted]) => ({
+    group: 'a year of busy services, fast-forwarded',
+    subject,
+    case: 'years',
+    parameters: { file: `scenarios/${file}.yaml`, years: 1, repeats: 1, warm: false },
+    once: file === 'shop-year',
+    wanted,
+  }));
+
   const sizes = quick ? [10, 1e3, 1e4] : [10, 1e3, 1e4, 1e5];
   const scaleRows = sizes.map((nodes) => ({
     group: 'groups of five',
@@ -314,7 +326,7 @@ export function cases(quick) {
     },
     {
       title: 'Years',
-      rows: [years, ...storeYears],
+      rows: [years, ...storeYears, ...busyYears],
       rate: ({ seconds, events }) => `${seconds.toFixed(2)} s a year, ${Math.round(events / 1000)} k events`,
       speed: ({ seconds }) => 1 / seconds,
       alone: true,

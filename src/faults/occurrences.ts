@@ -55,6 +55,8 @@ export interface Occurrences {
   active(): readonly ActiveFault[];
   /** Whether whatever is active changes nothing until it ends. */
   inert(): boolean;
+  /** `listener` is called after each step that an active fault takes by itself, as when a link flaps. One at most. */
+  onStep(listener: (fault: ActiveFault) => void): void;
   /** Ends the active occurrences of a fault, or of all of them. */
   heal(name?: string): void;
   readonly repairs: MachineRepairs;
@@ -79,6 +81,7 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
   const holds = createOutageHolds(cluster);
   const entries = new Map<number, Entry>();
   let next = 0;
+  let stepped: ((fault: ActiveFault) => void) | undefined;
 
   const publish = (entry: Entry, phase: 'start' | 'end'): void => {
     const { id, kind: fault, description, nodes, until, losesData } = entry;
@@ -130,6 +133,7 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
       const timer = timers.at(kernel.now + delay, entry.id, () => {
         entry.timers.delete(timer);
         action();
+        stepped?.(entry);
       });
       entry.timers.add(timer);
     };
@@ -202,6 +206,9 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
         until,
         inert,
       })),
+    onStep(listener) {
+      stepped = listener;
+    },
     inert: () => [...entries.values()].every(({ inert }) => inert),
     heal,
     repairs: { turnOff: (node, how = 'crash') => holds.down(node, how), cure },

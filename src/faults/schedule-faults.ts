@@ -17,7 +17,7 @@ import type { Micros } from '../core/time.ts';
 import type { FaultSpec } from './fault.ts';
 import { createFaultTimers } from './fault-timers.ts';
 import { installFault } from './install-fault.ts';
-import { type ActiveFault, createOccurrences, type PlannedInjection } from './occurrences.ts';
+import { type ActiveFault, createOccurrences, type Occurrences, type PlannedInjection } from './occurrences.ts';
 import { read } from './parameter-values.ts';
 import { prepareFault } from './prepare-fault.ts';
 import { faultKinds } from './registry.ts';
@@ -30,6 +30,8 @@ export interface FaultEngine {
   active(): readonly ActiveFault[];
   /** Whether all active faults are inert: they cause no further changes until they end, like a machine that is down. */
   inert(): boolean;
+  /** See `Occurrences.onStep`. */
+  readonly onStep: Occurrences['onStep'];
   /** Ends the active occurrences of one fault; its schedule goes on. */
   heal(name: string): void;
   /** Ends everything that is active; schedules go on. */
@@ -101,6 +103,7 @@ export function scheduleFaults(
   return {
     active: occurrences.active,
     inert: occurrences.inert,
+    onStep: occurrences.onStep,
     heal: (name) => occurrences.heal(name),
     healAll: () => occurrences.heal(),
     stop() {

@@ -14,6 +14,8 @@ import type { Estimate, Tally } from './tally.ts';
 export interface ExtrapolatorContext {
   /** For sampling noise. */
   readonly random: RandomStream;
+  /** False if all requests arrive at fixed intervals, so that their number does not vary by chance. */
+  readonly hasRandomArrivals: boolean;
   /** Whether this service accounts for the CPU time of the node. Of the services that share a node, only one does. */
   ownsCpu(node: NodeId): boolean;
   /** Reports a disturbance that publishes no observation, such as the start or end of an outage of the service's own. */

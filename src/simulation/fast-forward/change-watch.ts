@@ -7,7 +7,7 @@
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
-import type { NodeObservation, RoutingObservation } from '../../kernel/observation.ts';
+import type { NodeId, RoutingObservation } from '../../kernel/observation.ts';
 import { OK, OUTCOMES } from '../../kernel/observation-columns.ts';
 import { isUpkeep } from '../../measure/steady-state-latencies.ts';
 import type { Simulation } from '../build-simulation.ts';
@@ -25,8 +25,6 @@ const BACKGROUND_REQUESTS = 20_000;
 const CANCELLED = OUTCOMES.indexOf('cancelled');
 
 const DISTURBING_ROUTING: ReadonlySet<RoutingObservation['event']> = new Set(['unhealthy', 'ejected', 'breaker-open']);
-/** The others accompany a step or a fault, which has an observation of its own. */
-const DISTURBING_NODE: ReadonlySet<NodeObservation['change']> = new Set(['crash', 'pause', 'resume', 'halt', 'wipe']);
 
 interface StepType {
   seen: number;
@@ -107,23 +105,44 @@ export class ChangeWatch {
   }
 
   private subscribe(): void {
-    const { trace } = this.simulation;
-    const disturb = (): void => this.disturb();
-    for (const kind of ['fault', 'reconfiguration', 'upgrade', 'disk'] as const) trace.subscribe(kind, disturb);
-    for (const kind of ['alert', 'repair'] as const) trace.subscribe(kind, () => this.change());
-    trace.subscribe('maintenance', ({ change }) => (change === 'waiting' ? this.change() : disturb()));
-    trace.subscribe('node', ({ change }) => (DISTURBING_NODE.has(change) ? disturb() : this.change()));
-    trace.subscribe('protocol', (observation) => isUpkeep(observation) || disturb());
-    trace.subscribe('routing', ({ event }) => {
-      if (event === 'retry' || event === 'no-backend') this.failedAttempts++;
-      else if (DISTURBING_ROUTING.has(event)) disturb();
+    const { trace, faults, services } = this.simulation;
+    const { epochs } = this.participants;
+    const nodesOf = (service: string): readonly NodeId[] | undefined =>
+      services.get(service.split('/')[0])?.view.replicas();
+    // A fault that only takes nodes down affects only the services on them.
+    const inert = new Set<number>();
+    trace.subscribe('fault', ({ id, phase, nodes }) => {
+      if (phase === 'start' && faults.inert()) inert.add(id);
+      this.disturb(inert.has(id) ? nodes : undefined);
+      if (phase === 'end') inert.delete(id);
     });
-    trace.subscribe('scaling', ({ service, from, to }) =>
-      this.step(service, to > from ? 'out' : to < from ? 'in' : 'resize'),
+    faults.onStep(() => {
+      epochs.faultSteps++;
+      this.disturb();
+    });
+    trace.subscribe('upgrade', ({ service }) => {
+      epochs.upgrades++;
+      this.disturb(nodesOf(service));
+    });
+    trace.subscribe('reconfiguration', ({ service }) => this.disturb(nodesOf(service)));
+    trace.subscribe('disk', ({ node }) => this.disturb([node]));
+    trace.subscribe('alert', () => this.change());
+    trace.subscribe('repair', ({ change, nodes }) => (change === 'done' ? this.disturb(nodes) : this.change()));
+    trace.subscribe('maintenance', ({ node }) => (node === undefined ? this.change() : this.disturb([node])));
+    trace.subscribe('node', ({ node, change }) =>
+      change === 'start' || change === 'stop' ? this.change() : this.disturb([node]),
     );
-    trace.subscribe('instance', ({ service, change }) => this.step(service, change));
-    trace.subscribe('release', ({ service, change }) => this.step(service, `release ${change}`));
-    trace.subscribe('suspicion', ({ service, change }) => this.step(service, change));
+    trace.subscribe('protocol', (observation) => isUpkeep(observation) || this.disturb([observation.node]));
+    trace.subscribe('routing', ({ service, event }) => {
+      if (event === 'retry' || event === 'no-backend') this.failedAttempts++;
+      else if (DISTURBING_ROUTING.has(event)) this.settle(nodesOf(service), 'step');
+    });
+    trace.subscribe('scaling', ({ service, from, to }) => {
+      this.step(service, to > from ? 'out' : to < from ? 'in' : 'resize', nodesOf(service));
+    });
+    trace.subscribe('instance', ({ service, change, node }) => this.step(service, change, [node]));
+    trace.subscribe('release', ({ service, change }) => this.step(service, `release ${change}`, nodesOf(service)));
+    trace.subscribe('suspicion', ({ service, change, node }) => this.step(service, change, [node]));
     trace.attempts.take(({ count, outcomes }) => {
       for (let i = 0; i < count; i++) if (outcomes[i] !== OK && outcomes[i] !== CANCELLED) this.failedAttempts++;
     });
@@ -134,14 +153,22 @@ export class ChangeWatch {
     this.onChange();
   }
 
-  disturb(): void {
+  /** `nodes`: where it has happened, if it affects only the services there. */
+  disturb(nodes?: readonly NodeId[]): void {
+    this.settle(nodes, 'fault');
+  }
+
+  private settle(nodes: readonly NodeId[] | undefined, reaction: 'fault' | 'step'): void {
     const { now } = this.simulation.kernel;
     this.trial = undefined;
-    this.disturbedUntil = now + this.participants.reactionTimes.fault + this.timeout;
+    this.disturbedUntil = Math.max(
+      this.disturbedUntil,
+      now + this.participants.reactionTime(reaction, nodes) + this.timeout,
+    );
     this.settleAt(this.disturbedUntil, true);
   }
 
-  private step(service: string, change: string): void {
+  private step(service: string, change: string, nodes: readonly NodeId[] | undefined): void {
     const { kernel, faults, controlPlane, cluster } = this.simulation;
     const name = `${service} ${change} ${this.participants.stepVariant(service)}`;
     const type = getOrCreate(this.steps, name, () => ({ seen: 0, trials: 0, requests: 0, harmful: 0 }));
@@ -154,7 +181,10 @@ export class ChangeWatch {
       this.trial ??= { types: new Set(), before: this.counts() };
       this.trial.types.add(type);
     }
-    this.settleAt(kernel.now + this.participants.reactionTimes.step + (isSimulated ? this.timeout : 0), isSimulated);
+    this.settleAt(
+      kernel.now + this.participants.reactionTime('step', nodes) + (isSimulated ? this.timeout : 0),
+      isSimulated,
+    );
   }
 
   private settleAt(time: Micros, isSimulated: boolean): void {

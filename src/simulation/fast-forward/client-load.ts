@@ -14,6 +14,8 @@ const NOMINAL_CALL: Micros = 10 * MILLISECOND;
 
 export class ClientLoad implements RateCurve {
   readonly curves: readonly RateCurve[];
+  /** Whether the number of requests in a given time varies by chance. */
+  readonly isRandom: boolean;
   private readonly scenario: Scenario;
   /** The clients other than probes, if their shares of the load vary. */
   private readonly mixed: readonly RateCurve[];
@@ -22,6 +24,9 @@ export class ClientLoad implements RateCurve {
     const { clients } = scenario;
     this.scenario = scenario;
     this.curves = clients.map(curveOf);
+    this.isRandom = clients.some(
+      (client) => client.kind === 'closed' || (client.kind === 'open' && client.arrivals.kind !== 'constant'),
+    );
     const users = this.curves.filter((_, client) => clients[client].kind !== 'probe');
     this.mixed = users.length > 1 && users.some((curve) => curve.levelEnd(0) < Infinity) ? users : [];
   }

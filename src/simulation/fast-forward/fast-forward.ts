@@ -50,7 +50,11 @@ export class FastForward {
     const { kernel, trace, scenario, seed, start } = simulation;
     const random = randomStream(seed, 'fast-forward');
     const offered = new ClientLoad(scenario);
-    const participants = new Participants(simulation, offered, { random, disturb: () => changes.disturb() });
+    const participants = new Participants(simulation, offered, {
+      random,
+      hasRandomArrivals: offered.isRandom,
+      disturb: () => changes.disturb(),
+    });
     const counter = new ClientCounter(trace, scenario.clients);
     const traffic = new ClientTraffic(simulation, counter, offered, random);
     const changes: ChangeWatch = new ChangeWatch(simulation, participants, counter, () => {

@@ -1,4 +1,5 @@
 /** All services of a simulation, and monitoring, as one extrapolator. */
+
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import {
@@ -9,6 +10,7 @@ import {
 } from '../../services/extrapolation/extrapolator.ts';
 import type { MonitoringPace } from '../../services/monitoring/extrapolate-monitoring.ts';
 import { nodesOf } from '../../services/registry.ts';
+import type { ServiceSpec } from '../../services/service.ts';
 import type { Simulation } from '../build-simulation.ts';
 import type { ClientLoad } from './client-load.ts';
 import type { PressedService, SampledWindow } from './sample.ts';
@@ -25,19 +27,17 @@ export class Participants {
   /** Those of the services come first, in their order. */
   readonly meters: readonly ServiceMeter[];
   readonly monitoring: MonitoringPace | undefined;
-  readonly reactionTimes: Extrapolator['reactionTimes'];
   /** Services that share a node affect each other's counters, and their nodes are not interchangeable. */
   readonly sharesNodes: boolean;
   readonly names: readonly string[];
   private readonly extrapolators: readonly Extrapolator[];
   private readonly simulation: Simulation;
+  private readonly nodes: readonly ReadonlySet<NodeId>[];
+  /** Count the changes after which no earlier sample is valid, although the services name the same regime. */
+  readonly epochs = { upgrades: 0, faultSteps: 0 };
 
   /** RangeError for a service without an extrapolator. */
-  constructor(
-    simulation: Simulation,
-    offered: ClientLoad,
-    { random, disturb }: Pick<ExtrapolatorContext, 'random' | 'disturb'>,
-  ) {
+  constructor(simulation: Simulation, offered: ClientLoad, context: Omit<ExtrapolatorContext, 'ownsCpu'>) {
     const services = [...simulation.services.values()];
     const owners = new Map<NodeId, string>();
     const nodes = simulation.scenario.services.flatMap((spec) =>
@@ -51,20 +51,25 @@ export class Participants {
       if (extrapolator === undefined)
         throw new RangeError(`${name} has no extrapolator, although its kind declares fastForward`);
       return extrapolator({
-        random,
-        disturb,
+        ...context,
         ownsCpu: this.sharesNodes ? (node) => owners.get(node) === name : () => true,
       });
     });
-    this.monitoring = simulation.monitoring?.extrapolate(random);
+    this.monitoring = simulation.monitoring?.extrapolate(context.random);
     const meters = [
       ...this.extrapolators.map((meter, i) => [this.names[i], meter] as const),
       ...(this.monitoring?.meters ?? []),
     ];
     this.meters = meters.map(([service, meter], index) => ({ meter, index, clients: offered.clientsOf(service) }));
-    const longest = (of: 'fault' | 'step'): Micros =>
-      Math.max(...this.extrapolators.map(({ reactionTimes }) => reactionTimes[of]));
-    this.reactionTimes = { fault: longest('fault'), step: longest('step') };
+    this.nodes = services.map(({ spec }) => new Set(nodesOf(spec as ServiceSpec)));
+  }
+
+  /** How long the services on these nodes take to react. Without `nodes`, or with a node that runs none: all services. */
+  reactionTime(to: 'fault' | 'step', nodes?: readonly NodeId[]): Micros {
+    const isLocal =
+      nodes !== undefined && nodes.length > 0 && nodes.every((node) => this.nodes.some((own) => own.has(node)));
+    const affected = this.extrapolators.filter((_, i) => !isLocal || nodes.some((node) => this.nodes[i].has(node)));
+    return Math.max(...affected.map(({ reactionTimes }) => reactionTimes[to]));
   }
 
   /** The regime of the whole system, apart from the load. A fault that only takes nodes down shows in the regimes of the services. */
@@ -74,7 +79,10 @@ export class Participants {
     const isUnmanaged = controlPlane !== undefined && !cluster.isRunning(controlPlane.node);
     const exact = this.sharesNodes || acting.length > 0 || isUnmanaged;
     const services = this.extrapolators.map((extrapolator) => extrapolator.regime(exact));
-    return [...services, ...acting.map(({ name, description }) => `${name}: ${description}`), isUnmanaged].join('\n');
+    const causes = acting.map(
+      ({ name, description, nodes }) => `${name}: ${description} ${nodes} ${this.epochs.faultSteps}`,
+    );
+    return [...services, ...causes, isUnmanaged, this.epochs.upgrades].join('\n');
   }
 
   needsRequests(): string | undefined {

@@ -69,7 +69,7 @@ function planUntil(
   const { now } = kernel;
   const isCollapse = state.carriedSince !== undefined;
   const regime = state.regime + offered.mixAt(now) + (isCollapse ? COLLAPSED : '');
-  const next = Math.min(kernel.nextPlanned, simulation.end);
+  const next = nextToSimulate(simulation);
   const middle = (now + Math.max(now, Math.min(until, next))) / 2;
   const rate = offered.at(middle);
   const least = participants.sampleSize();
@@ -102,6 +102,18 @@ function planUntil(
     carriedSince: state.carriedSince,
     end: Math.min(until, next - lead, now + Math.ceil((allowed / rate) * SECOND)),
   };
+}
+
+/** The next time at which requests must be in flight: a planned event, the check of liveness, or the end of the run. */
+function nextToSimulate({
+  kernel,
+  end,
+  scenario: {
+    verify: { liveness },
+  },
+}: Simulation): Micros {
+  const check = liveness !== undefined && kernel.now <= liveness.after + liveness.within ? liveness.after : end;
+  return Math.min(kernel.nextPlanned, check, end);
 }
 
 /** Why the sample's steady state might not last at this load. */

@@ -171,6 +171,7 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
   return {
     active: occurrences.active,
     inert: occurrences.inert,
+    onStep: occurrences.onStep,
     heal: (name) => occurrences.heal(name),
     healAll: () => occurrences.heal(),
     stop() {
