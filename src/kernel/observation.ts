@@ -384,6 +384,20 @@ export interface RepairObservation {
   readonly cured?: readonly number[];
 }
 
+/** A release or maintenance that recurs, or that is bad by chance. An occurrence is observed here first, and then like a single one. */
+export interface SeriesObservation {
+  readonly kind: 'series';
+  readonly time: Micros;
+  /** Its name in metrics, such as `web.release-1`, and its description. */
+  readonly id: string;
+  readonly what: string;
+  /** `planned`: once, at boot. `skipped`: the one before is still in progress. `reverted`: an operator rolls back a bad release. */
+  readonly change: 'planned' | 'begun' | 'skipped' | 'reverted';
+  readonly isBad: boolean;
+  /** `ReleaseObservation.release` of this occurrence; undefined for maintenance. */
+  readonly version?: number;
+}
+
 /** Planned work on machines. */
 export type MaintenanceObservation = {
   readonly kind: 'maintenance';
@@ -508,6 +522,7 @@ export type Observation =
   | AlertObservation
   | RepairObservation
   | MaintenanceObservation
+  | SeriesObservation
   | ReconfigurationObservation
   | UpgradeObservation;
 

@@ -54,6 +54,7 @@ export function createTrace(): Trace {
     maintenance: [],
     reconfiguration: [],
     upgrade: [],
+    series: [],
   };
   return {
     subscribe(kind, watcher) {

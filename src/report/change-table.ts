@@ -16,9 +16,23 @@ export function changeRows({ summary: { changes = {} } }: Result, separator?: st
   ]);
 }
 
-/** Describes the outcomes of each change that did not finish in all runs. */
+/** Such as "Releases of web: 52 per run, 5.2 bad, 5.2 rolled back (1.4 by an operator)." */
+function seriesSentence({ what, occurrences }: ChangeSummary, runs: number): string[] {
+  if (occurrences === undefined) return [];
+  const { count, bad, rolledBack, reverted, skipped } = occurrences;
+  const part = ({ mean }: { readonly mean: number }, text: string): string =>
+    mean === 0 ? '' : text.replace('#', formatRate(mean));
+  return [
+    `${capitalized(what)}: ${formatRate(count.mean)}${runs === 1 ? '' : ' per run'}${part(bad, ', # bad')}` +
+      `${part(rolledBack, ', # rolled back')}${part(reverted, ' (# by an operator)')}` +
+      `${part(skipped, '; # more skipped because another was in progress')}.`,
+  ];
+}
+
+/** The counts of each series, and what became of each change that was not done in all runs. */
 export function undoneSentences({ summary: { changes = {} }, runs }: Result): string[] {
-  return Object.values(changes).flatMap(({ what, outcomes, waitsFor }: ChangeSummary) =>
+  const series = Object.values(changes).flatMap((change) => seriesSentence(change, runs.length));
+  const undone = Object.values(changes).flatMap(({ what, outcomes, waitsFor }: ChangeSummary) =>
     Object.entries(outcomes).flatMap(([outcome, times]) => {
       if (outcome === 'done') return [];
       const where = runs.length === 1 ? '' : ` in ${times} of ${runs.length} runs`;
@@ -26,6 +40,7 @@ export function undoneSentences({ summary: { changes = {} }, runs }: Result): st
       return [`${capitalized(what)} was ${outcome}${outcome === 'not over' ? ' at the end' : ''}${where}${why}.`];
     }),
   );
+  return [...series, ...undone];
 }
 
 const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

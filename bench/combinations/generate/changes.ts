@@ -8,10 +8,14 @@ export function addChanges(draw: Draw, system: System, careless: boolean): void 
   draw.list(1, 2, () => {
     const service = draw.pick(system.services);
     const at = draw.seconds(1, 30);
-    if (service.kind === 'pool' && draw.chance(0.7)) addRelease(service, { at, ...drawRelease(draw, careless) });
+    if (service.kind === 'pool' && draw.chance(0.7))
+      addRelease(service, { at, ...drawRecurrence(draw, careless), ...drawRelease(draw, careless) });
     else if (service.kind === 'replicated-store' && service.hasLeader && draw.chance(0.5)) {
       service.entry.operations ??= [{ at, ...drawOperation(draw, system, service, careless) }];
-    } else system.file.maintenance ??= { kernel: { at, ...drawMaintenance(draw, service, careless) } };
+    } else
+      system.file.maintenance ??= {
+        kernel: { at, ...drawRecurrence(draw, careless), ...drawMaintenance(draw, service, careless) },
+      };
   });
 }
 
@@ -20,6 +24,10 @@ export function addBadRelease(draw: Draw, system: System): void {
   const release = { at: draw.seconds(5, 30), ...drawRelease(draw, false), bad: { errors: '100%' } };
   addRelease(frontService(system), release);
 }
+
+/** A careful change recurs only while there is time to complete it. Some occurrences are due while another is in progress. */
+const drawRecurrence = (draw: Draw, careless: boolean): Mapping | undefined =>
+  draw.maybe(0.3, () => ({ every: draw.pick(['15s', { exponential: '20s' }]), until: careless ? undefined : '50s' }));
 
 function addRelease({ entry }: Service, release: Mapping): void {
   const earlier = (entry.releases ?? []) as Mapping[];
@@ -43,7 +51,10 @@ function drawRelease(draw: Draw, careless: boolean): Mapping {
     strategy,
     minReady: draw.maybe(0.3, () => '10s'),
     analysis: draw.maybe(0.4, () => ({ failing: { expr: 'errors > 20%', window: '1min' } })),
-    ...draw.maybe(careless ? 0.5 : 0, () => ({ bad: { errors: '50%' }, preStop: '0s' })),
+    ...draw.maybe(careless ? 0.5 : 0, () => ({
+      bad: { errors: '50%', ...draw.maybe(0.5, () => ({ chance: '60%', revertAfter: draw.seconds(1, 40) })) },
+      preStop: '0s',
+    })),
   };
 }
 
@@ -52,6 +63,7 @@ function drawMaintenance(draw: Draw, { nodes, entry }: Service, careless: boolea
     nodes: nodes.slice(0, draw.integer(1, 4)),
     takes: draw.pick(['2s', '15s']),
     grace: '5s',
+    bad: draw.maybe(0.15, () => ({ chance: '50%', takes: '20s' })),
     speed: draw.maybe(0.1, () => 1.5),
     version: draw.maybe(entry.consensus === 'raft' ? 0.3 : 0, () => 'raft-2'),
     ...draw.maybe(careless ? 0.4 : 0, () => ({ order: 'as-listed', unavailable: '50%' })),

@@ -206,7 +206,7 @@ export class FailureAttribution {
     const { service, symptom, suspect, release = 0, until } = failure;
     switch (symptom) {
       case 'defect':
-        return inquiry.blame('release', releaseSource(service, release, true));
+        return inquiry.blame('release', (this.find.ofRelease ?? releaseSource)(service, release, true));
       case 'error':
         return inquiry.blame('dependency', undefined);
       case 'cut-off':

@@ -1,8 +1,10 @@
 /** The fault sources of a run: injected faults, releases, maintenance and reconfigurations, each with where and when it acted. */
+
 import { firstIndex } from '../../core/first-index.ts';
 import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
+import { watchSeries } from '../changes/series-log.ts';
 import type { Cause } from '../incidents/causes.ts';
 import type { DegradationOf } from '../incidents/fault-log.ts';
 
@@ -37,7 +39,10 @@ export interface SourceQuery {
 }
 
 /** Of the sources that match, the one that began last. Sources that acted during the time go before those in their aftermath. */
-export type FindSource = (query: SourceQuery) => ActingSource | undefined;
+export type FindSource = ((query: SourceQuery) => ActingSource | undefined) & {
+  /** As `releaseSource`, but all occurrences of a recurring release are one source. */
+  readonly ofRelease?: typeof releaseSource;
+};
 
 /** Callers learn of changes late, connections back off and backlogs drain, so a source can fail requests after it has ended. */
 const AFTERMATH_MIN: Micros = 10 * SECOND;
@@ -84,13 +89,21 @@ export function watchFaultSources(trace: Trace, degradationOf: DegradationOf): F
     else begin(id, time, { ...source, nodes: NOWHERE, isPlanned: true, ...where });
   };
 
+  const series = watchSeries(trace);
+  const ofRelease: typeof releaseSource = (service, release, isBad) => {
+    const single = releaseSource(service, release, isBad);
+    const record = series.ofRelease(service, release);
+    if (record === undefined) return single;
+    return { ...single, description: `${isBad ? 'bad ' : ''}${record.what}`, change: record.id };
+  };
+
   trace.subscribe('fault', ({ time, id, phase, fault: kind, description, nodes }) => {
     if (phase === 'end') return end(`fault ${id}`, time);
     const degradation = degradationOf(kind);
     begin(`fault ${id}`, time, { kind, description, nodes: new Set(nodes), isPlanned: false, degradation });
   });
   trace.subscribe('release', ({ time, service, release, change: step }) =>
-    change(`release ${release} ${service}`, time, step, releaseSource(service, release, false), { service }),
+    change(`release ${release} ${service}`, time, step, ofRelease(service, release, false), { service }),
   );
   trace.subscribe('maintenance', ({ time, name, node, change: step }) => {
     if (node === undefined) return;
@@ -102,7 +115,7 @@ export function watchFaultSources(trace: Trace, degradationOf: DegradationOf): F
     change(`reconfiguration ${order} ${service}`, time, step, source, { service });
   });
 
-  return (query) => {
+  const find: FindSource = (query) => {
     let best: ActingSource | undefined;
     const consider = (source: ActingSource): void => {
       if (!actsWithin(source, query) || query.accepts?.(source) === false || !touches(source, query)) return;
@@ -114,4 +127,5 @@ export function watchFaultSources(trace: Trace, degradationOf: DegradationOf): F
     for (const source of active.values()) consider(source);
     return best;
   };
+  return Object.assign(find, { ofRelease });
 }

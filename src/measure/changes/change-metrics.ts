@@ -3,6 +3,7 @@
 import { groupByName, meanOverRuns } from '../aggregate-runs.ts';
 import { type MetricMeaning, means } from '../metric-meaning.ts';
 import type { ChangeSummary, RunChange, RunResult } from '../result.ts';
+import type { OccurrenceCounts } from './change-result.ts';
 
 export const CHANGE_METRICS = {
   /** Up to the end of the run where it was not over. */
@@ -12,7 +13,21 @@ export const CHANGE_METRICS = {
   lostRequests: means('count', 'lower'),
   downtime: means('seconds', 'lower'),
   machineHours: means('number', 'lower'),
+  /** These are measured for a change that recurs or is bad by chance; see `OccurrenceCounts`. */
+  count: means('count', 'neither'),
+  bad: means('count', 'neither'),
+  rolledBack: means('count', 'neither'),
+  reverted: means('count', 'lower'),
+  skipped: means('count', 'lower'),
 } as const satisfies Readonly<Record<string, MetricMeaning>>;
+
+const mapCounts = <T>(of: (name: keyof OccurrenceCounts) => T): OccurrenceCounts<T> => ({
+  count: of('count'),
+  bad: of('bad'),
+  rolledBack: of('rolledBack'),
+  reverted: of('reverted'),
+  skipped: of('skipped'),
+});
 
 export const changeMetrics = (change: ChangeSummary): Record<keyof typeof CHANGE_METRICS, number | undefined> => ({
   time: change.seconds.mean,
@@ -20,6 +35,7 @@ export const changeMetrics = (change: ChangeSummary): Record<keyof typeof CHANGE
   lostRequests: change.lostRequests.mean,
   downtime: change.downSeconds?.mean,
   machineHours: change.machineHours.mean,
+  ...mapCounts((name) => change.occurrences?.[name].mean),
 });
 
 /** Undefined where nothing was changed. */
@@ -34,6 +50,7 @@ function summarizeChange(runs: readonly RunChange[]): ChangeSummary {
   for (const { outcome } of runs) outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
   const waitsFor = runs.find((run) => run.outcome === 'not over' && run.waitsFor !== undefined)?.waitsFor;
   const down = runs.flatMap(({ downSeconds }) => downSeconds ?? []);
+  const counts = runs.flatMap(({ occurrences }) => occurrences ?? []);
   return {
     what: runs[0].what,
     outcomes,
@@ -44,5 +61,6 @@ function summarizeChange(runs: readonly RunChange[]): ChangeSummary {
     lostRequests: meanOverRuns(runs.map(({ lostRequests }) => lostRequests)),
     ...(down.length === 0 ? {} : { downSeconds: meanOverRuns(down) }),
     machineHours: meanOverRuns(runs.map(({ machineHours }) => machineHours)),
+    ...(counts.length === 0 ? {} : { occurrences: mapCounts((name) => meanOverRuns(counts.map((run) => run[name]))) }),
   };
 }

@@ -4,6 +4,18 @@ import type { MeanOverRuns } from '../statistics-result.ts';
 
 export type ChangeOutcome = 'done' | 'rolled back' | 'superseded' | 'given up' | 'not over';
 
+/** What became of the occurrences of a change that recurs or is bad by chance. */
+export interface OccurrenceCounts<T = number> {
+  /** Those that began, and the bad ones among them. */
+  readonly count: T;
+  readonly bad: T;
+  /** Releases that were rolled back, and those among them that an operator had to roll back because no analysis did. */
+  readonly rolledBack: T;
+  readonly reverted: T;
+  /** Those that were due while another was in progress. */
+  readonly skipped: T;
+}
+
 /** A planned change in one run: a release, maintenance, or an admin operation that moves a store to other machines. */
 export interface RunChange {
   /** A description such as `release 1 of web`. */
@@ -21,6 +33,8 @@ export interface RunChange {
   readonly downSeconds?: number;
   /** The hours of extra servers and replicas, or of machines that were out of service. */
   readonly machineHours: number;
+  /** Present for a series. The other fields then add up all its occurrences. */
+  readonly occurrences?: OccurrenceCounts;
 }
 
 /** A planned change over all runs in which it has begun. */
@@ -37,4 +51,5 @@ export interface ChangeSummary {
   readonly lostRequests: MeanOverRuns;
   readonly downSeconds?: MeanOverRuns;
   readonly machineHours: MeanOverRuns;
+  readonly occurrences?: OccurrenceCounts<MeanOverRuns>;
 }

@@ -5,6 +5,7 @@
  *
  * Failures of a bad version are the exception: they are charged to its release alone, also after that release is over.
  */
+import { firstIndex } from '../../core/first-index.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { HOUR, type Micros, toSeconds } from '../../core/time.ts';
 import { ANSWERED, type Caller, INVOKED } from '../../kernel/observation-columns.ts';
@@ -16,11 +17,12 @@ import type { CauseWatch } from '../causes/watch-causes.ts';
 import { isMeasured, observeUntil, type Period } from '../measured-requests.ts';
 import { countsProbes, type ObservedClient } from '../observed-client.ts';
 import type { ChangeOutcome, RunChange } from '../result.ts';
+import { countOccurrences, watchSeries } from './series-log.ts';
 
 interface Entry {
   readonly what: string;
-  readonly start: Micros;
-  end: Micros | undefined;
+  /** When it was in progress, in order; the last one ends at Infinity while it is. A series has one for each occurrence. */
+  readonly stretches: { readonly start: Micros; end: Micros }[];
   outcome: ChangeOutcome;
   waitsFor: string | undefined;
   /** Of a store with shards, each goes for itself: those that are not over. */
@@ -36,7 +38,19 @@ interface Entry {
 /** The machines of a pool with a first server, with a second one, and with both. Only the last have a server in addition. */
 type Surplus = Readonly<Record<'first' | 'second' | 'doubled', Set<number>>>;
 
-const isDuring = ({ start, end }: Entry, time: Micros): boolean => time >= start && (end === undefined || time < end);
+/** Looks from the end, since the times that are asked for are recent. */
+function isDuring({ stretches }: Entry, time: Micros): boolean {
+  for (let i = stretches.length - 1; i >= 0 && time < stretches[i].end; i--)
+    if (time >= stretches[i].start) return true;
+  return false;
+}
+
+const isOpen = (entry: Entry | undefined): entry is Entry => entry?.stretches.at(-1)?.end === Number.POSITIVE_INFINITY;
+
+const newEntry = (what: string): Entry => ({
+  ...{ what, stretches: [], outcome: 'done', waitsFor: undefined },
+  ...{ parts: new Set(), machines: new Map(), machineTime: 0, countedUntil: 0, made: 0, answered: 0 },
+});
 
 /** The name of the release that a failure is charged to. */
 const releaseOf = ({ cause, source }: Blame): string | undefined => (cause === 'release' ? source?.change : undefined);
@@ -62,18 +76,18 @@ export function watchCosts(
   const out = new Map<string, Set<number>>();
 
   function begin(id: string, what: string, time: Micros, part: string): void {
-    const entry = getOrCreate(entries, id, () => ({
-      ...{ what, start: time, end: undefined, outcome: 'not over' as const, waitsFor: undefined },
-      ...{ parts: new Set<string>(), machines: new Map<string, number>(), machineTime: 0, countedUntil: time },
-      ...{ made: 0, answered: 0 },
-    }));
+    const entry: Entry = getOrCreate(entries, id, () => newEntry(what));
     entry.parts.add(part);
+    if (entry.stretches.at(-1)?.end === Number.POSITIVE_INFINITY) return;
+    entry.stretches.push({ start: time, end: Number.POSITIVE_INFINITY });
+    entry.outcome = 'not over';
+    entry.countedUntil = time;
   }
 
   /** `machines`: that it takes from now on. */
   function count(id: string, time: Micros, part: string, machines: number): void {
     const entry = entries.get(id);
-    if (entry === undefined || entry.end !== undefined) return;
+    if (!isOpen(entry)) return;
     entry.machineTime += Math.max(0, ...entry.machines.values()) * (time - entry.countedUntil);
     entry.countedUntil = time;
     entry.machines.set(part, machines);
@@ -82,17 +96,19 @@ export function watchCosts(
   /** `change`: of an observation. */
   function step(id: string, time: Micros, part: string, change: string, waitsFor: string | undefined): void {
     const entry = entries.get(id);
-    if (entry === undefined || entry.end !== undefined) return;
+    if (!isOpen(entry)) return;
     entry.waitsFor = waitsFor;
     if (OVER[change] === undefined) return;
     entry.parts.delete(part);
     if (entry.parts.size > 0) return;
     count(id, time, part, 0);
-    entry.end = time;
+    entry.stretches[entry.stretches.length - 1].end = time;
     entry.outcome = OVER[change];
   }
 
   const within = observeUntil(trace, period.end);
+  const series = watchSeries(within);
+  within.subscribe('series', ({ id, what }) => getOrCreate(entries, id, () => newEntry(what)));
   within.subscribe('maintenance', ({ time, name, ...observation }) => {
     const { node, change } = observation;
     if (change === 'begun') begin(name, `maintenance ${name}`, time, name);
@@ -107,8 +123,9 @@ export function watchCosts(
     count(name, time, name, machines.size);
   });
   within.subscribe('release', ({ time, service, release, change, detail }) => {
-    const id = `${service}.release-${release}`;
-    if (change === 'begun') {
+    const id = series.ofRelease(service, release)?.id ?? `${service}.release-${release}`;
+    // An operator may roll back a release that was complete.
+    if (change === 'begun' || change === 'failed') {
       begin(id, `release ${release} of ${service}`, time, service);
       count(id, time, service, surplus.get(service)?.doubled.size ?? 0);
     }
@@ -125,8 +142,8 @@ export function watchCosts(
     else slots.add(node);
     if (pool.first.has(node) && pool.second.has(node)) pool.doubled.add(node);
     else pool.doubled.delete(node);
-    for (const [id, { end }] of entries) {
-      if (end === undefined && id.startsWith(`${service}.release-`)) count(id, time, service, pool.doubled.size);
+    for (const id of entries.keys()) {
+      if (id.startsWith(`${service}.release-`)) count(id, time, service, pool.doubled.size);
     }
   });
   within.subscribe('reconfiguration', ({ time, service, order, change, detail, surplus: replicas }) => {
@@ -178,7 +195,7 @@ export function watchCosts(
   });
   trace.subscribe('skip', ({ time, credits }) => {
     for (const entry of entries.values()) {
-      if (time < entry.start || entry.end !== undefined) continue;
+      if (!isDuring(entry, time)) continue;
       for (const { probe, count: credited } of credits) {
         if (probe && !probesToo) continue;
         entry.made += credited;
@@ -192,14 +209,19 @@ export function watchCosts(
     countLatest();
     const changes: Record<string, RunChange> = {};
     for (const [id, entry] of entries) {
-      const { what, start, outcome, waitsFor, made, answered } = entry;
-      const end = entry.end ?? period.end;
-      if (entry.end === undefined) count(id, end, '', 0);
+      const { what, waitsFor, made, answered } = entry;
+      count(id, period.end, '', 0);
+      const stretches = entry.stretches.map(({ start, end }) => ({ start, end: Math.min(end, period.end) }));
+      const length = stretches.reduce((sum, { start, end }) => sum + end - start, 0);
+      const record = series.all.get(id);
+      // A series is as planned unless its last occurrence is blocked. Its counts tell the rest.
+      const outcome = record === undefined || waitsFor !== undefined ? entry.outcome : 'done';
       changes[id] = {
-        ...{ what, outcome, startSeconds: toSeconds(start), seconds: toSeconds(end - start) },
+        ...{ what, outcome, startSeconds: toSeconds(stretches[0]?.start ?? 0), seconds: toSeconds(length) },
+        ...(record === undefined ? {} : { occurrences: countOccurrences(record) }),
         ...(waitsFor === undefined ? {} : { waitsFor }),
         ...{ requests: made, lostRequests: made - answered, machineHours: entry.machineTime / HOUR },
-        ...(places.length === 0 ? {} : { downSeconds: toSeconds(downtimeOf(id, { start, end }, places, causes)) }),
+        ...(places.length === 0 ? {} : { downSeconds: toSeconds(downtimeOf(id, stretches, places, causes)) }),
       };
     }
     return changes;
@@ -209,12 +231,17 @@ export function watchCosts(
 /** The mean over the places that writes are probed from. */
 function downtimeOf(
   change: string,
-  during: Stretch,
+  during: readonly Stretch[],
   places: readonly ProbePlace[],
   causes: CauseWatch | undefined,
 ): Micros {
-  const overlap = ({ start, end }: Stretch): Micros =>
-    Math.max(0, Math.min(end, during.end) - Math.max(start, during.start));
+  const overlap = ({ start, end }: Stretch): Micros => {
+    let sum = 0;
+    for (let i = firstIndex(during, (each) => each.end > start); i < during.length && during[i].start < end; i++) {
+      sum += Math.min(end, during[i].end) - Math.max(start, during[i].start);
+    }
+    return sum;
+  };
   let down = 0;
   for (const place of places) {
     let here = 0;

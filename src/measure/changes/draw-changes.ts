@@ -2,11 +2,13 @@
  * Planned changes of one run, for drawing: the steps of releases, upgrades and stores that move, and machines that are
  * worked on.
  */
+
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
 import type { MaintenanceObservation, NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { Timeline } from '../result.ts';
+import { type SeriesRecord, watchSeries } from './series-log.ts';
 
 /** What is drawn. */
 const LIMIT = 500;
@@ -23,10 +25,34 @@ const STATES: Readonly<Record<Exclude<MachineChange, 'done'>, string>> = {
   on: 'is back and catches up',
 };
 
+/** A series with more occurrences has one bar for each, up to `BARS`. Beyond that, a bar stands for several. */
+const DETAILED = 3;
+const BARS = 120;
+
+function drawSeries({ what, occurrences }: SeriesRecord, end: Micros): Change[] {
+  const size = Math.ceil(occurrences.length / BARS);
+  return Array.from({ length: Math.ceil(occurrences.length / size) }, (_, bar) => {
+    const group = occurrences.slice(bar * size, (bar + 1) * size);
+    const first = bar * size + 1;
+    const numbers = group.length === 1 ? `number ${first}` : `numbers ${first} to ${first + group.length - 1}`;
+    const bad = group.filter(({ isBad }) => isBad).length;
+    const rolledBack = group.filter(({ isRolledBack }) => isRolledBack).length;
+    return {
+      what,
+      detail: bad + rolledBack === 0 ? numbers : `${numbers}: ${bad} bad, ${rolledBack} rolled back`,
+      startSeconds: toSeconds(group[0].start),
+      endSeconds: toSeconds(group[group.length - 1].end ?? end),
+    };
+  });
+}
+
 /** `trace`: up to the end of the measured period. The answer: all of them, cut to the period. */
 export function watchChanges(trace: Trace, names: readonly string[], end: Micros): () => readonly Change[] {
   const open = new Map<string, { what: string; detail: string; waits: boolean; start: Micros }>();
   const changes: Change[] = [];
+  const series = watchSeries(trace);
+  /** A series of a few occurrences is drawn step by step. */
+  const isSummarized = (record: SeriesRecord | undefined): boolean => (record?.occurrences.length ?? 0) > DETAILED;
   const close = (key: string, time: Micros): void => {
     const found = open.get(key);
     if (!open.delete(key) || found === undefined || time < 0 || changes.length === LIMIT) return;
@@ -35,7 +61,9 @@ export function watchChanges(trace: Trace, names: readonly string[], end: Micros
     changes.push({ what, detail, ...why, startSeconds: Math.max(0, toSeconds(start)), endSeconds: toSeconds(time) });
   };
   trace.subscribe('release', ({ time, service, release, change, detail }) => {
-    const what = `release ${release} of ${service}`;
+    const record = series.ofRelease(service, release);
+    if (isSummarized(record)) return;
+    const what = record?.what ?? `release ${release} of ${service}`;
     close(what, time);
     if (!OVER.has(change)) {
       const waits = change === 'stalled';
@@ -43,7 +71,9 @@ export function watchChanges(trace: Trace, names: readonly string[], end: Micros
     }
   });
   trace.subscribe('maintenance', ({ time, name, ...observation }) => {
-    const what = `maintenance: ${name}`;
+    const record = series.all.get(name);
+    if (isSummarized(record)) return;
+    const what = record?.what ?? `maintenance: ${name}`;
     // Whatever happens, it waits no more.
     close(what, time);
     if (observation.node === undefined) {
@@ -77,6 +107,10 @@ export function watchChanges(trace: Trace, names: readonly string[], end: Micros
   });
   return () => {
     for (const key of [...open.keys()]) close(key, end);
-    return changes.sort((a, b) => a.startSeconds - b.startSeconds);
+    const summarized = [...series.all.values()].filter(isSummarized);
+    return changes
+      .filter(({ what }) => summarized.every((record) => record.what !== what))
+      .concat(summarized.flatMap((record) => drawSeries(record, end)))
+      .sort((a, b) => a.startSeconds - b.startSeconds);
   };
 }

@@ -46,6 +46,7 @@ const EVERYTHING: Readonly<Record<Exclude<ObservationKind, 'extrapolation' | 'ex
   maintenance: true,
   reconfiguration: true,
   upgrade: true,
+  series: true,
 };
 
 /** `onWindow` may throw to end the run. */

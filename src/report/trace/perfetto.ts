@@ -145,6 +145,7 @@ function createTranslator(
       case 'served':
       case 'skipped-writes':
       case 'defect':
+      case 'series':
         return [];
     }
   };

@@ -7,16 +7,22 @@ import { nodesOf } from '../../services/registry.ts';
 import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { MaintenanceDraft } from '../format/maintenance-shape.ts';
+import { compileTiming } from '../format/timing-fields.ts';
 import { storeMessages } from '../kinds/replicated-store/messages.ts';
+import { say } from '../problems/phrases.ts';
 import { warnIfOutside } from './run-period.ts';
 import { type ServiceContext, serviceNodes } from './service-context.ts';
+
+const ROLLBACK_OF_SERIES = say('conflict', 'recurring maintenance cannot be rolled back at a set time', {
+  expected: 'at in place of every, or no rollback',
+});
 
 type MaintenanceContext = Omit<ServiceContext, 'formats'>;
 type PlanDraft = NonNullable<MaintenanceDraft[number]['value']>;
 
 /** What it brings the stores on its machines, and takes back from them. */
 const compileVersion = (
-  { at, version, rollback }: PlanDraft,
+  { at, every, version, rollback }: PlanDraft,
   nodes: readonly NodeId[],
   services: readonly ServiceSpec[],
   { calendar, vocabulary, reporter }: MaintenanceContext,
@@ -24,7 +30,8 @@ const compileVersion = (
   if (rollback !== undefined) {
     const place = rollback.node;
     if (version === undefined) reporter.report(place.key ?? place, storeMessages.rollbackOfNothing());
-    if (rollback.value <= at.value) reporter.report(place, storeMessages.rollbackTooEarly());
+    if (every !== undefined) reporter.report(place.key ?? place, ROLLBACK_OF_SERIES);
+    else if (rollback.value <= (at?.value ?? 0)) reporter.report(place, storeMessages.rollbackTooEarly());
     warnIfOutside(rollback.value, place, calendar, reporter);
   }
   if (version === undefined) return {};
@@ -48,12 +55,25 @@ export const compileMaintenance = (
   const places = { ...context.places, ofServices: new Map(services.map((spec) => [spec.name, nodesOf(spec)])) };
   const plans = (draft ?? []).flatMap(({ name, key, value }): MaintenanceSpec[] => {
     if (value === undefined) return [];
-    const { at, takes, unavailable, order, grace, speed } = value;
-    warnIfOutside(at.value, at.node, calendar, reporter);
+    const { takes, bad, unavailable, order, grace, speed } = value;
+    const timing = compileTiming(value, calendar, reporter);
     const nodes = serviceNodes(name, key, value.nodes, places, reporter);
     const hardware = speed === undefined ? {} : { speed };
     const version = compileVersion(value, nodes, services, context);
-    return [{ name, at: at.value, nodes, takes, unavailable, order, grace, ...hardware, ...version }];
+    return [
+      {
+        name,
+        ...timing,
+        nodes,
+        takes,
+        ...(bad === undefined ? {} : { bad }),
+        unavailable,
+        order,
+        grace,
+        ...hardware,
+        ...version,
+      },
+    ];
   });
   return plans.length === 0 ? undefined : plans;
 };

@@ -1,5 +1,7 @@
 /** `maintenance`: planned work on machines, by name. */
+
 import { MAINTENANCE_ORDERS } from '../../services/maintenance/maintenance.ts';
+import { optionalPart } from '../decode/alternatives.ts';
 import { mapOf } from '../decode/collections.ts';
 import { quantity, shareOr, unlimitedOr } from '../decode/quantity.ts';
 import { randomDuration } from '../decode/random-quantity.ts';
@@ -8,14 +10,24 @@ import { choice, text } from '../decode/scalars.ts';
 import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { nodesShape } from './service-fields.ts';
+import { timed, timingFields } from './timing-fields.ts';
 import { SPEED_BOUNDS } from './topology-shape.ts';
 
 const ORDERS = Object.keys(MAINTENANCE_ORDERS) as (keyof typeof MAINTENANCE_ORDERS)[];
 
+const overrun = record('an overrun such as {chance: 5%, takes: 2h}', {
+  chance: required(
+    quantity('share', { min: 0, max: 1 }),
+    'the chance that an occurrence goes wrong; the same ones do in all variants',
+  ),
+  takes: required(randomDuration, 'how long each machine is off then'),
+});
+
 export const maintenanceRecord = record('maintenance such as {at: 10min, takes: 5min}', {
-  at: required(located(quantity('duration')), 'the start time, counted from the end of the warm-up'),
+  ...timingFields,
   nodes: optional(nodesShape, 'the nodes to work on; all nodes by default'),
   takes: withDefault(randomDuration, DEFAULTS.maintenanceTakes, 'how long a machine is off'),
+  bad: optionalPart(overrun, 'occurrences that take longer than planned; none by default'),
   unavailable: withDefault(
     shareOr({ above: 0, max: 1 }, 'integer', { min: 1, max: 1e6 }),
     DEFAULTS.disruptionBudget,
@@ -48,6 +60,9 @@ export const maintenanceRecord = record('maintenance such as {at: 10min, takes: 
   ),
 });
 
-export const maintenanceShape = mapOf('maintenance such as {kernel: {at: 10min, takes: 5min}}', maintenanceRecord);
+export const maintenanceShape = mapOf(
+  'maintenance such as {kernel: {at: 10min, takes: 5min}}',
+  timed(maintenanceRecord),
+);
 
 export type MaintenanceDraft = Decoded<typeof maintenanceShape>;

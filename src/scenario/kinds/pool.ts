@@ -2,6 +2,7 @@
 
 import { poolKind } from '../../services/pool/kind.ts';
 import type { PoolSpec } from '../../services/pool/pool.ts';
+import { isSeries } from '../../services/pool/releases/release.ts';
 import { checkPoolLoad, holdingTime, poolCapacity } from './pool/check-pool-load.ts';
 import { callTargets, checkCallCycles, checkSharedNodes } from './pool/check-pools.ts';
 import { compilePool } from './pool/compile-pool.ts';
@@ -37,5 +38,6 @@ export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
   checkLoad: checkPoolLoad,
   idleSettings: idleInPools,
   print: printPool,
+  failsAtRandom: ({ releases }) => releases.some(isSeries),
   cost: poolCost,
 };

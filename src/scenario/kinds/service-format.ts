@@ -74,7 +74,7 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
   faultRefusal?(service: string): Sentence;
   /** The inverse of `shape` and `compile`. `standard` is the compiled `minimal`. RangeError for an unknown algorithm. */
   print(spec: Spec, standard: Spec, context: PrintContext): Mapping;
-  /** Whether it fails at random times by itself, apart from the scenario's faults. A run is then a sample, and not an experiment. */
+  /** Whether it fails at random or again and again, apart from the scenario's faults. A run is then a sample, and not an experiment. */
   failsAtRandom?(spec: Spec): boolean;
   cost?(spec: Spec, context: CostContext): ServiceCost;
   /** The whole names of its metrics. Absent: those that its metric family declares. */

@@ -1,8 +1,10 @@
 /** Planned work on machines, as far as it differs from the defaults. */
+
 import type { NodePlan } from '../../cluster/topology.ts';
 import type { MaintenanceSpec } from '../../services/maintenance/maintenance.ts';
 import { decodeDefault } from '../decode/record.ts';
 import { maintenanceRecord } from '../format/maintenance-shape.ts';
+import { printTiming } from '../format/timing-fields.ts';
 import { unlessEverywhere } from './node-list.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';
@@ -15,12 +17,16 @@ export const printMaintenance = (plans: readonly MaintenanceSpec[], servers: rea
   const usual = unspoken().value;
   return mapping(
     ...plans.map(
-      ({ name, at, nodes, takes, unavailable, order, grace, speed, version, rollback }): WrittenField => [
+      ({ name, nodes, takes, bad, unavailable, order, grace, speed, version, rollback, ...timing }): WrittenField => [
         name,
         mapping(
-          ['at', printQuantity('duration', at)],
+          ...printTiming(timing),
           ['nodes', unlessEverywhere(nodes, servers)],
           ['takes', differing(takes, usual.takes, printDistribution)],
+          [
+            'bad',
+            bad && mapping(['chance', printQuantity('share', bad.chance)], ['takes', printDistribution(bad.takes)]),
+          ],
           [
             'unavailable',
             differing(unavailable, usual.unavailable, (amount) =>

@@ -12,6 +12,7 @@ import type { MachineRepairs } from '../../cluster/control.ts';
 import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { Trace } from '../../kernel/trace.ts';
+import { type Series, scheduleSeries } from '../recurrence.ts';
 import { kindOf } from '../registry.ts';
 import { storeKind } from '../replicated-store/kind.ts';
 import type { Service, Services } from '../service.ts';
@@ -78,14 +79,18 @@ export function installMaintenance(
     kernel.at(kernel.now, PRIORITY.workload, poll);
   }
 
-  const begin = kernel.register(
-    () => {
+  scheduleMaintenance(
+    kernel,
+    trace,
+    spec,
+    seed,
+    () => isPolling,
+    (occurrence, isBad) => {
+      rotation.begin(occurrence, isBad);
       progress.publish('begun');
       startPolling();
     },
-    { name: `maintenance ${name} begins` },
   );
-  kernel.at(spec.at, PRIORITY.workload, begin);
   if (rollback === undefined) return;
   const rollBack = kernel.register(
     () => {
@@ -96,6 +101,26 @@ export function installMaintenance(
     { name: `rollback of ${name}` },
   );
   kernel.at(rollback, PRIORITY.workload, rollBack);
+}
+
+function scheduleMaintenance(
+  kernel: Kernel,
+  trace: Trace,
+  { name, at, recurrence, bad }: MaintenanceSpec,
+  seed: number,
+  isBusy: Series['isBusy'],
+  begin: Series['begin'],
+): void {
+  if (recurrence === undefined && bad === undefined) {
+    kernel.at(
+      at,
+      PRIORITY.workload,
+      kernel.register(() => begin(1, false), { name: `maintenance ${name} begins` }),
+    );
+    return;
+  }
+  const what = `maintenance ${name}`;
+  scheduleSeries(kernel, trace, seed, { id: name, what, at, recurrence, chance: bad?.chance ?? 0, isBusy, begin });
 }
 
 /** Publishes the `maintenance` observations. */

@@ -49,7 +49,9 @@ export class MachineRotation {
   private readonly plan: RotationPlan;
   private readonly budget: DisruptionBudget;
   private readonly storeDrain: StoreDrain;
-  private readonly duration: ReturnType<typeof createDistribution>;
+  private duration: ReturnType<typeof createDistribution>;
+  /** Counted from 1. */
+  private occurrence = 1;
   private readonly switchOn: HandlerId;
   /** The machines whose turn has not come yet. */
   private waiting: NodeId[];
@@ -75,6 +77,14 @@ export class MachineRotation {
     const isDone = (node: NodeId): boolean => !this.waiting.includes(node);
     this.storeDrain = createStoreDrain(cluster, kernel, stores, { isOut: this.isOut, isDone });
     this.switchOn = kernel.register((node) => this.bringBack(node), { name: 'a machine is back from maintenance' });
+  }
+
+  /** Puts all machines in line. A bad occurrence keeps each of them off for longer. */
+  begin(occurrence: number, isBad: boolean): void {
+    const { nodes, takes, bad } = this.plan.spec;
+    this.occurrence = occurrence;
+    this.duration = createDistribution(isBad && bad !== undefined ? bad.takes : takes);
+    this.waiting = [...nodes];
   }
 
   isFinished(): boolean {
@@ -181,7 +191,8 @@ export class MachineRotation {
     // An orderly shutdown closes the connections. After a power cut, peers would lose requests on half-open ones.
     work.undo.unshift(machines.turnOff(node, this.isGraceful ? 'stop' : 'crash'));
     this.applyChanges(node);
-    const draw = createDraw(this.duration, seed, `maintenance/${spec.name}/${this.nameOf(node)}`);
+    const stream = `maintenance/${spec.name}/${this.nameOf(node)}`;
+    const draw = createDraw(this.duration, seed, this.occurrence === 1 ? stream : `${stream}/${this.occurrence}`);
     this.kernel.at(this.kernel.now + Math.max(0, Math.round(draw())), PRIORITY.workload, this.switchOn, node);
   }
 

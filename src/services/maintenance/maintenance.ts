@@ -3,6 +3,7 @@ import type { DistributionSpec } from '../../core/distributions/distribution.ts'
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { ServerAmount } from '../pool/releases/release.ts';
+import type { Timing } from '../recurrence.ts';
 
 export const MAINTENANCE_ORDERS = {
   'leader-last':
@@ -11,12 +12,13 @@ export const MAINTENANCE_ORDERS = {
   'as-listed': 'nodes are switched off in the listed order without draining, each when the previous one is back',
 } as const;
 
-export interface MaintenanceSpec {
+export interface MaintenanceSpec extends Timing {
   readonly name: string;
-  readonly at: Micros;
   readonly nodes: readonly NodeId[];
   /** How long a machine is off. */
   readonly takes: DistributionSpec;
+  /** With this chance an occurrence goes wrong, and each machine is off for this time instead. */
+  readonly bad?: { readonly chance: number; readonly takes: DistributionSpec };
   readonly order: keyof typeof MAINTENANCE_ORDERS;
   /**
    * The disruption budget: how many machines of each service may be unavailable at a time, for any reason. A share is

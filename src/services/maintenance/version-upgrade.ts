@@ -22,6 +22,8 @@ export function createVersionUpgrade(all: readonly ReplicatedStore[], version: s
   const stores = all.filter(({ versions }) => versions?.has(version));
   let previous: { readonly store: ReplicatedStore; readonly node: NodeId; readonly version: string }[] = [];
   let isRolledBack = false;
+  /** Later occurrences of a recurring maintenance only restart the replicas that have the version. */
+  let isFinalized = false;
   return {
     install(node) {
       if (isRolledBack) {
@@ -31,6 +33,7 @@ export function createVersionUpgrade(all: readonly ReplicatedStore[], version: s
       }
       for (const store of stores) {
         if (store.versions === undefined || !store.replicas().includes(node)) continue;
+        if (store.versions.isAtLeast(store.versions.installed(node), version) && isFinalized) continue;
         previous.push({ store, node, version: store.versions.installed(node) });
         store.versions.install(node, version);
       }
@@ -40,6 +43,7 @@ export function createVersionUpgrade(all: readonly ReplicatedStore[], version: s
       isRolledBack = true;
     },
     finalize(now) {
+      isFinalized = true;
       for (const store of stores) {
         const { versions } = store;
         const isEverywhere = store

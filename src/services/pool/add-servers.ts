@@ -83,7 +83,7 @@ function processFactory(
                 );
         const plan = { server, readiness, hiccup, calls, established: slot.readySince === BEFORE_THE_RUN };
         const { version: release } = slot;
-        const defect = spec.releases[release - 1]?.bad;
+        const defect = lifecycle.releases?.defectOf(release);
         const publishDefect = (session: number): ServerFailure => {
           trace.publish({ kind: 'defect', time: kernel.now, service, release, session });
           return { release };

@@ -32,7 +32,7 @@ import type { PoolView } from './pool-view.ts';
 import { AnalysisFeed } from './releases/analysis-feed.ts';
 import { isGuided, routesTraffic } from './releases/release.ts';
 import { releasedPool } from './releases/released-pool.ts';
-import { scheduleReleases } from './releases/schedule-releases.ts';
+import { ReleasesOfPool } from './releases/schedule-releases.ts';
 import type { ServerParts } from './server.ts';
 import { ServerJobs } from './server-job.ts';
 import { type PoolContext, ServerLifecycle } from './server-lifecycle.ts';
@@ -129,7 +129,7 @@ export function installPool(
     },
   };
   const released = releasedPool(pool, table, lifecycle, budgets);
-  lifecycle.releases = scheduleReleases(kernel, trace, service, spec.releases, released, analysis.install(pool));
+  lifecycle.releases = new ReleasesOfPool(context, released, analysis.install(pool));
   return pool;
 }
 

@@ -26,8 +26,9 @@ export const isScripted = (scenario: Scenario): boolean =>
   scenario.faults.every(({ schedule }) => schedule.type === 'at') && !failsAtRandom(scenario);
 
 /** Whether something fails at random that is not in the fault schedule. */
-const failsAtRandom = ({ services }: Scenario): boolean =>
-  services.some((spec) => formatOf(spec).failsAtRandom?.(spec));
+const failsAtRandom = ({ services, maintenance = [] }: Scenario): boolean =>
+  services.some((spec) => formatOf(spec).failsAtRandom?.(spec)) ||
+  maintenance.some(({ recurrence, bad }) => recurrence !== undefined || bad !== undefined);
 
 const isOpenEnded = ({ schedule, length }: FaultSpec): boolean =>
   (schedule.type === 'mtbf' ? schedule.repair : length) === undefined;

@@ -4,7 +4,6 @@ import { shareOf } from '../../../core/maths/share-of.ts';
 import type { CallSpec } from '../../../services/egress.ts';
 import type { PoolSpec, RoutingSpec } from '../../../services/pool/pool.ts';
 import { compileCallPolicy } from '../../compile/compile-call-policy.ts';
-import { warnIfOutside } from '../../compile/run-period.ts';
 import {
   type DraftOf,
   findService,
@@ -72,7 +71,7 @@ const warnOfWeights = ({ weights, balancer }: PoolDraft, { vocabulary, reporter 
 
 export const compilePool = (service: DraftOf<PoolDraft>, context: ServiceContext): PoolSpec => {
   const { name, key, draft } = service;
-  const { places, calendar, reporter } = context;
+  const { places, reporter } = context;
   const nodes = serviceNodes(name, key, draft.nodes, places, reporter);
   const price = draft.price ?? highestPrice(nodes, places.nodes);
   const scaling = compileScaling({ ...draft, price }, key, nodes, places, reporter);
@@ -91,7 +90,6 @@ export const compilePool = (service: DraftOf<PoolDraft>, context: ServiceContext
   }
   warnOfWeights(draft, context);
   checkReleases(draft, initial, reporter);
-  for (const { at } of draft.releases) warnIfOutside(at.value, at.node, calendar, reporter);
   const { hiccup, shedding } = draft;
   return {
     kind: 'pool',
@@ -115,7 +113,7 @@ export const compilePool = (service: DraftOf<PoolDraft>, context: ServiceContext
     routing: compileRouting(draft, context),
     ...(scaling === undefined ? {} : { scaling }),
     releases: draft.releases.map((release) =>
-      compileRelease(release, { name, initial, discovery: draft.balancers.discovery }, reporter),
+      compileRelease(release, { name, initial, discovery: draft.balancers.discovery }, context),
     ),
     pricePerHour: price,
     requestBytes: draft.requestSize,

@@ -2,15 +2,17 @@
 
 import { shareOf } from '../../../core/maths/share-of.ts';
 import type { Micros } from '../../../core/time.ts';
-import type { ReleaseSpec } from '../../../services/pool/releases/release.ts';
+import type { DefectSpec, ReleaseSpec } from '../../../services/pool/releases/release.ts';
+import type { Timing } from '../../../services/recurrence.ts';
 import { compileAlerts } from '../../compile/compile-alerts.ts';
+import type { ServiceContext } from '../../compile/service-context.ts';
 import { quantity } from '../../decode/quantity.ts';
 import { decodeDefault } from '../../decode/record.ts';
 import type { Decoded } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
-import type { Reporter } from '../../problems/reporter.ts';
+import { compileTiming } from '../../format/timing-fields.ts';
 import { poolMessages } from './messages.ts';
-import type { releaseShape } from './release-shape.ts';
+import { REVERT_AFTER, type releaseShape } from './release-shape.ts';
 
 /** Kubernetes: maxUnavailable, maxSurge. */
 const USUAL_SHARE = 0.25;
@@ -18,6 +20,7 @@ const duration = quantity('duration');
 export const usualTimes = {
   minReady: decodeDefault(duration, DEFAULTS.minReady.text),
   progressDeadline: decodeDefault(duration, DEFAULTS.progressDeadline.text),
+  revertAfter: decodeDefault(duration, REVERT_AFTER.text),
 } as const;
 export const ROLLING: Extract<ReleaseSpec, { strategy: unknown }>['strategy'] = {
   kind: 'rolling',
@@ -27,6 +30,24 @@ export const ROLLING: Extract<ReleaseSpec, { strategy: unknown }>['strategy'] = 
 /** Callers have heard of it by then. */
 export const preStopFor = (discovery: Micros): Micros => 2 * discovery;
 
+/** A recurring release would otherwise leave a bad version in place for a whole period. */
+export const revertAfterFor = ({ recurrence }: Timing): Micros =>
+  recurrence === undefined ? Number.POSITIVE_INFINITY : usualTimes.revertAfter().value;
+
+type ReleaseDraft = Decoded<typeof releaseShape>;
+
+function compileDefect(
+  { chance, revertAfter, ...defect }: NonNullable<ReleaseDraft['bad']>,
+  timing: Timing,
+): DefectSpec {
+  const delay = revertAfter ?? revertAfterFor(timing);
+  return {
+    ...defect,
+    ...(chance === undefined ? {} : { chance }),
+    ...(delay === Number.POSITIVE_INFINITY ? {} : { revertAfter: delay }),
+  };
+}
+
 export interface ReleasedPool {
   readonly name: string;
   readonly initial: number;
@@ -34,12 +55,13 @@ export interface ReleasedPool {
 }
 
 export const compileRelease = (
-  draft: Decoded<typeof releaseShape>,
+  draft: ReleaseDraft,
   { name, initial, discovery }: ReleasedPool,
-  reporter: Reporter,
+  { calendar, reporter }: ServiceContext,
 ): ReleaseSpec => {
-  const { at, strategy, batch, pause, minReady, progressDeadline, preStop, analysis, bad } = draft;
-  const defect = bad === undefined ? {} : { bad };
+  const { strategy, batch, pause, minReady, progressDeadline, preStop, analysis, bad } = draft;
+  const timing = compileTiming(draft, calendar, reporter);
+  const defect = bad === undefined ? {} : { bad: compileDefect(bad, timing) };
   if (batch !== undefined || pause !== undefined) {
     for (const guided of [strategy, minReady, progressDeadline, preStop, analysis]) {
       if (guided !== undefined) reporter.report(guided.node.key ?? guided.node, poolMessages.batchesAndMore());
@@ -47,11 +69,11 @@ export const compileRelease = (
     const amount = batch?.value ?? { share: USUAL_SHARE };
     // Rounded down, as Kubernetes does, but never to none.
     const servers = 'share' in amount ? Math.max(1, Math.floor(shareOf(amount.share, initial))) : amount.value;
-    return { at: at.value, batch: servers, pause: pause?.value ?? 0, ...defect };
+    return { ...timing, batch: servers, pause: pause?.value ?? 0, ...defect };
   }
   const watched = analysis && compileAlerts(analysis.value, undefined, [name], reporter);
   return {
-    at: at.value,
+    ...timing,
     strategy: strategy?.value ?? ROLLING,
     minReady: minReady?.value ?? usualTimes.minReady().value,
     progressDeadline: progressDeadline?.value ?? usualTimes.progressDeadline().value,

@@ -1,12 +1,14 @@
 /** A release as far as it differs from the defaults. */
+
 import type { Micros } from '../../../core/time.ts';
 import type { ReleaseSpec, ReleaseStrategy, ServerAmount } from '../../../services/pool/releases/release.ts';
 import { isGuided } from '../../../services/pool/releases/release.ts';
 import { decodeDefault } from '../../decode/record.ts';
+import { printTiming } from '../../format/timing-fields.ts';
 import { printAlerts } from '../../print/print-alerts.ts';
-import { printQuantity } from '../../print/print-quantity.ts';
+import { printLimit, printQuantity } from '../../print/print-quantity.ts';
 import { differing, type Mapping, mapping, unlessEmpty, type Written } from '../../print/yaml-layout.ts';
-import { preStopFor, ROLLING, usualTimes } from './compile-release.ts';
+import { preStopFor, ROLLING, revertAfterFor, usualTimes } from './compile-release.ts';
 import { releaseShape } from './release-shape.ts';
 
 const duration = (value: number): string => printQuantity('duration', value);
@@ -40,7 +42,8 @@ const printStrategy = (strategy: ReleaseStrategy): Written => {
   return options.fields.length === 0 ? strategy.kind : mapping([strategy.kind, options]);
 };
 
-const printDefect = ({ bad }: ReleaseSpec): Mapping | undefined => {
+const printDefect = (release: ReleaseSpec): Mapping | undefined => {
+  const { bad } = release;
   const usual = usualDefect().value.bad;
   if (bad === undefined || usual === undefined) return undefined;
   return mapping(
@@ -48,22 +51,29 @@ const printDefect = ({ bad }: ReleaseSpec): Mapping | undefined => {
     ['load', differing(bad.load, usual.load, count)],
     ['after', differing(bad.after, usual.after, duration)],
     ['keys', differing(bad.keys, usual.keys, share)],
+    ['chance', bad.chance === undefined ? undefined : share(bad.chance)],
+    [
+      'revertAfter',
+      differing(bad.revertAfter ?? Number.POSITIVE_INFINITY, revertAfterFor(release), (time) =>
+        printLimit('duration', time),
+      ),
+    ],
   );
 };
 
 export const printRelease = (release: ReleaseSpec, discovery: Micros): Mapping => {
   if (!isGuided(release)) {
-    const { at, batch, pause } = release;
+    const { batch, pause } = release;
     return mapping(
-      ['at', duration(at)],
+      ...printTiming(release),
       ['batch', count(batch)],
       ['pause', pause === 0 ? undefined : duration(pause)],
       ['bad', printDefect(release)],
     );
   }
-  const { at, strategy, minReady, progressDeadline, preStop, analysis } = release;
+  const { strategy, minReady, progressDeadline, preStop, analysis } = release;
   return mapping(
-    ['at', duration(at)],
+    ...printTiming(release),
     ['strategy', differing(strategy, ROLLING, printStrategy)],
     ['minReady', differing(minReady, usualTimes.minReady().value, duration)],
     ['progressDeadline', differing(progressDeadline, usualTimes.progressDeadline().value, duration)],

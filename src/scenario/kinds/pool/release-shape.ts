@@ -1,14 +1,15 @@
 /** An entry of `releases` of a pool: how a new version gets onto its servers, and what is wrong with it. */
 
-import type { CanaryStep, DefectSpec, ReleaseStrategy } from '../../../services/pool/releases/release.ts';
+import type { CanaryStep, ReleaseStrategy } from '../../../services/pool/releases/release.ts';
 import { either, oneKey, optionalPart } from '../../decode/alternatives.ts';
 import { listOf } from '../../decode/collections.ts';
-import { quantity, shareOr } from '../../decode/quantity.ts';
+import { quantity, shareOr, unlimitedOr } from '../../decode/quantity.ts';
 import { decodeDefault, optional, record, required, type WrittenDefault, withDefault } from '../../decode/record.ts';
 import { choice, truth } from '../../decode/scalars.ts';
 import { located, refine, type Shape } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
 import { alertsShape } from '../../format/alerts-shape.ts';
+import { timed, timingFields } from '../../format/timing-fields.ts';
 import { poolMessages } from './messages.ts';
 
 const duration = quantity('duration');
@@ -83,7 +84,12 @@ const short: Shape<ReleaseStrategy> = refine(
   (name) => decodeDefault(long, `{${name}: {}}`)().value,
 );
 
-const defect: Shape<DefectSpec> = record('a fault such as {errors: 5%}', {
+export const REVERT_AFTER: WrittenDefault = {
+  text: '1h',
+  source: 'an assumption for the time to notice a bad release, find it and decide on a rollback',
+};
+
+const defect = record('a fault such as {errors: 5%}', {
   errors: withDefault(share, DEFAULTS.defectErrors, 'the share of the affected requests that fail'),
   load: withDefault(
     quantity('integer', { min: 0, max: 1e6 }),
@@ -92,13 +98,21 @@ const defect: Shape<DefectSpec> = record('a fault such as {errors: 5%}', {
   ),
   after: withDefault(duration, DEFAULTS.defectAfter, 'the defect appears only after the server has run for this long'),
   keys: withDefault(share, DEFAULTS.defectKeys, 'the share of the keys that are affected'),
+  chance: optional(
+    share,
+    'the chance that a release has this defect; the same releases are bad in all variants (default: all are bad)',
+  ),
+  revertAfter: optional(
+    unlimitedOr('duration', {}),
+    `unless an analysis has caught it, an operator rolls the release back this long after its start plus \`after\`; unlimited: it stays until the next release (default unlimited, and with \`every\` ${REVERT_AFTER.text}: ${REVERT_AFTER.source})`,
+  ),
 });
 
 /** Of keys that must not be there beside others, and so have no value of their own where they are absent. */
 const byDefault = ({ text, source }: WrittenDefault): string => `default ${text}: ${source}`;
 
-export const releaseShape = record('a release such as {at: 1h, strategy: canary}', {
-  at: required(located(duration), 'the start time, counted from the end of the warm-up'),
+const releaseRecord = record('a release such as {at: 1h, strategy: canary}', {
+  ...timingFields,
   strategy: optional(
     located(either(short, long)),
     'rolling (the default), blue-green or canary: new servers are started beside old ones, which then stop',
@@ -126,3 +140,5 @@ export const releaseShape = record('a release such as {at: 1h, strategy: canary}
   ),
   bad: optionalPart(defect, 'the defect of the new version; none by default'),
 });
+
+export const releaseShape = timed(releaseRecord);

@@ -1,6 +1,7 @@
 /** How a new software version is rolled out to the servers of a pool, and its defects: plain data. */
 import type { Micros } from '../../../core/time.ts';
 import type { AlertSpec } from '../../monitoring/monitoring.ts';
+import type { Timing } from '../../recurrence.ts';
 
 /** A number of servers, given as a share or as a count. */
 export type ServerAmount = { readonly share: number } | { readonly value: number };
@@ -11,16 +12,14 @@ export type ReleaseSpec = BatchRelease | GuidedRelease;
  * Servers are drained, restarted and awaited, `batch` at a time, with `pause` between batches. No extra servers are
  * started.
  */
-export interface BatchRelease {
-  readonly at: Micros;
+export interface BatchRelease extends Timing {
   readonly batch: number;
   readonly pause: Micros;
   readonly bad?: DefectSpec;
 }
 
 /** The new server is started beside the old one, on the same machine, and takes over when it is available. */
-export interface GuidedRelease {
-  readonly at: Micros;
+export interface GuidedRelease extends Timing {
   readonly strategy: ReleaseStrategy;
   /** A new server is available once it has been ready for so long. */
   readonly minReady: Micros;
@@ -83,7 +82,15 @@ export interface DefectSpec {
   readonly after: Micros;
   /** The share of the keys that are affected, in 0..1. */
   readonly keys: number;
+  /** The chance that a release has this defect, in 0..1. Absent: it always has. */
+  readonly chance?: number;
+  /** An operator rolls the release back this long after the defect can first show, if it is still there. Absent: never. */
+  readonly revertAfter?: Micros;
 }
+
+/** Whether its occurrences are drawn, and counted in place of being listed. */
+export const isSeries = ({ recurrence, bad }: ReleaseSpec): boolean =>
+  recurrence !== undefined || bad?.chance !== undefined;
 
 export const isGuided = (release: ReleaseSpec): release is GuidedRelease => 'strategy' in release;
 

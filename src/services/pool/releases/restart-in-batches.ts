@@ -1,6 +1,9 @@
 /** Releases without surge: the servers that are on are restarted, `batch` at a time, with a pause between the batches. */
+
 import { type Kernel, PRIORITY } from '../../../kernel/kernel.ts';
 import type { BatchRelease } from './release.ts';
+import type { ReplaceablePool } from './replace-servers.ts';
+import type { ReleaseChange } from './rollout.ts';
 
 /** What a release needs to know of its pool. */
 export interface RestartedPool {
@@ -22,7 +25,12 @@ export interface RestartedPool {
   mayMiss(): number;
 }
 
-export interface RunningReleases {
+export interface RunningReleases<Release> {
+  begin(release: Release, version: number): void;
+  /** The version of the newest release or rollback in progress. */
+  inProgress(): number | undefined;
+  /** Returns the servers to the `previous` version. The release is in progress, or no release is. */
+  rollBack(release: Release, version: number, previous: number, reason: string): void;
   /** To be told whenever a server is wanted, or ready, that was not so, or the other way round. */
   changed(): void;
   /** A release of the other kind, with or without batches, takes over. */
@@ -30,14 +38,12 @@ export interface RunningReleases {
 }
 
 /** Reports the progress of releases. */
-export interface ReleaseNews {
-  begun(version: number): void;
-  done(version: number): void;
-  superseded(version: number): void;
-}
+type Publish = (change: ReleaseChange) => void;
 
 interface RollingRelease {
   readonly version: number;
+  /** The version that servers get: an earlier one in a rollback. */
+  readonly target: number;
   readonly batch: number;
   readonly pause: number;
   readonly left: number[];
@@ -49,9 +55,9 @@ interface RollingRelease {
 export function restartInBatches(
   kernel: Kernel,
   releases: readonly { readonly version: number; readonly release: BatchRelease }[],
-  pool: RestartedPool,
-  news: ReleaseNews,
-): RunningReleases {
+  pool: RestartedPool & Pick<ReplaceablePool, 'first'>,
+  publish: Publish,
+): RunningReleases<BatchRelease> {
   const running: RollingRelease[] = [];
 
   function missing(): number {
@@ -70,7 +76,7 @@ export function restartInBatches(
       return;
     }
     const next = release.left.splice(0, room).filter(pool.wanted);
-    for (const server of next) pool.install(server, release.version);
+    for (const server of next) pool.install(server, release.target);
     release.current = next.filter((server) => !pool.down(server));
     for (const server of release.current) pool.restart(server);
     if (release.current.length > 0) return;
@@ -79,32 +85,50 @@ export function restartInBatches(
       return;
     }
     running.splice(running.indexOf(release), 1);
-    news.done(release.version);
+    publish({ release: release.version, change: release.target === release.version ? 'done' : 'rolled-back' });
   }
 
-  const begin = kernel.register(
-    (index) => {
-      const { version, release } = releases[index];
-      const servers = Array.from({ length: pool.size }, (_, server) => server);
-      const left = pool.toUpdate(servers.filter(pool.wanted), []);
-      const { batch, pause } = release;
-      const started: RollingRelease = { version, batch, pause, left, current: [], pausing: false };
-      running.push(started);
-      news.begun(version);
-      goOn(started);
-    },
-    { name: 'release' },
-  );
+  function start({ batch, pause }: BatchRelease, target: number, change: ReleaseChange): void {
+    const servers = Array.from({ length: pool.size }, (_, server) => server);
+    const left = pool.toUpdate(
+      servers.filter((server) => pool.wanted(server) && pool.first(server).version !== target),
+      [],
+    );
+    const started: RollingRelease = {
+      version: change.release,
+      target,
+      batch,
+      pause,
+      left,
+      current: [],
+      pausing: false,
+    };
+    running.push(started);
+    publish(change);
+    goOn(started);
+  }
+  const begin = (release: BatchRelease, version: number): void =>
+    start(release, version, { release: version, change: 'begun', detail: 'batches' });
+
+  const due = kernel.register((index) => begin(releases[index].release, releases[index].version), { name: 'release' });
   const next = kernel.register((_a, _b, release) => goOn(release as RollingRelease), {
     name: 'next batch of a release',
   });
   releases.forEach(({ release: { at } }, index) => {
-    kernel.at(at, PRIORITY.workload, begin, index);
+    kernel.at(at, PRIORITY.workload, due, index);
   });
 
   return {
+    begin,
+    inProgress: () => running.at(-1)?.version,
+    rollBack(release, version, previous, detail) {
+      for (const other of running.splice(0)) {
+        if (other.version !== version) publish({ release: other.version, change: 'superseded' });
+      }
+      start(release, previous, { release: version, change: 'failed', detail });
+    },
     supersede() {
-      for (const { version } of running.splice(0)) news.superseded(version);
+      for (const { version } of running.splice(0)) publish({ release: version, change: 'superseded' });
     },
     changed() {
       for (const release of running) {

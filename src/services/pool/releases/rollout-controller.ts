@@ -9,7 +9,7 @@ import { createUpdateOrder, type ReplaceablePool } from './replace-servers.ts';
 import type { RunningReleases } from './restart-in-batches.ts';
 import { type Analyse, type ReleaseChange, Rollout, type RolloutHost } from './rollout.ts';
 
-export interface RolloutController extends RunningReleases {
+export interface RolloutController extends RunningReleases<GuidedRelease> {
   /** The version for a server that is added now; undefined while no release is in progress. */
   versionToStart(): number | undefined;
 }
@@ -48,21 +48,24 @@ export function createRolloutController(
     reconcileAt,
   };
 
-  const begin = kernel.register(
-    (index) => {
-      const { version, release } = releases[index];
-      const previous = newest();
-      running()?.finish('superseded');
-      latest = new Rollout(host, release, version, previous);
-      latest.begin();
-    },
-    { name: 'release' },
-  );
+  function begin(release: GuidedRelease, version: number): void {
+    const previous = newest();
+    running()?.finish('superseded');
+    latest = new Rollout(host, release, version, previous);
+    latest.begin();
+  }
+  const due = kernel.register((index) => begin(releases[index].release, releases[index].version), { name: 'release' });
   releases.forEach(({ release: { at } }, index) => {
-    kernel.at(at, PRIORITY.workload, begin, index);
+    kernel.at(at, PRIORITY.workload, due, index);
   });
 
   return {
+    begin,
+    inProgress: () => running()?.version,
+    rollBack(release, version, previous, reason) {
+      latest = running() ?? new Rollout(host, release, version, previous);
+      latest.rollBack(reason);
+    },
     supersede: () => running()?.abort(),
     changed() {
       if (running() !== undefined) reconcileAt(kernel.now);

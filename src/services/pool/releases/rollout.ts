@@ -47,7 +47,7 @@ export class Rollout {
   private readonly host: RolloutHost;
   private readonly pool: ReplaceablePool;
   private readonly release: GuidedRelease;
-  private readonly version: number;
+  readonly version: number;
   /** The version to which a rollback returns. */
   private readonly previous: number;
   /** `standby`: a blue-green release has switched and keeps its old servers. `back`: it is being rolled back. */
@@ -135,7 +135,8 @@ export class Rollout {
     this.analysis = this.host.analyse(this.release, this.version, (reason) => this.rollBack(reason));
   }
 
-  private rollBack(reason: string): void {
+  /** Also in place of `begin`, for a release that was completed earlier. */
+  rollBack(reason: string): void {
     if (this.isFinished || this.phase === 'back') return;
     this.analysis?.stop();
     this.host.publish({ release: this.version, change: 'failed', detail: reason });

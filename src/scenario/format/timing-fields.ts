@@ -1,0 +1,84 @@
+/** When a planned change happens: once, or again and again. Shape, compile step and printer. */
+
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { SECOND } from '../../core/time.ts';
+import type { Timing } from '../../services/recurrence.ts';
+import { type RunPeriod, warnIfOutside } from '../compile/run-period.ts';
+import { quantity } from '../decode/quantity.ts';
+import { randomDuration } from '../decode/random-quantity.ts';
+import { optional, type RecordOf } from '../decode/record.ts';
+import { attempted, located, refine, type Shape } from '../decode/shape.ts';
+import { printDistribution } from '../print/print-distribution.ts';
+import { printQuantity } from '../print/print-quantity.ts';
+import { type Mapping, mapping } from '../print/yaml-layout.ts';
+import { say } from '../problems/phrases.ts';
+import type { Reporter } from '../problems/reporter.ts';
+
+const messages = {
+  noTime: (path: string) =>
+    say('missing-key', `${path} needs the key "at" or "every"`, { expected: 'at: 10min, or every: 1w' }),
+  tooOften: () => say('out-of-range', 'a change cannot recur so often', { expected: 'a mean period of at least 1s' }),
+  untilWithoutEvery: () =>
+    say('conflict', '"until" ends a recurring change, and this one happens once', { expected: 'every beside until' }),
+  endsBeforeStart: () => say('conflict', '"until" is before the first occurrence', { expected: 'a later time' }),
+};
+
+const period = refine(randomDuration, (spec, node, reporter) => {
+  if (createDistribution(spec).mean >= SECOND) return spec;
+  reporter.report(node, messages.tooOften());
+  return undefined;
+});
+
+export const timingFields = {
+  at: optional(
+    located(quantity('duration')),
+    'the start time, counted from the end of the warm-up. With `every`: that of the first occurrence (default: after one period)',
+  ),
+  every: optional(
+    located(period),
+    'it recurs with this period, such as 1w or {exponential: 2d}. An occurrence that is due while another is in progress is skipped',
+  ),
+  until: optional(
+    located(quantity('duration')),
+    'with `every`: no occurrence begins later (default: the end of the run)',
+  ),
+};
+
+type TimingDraft = RecordOf<typeof timingFields>;
+
+/** A record with `timingFields`, of which `at` or `every` must be there. */
+export const timed = <T extends TimingDraft>(shape: Shape<T>): Shape<T> => ({
+  ...shape,
+  decode(node, reporter) {
+    const draft = shape.decode(node, reporter);
+    if (node.type === 'map' && !attempted(node, ['at', 'every'], ['bad'])) {
+      reporter.report(node.key ?? { ...node, end: node.start + 1 }, messages.noTime(node.path));
+    }
+    return draft?.at === undefined && draft?.every === undefined ? undefined : draft;
+  },
+});
+
+export function compileTiming({ at, every, until }: TimingDraft, calendar: RunPeriod, reporter: Reporter): Timing {
+  const first = at ?? (every?.value.kind === 'constant' ? { value: every.value.value, node: every.node } : undefined);
+  if (first !== undefined) warnIfOutside(first.value, first.node, calendar, reporter);
+  if (until !== undefined) {
+    if (every === undefined) reporter.report(until.node.key ?? until.node, messages.untilWithoutEvery());
+    else if (until.value < (first?.value ?? 0)) reporter.report(until.node, messages.endsBeforeStart());
+  }
+  if (every === undefined) return { at: at?.value ?? 0 };
+  return {
+    at: at?.value ?? 0,
+    recurrence: {
+      every: every.value,
+      ...(at === undefined ? { waitsFirst: true } : {}),
+      ...(until === undefined ? {} : { until: until.value }),
+    },
+  };
+}
+
+export const printTiming = ({ at, recurrence }: Timing): Mapping['fields'] =>
+  mapping(
+    ['at', recurrence?.waitsFirst ? undefined : printQuantity('duration', at)],
+    ['every', recurrence && printDistribution(recurrence.every)],
+    ['until', recurrence?.until === undefined ? undefined : printQuantity('duration', recurrence.until)],
+  ).fields;
