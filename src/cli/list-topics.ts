@@ -232,6 +232,9 @@ export function metricEntries(): ListEntry[] {
       })),
     ['<alert>'],
     ['<action>'],
+    [],
+    undefined,
+    true,
   ).keys();
   const alike = new Map([...names].map((name) => [placeholders(name), name]));
   return [...alike].map(([name, one]): ListEntry => {

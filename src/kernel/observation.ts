@@ -223,6 +223,8 @@ export interface RoutingObservation {
     | 'hedge'
     | 'no-backend'
     | 'breaker-refused'
+    /** Not of a caller: a server of the pool has answered although an optional call of its own failed. */
+    | 'degraded'
     | 'breaker-open'
     | 'breaker-closed'
     | 'ejected'

@@ -6,6 +6,7 @@ import { SERVICE_METRICS } from './causes/cause-metrics.ts';
 import { CHANGE_METRICS } from './changes/change-metrics.ts';
 import { metricFamilies } from './metric-families.ts';
 import { type MetricMeaning, means } from './metric-meaning.ts';
+import { OBJECTIVE_METRICS } from './objective/objective.ts';
 import { REPAIR_METRICS } from './repair/repair-metrics.ts';
 
 const NUMBER = means('number', 'neither');
@@ -54,6 +55,7 @@ export function metricInfo(name: string): MetricMeaning {
   if (family !== undefined) return family.meaning?.(name) ?? figureOf(name, family.metrics) ?? NUMBER;
   if (name.startsWith('services.')) return figureOf(name, SERVICE_METRICS) ?? NUMBER;
   if (name.startsWith('alerts.')) return figureOf(name, ALERT_METRICS) ?? NUMBER;
+  if (name.startsWith('objective.')) return figureOf(name, OBJECTIVE_METRICS) ?? NUMBER;
   if (name.startsWith('changes.')) return figureOf(name, CHANGE_METRICS) ?? NUMBER;
   if (name.startsWith('repair.')) return figureOf(name, REPAIR_METRICS) ?? NUMBER;
   return MEANINGS.find(([pattern]) => pattern.test(name))?.[1] ?? NUMBER;

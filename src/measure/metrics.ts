@@ -16,6 +16,7 @@
  * | `<section>.<service>.<metric>` | of any other kind of service; see `metric-family.ts` |
  * | `alerts.<figure>`, `alerts.<alert>.<figure>` | see `alerts/alert-metrics.ts`; of all that page, and of each |
  * | `repair.<figure>`, `repair.<action>.<figure>` | see `repair/repair-metrics.ts`; downtime over all runs |
+ * | `objective.<metric>` | see `objective/objective.ts`; counts are means over runs |
  * | `changes.<change>.<figure>` | see `changes/change-metrics.ts`; means over runs; changes are named as in `services/planned-changes.ts` |
  * | `downtime.seconds`, `downtime.<cause>.seconds`, `.share`, `.incidents` | over all runs; causes with hyphens (`loss-of-quorum`) |
  * | `cost.perYear` | US dollars for all machines; see `simulation/system-cost.ts` |
@@ -32,6 +33,7 @@ import { changeMetrics } from './changes/change-metrics.ts';
 import { CAUSES } from './incidents/causes.ts';
 import { metricFamilies } from './metric-families.ts';
 import { sectionOf } from './metric-family.ts';
+import { objectiveMetrics } from './objective/objective.ts';
 import type { RareDowntime } from './rare-events/rare-events-summary.ts';
 import { repairMetrics } from './repair/repair-metrics.ts';
 import type { AvailabilityEstimate, Quantiles, Summary } from './result.ts';
@@ -78,6 +80,7 @@ export function metricsOf(summary: Summary): ReadonlyMap<string, number> {
   if (summary.alerts !== undefined) {
     for (const [name, value] of alertMetrics(summary.alerts)) metrics.set(`alerts.${name}`, value);
   }
+  if (summary.objective !== undefined) addAll(metrics, 'objective', objectiveMetrics(summary.objective));
   if (summary.repair !== undefined) addAll(metrics, 'repair', Object.fromEntries(repairMetrics(summary.repair)));
   for (const [change, of] of Object.entries(summary.changes ?? {})) {
     for (const [name, value] of Object.entries(changeMetrics(of))) {

@@ -1,4 +1,5 @@
 /** What the observers of a run are told about the system that they observe. */
+
 import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
@@ -7,6 +8,7 @@ import type { ObservedBatch } from './batches/watch-batches.ts';
 import type { ObservedService } from './causes/watch-system.ts';
 import type { DegradationOf } from './incidents/fault-log.ts';
 import type { observeUntil } from './measured-requests.ts';
+import type { ObjectiveSpec } from './objective/objective.ts';
 import type { ObservedClient } from './observed-client.ts';
 import type { CallWatcher } from './pools/call-log.ts';
 import type { ServerUse } from './pools/server-use-log.ts';
@@ -55,6 +57,7 @@ export interface ObserveRunOptions {
   readonly repairs?: ObservedRepairs;
   /** Whether the scenario has planned changes. */
   readonly changes?: boolean;
+  readonly objective?: ObjectiveSpec;
   /** Keep the timeline. */
   readonly timeline: boolean;
   /** The latencies of the steady states in which time is skipped. */

@@ -1,4 +1,5 @@
 /** Observes one run from boot to end and assembles its `RunResult`. It never influences the run. */
+
 import { type Micros, toSeconds } from '../core/time.ts';
 import { watchAlerts } from './alerts/watch-alerts.ts';
 import { watchRequests } from './availability/by-request.ts';
@@ -13,6 +14,7 @@ import { watchDowntime } from './incidents/watch-downtime.ts';
 import { watchLatency } from './latency.ts';
 import { watchLoad } from './load.ts';
 import { observeUntil } from './measured-requests.ts';
+import { watchObjective } from './objective/watch-objective.ts';
 import type { MeasuredRun, ObserveRunOptions } from './observe-options.ts';
 import { type NodeUses, observeServices } from './observe-services.ts';
 import { watchRepairs } from './repair/watch-repairs.ts';
@@ -51,6 +53,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
   const requests = watchRequests(trace, clients, period);
   const users = watchUsers(trace, clients, period);
   const latency = watchLatency(trace, period, options.steady);
+  const objective = options.objective && watchObjective(trace, options.objective, period);
   const served = watchLoad(trace, period);
   const within = observeUntil(trace, end);
   const downtime = watchDowntime(options, within);
@@ -107,6 +110,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
         lostRequests: downtime.causes.finish(byRequest.errorsByService),
         system,
         ...sections,
+        ...(objective === undefined ? {} : { objective: objective(histograms, byRequest.unanswered) }),
         ...(alerts === undefined ? {} : { alerts: alerts.finish(incidents, places.length > 0) }),
         ...(costs === undefined ? {} : { changes: costs(places) }),
         ...(repairs === undefined ? {} : { repair: repairs.finish(places.length === 0 ? undefined : incidents) }),

@@ -9,6 +9,7 @@
 import type { HistogramData } from '../core/statistics/histogram.ts';
 import type { AlertsSummary, RunAlerts } from './alerts/alert-result.ts';
 import type { AvailabilityEstimate, RequestCounts, WindowedUptime } from './availability/availability-result.ts';
+import type { ProbeCoverage } from './availability/probe-coverage.ts';
 import type { BatchSummary, RunBatch } from './batches/batch-result.ts';
 import type { CauseTables, LostRequestCount, RunSystem, SystemSummary } from './causes/attribution.ts';
 import type { ChangeSummary, RunChange } from './changes/change-result.ts';
@@ -16,6 +17,7 @@ import type { DetectionSummary, RunDetection } from './detection/detection-resul
 import type { ElectionSummary, RunElection } from './elections/election-result.ts';
 import type { FastForwardSummary, RunFastForward } from './fast-forward/fast-forward-result.ts';
 import type { Failover, Incident } from './incidents/incident-result.ts';
+import type { ObjectiveSummary, RunObjective } from './objective/objective.ts';
 import type { PoolSummary, RunPool } from './pools/pool-result.ts';
 import type { CycleMoments } from './rare-events/cycle-moments.ts';
 import type { RareEventsSummary } from './rare-events/rare-events-summary.ts';
@@ -125,6 +127,8 @@ export interface RunResult {
   readonly alerts?: RunAlerts;
   /** Absent if the scenario has no repair rules. */
   readonly repair?: RunRepairs;
+  /** Absent if the scenario has no objective. */
+  readonly objective?: RunObjective;
   /** Planned changes that have begun, by name; absent where none are planned. */
   readonly changes?: Readonly<Record<string, RunChange>>;
   /** Sums over the cycles that were simulated besides the run. Present only with rare-event estimation. */
@@ -196,6 +200,8 @@ export interface Summary {
   readonly alerts?: AlertsSummary;
   /** Absent if the scenario has no repair rules. */
   readonly repair?: RepairSummary;
+  /** Absent if the scenario has no objective, or if no request was made. */
+  readonly objective?: ObjectiveSummary;
   /** By name; absent where nothing was changed. */
   readonly changes?: Readonly<Record<string, ChangeSummary>>;
   /** Present only with rare-event estimation. */
@@ -247,6 +253,8 @@ export interface Result {
     readonly runs: number;
     /** No fault recurs, so the downtime of a run cannot be extrapolated to a year. */
     readonly scripted?: true;
+    /** The probes whose target calls other services. Absent if there are none. */
+    readonly probes?: readonly ProbeCoverage[];
   };
   /** True when the user stopped it before all runs were done. */
   readonly interrupted: boolean;

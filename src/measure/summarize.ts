@@ -27,6 +27,7 @@ import { type IntervalContext, NO_SCENARIO } from './intervals/fault-survey.ts';
 import { AVAILABILITY_MEASURES, runLosses } from './intervals/run-losses.ts';
 import { metricFamilies } from './metric-families.ts';
 import { sectionOf } from './metric-family.ts';
+import { summarizeObjective } from './objective/objective.ts';
 import { addMoments } from './rare-events/cycle-moments.ts';
 import { estimateRareEvents } from './rare-events/estimate-rare-events.ts';
 import { summarizeRepairs } from './repair/repair-metrics.ts';
@@ -35,6 +36,7 @@ import type { LoadSummary, NodeLoad, Quantiles, RequestCounts, RunResult, Summar
 export function summarize(runs: readonly RunResult[], context: IntervalContext = NO_SCENARIO): Summary {
   const alerts = summarizeAlerts(runs);
   const fastForward = summarizeFastForward(runs);
+  const objective = summarizeObjective(runs.map((run) => run.objective));
   const failovers = createHistogram();
   for (const run of runs) for (const { seconds } of run.failovers) failovers.record(seconds);
   const summary: Summary = {
@@ -57,6 +59,7 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
     violations: total(runs.flatMap((run) => run.violations.map(({ count = 1 }) => count))),
     ...serviceSections(runs),
     ...(alerts === undefined ? {} : { alerts }),
+    ...(objective === undefined ? {} : { objective }),
     ...repairOf(runs),
     ...changesOf(runs),
     ...rareEventsOf(runs),

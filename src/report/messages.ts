@@ -1,6 +1,7 @@
 /** The notes that accompany the metrics of a result, on the page and in the terminal. */
 
 import { formatShare } from '../core/units/format-quantity.ts';
+import { degradedShare } from '../measure/pools/pool-metrics.ts';
 import type { PoolSummary } from '../measure/pools/pool-result.ts';
 import { EFFECTIVE_CYCLES_MIN } from '../measure/rare-events/estimate-rare-events.ts';
 import type { RareEventsSummary, RareEventsWarning } from '../measure/rare-events/rare-events-summary.ts';
@@ -135,6 +136,9 @@ export function poolSentences(pool: PoolSummary, load: LoadSummary | undefined):
       [counts.noBackend, 'without an available server'],
       [counts.unfinished, 'still at a server at the end'],
     ),
+    counts.degraded === undefined
+      ? ''
+      : `${count(counts.degraded)} responses (${formatShare(degradedShare(counts))}) were degraded by a failed optional call`,
     lateShare.mean > 0 ? `${formatShare(lateShare.mean)} of the responses arrived after the caller had timed out` : '',
     list(
       [counts.retries, 'retries'],

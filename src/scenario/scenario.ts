@@ -3,6 +3,7 @@
 import type { Topology } from '../cluster/topology.ts';
 import type { Micros } from '../core/time.ts';
 import type { FaultSpec } from '../faults/fault.ts';
+import type { ObjectiveSpec } from '../measure/objective/objective.ts';
 import type { ControlPlaneSpec } from '../services/control-plane/platform.ts';
 import type { MaintenanceSpec } from '../services/maintenance/maintenance.ts';
 import type { MonitoringSpec } from '../services/monitoring/monitoring.ts';
@@ -48,6 +49,8 @@ export interface Scenario {
   readonly repair?: readonly RepairRule[];
   /** Planned work on machines; absent: none. */
   readonly maintenance?: readonly MaintenanceSpec[];
+  /** The service level objective; absent: none. */
+  readonly objective?: ObjectiveSpec;
   readonly expect: readonly Expectation[];
   readonly verify: VerifySpec;
   /** Whether busy services are fast-forwarded. Absent: in runs that would otherwise take long. */

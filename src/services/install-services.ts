@@ -7,7 +7,8 @@ import type { KeySpace } from '../workload/probe-keys.ts';
 import { ONE_PARTITION } from '../workload/probe-keys.ts';
 import type { Client } from './client.ts';
 import { installCallingClient } from './install-calling-client.ts';
-import { auxiliaryMachineOf, dependenciesOf, kindOf, nodesOf, serviceKinds } from './registry.ts';
+import { probeShares, type SessionPath } from './probe-path.ts';
+import { auxiliaryMachineOf, callGraphOf, dependenciesOf, kindOf, nodesOf, serviceKinds } from './registry.ts';
 import type { BaseSpec, Service, Services } from './service.ts';
 import type { Callable, ClientSite, InstallContext, ServiceKind, SystemSpec } from './service-kind.ts';
 
@@ -52,6 +53,7 @@ export function createServiceInstaller({ callEnded, ...world }: InstallerOptions
         },
       };
     },
+    probePaths: (spec) => probePaths(system, spec),
     callerZones: (target) =>
       system.services
         .filter((spec) => dependenciesOf(spec).some((call) => call.target === target))
@@ -88,6 +90,17 @@ function installClients(context: InstallContext): Client[] {
       callable.installClient?.(target, site, context) ??
       installCallingClient(site, (caller) => callable.connect(target, caller, context), context)
     );
+  });
+}
+
+/** Sessions are numbered as in `installClients`. */
+function probePaths({ clients, services }: SystemSpec, spec: BaseSpec): SessionPath[] {
+  let end = 0;
+  return clients.flatMap((client) => {
+    end += client.users;
+    if (client.kind !== 'probe' || client.path === undefined) return [];
+    const shareOf = probeShares(client.path, callGraphOf(services));
+    return { first: end - client.users, end, makes: dependenciesOf(spec).map((call) => shareOf(call) === 1) };
   });
 }
 

@@ -8,6 +8,7 @@ import type { CallSpec } from './egress.ts';
 import { externalKind } from './external/kind.ts';
 import { membershipKind } from './membership/kind.ts';
 import { poolKind } from './pool/kind.ts';
+import type { CallGraph } from './probe-path.ts';
 import { storeKind } from './replicated-store/kind.ts';
 import type { BaseSpec } from './service.ts';
 import type { AuxiliaryMachine, ServiceKind } from './service-kind.ts';
@@ -41,5 +42,16 @@ export const dependenciesOf = (spec: BaseSpec): readonly CallSpec[] => kindOf(sp
 
 export const auxiliaryMachineOf = (spec: BaseSpec): AuxiliaryMachine | undefined =>
   kindOf(spec).auxiliaryMachine?.(spec);
+export function callGraphOf(services: readonly BaseSpec[]): CallGraph {
+  const byName = new Map(services.map((spec) => [spec.name, spec]));
+  const of = <T>(name: string, read: (spec: BaseSpec) => T): T | undefined => {
+    const spec = byName.get(name);
+    return spec && read(spec);
+  };
+  return {
+    callsOf: (name) => of(name, dependenciesOf) ?? [],
+    isKeyed: (name) => of(name, kindOf)?.callable?.keyed === true,
+  };
+}
 
 export const isMovable = (spec: BaseSpec): boolean => kindOf(spec).movable === true;

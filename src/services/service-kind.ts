@@ -17,6 +17,7 @@ import type { Client } from './client.ts';
 import type { ControlPlane } from './control-plane/install-control-plane.ts';
 import type { CallerSite, CallSpec, Egress } from './egress.ts';
 import type { MaintenanceSpec } from './maintenance/maintenance.ts';
+import type { SessionPath } from './probe-path.ts';
 import type { BaseSpec, Service, ServiceSpec } from './service.ts';
 
 export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> {
@@ -100,6 +101,8 @@ export interface InstallContext {
   connect(caller: CallerSite): Egress;
   /** The zone of each node that runs a service which calls `target`. */
   callerZones(target: string): readonly string[];
+  /** Which of the service's `dependencies` the probes with a `path` call. */
+  probePaths(spec: BaseSpec): readonly SessionPath[];
 }
 
 /** A client of the scenario, placed on its machines. */

@@ -6,6 +6,7 @@ import { summarize } from '../measure/summarize.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { evaluateAvailability, evaluateExpectation, measureOfMetric } from './expectation.ts';
 import { intervalContext, isScripted } from './fault-schedule/interval-context.ts';
+import { probeCoverage } from './probe-coverage.ts';
 
 export interface FinishedRun {
   readonly result: RunResult;
@@ -25,6 +26,7 @@ export function assembleResult(
 ): Result {
   const runs = finished.map(({ result }) => result);
   const summary = summarizeRuns(scenario, finished);
+  const probes = probeCoverage(scenario);
   return {
     schema: 1,
     version: context.version,
@@ -38,6 +40,7 @@ export function assembleResult(
       durationSeconds: scenario.duration / 1e6,
       runs: scenario.runs,
       ...(isScripted(scenario) ? { scripted: true } : {}),
+      ...(probes.length === 0 ? {} : { probes }),
     },
     interrupted: context.interrupted,
     runs: finished.map(({ result, wallSeconds }) => ({

@@ -130,6 +130,7 @@ export function observeSimulation(
       isCure: (action) => repairActions.get(action)?.sparesMachine !== true,
       movable: new Set(scenario.services.filter(isMovable).flatMap(nodesOf)),
     },
+    objective: scenario.objective,
     changes: plannedChanges(scenario.services, scenario.maintenance).length > 0,
     degradationOf: (kind) => faultKinds.get(kind)?.degradation,
     timeline,

@@ -81,9 +81,15 @@ export interface ScriptedOperation {
   readonly via?: NodeId;
 }
 
+/** Selects calls between services, for the `path` of a probe. What is absent does not restrict them. */
+export interface PathStep {
+  readonly service?: string;
+  readonly write?: boolean;
+}
+
 export type ClientSpec =
   /** One write per zone and shard at every tick. Availability by time is measured from these writes. */
-  | (ClientBase & { readonly kind: 'probe'; readonly every: Micros })
+  | (ClientBase & { readonly kind: 'probe'; readonly every: Micros; readonly path?: readonly PathStep[] })
   | (ClientBase & { readonly kind: 'open'; readonly arrivals: ArrivalSpec })
   /** Calls at set times, ascending, all from the machine in the first zone. */
   | (ClientBase & { readonly kind: 'scripted'; readonly operations: readonly ScriptedOperation[] })

@@ -32,7 +32,9 @@ export function addClients(draw: Draw, system: System, constraints: Constraints)
   const callable = callableServices(system);
   const front = frontService(system);
   const every = constraints.skippable ? draw.seconds(2, 10) : draw.seconds(2, 4);
-  const clients: Mapping = { probes: { kind: 'probe', target: front.name, every, timeout: TIMEOUT } };
+  const callees = ((front.entry.calls ?? []) as Mapping[]).map(({ target }) => target);
+  const path = draw.maybe(front.kind === 'pool' ? 0.4 : 0, () => draw.pick(['all', ...callees]));
+  const clients: Mapping = { probes: { kind: 'probe', target: front.name, every, timeout: TIMEOUT, path } };
   for (const service of callable) {
     if (service !== front && !draw.chance(0.3)) continue;
     clients[`${service.name}-users`] = {
@@ -55,6 +57,9 @@ export function addClients(draw: Draw, system: System, constraints: Constraints)
     clients.script = { ...drawScript(draw, front), from: `zone ${system.machines.domains[0].zone}` };
   }
   system.file.clients = clients;
+  system.file.objective = draw.maybe(0.3, () =>
+    draw.pick(['99.9%', '99% within 2s', { share: '99%', within: '2s', clients: 'probes' }]),
+  );
 }
 
 function drawLoad(draw: Draw, system: System, { skippable, harsh }: Constraints): Mapping {

@@ -107,7 +107,7 @@ export function watchCosts(
   }
 
   const within = observeUntil(trace, period.end);
-  const series = watchSeries(within);
+  const series = watchSeries(within, period.end);
   within.subscribe('series', ({ id, what }) => getOrCreate(entries, id, () => newEntry(what)));
   within.subscribe('maintenance', ({ time, name, ...observation }) => {
     const { node, change } = observation;

@@ -50,7 +50,7 @@ function drawSeries({ what, occurrences }: SeriesRecord, end: Micros): Change[] 
 export function watchChanges(trace: Trace, names: readonly string[], end: Micros): () => readonly Change[] {
   const open = new Map<string, { what: string; detail: string; waits: boolean; start: Micros }>();
   const changes: Change[] = [];
-  const series = watchSeries(trace);
+  const series = watchSeries(trace, end);
   /** A series of a few occurrences is drawn step by step. */
   const isSummarized = (record: SeriesRecord | undefined): boolean => (record?.occurrences.length ?? 0) > DETAILED;
   const close = (key: string, time: Micros): void => {

@@ -30,16 +30,17 @@ export interface SeriesLog {
 
 const ENDS = new Set(['done', 'rolled-back', 'superseded']);
 
-export function watchSeries(trace: Trace): SeriesLog {
+/** What is due at `end` or later is not counted. */
+export function watchSeries(trace: Trace, end: Micros = Number.POSITIVE_INFINITY): SeriesLog {
   const all = new Map<string, SeriesRecord>();
   /** By `<service>.release-<version>`. */
   const releases = new Map<string, { readonly series: SeriesRecord; readonly occurrence: Occurrence }>();
   trace.subscribe('series', ({ time, id, what, change, isBad, version }) => {
     const series = getOrCreate(all, id, () => ({ id, what, occurrences: [], skipped: 0, reverted: 0 }));
-    if (change === 'skipped' || change === 'reverted') series[change]++;
+    if (time < end && (change === 'skipped' || change === 'reverted')) series[change]++;
     if (change !== 'begun') return;
     const occurrence = { start: time, end: undefined, isBad, isRolledBack: false };
-    series.occurrences.push(occurrence);
+    if (time < end) series.occurrences.push(occurrence);
     if (version !== undefined) releases.set(id.replace(/\d+$/, String(version)), { series, occurrence });
   });
   trace.subscribe('release', ({ time, service, release, change }) => {

@@ -29,7 +29,7 @@ export interface AttemptWindow {
 /** What is counted in calls, not in attempts: `call-log.ts`. */
 type OfCalls = 'calls' | 'answered';
 
-type MutableCounts = { -readonly [K in Exclude<keyof PoolCounts, OfCalls>]: number };
+type MutableCounts = { -readonly [K in keyof Omit<PoolCounts, OfCalls>]: PoolCounts[K] };
 
 const QUIET = { p50: 0, p99: 0, max: 0 };
 
@@ -134,6 +134,7 @@ export class AttemptLog {
       retries[this.current]++;
     } else if (event === 'hedge') counts.hedges++;
     else if (event === 'breaker-open') counts.breakerOpened++;
+    else if (event === 'degraded') counts.degraded = (counts.degraded ?? 0) + 1;
     else if (event === 'ejected') counts.ejections++;
     else if (event === 'no-backend' || event === 'breaker-refused') {
       counts[event === 'no-backend' ? 'noBackend' : 'breakerRefused']++;

@@ -41,6 +41,7 @@ const COUNTS: Readonly<Record<keyof PoolCounts, MetricMeaning>> = {
   breakerRefused: means('count', 'lower'),
   breakerOpened: means('count', 'lower'),
   ejections: means('count', 'neither'),
+  degraded: means('count', 'lower'),
 };
 
 const TIMES = ['wait', 'sojourn'] as const;
@@ -49,6 +50,7 @@ const TIMES = ['wait', 'sojourn'] as const;
 export const POOL_METRICS: Readonly<Record<string, MetricMeaning>> = {
   ...ESTIMATES,
   ...COUNTS,
+  degradedShare: means('share', 'lower'),
   ...Object.fromEntries(
     TIMES.flatMap((time) => Object.entries(QUANTILE_METRICS).map(([name, meaning]) => [`${time}.${name}`, meaning])),
   ),
@@ -61,10 +63,15 @@ export function poolMetrics(pool: PoolSummary): Map<string, number> {
     const value: MeanOverRuns | undefined = pool[name];
     if (value !== undefined) metrics.set(name, value.mean);
   }
-  for (const name of Object.keys(COUNTS) as (keyof PoolCounts)[]) metrics.set(name, pool.counts[name]);
+  for (const name of Object.keys(COUNTS) as (keyof PoolCounts)[]) metrics.set(name, pool.counts[name] ?? 0);
+  metrics.set('degradedShare', degradedShare(pool.counts));
   for (const time of TIMES) addQuantiles(metrics, time, pool[time]);
   return metrics;
 }
+
+/** Of the responses that were in time. */
+export const degradedShare = ({ degraded = 0, ok, late }: PoolCounts): number =>
+  degraded === 0 ? 0 : degraded / Math.max(degraded, ok - late);
 
 function addQuantiles(metrics: Map<string, number>, name: string, quantiles: Quantiles): void {
   if (quantiles.count === 0) metrics.set(`${name}.count`, 0);

@@ -30,6 +30,8 @@ export interface PoolCounts {
   readonly breakerRefused: number;
   readonly breakerOpened: number;
   readonly ejections: number;
+  /** The part of `ok` that was answered in time although an optional call had failed. Absent: none. */
+  readonly degraded?: number;
 }
 
 /** One of at most `POOL_WINDOWS` windows of the measured period. */

@@ -63,7 +63,7 @@ function affinitiesOf(runs: readonly RunPool[]): Pick<PoolSummary, 'keysMoved' |
 }
 
 function meanCounts(counts: readonly PoolCounts[]): PoolCounts {
-  const mean = (name: keyof PoolCounts): number => counts.reduce((sum, of) => sum + of[name], 0) / counts.length;
+  const mean = (name: keyof PoolCounts): number => counts.reduce((sum, of) => sum + (of[name] ?? 0), 0) / counts.length;
   return {
     calls: mean('calls'),
     answered: mean('answered'),
@@ -83,6 +83,7 @@ function meanCounts(counts: readonly PoolCounts[]): PoolCounts {
     breakerRefused: mean('breakerRefused'),
     breakerOpened: mean('breakerOpened'),
     ejections: mean('ejections'),
+    ...(mean('degraded') === 0 ? {} : { degraded: mean('degraded') }),
   };
 }
 

@@ -6,6 +6,7 @@
 import type { Result, RunResult } from '../../measure/result.ts';
 import type { Chart } from '../chart.ts';
 import { metricTables } from '../metric-tables.ts';
+import { probeSentences } from '../probe-sentences.ts';
 import { DIAGRAM_STYLE, systemDiagram } from '../system/system-diagram.ts';
 import { alertsTable } from './alerts-table.ts';
 import { downtimeTables, lostRequestTables } from './cause-tables.ts';
@@ -17,6 +18,7 @@ import { type Figure, renderFigure } from './figure.ts';
 import { renderHeader } from './header.ts';
 import { type Html, html, numbers, type Part, renderTable, trusted } from './html.ts';
 import { batchesTable, poolsTable, storesTable } from './load-sections.ts';
+import { objectiveTable } from './objective-table.ts';
 import { PAGE_SCRIPT } from './page-script.ts';
 import { PAGE_STYLE } from './page-style.ts';
 import { playLink } from './play-link.ts';
@@ -75,7 +77,13 @@ export async function renderPage(input: PageInput): Promise<string> {
     section('Waiting for repair', chart('repair'), repairTable(result)),
     section('Violations', violationsTable(result)),
     section('Expectations', expectationsTable(result)),
-    section('Availability', requestsSentence(result), chart('availability', 'user-uptime')),
+    section(
+      'Availability',
+      requestsSentence(result),
+      probeSentences(result).map((text) => html`<p>${text}</p>`),
+      chart('availability', 'user-uptime'),
+    ),
+    section('Error budget', objectiveTable(result)),
     section(
       'Downtime',
       noDowntime ? html`<p>None was seen.</p>` : undefined,

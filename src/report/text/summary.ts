@@ -32,6 +32,7 @@ import {
   unansweredSentence,
 } from '../messages.ts';
 import { metricTables } from '../metric-tables.ts';
+import { probeSentences } from '../probe-sentences.ts';
 import { undecidedHistories, verdictOf } from '../verdict.ts';
 import { alertsSection } from './alerts-section.ts';
 import { downtimeSection, lostRequestsSection, servicesSection } from './cause-sections.ts';
@@ -39,6 +40,7 @@ import { changesSection } from './changes-section.ts';
 import { detectionSection } from './detection-section.ts';
 import { electionsSection } from './elections-section.ts';
 import { batchesSections, poolsSection, storesSection } from './load-sections.ts';
+import { objectiveSection } from './objective-section.ts';
 import { repairSection } from './repair-section.ts';
 import { align, createPaint, type Paint, plain, type Section, tableSection, wrap } from './typeset.ts';
 
@@ -86,7 +88,13 @@ function availabilitySection(result: Result, paint: Paint, width: number): Secti
   const remarks = intervalNotes(result).flatMap(({ text, isWarning }) =>
     wrap(plain(text, 800), width - 2).map((line) => paint(isWarning ? 'yellow' : 'dim', `  ${line}`)),
   );
-  const lines = [...tableSection(paint, titles, rows, ['left', 'right', 'right', 'right', 'right']), ...remarks];
+  const lines = [
+    ...tableSection(paint, titles, rows, ['left', 'right', 'right', 'right', 'right']),
+    ...remarks,
+    ...probeSentences(result, true)
+      .slice(0, 2)
+      .flatMap((text) => notes(text, paint, width)),
+  ];
   if (requests === undefined) return lines;
   const { attempted, failed, unknown } = requests;
   const counts = `  ${formatCount(attempted, ' ')} requests, ${formatCount(failed, ' ')} failed, ${formatCount(unknown, ' ')} of unknown outcome`;
@@ -210,6 +218,7 @@ export function renderSummary(result: Result, options: SummaryOptions): string {
     ],
     repairSection(result, paint, options.width),
     availabilitySection(result, paint, options.width),
+    objectiveSection(result, paint, options.width),
     servicesSection(result.summary, paint, options.width),
     downtimeSection(result, paint, options.width),
     alertsSection(result, paint, options.width),

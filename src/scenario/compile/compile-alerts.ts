@@ -7,10 +7,21 @@ import type { Decoded } from '../decode/shape.ts';
 import { type AlertDraft, alertsByName, type alertsShape, monitoringShape } from '../format/alerts-shape.ts';
 import { sentences } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { entryOf } from '../yaml/tree.ts';
+import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { findService } from './service-context.ts';
 
 const standard = decodeDefault(monitoringShape, '{}');
+
+/** The file's `monitoring`, with the share of the scenario's objective unless it has one of its own. `tree` is the whole file. */
+export function monitoringFor(
+  draft: Decoded<typeof monitoringShape> | undefined,
+  tree: TreeNode,
+  objective: { readonly share: number } | undefined,
+): Decoded<typeof monitoringShape> | undefined {
+  const written = tree.type === 'map' ? entryOf(tree, 'monitoring')?.value : undefined;
+  if (objective === undefined || (written?.type === 'map' && entryOf(written, 'objective') !== undefined)) return draft;
+  return { ...(draft ?? standard().value), objective: objective.share };
+}
 
 const specOf = (name: string, { rule, options, common }: AlertDraft): AlertSpec => ({
   name,

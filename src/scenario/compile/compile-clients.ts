@@ -21,6 +21,7 @@ import type { Vocabulary } from '../vocabulary.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { compileCallPolicy } from './compile-call-policy.ts';
 import { compileScript, mixOfScript } from './compile-script.ts';
+import { compilePath } from './probe-path.ts';
 import { findService } from './service-context.ts';
 import { selectZones, type TopologyIndex } from './topology-index.ts';
 
@@ -40,6 +41,7 @@ const standard = {
 /** Which kind each of these keys belongs to. */
 const KIND_KEYS: Readonly<Record<string, Kind>> = {
   every: 'probe',
+  path: 'probe',
   arrivals: 'open',
   concurrency: 'closed',
   think: 'closed',
@@ -165,7 +167,16 @@ const compileClient = (client: Named<ClientDraft>, context: ClientContext): Clie
   };
   if (kind === 'probe') {
     const every = draft.every?.value ?? standard.every().value;
-    return { ...base, kind, keys: ONE_KEY, mix: standard.probeMix().value, users: Math.max(1, zones.length), every };
+    const path = draft.path && compilePath(draft.path, base.target, services, reporter);
+    const probe = {
+      ...base,
+      kind,
+      keys: ONE_KEY,
+      mix: standard.probeMix().value,
+      users: Math.max(1, zones.length),
+      every,
+    };
+    return path === undefined ? probe : { ...probe, path };
   }
   if (kind === 'scripted') return compileScripted(client, base, context);
   const { priorities } = draft;

@@ -15,6 +15,7 @@ import { expectedCost } from '../expected-cost.ts';
 import { whyNoFastForward } from '../fast-forward-eligibility.ts';
 import { recordingsOf } from '../files/read-arrivals.ts';
 import type { ScenarioSource } from '../files/scenario-source.ts';
+import { compileObjective } from '../format/objective.ts';
 import type { ScenarioDraft } from '../format/scenario-shape.ts';
 import { formatOf } from '../kinds/registry.ts';
 import { sentences } from '../messages.ts';
@@ -23,7 +24,7 @@ import type { Scenario } from '../scenario.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { checkLoad } from './check-load.ts';
-import { compileAlerts } from './compile-alerts.ts';
+import { compileAlerts, monitoringFor } from './compile-alerts.ts';
 import { compileClients } from './compile-clients.ts';
 import { type CompareContext, compileCompare } from './compile-compare.ts';
 import { canSilence, compileControlPlane } from './compile-control-plane.ts';
@@ -200,7 +201,14 @@ export const compileScenario = (
     reporter.report(repairKey, sentences.repairWithoutControlPlane());
   const placedFaults = placeFaults(draft, tree);
   const faults = compileFaults(placedFaults, faultContext);
-  const monitoring = compileAlerts(draft.alerts, draft.monitoring, serviceNames, reporter);
+  const clientNames = (draft.clients ?? []).map((client) => client.name);
+  const objective = draft.objective && compileObjective(draft.objective, clients ?? [], clientNames, reporter);
+  const monitoring = compileAlerts(
+    draft.alerts,
+    monitoringFor(draft.monitoring, tree, objective),
+    serviceNames,
+    reporter,
+  );
   const alerts = monitoring?.alerts.map((alert) => alert.name) ?? [];
   const repair = compileRepair(draft.repair, { services: services ?? [], serviceNames, alerts, reporter });
   const maintenance =
@@ -213,6 +221,7 @@ export const compileScenario = (
     repairKey === undefined ? [] : [...repairActions.keys()],
     plannedChanges(services ?? [], maintenance),
     vocabulary,
+    tree.type === 'map' && entryOf(tree, 'objective') !== undefined,
   );
   const compare = (scenario: Scenario | undefined): CompareSpec | undefined =>
     tryVariant && compileCompare(draft.compare, { tree, scenario, metrics, tryVariant, force, reporter });
@@ -286,6 +295,7 @@ export const compileScenario = (
     ...(monitoring === undefined ? {} : { monitoring }),
     ...(repair === undefined ? {} : { repair }),
     ...(maintenance === undefined ? {} : { maintenance }),
+    ...(objective === undefined ? {} : { objective }),
     expect,
     verify,
     ...(rareEvents === undefined ? {} : { rareEvents }),

@@ -9,6 +9,7 @@ import { CHANGE_METRICS } from '../../measure/changes/change-metrics.ts';
 import { CAUSES } from '../../measure/incidents/causes.ts';
 import { metricInfo } from '../../measure/metric-info.ts';
 import type { MetricMeaning } from '../../measure/metric-meaning.ts';
+import { OBJECTIVE_METRICS } from '../../measure/objective/objective.ts';
 import { REPAIR_COUNTS, REPAIR_METRICS } from '../../measure/repair/repair-metrics.ts';
 import { POOL_OUTCOMES } from '../../services/pool/caller/pool-call.ts';
 import { serviceKinds } from '../../services/registry.ts';
@@ -82,6 +83,7 @@ export const knownMetrics = (
   repairs: readonly string[] = [],
   changes: readonly string[] = [],
   vocabulary: Vocabulary = builtInVocabulary,
+  hasObjective = false,
 ): ReadonlyMap<string, MetricUnit> => {
   const names: string[] = [];
   const addAll = (prefix: string, figures: Iterable<string>) => {
@@ -105,6 +107,7 @@ export const knownMetrics = (
   for (const prefix of alerts.length === 0 ? [] : ['alerts', ...alerts.map((alert) => `alerts.${alert}`)]) {
     addAll(prefix, Object.keys(ALERT_METRICS));
   }
+  if (hasObjective) addAll('objective', Object.keys(OBJECTIVE_METRICS));
   if (repairs.length > 0) addAll('repair', Object.keys(REPAIR_METRICS));
   for (const action of repairs) addAll(`repair.${action}`, Object.keys(REPAIR_COUNTS));
   for (const change of changes) addAll(`changes.${change}`, Object.keys(CHANGE_METRICS));

@@ -88,7 +88,11 @@ export const callShape = located(
     ),
     write: withDefault(located(truth), DEFAULTS.no, 'for a store: write instead of read'),
     parallel: withDefault(truth, DEFAULTS.no, 'make this call in parallel with the previous one, instead of after it'),
-    required: withDefault(truth, DEFAULTS.required, 'whether a failure of this call fails the request'),
+    required: withDefault(
+      truth,
+      DEFAULTS.required,
+      'its failure fails the request. false: the call is optional, and the response is only degraded; give it a short timeout',
+    ),
     timeout: inherited(
       positive,
       DEFAULTS.clientTimeout,

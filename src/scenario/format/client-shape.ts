@@ -111,6 +111,10 @@ export const clientShape = longRecord('clients', 'a client such as {target: stor
       'first zone)',
   ),
   every: inherited(located(positive), DEFAULTS.probeEvery, 'probe: the time between two requests from a zone'),
+  path: optional(
+    located(references('write, read, all, a service, write to db, read from db, or a list of them')),
+    'probe of a pool: the calls between services that it always makes, in every tier. Of the other calls it makes only those with a share of 100% (default: each call by its share, like any request)',
+  ),
   arrivals: optional(located(arrivalsShape), 'open: the arrival process, summed over all zones'),
   concurrency: optional(
     located(quantity('integer', { min: 1, max: 1e6 })),

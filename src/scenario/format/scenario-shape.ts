@@ -15,6 +15,7 @@ import { controlPlaneShape } from './control-plane-shape.ts';
 import { faultShape } from './fault-shape.ts';
 import { jobShape } from './job-shape.ts';
 import { maintenanceShape } from './maintenance-shape.ts';
+import { objectiveShape } from './objective.ts';
 import { rareEventsShape } from './rare-events-shape.ts';
 import { repairShape } from './repair-shape.ts';
 import { serviceShape } from './service-shape.ts';
@@ -87,6 +88,10 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
     monitoring: optional(
       monitoringShape,
       'how metrics are collected for alerts, and the availability objective that alerts refer to',
+    ),
+    objective: optionalPart(
+      located(objectiveShape),
+      'the service level objective, such as 99.9% within 300ms. Results show its error budget, and burn-rate alerts take its share unless monitoring.objective is set',
     ),
     expect: optional(
       listOf(

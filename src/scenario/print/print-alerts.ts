@@ -13,13 +13,13 @@ const duration = (value: number): string => printQuantity('duration', value);
 const share = (value: number): string => printQuantity('share', value);
 
 /** Empty where all is as it is unless said otherwise. */
-export const printMonitoring = (spec: MonitoringSpec): Mapping => {
+export const printMonitoring = (spec: MonitoringSpec, objective?: number): Mapping => {
   const usual = standard().value;
   return mapping(
     ['scrapeInterval', differing(spec.scrapeInterval, usual.scrapeInterval, duration)],
     ['delay', differing(spec.delay, usual.delay, duration)],
     ['evaluationInterval', differing(spec.evaluationInterval, usual.evaluationInterval, duration)],
-    ['objective', differing(spec.objective, usual.objective, share)],
+    ['objective', differing(spec.objective, objective ?? usual.objective, share)],
     ['period', differing(spec.period, usual.period, duration)],
     ['significant', differing(spec.significant, usual.significant, share)],
   );

@@ -1,7 +1,9 @@
 /** Who calls a service. */
+
 import type { Scalar } from '../../algorithms/state-machine/key-value-command.ts';
 import type { NodePlan } from '../../cluster/topology.ts';
 import type { ClientSpec, KeySpec, ScriptedOperation } from '../../workload/client.ts';
+import { printStep } from '../compile/probe-path.ts';
 import { unspokenClient } from './default-values.ts';
 import { printArrivals } from './print-arrivals.ts';
 import { printCallPolicy, type ServiceKinds } from './print-call-policy.ts';
@@ -50,7 +52,10 @@ const printMix = (mix: ClientSpec['mix']): Mapping =>
 const printKind = (client: ClientSpec): [string, Written | undefined][] => {
   switch (client.kind) {
     case 'probe':
-      return [['every', differing(client.every, unspokenClient('probe').every, duration)]];
+      return [
+        ['every', differing(client.every, unspokenClient('probe').every, duration)],
+        ['path', client.path && oneOrMore(client.path.map(printStep).map(printText))],
+      ];
     case 'open':
       return [['arrivals', printArrivals(client.arrivals)]];
     case 'closed':

@@ -11,6 +11,7 @@ import type { ServiceSpec } from '../../services/service.ts';
 import type { VerifySpec } from '../../verify/verify-spec.ts';
 import type { CompareAxis, CompareSpec, CompareUntil } from '../compare-spec.ts';
 import { scopeOf } from '../compile/topology-index.ts';
+import { printObjective } from '../format/objective.ts';
 import { formatOf } from '../kinds/registry.ts';
 import type { PrintContext } from '../kinds/service-format.ts';
 import type { RareEventsSpec, Scenario } from '../scenario.ts';
@@ -151,7 +152,7 @@ export const printScenario = (scenario: Scenario, options: PrintOptions = {}): s
   const kinds = new Map(services.map(({ name, kind }) => [name, kind]));
   const rare = printRareEvents(rareEvents);
   const checks = printVerify(verify);
-  const observation = monitoring === undefined ? mapping() : printMonitoring(monitoring);
+  const observation = monitoring === undefined ? mapping() : printMonitoring(monitoring, scenario.objective?.share);
   const parts = [
     [...(comment === undefined ? [] : commentLines(comment)), ...head(scenario)],
     layOutSection('topology', printTopology(topology)),
@@ -180,6 +181,7 @@ export const printScenario = (scenario: Scenario, options: PrintOptions = {}): s
     observation.fields.length === 0 ? [] : layOut([['monitoring', observation]]),
     repair === undefined ? [] : layOut([['repair', printRepair(repair)]]),
     maintenance === undefined ? [] : layOutSection('maintenance', printMaintenance(maintenance, servers)),
+    layOut(mapping(['objective', scenario.objective && printObjective(scenario.objective, clients)]).fields),
     expect.length === 0 ? [] : layOutSection('expect', { rows: expect.map(({ expression }) => printText(expression)) }),
     compare === undefined ? [] : layOutSection('compare', printCompare(compare)),
     rare.fields.length === 0 ? [] : layOut([['rareEvents', rare]]),

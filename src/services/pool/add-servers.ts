@@ -64,6 +64,8 @@ function processFactory(
     const readiness = createDraw(readinessTime, seed, `readiness/${name}`);
     const hiccup = createHiccups(spec, seed, name);
     const defectRandom = randomStream(seed, `defect/${name}`);
+    const degraded = (): void =>
+      trace.publish({ kind: 'routing', time: kernel.now, service, node, event: 'degraded', server: node });
     const egresses = installEgresses({ spec, node, server, name, services });
     const process = cluster.addProcess({
       name,
@@ -78,7 +80,17 @@ function processFactory(
             : (finish: CallsOver) =>
                 new DownstreamCalls(
                   environment,
-                  { jobs, calls: spec.calls, egresses, seed, service, node, calendar: kernel },
+                  {
+                    jobs,
+                    calls: spec.calls,
+                    egresses,
+                    seed,
+                    service,
+                    node,
+                    calendar: kernel,
+                    paths: services.paths,
+                    degraded,
+                  },
                   finish,
                 );
         const plan = { server, readiness, hiccup, calls, established: slot.readySince === BEFORE_THE_RUN };

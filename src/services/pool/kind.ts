@@ -44,6 +44,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
     const { cluster, kernel, trace, seed, connect } = context;
     const pool = installPool(cluster, kernel, trace, spec, seed, {
       connect,
+      paths: context.probePaths(spec),
       balancerZones: () => balancerZones(spec, context),
     });
     return {

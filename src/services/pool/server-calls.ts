@@ -4,12 +4,14 @@
  * balancer. None may take longer than the caller of the request still waits; with no time left, a call fails unmade.
  * A failed required call ends the request when those that were made together with it are over.
  */
+
 import type { Environment } from '../../algorithms/environment.ts';
 import { mix32, murmur3 } from '../../core/hash.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { CallSpec, Egress } from '../egress.ts';
+import type { SessionPath } from '../probe-path.ts';
 import type { ServerFailure } from './pool-messages.ts';
 import type { FailedAttempt } from './pool-view.ts';
 import type { ServerJob, ServerJobs } from './server-job.ts';
@@ -35,6 +37,9 @@ export interface ServerCallsPlan {
   readonly service: string;
   readonly node: NodeId;
   readonly calendar: { readonly now: Micros };
+  readonly paths?: readonly SessionPath[];
+  /** Told of each request that is answered in time although an optional call has failed. */
+  degraded?(): void;
 }
 
 /** `failure`: undefined unless a required call has failed. */
@@ -109,7 +114,11 @@ export class DownstreamCalls implements ServerCalls {
   }
 
   private wants(job: ServerJob, index: number): boolean {
-    const { jobs, calls } = this.plan;
+    const { jobs, calls, paths } = this.plan;
+    for (let i = 0; paths !== undefined && i < paths.length; i++) {
+      const session = jobs.session(job);
+      if (session >= paths[i].first && session < paths[i].end) return paths[i].makes[index];
+    }
     return mix32(mix32(jobs.call(job) ^ this.salts[index]) ^ jobs.from(job)) * TWO_TO_MINUS_32 < calls[index].share;
   }
 
@@ -127,6 +136,9 @@ export class DownstreamCalls implements ServerCalls {
     }
     this.requests--;
     if (progress.failure !== undefined) this.remember(progress.job, progress.failure);
+    // Without a failure of the request, any call that has failed was optional.
+    else if (progress.slowest !== undefined && this.plan.jobs.patienceLeft(progress.job, this.environment.now()) > 0)
+      this.plan.degraded?.();
     this.finish(progress.job, progress.failure);
   }
 

@@ -9,6 +9,7 @@ import { formatOf } from '../../scenario/kinds/registry.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { nodesOf } from '../../services/registry.ts';
 import type { ClientSpec } from '../../workload/client.ts';
+import { leastProbeShares } from '../probe-coverage.ts';
 import type { WeightedCaller } from './outage-of.ts';
 import type { ScheduleInput } from './schedule-model.ts';
 import { serviceNeeds } from './service-needs.ts';
@@ -49,6 +50,7 @@ export function intervalContext(scenario: Scenario, repairSeconds?: number): Int
 
 function inputOf(scenario: Scenario, measure: AvailabilityMeasure, repairSeconds = 0): ScheduleInput {
   const { topology, duration, faults, services } = scenario;
+  const isProbed = measure === 'time' || scenario.clients.every(({ kind }) => kind === 'probe');
   const isRepaired = scenario.repair !== undefined && faults.some(isOpenEnded);
   return {
     topology,
@@ -58,7 +60,7 @@ function inputOf(scenario: Scenario, measure: AvailabilityMeasure, repairSeconds
       name: each.name,
       nodes: nodesOf(each),
     })),
-    needs: serviceNeeds(scenario),
+    needs: serviceNeeds(scenario, isProbed ? leastProbeShares(scenario) : undefined),
     callers: callersOf(scenario, measure),
     repairTime: isRepaired ? { kind: 'constant', value: Math.round(repairSeconds * SECOND) } : undefined,
   };

@@ -5,6 +5,7 @@ import { createDistribution } from '../../core/distributions/create-distribution
 import { SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import type { CallSpec } from '../../services/egress.ts';
 import type { PoolSpec } from '../../services/pool/pool.ts';
 import { isPool } from '../../services/pool/pool.ts';
 import { votesByNode } from '../../services/replicated-store/replicated-store.ts';
@@ -45,7 +46,7 @@ export interface PoolNeeds {
 export type ServiceNeeds = StoreNeeds | PoolNeeds;
 
 /** The services that clients depend on, directly or through pools. Only stores and pools have a model of their needs. */
-export function serviceNeeds(scenario: Scenario): ServiceNeeds[] {
+export function serviceNeeds(scenario: Scenario, shareOf = ({ share }: CallSpec): number => share): ServiceNeeds[] {
   const called = new Set(scenario.clients.map(({ target }) => target));
   const needs: ServiceNeeds[] = [];
   for (const name of called) {
@@ -53,7 +54,10 @@ export function serviceNeeds(scenario: Scenario): ServiceNeeds[] {
     if (service === undefined) continue;
     if (isStore(service)) needs.push(storeNeeds(service, scenario));
     if (!isPool(service)) continue;
-    const pool = poolNeeds(service, scenario);
+    const pool = poolNeeds(
+      { ...service, calls: service.calls.map((call) => ({ ...call, share: shareOf(call) })) },
+      scenario,
+    );
     needs.push(pool);
     for (const { target } of pool.calls) called.add(target);
   }

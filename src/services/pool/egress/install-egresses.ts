@@ -2,6 +2,7 @@
 
 import type { NodeId } from '../../../kernel/observation.ts';
 import type { Egress } from '../../egress.ts';
+import type { SessionPath } from '../../probe-path.ts';
 import type { InstallContext } from '../../service-kind.ts';
 import type { PoolSpec } from '../pool.ts';
 
@@ -9,6 +10,8 @@ import type { PoolSpec } from '../pool.ts';
 export interface CalledServices extends Pick<InstallContext, 'connect'> {
   /** Where the balancers of a pool stand: the zone of each. */
   balancerZones(pool: string): readonly string[];
+  /** The calls that probes with a `path` make. Absent: there are no such probes. */
+  readonly paths?: readonly SessionPath[];
 }
 
 export interface EgressPlace {

@@ -156,7 +156,8 @@ export class ReleasesOfPool {
     this.condemned.add(version);
     const release = this.bad.get(version);
     if (release === undefined || this.failed === version || (this.inProgress() ?? this.current) !== version) return;
-    while (this.condemned.has(this.current)) this.history.pop();
+    // A rollout in progress returns to the version before it, even to a condemned one, which is then rolled back in turn.
+    if (version === this.current) while (this.condemned.has(this.current)) this.history.pop();
     if (isSeries(release)) {
       const series = this.seriesOf(this.positionOf(version));
       this.trace.publish({

@@ -1,0 +1,24 @@
+/** What the availability by time means where probes go through a pool. */
+import { formatShare } from '../core/units/format-quantity.ts';
+import type { ProbeCoverage } from '../measure/availability/probe-coverage.ts';
+import type { Result } from '../measure/result.ts';
+
+function probeSentence({ client, target, hasPath, calls }: ProbeCoverage): string {
+  const always = calls.filter(({ share }) => share === 1).map(({ call }) => call);
+  const sometimes = calls.filter(({ share }) => share > 0 && share < 1);
+  const never = calls.filter(({ share }) => share === 0).map(({ call }) => call);
+  return [
+    `By time: each probe of "${client}" is one request to ${target}${always.length === 0 ? '' : ` that needs ${always.join(', ')}`}.`,
+    sometimes.length > 0 &&
+      `Only some probes need ${sometimes.map(({ call, share }) => `${call} (${formatShare(share)})`).join(', ')}, so an outage there counts only in part; set the probe's path to include them.`,
+    never.length > 0 && `It does not depend on ${never.join(', ')}${hasPath ? '' : ' (optional)'}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** With `onlyPartial`, only for the probes that do not simply depend on every call. */
+export const probeSentences = ({ scenario }: Result, onlyPartial = false): string[] =>
+  (scenario.probes ?? [])
+    .filter(({ calls }) => !onlyPartial || calls.some(({ share }) => share < 1))
+    .map(probeSentence);

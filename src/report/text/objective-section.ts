@@ -1,0 +1,14 @@
+/** The objective and its error budget in the summary. */
+import type { Result } from '../../measure/result.ts';
+import { OBJECTIVE_COLUMNS, objectiveRow, objectiveSentence } from '../objective-figures.ts';
+import { type Paint, type Section, tableSection, wrap } from './typeset.ts';
+
+export function objectiveSection({ summary: { objective } }: Result, paint: Paint, width: number): Section {
+  if (objective === undefined) return [];
+  const alignment = ['left' as const, ...OBJECTIVE_COLUMNS.map(() => 'right' as const)];
+  const style = objective.runsMet < objective.runs ? 'yellow' : 'dim';
+  return [
+    ...tableSection(paint, ['Objective', ...OBJECTIVE_COLUMNS], [objectiveRow(objective, ' ')], alignment),
+    ...wrap(objectiveSentence(objective, ' '), width - 2).map((line) => paint(style, `  ${line}`)),
+  ];
+}

@@ -1,0 +1,100 @@
+/** `objective`: the share of the requests that must be answered, and how fast. Shape, compile step and printer. */
+
+import { nearestName } from '../../core/nearest-name.ts';
+import { formatDuration } from '../../core/units/format-quantity.ts';
+import type { ObjectiveSpec } from '../../measure/objective/objective.ts';
+import type { ClientSpec } from '../../workload/client.ts';
+import { either } from '../decode/alternatives.ts';
+import { quantity } from '../decode/quantity.ts';
+import { optional, record, required } from '../decode/record.ts';
+import { references } from '../decode/scalars.ts';
+import { type Decoded, expectScalar, type Located, type Shape } from '../decode/shape.ts';
+import { sentences } from '../messages.ts';
+import { printQuantity } from '../print/print-quantity.ts';
+import { printText } from '../print/print-text.ts';
+import { mapping, same, type Written } from '../print/yaml-layout.ts';
+import { say } from '../problems/phrases.ts';
+import type { Reporter } from '../problems/reporter.ts';
+import { spanWithin } from '../yaml/tree.ts';
+
+const messages = {
+  noBudget: () =>
+    say('out-of-range', 'an objective of 100 % has no error budget', { expected: 'less, such as 99.999%' }),
+  noClients: () =>
+    say('missing-key', 'an objective is about requests, and no client makes any', { expected: 'at least one client' }),
+  beyondTimeout: (client: string, timeout: string) =>
+    say('questionable', `${client} gives up after ${timeout}, so none of its answers can exceed the latency limit`),
+};
+
+const share = quantity('share', { above: 0, max: 1 });
+const limit = quantity('duration', { above: 0 });
+
+const long = record('a mapping such as {share: 99.9%, within: 300ms}', {
+  share: required(share, 'the share of the requests that must be answered, in time if there is a limit'),
+  within: optional(limit, 'the latency limit, over all attempts of a request (default: none)'),
+  clients: optional(
+    references('a client or a list of clients'),
+    'the clients whose requests count (default: all but the probes, or the probes if there are no others)',
+  ),
+});
+
+type ObjectiveDraft = Decoded<typeof long>;
+
+const short: Shape<ObjectiveDraft> = {
+  what: 'an objective such as 99.9% or 99.9% within 300ms',
+  schema: () => ({ type: ['string', 'number'] }),
+  decode(node, reporter) {
+    const scalar = expectScalar(node, short.what, reporter);
+    if (scalar === undefined) return undefined;
+    const part = (from: number, to: number) => ({
+      ...scalar,
+      ...spanWithin(scalar, from, to - from),
+      text: scalar.text.slice(from, to),
+    });
+    const word = /\s+within\s+/.exec(scalar.text);
+    const wanted = share.decode(part(0, word?.index ?? scalar.text.length), reporter);
+    const within =
+      word === null ? undefined : limit.decode(part(word.index + word[0].length, scalar.text.length), reporter);
+    return wanted === undefined ? undefined : { share: wanted, within, clients: undefined };
+  },
+};
+
+export const objectiveShape = either(short, long);
+
+const countedByDefault = (clients: readonly ClientSpec[]): string[] => {
+  const users = clients.filter(({ kind }) => kind !== 'probe');
+  return (users.length > 0 ? users : clients).map(({ name }) => name);
+};
+
+/** `names`: of all clients in the file, including those that did not compile. */
+export function compileObjective(
+  { value: draft, node }: Located<ObjectiveDraft>,
+  clients: readonly ClientSpec[],
+  names: readonly string[],
+  reporter: Reporter,
+): ObjectiveSpec {
+  const { within } = draft;
+  if (draft.share === 1) reporter.report(node, messages.noBudget());
+  if (names.length === 0 || draft.clients?.length === 0) reporter.report(node.key ?? node, messages.noClients());
+  for (const written of draft.clients ?? []) {
+    if (names.includes(written.text)) continue;
+    reporter.report(
+      written,
+      sentences.unknownReference('client', written.text, nearestName(written.text, names), names),
+    );
+  }
+  const counted =
+    draft.clients === undefined ? countedByDefault(clients) : [...new Set(draft.clients.map(({ text }) => text))];
+  const impatient = clients.find(({ name, timeout }) => counted.includes(name) && timeout < (within ?? 0));
+  if (impatient !== undefined)
+    reporter.warn(node, messages.beyondTimeout(impatient.name, formatDuration(impatient.timeout)));
+  return { share: draft.share, ...(within === undefined ? {} : { within }), clients: counted };
+}
+
+export function printObjective(objective: ObjectiveSpec, clients: readonly ClientSpec[]): Written {
+  const wanted = printQuantity('share', objective.share);
+  const within = objective.within === undefined ? undefined : printQuantity('duration', objective.within);
+  if (same(objective.clients, countedByDefault(clients)))
+    return within === undefined ? wanted : `${wanted} within ${within}`;
+  return mapping(['share', wanted], ['within', within], ['clients', objective.clients.map(printText)]);
+}
