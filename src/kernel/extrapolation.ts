@@ -48,6 +48,7 @@ export type AttemptCount =
   | 'hedges'
   | 'noBackend'
   | 'breakerRefused'
+  | 'degraded'
   | 'answered'
   | 'unanswered';
 

@@ -92,6 +92,39 @@ describe('a recurring release', () => {
   });
 });
 
+describe('a fast-forward', () => {
+  it('extrapolates bad occurrences, degraded responses, probe paths and the objective', () => {
+    const text = `duration: 30d
+fastForward: always
+objective: 99% within 30ms
+services:
+  web:
+    kind: pool
+    instances: 3
+    serviceTime: {exponential: 10ms}
+    concurrency: 20
+    calls: [{target: ads, required: false, share: 50%}]
+    releases: [{every: 1d, bad: {chance: 40%, errors: 50%, revertAfter: 6h}}]
+  ads: {kind: pool, instances: 1, serviceTime: 10us, releases: [{at: 15d, bad: {}}]}
+clients:
+  users: {target: web, arrivals: {poisson: 20/s}, retry: none}`;
+    const run = runText(text, 2);
+    const metrics = metricsOf(summarize([run]));
+    const of = (name: string): number => metrics.get(name) ?? Number.NaN;
+    const { attempted, ok } = run.availability.counts;
+    expect(run.fastForward?.extrapolatedSeconds).toBeGreaterThan(0.95 * run.virtualSeconds);
+    expect([of('changes.web.release-1.count'), of('changes.web.release-1.reverted') > 3]).toEqual([29, true]);
+    // Half of 20 requests a second for six hours.
+    expect(Math.abs((attempted - ok) / (of('changes.web.release-1.bad') * 216_000) - 1)).toBeLessThan(0.05);
+    expect(of('changes.web.release-1.lostRequests')).toBe(attempted - ok);
+    // Half of the requests in half of the time.
+    expect(Math.abs(of('pools.web.degradedShare') - 0.25)).toBeLessThan(0.015);
+    expect(run.objective?.requests).toBe(attempted);
+    // e⁻³ of the service times, and about a tenth more for the network.
+    expect(Math.abs(of('objective.slowRequests') / ok - 0.054)).toBeLessThan(0.006);
+  });
+});
+
 describe('recurring maintenance', () => {
   const store = (plan: string): string => `duration: 3090min
 services: {db: {kind: replicated-store, consensus: raft, instances: 3, options: {heartbeatInterval: 300ms}}}

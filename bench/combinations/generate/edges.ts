@@ -21,7 +21,7 @@ export function addLoadBalancer(draw: Draw, system: System, { redundant }: Const
   system.services.push({ name: 'lb', kind: 'pool', nodes, entry, hasLeader: false });
 }
 
-/** Called last, because faults and maintenance cannot name a service without nodes. Only an optional call may fail unless `harsh`. */
+/** Called last, because faults and maintenance cannot name a service without nodes. It fails only in systems with faults, and unless `harsh` only behind an optional call. */
 export function addExternal(draw: Draw, system: System, { harsh }: Constraints): void {
   const callers = servicesOf(system, 'pool').filter(({ entry }) => entry.kind === 'pool');
   if (callers.length === 0) return;
@@ -34,7 +34,7 @@ export function addExternal(draw: Draw, system: System, { harsh }: Constraints):
   const entry = {
     kind: 'external',
     latency: draw.pick(['5ms', { uniform: '1ms..20ms' }]),
-    ...(harsh || !required ? failures : {}),
+    ...(harsh || (!required && system.file.faults !== undefined) ? failures : {}),
   };
   system.services.push({ name: 'provider', kind: 'external', nodes: [], entry, hasLeader: false });
   const caller = draw.pick(callers).entry;

@@ -13,7 +13,9 @@ export function wellFormed({ run, result, metrics }: Outcome): Finding[] {
   const nans = Object.entries({ run, result, charts }).flatMap(([name, value]) => findNaN(value, name) ?? []);
   const garbled = summary.split('\n').filter((line) => /NaN|undefined|Infinity|\[object/.test(line));
   const outOfRange = [...metrics].filter(
-    ([name, value]) => value < -ROUNDING || (metricInfo(name).unit === 'share' && value > 1 + ROUNDING),
+    ([name, value]) =>
+      value < -ROUNDING ||
+      (metricInfo(name).unit === 'share' && name !== 'objective.budgetUsed' && value > 1 + ROUNDING),
   );
   return [
     ...nans.map((detail) => ({ property: 'no value is NaN', detail })),

@@ -106,6 +106,7 @@ export class AttemptLog {
     for (const name of [...OUTCOMES, 'late', 'retries', 'hedges', 'noBackend', 'breakerRefused'] as const)
       counts[name] += added[name];
     for (const name of OUTCOMES) counts.arrived += added[name];
+    if (added.degraded > 0) counts.degraded = (counts.degraded ?? 0) + added.degraded;
     nodes.forEach((node, i) => {
       this.arrived[serverOf(node)] += arrived[i];
     });

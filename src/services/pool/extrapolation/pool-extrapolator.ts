@@ -48,10 +48,10 @@ const REQUESTS_PER_SERVER = 100;
 const VARIATION_MAX = 3;
 
 export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: ExtrapolatorContext): Extrapolator {
-  const { context, calls } = internals;
+  const { context, calls, lifecycle } = internals;
   const { spec, table, trace } = context;
   const { discovery, healthChecks: checks, view } = spec.routing;
-  const regime = new PoolRegime(context, pool.trafficSplit);
+  const regime = new PoolRegime(context, pool.trafficSplit, lifecycle.releases);
   const counter = new PoolCounter(context, calls);
   const isEjecting = watchEjections(context);
   const rounders = POOL_COUNTS.map(() => new Rounder());
@@ -61,10 +61,14 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
   const checking = checks && Math.max(checks.unhealthyAfter, checks.healthyAfter) * checks.every + checks.timeout;
   let stepVariant = '';
   trace.subscribe('release', ({ service, release: version, change }) => {
-    const release = service === spec.name ? spec.releases[version - 1] : undefined;
+    const release =
+      service === spec.name ? spec.releases[(lifecycle.releases?.positionOf(version) ?? 0) - 1] : undefined;
     if (release === undefined) return;
     const how = isGuided(release) ? `${release.strategy.kind} ${release.preStop}` : 'batches';
-    stepVariant = change === 'done' || change === 'rolled-back' ? '' : how;
+    stepVariant =
+      change === 'done' || change === 'rolled-back'
+        ? ''
+        : `${how}${lifecycle.releases?.defectOf(version) ? ' bad' : ''}`;
   });
   const isSettled = (): boolean =>
     regime.nextChange === Number.POSITIVE_INFINITY &&
@@ -198,9 +202,9 @@ class PoolExtrapolation implements Extrapolation {
   /** The servers of the new version get their machines' attempts, shared with an old server on the same machine. */
   private feedAnalysis(load: number): void {
     const { rates, estimate } = this;
-    const { context, analysis } = this.internals;
-    const { table, spec } = context;
-    const isBad = spec.releases[(analysis.version ?? 0) - 1]?.bad !== undefined;
+    const { context, analysis, lifecycle } = this.internals;
+    const { table } = context;
+    const isBad = lifecycle.releases?.defectOf(analysis.version ?? 0) !== undefined;
     let [ended, failed] = [0, 0];
     this.machines.forEach((machine, row) => {
       const listed = table.serversOf(machine).filter((server) => table.slots[server].listed);

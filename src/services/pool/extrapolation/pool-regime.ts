@@ -2,9 +2,11 @@
  * The regime of a pool: how many listed servers it has of each class. Servers of one class are interchangeable, so the tallies of
  * symmetric states have the same layout: one row per machine, ordered by class and then by machine.
  */
+
 import { balancingAlgorithms } from '../../../algorithms/balancing/registry.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { TrafficSplit } from '../pool-view.ts';
+import type { ReleasesOfPool } from '../releases/schedule-releases.ts';
 import type { PoolContext } from '../server-lifecycle.ts';
 
 export interface PoolLayout {
@@ -24,16 +26,18 @@ export class PoolRegime {
   nextChange: Micros = Number.POSITIVE_INFINITY;
   private readonly context: PoolContext;
   private readonly split: TrafficSplit | undefined;
+  private readonly releases: ReleasesOfPool | undefined;
   private readonly warmUp: Micros;
   /** A balancer that hashes keys gives each server its own share of them. */
   private readonly hashesKeys: boolean;
   private readonly startedAt: Float64Array;
 
-  constructor(context: PoolContext, split: TrafficSplit | undefined) {
+  constructor(context: PoolContext, split: TrafficSplit | undefined, releases: ReleasesOfPool | undefined) {
     const { spec, trace, table, kernel } = context;
     const { balancer, options, slowStart } = spec.routing;
     this.context = context;
     this.split = split;
+    this.releases = releases;
     this.warmUp = Math.max(spec.startUp.slowdown > 0 ? spec.startUp.length : 0, slowStart?.window ?? 0);
     this.hashesKeys = [balancer, options.over].some((name) => balancingAlgorithms.get(name as string)?.hashesKey);
     this.startedAt = new Float64Array(table.slots.length).fill(kernel.now);
@@ -70,12 +74,14 @@ export class PoolRegime {
   }
 
   private classOfServer(server: number): string {
-    const { spec, table, kernel } = this.context;
+    const { table, kernel } = this.context;
     const { living, version, readySince } = table.slots[server];
     if (living?.state !== 'ready') return 'down';
     let name = this.split?.share !== undefined && this.split.isCanary(server) ? 'canary' : 'up';
-    const defect = spec.releases[version - 1]?.bad;
-    if (defect !== undefined && this.hasPassed(this.startedAt[server] + defect.after)) name += ` bad ${version}`;
+    const defect = this.releases?.defectOf(version);
+    // The bad occurrences of a recurring release share their samples.
+    if (defect !== undefined && this.hasPassed(this.startedAt[server] + defect.after))
+      name += ` bad ${this.releases?.positionOf(version)}`;
     for (let stage = 1; stage <= WARM_UP_STAGES && kernel.now < readySince + this.warmUp; stage++) {
       if (!this.hasPassed(readySince + Math.ceil((stage * this.warmUp) / WARM_UP_STAGES))) return `${name} ${stage}`;
     }

@@ -16,6 +16,7 @@ export const POOL_COUNTS: readonly AttemptCount[] = [
   'hedges',
   'noBackend',
   'breakerRefused',
+  'degraded',
   'answered',
   'unanswered',
 ];
@@ -26,6 +27,7 @@ const ROUTING_COUNTS: Readonly<Record<string, number | undefined>> = {
   hedge: indexOf('hedges'),
   'no-backend': indexOf('noBackend'),
   'breaker-refused': indexOf('breakerRefused'),
+  degraded: indexOf('degraded'),
 };
 
 /** A row for each machine follows. Attempts that arrived and that failed; then microseconds of cores, of jobs and of requests. */
