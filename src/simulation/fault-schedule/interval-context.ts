@@ -95,7 +95,7 @@ const SURVEYORS_MAX = 16;
 
 function surveyorOf(input: ScheduleInput): ScheduleSurveyor {
   const places = input.topology.nodes.map(({ name, role, rack, zone, region }) => [name, role, rack, zone, region]);
-  const key = JSON.stringify({ ...input, topology: places });
+  const key = JSON.stringify({ ...input, topology: [places, input.topology.racks] });
   const surveyor = surveyors.get(key) ?? createSurveyor(input);
   surveyors.delete(key);
   surveyors.set(key, surveyor);
