@@ -1,6 +1,6 @@
 /** The objective and its error budget; undefined without an objective. */
 import type { Result } from '../../measure/result.ts';
-import { OBJECTIVE_COLUMNS, objectiveRow, objectiveSentence } from '../objective-figures.ts';
+import { OBJECTIVE_COLUMNS, objectiveRow, objectiveSentence } from '../objective-table.ts';
 import { type Html, html, numbers, renderTable } from './html.ts';
 
 export function objectiveTable({ summary: { objective } }: Result): Html | undefined {

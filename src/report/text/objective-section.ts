@@ -1,6 +1,6 @@
 /** The objective and its error budget in the summary. */
 import type { Result } from '../../measure/result.ts';
-import { OBJECTIVE_COLUMNS, objectiveRow, objectiveSentence } from '../objective-figures.ts';
+import { OBJECTIVE_COLUMNS, objectiveRow, objectiveSentence } from '../objective-table.ts';
 import { type Paint, type Section, tableSection, wrap } from './typeset.ts';
 
 export function objectiveSection({ summary: { objective } }: Result, paint: Paint, width: number): Section {
