@@ -25,6 +25,15 @@ const WORKER_CRASH = faults('{crash: leader of workers, at: 2min, for: 1min}');
 
 /** Three nodes with Raft and a probe. */
 const probed = (name, duration, ...parts) => scenario(name, duration, nodes(3), RAFT, PROBES, ...parts);
+/** A sharded store on five nodes, which a sixth joins. */
+const sharded = (name, ...keys) =>
+  scenario(
+    name,
+    '2min',
+    nodes(6),
+    service('store', 'kind: sharded-store', 'ranges: 30', ...keys, 'operations: [{at: 10s, join: n6}]'),
+    users('store', POISSON),
+  );
 /** Four servers under an open-loop load. */
 const pooled = (name, duration, keys, ...parts) =>
   scenario(name, duration, nodes(4), pool(...keys), users('web', POISSON), ...parts);
@@ -109,6 +118,10 @@ export const EXAMPLES = {
       users('web', POISSON),
     ),
   },
+  'sharded-store': {
+    about: 'Thirty ranges start on five nodes. A sixth node joins, and the placement driver moves replicas to it.',
+    scenario: sharded('A node joins'),
+  },
   batch: {
     about: 'A batch cluster of five nodes runs one class of jobs.',
     scenario: scenario(
@@ -155,6 +168,10 @@ export const EXAMPLES = {
   'client-libraries': {
     about: 'A store selects the library that all its clients use.',
     scenario: scenario('Sessions', '1min', nodes(3), store('consensus: raft', 'clientLibrary: session-client'), PROBES),
+  },
+  'range-placements': {
+    about: 'The placement driver balances the leaders by the requests that they serve.',
+    scenario: sharded('Balanced by load', 'placement: by-load'),
   },
   'election-recipes': {
     about: 'Workers elect their leader with the ZooKeeper recipe.',

@@ -25,6 +25,9 @@ export { firstId } from './incarnation.ts';
 /** @deprecated Use `overrideEnvironment`. */
 export { overrideEnvironment, overrideEnvironment as alterEnvironment } from './override-environment.ts';
 export type * from './protocol-event.ts';
+export { mayMoveReplica } from './range-placement/parts/move-rules.ts';
+export type * from './range-placement/range-placement.ts';
+export { rangePlacements, registerRangePlacement } from './range-placement/registry.ts';
 export type * from './replication/client-request.ts';
 export { registerReplication, replicationSchemes } from './replication/registry.ts';
 export type * from './replication/replication.ts';

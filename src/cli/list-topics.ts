@@ -12,6 +12,7 @@ import { clientLibraries } from '../algorithms/client-library/registry.ts';
 import { consensusProtocols } from '../algorithms/consensus/registry.ts';
 import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
 import { electionRecipes } from '../algorithms/election/registry.ts';
+import { rangePlacements } from '../algorithms/range-placement/registry.ts';
 import { replicationSchemes } from '../algorithms/replication/registry.ts';
 import { schedulingAlgorithms } from '../algorithms/scheduling/registry.ts';
 import { stateMachines } from '../algorithms/state-machine/registry.ts';
@@ -106,6 +107,10 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
   'client-libraries': {
     summary: 'client libraries of replicated stores: request routing and retries',
     entries: () => describeAlgorithms(clientLibraries),
+  },
+  'range-placements': {
+    summary: 'placement policies of sharded stores: where replicas and leaders go',
+    entries: () => describeAlgorithms(rangePlacements),
   },
   balancers: {
     summary: 'load-balancing algorithms of pools',

@@ -1,9 +1,9 @@
 /** Discovers the message kinds of a protocol by observing a few runs with faults. */
 
 import { getOrCreate } from '../core/get-or-create.ts';
-import { drawPlan } from './draw-plan.ts';
 import type { HuntSpace } from './hunt-space.ts';
 import { isElection } from './hunted-algorithm.ts';
+import { buildPlan } from './plan-source.ts';
 import { runPlan, UNFINISHED } from './run-plan.ts';
 
 const RUNS = 24;
@@ -21,7 +21,7 @@ export const NO_MESSAGES: DiscoveredMessages = { messageKinds: [], carriers: [] 
 export function discoverMessageKinds(space: Omit<HuntSpace, keyof DiscoveredMessages>): DiscoveredMessages {
   const sizes = new Map<string, { min: number; max: number }>();
   for (let seed = 0; seed < RUNS; seed++) {
-    const { violations } = runPlan(drawPlan({ ...space, ...NO_MESSAGES }, seed), {
+    const { violations } = runPlan(buildPlan({ ...space, ...NO_MESSAGES }, { seed }), {
       watch: (trace) =>
         trace.subscribe('message', ({ message, bytes }) => {
           const size = getOrCreate(sizes, message.kind, () => ({ min: bytes, max: bytes }));

@@ -33,6 +33,7 @@ import type { HuntSpace } from './hunt-space.ts';
 import { type HuntedAlgorithm, isDetector, isElection, takesMembershipOrders } from './hunted-algorithm.ts';
 import { leavingSomebody, minorityOf } from './memberships.ts';
 import { MEMBERS, type Plan, type PlannedFault, STORE } from './plan.ts';
+import { isTolerated } from './ranges/draw-range-plan.ts';
 import { withoutDowngrades } from './without-downgrades.ts';
 
 const FAULTS_MAX = 40;
@@ -47,6 +48,7 @@ const TAIL = 500 * MILLISECOND;
 
 /** Whether `enforceFaultModel` would leave the plan as it is. The shrinker's candidates are checked against this. */
 export function satisfiesFaultModel(plan: Plan, space: HuntSpace, protocol: HuntedAlgorithm): boolean {
+  if (plan.ranges !== undefined) return isTolerated(plan, space);
   const kept = enforceFaultModel(plan, endOfFaults(plan), space, protocol);
   const isLivenessRequired =
     plan.healing === undefined || (kept.healing !== undefined && plan.healing.within >= kept.healing.within);

@@ -12,6 +12,8 @@ export interface HuntSpace {
   readonly stateMachine?: AlgorithmChoice;
   /** Of whoever calls; absent: the usual one. */
   readonly clientLibrary?: AlgorithmChoice;
+  /** Present if the store is sharded: the placement policies to draw from. */
+  readonly rangePlacements?: readonly AlgorithmChoice[];
   /** The protocol, and its next version, which machines are brought to and back from. Absent: there is no upgrade. */
   readonly upgrade?: Upgrade;
   /** Kinds of messages that single ones may be lost, held up or doubled of, see `discoverMessageKinds`. */

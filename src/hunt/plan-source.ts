@@ -7,6 +7,7 @@ import { drawPlan } from './draw-plan.ts';
 import type { HuntSpace } from './hunt-space.ts';
 import { mutatePlan } from './mutate-plan.ts';
 import type { Plan } from './plan.ts';
+import { drawRangePlan } from './ranges/draw-range-plan.ts';
 
 export interface MutationBase {
   readonly plan: Plan;
@@ -22,5 +23,7 @@ export interface PlanSource {
   readonly near?: MutationBase;
 }
 
-export const buildPlan = (space: HuntSpace, { seed, near }: PlanSource): Plan =>
-  near === undefined ? drawPlan(space, seed) : mutatePlan(space, near, seed);
+export function buildPlan(space: HuntSpace, { seed, near }: PlanSource): Plan {
+  if (space.rangePlacements !== undefined) return drawRangePlan(space, seed, near);
+  return near === undefined ? drawPlan(space, seed) : mutatePlan(space, near, seed);
+}

@@ -35,6 +35,8 @@ import {
   type PlannedOperation,
   STORE,
 } from './plan.ts';
+import { type PlannedRanges, RANGE_KEYS } from './ranges/range-plan.ts';
+import { shardedService } from './ranges/sharded-service.ts';
 import { machineNames } from './shrink/machine-names.ts';
 
 /** Calls after the healing, and does nothing else. */
@@ -69,8 +71,24 @@ export function planToScenario(plan: Plan): Scenario {
 type Cast = Pick<Scenario, 'topology' | 'services' | 'clients' | 'verify'>;
 
 function castOf(plan: Plan): Cast {
+  if (plan.ranges !== undefined) return shardedStoreOf(plan, plan.ranges);
   if (isElection(plan.protocol)) return workersOf(plan);
   return isDetector(plan.protocol) ? membersOf(plan) : storeOf(plan);
+}
+
+function shardedStoreOf(plan: Plan, ranges: PlannedRanges): Cast {
+  const store = shardedService(plan, ranges);
+  const clients = clientsOf(plan);
+  const nodes = [
+    ...store.nodes.map((id) => server(id, plan.fsync)),
+    ...clients.map(({ name }, index) => clientMachine(store.nodes.length + index, name)),
+  ];
+  return {
+    topology: { nodes, links: linksOf(plan.latency) },
+    services: [store],
+    clients,
+    verify: { logs: false, linearizability: true, ...livenessOf(plan) },
+  };
 }
 
 function workersOf(plan: Plan): Cast {
@@ -211,6 +229,9 @@ function toOperation({ type, nodes, version, ...when }: PlannedAdminOperation): 
     if (version === undefined) throw new RangeError('the admin operation finalize needs a version');
     return { ...when, type, version };
   }
+  if (type === 'split' || type === 'merge' || type === 'move' || type === 'join' || type === 'drain') {
+    throw new RangeError(`only a sharded store has the admin operation ${type}`);
+  }
   return type === 'replace' ? { ...when, type, voters: nodes, learners: [] } : { ...when, type, node: nodes[0] };
 }
 
@@ -228,7 +249,8 @@ function clientsOf(plan: Plan): ClientSpec[] {
   );
   // It never gives up, so it waits for disks as well: its attempts would fill the log faster than they empty it.
   const patient = Math.max(attempt, TRIPS_PER_ATTEMPT * plan.fsync.max);
-  return plan.healing === undefined ? scripted : [...scripted, healedClient(plan.healing, patient)];
+  if (plan.healing === undefined) return scripted;
+  return [...scripted, (plan.ranges === undefined ? healedClient : healedRangeClient)(plan.healing, patient)];
 }
 
 const toCall = ({ at, f, key, via }: PlannedOperation): ScriptedOperation => ({
@@ -246,6 +268,12 @@ const healedClient = ({ at, within, first = 'write' }: Healing, attempt: Micros)
   });
   return scriptedClient(HEALED_CLIENT, calls, within, attempt);
 };
+
+/** Reads every key, since each may be in another range, and then writes it. */
+function healedRangeClient({ at, within }: Healing, attempt: Micros): ClientSpec {
+  const calls = (f: 'read' | 'write', time: Micros) => RANGE_KEYS.map((key) => ({ at: time, f, key }));
+  return scriptedClient(HEALED_CLIENT, [...calls('read', at), ...calls('write', at + attempt)], within, attempt);
+}
 
 const scriptedClient = (
   name: string,

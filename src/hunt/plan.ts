@@ -10,7 +10,9 @@ import type { OperationName } from '../algorithms/client-library/client-library.
 import type { Transport } from '../cluster/topology.ts';
 import type { AlgorithmChoice, ParameterValues, Range } from '../core/parameters.ts';
 import type { Micros } from '../core/time.ts';
+import type { RangeAdminOperation } from '../services/sharded-store/sharded-spec.ts';
 import type { ScriptedOperation } from '../workload/client.ts';
+import type { PlannedRanges } from './ranges/range-plan.ts';
 
 /** The name of the run's service: a store or, in hunts of a failure detector, a group of members. */
 export const STORE = 'store';
@@ -31,6 +33,8 @@ export interface Plan {
   readonly machineOptions?: ParameterValues;
   /** The library that clients use. Absent: the default. */
   readonly clientLibrary?: AlgorithmChoice;
+  /** Present if the store is sharded. `voters` and `spares` then count its nodes. */
+  readonly ranges?: PlannedRanges;
   readonly voters: number;
   /** Replicas outside the first membership. */
   readonly spares: number;
@@ -61,7 +65,17 @@ export interface PlannedAdminOperation {
   readonly at: Micros;
   /** How long the operator retries. Absent: until the operation succeeds. */
   readonly for?: Micros;
-  readonly type: 'add-voter' | 'add-learner' | 'remove' | 'transfer-leadership' | 'replace' | 'restart' | 'finalize';
+  readonly type:
+    | 'add-voter'
+    | 'add-learner'
+    | 'remove'
+    | 'transfer-leadership'
+    | 'replace'
+    | 'restart'
+    | 'finalize'
+    | RangeAdminOperation['type'];
+  /** For `split`, `merge` and `move` in a sharded store: selects the range. */
+  readonly key?: string;
   /** One machine; for `replace`, the new voters; for `finalize`, none. */
   readonly nodes: readonly number[];
   /** The protocol version to finalize, or to run after a `restart`. Absent: the version that ran before. */

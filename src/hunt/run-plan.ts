@@ -14,12 +14,14 @@ import type { Violation } from '../measure/result.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { isMembership } from '../services/membership/membership.ts';
 import { isStore } from '../services/replicated-store/store-spec.ts';
+import { isShardedStore } from '../services/sharded-store/sharded-spec.ts';
 import { isWorkerGroup } from '../services/worker-group/worker-group.ts';
 import { assembleSimulation, type Simulation } from '../simulation/build-simulation.ts';
 import { checkScenario } from '../simulation/check-scenario.ts';
 import { electionLivenessProblems } from '../simulation/election-liveness.ts';
 import { membershipsOf, storesOf } from '../simulation/groups.ts';
 import { membershipLivenessProblems } from '../simulation/membership-liveness.ts';
+import { shardedStoresOf } from '../simulation/range-liveness.ts';
 import type { RunCheck } from '../verify/check-run.ts';
 import { markOf } from './coverage/corpus.ts';
 import { watchingBranches } from './coverage/watch-branches.ts';
@@ -184,6 +186,7 @@ function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
     if (isDetector(plan.protocol)) return agreed() ? kernel.now : Number.POSITIVE_INFINITY;
     if (healed === undefined) return Number.POSITIVE_INFINITY;
     const { time, index } = healed;
+    if (plan.ranges !== undefined) return areRangesSettled(simulation) ? time + SETTLING : Number.POSITIVE_INFINITY;
     const quiet = (plan.healing?.within ?? 0) / 2;
     const unsettled = stores.some(
       (store) =>
@@ -203,10 +206,18 @@ const ledSince = (simulation: Simulation, earliest: Micros): number =>
     ? simulation.kernel.now
     : Number.POSITIVE_INFINITY;
 
+const areRangesSettled = (simulation: Simulation): boolean =>
+  simulation.clients.every((client) => client.pending() === 0) &&
+  shardedStoresOf(simulation).every(
+    ({ catalog, adminDue }) =>
+      catalog.operations.size === 0 && (catalog.taken.size === adminDue || catalog.nodes.includes('draining')),
+  );
+
 function stormOf(plan: Plan, { services }: Scenario): number {
   const [{ options }] = [
     ...services.filter(isWorkerGroup),
     ...services.filter(isStore),
+    ...services.filter(isShardedStore),
     ...services.filter(isMembership),
   ];
   return Math.max(STORM, (EVENTS_A_BEAT * plan.duration) / timingOf(options, plan).heartbeat);

@@ -495,6 +495,22 @@ export interface RequestCredit {
   readonly servedBy: NodeId | undefined;
 }
 
+/** A replica of a sharded store's range owns the key positions from `start` up to `end`, as of log index `index`. */
+export interface RangeObservation {
+  readonly kind: 'range';
+  readonly time: Micros;
+  readonly service: string;
+  readonly node: NodeId;
+  /** `create`: it starts with an empty log. `release`, `adopt`: it has applied its part of a split or a merge. */
+  readonly change: 'create' | 'release' | 'adopt' | 'restore';
+  readonly range: number;
+  readonly index: number;
+  /** Counts the changes of the range's span. */
+  readonly generation: number;
+  readonly start: number;
+  readonly end: number;
+}
+
 export type Observation =
   | NodeObservation
   | FaultObservation
@@ -525,6 +541,7 @@ export type Observation =
   | RepairObservation
   | MaintenanceObservation
   | SeriesObservation
+  | RangeObservation
   | ReconfigurationObservation
   | UpgradeObservation;
 

@@ -52,6 +52,7 @@ export function createTrace(): Trace {
     alert: [],
     repair: [],
     maintenance: [],
+    range: [],
     reconfiguration: [],
     upgrade: [],
     series: [],

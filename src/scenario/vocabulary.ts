@@ -11,6 +11,8 @@ import type { DetectionAlgorithm } from '../algorithms/detection/detector.ts';
 import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
 import type { ElectionRecipe } from '../algorithms/election/election.ts';
 import { electionRecipes } from '../algorithms/election/registry.ts';
+import type { RangePlacement } from '../algorithms/range-placement/range-placement.ts';
+import { rangePlacements } from '../algorithms/range-placement/registry.ts';
 import { replicationSchemes } from '../algorithms/replication/registry.ts';
 import type { ReplicationScheme } from '../algorithms/replication/replication.ts';
 import { schedulingAlgorithms } from '../algorithms/scheduling/registry.ts';
@@ -25,6 +27,7 @@ export interface Vocabulary {
   readonly replication: ReadonlyMap<string, ReplicationScheme>;
   readonly stateMachines: ReadonlyMap<string, ReplicatedStateMachine>;
   readonly clientLibraries: ReadonlyMap<string, ClientLibrary>;
+  readonly rangePlacements: ReadonlyMap<string, RangePlacement>;
   readonly balancing: ReadonlyMap<string, BalancingAlgorithm>;
   readonly autoscaling: ReadonlyMap<string, AutoscalingAlgorithm>;
   readonly scheduling: ReadonlyMap<string, SchedulingAlgorithm>;
@@ -39,6 +42,7 @@ export const builtInVocabulary: Vocabulary = {
   replication: replicationSchemes,
   stateMachines,
   clientLibraries,
+  rangePlacements,
   balancing: balancingAlgorithms,
   autoscaling: autoscalingAlgorithms,
   scheduling: schedulingAlgorithms,

@@ -12,10 +12,19 @@ import type { CallGraph } from './probe-path.ts';
 import { storeKind } from './replicated-store/kind.ts';
 import type { BaseSpec } from './service.ts';
 import type { AuxiliaryMachine, ServiceKind } from './service-kind.ts';
+import { shardedStoreKind } from './sharded-store/kind.ts';
 import { workerGroupKind } from './worker-group/kind.ts';
 
 /** The order is that of installation, which determines process ids and thus fingerprints: add new kinds at the end. */
-export const BUILT_IN_KINDS = [storeKind, poolKind, batchKind, workerGroupKind, membershipKind, externalKind] as const;
+export const BUILT_IN_KINDS = [
+  storeKind,
+  poolKind,
+  batchKind,
+  workerGroupKind,
+  membershipKind,
+  externalKind,
+  shardedStoreKind,
+] as const;
 
 const kinds = new Map<string, ServiceKind>();
 

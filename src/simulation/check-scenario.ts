@@ -11,11 +11,13 @@ import { type ReplicatedStore, votesByNode } from '../services/replicated-store/
 import { shardsOf } from '../services/replicated-store/shards.ts';
 import { isStore } from '../services/replicated-store/store-spec.ts';
 import type { Services } from '../services/service.ts';
+import { isShardedStore } from '../services/sharded-store/sharded-spec.ts';
 import { checkRun, type RunCheck } from '../verify/check-run.ts';
 import type { Simulation } from './build-simulation.ts';
 import { electionLivenessProblems } from './election-liveness.ts';
 import { poolsOf, storesOf } from './groups.ts';
 import { membershipLivenessProblems } from './membership-liveness.ts';
+import { rangeLivenessProblems } from './range-liveness.ts';
 import { responseTimeBound } from './response-time-bound.ts';
 
 export interface ScenarioCheckOptions {
@@ -56,6 +58,7 @@ export function checkScenario(scenario: Scenario, seed: number, trace: Trace, op
         const slotRule = protocol?.slotRule?.(options);
         return { name, logs: protocol?.logs ?? 'contiguous', slotRule, voters, votes: votesByNode(shard) };
       }),
+    linearizable: scenario.services.filter(isShardedStore).map(({ name }) => name),
     replicas: {
       describe: () => stores().flatMap((store) => describeReplicas(store, nodes)),
       behind: (service, index) =>
@@ -78,6 +81,10 @@ export function checkScenario(scenario: Scenario, seed: number, trace: Trace, op
         return simulation !== undefined && scenario.verify.oneLeader === true
           ? electionLivenessProblems(simulation)
           : [];
+      },
+      stuck(quiet) {
+        const simulation = options.simulation();
+        return simulation === undefined ? [] : rangeLivenessProblems(simulation, quiet);
       },
       disputed: (quiet) =>
         stores().flatMap(({ name, disputed }) => {

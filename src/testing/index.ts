@@ -21,6 +21,7 @@ export { checkElection } from './conformance/check-election.ts';
 export { checkFault } from './conformance/check-fault.ts';
 export { checkInvariant } from './conformance/check-invariant.ts';
 export { checkModel, type ModelConformanceOptions, type ModelLawOptions } from './conformance/check-model.ts';
+export { checkRangePlacement } from './conformance/check-range-placement.ts';
 export { checkRepairAction } from './conformance/check-repair-action.ts';
 export { checkScheduler } from './conformance/check-scheduler.ts';
 export { checkStateMachine } from './conformance/check-state-machine.ts';

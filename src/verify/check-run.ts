@@ -31,6 +31,8 @@ export interface RunCheckOptions {
   readonly verify?: VerifySpec;
   /** Default: one or more, each with a contiguous log. */
   readonly services?: readonly CheckedService[];
+  /** Further services whose histories must be linearizable. No invariant of logs or schemes applies to them. */
+  readonly linearizable?: readonly string[];
   /** For liveness; default: nothing is known of them. */
   readonly replicas?: ReplicaView;
   /** For bounded response; default: nothing is known of the delays, and calls may take as long as they like. */
@@ -112,7 +114,8 @@ export function checkRun(trace: Trace, options: RunCheckOptions): RunCheck {
     return [watch(invariant, of)];
   });
   const promising = services?.filter(({ linearizable }) => linearizable !== false).map(({ name }) => name);
-  const watched = verify?.linearizability === true ? (promising ?? [undefined]) : [];
+  const watched =
+    verify?.linearizability === true ? [...(promising ?? [undefined]), ...(options.linearizable ?? [])] : [];
   const recorded = watched.map((service) => watchHistory(trace, service, options.historySteps));
   const histories: HistoryVerdict[] = [];
   const checkHistories = (): void => {

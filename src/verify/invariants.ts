@@ -26,6 +26,7 @@ import { oneVotePerTerm } from './invariants/one-vote-per-term.ts';
 import { promiseKept } from './invariants/promise-kept.ts';
 import { promisedQuorum } from './invariants/promised-quorum.ts';
 import { quorumIntersection } from './invariants/quorum-intersection.ts';
+import { rangeOwnership } from './invariants/range-ownership.ts';
 import { sessionExactlyOnce } from './invariants/session-exactly-once.ts';
 import { slotQuorum } from './invariants/slot-quorum.ts';
 import { stateMachineAgreement } from './invariants/state-machine-agreement.ts';
@@ -39,7 +40,7 @@ const invariants: Invariant[] = [
   ...[promiseKept, ballotMonotonicity, oneValuePerBallot, chosenValue, slotQuorum, promisedQuorum],
   ...[sessionExactlyOnce, validity, halted],
   ...[acknowledgedWritesKept, acknowledgedKeysKept, updatePropagation],
-  ...[flowConservation, littlesLaw, fencing],
+  ...[flowConservation, littlesLaw, fencing, rangeOwnership],
 ];
 
 export const INVARIANTS: readonly Invariant[] = invariants;

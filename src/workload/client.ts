@@ -45,6 +45,7 @@ export interface RecordedJobs {
 
 export type KeySpec =
   | { readonly kind: 'uniform'; readonly count: number }
+  | { readonly kind: 'sequential'; readonly count: number }
   | { readonly kind: 'zipf'; readonly exponent: number; readonly count: number }
   /** A share of the accesses goes to the first `hot` of `count` keys. */
   | { readonly kind: 'hot-set'; readonly count: number; readonly hot: number; readonly share: number };

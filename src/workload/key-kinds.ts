@@ -19,6 +19,11 @@ const kinds: Readonly<Record<KeySpec['kind'], Omit<WorkloadKind<string>, 'name'>
     },
     example: 'keys: {zipf: 0.99, count: 10000}',
   },
+  sequential: {
+    summary: 'keys in ascending order, as timestamps are; they start again after the last one',
+    parameters: { count: COUNT },
+    example: 'keys: {sequential: 100000}',
+  },
   'hot-set': {
     summary: 'a share of the accesses goes to a few hot keys, the rest to the others',
     parameters: {

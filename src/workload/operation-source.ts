@@ -24,7 +24,7 @@ export function createOperationSource(spec: ClientSpec, share: ClientLoadShare):
   const { seed, client, zone, index, count } = share;
   const userRandom = randomStream(seed, `users/${client}/${zone}`);
   const mixRandom = randomStream(seed, `mix/${client}/${zone}`);
-  const chooseKey = createKeyChooser(spec.keys, randomStream(seed, `keys/${client}/${zone}`));
+  const chooseKey = createKeyChooser(spec.keys, randomStream(seed, `keys/${client}/${zone}`), share);
   const ownUsers = Math.ceil((spec.users - index) / count);
   const offered = OPERATIONS.filter((name) => (spec.mix[name] ?? 0) > 0);
   if (offered.length === 0) throw new RangeError(`client ${client}: no operation has a weight above 0`);

@@ -45,7 +45,7 @@ export class RequestSource {
     const stream = (name: string): RandomStream => randomStream(share.seed, `${name}/${share.client}/${share.zone}`);
     this.spec = spec;
     this.share = share;
-    this.chooseKey = createKeyChooser(spec.keys, stream('keys'));
+    this.chooseKey = createKeyChooser(spec.keys, stream('keys'), share);
     this.serviceTime = createDistribution(serviceTime);
     this.random = { user: stream('users'), work: stream('service-time'), priority: stream('priorities') };
   }

@@ -7,6 +7,7 @@ import { type Draw, drawAlgorithm, type Mapping } from './draw.ts';
 import { addLoadBalancer } from './edges.ts';
 import { drawMachines, placeService } from './machines.ts';
 import { addPool } from './pools.ts';
+import { addShardedStore } from './sharded-stores.ts';
 import { addStore, keeperOf } from './stores.ts';
 import { type Constraints, type System, servicesOf } from './system.ts';
 
@@ -16,7 +17,9 @@ export function drawServices(draw: Draw, constraints: Constraints, tiers = 0): S
   const { skippable } = constraints;
   const pools = skippable ? 0 : Math.max(tiers, draw.pick([0, 0, 1, 1, 2, 3]));
   const stores = Math.max(pools === 0 ? 1 : 0, draw.pick([0, 1, 1, 1, 2]));
-  for (const name of ['db', 'ledger'].slice(0, stores)) addStore(draw, system, name, constraints);
+  for (const name of ['db', 'ledger'].slice(0, stores)) {
+    (!skippable && draw.chance(0.2) ? addShardedStore : addStore)(draw, system, name, constraints);
+  }
   for (const name of ['api', 'web', 'edge'].slice(0, pools)) addPool(draw, system, name, constraints);
   if (draw.chance(0.2)) addLoadBalancer(draw, system, constraints);
   if (draw.chance(0.2)) addMembership(draw, system);

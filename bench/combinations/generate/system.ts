@@ -35,7 +35,8 @@ export interface Constraints {
 export const servicesOf = ({ services }: System, ...kinds: readonly string[]): Service[] =>
   services.filter(({ kind }) => kinds.includes(kind));
 
-export const callableServices = (system: System): Service[] => servicesOf(system, 'pool', 'replicated-store');
+export const callableServices = (system: System): Service[] =>
+  servicesOf(system, 'pool', 'replicated-store', 'sharded-store');
 
 /** The outermost tier: the last pool, or the last store of a system without pools. */
 export const frontService = (system: System): Service =>

@@ -22,6 +22,7 @@ import { CHUNK_RUNS, type HuntedChunk } from '../../node/hunt/hunt-chunk.ts';
 import { huntResult, openFindingFiles, writeFound } from '../../node/hunt/hunt-files.ts';
 import { type ChunksOptions, concludeChunks, huntShard, runsOfChunk } from '../../node/hunt/hunt-in-chunks.ts';
 import { learnInThread, openHuntThreads } from '../../node/hunt/hunt-threads.ts';
+import { rangeSpace } from '../../node/hunt/range-space.ts';
 import { STANDARD_INPUT } from '../../node/input.ts';
 import { huntName, openHuntJournal } from '../../node/journal/hunt-journal.ts';
 import { loadScenario } from '../../node/load-scenario.ts';
@@ -32,6 +33,7 @@ import { writeFileWhole } from '../../node/write-file.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { isMembership } from '../../services/membership/membership.ts';
 import { isStore } from '../../services/replicated-store/store-spec.ts';
+import { isShardedStore } from '../../services/sharded-store/sharded-spec.ts';
 import { currentBuild } from '../command-line.ts';
 import { EXIT, explainFailure, interruptSignal, UsageError } from '../exit.ts';
 import { huntSummary, missingPlaygrounds } from '../hunt-summary.ts';
@@ -283,6 +285,17 @@ function spaceOf(scenario: Scenario, { file, beyond, ...args }: HuntArguments) {
     throw new UsageError(
       `--upgrade starts from ${upgrade[0]}, but --protocol is ${wanted}: remove one of the two options`,
     );
+  const [sharded] = scenario.services.filter(isShardedStore);
+  if (
+    sharded !== undefined &&
+    (service === undefined || scenario.services.indexOf(sharded) < scenario.services.indexOf(service))
+  ) {
+    if (upgrade !== undefined)
+      throw new UsageError(`--upgrade needs a replicated-store, and ${sharded.name} is sharded`);
+    const ranges = rangeSpace(sharded, readFileSync(file, 'utf8'), wanted);
+    if (ranges !== undefined) return { ...ranges, beyond };
+    throw new UsageError(`a sharded store needs a consensus protocol: ${[...consensusProtocols.keys()].join(', ')}`);
+  }
   const election = electionSpace(scenario, () => readFileSync(file, 'utf8'), upgrade?.[0] ?? wanted);
   if (election !== undefined) return { ...election, beyond };
   const name = upgrade?.[0] ?? wanted ?? service?.consensus ?? members?.detector;

@@ -11,6 +11,7 @@ import { tellLogs } from './tell-logs.ts';
 import { tellMachines } from './tell-machines.ts';
 import { tellMessages } from './tell-messages.ts';
 import { tellOperations } from './tell-operations.ts';
+import { tellRanges } from './tell-ranges.ts';
 import { tellSuspicions } from './tell-suspicions.ts';
 import { tellWorkers } from './tell-workers.ts';
 import { formatInstant, type TraceLine } from './trace-line.ts';
@@ -20,7 +21,10 @@ const ENOUGH = 60;
 
 export function narrate(run: RecordedRun): readonly TraceLine[] {
   const end = Math.round(run.violation.atSeconds * SECOND);
-  return [...thinned(annotatedTraceOf(run, { until: end, others: [tellSuspicions] })), conclusion(run, end)];
+  return [
+    ...thinned(annotatedTraceOf(run, { until: end, others: [tellSuspicions, tellRanges] })),
+    conclusion(run, end),
+  ];
 }
 
 export interface AnnotatedTraceOptions {

@@ -11,7 +11,7 @@ import type { RecordedRun } from './recorded-run.ts';
 
 const OBSERVED: readonly ObservationKind[] = [
   ...(['node', 'fault', 'disk', 'protocol', 'log', 'grounds', 'apply', 'operation', 'message'] as const),
-  ...(['upgrade', 'suspicion', 'storage-write'] as const),
+  ...(['upgrade', 'suspicion', 'storage-write', 'range'] as const),
 ];
 
 /** Of the store that keeps the lock of workers, which have the first machines. */

@@ -44,6 +44,7 @@ const EVERYTHING: Readonly<Record<Exclude<ObservationKind, 'extrapolation' | 'ex
   release: true,
   defect: true,
   maintenance: true,
+  range: true,
   reconfiguration: true,
   upgrade: true,
   series: true,

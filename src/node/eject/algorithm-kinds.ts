@@ -5,6 +5,7 @@ import { clientLibraries } from '../../algorithms/client-library/registry.ts';
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
 import { electionRecipes } from '../../algorithms/election/registry.ts';
+import { rangePlacements } from '../../algorithms/range-placement/registry.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import { schedulingAlgorithms } from '../../algorithms/scheduling/registry.ts';
 import { stateMachines } from '../../algorithms/state-machine/registry.ts';
@@ -78,6 +79,27 @@ export const ALGORITHM_KINDS: readonly AlgorithmKind[] = [
     algorithms: clientLibraries,
     registry: 'clientLibraries',
     scenario: storeWith('clientLibrary', 'consensus: raft'),
+  },
+  {
+    folder: 'range-placement',
+    called: 'a range placement',
+    register: 'registerRangePlacement',
+    algorithms: rangePlacements,
+    registry: 'rangePlacements',
+    scenario: `duration: 2min
+runs: 5
+
+topology: {nodes: 6}
+
+services:
+  store: {kind: sharded-store, ranges: 30, placement: VARIANT, operations: [{at: 10s, join: n6}]}
+
+clients:
+  users: {target: store, arrivals: {poisson: 100/s}, keys: {zipf: 0.99}}
+
+compare:
+  vary: {services.store.placement: [ORIGINAL, VARIANT]}
+`,
   },
   {
     folder: 'balancing',

@@ -13,6 +13,8 @@ import type { DetectionAlgorithm } from '../../algorithms/detection/detector.ts'
 import { registerDetection } from '../../algorithms/detection/registry.ts';
 import type { ElectionRecipe } from '../../algorithms/election/election.ts';
 import { registerElection } from '../../algorithms/election/registry.ts';
+import type { RangePlacement } from '../../algorithms/range-placement/range-placement.ts';
+import { registerRangePlacement } from '../../algorithms/range-placement/registry.ts';
 import { registerReplication } from '../../algorithms/replication/registry.ts';
 import type { ReplicationScheme } from '../../algorithms/replication/replication.ts';
 import { registerScheduling } from '../../algorithms/scheduling/registry.ts';
@@ -34,6 +36,7 @@ export interface PluginRegistries {
   registerReplication(scheme: ReplicationScheme): void;
   registerStateMachine<State extends MachineState, Snapshot>(machine: ReplicatedStateMachine<State, Snapshot>): void;
   registerClientLibrary(library: ClientLibrary): void;
+  registerRangePlacement(policy: RangePlacement): void;
   registerBalancing(algorithm: BalancingAlgorithm): void;
   registerAutoscaling(algorithm: AutoscalingAlgorithm): void;
   registerScheduling(algorithm: SchedulingAlgorithm): void;
@@ -55,6 +58,7 @@ export const REGISTRIES: PluginRegistries = {
   registerReplication,
   registerStateMachine,
   registerClientLibrary,
+  registerRangePlacement,
   registerBalancing,
   registerAutoscaling,
   registerScheduling,

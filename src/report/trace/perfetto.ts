@@ -142,6 +142,7 @@ function createTranslator(
       case 'log':
       case 'grounds':
       case 'proposal':
+      case 'range':
       case 'served':
       case 'skipped-writes':
       case 'defect':

@@ -8,6 +8,7 @@ import { auxiliaryMachineOf, isMovable, kindOf } from '../../services/registry.t
 import { repairActions } from '../../services/repair/actions.ts';
 import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
+import { isShardedStore } from '../../services/sharded-store/sharded-spec.ts';
 import type { JobClassSpec } from '../../workload/job-class.ts';
 import type { CompareSpec } from '../compare-spec.ts';
 import { COST_LIMIT, EVENTS_OF_HOURS, estimateCost } from '../cost-estimate.ts';
@@ -236,7 +237,7 @@ export const compileScenario = (
   if (moves && draft.rareEvents !== undefined)
     reporter.report(draft.rareEvents.node.key ?? draft.rareEvents.node, rareEventMessages.rareEventsOnTheMove());
   const rareEvents = compileRareEvents(draft.rareEvents, clients, services ?? [], placedFaults, faults, reporter);
-  const isStored = services?.some(isStore) !== false;
+  const isStored = services?.some((service) => isStore(service) || isShardedStore(service)) !== false;
   const verify = compileVerify(draft.verify, clients, isStored, calendar, reporter);
   if (runs !== undefined && seed !== undefined && !Number.isSafeInteger(seed + runs.value)) {
     reporter.report(runs.node, sentences.tooLarge(formatCount(seed), `seeds up to ${Number.MAX_SAFE_INTEGER}`));

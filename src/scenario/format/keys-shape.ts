@@ -19,6 +19,7 @@ const written = record('keys such as {zipf: 0.99, count: 10000}', {
     'this many keys, all equally likely',
   ),
   zipf: optional(quantity('number', { min: 0, max: 10 }), 'exponent; 0 is uniform, 0.99 is what YCSB uses'),
+  sequential: optional(count, 'this many keys in ascending order, as timestamps are'),
   'hot-set': optional(
     record('{count: 10000, hot: 100, share: 90%}', {
       count: required(count, 'how many keys'),
@@ -42,12 +43,13 @@ export const keysShape: Shape<KeySpec> = refine(written, (value, node, reporter)
     if (given.length > 0 || entries.length === 0) reporter.report(entries[1]?.key ?? node.key ?? node, sentence);
     return undefined;
   }
-  const { uniform, zipf, 'hot-set': hotSet } = value;
+  const { uniform, zipf, sequential, 'hot-set': hotSet } = value;
   if (zipf !== undefined) return { kind: 'zipf', exponent: zipf, count: value.count ?? DEFAULT_COUNT };
   if (value.count !== undefined) {
     reporter.report(node.key ?? node, sentences.countBesideZipfOnly(given[0]));
     return undefined;
   }
+  if (sequential !== undefined) return { kind: 'sequential', count: sequential };
   if (uniform !== undefined) return { kind: 'uniform', count: typeof uniform === 'number' ? uniform : uniform.count };
   if (hotSet === undefined || hotSet.hot <= hotSet.count) return hotSet && { kind: 'hot-set', ...hotSet };
   reporter.report(node.key ?? node, sentences.moreHotThanKeys());

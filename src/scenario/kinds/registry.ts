@@ -6,6 +6,7 @@ import { membershipFormat } from './membership.ts';
 import { poolFormat } from './pool.ts';
 import { storeFormat } from './replicated-store.ts';
 import type { ServiceDraft, ServiceFormat } from './service-format.ts';
+import { shardedStoreFormat } from './sharded-store.ts';
 import { workerGroupFormat } from './worker-group.ts';
 
 const formats = new Map<string, ServiceFormat>();
@@ -18,7 +19,15 @@ export function addServiceFormat(format: ServiceFormat): void {
   formats.set(format.kind.name, format);
 }
 
-for (const format of [storeFormat, poolFormat, batchFormat, workerGroupFormat, membershipFormat, externalFormat])
+for (const format of [
+  storeFormat,
+  poolFormat,
+  batchFormat,
+  workerGroupFormat,
+  membershipFormat,
+  externalFormat,
+  shardedStoreFormat,
+])
   addServiceFormat(format);
 
 /** Every value that `kind` may have in a file, with its shape: the kinds, each followed by its presets. */

@@ -34,7 +34,8 @@ const share = (value: number): string => printQuantity('share', value);
 const printKeys = (keys: KeySpec): Mapping => {
   switch (keys.kind) {
     case 'uniform':
-      return mapping(['uniform', count(keys.count)]);
+    case 'sequential':
+      return mapping([keys.kind, count(keys.count)]);
     case 'zipf':
       return mapping(['zipf', printQuantity('number', keys.exponent)], ['count', count(keys.count)]);
     case 'hot-set':

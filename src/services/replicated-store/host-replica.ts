@@ -144,7 +144,7 @@ const commandName = ({ session }: KeyValueCommand): string | undefined =>
 
 /** CPU time: requests on any core, messages between replicas one at a time. Streams `cpu/<process>/…`. */
 export function messageCost(
-  spec: ReplicatedStoreSpec,
+  spec: Pick<ReplicatedStoreSpec, 'requestCost' | 'messageCost'>,
   seed: number,
   process: string,
 ): (message: Message) => MessageCost {

@@ -12,7 +12,7 @@ import { createStoreCaller, type StoreCaller } from './store-caller.ts';
 export interface StoreEgressPlan extends CallerSite {
   readonly cluster: Cluster;
   readonly seed: number;
-  readonly store: () => ReplicatedStore;
+  readonly store: () => Pick<ReplicatedStore, 'processes' | 'createClient'>;
 }
 
 export const VALUE_BYTES = 100;

@@ -38,6 +38,8 @@ export interface ReplicaView {
   underWay?(): () => readonly string[];
   /** A line for each store whose copies should be equal, if nobody has written for `quiet`, and are not. */
   disputed?(quiet: Micros): readonly string[];
+  /** A line for each call or operation of a sharded store that has made no progress for `quiet`. */
+  stuck?(quiet: Micros): readonly string[];
   /** A line for each member of a group that is wrong about another. */
   misjudged?(): readonly string[];
   /** A line for each group of workers that has no leader, or several. */
@@ -87,7 +89,7 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
       if (judged || now <= deadline) return;
       judged = true;
       // In the second half nobody needs to write: see above.
-      const disputed = replicas.disputed?.(within / 2) ?? [];
+      const disputed = [...(replicas.disputed?.(within / 2) ?? []), ...(replicas.stuck?.(within / 2) ?? [])];
       const groups = [...(replicas.misjudged?.() ?? []), ...(replicas.misled?.() ?? [])];
       const broken = [...stuck(), ...lagging(), ...(stillUnderWay?.() ?? []), ...disputed, ...groups];
       if (broken.length > 0) report(deadline, [...broken, ...replicas.describe()].join('\n'));

@@ -2,14 +2,17 @@ import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { KeySpec } from '../client.ts';
 import { hotSetKeys } from './hot-set-keys.ts';
 import type { KeyChooser } from './key-chooser.ts';
+import { sequentialKeys } from './sequential-keys.ts';
 import { uniformKeys } from './uniform-keys.ts';
 import { zipfKeys } from './zipf-keys.ts';
 
 /** The key distribution that a spec describes. */
-export function createKeyChooser(spec: KeySpec, random: RandomStream): KeyChooser {
+export function createKeyChooser(spec: KeySpec, random: RandomStream, machine = { index: 0, count: 1 }): KeyChooser {
   switch (spec.kind) {
     case 'uniform':
       return uniformKeys(spec.count, random);
+    case 'sequential':
+      return sequentialKeys(spec.count, machine);
     case 'zipf':
       return zipfKeys(spec.exponent, spec.count, random);
     case 'hot-set':

@@ -36,6 +36,6 @@ function computeShares(spec: KeySpec): KeyRange[] {
 
 function weightOf(spec: KeySpec, key: number): number {
   if (spec.kind === 'zipf') return exp(-spec.exponent * ln(key + 1));
-  if (spec.kind === 'uniform' || spec.hot <= 0 || spec.hot >= spec.count) return 1;
+  if (spec.kind !== 'hot-set' || spec.hot <= 0 || spec.hot >= spec.count) return 1;
   return key < spec.hot ? spec.share / spec.hot : (1 - spec.share) / (spec.count - spec.hot);
 }

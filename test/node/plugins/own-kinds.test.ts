@@ -11,6 +11,7 @@ import { sessionClient } from '../../../src/algorithms/client-library/session-cl
 import { raft } from '../../../src/algorithms/consensus/raft/raft.ts';
 import { swim } from '../../../src/algorithms/detection/swim/swim.ts';
 import { clientGo } from '../../../src/algorithms/election/client-go.ts';
+import { byCount } from '../../../src/algorithms/range-placement/by-count.ts';
 import { primaryBackup } from '../../../src/algorithms/replication/primary-backup/primary-backup.ts';
 import { bestFit } from '../../../src/algorithms/scheduling/best-fit.ts';
 import { keyValue } from '../../../src/algorithms/state-machine/key-value.ts';
@@ -72,6 +73,7 @@ const OWN: Kinds = {
   registerReplication: { ...primaryBackup, name: 'own-scheme' },
   registerStateMachine: { ...keyValue, name: 'own-machine' },
   registerClientLibrary: { ...sessionClient, name: 'own-client' },
+  registerRangePlacement: { ...byCount, name: 'own-placement' },
   registerBalancing: { ...leastConnections, name: 'own-balancer' },
   registerAutoscaling: { ...horizontal, name: 'own-autoscaler' },
   registerScheduling: { ...bestFit, name: 'own-scheduler' },
@@ -98,6 +100,7 @@ services:
   store:
     {kind: replicated-store, nodes: [n1, n2, n3], consensus: own-consensus, stateMachine: own-machine, clientLibrary: own-client}
   copies: {kind: replicated-store, nodes: [n1, n2, n3], replication: own-scheme}
+  ranges: {kind: sharded-store, nodes: [n4, n5, n6], placement: own-placement}
   web:
     {kind: pool, nodes: [n4, n5], serviceTime: 1ms, balancer: own-balancer, autoscaler: own-autoscaler, scaling: {min: 1, max: 2}}
   grid: {kind: batch, nodes: [n6], scheduler: own-scheduler, memory: 1GiB}

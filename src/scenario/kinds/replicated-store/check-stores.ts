@@ -3,6 +3,7 @@
 import { isMembership } from '../../../services/membership/membership.ts';
 import type { ReplicatedStoreSpec } from '../../../services/replicated-store/store-spec.ts';
 import { isStore } from '../../../services/replicated-store/store-spec.ts';
+import { isShardedStore } from '../../../services/sharded-store/sharded-spec.ts';
 import type { ClientSpec } from '../../../workload/client.ts';
 import type { ClientContext } from '../../compile/compile-clients.ts';
 import type { Ineffective } from '../../compile/ineffective-settings.ts';
@@ -63,6 +64,13 @@ export const checkOperations = (
 /** Disks and checks of stores have no effect without a store. Liveness is also checked of groups of members. */
 export function idleWithoutStores({ services }: Scenario): readonly Ineffective[] {
   if (services.some(isStore)) return [];
+  if (services.some(isShardedStore)) {
+    const why = [
+      'it applies to stores of kind replicated-store, and there is none',
+      'linearizability or liveness',
+    ] as const;
+    return ['logs', 'steadyLeader'].map((check) => ({ path: ['verify', check], why }));
+  }
   const checks = ['logs', 'linearizability', 'steadyLeader', ...(services.some(isMembership) ? [] : ['liveness'])];
   return [
     {

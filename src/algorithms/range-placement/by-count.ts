@@ -1,0 +1,17 @@
+/** Gives every node the same number of replicas and of leaders, as far as failure domains allow. It ignores load. */
+import { balanceLeaders, balanceReplicaCounts, fewestReplicas } from './parts/balance.ts';
+import type { RangePlacement } from './range-placement.ts';
+
+export const byCount: RangePlacement = {
+  name: 'by-count',
+  summary: 'evens out the numbers of replicas and of leaders on the nodes',
+  source: "after the balance-region and balance-leader schedulers of TiKV's placement driver",
+  options: {},
+  create: () => ({
+    chooseNode: fewestReplicas,
+    // Moving a follower does not interrupt the range.
+    moveReplicas: (layout, limit) =>
+      balanceReplicaCounts(layout, limit, ({ leader }, from) => (leader === from ? 0 : 1)),
+    moveLeaders: (layout, limit) => balanceLeaders(layout, limit, () => 1, 0),
+  }),
+};

@@ -1,0 +1,28 @@
+/**
+ * Evens out the requests that the nodes serve, by transferring leaders. Replicas are balanced by count, the busiest ranges first, so
+ * that the parts of a hot range spread beyond the nodes on which it was split.
+ */
+import { balanceLeaders, balanceReplicaCounts, fewestReplicas } from './parts/balance.ts';
+import type { RangePlacement } from './range-placement.ts';
+
+export const byLoad: RangePlacement = {
+  name: 'by-load',
+  summary: 'evens out the requests per node by transferring leaders, and moves the replicas of busy ranges first',
+  source: "after the hot-region scheduler of TiKV's placement driver",
+  options: {
+    tolerance: {
+      type: 'share',
+      doc: 'the least relief for which a leader is transferred; with 0, random variation of the load moves leaders back and forth',
+      default: 0.1,
+      source: 'own: above the variation of 100 requests/s over 10 s',
+      min: 0,
+      max: 1,
+      swarm: [0.1, 0],
+    },
+  },
+  create: ({ tolerance }) => ({
+    chooseNode: fewestReplicas,
+    moveReplicas: (layout, limit) => balanceReplicaCounts(layout, limit, ({ load }) => load),
+    moveLeaders: (layout, limit) => balanceLeaders(layout, limit, ({ load }) => load, tolerance as number),
+  }),
+};

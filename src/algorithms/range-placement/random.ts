@@ -1,0 +1,14 @@
+/** Puts a replacement replica on any allowed node and never rebalances, so a node that joins stays empty. */
+import type { RangePlacement } from './range-placement.ts';
+
+export const randomRangePlacement: RangePlacement = {
+  name: 'random',
+  summary: 'replaces lost and drained replicas on random nodes, and never rebalances',
+  source: 'own: a baseline for comparisons',
+  options: {},
+  create: () => ({
+    chooseNode: (candidates, { random }) => candidates[Math.floor(random() * candidates.length)],
+    moveReplicas: () => [],
+    moveLeaders: () => [],
+  }),
+};

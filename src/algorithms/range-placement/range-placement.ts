@@ -1,0 +1,68 @@
+/**
+ * The contract of a placement policy of a sharded store: it chooses the nodes of new replicas, and the moves that balance the cluster.
+ * The placement driver decides when to split, merge, repair and drain, and carries the moves out.
+ */
+import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
+
+export interface StorageNode {
+  /** Its position in `RangeLayout.nodes`. */
+  readonly id: number;
+  /** The failure domain, such as a zone. */
+  readonly domain: string;
+  /** It is a member, sends heartbeats and is not being drained, so it may get replicas and leaders. */
+  readonly isEligible: boolean;
+  /** How many replicas it has once the moves in progress are complete. */
+  readonly replicas: number;
+}
+
+export interface PlacedRange {
+  readonly id: number;
+  /** The nodes of its replicas once the moves in progress are complete. */
+  readonly nodes: readonly number[];
+  /** The node of its leader, as last reported. */
+  readonly leader: number;
+  /** Requests per second, as last reported. The leader serves all of them. */
+  readonly load: number;
+  readonly bytes: number;
+  /** No operation on it is in progress, and all its replicas are on eligible nodes. */
+  readonly isMovable: boolean;
+}
+
+/** The cluster as the placement driver knows it. */
+export interface RangeLayout {
+  readonly nodes: readonly StorageNode[];
+  readonly ranges: readonly PlacedRange[];
+  /** The most replicas of one range that a failure domain may have. */
+  readonly perDomain: number;
+  /** Uniform in [0, 1). */
+  random(): number;
+}
+
+/** A replica, or the leadership, of a range goes from one node to another. */
+export interface RangeMove {
+  readonly range: number;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The methods must not change the layout. A list of moves names each range at most once, and only movable ones. */
+export interface RangePlacer {
+  /** The node for a replica that replaces a lost or drained one. `candidates` are the allowed nodes, at least one. */
+  chooseNode(candidates: readonly StorageNode[], layout: RangeLayout): StorageNode;
+  /** At most `limit` moves of replicas, each of which `mayMoveReplica` allows. */
+  moveReplicas(layout: RangeLayout, limit: number): readonly RangeMove[];
+  /** At most `limit` transfers from the leader of a range to another of its replicas. */
+  moveLeaders(layout: RangeLayout, limit: number): readonly RangeMove[];
+}
+
+export interface RangePlacement {
+  readonly name: string;
+  /** One line for `fivenines list`. */
+  readonly summary: string;
+  readonly source: string;
+  readonly options: Parameters;
+  /** Called when a scenario is read, with defaults filled in. */
+  check?(options: ParameterValues): OptionConflict | undefined;
+  /** Called at every start of a replica of the placement driver. `options` has the defaults filled in. */
+  create(options: ParameterValues): RangePlacer;
+}

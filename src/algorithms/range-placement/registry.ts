@@ -1,0 +1,16 @@
+/** The placement policies of sharded stores by name. Plug-ins add theirs before a scenario is read. */
+import { addToRegistry } from '../../core/add-to-registry.ts';
+import { byCount } from './by-count.ts';
+import { byLoad } from './by-load.ts';
+import { randomRangePlacement } from './random.ts';
+import type { RangePlacement } from './range-placement.ts';
+
+const policies = new Map<string, RangePlacement>(
+  [byCount, byLoad, randomRangePlacement].map((policy) => [policy.name, policy]),
+);
+
+export const rangePlacements: ReadonlyMap<string, RangePlacement> = policies;
+
+/** Makes `policy` known by its name. Throws if the name is taken, or if a member is missing. */
+export const registerRangePlacement = (policy: RangePlacement): void =>
+  addToRegistry(policies, policy, { called: 'a range placement', needs: ['options', 'create(options)'] });

@@ -1,0 +1,41 @@
+/** Services of kind `sharded-store` in scenario files. */
+import { SECOND } from '../../core/time.ts';
+import { shardedStoreKind } from '../../services/sharded-store/kind.ts';
+import type { ShardedStoreSpec } from '../../services/sharded-store/sharded-spec.ts';
+import { EVENTS_PER_MESSAGE, type ServiceFormat } from './service-format.ts';
+import { compileSharded } from './sharded-store/compile-sharded.ts';
+import { shardedMessages } from './sharded-store/messages.ts';
+import { printSharded } from './sharded-store/print-sharded.ts';
+import { type ShardedDraft, shardedShape } from './sharded-store/sharded-shape.ts';
+
+/** A request arrives, is sent, handled and answered, with its timers. */
+const EVENTS_PER_REQUEST = 8;
+/** Measured: a process, its consensus state and its connections. */
+const BYTES_PER_REPLICA = 20_000;
+/** For a protocol without the option `heartbeatInterval`. */
+const HEARTBEAT = SECOND / 10;
+
+export const shardedStoreFormat: ServiceFormat<ShardedStoreSpec, ShardedDraft> = {
+  kind: shardedStoreKind,
+  placeholder: '<sharded>',
+  distinctiveKeys: ['ranges', 'partitioning'],
+  minimal: 'sharded: {kind: sharded-store, replicas: 1}',
+  shape: shardedShape,
+  nodeSelections: ({ operations }) => operations.length,
+  nodeCount: ({ instances, autoscaler, scaling }) => instances && autoscaler && scaling?.value.max?.value,
+  instances: ({ nodes, scaling }) => scaling?.initial ?? nodes.length,
+  compile: compileSharded,
+  checkClient({ name }, client, node, { reporter }) {
+    if (client.kind === 'scripted' && client.operations.some(({ via }) => via !== undefined))
+      reporter.report(node.key ?? node, shardedMessages.noVia(name));
+  },
+  print: printSharded,
+  cost({ nodes, ranges, replicas, hibernate, options, driver }) {
+    const beats = ((hibernate ? 1 : ranges + 1) * 2 * (replicas - 1)) / Number(options.heartbeatInterval ?? HEARTBEAT);
+    return {
+      eventsPerRequest: EVENTS_PER_REQUEST + 2 * (replicas - 1) * EVENTS_PER_MESSAGE,
+      eventsPerSecond: (beats + (nodes.length * replicas) / driver.heartbeat) * EVENTS_PER_MESSAGE * SECOND,
+      bytesAtStart: ranges * replicas * BYTES_PER_REPLICA,
+    };
+  },
+};

@@ -1,0 +1,86 @@
+/** The kind `sharded-store`: a key-value store whose ranges are consensus groups that split, merge and move. */
+import { rangeFamily } from '../../measure/ranges/range-metrics.ts';
+import type { KeySpace } from '../../workload/probe-keys.ts';
+import { installClient } from '../replicated-store/install-client.ts';
+import { createStoreEgress } from '../replicated-store/store-egress.ts';
+import { groupOf } from '../service.ts';
+import type { InstallContext, ServiceKind, SystemSpec } from '../service-kind.ts';
+import type { ServiceStatus } from '../service-status.ts';
+import { keyPositions, POSITIONS } from './key-positions.ts';
+import { observeRanges } from './observe-ranges.ts';
+import { rangeMaintenance, watchRangeHealth } from './range-health.ts';
+import { DRIVER_GROUP } from './range-messages.ts';
+import { ROUTER } from './range-router.ts';
+import type { ShardedStoreSpec } from './sharded-spec.ts';
+import { ShardedStore } from './sharded-store.ts';
+
+/** A store with few ranges may split into more, so its probes cover at least this many parts of the key space. */
+const PROBED_PARTS_MIN = 32;
+
+export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
+  name: 'sharded-store',
+  hasLeader: true,
+  holdsData: true,
+  callable: {
+    keyed: true,
+    viaLeader: true,
+    connect: ({ name }, caller, context) =>
+      createStoreEgress({
+        ...caller,
+        cluster: context.cluster,
+        seed: context.seed,
+        store: () => calledStore(name, context),
+      }),
+    installClient({ name }, { spec, nodes, keySpace }, context) {
+      const { cluster, kernel, trace, seed } = context;
+      return installClient(cluster, kernel, trace, spec, nodes, [calledStore(name, context)], seed, keySpace);
+    },
+    keySpace,
+  },
+  metrics: rangeFamily,
+  nodes: ({ nodes }) => nodes,
+  install(spec, context) {
+    const store = new ShardedStore(spec, context);
+    const leader = (): number | undefined => spec.nodes[store.driver()?.place.node ?? -1];
+    const replicas = (): number[] => spec.nodes.filter((_, node) => store.catalog.nodes[node] !== 'off');
+    return {
+      spec,
+      groups: [store],
+      view: { name: spec.name, replicas, leader },
+      health: (health) => [watchRangeHealth(store, health)],
+      maintenance: rangeMaintenance(store),
+      statusOn: (node) => statusOn(store, spec.nodes.indexOf(node)),
+    };
+  },
+  observe(stores, context) {
+    const results = stores.map((store) => [store.spec.name, observeRanges(store, context)] as const);
+    return () => Object.fromEntries(results.map(([name, result]) => [name, result()]));
+  },
+};
+
+/** The store as its clients see it: one address, behind which their router finds the range. */
+function calledStore(name: string, { service }: InstallContext) {
+  const { createClient } = groupOf(shardedStoreKind, service(name));
+  return { name, createClient, processes: [ROUTER], processOn: () => ROUTER };
+}
+
+function keySpace(spec: ShardedStoreSpec, system: SystemSpec): KeySpace {
+  const positionOf = keyPositions(spec, system);
+  const partitions = spec.ranges * Math.ceil(PROBED_PARTS_MIN / spec.ranges);
+  const partitionOf = (key: string): number => Math.floor((positionOf(key) / POSITIONS) * partitions);
+  return { partitions, partitionOf, keysPerPartition: 1, sweep: partitions };
+}
+
+function statusOn({ spec, catalog, processes }: ShardedStore, node: number): ServiceStatus[] {
+  if (node < 0) return [];
+  if (catalog.nodes[node] === 'off') return [{ service: spec.name, state: 'is no member', term: 0 }];
+  const running = processes.runningOn(node);
+  const ranges = running.filter(({ origin }) => origin.range !== DRIVER_GROUP);
+  const led = ranges.filter(({ isLeader }) => isLeader).length;
+  const state = `${catalog.nodes[node] === 'draining' ? 'draining, ' : ''}leads ${led} of ${ranges.length} ranges`;
+  const drivers = running
+    .filter(({ origin }) => origin.range === DRIVER_GROUP)
+    .map(({ consensus }) => consensus.status())
+    .map(({ role, term }) => ({ service: `${spec.name} driver`, state: role, term }));
+  return [{ service: spec.name, state, term: 0 }, ...drivers];
+}

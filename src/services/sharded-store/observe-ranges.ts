@@ -1,0 +1,122 @@
+/** Feeds the measurements of `measure/ranges/` from a running sharded store. */
+import { toSeconds } from '../../core/time.ts';
+import {
+  type LoadWindow,
+  LoadWindows,
+  loadMetrics,
+  nodeSeries,
+  perSecond,
+  rangeSeries,
+} from '../../measure/ranges/load-windows.ts';
+import type { RangesRun } from '../../measure/ranges/range-metrics.ts';
+import { RebalancingLog } from '../../measure/ranges/rebalancing-log.ts';
+import type { ObserveContext } from '../service-kind.ts';
+import { type CatalogEvent, rangeOf, routingTable } from './driver/catalog.ts';
+import { DRIVER_GROUP } from './range-messages.ts';
+import type { ShardedStore } from './sharded-store.ts';
+
+const MEBIBYTE = 1024 * 1024;
+
+/** Only the measured period counts. The returned function gives the result. */
+export function observeRanges(store: ShardedStore, { period, names, timeline }: ObserveContext): () => RangesRun {
+  const { kernel } = store.context;
+  const log = new RebalancingLog();
+  const counts = { splits: 0, merges: 0, leaderTransfers: 0, refusedOperations: 0 };
+  let placement = placementOf(store);
+  const windows = new LoadWindows(period, () => ({
+    ...placement,
+    bytesMoved: log.bytesMoved,
+    leastBytes: log.leastBytes(),
+  }));
+  const isMeasured = (): boolean => kernel.now >= period.start && kernel.now < period.end;
+
+  const record = (event: CatalogEvent): void => {
+    if (event.type === 'refused') counts.refusedOperations++;
+    else if (event.type === 'split' || event.type === 'merged') {
+      counts[event.type === 'split' ? 'splits' : 'merges']++;
+      log.change(kernel.now, `${event.type} ${event.at}`, `${event.type === 'split' ? 'merged' : 'split'} ${event.at}`);
+    } else if (event.type === 'moved' && event.range !== DRIVER_GROUP) {
+      const sizes = rangeOf(store.catalog, event.range).replicas.map(
+        (place) => store.processes.running(place)?.bytes() ?? 0,
+      );
+      log.moved(kernel.now, event.range, event.from.node, event.to.node, Math.max(...sizes));
+    } else log.activity(kernel.now);
+  };
+
+  store.watcher = {
+    served(range, node) {
+      if (isMeasured()) windows.served(kernel.now, range, node);
+    },
+    changed(events) {
+      windows.advance(kernel.now);
+      if (isMeasured()) for (const event of events) record(event);
+      if (kernel.now < period.end) placement = placementOf(store);
+    },
+    transferOrdered({ range, from, to }) {
+      if (!isMeasured()) return;
+      counts.leaderTransfers++;
+      log.change(kernel.now, `${range} is not led by ${from}`, `${range} is not led by ${to}`);
+    },
+    scheduled(isConverged) {
+      if (!isMeasured()) return;
+      if (isConverged) log.converged();
+      else if (log.isConverged()) log.activity(kernel.now);
+    },
+  };
+
+  return () => {
+    windows.advance(period.end);
+    const { count, members, replicas } = placement;
+    const onMembers = members.map((node) => replicas[node]);
+    const total = onMembers.reduce((sum, each) => sum + each, 0);
+    const least = log.leastBytes();
+    const values = {
+      ...{
+        count,
+        nodes: members.length,
+        ...counts,
+        moves: log.moves,
+        bytesMoved: log.bytesMoved,
+        leastBytesMoved: least,
+      },
+      ...(least > 0 ? { movedOverLeast: log.bytesMoved / least } : {}),
+      ...{
+        timeToConverge: toSeconds(log.longestEpisode(period.end)),
+        converged: Number(log.isConverged()),
+        thrashing: log.thrashing,
+      },
+      ...(total > 0 ? { replicaImbalance: (Math.max(...onMembers) * members.length) / total } : {}),
+      ...loadMetrics(windows.closed),
+    };
+    return timeline
+      ? {
+          values,
+          series: seriesOf(
+            windows.closed,
+            store.spec.nodes.map((node) => names[node]),
+          ),
+        }
+      : { values };
+  };
+}
+
+function placementOf({ catalog }: ShardedStore) {
+  const { routes } = routingTable(catalog);
+  const replicas = catalog.nodes.map(() => 0);
+  for (const route of routes) for (const { node } of route.replicas) replicas[node]++;
+  const all = [...catalog.nodes.keys()];
+  const members = all.filter((node) => catalog.nodes[node] === 'member');
+  return { count: routes.length, replicas, members, nodes: all.filter((node) => catalog.nodes[node] !== 'off') };
+}
+
+function seriesOf(windows: readonly LoadWindow[], names: readonly string[]): RangesRun['series'] {
+  return {
+    nodeLoad: nodeSeries(windows, names, (window, node) => perSecond(window, window.byNode.get(node))),
+    rangeLoad: rangeSeries(windows),
+    replicas: nodeSeries(windows, names, ({ replicas }, node) => replicas[node]),
+    moved: windows.flatMap(({ to, bytesMoved, leastBytes }) => [
+      { series: 'moved', seconds: toSeconds(to), value: bytesMoved / MEBIBYTE },
+      { series: 'least', seconds: toSeconds(to), value: leastBytes / MEBIBYTE },
+    ]),
+  };
+}

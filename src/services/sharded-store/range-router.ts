@@ -1,0 +1,242 @@
+/**
+ * Routes the requests of a client library by key. The library, which keeps sessions, timeouts and retries, sees one replica. The
+ * router sends each attempt to the believed leader of the key's range, by a cached routing table, and follows hints to other replicas
+ * and ranges within the same attempt. It fetches a new table from the placement driver when a request shows that its own may be stale.
+ */
+import type { ClientObserver, ClientPlan, StoreClient } from '../../algorithms/client-library/client-library.ts';
+import type { ClientFactory } from '../../algorithms/client-library/registry.ts';
+import type { StoreRefusal, StoreRequest, StoreResponse } from '../../algorithms/client-library/store-messages.ts';
+import { HEALTH_CHECK, isStoreResponse, requestBytes } from '../../algorithms/client-library/store-messages.ts';
+import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
+import { overrideEnvironment } from '../../algorithms/override-environment.ts';
+import { MILLISECOND, type Micros } from '../../core/time.ts';
+import { indexOfSpan } from './key-positions.ts';
+import {
+  CONTROL_BYTES,
+  type RangeId,
+  type RangeMessage,
+  type RangeRoute,
+  type ReplicaId,
+  type RoutingTable,
+} from './range-messages.ts';
+import type { StoreWorld } from './store-world.ts';
+
+/** The only replica that the library knows. No message is sent to this address. */
+export const ROUTER: ProcessId = 0;
+/** Above the library's timer ids, which number its in-flight operations. */
+const RESEND_TIMER = 1 << 30;
+/** How long a request waits when no range is known to own its key, and the least time between two fetches of the table. */
+const RESEND_DELAY = 20 * MILLISECOND;
+
+interface RoutedAttempt {
+  readonly request: StoreRequest;
+  readonly position: number;
+  route: RangeRoute;
+  /** The replica whose answer is due. Undefined while the attempt waits for `RESEND_TIMER`, and after a refusal. */
+  target: ReplicaId | undefined;
+  /** The replicas that this operation has found not to lead, or not to answer. */
+  tried: readonly ReplicaId[];
+}
+
+const NONE: readonly ReplicaId[] = [];
+
+export function createRangeClient(
+  world: StoreWorld,
+  table: RoutingTable,
+  createLibrary: ClientFactory,
+  ...[environment, plan, observer]: [Environment, ClientPlan, ClientObserver]
+): StoreClient {
+  const router = new RangeRouter(environment, world, table, (response) => library.receive(ROUTER, response));
+  const library = createLibrary(
+    overrideEnvironment(environment, { send: (_, request) => router.begin(request as StoreRequest) }),
+    { ...plan, replicas: [ROUTER], first: 0 },
+    {
+      invoked: (operation) => observer.invoked(operation),
+      completed(operation, outcome) {
+        router.end(operation.id);
+        observer.completed(operation, outcome);
+      },
+    },
+  );
+  return {
+    ...library,
+    start() {
+      router.fetchTable();
+    },
+    receive: (from, message) => router.receive(from, message),
+    timeout: (timer) => (timer === RESEND_TIMER ? router.resend() : library.timeout(timer)),
+    disconnected: (peer) => router.disconnected(peer),
+  };
+}
+
+class RangeRouter {
+  private readonly environment: Environment;
+  private readonly world: StoreWorld;
+  private readonly deliver: (response: StoreResponse) => void;
+  private table: RoutingTable;
+  private fetchedAt: Micros = Number.NEGATIVE_INFINITY;
+  private leaders = new Map<RangeId, ReplicaId>();
+  /** By operation id. */
+  private readonly attempts = new Map<number, RoutedAttempt>();
+  private parked: RoutedAttempt[] = [];
+
+  constructor(environment: Environment, world: StoreWorld, table: RoutingTable, deliver: RangeRouter['deliver']) {
+    this.environment = environment;
+    this.world = world;
+    this.table = table;
+    this.deliver = deliver;
+  }
+
+  begin(request: StoreRequest): void {
+    if (request.operation === HEALTH_CHECK.operation) return;
+    const previous = this.attempts.get(request.operation);
+    if (previous?.target !== undefined) this.avoid(previous);
+    const position = previous?.position ?? this.world.positionOf(request.command.key);
+    const attempt = {
+      request,
+      position,
+      route: this.routeOf(position),
+      target: undefined,
+      tried: previous?.tried ?? NONE,
+    };
+    this.attempts.set(request.operation, attempt);
+    this.transmit(attempt);
+  }
+
+  /** An operation that ends while an answer is due has timed out. */
+  end(operation: number): void {
+    const attempt = this.attempts.get(operation);
+    this.attempts.delete(operation);
+    if (attempt?.target !== undefined) this.avoid(attempt);
+  }
+
+  private routeOf(position: number): RangeRoute {
+    const { routes } = this.table;
+    return routes[indexOfSpan(routes, position)];
+  }
+
+  private transmit(attempt: RoutedAttempt): void {
+    const { route, request } = attempt;
+    attempt.target = this.leaders.get(route.id) ?? route.replicas[0].id;
+    const process = this.world.addresses.processOf(attempt.target);
+    if (process !== undefined) this.environment.send(process, request, requestBytes(request.command));
+    else {
+      this.avoid(attempt);
+      this.park(attempt);
+    }
+  }
+
+  /** Moves on from the attempt's target to a replica that the operation has not tried, unless another operation has moved on. */
+  private avoid(attempt: RoutedAttempt): void {
+    const target = attempt.target as ReplicaId;
+    const { id, replicas } = attempt.route;
+    const tried = [...attempt.tried, target];
+    const after = replicas.findIndex((replica) => replica.id === target) + 1;
+    const inTurn = [...replicas.slice(after), ...replicas.slice(0, after)];
+    const untried = inTurn.find((replica) => !tried.includes(replica.id));
+    if ((this.leaders.get(id) ?? target) === target) this.leaders.set(id, (untried ?? inTurn[0]).id);
+    attempt.tried = untried === undefined ? NONE : tried;
+    attempt.target = undefined;
+    this.fetchTable();
+  }
+
+  receive(from: ProcessId, received: Message): void {
+    const message = received as RangeMessage | StoreResponse;
+    if (message.kind === 'range/table') {
+      if (message.version > this.table.version) this.useTable(message);
+      return;
+    }
+    if (message.kind !== 'range/wrong-range' && !isStoreResponse(message)) return;
+    const attempt = this.attempts.get(message.operation);
+    if (attempt === undefined) return;
+    const isDue =
+      message.attempt === attempt.request.attempt && this.world.addresses.replicaOf(from) === attempt.target;
+    if (message.kind === 'range/wrong-range') {
+      if (isDue) this.reroute(attempt, message.forward);
+    } else if ('value' in message.answer) {
+      attempt.target = undefined;
+      this.deliver(message);
+    } else if (isDue) this.refused(attempt, message.answer);
+  }
+
+  private useTable(table: RoutingTable): void {
+    const before = this.leaders;
+    this.table = table;
+    this.leaders = new Map();
+    for (const { id, replicas } of table.routes) {
+      const leader = replicas.find((replica) => replica.id === before.get(id));
+      if (leader !== undefined) this.leaders.set(id, leader.id);
+    }
+  }
+
+  private refused(attempt: RoutedAttempt, refusal: StoreRefusal): void {
+    if (refusal.status !== 'not-leader' && refusal.status !== 'unknown') {
+      attempt.target = undefined;
+      this.endAttempt(attempt, refusal);
+      return;
+    }
+    const { leader } = refusal;
+    const isNewHint = leader !== undefined && !attempt.tried.includes(leader);
+    const isFirstRound = attempt.tried.length < attempt.route.replicas.length - 1;
+    this.avoid(attempt);
+    if (isNewHint) this.leaders.set(attempt.route.id, leader);
+    if (refusal.status === 'not-leader' && isNewHint && isFirstRound) this.transmit(attempt);
+    else this.endAttempt(attempt, { status: refusal.status, leader: undefined });
+  }
+
+  private endAttempt({ request: { operation, attempt } }: RoutedAttempt, answer: StoreRefusal): void {
+    this.deliver({ kind: 'store/response', operation, attempt, answer });
+  }
+
+  private reroute(attempt: RoutedAttempt, forward: RangeRoute | undefined): void {
+    const isForwarded = attempt.route !== this.routeOf(attempt.position);
+    this.fetchTable();
+    attempt.tried = NONE;
+    // Two ranges may point at each other for a moment, so a second hint is followed only after a delay.
+    attempt.route = forward ?? this.routeOf(attempt.position);
+    if (forward === undefined || isForwarded) this.park(attempt);
+    else this.transmit(attempt);
+  }
+
+  private park(attempt: RoutedAttempt): void {
+    attempt.target = undefined;
+    if (this.parked.push(attempt) === 1) this.environment.setTimer(RESEND_TIMER, RESEND_DELAY);
+  }
+
+  resend(): void {
+    const { parked } = this;
+    this.parked = [];
+    for (const attempt of parked) {
+      if (this.attempts.get(attempt.request.operation) !== attempt) continue;
+      const known = this.routeOf(attempt.position);
+      if (known.id === attempt.route.id || this.table.routes.some(({ id }) => id === attempt.route.id))
+        attempt.route = known;
+      this.transmit(attempt);
+    }
+  }
+
+  /** A replica has been stopped or removed, or its node is unreachable. */
+  disconnected(peer: ProcessId): void {
+    const replica = this.world.addresses.replicaOf(peer);
+    if (replica === undefined) return;
+    this.fetchTable();
+    for (const { id, replicas } of this.table.routes) {
+      if ((this.leaders.get(id) ?? replicas[0].id) !== replica) continue;
+      this.leaders.set(id, (replicas.find((other) => other.id !== replica) ?? replicas[0]).id);
+    }
+    for (const attempt of [...this.attempts.values()]) {
+      if (attempt.target !== replica) continue;
+      this.avoid(attempt);
+      this.endAttempt(attempt, { status: 'unknown', leader: undefined });
+    }
+  }
+
+  /** Any replica of the driver may answer, since a stale table is only slower. */
+  fetchTable(): void {
+    const now = this.environment.now();
+    if (now < this.fetchedAt + RESEND_DELAY) return;
+    this.fetchedAt = now;
+    const message: RangeMessage = { kind: 'range/get-table', version: this.table.version };
+    for (const driver of this.world.addresses.drivers()) this.environment.send(driver, message, CONTROL_BYTES);
+  }
+}

@@ -1,0 +1,136 @@
+/** The processes of a sharded store's replicas, which are added and removed while it runs, and their addresses. */
+import type { Environment, Process, ProcessId } from '../../algorithms/environment.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { messageCost, refuseRequest } from '../replicated-store/host-replica.ts';
+import { DRIVER_GROUP, type GroupOrigin, type ReplicaId, type ReplicaPlace } from './range-messages.ts';
+import type { GroupReplica } from './replica/group-replica.ts';
+import type { ShardedStoreSpec } from './sharded-spec.ts';
+import type { AddressBook } from './store-world.ts';
+
+export type ReplicaFactory = (environment: Environment, place: ReplicaPlace, origin: GroupOrigin) => GroupReplica;
+
+interface HostedReplica {
+  readonly place: ReplicaPlace;
+  readonly origin: GroupOrigin;
+  /** The current incarnation. */
+  running: GroupReplica | undefined;
+  /** Its data is gone. It must not run again, because it has forgotten its votes. */
+  isErased: boolean;
+}
+
+const INERT: Process = { start() {}, receive() {}, timeout() {}, synced() {}, storageFailed() {} };
+
+export class ReplicaProcesses implements AddressBook {
+  /** By node. */
+  readonly agents: ProcessId[] = [];
+
+  private readonly cluster: Cluster;
+  private readonly spec: ShardedStoreSpec;
+  private readonly createReplica: ReplicaFactory;
+  private readonly costs: readonly ReturnType<typeof messageCost>[];
+  /** By replica id, and the reverse. Entries stay after a replica is destroyed. */
+  private readonly processes: (ProcessId | undefined)[] = [];
+  private readonly replicas: (ReplicaId | undefined)[] = [];
+  private readonly nodes = new Map<ReplicaId, number>();
+  private readonly byNode: readonly Map<ReplicaId, HostedReplica>[];
+  private driverProcesses: readonly ProcessId[] = [];
+
+  constructor(cluster: Cluster, spec: ShardedStoreSpec, seed: number, createReplica: ReplicaFactory) {
+    this.cluster = cluster;
+    this.spec = spec;
+    this.createReplica = createReplica;
+    this.costs = spec.nodes.map((_, node) => messageCost(spec, seed, this.nameOn(node)));
+    this.byNode = spec.nodes.map(() => new Map());
+  }
+
+  nameOn(node: number): string {
+    return `${this.spec.name}@${this.cluster.topology.nodes[this.spec.nodes[node]].name}`;
+  }
+
+  processOf(replica: ReplicaId): ProcessId | undefined {
+    return this.processes[replica];
+  }
+
+  replicaOf(process: ProcessId): ReplicaId | undefined {
+    return this.replicas[process];
+  }
+
+  nodeOf(replica: ReplicaId): number | undefined {
+    return this.nodes.get(replica);
+  }
+
+  agentOf(node: number): ProcessId {
+    return this.agents[node];
+  }
+
+  drivers(): readonly ProcessId[] {
+    return this.driverProcesses;
+  }
+
+  /** The current incarnation of a replica; undefined while it does not run. */
+  running({ id, node }: ReplicaPlace): GroupReplica | undefined {
+    return this.byNode[node].get(id)?.running;
+  }
+
+  runningOn(node: number): GroupReplica[] {
+    const found: GroupReplica[] = [];
+    for (const { running } of this.byNode[node].values()) if (running !== undefined) found.push(running);
+    return found;
+  }
+
+  /** The bytes of the largest replica that runs. */
+  largestReplica(): number {
+    return this.spec.nodes
+      .flatMap((_, node) => this.runningOn(node))
+      .reduce((most, replica) => Math.max(most, replica.bytes()), 0);
+  }
+
+  erasedOn(node: number): ReplicaId[] {
+    return [...this.byNode[node].values()].filter(({ isErased }) => isErased).map(({ place }) => place.id);
+  }
+
+  /** The node's disk has been replaced by an empty one. */
+  eraseOn(node: number): void {
+    for (const hosted of this.byNode[node].values()) hosted.isErased = true;
+  }
+
+  create(place: ReplicaPlace, origin: GroupOrigin): void {
+    const { cluster, spec } = this;
+    if (this.nodes.has(place.id)) return;
+    const hosted: HostedReplica = { place, origin, running: undefined, isErased: false };
+    this.nodes.set(place.id, place.node);
+    this.byNode[place.node].set(place.id, hosted);
+    const process = cluster.addProcess({
+      name: `${this.nameOn(place.node)}/${origin.range}.${place.id}`,
+      ...{ service: spec.name, node: spec.nodes[place.node], transport: spec.transport },
+      ...{ cost: this.costs[place.node], queueLimit: spec.queueLimit, refuse: refuseRequest },
+      create: (environment) => this.incarnate(hosted, environment),
+      ended() {
+        hosted.running = undefined;
+      },
+    });
+    // Arrays with holes would become dictionaries.
+    while (this.processes.length <= place.id) this.processes.push(undefined);
+    while (this.replicas.length <= process) this.replicas.push(undefined);
+    this.processes[place.id] = process;
+    this.replicas[process] = place.id;
+    if (origin.range === DRIVER_GROUP) this.driverProcesses = [...this.driverProcesses, process];
+  }
+
+  private incarnate(hosted: HostedReplica, environment: Environment): Process {
+    if (hosted.isErased) return INERT;
+    hosted.running = this.createReplica(environment, hosted.place, hosted.origin);
+    return hosted.running;
+  }
+
+  destroy({ id, node }: ReplicaPlace): void {
+    const process = this.processes[id];
+    if (!this.byNode[node].delete(id) || process === undefined) return;
+    this.driverProcesses = this.driverProcesses.filter((other) => other !== process);
+    this.cluster.removeProcess(process);
+  }
+
+  destroyOn(node: number): void {
+    for (const { place } of [...this.byNode[node].values()]) this.destroy(place);
+  }
+}

@@ -1,0 +1,35 @@
+/** What the processes of a sharded store get from the simulation, in addition to their `Environment`. */
+import type { ConsensusProtocol } from '../../algorithms/consensus/consensus.ts';
+import type { ProcessId } from '../../algorithms/environment.ts';
+import type { Range } from '../../core/parameters.ts';
+import type { Micros } from '../../core/time.ts';
+import type { RangeObservation } from '../../kernel/observation.ts';
+import type { ReplicaSpread } from './failure-domains.ts';
+import type { RangeId, ReplicaId } from './range-messages.ts';
+import type { ShardedStoreSpec } from './sharded-spec.ts';
+
+/** Resolves addresses, as DNS would. It says nothing about who runs, leads or owns a key. */
+export interface AddressBook {
+  /** Undefined until the replica has been created. */
+  processOf(replica: ReplicaId): ProcessId | undefined;
+  /** Undefined for a process that is no replica. */
+  replicaOf(process: ProcessId): ReplicaId | undefined;
+  nodeOf(replica: ReplicaId): number | undefined;
+  agentOf(node: number): ProcessId;
+  /** The replicas of the placement driver. */
+  drivers(): readonly ProcessId[];
+}
+
+export interface StoreWorld {
+  readonly spec: ShardedStoreSpec;
+  readonly protocol: ConsensusProtocol;
+  readonly spread: ReplicaSpread;
+  readonly addresses: AddressBook;
+  /** Those of the consensus protocol. Retries of the store's own messages follow them. */
+  readonly timing: { readonly heartbeat: Micros; readonly election: Range };
+  positionOf(key: string): number;
+  /** For observers: a replica has answered a client. */
+  served(range: RangeId, node: number): void;
+  /** For observers: a replica has applied a change of its span, or has restored a snapshot. */
+  spanChanged(node: number, change: Omit<RangeObservation, 'kind' | 'time' | 'service' | 'node'>): void;
+}

@@ -1,0 +1,32 @@
+/** What the sharded stores of a simulation have left undone, for the liveness check. */
+import { type Micros, SECOND, toSeconds } from '../core/time.ts';
+import { groupsOf } from '../services/service.ts';
+import { shardedStoreKind } from '../services/sharded-store/kind.ts';
+import type { ShardedStore } from '../services/sharded-store/sharded-store.ts';
+import type { Simulation } from './build-simulation.ts';
+
+export const shardedStoresOf = ({ services }: Simulation): ShardedStore[] =>
+  groupsOf(shardedStoreKind, services.values());
+
+/** A line for each call and each operation that has made no progress for `quiet`. An operation also gets the time to copy a range. */
+export function rangeLivenessProblems(simulation: Simulation, quiet: Micros): string[] {
+  const since = simulation.kernel.now - quiet;
+  return shardedStoresOf(simulation).flatMap(({ spec, catalog, changedAt, adminDue, processes }) => {
+    const calls = simulation.clients
+      .flatMap((client) => client.waiting())
+      .filter(({ service, invokedAt }) => service === spec.name && invokedAt <= since)
+      .map(
+        ({ f, client, invokedAt }) =>
+          `${spec.name} has not answered the ${f} that ${client} began at ${toSeconds(invokedAt)} s`,
+      );
+    const largest = processes.largestReplica();
+    if (changedAt > since - (largest / spec.driver.copyRate) * SECOND) return calls;
+    const steps = [...catalog.operations.values()].map(
+      ({ reason, steps: [{ type, range }] }) =>
+        `${spec.name} is stuck in the ${type} step of range ${range} (${reason})`,
+    );
+    // An operation may wait for a drain that has no node to move to.
+    const isLeftOut = catalog.taken.size < adminDue && !catalog.nodes.includes('draining');
+    return [...calls, ...steps, ...(isLeftOut ? [`${spec.name} has not begun all its admin operations`] : [])];
+  });
+}
