@@ -14,7 +14,14 @@ export interface Attribution {
 export const NO_SOURCE: Pick<Attribution, 'source' | 'sourceKind'> = { source: 'no fault', sourceKind: 'none' };
 
 /** The kinds of sources that are not injected faults. A bad version of a pool has the same kind as the fault `bad-release`. */
-export const OTHER_SOURCE_KINDS = ['release', 'bad-release', 'maintenance', 'reconfiguration', 'none'] as const;
+export const OTHER_SOURCE_KINDS = [
+  'release',
+  'bad-release',
+  'maintenance',
+  'reconfiguration',
+  'repair',
+  'none',
+] as const;
 
 export const attributionKey = ({ service, cause, source, sourceKind }: Attribution): string =>
   `${service}\n${cause}\n${source}\n${sourceKind}`;

@@ -1,4 +1,4 @@
-/** The fault sources of a run: injected faults, releases, maintenance and reconfigurations, each with where and when it acted. */
+/** The fault sources of a run: injected faults, releases, maintenance, reconfigurations and repairs, each with where and when it acted. */
 
 import { firstIndex } from '../../core/first-index.ts';
 import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
@@ -35,6 +35,8 @@ export interface SourceQuery {
   readonly until: Micros;
   /** Also finds sources that ended shortly before `since`: for as long after their end as they had lasted, within limits. */
   readonly aftermath?: boolean;
+  /** Finds repair actions, and nothing else. They are the last resort: the fault that is being repaired goes first. */
+  readonly repairs?: boolean;
   readonly accepts?: (source: ActingSource) => boolean;
 }
 
@@ -48,6 +50,7 @@ export type FindSource = ((query: SourceQuery) => ActingSource | undefined) & {
 const AFTERMATH_MIN: Micros = 10 * SECOND;
 const AFTERMATH_MAX: Micros = MINUTE;
 
+const REPAIR = 'repair';
 const NOWHERE: ReadonlySet<NodeId> = new Set();
 const ENDS_OF_CHANGES: ReadonlySet<string> = new Set(['done', 'rolled-back', 'superseded', 'given-up']);
 
@@ -110,6 +113,12 @@ export function watchFaultSources(trace: Trace, degradationOf: DegradationOf): F
     const source = { kind: 'maintenance', description: `maintenance ${name}` };
     change(`maintenance ${node} ${name}`, time, step, source, { nodes: new Set([node]) });
   });
+  trace.subscribe('repair', ({ time, rule, action, nodes, change: step }) => {
+    if (action === undefined) return;
+    const source = { kind: REPAIR, description: `${action} by the repair rule ${rule}` };
+    for (const node of nodes)
+      change(`repair ${node} ${rule}`, time, step, source, { nodes: new Set([node]), isPlanned: false });
+  });
   trace.subscribe('reconfiguration', ({ time, service, order, change: step }) => {
     const source = { kind: 'reconfiguration', description: `reconfiguration ${order} of ${service.split('/')[0]}` };
     change(`reconfiguration ${order} ${service}`, time, step, source, { service });
@@ -118,6 +127,7 @@ export function watchFaultSources(trace: Trace, degradationOf: DegradationOf): F
   const find: FindSource = (query) => {
     let best: ActingSource | undefined;
     const consider = (source: ActingSource): void => {
+      if ((source.kind === REPAIR) !== (query.repairs === true)) return;
       if (!actsWithin(source, query) || query.accepts?.(source) === false || !touches(source, query)) return;
       const lead = best === undefined ? 1 : Number(source.end >= query.since) - Number(best.end >= query.since);
       if (lead > 0 || (lead === 0 && source.start >= (best as ActingSource).start)) best = source;

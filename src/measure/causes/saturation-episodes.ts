@@ -3,8 +3,8 @@
  * failures by the saturation of one service. What began the episode explains the failures that have no explanation of their own.
  */
 import { type Micros, SECOND } from '../../core/time.ts';
-import type { Blame } from './attribute-failure.ts';
 import type { FaultSource } from './fault-sources.ts';
+import type { Blame } from './inquiry.ts';
 
 /** An episode ends after this long without a failure. */
 const QUIET: Micros = 15 * SECOND;

@@ -10,8 +10,9 @@ import type { Stretch } from '../availability/by-time.ts';
 import { isMeasured, type Period, UNANSWERED } from '../measured-requests.ts';
 import { countsProbes, type ObservedClient } from '../observed-client.ts';
 import type { RunResult } from '../result.ts';
-import type { Blame, FailureAttribution } from './attribute-failure.ts';
+import type { FailureAttribution } from './attribute-failure.ts';
 import { type Attribution, attributionKey, type LostRequestCount, NO_SOURCE } from './attribution.ts';
+import type { Blame } from './inquiry.ts';
 
 /** Failed probes that have the same blame. */
 export interface BlamedStretch extends Stretch, Blame {}

@@ -3,8 +3,8 @@ import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { forEachCondition, type HealthContext, type HealthLog } from '../incidents/health.ts';
 import type { Period } from '../measured-requests.ts';
-import type { WatchedPart } from './attribute-failure.ts';
 import type { RunService } from './attribution.ts';
+import type { WatchedPart } from './inquiry.ts';
 
 /** Integrals since the boot, in slot-microseconds, of the occupied slots and of all slots. */
 export interface SlotUse {

@@ -12,7 +12,7 @@ import { ANSWERED, type Caller, INVOKED } from '../../kernel/observation-columns
 import type { Trace } from '../../kernel/trace.ts';
 import { outagesOfPlace, type Stretch, totalWeight, weightOf } from '../availability/by-time.ts';
 import type { ProbePlace } from '../availability/probe-log.ts';
-import type { Blame } from '../causes/attribute-failure.ts';
+import type { Blame } from '../causes/inquiry.ts';
 import type { CauseWatch } from '../causes/watch-causes.ts';
 import { isMeasured, observeUntil, type Period } from '../measured-requests.ts';
 import { countsProbes, type ObservedClient } from '../observed-client.ts';

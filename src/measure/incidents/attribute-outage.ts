@@ -17,7 +17,7 @@ import { firstIndex } from '../../core/first-index.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Stretch } from '../availability/by-time.ts';
-import type { Blame } from '../causes/attribute-failure.ts';
+import type { Blame } from '../causes/inquiry.ts';
 import type { BlamedStretch } from '../causes/watch-causes.ts';
 import type { RepairPhases } from '../result.ts';
 import type { Cause } from './causes.ts';

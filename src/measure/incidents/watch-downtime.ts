@@ -1,9 +1,10 @@
 /** Watches probes, faults and the health of the services, and attributes downtime and lost requests. */
 import type { Micros } from '../../core/time.ts';
 import { type ProbePlace, watchProbes } from '../availability/probe-log.ts';
-import { FailureAttribution, sourceOfCause, type WatchedPart } from '../causes/attribute-failure.ts';
+import { FailureAttribution } from '../causes/attribute-failure.ts';
 import type { RunSystem } from '../causes/attribution.ts';
 import { watchFaultSources } from '../causes/fault-sources.ts';
+import { sourceOfCause, type WatchedPart } from '../causes/inquiry.ts';
 import { type CauseWatch, watchCauses } from '../causes/watch-causes.ts';
 import { watchSystem } from '../causes/watch-system.ts';
 import { failoversOf } from '../failover.ts';

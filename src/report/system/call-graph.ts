@@ -17,13 +17,13 @@ export interface GraphEdge {
   readonly isOptional: boolean;
 }
 
-export interface CallGraph {
+export interface TieredGraph {
   /** By tier. Within a tier, services that nothing calls come last. */
   readonly nodes: readonly GraphNode[];
   readonly edges: readonly GraphEdge[];
 }
 
-export function callGraph({ clients, services }: SystemSummary): CallGraph {
+export function callGraph({ clients, services }: SystemSummary): TieredGraph {
   const entries = Object.entries(services);
   const tiers = new Map(entries.map(([name]) => [name, 1]));
   // Calls form no cycle, so the longest chain has fewer steps than there are services.

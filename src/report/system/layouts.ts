@@ -1,5 +1,5 @@
 /** Two layouts of a call graph, in pixels: tiers side by side for wide screens, and one column for narrow ones. */
-import type { CallGraph, GraphEdge, GraphNode } from './call-graph.ts';
+import type { GraphEdge, GraphNode, TieredGraph } from './call-graph.ts';
 
 export interface PlacedNode {
   readonly node: GraphNode;
@@ -39,7 +39,7 @@ const heightOf = (cells: readonly Cell[]): number => cells.reduce((sum, { height
 const middleOf = ({ y, height }: Cell): number => y + height / 2;
 
 /** The cells of each tier. Each is ordered by the mean position of its callers in the tier before, so that few arrows cross. */
-function arrangeTiers({ nodes, edges }: CallGraph): Cell[][] {
+function arrangeTiers({ nodes, edges }: TieredGraph): Cell[][] {
   const tiers: Cell[][] = [];
   for (let tier = 0; tier <= (nodes.at(-1)?.tier ?? 0); tier++) {
     const passing = new Set(edges.filter(({ from, to }) => from.tier < tier && to.tier > tier).map(({ from }) => from));
@@ -60,7 +60,7 @@ function arrangeTiers({ nodes, edges }: CallGraph): Cell[][] {
   return tiers;
 }
 
-export function layOutInTiers(graph: CallGraph): GraphLayout {
+export function layOutInTiers(graph: TieredGraph): GraphLayout {
   const tiers = arrangeTiers(graph);
   const height = Math.max(...tiers.map(heightOf));
   const first = tiers[0].length === 0 ? 0 : CLIENT.width + GAP.x;
@@ -92,7 +92,7 @@ export function layOutInTiers(graph: CallGraph): GraphLayout {
 }
 
 /** The calls of one caller share a lane at the left, as branches do in a graph of commits. */
-export function layOutInList({ nodes, edges }: CallGraph): GraphLayout {
+export function layOutInList({ nodes, edges }: TieredGraph): GraphLayout {
   /** By lane: the row of the last target of the caller that has it. */
   const takenUntil: number[] = [];
   const lanes = new Map<GraphNode, number>();

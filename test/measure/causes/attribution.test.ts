@@ -121,6 +121,27 @@ clients: {users: {target: web, arrivals: {constant: 10/s}, timeout: 1s, retry: n
   expect(services.web.availability).toBe(1);
 });
 
+it('keeps service, cause and source through fast-forwarded time', () => {
+  const { lostRequests, downtime, summary } = run(`
+duration: 2d
+fastForward: always
+topology: {nodes: 4}
+controlPlane: off
+services:
+  edge: {kind: pool, nodes: n1, serviceTime: 1ms, concurrency: 30, calls: [{target: web, timeout: 100ms}]}
+  web: {kind: pool, nodes: n2..n4, serviceTime: {constant: 10ms}, balancer: random}
+clients:
+  users: {target: edge, arrivals: {poisson: 5/s}, retry: none}
+  probes: {kind: probe, target: edge, every: 10s, retry: none}
+faults: [{crash: n2, at: 2h, for: 12h}, {crash: n3, at: 1d, for: 6h}]`);
+  expect(lookUpMetric(summary, 'extrapolatedSeconds')).toBeGreaterThan(36 * 3600);
+  for (const table of [lostRequests, downtime]) {
+    expect(labels(table)).toEqual(['web: replica down (crash of n2)', 'web: replica down (crash of n3)']);
+    expect(table.rows[0].share).toBeCloseTo(2 / 3, 1);
+  }
+  expect(lostRequests.total).toBe(lookUpMetric(summary, 'errors'));
+});
+
 it('has metrics by service, cause and kind of source, which are 0 for what never happened', () => {
   const expectations = 'expect: [downtime.service.db.seconds < 1min, lostRequests.source.partition.count == 0]';
   const { result, summary, downtime, lostRequests } = run(
