@@ -6,6 +6,7 @@
 import type { CommandModule } from 'yargs';
 
 const COMMANDS = {
+  init: async () => (await import('./commands/init.ts')).initCommand,
   run: async () => (await import('./commands/run.ts')).runCommand,
   compare: async () => (await import('./commands/compare.ts')).compareCommand,
   hunt: async () => (await import('./commands/hunt.ts')).huntCommand,

@@ -173,14 +173,25 @@ export const offered = (
 ): ReadonlyMap<string, number> => {
   const amounts = new Map<string, number>();
   const byName = new Map(services.map((service) => [service.name, service]));
-  const add = (name: string, amount: number, above: readonly string[]) => {
-    amounts.set(name, (amounts.get(name) ?? 0) + amount);
+  const callsOf = (name: string) => {
     const service = byName.get(name);
-    if (service === undefined || above.includes(name)) return;
-    for (const { target, share } of dependenciesOf(service)) add(target, amount * share, [...above, name]);
+    return service === undefined ? [] : dependenciesOf(service);
   };
-  const direct = new Map<string, number>();
-  for (const client of clients) direct.set(client.target, (direct.get(client.target) ?? 0) + of(client));
-  for (const [name, amount] of direct) add(name, amount, []);
+  // Callers come before their targets, so each call is followed once. A dense graph has exponentially many paths.
+  const targetsFirst: string[] = [];
+  const visit = (name: string): void => {
+    if (amounts.has(name)) return;
+    amounts.set(name, 0);
+    for (const { target } of callsOf(name)) visit(target);
+    targetsFirst.push(name);
+  };
+  const add = (name: string, amount: number) => amounts.set(name, (amounts.get(name) ?? 0) + amount);
+  for (const client of clients) {
+    visit(client.target);
+    add(client.target, of(client));
+  }
+  for (const name of targetsFirst.reverse()) {
+    for (const { target, share } of callsOf(name)) add(target, (amounts.get(name) ?? 0) * share);
+  }
   return amounts;
 };

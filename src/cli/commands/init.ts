@@ -1,0 +1,132 @@
+/** `fivenines init [TEMPLATE] [FILE]` and `fivenines init --from PATH [FILE]`: writes a first scenario. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import type { CommandModule } from 'yargs';
+import { nearestName } from '../../core/nearest-name.ts';
+import { ImportError } from '../../importing/import-error.ts';
+import { importScenario } from '../../importing/import-scenario.ts';
+import { commandText } from '../../node/command-text.ts';
+import { STANDARD_INPUT } from '../../node/input.ts';
+import { readManifests } from '../../node/read-manifests.ts';
+import { packagePlace } from '../command-line.ts';
+import { explainFailure, UsageError } from '../exit.ts';
+import { last } from '../options.ts';
+
+/** The files of `scenarios/templates/`. */
+const TEMPLATES = new Map([
+  ['web-service', 'one pool of servers in three zones, released every week'],
+  ['three-tiers', 'a load balancer, autoscaled web servers and a replicated database'],
+  ['consensus-store', 'a Raft store such as etcd'],
+  ['batch-cluster', 'a batch cluster with short and long jobs'],
+]);
+const DEFAULT_TEMPLATE = 'web-service';
+const DEFAULT_FILE = 'scenario.yaml';
+const IGNORED_SHOWN = 10;
+
+interface InitArguments {
+  template?: string;
+  file?: string;
+  from?: string | string[];
+}
+
+interface Written {
+  readonly text: string;
+  /** What to tell the user about it. */
+  readonly summary: string;
+}
+
+/** By its name, or by one word of it. */
+const templateCalled = (word: string): string | undefined =>
+  [...TEMPLATES.keys()].find((name) => name === word || name.split('-').includes(word));
+
+const templateList = (): string => [...TEMPLATES].map(([name, what]) => `  ${name.padEnd(17)}${what}`).join('\n');
+
+export const initCommand: CommandModule<object, InitArguments> = {
+  command: 'init [template] [file]',
+  describe: 'Write a first scenario from a template, or draft one from Kubernetes or Compose files',
+  builder: (yargs) =>
+    yargs
+      .positional('template', { type: 'string', describe: `${[...TEMPLATES.keys()].join(', ')} [${DEFAULT_TEMPLATE}]` })
+      .positional('file', { type: 'string', describe: `The new file, or - for standard output [${DEFAULT_FILE}]` })
+      .option('from', {
+        type: 'string',
+        nargs: 1,
+        describe:
+          'Instead of a template: Kubernetes manifests or a Compose file (a file, a folder, or - for standard input)',
+      })
+      .example('$0 init three-tiers shop.yaml', 'start from a template')
+      .example('$0 init --from k8s/ shop.yaml', 'draft from manifests')
+      .example('helm template chart | $0 init --from -', 'draft from a Helm chart')
+      .epilogue(`Templates:\n${templateList()}`) as never,
+  handler(args) {
+    const from = last(args.from);
+    if (from === '') throw new UsageError('--from takes a file, a folder, or - for standard input');
+    if (Array.isArray(args.from)) throw new UsageError('--from takes one path: name a folder to import several files');
+    const { template, file } = namesOf(args);
+    const { text, summary } = from === undefined ? fromTemplate(template) : fromManifests(from);
+    if (file === STANDARD_INPUT) return void process.stdout.write(text);
+    writeNewFile(file, text);
+    const named = file.startsWith('-') ? `./${file}` : file;
+    const next = (command: string, what: string) => `  # ${what}\n  ${commandText([command, named])}\n`;
+    process.stdout.write(
+      `Wrote ${file} ${summary}\n\nEdit it, and then:\n\n${next('run', 'how available is it, and why not more?')}` +
+        `${next('compare', 'which change buys the most?')}`,
+    );
+  },
+};
+
+/** A lone argument is the file if it looks like one, or if there is no template to name. */
+function namesOf({ template, file, from }: InitArguments): { template: string | undefined; file: string } {
+  if (from !== undefined && (file !== undefined || templateCalled(template ?? '') !== undefined)) {
+    throw new UsageError('--from takes the place of a template and takes one path: fivenines init --from PATH [FILE]');
+  }
+  if (template === '' || file === '') throw new UsageError('the name of a template or file is empty');
+  const isFile =
+    file === undefined && (from !== undefined || template === STANDARD_INPUT || /[./\\]/.test(template ?? ''));
+  return isFile ? { template: undefined, file: template ?? DEFAULT_FILE } : { template, file: file ?? DEFAULT_FILE };
+}
+
+function fromTemplate(wanted: string | undefined): Written {
+  const name = templateCalled(wanted ?? DEFAULT_TEMPLATE);
+  if (name === undefined) {
+    const nearest = nearestName(wanted ?? '', [...TEMPLATES.keys()]);
+    const hint = nearest === undefined ? '' : ` Did you mean ${nearest}?`;
+    throw new UsageError(`there is no template "${wanted}".${hint} The templates are:\n${templateList()}`);
+  }
+  const others =
+    wanted === undefined ? ` To start from another one, run fivenines init TEMPLATE FILE:\n\n${templateList()}` : '';
+  const text = readFileSync(packagePlace(`scenarios/templates/${name}.yaml`), 'utf8');
+  return { text, summary: `from the template ${name}.${others}` };
+}
+
+function fromManifests(path: string): Written {
+  try {
+    const { text, services, unreached, assumptions, ignored } = importScenario(readManifests(path));
+    const more = ignored.length - IGNORED_SHOWN;
+    const lines = [
+      ...ignored.slice(0, IGNORED_SHOWN),
+      ...(more > 0 ? [`and ${more} more, listed at the end of the file`] : []),
+    ];
+    const summary =
+      `with ${services.length === 1 ? 'the service' : `${services.length} services:`} ${services.join(', ')}.\n` +
+      `${assumptions} lines are marked "assumed". The result depends on them, above all on the calls and the fault rates.` +
+      (unreached.length === 0
+        ? ''
+        : `\nNo request reaches ${unreached.join(', ')}: add the missing calls, or their failures will not count.`) +
+      (lines.length === 0 ? '' : `\n\nIgnored:\n${lines.map((line) => `  ${line}`).join('\n')}`);
+    return { text, summary };
+  } catch (error) {
+    throw error instanceof ImportError ? new UsageError(error.message) : error;
+  }
+}
+
+function writeNewFile(file: string, text: string): void {
+  try {
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, text, { flag: 'wx' });
+  } catch (error) {
+    const { code, syscall } = error as NodeJS.ErrnoException;
+    if (code !== 'EEXIST' || syscall !== 'open') throw explainFailure(error, file);
+    throw new UsageError(`${file} exists, and init never overwrites a file: name a new one as the last argument`);
+  }
+}

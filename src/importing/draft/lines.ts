@@ -1,0 +1,21 @@
+/** Lines of a draft. A value is either read from the input or marked as assumed. */
+
+export const ASSUMED = '# assumed';
+
+export const assumed = (line: string, why?: string): string =>
+  `${line}  ${ASSUMED}${why === undefined ? '' : `: ${why}`}`;
+
+/** `source` names the field of the input. */
+export const from = (line: string, source: string): string => `${line}  # ${source}`;
+
+export const indent = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
+
+/** Nothing if there are no lines. */
+export const section = (key: string, lines: readonly string[]): string[] =>
+  lines.length === 0 ? [] : [`${key}:`, ...indent(lines)];
+
+/** `key: value` for each value that is defined. */
+export const pairs = (values: Readonly<Record<string, string | number | undefined>>): string[] =>
+  Object.entries(values).flatMap(([key, value]) => (value === undefined ? [] : [`${key}: ${value}`]));
+
+export const inBraces = (values: Parameters<typeof pairs>[0]): string => `{${pairs(values).join(', ')}}`;

@@ -1,0 +1,68 @@
+/** What happens to the services of a draft: faults, node drains, and restarts by liveness probes. */
+import type { Check, ImportedSystem } from '../system.ts';
+import { type DraftService, isStore, titleOf } from './call-graph.ts';
+import { assumed, from, inBraces, section } from './lines.ts';
+import { rotationCheck } from './service-lines.ts';
+
+const RESTART_SECONDS = 5;
+
+export function faultLines({ platform }: ImportedSystem): string[] {
+  const hang = assumed('- {name: hang, pause: each node, mtbf: {exponential: 90d}, repair: 15min}', 'a process hangs');
+  if (platform === 'compose') {
+    return section('faults', [
+      assumed(
+        '- {name: crash, crash: each node, mtbf: {exponential: 30d}, repair: 30s}',
+        'a container crashes and restarts',
+      ),
+      hang,
+      assumed('- {name: host, outage: zone a, mtbf: {exponential: 90d}, repair: 30min}', 'the one host fails'),
+    ]);
+  }
+  return section('faults', [
+    assumed(
+      '- {name: machine, isolate: each node, mtbf: {exponential: 60d}, repair: 20min}',
+      'a machine becomes unreachable',
+    ),
+    hang,
+    assumed('- {name: zone, outage: each zone, mtbf: {exponential: 1y}, repair: 1h}', 'a zone fails'),
+  ]);
+}
+
+/** A node upgrade drains one machine at a time, or as many as a disruption budget allows. */
+export function maintenanceLines(
+  { platform }: ImportedSystem,
+  services: readonly DraftService[],
+  ignored: string[],
+): string[] {
+  if (platform !== 'kubernetes') return [];
+  const lines = services.flatMap(({ name, workload }) => {
+    const { disruptionBudget: budget } = workload;
+    if (budget === 0)
+      ignored.push(
+        `the disruption budget of ${titleOf(workload)}: it allows no eviction, so it would block every drain`,
+      );
+    const drain = `drain-${name}: ${inBraces({ nodes: `nodes of ${name}`, every: '4w', takes: '2min', unavailable: budget || 1 })}`;
+    return [assumed(drain, budget ? 'the times; unavailable is from its PodDisruptionBudget' : undefined)];
+  });
+  return section('maintenance', lines);
+}
+
+export function repairLines(services: readonly DraftService[]): string[] {
+  const detection = (check: Check | undefined): number =>
+    check === undefined ? 0 : check.everySeconds * check.failures;
+  const lines = services.flatMap((service) => {
+    const { name, workload } = service;
+    if (workload.liveness === undefined || isStore(service)) return [];
+    const takes = Math.ceil(
+      Math.max(0, detection(workload.liveness) - detection(rotationCheck(service))) + RESTART_SECONDS,
+    );
+    const rule = inBraces({ when: 'unhealthy', service: name, do: `{restart: {takes: ${Math.min(takes, 1e6)}s}}` });
+    return [
+      assumed(`liveness-${name}: ${rule}`, `${RESTART_SECONDS}s to restart, after its liveness check has failed`),
+    ];
+  });
+  return section('repair', lines);
+}
+
+export const controlPlaneLines = ({ platform }: ImportedSystem): string[] =>
+  platform === 'compose' ? [] : [from(`controlPlane: ${platform}`, 'with its default delays')];

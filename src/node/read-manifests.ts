@@ -1,0 +1,78 @@
+/** Reads the input of `init --from`: a file, standard input, or the manifests in a folder and its subfolders. */
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { IMPORT_LIMITS, ImportError, printable } from '../importing/import-error.ts';
+import type { ImportInput } from '../importing/import-scenario.ts';
+import { type InputFile, unrenderedTemplate } from '../importing/read-documents.ts';
+import { foreignFormatOf } from '../scenario/foreign-format.ts';
+import { decodeText, explain, NOT_TEXT, readAtMost, STANDARD_INPUT } from './input.ts';
+
+/** In the order in which Compose prefers them. */
+const COMPOSE_NAMES = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
+const OVERRIDE_NAMES = COMPOSE_NAMES.map((name) => name.replace('.', '.override.'));
+const SMALLER = 'name a smaller file or folder';
+
+/** Sorted. Hidden entries, node_modules and links to folders are left out. */
+function findFiles(folder: string, found: string[] = []): string[] {
+  if (existsSync(join(folder, 'Chart.yaml')) && existsSync(join(folder, 'templates'))) throw unrenderedTemplate(folder);
+  for (const entry of readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))) {
+    const path = join(folder, entry.name);
+    if (entry.name.startsWith('.') || entry.name === 'node_modules') continue;
+    if (entry.isDirectory()) findFiles(path, found);
+    else if (/\.(ya?ml|json)$/i.test(entry.name) && statSync(path, { throwIfNoEntry: false })?.isFile())
+      found.push(path);
+    if (found.length > IMPORT_LIMITS.files) {
+      throw new ImportError(`there are more than ${IMPORT_LIMITS.files} YAML and JSON files: ${SMALLER}`);
+    }
+  }
+  return found;
+}
+
+function readFiles(names: readonly string[]): InputFile[] {
+  let left: number = IMPORT_LIMITS.bytes;
+  return names.map((name) => {
+    const bytes = readAtMost(name, left);
+    if (bytes === undefined)
+      throw new ImportError(`the input is larger than ${IMPORT_LIMITS.bytes / 2 ** 20} MiB: ${SMALLER}`);
+    left -= bytes.length;
+    const text = decodeText(bytes);
+    if (text === undefined) throw new ImportError(`${printable(name, 200)} ${NOT_TEXT}`);
+    return { name, text };
+  });
+}
+
+/** A folder with a Compose file is read as `docker compose` reads it: that file and its override. */
+function readFolder(folder: string): Omit<ImportInput, 'source'> {
+  const own = (names: readonly string[]) =>
+    names
+      .map((name) => join(folder, name))
+      .filter(existsSync)
+      .slice(0, 1);
+  const compose = own(COMPOSE_NAMES);
+  if (compose.length > 0) {
+    const names = [...compose, ...own(OVERRIDE_NAMES)];
+    const others = readdirSync(folder)
+      .filter((name) => /\.ya?ml$/.test(name))
+      .map((name) => join(folder, name));
+    return { files: readFiles(names), skipped: others.filter((name) => !names.includes(name)).sort() };
+  }
+  const all = readFiles(findFiles(folder));
+  const files = all.filter(({ text }) => foreignFormatOf(text) !== undefined);
+  const composeFiles = files.filter(({ text }) => foreignFormatOf(text) === 'compose');
+  if (composeFiles.length > 1) {
+    const names = composeFiles.slice(0, 3).map(({ name }) => printable(join(basename(dirname(name)), basename(name))));
+    throw new ImportError(`the folder has several Compose files (${names.join(', ')}): name one of them`);
+  }
+  return { files, skipped: all.filter((file) => !files.includes(file)).map(({ name }) => name) };
+}
+
+/** Throws an ImportError. */
+export function readManifests(source: string): ImportInput {
+  try {
+    const isFolder = source !== STANDARD_INPUT && statSync(source).isDirectory();
+    return { source, ...(isFolder ? readFolder(source) : { files: readFiles([source]), skipped: [] }) };
+  } catch (error) {
+    const { syscall, path = source } = error as NodeJS.ErrnoException;
+    throw syscall === undefined ? error : new ImportError(`${printable(path, 200)}: ${explain(error)}`);
+  }
+}
