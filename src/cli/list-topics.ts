@@ -237,7 +237,7 @@ export function metricEntries(): ListEntry[] {
       })),
     ['<alert>'],
     ['<action>'],
-    [],
+    ['<change>'],
     undefined,
     true,
   ).keys();
