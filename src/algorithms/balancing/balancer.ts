@@ -78,6 +78,8 @@ export interface BalancingAlgorithm {
   readonly panicThreshold?: number;
   /** It chooses a backend by the key of the request, so a failed backend takes a part of the key space down. */
   readonly hashesKey?: boolean;
+  /** It binds sessions to backends, so the load of a backend depends on earlier failures and changes. */
+  readonly keepsSessions?: boolean;
   /** Whether the algorithm ignores weights with these options. Absent: it uses them. */
   ignoresWeights?(options: ParameterValues): boolean;
   /** `options`: validated, defaults filled in. */

@@ -18,6 +18,7 @@ export const stickySessions = (inner: ReadonlyMap<string, BalancingAlgorithm>): 
   summary: 'sends each session to the backend that served it before',
   source: 'NGINX Plus sticky learn, HAProxy stick-table',
   complexity: 'pick O(1) for a known session, else that of the wrapped algorithm; update O(n + sessions)',
+  keepsSessions: true,
   options: {
     over: {
       get type() {

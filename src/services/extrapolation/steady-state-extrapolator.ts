@@ -8,7 +8,13 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { SkippedWrites, SteadyState } from '../steady-state.ts';
-import { type Extrapolator, type ExtrapolatorContext, NO_PRESSURE, type Pressure } from './extrapolator.ts';
+import {
+  type Extrapolation,
+  type Extrapolator,
+  type ExtrapolatorContext,
+  NO_PRESSURE,
+  type Pressure,
+} from './extrapolator.ts';
 import { fastForwardMessages } from './messages.ts';
 import type { Tally } from './tally.ts';
 
@@ -78,24 +84,42 @@ export function steadyStateExtrapolator(
     },
     endWindow: () => ({ counts: read().map((count, i) => Math.max(0, count - before[i])), histograms: [] }),
     pressure: (tally, seconds) => pressureOf(tally, seconds, nodes, at, cluster),
-    extrapolate: ({ rates }) => ({
-      advance(load) {
-        nodes.forEach((node, index) => {
-          if (ownsCpu(node)) cluster.addUse(node, rates[at(index) + BUSY] * load, rates[at(index) + QUEUED] * load);
+    extrapolate: ({ rates }) => extrapolationOf(service, { cluster, kernel, trace }, ownsCpu, rates, at),
+  };
+}
+
+function extrapolationOf(
+  { name, nodes, steadyState, writes, servesAs = [name] }: SteadyService,
+  { cluster, kernel, trace }: SteadyWorld,
+  ownsCpu: ExtrapolatorContext['ownsCpu'],
+  rates: Float64Array,
+  at: (index: number) => number,
+): Extrapolation {
+  // The estimate includes keep-alives. While timers run, those use CPU time by themselves, which must not be added again.
+  const expectedBusy = nodes.map((node) => cluster.busyTime(node));
+  return {
+    advance(load) {
+      nodes.forEach((node, index) => {
+        if (!ownsCpu(node)) return;
+        expectedBusy[index] += rates[at(index) + BUSY] * load;
+        cluster.addUse(
+          node,
+          Math.max(0, expectedBusy[index] - cluster.busyTime(node)),
+          rates[at(index) + QUEUED] * load,
+        );
+      });
+    },
+    finish(_from, load) {
+      if (writes !== undefined && steadyState.converged?.() !== undefined) {
+        steadyState.skipWrites?.({ ...writes.like, count: rates[WRITES] * load });
+      }
+      nodes.forEach((node, index) => {
+        servesAs.forEach((service, part) => {
+          const extrapolated = rates[at(index) + SERVED + part] * load;
+          if (extrapolated > 0) trace.publish({ kind: 'served', time: kernel.now, service, node, extrapolated });
         });
-      },
-      finish(_from, load) {
-        if (writes !== undefined && steadyState.converged?.() !== undefined) {
-          steadyState.skipWrites?.({ ...writes.like, count: rates[WRITES] * load });
-        }
-        nodes.forEach((node, index) => {
-          servesAs.forEach((as, part) => {
-            const extrapolated = rates[at(index) + SERVED + part] * load;
-            if (extrapolated > 0) trace.publish({ kind: 'served', time: kernel.now, service: as, node, extrapolated });
-          });
-        });
-      },
-    }),
+      });
+    },
   };
 }
 

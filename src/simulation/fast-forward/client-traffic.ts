@@ -91,8 +91,9 @@ export class ClientTraffic {
 
   /** The client's requests per second at `time`. That of a closed loop is what the sample shows. */
   rateOf(client: number, time: Micros, sample: RegimeSample): number {
-    const { kind } = this.specs[client];
-    return kind === 'open' ? this.offered.curves[client].at(time) : this.steadyRate(client, sample);
+    const spec = this.specs[client];
+    if (spec.kind === 'probe') return this.simulation.clients[client].loads.length / toSeconds(spec.every);
+    return spec.kind === 'open' ? this.offered.curves[client].at(time) : sample.clients.ended[client] / sample.seconds;
   }
 
   /** Whether the sample says something about every client that sends now. */
@@ -156,10 +157,6 @@ export class ClientTraffic {
     }
     for (const probe of this.probes) add(probe.client, this.extrapolateProbe(probe, parts));
     trace.publish({ kind: 'extrapolation', time: kernel.now, from, requests, carriedSince });
-  }
-
-  private steadyRate(client: number, sample: RegimeSample): number {
-    return sample.clients.ended[client] / sample.seconds;
   }
 
   private callerOf(probe: Probe): KnownCaller | undefined {

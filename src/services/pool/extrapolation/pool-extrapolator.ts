@@ -26,6 +26,7 @@ import {
   POOL_COUNTS,
   PoolCounter,
   poolPressure,
+  reconcileAnswers,
   rowAt,
   SOJOURN,
   smoothRows,
@@ -75,7 +76,7 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
     table.slots.every(({ end, living }) => end === 0 && (living === undefined || living.state === 'ready'));
 
   return {
-    reactionTimes: { fault: Math.max(step, checking ?? 0), step },
+    reactionTimes: { fault: Math.max(step - pool.preStop, checking ?? 0), step },
     regime: (exact) => regime.update(exact).name,
     nextChange: () => regime.nextChange,
     stepVariant: () => stepVariant,
@@ -128,6 +129,7 @@ class PoolExtrapolation implements Extrapolation {
     this.estimate = estimate;
     this.constants = constants;
     this.rates = smoothRows(estimate.rates, layout, estimate.sampledSeconds);
+    reconcileAnswers(this.rates, layout);
     this.arrivals = layout.machines.reduce((sum, _, row) => sum + this.rates[rowAt(row) + ARRIVED], 0);
     this.isRead = scaling !== undefined || internals.analysis.version !== undefined;
     this.readsEachServer = autoscalingAlgorithms.get(scaling?.algorithm ?? '')?.decides === 'size';
@@ -189,7 +191,7 @@ class PoolExtrapolation implements Extrapolation {
 
   /** The factor by which the number of requests deviates from `expected`. */
   private requestNoise(expected: number): number {
-    return expected > 0 ? noisyCount(expected, this.options.random) / expected : 1;
+    return expected > 0 && this.options.hasRandomArrivals ? noisyCount(expected, this.options.random) / expected : 1;
   }
 
   /** The same for their total work. */

@@ -31,6 +31,8 @@ export class PoolRegime {
   /** A balancer that hashes keys gives each server its own share of them. */
   private readonly hashesKeys: boolean;
   private readonly startedAt: Float64Array;
+  /** Where sessions stick to servers, the load of each depends on all that has happened. This then counts the changes. */
+  private history = 0;
 
   constructor(context: PoolContext, split: TrafficSplit | undefined, releases: ReleasesOfPool | undefined) {
     const { spec, trace, table, kernel } = context;
@@ -40,6 +42,10 @@ export class PoolRegime {
     this.releases = releases;
     this.warmUp = Math.max(spec.startUp.slowdown > 0 ? spec.startUp.length : 0, slowStart?.window ?? 0);
     this.hashesKeys = [balancer, options.over].some((name) => balancingAlgorithms.get(name as string)?.hashesKey);
+    if (balancingAlgorithms.get(balancer)?.keepsSessions === true) {
+      trace.subscribe('instance', ({ service }) => service === spec.name && this.history++);
+      trace.subscribe('fault', () => this.history++);
+    }
     this.startedAt = new Float64Array(table.slots.length).fill(kernel.now);
     trace.subscribe('instance', ({ time, service, node, second, change }) => {
       if (service !== spec.name || change !== 'started') return;
@@ -62,7 +68,7 @@ export class PoolRegime {
     rows.sort((a, b) => (a.name === b.name ? a.machine - b.machine : a.name < b.name ? -1 : 1));
     const classEnds = rows.flatMap(({ name }, row) => (name === rows[row + 1]?.name ? [] : [row + 1]));
     const classes = classEnds.map((end) => `${end} ${rows[end - 1].name}`);
-    const name = `${classes.join()} ${this.split?.share ?? ''}`;
+    const name = `${classes.join()} ${this.split?.share ?? ''} ${this.history}`;
     this.layout = { name, machines: rows.map(({ machine }) => machine), classEnds };
     return this.layout;
   }
@@ -79,9 +85,8 @@ export class PoolRegime {
     if (living?.state !== 'ready') return 'down';
     let name = this.split?.share !== undefined && this.split.isCanary(server) ? 'canary' : 'up';
     const defect = this.releases?.defectOf(version);
-    // The bad occurrences of a recurring release share their samples.
-    if (defect !== undefined && this.hasPassed(this.startedAt[server] + defect.after))
-      name += ` bad ${this.releases?.positionOf(version)}`;
+    // Sampled failures name their release, so the occurrences of a recurring one cannot share a sample.
+    if (defect !== undefined && this.hasPassed(this.startedAt[server] + defect.after)) name += ` bad ${version}`;
     for (let stage = 1; stage <= WARM_UP_STAGES && kernel.now < readySince + this.warmUp; stage++) {
       if (!this.hasPassed(readySince + Math.ceil((stage * this.warmUp) / WARM_UP_STAGES))) return `${name} ${stage}`;
     }

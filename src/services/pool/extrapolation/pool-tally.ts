@@ -151,6 +151,21 @@ export function smoothRows(values: Float64Array, { classEnds }: PoolLayout, scal
   return smooth;
 }
 
+/**
+ * Servers and callers count the same answer at different times, so their counts differ at the edges of a sample. This makes the servers'
+ * agree: every answered call had a timely answer from a server, and exactly one unless attempts were repeated or lost.
+ */
+export function reconcileAnswers(values: Float64Array, { machines }: PoolLayout): void {
+  const needed = values[indexOf('answered')] + values[LATE];
+  const mayDiffer = values[RETRIES] + values[indexOf('hedges')] + values[indexOf('unanswered')] > 0;
+  const added = mayDiffer ? Math.max(0, needed - values[OK]) : needed - values[OK];
+  let arrived = 0;
+  for (let outcome = 0; outcome < OUTCOMES.length; outcome++) arrived += values[outcome];
+  if (arrived === 0) return;
+  values[OK] += added;
+  for (let row = 0; row < machines.length; row++) values[rowAt(row) + ARRIVED] *= 1 + added / arrived;
+}
+
 /** Requests that wait for this share of their time, and time out and are retried, can make a retry storm. */
 const CONGESTED = 0.25;
 
