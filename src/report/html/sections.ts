@@ -211,12 +211,14 @@ export function errorsTable(result: Result): Html | undefined {
 export function seedsTable(result: Result): Html {
   const shown = result.runs.slice(0, MAX_SEEDS);
   const cut = shown.length < result.runs.length;
+  const isExtrapolated = result.summary.fastForward !== undefined;
   return html`${cut && html`<p>The first ${shown.length} of ${result.runs.length}; result.json has all.</p>`}${renderTable(
     [
       { title: 'seed', kind: 'number' },
       { title: 'fingerprint', kind: 'mark' },
       { title: 'simulated time', kind: 'number' },
       { title: 'skipped', kind: 'number' },
+      ...(isExtrapolated ? [{ title: 'extrapolated', kind: 'number' } as const] : []),
       { title: 'events', kind: 'number' },
       { title: 'wall time', kind: 'number' },
     ],
@@ -225,6 +227,7 @@ export function seedsTable(result: Result): Html {
       html`<code>${run.fingerprint}</code>`,
       formatSeconds(run.virtualSeconds),
       formatShare(run.virtualSeconds > 0 ? run.skippedSeconds / run.virtualSeconds : 0),
+      ...(isExtrapolated ? [formatShare((run.fastForward?.extrapolatedSeconds ?? 0) / run.virtualSeconds)] : []),
       formatCount(run.events),
       formatSeconds(run.wallSeconds),
     ]),

@@ -30,6 +30,8 @@ interface Hold extends SystemState {
   version: number;
   /** The lead-in that simulation will need. */
   lead: Micros;
+  /** The cluster was found idle, and nothing has changed since. */
+  isFrozen: boolean;
 }
 
 export class FastForward {
@@ -100,7 +102,7 @@ export class FastForward {
       if (typeof plan === 'string') this.reason = plan;
       else {
         traffic.hold();
-        this.held = { ...state, version: changes.version, lead: plan.lead };
+        this.held = { ...state, version: changes.version, lead: plan.lead, isFrozen: false };
       }
     } else if (verdict !== 'open') this.reason = verdict.reason;
     this.simulated.set(this.reason, (this.simulated.get(this.reason) ?? 0) + kernel.now - from);
@@ -133,7 +135,7 @@ export class FastForward {
     }
     const from = kernel.now;
     held.lead = plan.lead;
-    runSegment(this.parts, plan);
+    held.isFrozen = runSegment(this.parts, plan, held.isFrozen && !isChanged);
     this.extrapolated += kernel.now - from;
   }
 }

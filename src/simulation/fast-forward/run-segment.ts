@@ -16,8 +16,8 @@ export interface SegmentParts extends PlannerParts {
 /** How often a cluster whose timers run is tested for idleness. It is not in step with timers that fire at round times. */
 const IDLE_TEST_EVERY: Micros = 730 * MILLISECOND;
 
-/** Ends early at the first change. */
-export function runSegment(parts: SegmentParts, segment: ExtrapolatedSegment): void {
+/** Ends early at the first change. `wasFrozen`: the timers stand still already. Returns whether they do at the end. */
+export function runSegment(parts: SegmentParts, segment: ExtrapolatedSegment, wasFrozen: boolean): boolean {
   const { simulation, participants, offered, traffic } = parts;
   const { kernel, faults } = simulation;
   const from = kernel.now;
@@ -38,15 +38,22 @@ export function runSegment(parts: SegmentParts, segment: ExtrapolatedSegment): v
   const carryOver = (length: Micros): void => {
     for (const extrapolation of all) extrapolation.carryOver?.(length);
   };
-  passTime(parts, segment.end, advance, segment.carriedSince === undefined ? undefined : carryOver);
+  const isCarried = segment.carriedSince !== undefined;
+  const isFrozen = passTime(
+    parts,
+    { end: segment.end, isFrozen: wasFrozen || isCarried },
+    advance,
+    isCarried ? carryOver : undefined,
+  );
   advance(kernel.now);
-  if (kernel.now === from) return;
+  if (kernel.now === from) return isFrozen;
 
   const load = loadBetween(from, kernel.now);
   for (const extrapolation of all) if (!read.includes(extrapolation)) extrapolation.advance?.(load);
   for (const extrapolation of all) extrapolation.finish(from, load);
   traffic.extrapolate(segment.parts, from, segment.carriedSince);
   for (const { sample, weight } of segment.parts) sample.extrapolated += weight * load * rate;
+  return isFrozen;
 }
 
 /** A meter's counts are scaled by the requests of the clients that reach its service. */
@@ -67,16 +74,16 @@ function beginExtrapolation(
   return meter.extrapolate(estimateFrom(tallies, toSeconds(segment.end - from)));
 }
 
-/** `advance` is called before the controller events of each instant. With `carryOver` the timers stand still from the start. */
+/** `advance` is called before the controller events of each instant. Returns whether the timers stand still at the end. */
 function passTime(
   { simulation: { kernel }, changes, participants }: SegmentParts,
-  end: Micros,
+  { end, isFrozen: wasFrozen }: { readonly end: Micros; readonly isFrozen: boolean },
   advance: (time: Micros) => void,
   carryOver?: (length: Micros) => void,
-): void {
+): boolean {
   const { version } = changes;
   const planned = kernel.nextPlanned;
-  let isFrozen = carryOver !== undefined;
+  let isFrozen = wasFrozen;
   while (kernel.now < end && changes.version === version && kernel.nextPlanned === planned) {
     isFrozen ||= changes.mayFreeze() && participants.isIdle();
     const next = Math.min(kernel.nextAppointment, end);
@@ -91,4 +98,5 @@ function passTime(
       kernel.run(next);
     }
   }
+  return isFrozen;
 }

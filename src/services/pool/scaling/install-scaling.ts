@@ -5,15 +5,17 @@
  * An abandoned server counts as missing, and is replaced on a reachable machine. Nothing changes while the control plane is down.
  * The loop runs on simulated time, not on a node.
  */
+import type { ObservedInstance, ScalingObservation } from '../../../algorithms/autoscaling/autoscaler.ts';
 import { autoscalingAlgorithms } from '../../../algorithms/autoscaling/registry.ts';
 import type { Cluster } from '../../../cluster/cluster.ts';
+import type { Micros } from '../../../core/time.ts';
 import { type Kernel, PRIORITY } from '../../../kernel/kernel.ts';
 import type { Trace } from '../../../kernel/trace.ts';
 import type { Pool } from '../install-pool.ts';
 import type { ScalingSpec } from '../pool.ts';
 import { createCoreQuotas } from './core-quotas.ts';
 import { createInstanceRegistry } from './instance-registry.ts';
-import { createMetricPipeline } from './metric-pipeline.ts';
+import { createMetricPipeline, type MetricReport } from './metric-pipeline.ts';
 import { nodeOrder } from './node-order.ts';
 import { Provisioner } from './provisioner.ts';
 import { createResizer } from './resizer.ts';
@@ -48,21 +50,14 @@ export function installScaling(
         instances.setPhase(server, 'absent');
     }
     const report = metrics.latest();
-    const {
-      replicas: to,
-      request,
-      reason,
-    } = autoscaler.decide({
-      now: kernel.now,
-      replicas,
-      instances: instances.observe(report, quotas.cores),
-      ...(report === undefined ? {} : { requestsPerSecond: report.requestsPerSecond, queueLength: report.queueLength }),
-      ...(report?.latency === undefined ? {} : { latency: report.latency }),
-    });
+    const seen = instances.observe(report, quotas.cores);
+    const { replicas: to, request, reason } = autoscaler.decide(observationOf(kernel.now, replicas, seen, report));
     checkReplicas(to, scaling);
-    const observation = { kind: 'scaling', time: kernel.now, service, from: replicas, to, reason } as const;
-    if (request !== undefined && request !== resizer.request) trace.publish({ ...observation, request });
-    else if (to !== replicas) trace.publish(observation);
+    const isResized = request !== undefined && request !== resizer.request;
+    if (isResized || to !== replicas) {
+      const observation = { kind: 'scaling', time: kernel.now, service, from: replicas, to, reason } as const;
+      trace.publish(isResized ? { ...observation, request } : observation);
+    }
     resizer.request = request ?? resizer.request;
     replicas = to;
     provisioner.scaleTo(replicas);
@@ -97,6 +92,20 @@ export function installScaling(
     quotas.set(server, resizer.request);
     if (pool.wanted(server)) instances.establish(server);
   }
+}
+
+/** Without spreads, which are slow: a year has two million decisions. */
+function observationOf(
+  now: Micros,
+  replicas: number,
+  instances: readonly ObservedInstance[],
+  report: MetricReport | undefined,
+): ScalingObservation {
+  if (report === undefined) return { now, replicas, instances };
+  const { requestsPerSecond, queueLength, latency } = report;
+  return latency === undefined
+    ? { now, replicas, instances, requestsPerSecond, queueLength }
+    : { now, replicas, instances, requestsPerSecond, queueLength, latency };
 }
 
 function createAutoscaler({ algorithm: name, options, min, max }: ScalingSpec) {

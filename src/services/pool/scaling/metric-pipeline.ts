@@ -143,16 +143,12 @@ class Opening {
         : Number.NaN,
     );
     const { arrived, presentIntegral } = source.totals();
+    const requestsPerSecond = (arrived - before.arrived) / toSeconds(window);
+    const queueLength = (presentIntegral - before.presentIntegral) / window;
     const latency = this.latency();
-    const report = {
-      sampledAt: now,
-      window,
-      cores,
-      lives: lives.slice(),
-      requestsPerSecond: (arrived - before.arrived) / toSeconds(window),
-      queueLength: (presentIntegral - before.presentIntegral) / window,
-    };
-    return latency === undefined ? report : Object.assign(report, { latency });
+    return latency === undefined
+      ? { sampledAt: now, window, cores, lives: lives.slice(), requestsPerSecond, queueLength }
+      : { sampledAt: now, window, cores, lives: lives.slice(), requestsPerSecond, queueLength, latency };
   }
 
   private latency(): number | undefined {
