@@ -5,13 +5,15 @@ import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 // @ts-expect-error: a plain module
 import { COMMAND_AND_OUTPUT, withOutputs } from '../docs/write-docs.mjs';
+import { HISTORY_BYTES_MAX } from '../src/node/read-history.ts';
+import { NODES_MAX } from '../src/scenario/compile/compile-topology.ts';
 import { fivenines, PROJECT, temporaryFolder } from './cli/fivenines.ts';
 
 const pagesIn = (folder: string): string[] =>
   readdirSync(join(PROJECT, folder))
     .filter((name) => name.endsWith('.md'))
     .map((name) => `${folder}/${name}`);
-const MANUAL_PAGES = pagesIn('docs');
+const MANUAL_PAGES = [...pagesIn('docs'), ...pagesIn('docs/guides')];
 const DESIGN_PAGES = pagesIn('docs/design');
 const PAGES = ['README.md', 'ARCHITECTURE.md', ...MANUAL_PAGES, ...DESIGN_PAGES];
 const textOf = (page: string): string => readFileSync(join(PROJECT, page), 'utf8');
@@ -43,12 +45,12 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
 ];
 const shorter = (text: string): string => SHORTER.reduce((short, [long, by]) => short.replace(long, by), text);
 
-/** What a command is given besides, so that it does the same with fewer runs. One page of a report a page is enough. */
-const fewer = (command: string, isFirst: boolean): string[] => {
+/** The command with fewer and shorter runs. `isShipped`: its file is not shown on the page, and so was not shortened there. */
+const fewer = (command: string, hasPage: boolean, isShipped: boolean): string[] => {
   const words = command.replace(/--runs 100\b/, '--runs 4').split(' ');
-  if (words[0] === 'run' && !isFirst && !/--(charts|shard)/.test(command)) words.push('--no-report');
+  if (words[0] === 'run' && !hasPage && !/--(charts|shard)/.test(command)) words.push('--no-report');
   if (command.includes('nine-nines')) words.push('--rare-events', '5', '--set', 'expect=[]');
-  else if (/^(run|compare) scenarios/.test(command)) {
+  else if (isShipped && /^(run|compare) /.test(command) && !command.includes('--plugin')) {
     words.push(...['duration=5s', 'warmup=1s', 'expect=[]', 'faults=[]'].flatMap((value) => ['--set', value]));
   }
   if (words[0] === 'run') return [...words, '--runs', '1', '--jobs', '1'];
@@ -76,11 +78,12 @@ function readersFolder(page: string): string {
 describe.each(PAGES.filter((page) => commandsOf(page).length > 0))('%s', (page) => {
   const cwd = readersFolder(page);
   const commands = commandsOf(page);
-  const firstRun = commands.find((command) => command.startsWith('run'));
-  const firstComparison = commands.find((command) => command.startsWith('compare'));
+  const shownFiles = filesOf(page).map(([name]) => name);
+  // Drawing a report takes a second, and other tests look at reports.
+  const hasPage = page === 'README.md';
   it.each(commands)('fivenines %s', (command) => {
-    const page = command === firstRun || command === firstComparison;
-    const { status, stdout, stderr } = fivenines(fewer(command, command === firstRun), { cwd, page });
+    const words = fewer(command, hasPage, !shownFiles.includes(command.split(' ')[1]));
+    const { status, stdout, stderr } = fivenines(words, { cwd, page: hasPage });
     const finds = command.startsWith('hunt') && command.includes('--stop-after');
     expect({ status, stderr: stderr.replace(/^.*: --resume reuses them\n/, '') }).toEqual({
       status: finds ? 1 : 0,
@@ -114,6 +117,20 @@ describe('the docs', () => {
         link,
       ).toContain(link.split('/')[0]);
     }
+  });
+
+  it('have the same headline numbers in the README as where they were measured', () => {
+    const readme = textOf('README.md').replace(/\s+/g, ' ');
+    for (const [page, pattern] of [
+      ['docs/truth.md', /(\d+ of \d+) values are within/],
+      ['docs/zoo.md', /(\d+ of \d+) found and named/],
+      ['docs/zoo.md', /finds (\d+ of the \d+) within/],
+      ['docs/zoo.md', /gave (\d+ of \d+) within/],
+    ] as const) {
+      expect(readme).toContain(` ${pattern.exec(textOf(page).replace(/\s+/g, ' '))?.[1]}`);
+    }
+    expect(readme).toContain(`${NODES_MAX.toLocaleString('en')} nodes`);
+    expect(readme).toContain(`a history ${HISTORY_BYTES_MAX / 2 ** 20} MiB`);
   });
 
   it('are all named in the README', () => {
