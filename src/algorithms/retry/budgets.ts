@@ -30,6 +30,12 @@ const inFull = (budget: RetrySpec['budget']): RetryBudgetSpec => {
   return { share: budget, ...STANDARD_BUDGET, ...(budget === 0 ? { minimum: 0 } : {}) };
 };
 
+/** For how long earlier requests add to the retries that are allowed; 0 if they do not. */
+export function budgetWindow({ attempts, budget }: RetrySpec): Micros {
+  const { share, ttl } = inFull(budget);
+  return attempts > 1 && share > 0 && Number.isFinite(share) ? ttl : 0;
+}
+
 /**
  * A retry budget, so that retries cannot multiply an overload: of the requests of the last `ttl` a share may be made again,
  * and on top of that `minimum` retries a second, for callers that have just begun or call rarely.

@@ -6,6 +6,7 @@
  *        ▲                                                                          │
  *        └── a planned event is near, something has changed, or no sample fits ─────┘
  */
+import { callerMemory } from './caller-memory.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import { HOUR, type Micros, toSeconds } from '../../core/time.ts';
 import type { RunFastForward } from '../../measure/fast-forward/fast-forward-result.ts';
@@ -65,7 +66,7 @@ export class FastForward {
     const store = new SampleStore();
     const sizes = new SampleAllowance(scenario.clients, traffic, offered.total());
     this.simulation = simulation;
-    this.parts = { simulation, participants, offered, store, changes, sizes, traffic };
+    this.parts = { simulation, participants, offered, store, changes, sizes, traffic, memory: callerMemory(scenario) };
     this.sampler = new WindowSampler({ kernel, participants, counter, changes, offered, store, traffic });
     this.onStandstill = onStandstill;
     this.simulatedSince = this.toldAt = start;

@@ -22,6 +22,8 @@ export interface PlannerParts extends Pick<SamplerParts, 'participants' | 'offer
   readonly simulation: Simulation;
   readonly changes: ChangeWatch;
   readonly sizes: SampleAllowance;
+  /** See `callerMemory`. */
+  readonly memory: Micros;
 }
 
 const LEAD_MIN: Micros = 2 * SECOND;
@@ -92,7 +94,7 @@ function planUntil(
   if (isDegraded && controlPlane?.settled() === false) return reasons.disturbance;
   const lead = isCollapse
     ? Math.max(LEAD_MIN, changes.timeout)
-    : Math.max(...parts.map(({ sample }) => leadOf(sample, changes.timeout)));
+    : Math.max(planner.memory, ...parts.map(({ sample }) => leadOf(sample, changes.timeout)));
   if (next - lead - now < (isStart ? lead : 1)) return reasons.disturbance;
   const allowed = Math.min(...parts.map(({ sample, weight }) => (weight > 0 ? left(sample) / weight : Infinity)));
   return {

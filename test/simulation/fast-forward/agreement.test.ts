@@ -50,6 +50,18 @@ clients: {users: {target: web, arrivals: {diurnal: {low: 12/s, high: 24/s, perio
     }
   });
 
+  it('agree on the requests that a crash costs when retries are limited by a budget', () => {
+    const { fast, full } = pairedRuns(`
+name: budget
+duration: 1h
+topology: {nodes: 2}
+services: {web: {kind: pool, serviceTime: 1ms, healthChecks: {every: 1s}}}
+clients: {users: {target: web, arrivals: {constant: 20/s}, timeout: 1s, attemptTimeout: 100ms, retry: {attempts: 2, budget: {share: 15%, minimum: 0/s, ttl: 20s}}}}
+faults: [{crash: n1, every: 6min, for: 2min}]`);
+    expect(extrapolatedShare(fast)).toBeGreaterThan(0.5);
+    expect(Math.abs(failedOf(fast) - failedOf(full))).toBeLessThan(10 + 0.1 * failedOf(full));
+  });
+
   it('agree on tiers in front of a store, through a long degraded period', () => {
     const { fast, full } = pairedRuns(`
 name: tiers
