@@ -6,12 +6,13 @@
  *        ▲                                                                          │
  *        └── a planned event is near, something has changed, or no sample fits ─────┘
  */
-import { callerMemory } from './caller-memory.ts';
+
 import { randomStream } from '../../core/random/random-stream.ts';
 import { HOUR, type Micros, toSeconds } from '../../core/time.ts';
 import type { RunFastForward } from '../../measure/fast-forward/fast-forward-result.ts';
 import type { Simulation } from '../build-simulation.ts';
 import type { UnskippedTime } from '../skipping/unskipped-time.ts';
+import { callerMemory } from './caller-memory.ts';
 import { ChangeWatch } from './change-watch.ts';
 import { ClientLoad } from './client-load.ts';
 import { ClientCounter } from './client-tally.ts';
@@ -19,7 +20,7 @@ import { ClientTraffic } from './client-traffic.ts';
 import { reasons } from './messages.ts';
 import { Participants } from './participants.ts';
 import { planSegment, type SystemState } from './plan-segment.ts';
-import { runSegment, type SegmentParts } from './run-segment.ts';
+import { type IdleTimers, runSegment, type SegmentParts } from './run-segment.ts';
 import { SampleAllowance } from './sample-size.ts';
 import { SampleStore } from './sample-store.ts';
 import { WindowSampler } from './sampler.ts';
@@ -31,8 +32,8 @@ interface Hold extends SystemState {
   version: number;
   /** The lead-in that simulation will need. */
   lead: Micros;
-  /** The cluster was found idle, and nothing has changed since. */
-  isFrozen: boolean;
+  /** Defined if the cluster was found idle, and nothing has changed since. */
+  idle: IdleTimers | undefined;
 }
 
 export class FastForward {
@@ -103,7 +104,7 @@ export class FastForward {
       if (typeof plan === 'string') this.reason = plan;
       else {
         traffic.hold();
-        this.held = { ...state, version: changes.version, lead: plan.lead, isFrozen: false };
+        this.held = { ...state, version: changes.version, lead: plan.lead, idle: undefined };
       }
     } else if (verdict !== 'open') this.reason = verdict.reason;
     this.simulated.set(this.reason, (this.simulated.get(this.reason) ?? 0) + kernel.now - from);
@@ -136,7 +137,7 @@ export class FastForward {
     }
     const from = kernel.now;
     held.lead = plan.lead;
-    held.isFrozen = runSegment(this.parts, plan, held.isFrozen && !isChanged);
+    held.idle = runSegment(this.parts, plan, isChanged ? undefined : held.idle);
     this.extrapolated += kernel.now - from;
   }
 }

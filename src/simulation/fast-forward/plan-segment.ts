@@ -16,6 +16,8 @@ export interface ExtrapolatedSegment extends Pick<SystemState, 'carriedSince'> {
   readonly end: Micros;
   /** How long requests have to be simulated after it until queues and in-flight requests are as usual. */
   readonly lead: Micros;
+  /** When simulation resumes for the next planned event. */
+  readonly resumeAt: Micros;
 }
 
 export interface PlannerParts extends Pick<SamplerParts, 'participants' | 'offered' | 'store'> {
@@ -101,6 +103,7 @@ function planUntil(
     parts,
     middle,
     lead,
+    resumeAt: next - lead,
     carriedSince: state.carriedSince,
     end: Math.min(until, next - lead, now + Math.ceil((allowed / rate) * SECOND)),
   };

@@ -2,12 +2,14 @@
  * Passes one segment of extrapolated time. The clients are held back, and controllers run on metrics from the estimate. The cluster's
  * timers keep running until it is idle. From then on they stand still, and time jumps from one controller event to the next.
  */
+
 import { MILLISECOND, type Micros, toSeconds } from '../../core/time.ts';
 import type { Extrapolation } from '../../services/extrapolation/extrapolator.ts';
 import { estimateFrom } from '../../services/extrapolation/tally.ts';
 import type { ClientTraffic } from './client-traffic.ts';
 import type { ServiceMeter } from './participants.ts';
 import type { ExtrapolatedSegment, PlannerParts } from './plan-segment.ts';
+import { timerPeriod } from './timer-phases.ts';
 
 export interface SegmentParts extends PlannerParts {
   readonly traffic: ClientTraffic;
@@ -16,8 +18,17 @@ export interface SegmentParts extends PlannerParts {
 /** How often a cluster whose timers run is tested for idleness. It is not in step with timers that fire at round times. */
 const IDLE_TEST_EVERY: Micros = 730 * MILLISECOND;
 
-/** Ends early at the first change. `wasFrozen`: the timers stand still already. Returns whether they do at the end. */
-export function runSegment(parts: SegmentParts, segment: ExtrapolatedSegment, wasFrozen: boolean): boolean {
+/** The timers of a cluster that was found idle. They repeat after `period`. */
+export interface IdleTimers {
+  readonly period: Micros;
+}
+
+/** Ends early at the first change. `idle` and the result are defined if the cluster is idle at the start, and at the end. */
+export function runSegment(
+  parts: SegmentParts,
+  segment: ExtrapolatedSegment,
+  idle: IdleTimers | undefined,
+): IdleTimers | undefined {
   const { simulation, participants, offered, traffic } = parts;
   const { kernel, faults } = simulation;
   const from = kernel.now;
@@ -38,22 +49,16 @@ export function runSegment(parts: SegmentParts, segment: ExtrapolatedSegment, wa
   const carryOver = (length: Micros): void => {
     for (const extrapolation of all) extrapolation.carryOver?.(length);
   };
-  const isCarried = segment.carriedSince !== undefined;
-  const isFrozen = passTime(
-    parts,
-    { end: segment.end, isFrozen: wasFrozen || isCarried },
-    advance,
-    isCarried ? carryOver : undefined,
-  );
+  const timers = passTime(parts, segment, idle, { advance, carryOver });
   advance(kernel.now);
-  if (kernel.now === from) return isFrozen;
+  if (kernel.now === from) return timers;
 
   const load = loadBetween(from, kernel.now);
   for (const extrapolation of all) if (!read.includes(extrapolation)) extrapolation.advance?.(load);
   for (const extrapolation of all) extrapolation.finish(from, load);
   traffic.extrapolate(segment.parts, from, segment.carriedSince);
   for (const { sample, weight } of segment.parts) sample.extrapolated += weight * load * rate;
-  return isFrozen;
+  return timers;
 }
 
 /** A meter's counts are scaled by the requests of the clients that reach its service. */
@@ -74,29 +79,43 @@ function beginExtrapolation(
   return meter.extrapolate(estimateFrom(tallies, toSeconds(segment.end - from)));
 }
 
-/** `advance` is called before the controller events of each instant. Returns whether the timers stand still at the end. */
+interface TimeHooks {
+  /** Called before the controller events of each instant. */
+  advance(time: Micros): void;
+  /** Called before the timers stand still for `length` with requests in flight. */
+  carryOver(length: Micros): void;
+}
+
 function passTime(
-  { simulation: { kernel }, changes, participants }: SegmentParts,
-  { end, isFrozen: wasFrozen }: { readonly end: Micros; readonly isFrozen: boolean },
-  advance: (time: Micros) => void,
-  carryOver?: (length: Micros) => void,
-): boolean {
+  parts: SegmentParts,
+  segment: ExtrapolatedSegment,
+  idle: IdleTimers | undefined,
+  hooks: TimeHooks,
+): IdleTimers | undefined {
+  const { simulation, changes, participants } = parts;
+  const { kernel } = simulation;
+  const { end, resumeAt, carriedSince } = segment;
   const { version } = changes;
   const planned = kernel.nextPlanned;
-  let isFrozen = wasFrozen;
+  let timers = carriedSince === undefined ? idle : { period: 1 };
   while (kernel.now < end && changes.version === version && kernel.nextPlanned === planned) {
-    isFrozen ||= changes.mayFreeze() && participants.isIdle();
+    if (timers === undefined && changes.mayFreeze() && participants.isIdle())
+      timers = { period: timerPeriod(simulation) };
+    // The timers run for the last moments before simulation resumes, to get back into phase.
+    const stillUntil =
+      timers === undefined ? kernel.now : resumeAt - ((kernel.frozen + resumeAt - kernel.now) % timers.period);
     const next = Math.min(kernel.nextAppointment, end);
-    if (isFrozen) {
-      advance(next);
-      carryOver?.(next - kernel.now);
-      kernel.fastForward(next - kernel.now);
-      kernel.run(next);
+    if (kernel.now < stillUntil) {
+      const until = Math.min(next, stillUntil);
+      hooks.advance(until);
+      if (carriedSince !== undefined) hooks.carryOver(until - kernel.now);
+      kernel.fastForward(until - kernel.now);
+      kernel.run(until);
     } else if (kernel.now < next - 1) kernel.run(Math.min(next - 1, kernel.now + IDLE_TEST_EVERY));
     else {
-      advance(next);
+      hooks.advance(next);
       kernel.run(next);
     }
   }
-  return isFrozen;
+  return timers;
 }
