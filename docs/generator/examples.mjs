@@ -37,6 +37,9 @@ const sharded = (name, ...keys) =>
 /** Four servers under an open-loop load. */
 const pooled = (name, duration, keys, ...parts) =>
   scenario(name, duration, nodes(4), pool(...keys), users('web', POISSON), ...parts);
+/** An hour of a file system in three zones. */
+const stored = (name, keys, ...parts) =>
+  scenario(name, '1h', 'topology: {zones: [a, b, c]}', service('files', 'kind: file-system', ...keys), ...parts);
 
 export const EXAMPLES = {
   file: {
@@ -121,6 +124,22 @@ export const EXAMPLES = {
   'sharded-store': {
     about: 'Thirty ranges start on five nodes. A sixth node joins, and the placement driver moves replicas to it.',
     scenario: sharded('A node joins'),
+  },
+  'file-system': {
+    about: 'Nine data servers hold three replicas of each block. One loses its disk, and its blocks are repaired.',
+    scenario: stored('File system', ['blocks: 20000'], faults('{wipe: files-5, at: 10min}')),
+  },
+  'block-placements': {
+    about: 'Each server shares its blocks with four others.',
+    scenario: stored('Copysets', ['blocks: 2000', 'placement: {copysets: {scatterWidth: 4}}']),
+  },
+  'block-repairs': {
+    about: 'Blocks are repaired in the order in which their damage was found, at 200 MB/s in all.',
+    scenario: stored(
+      'Slow repair',
+      ['blocks: 2000', 'repair: {order: oldest-first, bandwidth: 200MB/s}'],
+      faults('{wipe: files-5, at: 10min}'),
+    ),
   },
   batch: {
     about: 'A batch cluster of five nodes runs one class of jobs.',

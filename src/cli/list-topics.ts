@@ -8,6 +8,8 @@ import { alertPresets } from '../algorithms/alerting/presets.ts';
 import { alertingRules } from '../algorithms/alerting/registry.ts';
 import { autoscalingAlgorithms } from '../algorithms/autoscaling/registry.ts';
 import { balancingAlgorithms } from '../algorithms/balancing/registry.ts';
+import { blockPlacements } from '../algorithms/block-placement/registry.ts';
+import { blockRepairs } from '../algorithms/block-repair/registry.ts';
 import { clientLibraries } from '../algorithms/client-library/registry.ts';
 import { consensusProtocols } from '../algorithms/consensus/registry.ts';
 import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
@@ -139,6 +141,14 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
   detection: {
     summary: 'failure detectors of membership groups',
     entries: () => describeAlgorithms(detectionAlgorithms),
+  },
+  'block-placements': {
+    summary: 'policies that choose the data servers of each block in a file system',
+    entries: () => describeAlgorithms(blockPlacements),
+  },
+  'block-repairs': {
+    summary: 'policies that order the repair of blocks in a file system',
+    entries: () => describeAlgorithms(blockRepairs),
   },
   alerts: {
     summary: 'alert presets (alerts: sre-workbook) and the rule kinds of custom alerts',

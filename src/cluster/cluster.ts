@@ -2,11 +2,13 @@
  * The machines as higher layers see them: hosts for processes, and the controls that faults use. `createCluster` is in
  * `create-cluster.ts`.
  */
+
 import type { Environment, Message, Process, ProcessId } from '../algorithms/environment.ts';
 import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { ClusterControl } from './control.ts';
 import type { Transport } from './topology.ts';
+import type { ControlWatch } from './watch-controls.ts';
 
 /** CPU time that handling a message takes before the process sees it. 0 bypasses the CPU. */
 export interface MessageCost {
@@ -51,7 +53,7 @@ export interface NodeStatistics {
   readonly observed: Micros;
 }
 
-export interface Cluster extends ClusterControl {
+export interface Cluster extends ClusterControl, ControlWatch {
   /**
    * Adds a process, before or after `boot`. Ids are assigned from 0, in order, and are never reused.
    *

@@ -7,6 +7,7 @@ import { hardwareFaults } from './hardware-faults.ts';
 import type { StreamOptions } from './network/stream.ts';
 import { cpuSpeed, isUp, switchedOff } from './node-status.ts';
 import type { Topology } from './topology.ts';
+import { withControlWatch } from './watch-controls.ts';
 
 /** `stream` replaces the constants of the stream transport. Node ids must be their positions in the topology. */
 export function createCluster(
@@ -17,14 +18,14 @@ export function createCluster(
   stream?: StreamOptions,
 ): Cluster {
   const runtime = new ClusterRuntime(kernel, trace, topology, seed, stream);
-  return {
+  return withControlWatch({
     topology,
     ...processControl(runtime),
     ...nodeControl(runtime),
     ...cpuAccess(runtime),
     ...networkControl(runtime),
     ...hardwareFaults(runtime),
-  };
+  });
 }
 
 function processControl(runtime: ClusterRuntime) {

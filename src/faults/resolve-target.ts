@@ -95,12 +95,12 @@ export function resolveTarget(target: Target, surroundings: Surroundings, random
     case 'followers': {
       const service = serviceNamed(services, target.service);
       const leader = service.leader();
-      const followers = service.replicas().filter((node) => node !== leader);
+      const followers = (service.electorate?.() ?? service.replicas()).filter((node) => node !== leader);
       return target.count === 'all' ? followers : choose(followers, target.count, random);
     }
     case 'share': {
       const service = serviceNamed(services, target.service);
-      const replicas = service.replicas();
+      const replicas = service.electorate?.() ?? service.replicas();
       if (service.votes !== undefined) return shareByVotes(shuffled(replicas, random), target.size, service.votes);
       const majority = Math.floor(replicas.length / 2) + 1;
       return choose(replicas, target.size === 'majority' ? majority : replicas.length - majority, random);

@@ -9,6 +9,8 @@ export interface ServiceView {
   readonly name: string;
   /** Nodes that run a replica. */
   replicas(): readonly NodeId[];
+  /** The nodes among `replicas` that elect the leader. Followers and majorities are chosen from them. Absent: all. */
+  electorate?(): readonly NodeId[];
   /** How many votes the replica there has; absent: one each. */
   votes?(node: NodeId): number;
   /** The node of the running leader of the highest term, if any. */

@@ -1,8 +1,13 @@
 /** What a scenario may name: algorithms and faults by name, plug-ins included. */
+
 import type { AutoscalingAlgorithm } from '../algorithms/autoscaling/autoscaler.ts';
 import { autoscalingAlgorithms } from '../algorithms/autoscaling/registry.ts';
 import type { BalancingAlgorithm } from '../algorithms/balancing/balancer.ts';
 import { balancingAlgorithms } from '../algorithms/balancing/registry.ts';
+import type { BlockPlacement } from '../algorithms/block-placement/block-placement.ts';
+import { blockPlacements } from '../algorithms/block-placement/registry.ts';
+import type { BlockRepair } from '../algorithms/block-repair/block-repair.ts';
+import { blockRepairs } from '../algorithms/block-repair/registry.ts';
 import type { ClientLibrary } from '../algorithms/client-library/client-library.ts';
 import { clientLibraries } from '../algorithms/client-library/registry.ts';
 import type { ConsensusProtocol } from '../algorithms/consensus/consensus.ts';
@@ -33,6 +38,8 @@ export interface Vocabulary {
   readonly scheduling: ReadonlyMap<string, SchedulingAlgorithm>;
   readonly elections: ReadonlyMap<string, ElectionRecipe>;
   readonly detection: ReadonlyMap<string, DetectionAlgorithm>;
+  readonly blockPlacements: ReadonlyMap<string, BlockPlacement>;
+  readonly blockRepairs: ReadonlyMap<string, BlockRepair>;
   readonly faults: ReadonlyMap<string, FaultKind>;
 }
 
@@ -48,5 +55,7 @@ export const builtInVocabulary: Vocabulary = {
   scheduling: schedulingAlgorithms,
   elections: electionRecipes,
   detection: detectionAlgorithms,
+  blockPlacements,
+  blockRepairs,
   faults: faultKinds,
 };

@@ -6,6 +6,7 @@ import { addMetricFamily } from '../measure/metric-families.ts';
 import { batchKind } from './batch/kind.ts';
 import type { CallSpec } from './egress.ts';
 import { externalKind } from './external/kind.ts';
+import { fileSystemKind } from './file-system/kind.ts';
 import { membershipKind } from './membership/kind.ts';
 import { poolKind } from './pool/kind.ts';
 import type { CallGraph } from './probe-path.ts';
@@ -24,6 +25,7 @@ export const BUILT_IN_KINDS = [
   membershipKind,
   externalKind,
   shardedStoreKind,
+  fileSystemKind,
 ] as const;
 
 const kinds = new Map<string, ServiceKind>();

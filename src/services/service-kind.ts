@@ -15,9 +15,11 @@ import type { ClientSpec } from '../workload/client.ts';
 import type { KeySpace } from '../workload/probe-keys.ts';
 import type { Client } from './client.ts';
 import type { ControlPlane } from './control-plane/install-control-plane.ts';
+import type { DurabilityModel } from './durability-model.ts';
 import type { CallerSite, CallSpec, Egress } from './egress.ts';
 import type { MaintenanceSpec } from './maintenance/maintenance.ts';
 import type { SessionPath } from './probe-path.ts';
+import type { ReplicatedStoreSpec } from './replicated-store/store-spec.ts';
 import type { BaseSpec, Service, ServiceSpec } from './service.ts';
 
 export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> {
@@ -54,6 +56,10 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
   auxiliaryMachine?(spec: Spec): AuxiliaryMachine | undefined;
   /** How many changes of each type are planned. They are reported as `changes.<service>.<type>-<number>`. */
   plannedChanges?(spec: Spec): Readonly<Record<string, number>>;
+  /** The replicated store that it runs under its own name. The invariants of stores apply to it. */
+  innerStore?(spec: Spec): ReplicatedStoreSpec;
+  /** With it, `rareEvents` estimates how often the service loses data. The cluster has no processes, and has not booted yet. */
+  durability?(spec: Spec, world: Pick<InstallContext, 'cluster' | 'kernel' | 'trace' | 'seed'>): DurabilityModel;
   /** Adds its processes to the cluster, which has not booted yet. */
   install(spec: Spec, context: InstallContext): Service<Group>;
   /** Starts to observe the services of this kind. The returned function gives what the run measured for `metrics`, by service. */

@@ -34,6 +34,7 @@ export interface Service<Group = unknown> {
     readonly name: string;
     replicas(): readonly NodeId[];
     leader(): NodeId | undefined;
+    electorate?(): readonly NodeId[];
     votes?(node: NodeId): number;
   };
   /** Called once all services of its kind are installed, before the cluster boots. */

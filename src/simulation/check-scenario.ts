@@ -7,6 +7,7 @@ import type { Micros } from '../core/time.ts';
 import type { Trace } from '../kernel/trace.ts';
 import type { Violation } from '../measure/result.ts';
 import type { Scenario } from '../scenario/scenario.ts';
+import { kindOf } from '../services/registry.ts';
 import { type ReplicatedStore, votesByNode } from '../services/replicated-store/replicated-store.ts';
 import { shardsOf } from '../services/replicated-store/shards.ts';
 import { isStore } from '../services/replicated-store/store-spec.ts';
@@ -39,8 +40,7 @@ export function checkScenario(scenario: Scenario, seed: number, trace: Trace, op
     nodes,
     verify: scenario.verify,
     services: scenario.services
-      .filter(isStore)
-      .flatMap(shardsOf)
+      .flatMap((spec) => (isStore(spec) ? shardsOf(spec) : (kindOf(spec).innerStore?.(spec) ?? [])))
       .map((shard) => {
         const { name, consensus, options, voters } = shard;
         const scheme = replicationSchemes.get(consensus);

@@ -8,6 +8,7 @@ import type { RunFacts } from '../measure/observe-run.ts';
 import type { NodeUse } from '../measure/observe-services.ts';
 import type { RunResult } from '../measure/result.ts';
 import { watchSteadyStateLatencies } from '../measure/steady-state-latencies.ts';
+import { haveDurability } from '../scenario/compile/compile-rare-events.ts';
 import { usesFastForward } from '../scenario/fast-forward-eligibility.ts';
 import { type Scenario, whyNeverAtRest } from '../scenario/scenario.ts';
 import { isMovable, kindOf } from '../services/registry.ts';
@@ -18,6 +19,7 @@ import { FastForward } from './fast-forward/fast-forward.ts';
 import { finishRequests } from './finish-requests.ts';
 import { observeSimulation } from './observe-simulation.ts';
 import { simulateCycles } from './rare-events/simulate-cycles.ts';
+import { withLosses } from './rare-events/simulate-losses.ts';
 import { createTimeSkipper } from './skipping/time-skipper.ts';
 import { type UnskippedTime, watchUnskippedTime } from './skipping/unskipped-time.ts';
 import { systemCost } from './system-cost.ts';
@@ -101,10 +103,10 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
     cost: systemCost(scenario, measured),
   };
   if (rareEvents === undefined) return result;
-  const cycles = simulateCycles(scenario, seed, rareEvents, {
-    skip: options.skip,
-    onProgress: (share) => options.onProgress?.(PLAIN_SHARE + (1 - PLAIN_SHARE) * share) !== false,
-  });
+  const onProgress = (share: number): boolean =>
+    options.onProgress?.(PLAIN_SHARE + (1 - PLAIN_SHARE) * share) !== false;
+  if (haveDurability(scenario.services)) return withLosses(result, scenario, rareEvents, onProgress);
+  const cycles = simulateCycles(scenario, seed, rareEvents, { skip: options.skip, onProgress });
   if (cycles === undefined) return undefined;
   return { ...result, rareEvents: cycles.moments, violations: [...result.violations, ...cycles.violations] };
 }

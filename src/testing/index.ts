@@ -15,6 +15,8 @@ export { findCounterexample } from './check/find-counterexample.ts';
 export { checkAlertingRule } from './conformance/check-alerting-rule.ts';
 export { checkAutoscaler } from './conformance/check-autoscaler.ts';
 export { checkBalancer } from './conformance/check-balancer.ts';
+export { checkBlockPlacement } from './conformance/check-block-placement.ts';
+export { checkBlockRepair } from './conformance/check-block-repair.ts';
 export { checkClientLibrary } from './conformance/check-client-library.ts';
 export { checkDetector } from './conformance/check-detector.ts';
 export { checkElection } from './conformance/check-election.ts';

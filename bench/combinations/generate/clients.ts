@@ -70,13 +70,14 @@ function drawLoad(draw: Draw, system: System, { skippable, harsh }: Constraints)
   return { arrivals: { [name]: ARRIVALS[name](system) } };
 }
 
-const drawScript = (draw: Draw, { name, nodes }: Service): Mapping => ({
+const drawScript = (draw: Draw, { name, kind, nodes }: Service): Mapping => ({
   target: name,
   timeout: TIMEOUT,
   operations: draw.list(1, 6, (i) => ({
     at: `${10 * i}s`,
     [draw.pick(['read', 'write'])]: 'x',
-    via: draw.pick(nodes),
+    // The first three nodes of a file system keep its metadata.
+    via: draw.pick(kind === 'file-system' ? nodes.slice(0, 3) : nodes),
   })),
 });
 

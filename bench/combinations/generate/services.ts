@@ -5,6 +5,7 @@ import { electionRecipes } from '../../../src/algorithms/election/registry.ts';
 import { schedulingAlgorithms } from '../../../src/algorithms/scheduling/registry.ts';
 import { type Draw, drawAlgorithm, type Mapping } from './draw.ts';
 import { addLoadBalancer } from './edges.ts';
+import { addFileSystem } from './file-systems.ts';
 import { drawMachines, placeService } from './machines.ts';
 import { addPool } from './pools.ts';
 import { addShardedStore } from './sharded-stores.ts';
@@ -20,6 +21,7 @@ export function drawServices(draw: Draw, constraints: Constraints, tiers = 0): S
   for (const name of ['db', 'ledger'].slice(0, stores)) {
     (!skippable && draw.chance(0.2) ? addShardedStore : addStore)(draw, system, name, constraints);
   }
+  if (draw.chance(0.12)) addFileSystem(draw, system, constraints);
   for (const name of ['api', 'web', 'edge'].slice(0, pools)) addPool(draw, system, name, constraints);
   if (draw.chance(0.2)) addLoadBalancer(draw, system, constraints);
   if (draw.chance(0.2)) addMembership(draw, system);

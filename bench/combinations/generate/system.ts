@@ -36,7 +36,7 @@ export const servicesOf = ({ services }: System, ...kinds: readonly string[]): S
   services.filter(({ kind }) => kinds.includes(kind));
 
 export const callableServices = (system: System): Service[] =>
-  servicesOf(system, 'pool', 'replicated-store', 'sharded-store');
+  servicesOf(system, 'pool', 'replicated-store', 'file-system', 'sharded-store');
 
 /** The outermost tier: the last pool, or the last store of a system without pools. */
 export const frontService = (system: System): Service =>

@@ -1,10 +1,15 @@
 /** The contract of a plug-in: `import type { Plugin } from 'fivenines'`. */
+
 import type { AlertingRule } from '../../algorithms/alerting/alerting.ts';
 import { registerAlertingRule } from '../../algorithms/alerting/registry.ts';
 import type { AutoscalingAlgorithm } from '../../algorithms/autoscaling/autoscaler.ts';
 import { registerAutoscaling } from '../../algorithms/autoscaling/registry.ts';
 import type { BalancingAlgorithm } from '../../algorithms/balancing/balancer.ts';
 import { registerBalancing } from '../../algorithms/balancing/registry.ts';
+import type { BlockPlacement } from '../../algorithms/block-placement/block-placement.ts';
+import { registerBlockPlacement } from '../../algorithms/block-placement/registry.ts';
+import type { BlockRepair } from '../../algorithms/block-repair/block-repair.ts';
+import { registerBlockRepair } from '../../algorithms/block-repair/registry.ts';
 import type { ClientLibrary } from '../../algorithms/client-library/client-library.ts';
 import { registerClientLibrary } from '../../algorithms/client-library/registry.ts';
 import type { ConsensusProtocol } from '../../algorithms/consensus/consensus.ts';
@@ -42,6 +47,8 @@ export interface PluginRegistries {
   registerScheduling(algorithm: SchedulingAlgorithm): void;
   registerElection(recipe: ElectionRecipe): void;
   registerDetection(algorithm: DetectionAlgorithm): void;
+  registerBlockPlacement(policy: BlockPlacement): void;
+  registerBlockRepair(policy: BlockRepair): void;
   registerAlertingRule(rule: AlertingRule): void;
   registerRepairAction(action: RepairAction): void;
   registerFault(kind: FaultKind): void;
@@ -64,6 +71,8 @@ export const REGISTRIES: PluginRegistries = {
   registerScheduling,
   registerElection,
   registerDetection,
+  registerBlockPlacement,
+  registerBlockRepair,
   registerAlertingRule,
   registerRepairAction,
   registerFault,

@@ -6,6 +6,7 @@
 import type { FaultSpec } from '../../faults/fault.ts';
 import { withDefaults } from '../../faults/parameter-values.ts';
 import { faultKinds } from '../../faults/registry.ts';
+import { kindOf } from '../../services/registry.ts';
 import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { ClientSpec } from '../../workload/client.ts';
@@ -28,6 +29,10 @@ export const allowsRareEvents = ({ services, clients, faults }: Scenario): boole
   faults.length > 0 &&
   faults.every((fault) => memoryOfFault(fault) === undefined);
 
+/** Whether `rareEvents` estimates the loss of data, and not downtime. That needs no clients. */
+export const haveDurability = (services: readonly ServiceSpec[]): boolean =>
+  services.length > 0 && services.every((service) => kindOf(service).durability !== undefined);
+
 /** `clients` is undefined where they are not known. */
 export const compileRareEvents = (
   draft: RareEventsDraft | undefined,
@@ -39,9 +44,10 @@ export const compileRareEvents = (
 ): RareEventsSpec | undefined => {
   if (draft === undefined) return undefined;
   const at = draft.node.key ?? draft.node;
-  const elsewhere = services.find((service) => !isStore(service));
+  const isAboutLoss = haveDurability(services);
+  const elsewhere = isAboutLoss ? undefined : services.find((service) => !isStore(service));
   if (elsewhere !== undefined) reporter.report(at, rareEventMessages.rareEventsElsewhere(elsewhere.name));
-  if (clients !== undefined) {
+  if (clients !== undefined && !isAboutLoss) {
     if (!clients.some(({ kind }) => kind === 'probe')) reporter.report(at, rareEventMessages.rareEventsWithoutProbe());
     const unsteady = clients.find((client) => !isSteady(client));
     if (unsteady !== undefined) reporter.report(at, rareEventMessages.rareEventsUnsteady(unsteady.name));

@@ -30,8 +30,8 @@ export const rareEventMessages = {
       expected: 'probes, and clients with poisson or constant arrivals',
     }),
   rareEventsElsewhere: (service: string) =>
-    say('conflict', `rareEvents needs a system that becomes idle, and the queues of ${service} never are`, {
-      expected: 'replicated stores alone, or no rareEvents',
+    say('conflict', `rareEvents cannot sample ${service} in this system`, {
+      expected: 'replicated stores alone, file systems alone, or no rareEvents',
     }),
   rareEventsWithoutFaults: () =>
     say('missing-key', 'there are no faults, so there are no rare events', {

@@ -2,6 +2,7 @@
 
 import { batchFormat } from './batch.ts';
 import { externalFormat } from './external.ts';
+import { fileSystemFormat } from './file-system.ts';
 import { membershipFormat } from './membership.ts';
 import { poolFormat } from './pool.ts';
 import { storeFormat } from './replicated-store.ts';
@@ -27,6 +28,7 @@ for (const format of [
   membershipFormat,
   externalFormat,
   shardedStoreFormat,
+  fileSystemFormat,
 ])
   addServiceFormat(format);
 

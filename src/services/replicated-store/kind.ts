@@ -80,7 +80,12 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
   },
 };
 
-function replicaStatus(cluster: Cluster, store: ReplicatedStore, node: NodeId, { logs }: ObservedState): ServiceStatus {
+export function replicaStatus(
+  cluster: Cluster,
+  store: ReplicatedStore,
+  node: NodeId,
+  { logs }: ObservedState,
+): ServiceStatus {
   const service = store.name;
   const status = store.status(node);
   if (status === undefined) return { service, state: 'does not run', term: 0 };

@@ -33,6 +33,13 @@ export interface BiasingPolicy {
   readonly failuresMax: number;
   /** Whether what is looked for has happened: then the rest of the cycle follows the plain law. */
   readonly reached: () => boolean;
+  /**
+   * How long a further failure would matter, if that is not the time until the next fault ends: 0 if it would not, Infinity until then.
+   * Any estimate leaves the result unbiased.
+   */
+  readonly exposure?: () => Micros;
+  /** The first failure of a cycle comes at once. The estimate uses only the mean of the time before it. */
+  readonly skipsIdleTime?: boolean;
 }
 
 export interface BiasedFaults extends FaultEngine {
@@ -42,6 +49,8 @@ export interface BiasedFaults extends FaultEngine {
   beginCycle(): void;
   /** When the first failure of this cycle struck. */
   readonly firstStrike: Micros | undefined;
+  /** The failures of this cycle. */
+  readonly failures: number;
   /** Of the plain law to the biased one, of what happened in this cycle; what is returned stays as it is. */
   likelihoodRatio(): LikelihoodRatio;
   /** Failures a microsecond while everything is up. */
@@ -96,6 +105,7 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
   let failures = 0;
   let pending: EventHandle | undefined;
   let missed = 0;
+  let longestExposure: Micros = 0;
 
   const up = (): Source[] => sources.filter(({ downUntil }) => downUntil <= kernel.now);
   const stillBroken = (): Broken[] => broken.filter(({ until }) => until > kernel.now);
@@ -103,9 +113,17 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
 
   const stageFrom = (rate: number): FailureStage => {
     const horizon = broken.reduce((least, { until }) => Math.min(least, until - kernel.now), Number.POSITIVE_INFINITY);
-    if (policy.bias === 0 || broken.length === 0 || !active()) return plainStage(rate, horizon);
+    if (policy.bias === 0 || !active()) return plainStage(rate, horizon);
+    const exposure = Math.ceil(policy.exposure?.() ?? Number.POSITIVE_INFINITY);
+    if (exposure > 0 && Number.isFinite(exposure)) {
+      // The short remainders of an exposure that was underestimated get little bias.
+      longestExposure = Math.max(longestExposure, exposure);
+      return biasedStage(rate, Math.min(horizon, exposure), longestExposure, policy.bias);
+    }
+    if (exposure === 0 || broken.length === 0) return plainStage(rate, horizon);
     // As if all repairs were exponential.
     const meanHorizon = 1 / broken.reduce((sum, { meanLength }) => sum + 1 / meanLength, 0);
+    if (policy.exposure !== undefined) longestExposure = Math.max(longestExposure, meanHorizon);
     return biasedStage(rate, horizon, meanHorizon, policy.bias);
   };
 
@@ -124,14 +142,18 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
     const wait = stage === undefined ? undefined : drawFailure(stage, stages);
     if (wait !== undefined && stage !== undefined) {
       // At least a microsecond, or failures could hold the calendar at one instant.
-      pending = agenda.at(since + Math.max(1, Math.round(wait)), owner, () => {
+      const isAtOnce = policy.skipsIdleTime === true && firstStrike === undefined;
+      pending = agenda.at(since + (isAtOnce ? 1 : Math.max(1, Math.round(wait))), owner, () => {
         ratio = before * ratioOfFailure(stage);
         fail(candidates);
         nextStage();
       });
       return;
     }
-    const repaired = Math.min(...broken.map(({ until }) => until));
+    const repaired = Math.min(
+      since + (stage?.horizon ?? Number.POSITIVE_INFINITY),
+      ...broken.map(({ until }) => until),
+    );
     pending = agenda.at(repaired, owner, () => {
       ratio = before * (stage === undefined ? 1 : ratioOfSurvival(stage, repaired - since));
       nextStage();
@@ -187,10 +209,14 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
       ratio = 1;
       firstStrike = undefined;
       failures = 0;
+      longestExposure = 0;
       nextStage();
     },
     get firstStrike() {
       return firstStrike;
+    },
+    get failures() {
+      return failures;
     },
     likelihoodRatio() {
       const past = history;

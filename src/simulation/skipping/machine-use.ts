@@ -15,7 +15,7 @@ export interface MachineUse {
   idleSkipped(length: Micros, state: string, simulateQuiet: () => void): void;
   /** Time with requests was skipped in this state. */
   fastForwarded(length: Micros, state: string): void;
-  /** All that `node` would have done in skipped time. */
+  /** All that one of the `nodes` would have done in skipped time. */
   skipped(node: NodeId): NodeStatistics;
 }
 
@@ -27,8 +27,10 @@ interface Use {
   readonly counters: Float64Array;
 }
 
-export function createMachineUse(kernel: Kernel, cluster: Cluster, nodes: number): MachineUse {
-  const newUse = (): Use => ({ time: 0, counters: new Float64Array(nodes * COUNTERS.length) });
+/** `nodes`: those whose use is reported. */
+export function createMachineUse(kernel: Kernel, cluster: Cluster, nodes: readonly NodeId[]): MachineUse {
+  const positions = new Map(nodes.map((node, position) => [node, position]));
+  const newUse = (): Use => ({ time: 0, counters: new Float64Array(nodes.length * COUNTERS.length) });
   const states = new Map<string, Use>();
   const skipped = newUse();
   /** While there were no requests, by state. */
@@ -38,10 +40,10 @@ export function createMachineUse(kernel: Kernel, cluster: Cluster, nodes: number
   /** All that was done by now, skipped time included. */
   const present = (): Use => {
     const use: Use = { time: kernel.now, counters: Float64Array.from(skipped.counters) };
-    for (let node = 0; node < nodes; node++) {
+    for (const [node, position] of positions) {
       const statistics = cluster.statistics(node);
       COUNTERS.forEach((counter, i) => {
-        use.counters[node * COUNTERS.length + i] += statistics[counter];
+        use.counters[position * COUNTERS.length + i] += statistics[counter];
       });
     }
     return use;
@@ -73,7 +75,7 @@ export function createMachineUse(kernel: Kernel, cluster: Cluster, nodes: number
       last = present();
     },
     skipped(node) {
-      const at = node * COUNTERS.length;
+      const at = (positions.get(node) as number) * COUNTERS.length;
       const [busy, available, queueIntegral, observed] = skipped.counters.subarray(at, at + COUNTERS.length);
       return { busy, available, queueIntegral, observed };
     },

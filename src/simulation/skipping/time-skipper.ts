@@ -12,6 +12,7 @@ import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { SteadyStateLatencies } from '../../measure/steady-state-latencies.ts';
 import { whyNeverAtRest } from '../../scenario/scenario.ts';
+import { kindOf, nodesOf } from '../../services/registry.ts';
 import type { Load } from '../../workload/load.ts';
 import type { Simulation } from '../build-simulation.ts';
 import { type AlertGuard, createAlertGuard } from './alert-guard.ts';
@@ -80,7 +81,8 @@ export class TimeSkipper {
     this.traffic = steady && createTrafficSample(kernel);
     this.recovery = createRecoveryGuard(simulation);
     this.alerts = createAlertGuard(simulation, steady);
-    this.use = createMachineUse(kernel, cluster, scenario.topology.nodes.length);
+    const loaded = scenario.services.filter((spec) => kindOf(spec).hasLoad).flatMap(nodesOf);
+    this.use = createMachineUse(kernel, cluster, [...new Set(loaded)]);
     this.stalledState = watchStalls(simulation);
     this.periodOf = watchSkipPeriod(simulation, this.periodic);
     this.resume = createLoadResumer(simulation);

@@ -2,11 +2,14 @@
  * A kind of one's own in every registry, and everywhere that it should turn up: nothing knows the built-in ones by name. A
  * registry that is added to `PluginRegistries` does not compile here until it has a kind, too.
  */
+
 import { beforeAll, describe, expect, it } from 'vitest';
 import { raidRebuild } from '../../../examples/plugins/raid-rebuild.ts';
 import { type AlertingRule, WHOLE_SERVICE } from '../../../src/algorithms/alerting/alerting.ts';
 import { horizontal } from '../../../src/algorithms/autoscaling/horizontal/horizontal.ts';
 import { leastConnections } from '../../../src/algorithms/balancing/least-connections.ts';
+import { copysets } from '../../../src/algorithms/block-placement/copysets.ts';
+import { oldestFirst } from '../../../src/algorithms/block-repair/oldest-first.ts';
 import { sessionClient } from '../../../src/algorithms/client-library/session-client.ts';
 import { raft } from '../../../src/algorithms/consensus/raft/raft.ts';
 import { swim } from '../../../src/algorithms/detection/swim/swim.ts';
@@ -79,6 +82,8 @@ const OWN: Kinds = {
   registerScheduling: { ...bestFit, name: 'own-scheduler' },
   registerElection: { ...clientGo, name: 'own-election' },
   registerDetection: { ...swim, name: 'own-detector' },
+  registerBlockPlacement: { ...copysets, name: 'own-blocks' },
+  registerBlockRepair: { ...oldestFirst, name: 'own-block-repair' },
   registerAlertingRule: fewerServers,
   registerRepairAction: { ...restart, name: 'own-action' },
   registerFault: raidRebuild,
@@ -106,6 +111,7 @@ services:
   grid: {kind: batch, nodes: [n6], scheduler: own-scheduler, memory: 1GiB}
   workers: {kind: worker-group, nodes: [n6], store: store, election: own-election}
   members: {kind: membership, detector: own-detector}
+  files: {kind: file-system, blocks: 100, placement: own-blocks, repair: {order: own-block-repair}}
 clients:
   probes: {kind: probe, target: store, every: 1s, timeout: 1s}
   users: {target: web, arrivals: {poisson: 1/s}}

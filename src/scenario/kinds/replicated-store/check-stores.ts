@@ -1,6 +1,7 @@
 /** Checks of replicated stores against other services and clients. */
 
 import { isMembership } from '../../../services/membership/membership.ts';
+import { kindOf } from '../../../services/registry.ts';
 import type { ReplicatedStoreSpec } from '../../../services/replicated-store/store-spec.ts';
 import { isStore } from '../../../services/replicated-store/store-spec.ts';
 import { isShardedStore } from '../../../services/sharded-store/sharded-spec.ts';
@@ -71,12 +72,14 @@ export function idleWithoutStores({ services }: Scenario): readonly Ineffective[
     ] as const;
     return ['logs', 'steadyLeader'].map((check) => ({ path: ['verify', check], why }));
   }
+  const hasDisks = services.some((service) => kindOf(service).holdsData);
+  const unusedDisk: Ineffective = {
+    path: ['topology', 'node', 'disk'],
+    why: ['only replicated stores write to disks, and there is none', 'a replicated store, or no disk'],
+  };
   const checks = ['logs', 'linearizability', 'steadyLeader', ...(services.some(isMembership) ? [] : ['liveness'])];
   return [
-    {
-      path: ['topology', 'node', 'disk'],
-      why: ['only replicated stores write to disks, and there is none', 'a replicated store, or no disk'],
-    },
+    ...(hasDisks ? [] : [unusedDisk]),
     ...checks.map(
       (check): Ineffective => ({
         path: ['verify', check],

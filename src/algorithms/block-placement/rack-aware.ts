@@ -1,0 +1,56 @@
+/** Spreads the fragments of a block as evenly as possible over zones, and then over racks. It chooses at random among equal servers. */
+import { type BlockLayout, type BlockPlacement, drawServer } from './block-placement.ts';
+
+/** Numbers the distinct names from 0. */
+function numbered(names: readonly string[]): { readonly ids: Int32Array; readonly count: number } {
+  const known = new Map([...new Set(names)].map((name, id) => [name, id]));
+  return { ids: Int32Array.from(names, (name) => known.get(name) as number), count: known.size };
+}
+
+function createCrowding({ servers, width }: BlockLayout) {
+  const zones = numbered(servers.map(({ zone }) => zone));
+  const racks = numbered(servers.map(({ rack }) => rack));
+  return {
+    /** The holders in the server's zone, and as a tie-break those in its rack. */
+    of(server: number, holders: readonly number[]): number {
+      let crowding = 0;
+      for (const holder of holders) {
+        if (holder === server || zones.ids[holder] !== zones.ids[server]) continue;
+        crowding += racks.ids[holder] === racks.ids[server] ? width + 1 : width;
+      }
+      return crowding;
+    },
+    /** The least crowding beside so many holders, if they are spread evenly. */
+    least: (holders: number): number => Math.floor(holders / zones.count) * width + Math.floor(holders / racks.count),
+  };
+}
+
+export const rackAware: BlockPlacement = {
+  name: 'rack-aware',
+  summary: 'spreads the fragments of a block evenly over zones, then over racks, and otherwise at random',
+  source: 'Ghemawat et al., "The Google File System", SOSP 2003',
+  options: {},
+  create(layout) {
+    const count = layout.servers.length;
+    const crowding = createCrowding(layout);
+    return {
+      choose(holders, isEligible, random) {
+        const atMost = (limit: number) => (server: number) =>
+          crowding.of(server, holders) <= limit && isEligible(server);
+        const ideal = drawServer(count, atMost(crowding.least(holders.length)), random);
+        if (ideal !== undefined) return ideal;
+        let least = Number.POSITIVE_INFINITY;
+        for (let server = 0; server < count; server++) {
+          if (isEligible(server)) least = Math.min(least, crowding.of(server, holders));
+        }
+        return Number.isFinite(least) ? drawServer(count, atMost(least), random) : undefined;
+      },
+      allowsMove(others, from, to) {
+        const before = crowding.of(from, others);
+        // The most crowded fragment moves first, which spreads a block that was repaired while a rack was down.
+        const all = [...others, from];
+        return crowding.of(to, others) <= before && others.every((other) => crowding.of(other, all) <= before);
+      },
+    };
+  },
+};

@@ -1,0 +1,29 @@
+/** Random placement, which ignores racks. Nearly every set of servers shares a block, so any large failure loses some data. */
+import { type BlockPlacement, drawServer } from './block-placement.ts';
+
+export const randomPlacement: BlockPlacement = {
+  name: 'random',
+  summary: 'every fragment goes to a random server, regardless of racks',
+  source: 'Cidon et al., "Copysets", USENIX ATC 2013 (random replication)',
+  options: {
+    scatterWidth: {
+      type: 'integer',
+      doc: 'the other fragments go to this many servers that follow the first one (default: to all)',
+      optional: true,
+      min: 1,
+    },
+  },
+  create({ servers: { length: count }, width }, { scatterWidth = count }) {
+    const window = Math.max(width - 1, Number(scatterWidth));
+    return {
+      choose(holders, isEligible, random) {
+        if (holders.length > 0 && window < count - 1) {
+          const after = (offset: number): number => (holders[0] + 1 + offset) % count;
+          const offset = drawServer(window, (each) => isEligible(after(each)), random);
+          if (offset !== undefined) return after(offset);
+        }
+        return drawServer(count, isEligible, random);
+      },
+    };
+  },
+};

@@ -1,0 +1,14 @@
+/** The block placement policies by name. Plug-ins add theirs before a scenario is read. */
+import { addToRegistry } from '../../core/add-to-registry.ts';
+import type { BlockPlacement } from './block-placement.ts';
+import { copysets } from './copysets.ts';
+import { rackAware } from './rack-aware.ts';
+import { randomPlacement } from './random.ts';
+
+const policies = new Map([rackAware, randomPlacement, copysets].map((policy) => [policy.name, policy]));
+
+export const blockPlacements: ReadonlyMap<string, BlockPlacement> = policies;
+
+/** Registers `policy` under its name. Throws if the name is taken or a required member is missing. */
+export const registerBlockPlacement = (policy: BlockPlacement): void =>
+  addToRegistry(policies, policy, { called: 'a block placement', needs: ['options', 'create(layout, options)'] });

@@ -1,0 +1,40 @@
+/** Services of kind `file-system` in scenario files. */
+import type { FileSystemSpec } from '../../services/file-system/file-system.ts';
+import { fileSystemKind } from '../../services/file-system/kind.ts';
+import { compileFileSystem, widthOf } from './file-system/compile-file-system.ts';
+import { type FileSystemDraft, FRAGMENTS_MAX, fileSystemShape } from './file-system/file-system-shape.ts';
+import { fileMessages } from './file-system/messages.ts';
+import { printFileSystem } from './file-system/print-file-system.ts';
+import { storeFormat } from './replicated-store.ts';
+import { EVENTS_PER_MESSAGE, type ServiceFormat } from './service-format.ts';
+
+/** A file system without `instances` has this many data servers more than one block needs. */
+const SPARE_SERVERS = 6;
+const BYTES_PER_FRAGMENT = 24;
+
+export const fileSystemFormat: ServiceFormat<FileSystemSpec, FileSystemDraft> = {
+  kind: fileSystemKind,
+  placeholder: '<files>',
+  distinctiveKeys: ['blocks', 'blockSize'],
+  minimal: 'files: {kind: file-system, blocks: 1, replicas: 1}',
+  shape: fileSystemShape,
+  nodeCount: (draft) => draft.instances?.value ?? widthOf(draft) + SPARE_SERVERS,
+  nodeSelections: ({ joins }) => joins.length + 1,
+  compile: compileFileSystem,
+  checkClient({ name, metadata }, client, node, { places, reporter }) {
+    const vias = client.kind === 'scripted' ? client.operations.flatMap(({ via }) => via ?? []) : [];
+    const stranger = vias.find((via) => !metadata.voters.includes(via));
+    if (stranger === undefined) return;
+    const servers = metadata.voters.map((id) => places.nodes[id].name);
+    reporter.report(node.key ?? node, fileMessages.notAMetadataServer(places.nodes[stranger].name, name, servers));
+  },
+  print: printFileSystem,
+  cost({ metadata, blocks, width, needed }, context) {
+    const { eventsPerRequest = 0, eventsPerSecond } = storeFormat.cost?.(metadata, context) ?? {};
+    return {
+      eventsPerRequest: eventsPerRequest + needed * EVENTS_PER_MESSAGE,
+      eventsPerSecond,
+      bytesAtStart: Math.min(blocks * width, FRAGMENTS_MAX) * BYTES_PER_FRAGMENT,
+    };
+  },
+};

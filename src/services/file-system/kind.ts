@@ -1,0 +1,80 @@
+/** The kind `file-system`: replicated metadata servers, and data servers that hold blocks. See docs/file-system.md. */
+
+import type { NodeId } from '../../kernel/observation.ts';
+import { fileFamily } from '../../measure/files/file-metrics.ts';
+import type { Disrupted } from '../maintenance/disruption-budget.ts';
+import { installClient } from '../replicated-store/install-client.ts';
+import { replicaStatus } from '../replicated-store/kind.ts';
+import { storeAsDisrupted } from '../replicated-store/store-disruption.ts';
+import { createStoreEgress } from '../replicated-store/store-egress.ts';
+import { storeExtrapolator } from '../replicated-store/store-extrapolator.ts';
+import { groupOf } from '../service.ts';
+import type { ServiceKind } from '../service-kind.ts';
+import type { ServiceStatus } from '../service-status.ts';
+import { fileDurability, viewOfFiles } from './durability-model.ts';
+import { watchFileHealth } from './file-health.ts';
+import { allNodes, type FileSystemSpec } from './file-system.ts';
+import { type FileSystem, installFileSystem } from './install-file-system.ts';
+import { measureFiles } from './measure-files.ts';
+import { fileSteadyState } from './steady-state.ts';
+
+export const fileSystemKind: ServiceKind<FileSystemSpec, FileSystem> = {
+  name: 'file-system',
+  hasLeader: true,
+  holdsData: true,
+  callable: {
+    keyed: true,
+    viaLeader: true,
+    connect: ({ name }, caller, { cluster, seed, service }) =>
+      createStoreEgress({ ...caller, cluster, seed, store: () => groupOf(fileSystemKind, service(name)).called }),
+    installClient({ name }, { spec, nodes, keySpace }, { cluster, kernel, trace, seed, service }) {
+      const { called } = groupOf(fileSystemKind, service(name));
+      return installClient(cluster, kernel, trace, spec, nodes, [called], seed, keySpace);
+    },
+  },
+  // Every request draws its data servers.
+  idle: { isPeriodic: () => false },
+  fastForward: {},
+  metrics: fileFamily,
+  nodes: allNodes,
+  innerStore: ({ metadata }) => metadata,
+  durability: fileDurability,
+  install(spec, context) {
+    const { cluster } = context;
+    const files = installFileSystem(spec, context);
+    const { metadata, blocks } = files;
+    const steadyState = fileSteadyState(files, context);
+    const ofMetadata = storeExtrapolator(spec.metadata, [metadata], steadyState, context);
+    const dataServers: Disrupted = { name: `${spec.name}/data`, nodes: spec.nodes, isWell: cluster.isRunning };
+    return {
+      spec,
+      groups: [files],
+      view: viewOfFiles(spec, metadata.leader),
+      steadyState,
+      extrapolator: (parts) => ({
+        ...ofMetadata(parts),
+        isIdle: () => steadyState.stalled?.() !== undefined || steadyState.isDrained(),
+        nextChange: () => blocks.current().nextChange(),
+      }),
+      health: (parts) => [watchFileHealth(files, context, parts)],
+      maintenance: { disrupted: () => [storeAsDisrupted(cluster, metadata), dataServers] },
+      statusOn: (node, observed) => [
+        ...(spec.metadata.voters.includes(node) ? [replicaStatus(cluster, metadata, node, observed)] : []),
+        ...dataStatus(files, node),
+      ],
+    };
+  },
+  observe(groups, { period, timeline }) {
+    const measured = groups.map((files) => [files.spec.name, measureFiles(files, period, timeline)] as const);
+    return () => Object.fromEntries(measured.map(([name, finish]) => [name, finish()]));
+  },
+};
+
+function dataStatus({ spec, blocks }: FileSystem, node: NodeId): ServiceStatus[] {
+  const index = spec.nodes.indexOf(node);
+  if (index < 0) return [];
+  const { servers, map } = blocks.current().state;
+  const { hasJoined, status } = servers[index];
+  const state = hasJoined ? `${status}, ${map.slots[index].length} blocks` : 'not joined';
+  return [{ service: `${spec.name}/data`, state, term: 0 }];
+}
