@@ -10,7 +10,11 @@ import type { ProtocolEvent } from '../algorithms/protocol-event.ts';
 import type { SkippedKeyWrite } from '../algorithms/replication/replication.ts';
 import type { Micros } from '../core/time.ts';
 import type { CallFailure } from './call-failure.ts';
-import type { ExtrapolatedAttemptsObservation, ExtrapolationObservation } from './extrapolation.ts';
+import type {
+  ExtrapolatedAttemptsObservation,
+  ExtrapolatedJobsObservation,
+  ExtrapolationObservation,
+} from './extrapolation.ts';
 
 export type NodeId = number;
 
@@ -526,6 +530,7 @@ export type Observation =
   | SkipObservation
   | ExtrapolationObservation
   | ExtrapolatedAttemptsObservation
+  | ExtrapolatedJobsObservation
   | SkippedWritesObservation
   | AttemptObservation
   | RoutingObservation

@@ -38,6 +38,7 @@ export function createTrace(): Trace {
     skip: [],
     extrapolation: [],
     'extrapolated-attempts': [],
+    'extrapolated-jobs': [],
     attempt: [],
     routing: [],
     scaling: [],

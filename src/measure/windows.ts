@@ -2,7 +2,7 @@
  * The measured period in windows of equal length, for series over time: as many as a chart can show. Bounds are whole
  * microseconds, so that windows differ by one at most.
  */
-import { createHistogram } from '../core/statistics/histogram.ts';
+import { createHistogram, type Histogram } from '../core/statistics/histogram.ts';
 import type { Micros } from '../core/time.ts';
 
 export interface Windows {
@@ -113,6 +113,8 @@ export interface TimesOfWindow {
 export interface WindowedTimes {
   /** What ended at `time`, within the period, after `seconds`. Times never go back. */
   record(time: Micros, seconds: number): void;
+  /** Adds `count` times with the distribution of `source` to a window. Windows never go back. */
+  addScaled(window: number, source: Histogram, count: number): void;
   /** By window. To be called once. */
   finish(): readonly TimesOfWindow[];
 }
@@ -127,13 +129,14 @@ export function createWindowedTimes(windows: Windows): WindowedTimes {
     times[current] = { p50: histogram.quantile(0.5), p99: histogram.quantile(0.99), max: histogram.max };
     histogram.clear();
   };
+  const open = (window: number): Histogram => {
+    if (window !== current) close();
+    current = window;
+    return histogram;
+  };
   return {
-    record(time, seconds) {
-      const window = windows.at(time);
-      if (window !== current) close();
-      current = window;
-      histogram.record(seconds);
-    },
+    record: (time, seconds) => open(windows.at(time)).record(seconds),
+    addScaled: (window, source, count) => open(window).addScaled(source, count),
     finish() {
       close();
       return times;

@@ -1,6 +1,6 @@
 /** What a result says about time that was extrapolated. */
 import { formatShare } from '../core/units/format-quantity.ts';
-import type { FastForwardSummary } from '../measure/fast-forward/fast-forward-result.ts';
+import type { FastForwardSummary, JobFastForward } from '../measure/fast-forward/fast-forward-result.ts';
 import type { Summary } from '../measure/result.ts';
 import { formatCount, formatRare, formatSeconds } from './format.ts';
 
@@ -8,14 +8,35 @@ import { formatCount, formatRare, formatSeconds } from './format.ts';
 const MUCH_SIMULATED = 0.01;
 
 /** How the time divides into simulated and extrapolated, as a clause. */
-export function extrapolationClause({ extrapolatedSeconds }: FastForwardSummary, virtualSeconds: number): string {
-  if (extrapolatedSeconds === 0) return 'none of it skipped or extrapolated';
+export function extrapolationClause(
+  { extrapolatedSeconds, jobs = {} }: FastForwardSummary,
+  virtualSeconds: number,
+): string {
+  const hasEstimatedJobs = Object.values(jobs).some((cluster) => cluster.extrapolatedSeconds > 0);
+  if (extrapolatedSeconds === 0)
+    return hasEstimatedJobs ? 'all requests simulated' : 'none of it skipped or extrapolated';
   return `${formatSeconds(virtualSeconds - extrapolatedSeconds)} of it simulated in full and ${formatSeconds(extrapolatedSeconds)} extrapolated`;
 }
 
 /** The sentences that belong next to the availabilities. Empty unless the runs were fast-forwarded. */
-export function extrapolationSentences({ fastForward, virtualSeconds }: Summary): string[] {
+export function extrapolationSentences({ fastForward, virtualSeconds, latency }: Summary): string[] {
   if (fastForward === undefined) return [];
+  const { jobs = {} } = fastForward;
+  const ofJobs = Object.entries(jobs).flatMap(([service, cluster]) => jobSentences(service, cluster, virtualSeconds));
+  const isBatchOnly = ofJobs.length > 0 && Object.keys(latency).length === 0 && fastForward.sampledRequests === 0;
+  return isBatchOnly ? ofJobs : [...requestSentences(fastForward, virtualSeconds), ...ofJobs];
+}
+
+function jobSentences(service: string, cluster: JobFastForward, virtualSeconds: number): string[] {
+  const { extrapolatedSeconds, sampledJobs, simulatedBecause } = cluster;
+  const [[reason, seconds] = ['', 0]] = Object.entries(simulatedBecause);
+  const estimate = `For ${formatShare(extrapolatedSeconds / virtualSeconds)} of the time, the metrics of ${service} are an estimate from ${formatCount(sampledJobs, ' ')} sampled jobs.`;
+  const why = `Its jobs were simulated for ${formatShare(seconds / virtualSeconds)} of the time because ${reason}.`;
+  if (extrapolatedSeconds === 0) return [`All jobs of ${service} were simulated, mostly because ${reason}.`];
+  return seconds < MUCH_SIMULATED * virtualSeconds ? [estimate] : [estimate, why];
+}
+
+function requestSentences(fastForward: FastForwardSummary, virtualSeconds: number): string[] {
   const { extrapolatedSeconds, sampledRequests, sampledFailures, backgroundBound, simulatedBecause } = fastForward;
   const [[reason, seconds] = ['', 0]] = Object.entries(simulatedBecause);
   const share = seconds / virtualSeconds;

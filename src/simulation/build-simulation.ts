@@ -100,7 +100,10 @@ export function assembleSimulation(
     platform && watcher !== undefined
       ? installControlPlane(cluster, kernel, trace, { platform, node: watcher, managed: managed(watcher) }, seed)
       : undefined;
-  for (const spec of jobs) submitJobs(kernel, spec, seed, groupOf(batchKind, service(spec.target)).submit);
+  for (const spec of jobs) {
+    const { sources, submit } = groupOf(batchKind, service(spec.target));
+    sources.push(submitJobs(kernel, spec, seed, submit));
+  }
   install((kind) => !isInstalledFirst(kind));
   const clients = installClients();
   const all = [...services.values()];

@@ -10,6 +10,13 @@ export interface RunFastForward {
   readonly regimes: number;
   /** The seconds that were simulated in full, by reason, longest first. */
   readonly simulatedBecause: Readonly<Record<string, number>>;
+  /** By batch cluster; absent without any. The values above are those of the clients' requests, unless there are no clients. */
+  readonly jobs?: Readonly<Record<string, JobFastForward>>;
+}
+
+export interface JobFastForward extends Pick<RunFastForward, 'extrapolatedSeconds' | 'simulatedBecause'> {
+  /** The simulated jobs that the estimates rest on. */
+  readonly sampledJobs: number;
 }
 
 /** Sums over all runs. */

@@ -1,5 +1,5 @@
 import type { RunResult } from '../result.ts';
-import type { FastForwardSummary, RunFastForward } from './fast-forward-result.ts';
+import type { FastForwardSummary, JobFastForward, RunFastForward } from './fast-forward-result.ts';
 
 /** No failure among n requests bounds their failure rate at this over n, with 95 % confidence. */
 const RULE_OF_THREE = 3;
@@ -18,7 +18,7 @@ export const samplingOf = ({ fastForward, virtualSeconds }: RunResult): Sampling
 export function backgroundBound(runs: readonly (Sampling | undefined)[]): number {
   const share = runs.reduce((sum, run) => sum + (run?.share ?? 0), 0) / runs.length;
   const requests = runs.reduce((sum, run) => sum + (run?.requests ?? 0), 0);
-  return share > 0 ? share * Math.min(1, RULE_OF_THREE / requests) : 0;
+  return requests > 0 ? share * Math.min(1, RULE_OF_THREE / requests) : 0;
 }
 
 /** Undefined if no run was fast-forwarded. */
@@ -26,19 +26,36 @@ export function summarizeFastForward(runs: readonly RunResult[]): FastForwardSum
   const all = runs.flatMap(({ fastForward }) => fastForward ?? []);
   if (all.length === 0) return undefined;
   const total = (of: (run: RunFastForward) => number): number => all.reduce((sum, run) => sum + of(run), 0);
-  const reasons = [...new Set(all.flatMap(({ simulatedBecause }) => Object.keys(simulatedBecause)))]
-    .map((reason) => [reason, total(({ simulatedBecause }) => simulatedBecause[reason] ?? 0)] as const)
-    .sort(([, a], [, b]) => b - a);
   const extrapolatedSeconds = total((run) => run.extrapolatedSeconds);
   return {
     extrapolatedSeconds,
     sampledRequests: total((run) => run.sampledRequests),
     sampledFailures: total((run) => run.sampledFailures),
     regimes: total((run) => run.regimes),
-    simulatedBecause: Object.fromEntries(reasons),
+    simulatedBecause: sumReasons(all),
+    ...(all[0].jobs && { jobs: sumJobs(all) }),
     backgroundBound: backgroundBound(runs.map(samplingOf)),
     omitted: extrapolatedSeconds > 0 ? omittedMetrics(runs[0]) : {},
   };
+}
+
+function sumReasons(runs: readonly Pick<RunFastForward, 'simulatedBecause'>[]): Record<string, number> {
+  const sums = new Map<string, number>();
+  for (const [reason, seconds] of runs.flatMap(({ simulatedBecause }) => Object.entries(simulatedBecause)))
+    sums.set(reason, (sums.get(reason) ?? 0) + seconds);
+  return Object.fromEntries([...sums].sort(([, a], [, b]) => b - a));
+}
+
+function sumJobs(runs: readonly RunFastForward[]): Record<string, JobFastForward> {
+  const sumOf = (service: string): JobFastForward => {
+    const all = runs.flatMap(({ jobs }) => jobs?.[service] ?? []);
+    return {
+      extrapolatedSeconds: all.reduce((sum, run) => sum + run.extrapolatedSeconds, 0),
+      sampledJobs: all.reduce((sum, run) => sum + run.sampledJobs, 0),
+      simulatedBecause: sumReasons(all),
+    };
+  };
+  return Object.fromEntries(Object.keys(runs[0].jobs ?? {}).map((service) => [service, sumOf(service)]));
 }
 
 function omittedMetrics({ pools, stores }: RunResult): Record<string, string> {

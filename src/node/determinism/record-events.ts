@@ -17,7 +17,7 @@ export interface EventRecorder {
 const WINDOW_EVENTS = 4096;
 
 /** Extrapolations are left out: they refer to whole samples, and follow from the events that are recorded. */
-const EVERYTHING: Readonly<Record<Exclude<ObservationKind, 'extrapolation' | 'extrapolated-attempts'>, true>> = {
+const EVERYTHING: Readonly<Record<Exclude<ObservationKind, `extrapolat${string}`>, true>> = {
   node: true,
   fault: true,
   protocol: true,

@@ -138,6 +138,7 @@ function createTranslator(
         return loadEvents(observation, ts);
       case 'extrapolation':
       case 'extrapolated-attempts':
+      case 'extrapolated-jobs':
       case 'apply':
       case 'log':
       case 'grounds':

@@ -10,6 +10,7 @@ import type { BatchSpec, SubmittedJob } from './batch.ts';
 import { BatchManager, type TaskCounts } from './batch-manager.ts';
 import { createBatchObserver } from './batch-observer.ts';
 import { createExecutor } from './executor.ts';
+import type { JobSource } from './submit-jobs.ts';
 
 /** A batch cluster as job submitters, faults and observers see it. It is also a `ServiceView` (faults/world.ts). */
 export interface Batch {
@@ -17,6 +18,8 @@ export interface Batch {
   readonly spec: BatchSpec;
   /** May be called any time after the boot. */
   submit(job: SubmittedJob): void;
+  /** One for each class of jobs. The builder of the simulation adds them. */
+  readonly sources: JobSource[];
   tasks(): TaskCounts;
   /** Reports whether the control plane hears from one of the machines. See `BatchManager`. */
   setHeard(node: NodeId, heard: boolean): void;
@@ -83,6 +86,7 @@ export function installBatch(
   return {
     name,
     spec,
+    sources: [],
     submit: (job) => living?.submit(job),
     tasks: () => living?.tasks() ?? { waiting: 0, running: 0, finished: 0, failed: 0 },
     setHeard: (node, heard) => living?.setHeard(nodes.indexOf(node), heard),

@@ -5,6 +5,7 @@ import { batchFamily } from '../../measure/batches/batch-metrics.ts';
 import type { ServiceKind } from '../service-kind.ts';
 import type { BatchSpec } from './batch.ts';
 import { batchControlPlaneHooks } from './control-plane-hooks.ts';
+import { batchExtrapolator } from './extrapolation/batch-extrapolator.ts';
 import type { Batch } from './install-batch.ts';
 import { installBatch } from './install-batch.ts';
 
@@ -12,6 +13,7 @@ export const batchKind: ServiceKind<BatchSpec, Batch> = {
   name: 'batch',
   movable: true,
   hasLoad: true,
+  fastForward: {},
   metrics: batchFamily,
   nodes: ({ nodes }) => nodes,
   auxiliaryMachine: ({ name, nodes }) => ({ name: `${name}/scheduler`, nodes }),
@@ -22,6 +24,7 @@ export const batchKind: ServiceKind<BatchSpec, Batch> = {
       groups: [batch],
       view: batch,
       controlPlaneHooks: () => batchControlPlaneHooks(batch),
+      extrapolator: (context) => batchExtrapolator(batch, { cluster, kernel, trace }, context),
       maintenance: { vacate: batch.vacate, isEmpty: batch.isEmpty, evict: batch.evict },
       statusOn: (node, observed) => [
         { service: spec.name, state: 'runs tasks', term: 0, load: observed.tasks(spec.name, node) },

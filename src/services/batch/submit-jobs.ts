@@ -8,6 +8,7 @@ import { createDistribution } from '../../core/distributions/create-distribution
 import { mix32, murmur3 } from '../../core/hash.ts';
 import { randomInteger, randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
+import type { EventHandle } from '../../kernel/event-queue.ts';
 import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import { createArrivals } from '../../workload/arrivals/create-arrivals.ts';
 import type { JobClassSpec } from '../../workload/job-class.ts';
@@ -15,12 +16,22 @@ import type { SubmittedJob } from './batch.ts';
 
 const TWO_TO_32 = 4_294_967_296;
 
+/** The submissions of one class, as the fast-forward sees them. The arrival times are the same whether or not jobs are held back. */
+export interface JobSource {
+  readonly spec: JobClassSpec;
+  hold(): void;
+  /** While held: discards the arrivals up to now, and returns their number. */
+  skip(): number;
+  /** Call after `skip`. */
+  release(): void;
+}
+
 export function submitJobs(
   kernel: Kernel,
   spec: JobClassSpec,
   seed: number,
   submit: (job: SubmittedJob) => void,
-): void {
+): JobSource {
   const { name: jobClass, user, priority, cores, memory, gang, maxFailures, deadline, tasks, straggler } = spec;
   const share = { seed, client: `jobs/${jobClass}`, zone: 'submit', index: 0, count: 1 };
   const arrivals = createArrivals(spec.arrivals, share, kernel.now);
@@ -30,6 +41,8 @@ export function submitJobs(
   const key = murmur3(`${seed}/jobs/${jobClass}/straggler`);
   const recorded = spec.arrivals.kind === 'timestamps' ? spec.arrivals.jobs : undefined;
   let submitted = 0;
+  let next: Micros = arrivals();
+  let pending: EventHandle | undefined;
 
   function nextJob(): SubmittedJob {
     const count = recorded?.tasks?.[submitted] ?? tasks.min + randomInteger(sizes, tasks.max - tasks.min + 1);
@@ -55,14 +68,26 @@ export function submitJobs(
 
   const arrive = kernel.register(
     () => {
+      next = arrivals();
       awaitNext();
       submit(nextJob());
     },
-    { name: 'job submitted' },
+    { name: 'job submitted', routine: true },
   );
   function awaitNext(): void {
-    const next: Micros = arrivals();
-    if (next < Number.POSITIVE_INFINITY) kernel.at(next, PRIORITY.workload, arrive);
+    pending = next < Number.POSITIVE_INFINITY ? kernel.at(next, PRIORITY.workload, arrive) : undefined;
   }
   awaitNext();
+  return {
+    spec,
+    hold() {
+      if (pending !== undefined) kernel.cancelScheduled(pending);
+    },
+    skip() {
+      let skipped = 0;
+      for (; next < kernel.now; next = arrivals()) skipped++;
+      return skipped;
+    },
+    release: awaitNext,
+  };
 }

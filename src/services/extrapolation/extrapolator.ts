@@ -9,6 +9,7 @@
 import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import type { JobFastForward } from '../../measure/fast-forward/fast-forward-result.ts';
 import type { Estimate, Tally } from './tally.ts';
 
 export interface ExtrapolatorContext {
@@ -20,6 +21,13 @@ export interface ExtrapolatorContext {
   ownsCpu(node: NodeId): boolean;
   /** Reports a disturbance that publishes no observation, such as the start or end of an outage of the service's own. */
   disturb(): void;
+  /** Ends the present segment, because the answer of `isIdle` or `needsRequests` has changed without an observation. */
+  wake(): void;
+  /** Names the active faults that do more than take nodes down, and a control plane that is down. */
+  actingFaults(): string;
+  /** The length of the measured period, which begins at time 0. */
+  readonly duration: Micros;
+  readonly hasClients: boolean;
 }
 
 /** The part that counts. Monitoring has one for each service, too. */
@@ -58,6 +66,8 @@ export interface Extrapolator extends Meter {
   nextChange?(): Micros;
   /** Distinguishes planned steps that have different effects, such as those of different release strategies. */
   stepVariant?(): string;
+  /** Present if the service extrapolates jobs at a pace of its own, whatever happens to the requests: what it has done so far. */
+  jobs?(): JobFastForward;
 }
 
 export interface Pressure {

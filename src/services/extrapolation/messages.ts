@@ -3,4 +3,11 @@ export const fastForwardMessages = {
   notConverged: (service: string) => `${service} is electing a leader, catching up or without a quorum`,
   missingWrites: (service: string) => `a replica of ${service} was down, and had to miss real writes`,
   ejecting: (service: string) => `callers of ${service} eject servers or open their circuit breakers`,
+  samplingJobs: (service: string) => `the jobs of ${service} had no sufficient sample yet`,
+  disturbedJobs: (service: string) => `a fault or planned change was near enough to affect the jobs of ${service}`,
+  longJobs: (service: string) => `the jobs of ${service} take too long for a sample that is much shorter than the run`,
+  fewJobs: (jobClass: string) => `${jobClass} has too few jobs for a sample that is much shorter than the run`,
+  fullBatch: (service: string, resource: 'cores' | 'memory') =>
+    `the ${resource} of ${service} ${resource === 'cores' ? 'were' : 'was'} near saturation`,
+  queuedJobs: (service: string) => `${service} was saturated, so that its queue of jobs was seldom empty`,
 } as const;

@@ -148,7 +148,7 @@ export class ChangeWatch {
     });
   }
 
-  private change(): void {
+  change(): void {
     this.version++;
     this.onChange();
   }

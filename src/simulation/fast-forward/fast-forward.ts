@@ -57,7 +57,10 @@ export class FastForward {
     const participants = new Participants(simulation, offered, {
       random,
       hasRandomArrivals: offered.isRandom,
+      duration: simulation.end,
+      hasClients: scenario.clients.length > 0,
       disturb: () => changes.disturb(),
+      wake: () => changes.change(),
     });
     const counter = new ClientCounter(trace, scenario.clients);
     const traffic = new ClientTraffic(simulation, counter, offered, random);
@@ -84,13 +87,20 @@ export class FastForward {
 
   result(): RunFastForward {
     const simulated = [...this.simulated].sort(([, a], [, b]) => b - a);
-    return {
+    const result: RunFastForward = {
       extrapolatedSeconds: toSeconds(this.extrapolated),
       sampledRequests: this.sampler.requests,
       sampledFailures: this.sampler.failures,
       regimes: this.parts.store.regimes,
       simulatedBecause: Object.fromEntries(simulated.map(([reason, time]) => [reason, toSeconds(time)])),
     };
+    const jobs = this.parts.participants.jobs();
+    if (jobs.length === 0) return result;
+    const [, { extrapolatedSeconds, simulatedBecause }] = jobs.reduce((a, b) =>
+      b[1].extrapolatedSeconds > a[1].extrapolatedSeconds ? b : a,
+    );
+    const withoutClients = this.simulation.clients.length === 0 && { extrapolatedSeconds, simulatedBecause };
+    return { ...result, ...withoutClients, jobs: Object.fromEntries(jobs) };
   }
 
   private simulate(until: Micros): void {

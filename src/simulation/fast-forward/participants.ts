@@ -2,6 +2,7 @@
 
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import type { JobFastForward } from '../../measure/fast-forward/fast-forward-result.ts';
 import {
   type Extrapolator,
   type ExtrapolatorContext,
@@ -37,7 +38,11 @@ export class Participants {
   readonly epochs = { upgrades: 0, faultSteps: 0 };
 
   /** RangeError for a service without an extrapolator. */
-  constructor(simulation: Simulation, offered: ClientLoad, context: Omit<ExtrapolatorContext, 'ownsCpu'>) {
+  constructor(
+    simulation: Simulation,
+    offered: ClientLoad,
+    context: Omit<ExtrapolatorContext, 'ownsCpu' | 'actingFaults'>,
+  ) {
     const services = [...simulation.services.values()];
     const owners = new Map<NodeId, string>();
     const nodes = simulation.scenario.services.flatMap((spec) =>
@@ -52,6 +57,7 @@ export class Participants {
         throw new RangeError(`${name} has no extrapolator, although its kind declares fastForward`);
       return extrapolator({
         ...context,
+        actingFaults: () => this.actingFaults().join('\n'),
         ownsCpu: this.sharesNodes ? (node) => owners.get(node) === name : () => true,
       });
     });
@@ -74,15 +80,25 @@ export class Participants {
 
   /** The regime of the whole system, apart from the load. A fault that only takes nodes down shows in the regimes of the services. */
   regime(): string {
+    const acting = this.actingFaults();
+    const exact = this.sharesNodes || acting.length > 0;
+    const services = this.extrapolators.map((extrapolator) => extrapolator.regime(exact));
+    return [...services, ...acting, this.epochs.upgrades].join('\n');
+  }
+
+  private actingFaults(): string[] {
     const { faults, controlPlane, cluster } = this.simulation;
     const acting = faults.inert() ? [] : faults.active().filter(({ inert }) => !inert);
     const isUnmanaged = controlPlane !== undefined && !cluster.isRunning(controlPlane.node);
-    const exact = this.sharesNodes || acting.length > 0 || isUnmanaged;
-    const services = this.extrapolators.map((extrapolator) => extrapolator.regime(exact));
     const causes = acting.map(
       ({ name, description, nodes }) => `${name}: ${description} ${nodes} ${this.epochs.faultSteps}`,
     );
-    return [...services, ...causes, isUnmanaged, this.epochs.upgrades].join('\n');
+    return isUnmanaged ? [...causes, 'unmanaged'] : causes;
+  }
+
+  /** By service, for those that extrapolate jobs. */
+  jobs(): (readonly [string, JobFastForward])[] {
+    return this.extrapolators.flatMap((each, i) => (each.jobs ? [[this.names[i], each.jobs()] as const] : []));
   }
 
   needsRequests(): string | undefined {

@@ -46,6 +46,7 @@ export class SampleAllowance {
 
   /** `least`: the fewest requests that the services want in a sample. */
   allowance(sample: RegimeSample, least: number): Allowance {
+    if (this.clients.length === 0) return { requests: Number.POSITIVE_INFINITY, awaitsFailures: false };
     const { requests } = sample.clients;
     const free = isCollapsed(sample) ? 1 : 1 - sample.bottleneck.waiting;
     const correlation = Math.min(CORRELATION_MAX, 1 / (free * free));
