@@ -180,6 +180,19 @@ export function cases(quick) {
   });
   const scenarioRows = [scenarioRow('event by event', false, 20_000), scenarioRow('skipping idle time', true, 40_000)];
 
+  const rangesRow = (subject, skip, duration, more) => ({
+    group: '1,000 ranges on 100 nodes at 1,000 requests/s',
+    subject,
+    case: 'scenario',
+    parameters: { file: 'bench/speed/scenarios/ranges-hour.yaml', duration, skip, warm: false, repeats: 1 },
+    once: true,
+    ...more,
+  });
+  const rangesRows = [
+    rangesRow('skipping idle time', true, 3600, { wanted: '60 s an hour, 1,024 MiB' }),
+    rangesRow('event by event', false, 1200 * share),
+  ];
+
   const years = {
     group: 'node-years.yaml',
     subject: 'a year, skipping idle time',
@@ -323,6 +336,14 @@ export function cases(quick) {
       rate: ({ simulatedSeconds, seconds, skippedSeconds }) =>
         `${Math.round(simulatedSeconds / seconds)} simulated s/s, ${Math.round((100 * skippedSeconds) / simulatedSeconds)}% skipped`,
       speed: ({ simulatedSeconds, seconds }) => simulatedSeconds / seconds,
+    },
+    {
+      title: 'Ranges',
+      rows: rangesRows,
+      rate: ({ simulatedSeconds, seconds, peakMebibytes }) =>
+        `${((3600 * seconds) / simulatedSeconds).toFixed(0)} s an hour, ${Math.round(peakMebibytes)} MiB`,
+      speed: ({ simulatedSeconds, seconds }) => simulatedSeconds / seconds,
+      alone: true,
     },
     {
       title: 'Years',

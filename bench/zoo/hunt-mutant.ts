@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { discoverMessageKinds } from '../../src/hunt/discover-message-kinds.ts';
 import type { HuntSpace } from '../../src/hunt/hunt-space.ts';
 import type { huntAll } from '../../src/node/hunt/hunt-all.ts';
+import { allRangePlacements } from '../../src/node/hunt/range-space.ts';
 import { projectRoot } from '../truth/project-root.ts';
 import { bundleMutant } from './bundle.ts';
 import type { Mutant } from './mutant.ts';
@@ -41,11 +42,16 @@ const CACHE = join(projectRoot(), 'node_modules/.cache/fivenines-zoo');
 const spaces = new Map<string, HuntSpace>();
 
 /** What `fivenines hunt` draws from for that protocol or upgrade, with nothing fixed. Learned from the correct one. */
-function spaceOf({ protocol, upgrade }: Mutant): HuntSpace {
-  const name = upgrade?.join('..') ?? protocol;
+function spaceOf({ protocol, upgrade, isSharded }: Mutant): HuntSpace {
+  const name = `${upgrade?.join('..') ?? protocol}${isSharded ? ' in ranges' : ''}`;
   let space = spaces.get(name);
   if (space === undefined) {
-    const known = { options: {}, beyond: false, ...(upgrade ? { protocol: upgrade[0], upgrade } : { protocol }) };
+    const known = {
+      options: {},
+      ...(isSharded ? { rangePlacements: allRangePlacements() } : {}),
+      beyond: false,
+      ...(upgrade ? { protocol: upgrade[0], upgrade } : { protocol }),
+    };
     space = { ...known, ...discoverMessageKinds(known) };
     spaces.set(name, space);
   }

@@ -20,6 +20,8 @@ export interface Mutant {
     | 'client-go'
     | 'zookeeper'
     | 'chubby';
+  /** The protocol replicates the ranges of a sharded store. */
+  readonly isSharded?: true;
   /** It is hunted with this `--upgrade`; absent: without one. */
   readonly upgrade?: Upgrade;
   /** What the wrong code does, in one line. */

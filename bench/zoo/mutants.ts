@@ -19,6 +19,7 @@ import { paxos } from './mutants/paxos.ts';
 import { paxosSlips } from './mutants/paxos-slips.ts';
 import { pitfalls } from './mutants/pitfalls.ts';
 import { quorums } from './mutants/quorums.ts';
+import { ranges } from './mutants/ranges.ts';
 import { reads } from './mutants/reads.ts';
 import { replication } from './mutants/replication.ts';
 import { shortcuts } from './mutants/shortcuts.ts';
@@ -38,6 +39,7 @@ export const THEMES: Readonly<Record<string, readonly Mutant[]>> = {
   blunders,
   missteps,
   pitfalls,
+  ranges,
 };
 
 export const MUTANTS: readonly Mutant[] = Object.values(THEMES).flat();

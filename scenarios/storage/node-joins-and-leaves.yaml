@@ -16,12 +16,13 @@ services:
       - {at: 90s, drain: n2}
 
 clients:
-  users: {target: db, arrivals: {poisson: 100/s}}
+  users: {target: db, arrivals: {poisson: 100/s}, keys: {uniform: 10000}, mix: {read: 50%, write: 50%}}
 
 verify: {linearizability: true}
 
 expect:
   - violations == 0
+  - availability.requests == 100%
   - ranges.db.converged == 100%
   - ranges.db.nodes == 5
   - ranges.db.movedOverLeast <= 1.1

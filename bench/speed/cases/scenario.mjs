@@ -13,5 +13,6 @@ export function run({ file, duration, skip }) {
     result = runScenario(scenario, 42, { skip });
   });
   const { events, skippedSeconds, fingerprint } = result;
-  return { seconds: taken, events, simulatedSeconds: duration, skippedSeconds, fingerprint };
+  const peakMebibytes = process.resourceUsage().maxRSS / 1024;
+  return { seconds: taken, peakMebibytes, events, simulatedSeconds: duration, skippedSeconds, fingerprint };
 }

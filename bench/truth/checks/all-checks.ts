@@ -27,6 +27,7 @@ import { quorumOfMachines } from './quorum-of-machines.ts';
 import { raftSplitVotes } from './raft-split-votes.ts';
 import { raftWanElections } from './raft-wan-elections.ts';
 import { rareQuorumLoss } from './rare-quorum-loss.ts';
+import { rebalancing } from './rebalancing.ts';
 import { rollingUpdates } from './rolling-update.ts';
 import { silentMachines } from './silent-machines.ts';
 import { smoothRoundRobin } from './smooth-round-robin.ts';
@@ -57,6 +58,7 @@ export const allChecks: readonly Check[] = [
   ...boundedStaleness,
   ...chainReplication,
   craqReads,
+  rebalancing,
   ...rareQuorumLoss,
   ninesTable,
   ...meaningfulAvailability,

@@ -26,6 +26,8 @@ const VARIED_OPTIONS = [
 ];
 const ORDER_TYPES = ['split', 'split', 'split', 'merge', 'merge', 'merge', 'move', 'move', 'join', 'drain'] as const;
 const FAULT_KINDS = ['crash', 'crash', 'stop', 'pause', 'pause', 'isolate', 'isolate', 'tamper', 'tamper', 'tamper'];
+/** A late or lost one of these meets a range that has changed meanwhile. */
+const ORDERS_AND_ANSWERS = ['range/release', 'range/handoff', 'range/intend', 'store/response'];
 const WRITES = ['write', 'append', 'append', 'cas'] as const;
 /** An operation is a series of steps, each of which may wait for an election. */
 const LIVENESS_BOUNDS = 3;
@@ -148,7 +150,7 @@ function drawFault(
   if (kind !== 'tamper')
     return { kind, groups: [draw.chance(0.2) ? `leader of ${STORE}` : node], at, for: length, parameters: {} };
   const own = space.messageKinds.filter((name) => name.startsWith('range/'));
-  const kinds = own.length > 0 && draw.chance(0.7) ? own : space.messageKinds;
+  const kinds = draw.pick([ORDERS_AND_ANSWERS, ORDERS_AND_ANSWERS, own, space.messageKinds]);
   const action = draw.pick(['drop', 'hold', 'duplicate']);
   const parameters = {
     ...(kinds.length > 0 ? { messages: draw.pick(kinds) } : {}),

@@ -20,8 +20,8 @@ export interface WindowEnd {
 export interface LoadWindow extends WindowEnd {
   readonly from: Micros;
   readonly to: Micros;
-  readonly byNode: ReadonlyMap<number, number>;
-  readonly byRange: ReadonlyMap<number, number>;
+  readonly byNode: Map<number, number>;
+  readonly byRange: Map<number, number>;
 }
 
 export class LoadWindows {
@@ -60,6 +60,24 @@ export class LoadWindows {
     if (time >= this.endsAt) this.advance(time);
     this.byNode.set(node, (this.byNode.get(node) ?? 0) + 1);
     this.byRange.set(range, (this.byRange.get(range) ?? 0) + 1);
+  }
+
+  /** Spreads requests evenly over the skipped time from `from` to `to`. */
+  spread(from: Micros, to: Micros, requests: readonly { range: number; node: number; count: number }[]): void {
+    const add = (window: Pick<LoadWindow, 'byNode' | 'byRange'>, share: number): void => {
+      for (const { range, node, count } of share > 0 ? requests : []) {
+        window.byNode.set(node, (window.byNode.get(node) ?? 0) + count * share);
+        window.byRange.set(range, (window.byRange.get(range) ?? 0) + count * share);
+      }
+    };
+    const shareOf = (start: Micros, end: Micros): number => (Math.min(to, end) - Math.max(from, start)) / (to - from);
+    this.advance(to);
+    for (const window of this.closed) add(window, shareOf(window.from, window.to));
+    if (this.closed.length === this.count || to < this.period.start) return;
+    add(
+      { byNode: this.byNode, byRange: this.byRange },
+      to === from ? 1 : shareOf(this.startOf(this.closed.length), this.endsAt),
+    );
   }
 }
 

@@ -1,16 +1,20 @@
 /** The kind `sharded-store`: a key-value store whose ranges are consensus groups that split, merge and move. */
 import { rangeFamily } from '../../measure/ranges/range-metrics.ts';
 import type { KeySpace } from '../../workload/probe-keys.ts';
+import type { Extrapolator, ExtrapolatorContext } from '../extrapolation/extrapolator.ts';
+import { steadyStateExtrapolator } from '../extrapolation/steady-state-extrapolator.ts';
 import { installClient } from '../replicated-store/install-client.ts';
 import { createStoreEgress } from '../replicated-store/store-egress.ts';
 import { groupOf } from '../service.ts';
 import type { InstallContext, ServiceKind, SystemSpec } from '../service-kind.ts';
 import type { ServiceStatus } from '../service-status.ts';
+import type { SteadyState } from '../steady-state.ts';
 import { keyPositions, POSITIONS } from './key-positions.ts';
 import { observeRanges } from './observe-ranges.ts';
 import { rangeMaintenance, watchRangeHealth } from './range-health.ts';
 import { DRIVER_GROUP } from './range-messages.ts';
 import { ROUTER } from './range-router.ts';
+import { loadDependence, rangeSteadyState } from './range-steady-state.ts';
 import type { ShardedStoreSpec } from './sharded-spec.ts';
 import { ShardedStore } from './sharded-store.ts';
 
@@ -21,6 +25,7 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
   name: 'sharded-store',
   hasLeader: true,
   holdsData: true,
+  hasLoad: true,
   callable: {
     keyed: true,
     viaLeader: true,
@@ -37,14 +42,19 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
     },
     keySpace,
   },
+  idle: { obstacle: loadDependence, isPeriodic: () => false },
+  fastForward: { obstacle: loadDependence },
   metrics: rangeFamily,
   nodes: ({ nodes }) => nodes,
   install(spec, context) {
     const store = new ShardedStore(spec, context);
     const leader = (): number | undefined => spec.nodes[store.driver()?.place.node ?? -1];
     const replicas = (): number[] => spec.nodes.filter((_, node) => store.catalog.nodes[node] !== 'off');
+    const steadyState = rangeSteadyState(store);
     return {
       spec,
+      steadyState,
+      extrapolator: (extrapolation) => rangeExtrapolator(store, steadyState, extrapolation),
       groups: [store],
       view: { name: spec.name, replicas, leader },
       health: (health) => [watchRangeHealth(store, health)],
@@ -57,6 +67,24 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
     return () => Object.fromEntries(results.map(([name, result]) => [name, result()]));
   },
 };
+
+function rangeExtrapolator(store: ShardedStore, steadyState: SteadyState, context: ExtrapolatorContext): Extrapolator {
+  const { name, nodes } = store.spec;
+  const base = steadyStateExtrapolator({ name, nodes, steadyState }, store.context, context);
+  return {
+    ...base,
+    extrapolate(estimate) {
+      const extrapolation = base.extrapolate(estimate);
+      return {
+        ...extrapolation,
+        finish(from, load) {
+          store.extrapolatedFrom = from;
+          extrapolation.finish(from, load);
+        },
+      };
+    },
+  };
+}
 
 /** The store as its clients see it: one address, behind which their router finds the range. */
 function calledStore(name: string, { service }: InstallContext) {

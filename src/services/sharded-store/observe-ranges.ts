@@ -1,5 +1,5 @@
 /** Feeds the measurements of `measure/ranges/` from a running sharded store. */
-import { toSeconds } from '../../core/time.ts';
+import { type Micros, toSeconds } from '../../core/time.ts';
 import {
   type LoadWindow,
   LoadWindows,
@@ -12,13 +12,17 @@ import type { RangesRun } from '../../measure/ranges/range-metrics.ts';
 import { RebalancingLog } from '../../measure/ranges/rebalancing-log.ts';
 import type { ObserveContext } from '../service-kind.ts';
 import { type CatalogEvent, rangeOf, routingTable } from './driver/catalog.ts';
+import { POSITIONS } from './key-positions.ts';
 import { DRIVER_GROUP } from './range-messages.ts';
 import type { ShardedStore } from './sharded-store.ts';
 
 const MEBIBYTE = 1024 * 1024;
 
 /** Only the measured period counts. The returned function gives the result. */
-export function observeRanges(store: ShardedStore, { period, names, timeline }: ObserveContext): () => RangesRun {
+export function observeRanges(
+  store: ShardedStore,
+  { trace, period, names, timeline }: ObserveContext,
+): () => RangesRun {
   const { kernel } = store.context;
   const log = new RebalancingLog();
   const counts = { splits: 0, merges: 0, leaderTransfers: 0, refusedOperations: 0 };
@@ -43,12 +47,33 @@ export function observeRanges(store: ShardedStore, { period, names, timeline }: 
     } else log.activity(kernel.now);
   };
 
+  /** By range: the simulated requests since the last split or merge. Skipped requests are spread like them. */
+  const sample = new Map<number, number>();
+  const extrapolate = (from: Micros, count: number): void => {
+    const total = [...sample.values()].reduce((sum, each) => sum + each, 0);
+    const shares = routingTable(store.catalog).routes.map((range) => ({
+      range: range.id,
+      node: (store.leaderOf(range)?.place ?? range.replicas[0]).node,
+      count: count * (total === 0 ? (range.end - range.start) / POSITIONS : (sample.get(range.id) ?? 0) / total),
+    }));
+    windows.spread(from, kernel.now, shares);
+  };
+  trace.subscribe('skip', ({ from, credits }) => {
+    const count = credits.reduce((sum, credit) => sum + (credit.service === store.spec.name ? credit.count : 0), 0);
+    if (count > 0) extrapolate(from, count);
+  });
+  trace.subscribe('served', ({ service, extrapolated }) => {
+    if (extrapolated !== undefined && service === store.spec.name) extrapolate(store.extrapolatedFrom, extrapolated);
+  });
+
   store.watcher = {
     served(range, node) {
+      sample.set(range, (sample.get(range) ?? 0) + 1);
       if (isMeasured()) windows.served(kernel.now, range, node);
     },
     changed(events) {
       windows.advance(kernel.now);
+      if (events.some(({ type }) => type === 'split' || type === 'merged')) sample.clear();
       if (isMeasured()) for (const event of events) record(event);
       if (kernel.now < period.end) placement = placementOf(store);
     },

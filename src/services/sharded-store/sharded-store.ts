@@ -43,6 +43,8 @@ export class ShardedStore {
   catalog: Catalog;
   /** When the catalog last changed. */
   changedAt: Micros = 0;
+  /** Where the last statistical fast-forward began. */
+  extrapolatedFrom: Micros = 0;
   watcher: RangeWatcher | undefined = undefined;
   /** The nodes that maintenance is draining. */
   readonly cordoned = new Set<number>();
@@ -125,7 +127,11 @@ export class ShardedStore {
       ...{ spec, protocol, addresses: this.processes, spread: failureDomains(spec, cluster.topology.nodes) },
       timing: { heartbeat: heartbeatInterval as number, election: electionTimeout as Range },
       positionOf: keyPositions(spec, system),
-      served: (range, node) => this.watcher?.served(range, node),
+      served: (range, node) => {
+        this.watcher?.served(range, node);
+        if (trace.wants('served'))
+          trace.publish({ kind: 'served', time: kernel.now, service: spec.name, node: spec.nodes[node] });
+      },
       spanChanged(node, change) {
         if (trace.wants('range'))
           trace.publish({ kind: 'range', time: kernel.now, service: spec.name, node: spec.nodes[node], ...change });

@@ -93,11 +93,12 @@ export class ClusterReports {
     return this.isUp(replica.node) && !this.isErased(replica);
   }
 
+  hasGivenUpOn(node: number): boolean {
+    return this.isSilent(node) && this.now() - this.nodes[node].heardAt > this.spec.lostAfter;
+  }
+
   isLost(replica: ReplicaPlace): boolean {
-    const { node } = replica;
-    return (
-      this.isErased(replica) || (this.isSilent(node) && this.now() - this.nodes[node].heardAt > this.spec.lostAfter)
-    );
+    return this.isErased(replica) || this.hasGivenUpOn(replica.node);
   }
 
   leaderOf({ id, replicas }: RangeRoute): ReplicaPlace {

@@ -20,7 +20,7 @@ import { FIRST_FREE_TIMER, GroupReplica } from '../replica/group-replica.ts';
 import type { StoreWorld } from '../store-world.ts';
 import type { Catalog, CatalogCommand, CatalogEvent, RangeOperation } from './catalog.ts';
 import { applyToCatalog, copyCatalog, neededReplicas, rangeOf, routingTable } from './catalog.ts';
-import { ClusterReports } from './cluster-reports.ts';
+import { ClusterReports, HEARTBEATS_UNTIL_SILENT } from './cluster-reports.ts';
 import { scaleNodes } from './scale-nodes.ts';
 import { SchedulingRound } from './scheduling-round.ts';
 
@@ -55,8 +55,6 @@ interface CommandBatch {
 export class DriverReplica extends GroupReplica {
   catalog: Catalog;
   readonly reports: ClusterReports;
-  /** The last round found nothing to do. */
-  isConverged = false;
 
   private readonly host: DriverWorld;
   private readonly placer: RangePlacer;
@@ -68,6 +66,8 @@ export class DriverReplica extends GroupReplica {
   /** By operation id: when its orders were last sent. */
   private orderedAt = new Map<number, Micros>();
   private readonly silent = new Set<number>();
+  /** When a round last began nothing, with no operation in progress. Undefined if anything has happened since. */
+  private idleAt: Micros | undefined = undefined;
   private ticks = 0;
   private isRoundDue = false;
   private isScalingDue = false;
@@ -100,6 +100,17 @@ export class DriverReplica extends GroupReplica {
     return 0;
   }
 
+  /** Whether the last round began nothing, and had seen every node that the driver has given up on. */
+  isIdle(): boolean {
+    const { idleAt, reports, catalog } = this;
+    if (idleAt === undefined || this.isRoundDue || catalog.taken.size < this.host.adminDue()) return false;
+    const { lostAfter, heartbeat } = this.world.spec.driver;
+    const limit = Math.max(lostAfter, HEARTBEATS_UNTIL_SILENT * heartbeat);
+    return reports.nodes.every(
+      ({ heardAt }, node) => catalog.nodes[node] === 'off' || !reports.hasGivenUpOn(node) || idleAt - heardAt > limit,
+    );
+  }
+
   /** Makes the leader run a scheduling round as soon as it can. */
   requestRound(): void {
     this.isRoundDue = true;
@@ -128,7 +139,7 @@ export class DriverReplica extends GroupReplica {
         this.reports.reshapedAt.set(event.range, this.now()).set(event.target, this.now());
     }
     this.host.catalogChanged(this.catalog, events);
-    this.isConverged = false;
+    this.idleAt = undefined;
     this.requestRound();
   }
 
@@ -196,7 +207,7 @@ export class DriverReplica extends GroupReplica {
     const isRound = ++this.ticks % Math.round(interval / heartbeat) === 0;
     if (!this.isLeader) {
       this.silent.clear();
-      this.isConverged = false;
+      this.idleAt = undefined;
       return;
     }
     this.announceSilentNodes();
@@ -257,10 +268,10 @@ export class DriverReplica extends GroupReplica {
       host.transferOrdered(move);
     }
     const isAwaited = (node: number): boolean =>
-      catalog.nodes[node] === 'member' && reports.nodes[node].since === undefined && !reports.isLost({ id: -1, node });
+      catalog.nodes[node] === 'member' && reports.nodes[node].since === undefined && !reports.hasGivenUpOn(node);
     const isBusy = round.commands.length + transfers.size + catalog.operations.size > 0;
-    this.isConverged = !isBusy && !round.isBlocked && ![...catalog.nodes.keys()].some(isAwaited);
-    host.scheduled(this.isConverged);
+    this.idleAt = isBusy ? undefined : this.now();
+    host.scheduled(!isBusy && !round.isBlocked && ![...catalog.nodes.keys()].some(isAwaited));
     return round.commands;
   }
 

@@ -21,7 +21,7 @@ import type { ClusterReports } from './cluster-reports.ts';
 const MERGES_MAX = 8;
 const TRANSFERS_MAX = 4;
 /** A merged range stays below these shares of the split thresholds, so that it does not split again at once. */
-const MERGED_SIZE_SHARE = 0.75;
+export const MERGED_SIZE_SHARE = 0.75;
 const MERGED_LOAD_SHARE = 0.5;
 
 export interface RoundInput {
@@ -311,8 +311,7 @@ export class SchedulingRound {
     const before = this.commands.length;
     if (operation.type === 'move') {
       const to = world.spec.nodes.indexOf(operation.to);
-      if (catalog.nodes[to] === 'member' && !this.nodes[to].isEligible && !reports.isLost({ id: -1, node: to }))
-        return false;
+      if (catalog.nodes[to] === 'member' && !this.nodes[to].isEligible && !reports.hasGivenUpOn(to)) return false;
       const sources = range.replicas.filter((replica) => this.mayMove(range, replica, to));
       const [from] = sources.sort((a, b) => this.nodes[b.node].replicas - this.nodes[a.node].replicas);
       if (from !== undefined) this.beginMove(range, from, to, 'admin', admin);

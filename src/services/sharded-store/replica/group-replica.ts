@@ -228,7 +228,7 @@ export abstract class GroupReplica implements Process {
         else this.unsettle();
         return;
       case 'range/transfer':
-        if (this.wakeAsLeader()) this.consensus.transferLeadership(message.to);
+        if (this.wakeAsLeader()) this.transferLeadership(message.to);
         return;
       default:
         this.handle(from, message);
@@ -260,6 +260,11 @@ export abstract class GroupReplica implements Process {
   changeMembership(change: MembershipChange): void {
     this.hibernation.wake();
     this.awaitProposal(this.consensus.changeMembership(change));
+  }
+
+  transferLeadership(to: ReplicaId): void {
+    this.hibernation.wake();
+    this.consensus.transferLeadership(to);
   }
 
   private awaitProposal(proposal: Proposal): void {
@@ -302,11 +307,6 @@ export abstract class GroupReplica implements Process {
       ...{ intent: this.intent.id, voters, generation: this.generation() },
     };
     for (const driver of this.world.addresses.drivers()) this.environment.send(driver, message, CONTROL_BYTES);
-  }
-
-  /** Whether it neither has work as a leader nor a timer that runs. */
-  isIdle(): boolean {
-    return this.hibernation.isAsleep && (!this.isLeader || this.phase === 'settled');
   }
 
   ping(): void {

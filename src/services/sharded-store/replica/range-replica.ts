@@ -65,11 +65,6 @@ export class RangeReplica extends GroupReplica {
     return this.state.generation;
   }
 
-  /** The number of client requests that are accepted and not yet answered. */
-  pending(): number {
-    return this.waiting.size;
-  }
-
   /** Begins a new period for the count of requests. */
   report(): ReplicaReport {
     const { requests, place, origin, isLeader } = this;

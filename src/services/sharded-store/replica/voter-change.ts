@@ -4,13 +4,21 @@
  */
 import type { ConsensusStatus, MembershipChange } from '../../../algorithms/consensus/consensus.ts';
 import type { Micros } from '../../../core/time.ts';
-import { CONTROL_BYTES, type MembershipIntent, type RangeMessage, type ReplicaId } from '../range-messages.ts';
+import {
+  CONTROL_BYTES,
+  type MembershipIntent,
+  type RangeMessage,
+  type ReplicaId,
+  type ReplicaPlace,
+} from '../range-messages.ts';
 import type { StoreWorld } from '../store-world.ts';
 
 const CHUNK_BYTES_MAX = 4 * 1024 * 1024;
 
 export interface ChangingGroup {
   readonly world: StoreWorld;
+  readonly place: ReplicaPlace;
+  transferLeadership(to: ReplicaId): void;
   now(): Micros;
   /** The size of the data to copy. */
   bytes(): number;
@@ -27,6 +35,7 @@ interface Newcomer {
   received: number;
   applied: number;
   isAnswered: boolean;
+  hasTriedTransfer: boolean;
   sentAt: Micros;
   /** The copy rate allows no further chunk before this time. */
   nextAt: Micros;
@@ -57,15 +66,28 @@ export class VoterChange {
     }
     if (this.newcomer?.id !== id) {
       const progress = { received: -1, applied: 0, isAnswered: true, sentAt: 0, nextAt: group.now() };
-      this.newcomer = { id, total: group.bytes(), goal: commitIndex, ...progress };
+      this.newcomer = { id, total: group.bytes(), goal: commitIndex, hasTriedTransfer: false, ...progress };
     }
     const { newcomer } = this;
     if (!membership.learners.includes(id)) {
       if (newcomer.received < newcomer.total) return this.sendChunk(newcomer);
       group.changeMembership({ type: 'add-learner', process: id });
     } else if (newcomer.applied < newcomer.goal) return this.sendChunk(newcomer);
-    else group.changeMembership({ type: 'replace', voters, learners: [] });
+    else return this.swap(newcomer, voters);
     return heartbeat;
+  }
+
+  /** A leader that removed itself would leave the range without one for an election timeout, so it first tries to hand over. */
+  private swap(newcomer: Newcomer, voters: readonly ReplicaId[]): Micros {
+    const { group } = this;
+    const staying = voters.filter((voter) => voter !== newcomer.id);
+    if (voters.includes(group.place.id) || staying.length === 0 || newcomer.hasTriedTransfer) {
+      group.changeMembership({ type: 'replace', voters, learners: [] });
+    } else {
+      newcomer.hasTriedTransfer = true;
+      group.transferLeadership(staying[newcomer.id % staying.length]);
+    }
+    return group.world.timing.heartbeat;
   }
 
   progress(from: ReplicaId, { serial, received, applied }: Extract<RangeMessage, { kind: 'range/progress' }>): void {
