@@ -27,7 +27,7 @@ services:
     autoscaler: {horizontal: {cpu: 60%}}
     scaling: {min: 3, max: 6}
     calls:
-      - {target: db}
+      - {target: db, share: 30%}
       - {target: db, write: true, share: 10%}
     releases:
       - every: 1w
