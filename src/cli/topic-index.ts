@@ -15,6 +15,7 @@ export function topicGroups(): TopicGroup[] {
     Algorithms: [
       ...['consensus', 'replication', 'state-machines', 'client-libraries', 'election-recipes', 'detection'],
       ...['balancers', 'autoscalers', 'schedulers'],
+      ...['block-placements', 'block-repairs'],
     ],
     Workload: ['clients', 'arrivals', 'keys', 'jobs', 'recordings', 'traces'],
     'Fault injection': ['faults', 'targets', 'timing'],

@@ -15,6 +15,8 @@ export interface DurabilityModel {
   nextEvent(): Micros;
   /** All data has its full redundancy, and nothing is being copied. */
   isSettled(): boolean;
+  /** Only while settled: restores the initial placement. Otherwise the many failures of a biased cycle would distort the next one. */
+  reset(): void;
   /** Roughly how long data will lack redundancy if nothing else fails: 0 if none does, Infinity until a fault ends. */
   exposure(): Micros;
 }

@@ -12,14 +12,17 @@ export function viewOfFiles(spec: FileSystemSpec, leader: () => NodeId | undefin
 
 export function fileDurability(spec: FileSystemSpec, world: BlockWorld): DurabilityModel {
   const leader = (): NodeId | undefined => spec.metadata.voters.find(world.cluster.isRunning);
-  // Cycles sample the time after all servers have joined.
-  const { current, flush } = attachBlocks({ ...spec, joins: [] }, world, leader);
+  // Cycles sample the time after all servers have joined. `reset` takes the place of rebalancing.
+  const { current, flush } = attachBlocks({ ...spec, joins: [], rebalance: false }, world, leader);
+  const { map } = current().state;
+  map.checkpoint();
   return {
     view: viewOfFiles(spec, leader),
     failuresToLose: spec.width - spec.needed + 1,
     lost: () => current().blocksLost,
     nextEvent: () => current().state.clock.nextAppointment,
     isSettled: () => current().incomplete === 0 && current().copies.count === 0,
+    reset: () => map.rollBack(),
     exposure() {
       flush();
       return current().exposure();

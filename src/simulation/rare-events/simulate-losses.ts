@@ -59,6 +59,7 @@ function simulateCycle(world: LossWorld): Cycle | undefined {
   const eventsBefore = kernel.events;
   let loss: { readonly time: Micros; readonly amount: number } | undefined;
   world.lostBefore = model.lost();
+  model.reset();
   faults.beginCycle();
   do {
     const next = Math.min(kernel.nextAppointment, model.nextEvent());

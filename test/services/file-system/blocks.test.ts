@@ -129,6 +129,16 @@ describe('loss', () => {
     expect(metrics.lossRateError).toBeLessThan(0.1);
     expect(Math.abs(metrics.clusterLossesPerYear / (0.02 / 8760) - 1)).toBeLessThan(3 * metrics.lossRateError);
   });
+
+  it('begins every biased cycle with the initial placement, which many failures would concentrate on few servers', () => {
+    const keys = 'nodes: zone a, metadata: {nodes: zone b}, blocks: 120, blockSize: 1kB, heartbeat: {deadAfter: 10h}';
+    const wipes = faults('{wipe: each node in zone a, mtbf: {exponential: 10y}, repair: 7d}');
+    const text = filesText('1s', keys, `${wipes}\nrareEvents: {cycles: 600}`);
+    const metrics = metricsOf(runText(text.replace('[a, b, c]', '{a: {nodes: 6}, b: {nodes: 1}}')));
+    // Six servers form 20 copysets, each with 6 blocks on average.
+    const blocksPerLoss = (120 * metrics.blockLossesPerYear) / metrics.clusterLossesPerYear;
+    expect(Math.abs(blocksPerLoss - 6)).toBeLessThan(1);
+  });
 });
 
 describe('scenario files', () => {

@@ -15,6 +15,8 @@ export class BlockMap {
   readonly slots: readonly number[][];
   /** By slot: its position in the holder's `slots`. */
   private readonly positions: Int32Array;
+  /** The earlier holders of the slots that have changed since `checkpoint`. */
+  private undoLog: Map<number, number> | undefined;
 
   constructor(blocks: number, width: number, servers: number) {
     this.width = width;
@@ -58,8 +60,24 @@ export class BlockMap {
     this.positions[slot] = this.slots[server].push(slot) - 1;
   }
 
+  checkpoint(): void {
+    this.undoLog = new Map();
+  }
+
+  /** Puts every fragment back where it was at `checkpoint`. */
+  rollBack(): void {
+    const changed = this.undoLog ?? [];
+    this.undoLog = undefined;
+    for (const [slot, server] of changed) {
+      if (server === NO_SERVER) this.clear(slot);
+      else this.place(slot, server);
+    }
+    this.checkpoint();
+  }
+
   clear(slot: number): void {
     const server = this.holders[slot];
+    if (this.undoLog?.has(slot) === false) this.undoLog.set(slot, server);
     if (server === NO_SERVER) return;
     const slots = this.slots[server];
     const last = slots.pop() as number;
