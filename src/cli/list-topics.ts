@@ -27,6 +27,7 @@ import { DETECTION_ALIASES } from '../measure/detection/detection-metrics.ts';
 import { CAUSES } from '../measure/incidents/causes.ts';
 import { AVAILABILITY_DEFINITIONS, metricInfo } from '../measure/metric-info.ts';
 import type { MetricMeaning } from '../measure/metric-meaning.ts';
+import { gatedMetrics } from '../scenario/compile/compile-gated.ts';
 import { knownMetrics } from '../scenario/compile/known-metrics.ts';
 import { quantityKinds } from '../scenario/decode/quantity.ts';
 import { RECORDING_FORMATS } from '../scenario/files/formats/registry.ts';
@@ -250,6 +251,7 @@ export function metricEntries(): ListEntry[] {
     ['<change>'],
     undefined,
     true,
+    gatedMetrics(['<store>'], ['<name>']),
   ).keys();
   const alike = new Map([...names].map((name) => [placeholders(name), name]));
   return [...alike].map(([name, one]): ListEntry => {

@@ -92,6 +92,10 @@ export interface Cluster extends ClusterControl, ControlWatch {
   connected(from: NodeId, to: NodeId): boolean;
   /** Whether the network blocks all traffic from one machine to the other, regardless of whether they are up. */
   isCutOff(from: NodeId, to: NodeId): boolean;
+  /** Bytes per second that the link can carry now, with all impairments; Infinity for no limit. */
+  linkBandwidth(from: NodeId, to: NodeId): number;
+  /** Bytes per second of the node's disk now, with all slowdowns; Infinity for no limit. */
+  diskBandwidth(node: NodeId): number;
   /**
    * Runs a job of `work` microseconds at nominal speed on a free core, or queues it. `Process.computed` is called when
    * it finishes. The jobs of a process are dropped when it ends. Throws a RangeError on a machine without a CPU.

@@ -56,6 +56,7 @@ function nodeControl(runtime: ClusterRuntime) {
     restart: (id) => lifecycle.restart(runtime.node(id)),
     pause: (id) => lifecycle.pause(runtime.node(id)),
     resume: (id) => lifecycle.resume(runtime.node(id)),
+    diskBandwidth: (id) => runtime.node(id).disk.bandwidth(),
     slowNextSync: (id, limit) => runtime.node(id).disk.slowNextSync(limit),
   } satisfies Partial<Cluster>;
 }
@@ -91,6 +92,7 @@ function networkControl(runtime: ClusterRuntime) {
   return {
     connected: (from, to) => isUp(runtime.node(from)) && isUp(runtime.node(to)) && !isCutOff(from, to),
     isCutOff,
+    linkBandwidth: (from, to) => network.bandwidth(runtime.node(from).plan, runtime.node(to).plan),
     lateMessages: () => network.late(),
     impair: (impairment) => network.impair(impairment),
     resetConnections: (one, other) => network.reset(new Set(one), new Set(other)),

@@ -1,5 +1,7 @@
 /** The contract of a fault kind: its name, its parameters, its effect on a cluster and how that effect is undone. */
+
 import type { ClusterControl, Cure } from '../cluster/control.ts';
+import type { DataEffect } from '../cluster/data-damage.ts';
 import type { Parameters, ParameterValues } from '../core/parameters.ts';
 import type { RandomStream } from '../core/random/random-stream.ts';
 import type { Micros } from '../core/time.ts';
@@ -26,6 +28,8 @@ export interface FaultInjection {
   after(delay: Micros, action: () => void): void;
   /** Ends every injection of the named fault, or of all faults if `name` is absent. */
   healNamed(name?: string): void;
+  /** Damages the data or the backups of the targeted stores. Has an effect only for a kind that declares `needsBackup`. */
+  affectData?(effect: DataEffect): void;
 }
 
 /** @deprecated Use `FaultInjection`. */
@@ -57,6 +61,8 @@ export interface FaultKind {
   readonly degradation?: Cause;
   /** The fault loses or corrupts durable data, which no protocol tolerates. */
   readonly losesData?: true;
+  /** The fault affects the data of whole stores through `affectData`, so that only a backup helps. */
+  readonly needsBackup?: true;
   /** The fault may make a process halt, even after it has ended. */
   readonly mayHalt?: true;
   /**

@@ -2,12 +2,14 @@
  * Tracks the active faults. Every injection is one occurrence with its own id, which lasts from the observation of its
  * start to that of its end. Its effect is undone exactly once, when it expires or is healed.
  */
+
 import type { Cure, MachineRepairs } from '../cluster/control.ts';
 import type { ParameterValues } from '../core/parameters.ts';
 import type { RandomStream } from '../core/random/random-stream.ts';
 import type { Micros } from '../core/time.ts';
 import type { EventHandle } from '../kernel/event-queue.ts';
 import type { NodeId } from '../kernel/observation.ts';
+import { servicesNamedBy } from './data-fault.ts';
 import { describeGroup } from './describe-group.ts';
 import type { FaultInjection, FaultKind, Heal } from './fault-kind.ts';
 import type { FaultTimers } from './fault-timers.ts';
@@ -190,6 +192,10 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
         random: attempt.effects,
         after,
         healNamed: (healed) => heal(healed, entry.id),
+        affectData(effect) {
+          const { description, nodes } = entry;
+          world.injectDataFault?.({ effect, kind: kind.name, description, nodes, services: servicesNamedBy(targets) });
+        },
       });
       if (!kind.lasting) end(entry);
       else if (entry.until !== undefined) after(entry.until - kernel.now, () => end(entry));

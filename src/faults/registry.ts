@@ -1,4 +1,5 @@
 /** The kinds of faults by name. Plug-ins add theirs before a scenario is read. */
+
 import { addToRegistry, checkMembers, whileInRegistry } from '../core/add-to-registry.ts';
 import { CAUSES } from '../measure/incidents/causes.ts';
 import { TIMING_KEYS } from './fault.ts';
@@ -11,7 +12,9 @@ import { clockDrift } from './kinds/clock-drift.ts';
 import { clockJump } from './kinds/clock-jump.ts';
 import { clockRush } from './kinds/clock-rush.ts';
 import { clockSkew } from './kinds/clock-skew.ts';
+import { corruptBackup } from './kinds/corrupt-backup.ts';
 import { crash } from './kinds/crash.ts';
+import { corruptData, deleteData } from './kinds/data-damage.ts';
 import { delay } from './kinds/delay.ts';
 import { diskFull } from './kinds/disk-full.ts';
 import { duplicate } from './kinds/duplicate.ts';
@@ -36,13 +39,14 @@ import { tamper } from './kinds/tamper.ts';
 import { tornWrite } from './kinds/torn-write.ts';
 import { wipe } from './kinds/wipe.ts';
 
-/** In the order in which lists show them: nodes, CPU, disks, clocks, network, large. */
+/** In the order in which lists show them: nodes, CPU, disks, clocks, network, data, large. */
 const builtIn: readonly FaultKind[] = [
   ...[crash, stop, pause, slowCpu, overload],
   ...[slowDisk, diskFull, tornWrite, lostFsync, bitRot, wipe],
   ...[clockSkew, clockDrift, clockJump, clockRush],
   ...[partition, oneWayPartition, bridge, majoritiesRing, isolate],
   ...[linkLoss, duplicate, reorder, delay, bandwidth, flap, reset, tamper],
+  ...[deleteData, corruptData, corruptBackup],
   ...[outage, badRelease, rollingRestart, heal],
 ];
 

@@ -1,5 +1,7 @@
 /** The parts of a simulation that faults can observe and change. */
+
 import type { ClusterControl } from '../cluster/control.ts';
+import type { DataFault } from '../cluster/data-damage.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
@@ -23,4 +25,6 @@ export interface FaultWorld {
   readonly cluster: ClusterControl;
   readonly services: readonly ServiceView[];
   readonly seed: number;
+  /** Absent: data faults have no effect. */
+  injectDataFault?(fault: DataFault): void;
 }

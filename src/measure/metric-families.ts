@@ -3,7 +3,9 @@
  * that are defined in this layer are listed here, so that stored results can be read without loading the services.
  */
 
+import { backupFamily } from './backups/backup-metrics.ts';
 import { batchFamily } from './batches/batch-metrics.ts';
+import { configFamily } from './config-changes/config-metrics.ts';
 import { detectionFamily } from './detection/detection-metrics.ts';
 import { electionFamily } from './elections/election-metrics.ts';
 import type { MetricFamily } from './metric-family.ts';
@@ -22,4 +24,13 @@ export function addMetricFamily(family: MetricFamily): void {
   families.set(section, family);
 }
 
-for (const family of [poolFamily, batchFamily, storeFamily, electionFamily, detectionFamily]) addMetricFamily(family);
+for (const family of [
+  poolFamily,
+  batchFamily,
+  storeFamily,
+  electionFamily,
+  detectionFamily,
+  backupFamily,
+  configFamily,
+])
+  addMetricFamily(family);

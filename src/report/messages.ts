@@ -131,7 +131,7 @@ export function poolSentences(pool: PoolSummary, load: LoadSummary | undefined):
       [counts.refused, 'refused'],
       [counts.dropped, 'dropped'],
       [counts.expired, 'expired in the queue'],
-      [counts.failed, 'failed in a downstream call'],
+      [counts.failed, 'failed with an error reply'],
       [counts.lost, 'lost with their server'],
       [counts.noBackend, 'without an available server'],
       [counts.unfinished, 'still at a server at the end'],

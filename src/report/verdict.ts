@@ -29,7 +29,7 @@ const WORDS: Readonly<Record<string, string>> = {
   timeout: 'timed out',
   overload: 'refused, too busy',
   'not-ready': 'server not ready',
-  failed: 'failed in a downstream call',
+  failed: 'failed with an error reply',
   'no-backend': 'no available server',
   'breaker-open': 'circuit breaker open',
   'retry-budget': 'failed, retry budget spent',

@@ -4,6 +4,8 @@ import type { Topology } from '../cluster/topology.ts';
 import type { Micros } from '../core/time.ts';
 import type { FaultSpec } from '../faults/fault.ts';
 import type { ObjectiveSpec } from '../measure/objective/objective.ts';
+import type { BackupSpec } from '../services/backups/backup-spec.ts';
+import type { ConfigChangeSpec } from '../services/config-changes/config-change.ts';
 import type { ControlPlaneSpec } from '../services/control-plane/platform.ts';
 import type { MaintenanceSpec } from '../services/maintenance/maintenance.ts';
 import type { MonitoringSpec } from '../services/monitoring/monitoring.ts';
@@ -49,6 +51,10 @@ export interface Scenario {
   readonly repair?: readonly RepairRule[];
   /** Planned work on machines; absent: none. */
   readonly maintenance?: readonly MaintenanceSpec[];
+  /** The backups of stores; absent: none. */
+  readonly backups?: readonly BackupSpec[];
+  /** Changes of configuration; absent: none. */
+  readonly configChanges?: readonly ConfigChangeSpec[];
   /** The service level objective; absent: none. */
   readonly objective?: ObjectiveSpec;
   readonly expect: readonly Expectation[];

@@ -9,6 +9,7 @@ import type { Client } from './client.ts';
 import { installCallingClient } from './install-calling-client.ts';
 import { probeShares, type SessionPath } from './probe-path.ts';
 import { auxiliaryMachineOf, callGraphOf, dependenciesOf, kindOf, nodesOf, serviceKinds } from './registry.ts';
+import type { RequestGate } from './request-gate/request-gate.ts';
 import type { BaseSpec, Service, Services } from './service.ts';
 import type { Callable, ClientSite, InstallContext, ServiceKind, SystemSpec } from './service-kind.ts';
 
@@ -16,6 +17,8 @@ export interface InstallerOptions
   extends Pick<InstallContext, 'cluster' | 'kernel' | 'trace' | 'seed' | 'system' | 'hasControlPlane'> {
   /** Told of every call between services that has ended. Absent without monitoring. */
   readonly callEnded?: (service: string, answered: boolean, took: Micros) => void;
+  /** By service. Absent: no service has a gate. */
+  readonly gates?: ReadonlyMap<string, RequestGate>;
 }
 
 export interface ServiceInstaller extends Pick<InstallContext, 'service'> {
@@ -27,7 +30,7 @@ export interface ServiceInstaller extends Pick<InstallContext, 'service'> {
   installClients(): Client[];
 }
 
-export function createServiceInstaller({ callEnded, ...world }: InstallerOptions): ServiceInstaller {
+export function createServiceInstaller({ callEnded, gates, ...world }: InstallerOptions): ServiceInstaller {
   const { kernel, system } = world;
   const services = new Map<string, Service>();
   const context: InstallContext = {
@@ -59,6 +62,10 @@ export function createServiceInstaller({ callEnded, ...world }: InstallerOptions
         .filter((spec) => dependenciesOf(spec).some((call) => call.target === target))
         .flatMap((spec) => nodesOf(spec).map((node) => system.topology.nodes[node].zone)),
   };
+  const contextOf = ({ name }: BaseSpec): InstallContext => {
+    const gate = gates?.get(name);
+    return gate === undefined ? context : { ...context, cluster: gate.guard(world.cluster) };
+  };
   return {
     services,
     service: context.service,
@@ -66,7 +73,7 @@ export function createServiceInstaller({ callEnded, ...world }: InstallerOptions
       for (const kind of [...serviceKinds.values()].filter(select)) {
         const installed = system.services
           .filter((spec) => spec.kind === kind.name)
-          .map((spec) => kind.install(spec, context));
+          .map((spec) => kind.install(spec, contextOf(spec)));
         for (const service of installed) services.set(service.spec.name, service);
         for (const service of installed) service.start?.();
       }

@@ -20,6 +20,7 @@ import type { CallerSite, CallSpec, Egress } from './egress.ts';
 import type { MaintenanceSpec } from './maintenance/maintenance.ts';
 import type { SessionPath } from './probe-path.ts';
 import type { ReplicatedStoreSpec } from './replicated-store/store-spec.ts';
+import type { RequestProtocol } from './request-gate/request-gate.ts';
 import type { BaseSpec, Service, ServiceSpec } from './service.ts';
 
 export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> {
@@ -47,6 +48,8 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
     /** Why this service cannot be extrapolated, as a clause; undefined if it can. */
     obstacle?(spec: Spec): string | undefined;
   };
+  /** How its servers fail a request. Absent: it takes no configuration changes, and cannot be backed up even if it `holdsData`. */
+  readonly requests?: RequestProtocol;
   readonly metrics?: MetricFamily;
   /** Every node on which it may run. */
   nodes(spec: Spec): readonly NodeId[];

@@ -26,7 +26,9 @@ import type { Services } from '../services/service.ts';
 import { groupOf, groupsOf } from '../services/service.ts';
 import type { ServiceKind } from '../services/service-kind.ts';
 import type { WorkerGroup } from '../services/worker-group/install-worker-group.ts';
+import { withGates } from './gated-faults.ts';
 import { membershipsOf, poolsOf, storesOf, workerGroupsOf } from './groups.ts';
+import { createGates, type GatedFeatures, type Gates, installGated } from './install-gated.ts';
 import { monitoredServices } from './monitored-services.ts';
 
 export interface Simulation {
@@ -51,7 +53,10 @@ export interface Simulation {
   readonly memberships: readonly MembershipGroup[];
   /** In the order of the scenario's clients. */
   readonly clients: readonly Client[];
+  /** The injected faults. A restore or a bad configuration counts as an active fault too. */
   readonly faults: FaultEngine;
+  /** The request gates, and the backups and configuration changes that act through them. Absent without any. */
+  readonly gated?: GatedFeatures & { readonly gates: Gates };
   /** Absent without alerts. */
   readonly monitoring?: Monitoring;
   /** The simulated times at which measurement starts and ends. The warm-up lies before the start. */
@@ -86,8 +91,9 @@ export function assembleSimulation(
   const cluster = createCluster(kernel, trace, scenario.topology, seed);
   const { controlPlane: platform, repair, maintenance = [], jobs = [] } = scenario;
   const watcher = platform && scenario.topology.nodes.find(({ role }) => role === 'control-plane')?.id;
+  const gates = createGates(scenario, kernel);
   const { services, service, install, installClients } = createServiceInstaller({
-    ...{ cluster, kernel, trace, seed, system: scenario, hasControlPlane: watcher !== undefined },
+    ...{ cluster, kernel, trace, seed, gates, system: scenario, hasControlPlane: watcher !== undefined },
     callEnded: scenario.monitoring && ((name, answered, took) => monitoring?.countCall(name, answered, took)),
   });
   // The order of these steps determines process ids, and thus fingerprints.
@@ -109,12 +115,15 @@ export function assembleSimulation(
   const all = [...services.values()];
   const start = 0;
   const end = scenario.duration;
-  const faults = schedule(
-    { kernel, trace, cluster, services: all.map(({ view }) => view), seed },
+  const gatedWorld = { cluster, kernel, trace, seed, end, faultsAreInert: (): boolean => injected.inert() };
+  const gated = gates.size === 0 ? undefined : { gates, ...installGated(scenario, gates, service, gatedWorld) };
+  const injected: FaultEngine = schedule(
+    { kernel, trace, cluster, services: all.map(({ view }) => view), seed, injectDataFault: gated?.injectDataFault },
     scenario.faults,
     start,
     end,
   );
+  const faults = withGates(injected, [...gates.values()], () => kernel.now);
   const machines = faults.repairs;
   if (repair !== undefined && controlPlane !== undefined) {
     const movable = new Set(
@@ -153,6 +162,7 @@ export function assembleSimulation(
     controlPlane,
     clients,
     faults,
+    ...(gated && { gated }),
     start,
     end,
   };

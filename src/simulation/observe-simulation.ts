@@ -18,7 +18,7 @@ import { isMovable, kindOf, nodesOf, serviceKinds } from '../services/registry.t
 import { repairActions } from '../services/repair/actions.ts';
 import type { ReplicatedStore } from '../services/replicated-store/replicated-store.ts';
 import { needsOf } from '../services/replicated-store/store-needs.ts';
-import type { Service, Services } from '../services/service.ts';
+import type { Service } from '../services/service.ts';
 import { groupsOf } from '../services/service.ts';
 import type { ObserveContext } from '../services/service-kind.ts';
 import type { ClientSpec } from '../workload/client.ts';
@@ -71,17 +71,19 @@ const observedAlerts = (monitoring: MonitoringSpec): ObservedAlerts => ({
 });
 
 /** Starts the observers that the kinds declare. The returned function gives their sections of the run's result. */
-function observeKinds(services: Services, context: ObserveContext): () => Record<string, unknown> {
+function observeKinds({ services, gated }: Simulation, context: ObserveContext): () => Record<string, unknown> {
   const observers = [...serviceKinds.values()].flatMap((kind) => {
     const finish = kind.observe?.(groupsOf(kind, services.values()), context);
     return finish === undefined || kind.metrics === undefined ? [] : [{ section: kind.metrics.section, finish }];
   });
-  return () =>
-    Object.fromEntries(
+  return () => ({
+    ...gated?.results(),
+    ...Object.fromEntries(
       observers
         .map(({ section, finish }) => [section, finish()] as const)
         .filter(([, byService]) => Object.keys(byService).length > 0),
-    );
+    ),
+  });
 }
 
 /** `timeline`, `steady`: see `ObserveRunOptions`. */
@@ -108,7 +110,7 @@ export function observeSimulation(
       memory: sum(memory),
     })),
     observeServices: (run) =>
-      observeKinds(services, {
+      observeKinds(simulation, {
         ...run,
         controlPlane,
         skipped: () => kernel.skipped,

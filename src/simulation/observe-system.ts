@@ -1,13 +1,15 @@
 /** The services of a simulation as the observers of causes see them: through the service contract alone. */
+
 import type { Cluster } from '../cluster/cluster.ts';
 import type { ObservedService } from '../measure/causes/watch-system.ts';
 import { degradedBy, type Health, sampleHealth } from '../measure/incidents/health.ts';
 import { dependenciesOf, kindOf, nodesOf } from '../services/registry.ts';
+import { gatedHealth } from '../services/request-gate/gated-health.ts';
 import type { Service } from '../services/service.ts';
 import type { Simulation } from './build-simulation.ts';
 
 /** In the order of the scenario. */
-export const observedSystem = ({ scenario, services, cluster }: Simulation): ObservedService[] =>
+export const observedSystem = ({ scenario, services, cluster, gated }: Simulation): ObservedService[] =>
   scenario.services.map((spec) => {
     const { name, kind } = spec;
     const service = services.get(name) as Service;
@@ -17,7 +19,10 @@ export const observedSystem = ({ scenario, services, cluster }: Simulation): Obs
       kind,
       nodes: byNodes.nodes,
       calls: dependenciesOf(spec).map(({ target, share, required }) => ({ target, share, required })),
-      health: (context) => service.health?.(context) ?? (kindOf(spec).callable ? [sampleHealth(context, byNodes)] : []),
+      health: (context) =>
+        (service.health?.(context) ?? (kindOf(spec).callable ? [sampleHealth(context, byNodes)] : [])).map((log) =>
+          gatedHealth(log, gated?.gates.get(name)),
+        ),
       lacksCores: () => service.view.replicas().some(cluster.isSaturated),
       isCutOff: (caller) =>
         caller >= 0 &&

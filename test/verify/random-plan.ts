@@ -7,7 +7,9 @@ import type { Plan, PlannedAdminOperation, PlannedFault, PlannedOperation } from
 
 /** Storage that forgets or rots is more than they bear; `heal` is the plan's own. */
 const UNBEARABLE: ReadonlySet<string> = new Set(['wipe', 'lost-fsync', 'bit-rot', 'heal']);
-export const BEARABLE: readonly string[] = [...faultKinds.keys()].filter((name) => !UNBEARABLE.has(name));
+export const BEARABLE: readonly string[] = [...faultKinds.keys()].filter(
+  (name) => !UNBEARABLE.has(name) && !faultKinds.get(name)?.needsBackup,
+);
 
 const PARAMETERS: Readonly<Record<string, ParameterValues>> = {
   'clock-skew': { by: 300 * MILLISECOND },

@@ -1,10 +1,12 @@
 /** Planned changes: releases of pools, maintenance of nodes, and admin operations on stores. */
+import { addConfigChange } from './backups.ts';
 import type { Draw, Mapping } from './draw.ts';
 import { takeNodes } from './machines.ts';
 import { frontService, type Service, type System } from './system.ts';
 
 /** One planned change or two, which may overlap. With `careless`, also those that are expected to lose requests. */
 export function addChanges(draw: Draw, system: System, careless: boolean): void {
+  if (draw.chance(0.3)) addConfigChange(draw, system, careless);
   draw.list(1, 2, () => {
     const service = draw.pick(system.services);
     const at = draw.seconds(1, 30);

@@ -1,6 +1,8 @@
 /** Faults of every registered kind. A kind with required parameters needs an entry in `PARAMETERS`. */
+
 import type { FaultKind } from '../../../src/faults/fault-kind.ts';
 import { faultKinds } from '../../../src/faults/registry.ts';
+import { addConfigChange } from './backups.ts';
 import { type Draw, drawSwitches, type Mapping } from './draw.ts';
 import { usedDomains } from './machines.ts';
 import type { Service, System } from './system.ts';
@@ -22,19 +24,23 @@ const PARAMETERS: Readonly<Record<string, (draw: Draw) => Mapping>> = {
   delay: (draw) => ({ by: draw.pick(['50ms', '3s', { exponential: '1s' }]) }),
   bandwidth: (draw) => ({ rate: draw.pick(['1KiB/s', '20KiB/s']) }),
   tamper: (draw) => ({ action: draw.pick(['drop', 'hold', 'duplicate']), by: '2s', count: draw.pick([1, 20]) }),
+  'delete-data': (draw) => ({ share: draw.pick(['20%', '100%']), detect: draw.seconds(0, 20) }),
+  'corrupt-data': (draw) => ({ detect: draw.seconds(0, 20) }),
   'bad-release': () => ({ gap: '2s', restart: '2s' }),
   'rolling-restart': () => ({ down: '2s', gap: '3s' }),
 };
 
 /**
  * No protocol tolerates the loss of durable data, and leases do not tolerate a clock that leaps. `heal` is no fault by itself.
+ * Damage that a backup repairs is no matter for the protocol.
  * Any number of the other faults may overlap: safety must hold, and liveness is required after all of them have healed.
  */
-const isWithinModel = ({ name, losesData, targets }: FaultKind): boolean =>
-  losesData !== true && name !== 'clock-rush' && targets !== 'none';
+const isWithinModel = ({ name, losesData, needsBackup, targets }: FaultKind): boolean =>
+  (losesData !== true || needsBackup === true) && name !== 'clock-rush' && targets !== 'none';
 
 export function drawTolerableFaults(draw: Draw, system: System): Mapping[] {
   const kinds = [...faultKinds.values()].filter(isWithinModel);
+  if (draw.chance(0.1)) addConfigChange(draw, system, true);
   return draw.list(1, 4, () => {
     // Restarts and partitions find the most, so half of the faults are of these kinds.
     const kind = draw.chance(0.5) ? kindNamed(draw.pick(['crash', 'crash', 'stop', 'partition'])) : draw.pick(kinds);
@@ -69,8 +75,11 @@ export function drawAnyFaults(draw: Draw, system: System): Mapping[] {
 /** Long faults with idle time between them, some of which are idle themselves. */
 export function drawSparseFaults(draw: Draw, system: System): Mapping[] {
   return draw.list(0, 2, (i) => {
-    const kind = kindNamed(draw.pick(['crash', 'crash', 'crash', 'stop', 'pause', 'partition', 'outage', 'slow-disk']));
-    const length = kind.inert === undefined ? draw.seconds(2, 20) : draw.seconds(30, 240);
+    const kind = kindNamed(
+      draw.pick(['crash', 'crash', 'crash', 'stop', 'pause', 'partition', 'outage', 'slow-disk', 'delete-data']),
+    );
+    const seconds = kind.inert === undefined ? draw.seconds(2, 20) : draw.seconds(30, 240);
+    const length = kind.lasting ? seconds : undefined;
     return { ...drawStrike(draw, system, kind), at: draw.seconds(60 + 240 * i, 240 + 240 * i), for: length };
   });
 }

@@ -1,9 +1,11 @@
-/** What watches a system and acts on it: the control plane, alerts and repair. */
+/** What watches a system and acts on it: the control plane, alerts, backups and repair. */
+
 import { alertPresets } from '../../../src/algorithms/alerting/presets.ts';
 import { detectionAlgorithms } from '../../../src/algorithms/detection/registry.ts';
 import { platforms } from '../../../src/services/control-plane/platforms.ts';
 import { repairActions } from '../../../src/services/repair/actions.ts';
 import { repairPresets } from '../../../src/services/repair/presets.ts';
+import { addBackups } from './backups.ts';
 import { type Draw, drawAlgorithm, type Mapping } from './draw.ts';
 import { frontService, type System, servicesOf } from './system.ts';
 
@@ -23,6 +25,7 @@ export function addOperations(draw: Draw, system: System): void {
     delay: draw.seconds(0, 5),
     period: '1h',
   }));
+  addBackups(draw, system);
   file.repair = draw.maybe(0.3, () => (draw.chance(0.3) ? draw.pick(repairPresets.keys()) : drawRepair(draw, system)));
   if (file.repair === undefined && servicesOf(system, 'pool', 'batch').length === 0) return;
   const platform = draw.pick(platforms.keys());

@@ -4,7 +4,7 @@
  * An operation is a series of *attempts*. An attempt goes to the believed leader (`request-router.ts`) and follows hints from
  * replica to replica until one accepts it. An attempt ends in one of three ways:
  * - answered: the operation is complete;
- * - refused (`not-leader` without a new hint, `overload`, `session-expired`): it certainly had no effect;
+ * - refused (`not-leader` without a new hint, `overload`, `error`, `session-expired`): it certainly had no effect;
  * - lost (no answer within `attemptTimeout`, a broken connection, a deposed leader): its effect is unknown.
  * After a refusal or a loss the client backs off and retries, within the limits on attempts, retry budget and total time. After
  * `not-leader` or a loss it moves on to the next replica. The last attempt may use all the remaining time.
@@ -202,6 +202,9 @@ class SessionClient {
     switch (refusal.status) {
       case 'overload':
         this.retry(operation, 'overload');
+        break;
+      case 'error':
+        this.retry(operation, 'failed');
         break;
       case 'not-leader':
         if (operation.belief.isFreeChoice) router.markDown(operation.target);

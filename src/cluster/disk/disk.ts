@@ -236,6 +236,11 @@ export class Disk {
     return () => this.longerThan === undefined;
   }
 
+  /** Bytes per second of a long transfer now. */
+  bandwidth(): number {
+    return this.parts.model.bandwidth / this.faults.factor;
+  }
+
   fault(fault: DiskFault): () => void {
     const added = { ...fault };
     this.active.push(added);

@@ -111,6 +111,16 @@ export class Network {
     return this.linkFor(from, to).blocked();
   }
 
+  /** Bytes per second: the lowest of the link's own limit and those of its impairments. */
+  bandwidth(from: NodePlan, to: NodePlan): number {
+    return this.impairments.active
+      .filter((impairment) => from.id !== to.id && impairment.from.has(from.id) && impairment.to.has(to.id))
+      .reduce(
+        (rate, { bandwidth }) => Math.min(rate, bandwidth),
+        linkBetween(this.parts.topology.links, from, to).bandwidth,
+      );
+  }
+
   /** Messages under way that somebody held up, and copies that somebody made. */
   late(): number {
     return this.datagrams.late();

@@ -20,6 +20,7 @@ export const OTHER_SOURCE_KINDS = [
   'maintenance',
   'reconfiguration',
   'repair',
+  'config-change',
   'none',
 ] as const;
 

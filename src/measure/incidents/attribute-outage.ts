@@ -13,10 +13,12 @@
  *
  * Probes that call a service carry evidence of why they failed (`causes/`). An outage of such probes is cut by that alone.
  */
+
 import { firstIndex } from '../../core/first-index.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Stretch } from '../availability/by-time.ts';
+import type { FaultSource } from '../causes/fault-sources.ts';
 import type { Blame } from '../causes/inquiry.ts';
 import type { BlamedStretch } from '../causes/watch-causes.ts';
 import type { RepairPhases } from '../result.ts';
@@ -30,6 +32,8 @@ export interface Piece extends Stretch {
   readonly cause: Cause;
   readonly episode?: Episode;
   readonly fault?: FaultRecord;
+  /** What the health of the service names as the source, if anything. */
+  readonly named?: FaultSource;
 }
 
 export interface BlamedPiece extends Piece, Blame {}
@@ -136,8 +140,9 @@ function blockedPieces(from: Micros, to: Micros, { conditions, cuts, faults, nod
     const condition = conditions[conditionAt(conditions, start)];
     const { cause, episode } = condition?.cause === undefined ? (cuts[conditionAt(cuts, start)] ?? {}) : condition;
     if (cause === undefined) continue;
-    const fault = episode === undefined ? faults.latestAt(start, nodes) : episode.trigger;
-    pieces.push({ start, end, cause, episode, fault });
+    const named = condition?.source;
+    const active = named === undefined ? faults.latestAt(start, nodes) : undefined;
+    pieces.push({ start, end, cause, episode, fault: episode === undefined ? active : episode.trigger, named });
   }
   return pieces;
 }

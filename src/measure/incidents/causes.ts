@@ -25,6 +25,9 @@ export const CAUSES = {
     'a replica or server was down, and callers still used it, or writes that need every replica waited for its removal',
   release: 'a bad version of a pool failed requests, or a release had taken its servers out of service',
   maintenance: 'planned maintenance had drained or switched off servers of a pool',
+  restore: 'a store was being restored from a backup',
+  'data loss': 'data of a store had been deleted, and its restore had not begun',
+  'bad configuration': 'servers with a bad configuration failed requests, until it was rolled back',
   dependency: 'a service outside the simulated system was down or returned errors',
   'configuration down':
     'the primary or the head of a chain could not renew its lease with the configuration store, and stopped serving',

@@ -47,7 +47,7 @@ export function watchDowntime(options: ObserveRunOptions, within: MeasuredRun['t
   const blame = (name: string, piece: Piece): BlamedPiece => {
     const part = system.parts.get(name);
     const times = { since: piece.start, until: piece.end, began: piece.episode?.start ?? piece.start };
-    const source = piece.fault ?? (part && sourceOfCause(findSource, part, piece.cause, times));
+    const source = piece.named ?? piece.fault ?? (part && sourceOfCause(findSource, part, piece.cause, times));
     return { ...piece, service: part?.service ?? name, source };
   };
   const contextOf = (place: ProbePlace, repairs: RepairWatch | undefined): PlaceContext => {

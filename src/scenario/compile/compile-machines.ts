@@ -72,7 +72,7 @@ export const machineOfClient = (client: string, zone: string): string => `${clie
  * machines of a service and is not on them (`<service>/scheduler@<zone>`), in the zone of its first one or apart.
  */
 export const clientMachines = (
-  clients: readonly ClientSpec[],
+  clients: readonly Pick<ClientSpec, 'name' | 'zones'>[],
   auxiliaries: readonly AuxiliaryMachine[],
   places: TopologyIndex,
 ): NodePlan[] => {

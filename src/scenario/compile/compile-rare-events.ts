@@ -12,6 +12,7 @@ import type { ServiceSpec } from '../../services/service.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import type { RareEventsDraft } from '../format/rare-events-shape.ts';
 import type { Reporter } from '../problems/reporter.ts';
+import { hasDataFaults } from '../recoverable-stores.ts';
 import type { RareEventsSpec, Scenario } from '../scenario.ts';
 import { nameOfFault, type PlacedFault } from './compile-faults.ts';
 import { rareEventMessages } from './rare-event-messages.ts';
@@ -22,7 +23,9 @@ const isSteady = (client: ClientSpec): boolean =>
   (client.kind === 'open' && (client.arrivals.kind === 'constant' || client.arrivals.kind === 'poisson'));
 
 /** Whether `compileRareEvents` would accept the scenario. */
-export const allowsRareEvents = ({ services, clients, faults }: Scenario): boolean =>
+export const allowsRareEvents = ({ services, clients, faults, configChanges }: Scenario): boolean =>
+  configChanges === undefined &&
+  !hasDataFaults({ faults }) &&
   services.every(isStore) &&
   clients.some(({ kind }) => kind === 'probe') &&
   clients.every(isSteady) &&

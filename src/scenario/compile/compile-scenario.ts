@@ -31,6 +31,7 @@ import { type CompareContext, compileCompare } from './compile-compare.ts';
 import { canSilence, compileControlPlane } from './compile-control-plane.ts';
 import { compileExpectations } from './compile-expectations.ts';
 import { compileFaults, type PlacedFault } from './compile-faults.ts';
+import { compileGated } from './compile-gated.ts';
 import { compileJobs } from './compile-jobs.ts';
 import { clientMachines, controlPlaneMachine, machineOfClient } from './compile-machines.ts';
 import { compileMaintenance } from './compile-maintenance.ts';
@@ -214,6 +215,7 @@ export const compileScenario = (
   const repair = compileRepair(draft.repair, { services: services ?? [], serviceNames, alerts, reporter });
   const maintenance =
     places && compileMaintenance(draft.maintenance, services ?? [], { places, calendar, vocabulary, reporter });
+  const gated = places && compileGated(draft, faults, { services: known, places, calendar, reporter });
   const metrics = knownMetrics(
     measuredClients(draft, clients ?? [], known),
     measuredServices(known, jobs ?? [], draft.controlPlane),
@@ -223,6 +225,7 @@ export const compileScenario = (
     plannedChanges(services ?? [], maintenance),
     vocabulary,
     tree.type === 'map' && entryOf(tree, 'objective') !== undefined,
+    gated?.metrics,
   );
   const compare = (scenario: Scenario | undefined): CompareSpec | undefined =>
     tryVariant && compileCompare(draft.compare, { tree, scenario, metrics, tryVariant, force, reporter });
@@ -261,7 +264,7 @@ export const compileScenario = (
   const machines = [
     ...places.nodes,
     ...clientMachines(
-      clients,
+      [...clients, ...(gated?.repositories ?? [])],
       // A file that is wrong may name no machine.
       services.flatMap((service) => auxiliaryMachineOf(service) ?? []).filter(({ nodes }) => nodes.length > 0),
       places,
@@ -296,6 +299,7 @@ export const compileScenario = (
     ...(monitoring === undefined ? {} : { monitoring }),
     ...(repair === undefined ? {} : { repair }),
     ...(maintenance === undefined ? {} : { maintenance }),
+    ...gated?.parts,
     ...(objective === undefined ? {} : { objective }),
     expect,
     verify,

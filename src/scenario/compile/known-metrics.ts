@@ -84,6 +84,7 @@ export const knownMetrics = (
   changes: readonly string[] = [],
   vocabulary: Vocabulary = builtInVocabulary,
   hasObjective = false,
+  ofBackupsAndConfig: readonly string[] = [],
 ): ReadonlyMap<string, MetricUnit> => {
   const names: string[] = [];
   const addAll = (prefix: string, figures: Iterable<string>) => {
@@ -111,6 +112,7 @@ export const knownMetrics = (
   if (repairs.length > 0) addAll('repair', Object.keys(REPAIR_METRICS));
   for (const action of repairs) addAll(`repair.${action}`, Object.keys(REPAIR_COUNTS));
   for (const change of changes) addAll(`changes.${change}`, Object.keys(CHANGE_METRICS));
+  for (const name of ofBackupsAndConfig) names.push(name);
   const causes = Object.keys(CAUSES).map((cause) => cause.replaceAll(' ', '-'));
   names.push('downtime.seconds');
   for (const cause of causes) addAll(`downtime.${cause}`, ['seconds', 'share', 'incidents']);

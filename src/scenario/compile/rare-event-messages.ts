@@ -21,6 +21,10 @@ export const rareEventMessages = {
     say('conflict', 'rareEvents needs identical cycles, and run-on moves the store to other nodes', {
       expected: 'either rareEvents or run-on',
     }),
+  rareEventsWithRecovery: () =>
+    say('conflict', 'rareEvents needs identical cycles, and restores and configuration changes depend on the time', {
+      expected: 'either rareEvents, or data faults and configChanges',
+    }),
   rareEventsWithoutProbe: () =>
     say('missing-key', 'rare events are measured by probes, and no client is one', {
       expected: 'a client such as probes: {kind: probe, target: store, every: 1s}',

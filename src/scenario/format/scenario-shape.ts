@@ -9,8 +9,10 @@ import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { alertsShape, monitoringShape } from './alerts-shape.ts';
+import { backupsShape } from './backups.ts';
 import { clientShape } from './client-shape.ts';
 import { compareShape } from './compare-shape.ts';
+import { configChangesShape } from './config-changes.ts';
 import { controlPlaneShape } from './control-plane-shape.ts';
 import { faultShape } from './fault-shape.ts';
 import { jobShape } from './job-shape.ts';
@@ -80,6 +82,11 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
       maintenanceShape,
       'planned maintenance, by name: nodes are taken out of service one after another',
     ),
+    configChanges: optionalPart(
+      configChangesShape,
+      'changes of configuration, by name: pushed to the running nodes of a service, at once or in stages',
+    ),
+    backups: optionalPart(backupsShape, 'the backups of stores, by store: their schedule, retention and restore'),
     faults: optional(
       listOfParts('a list of faults such as {crash: n1, at: 10s}', located(faultShape(vocabulary.faults))),
       'what breaks',

@@ -11,6 +11,8 @@ import type { ServiceSpec } from '../../services/service.ts';
 import type { VerifySpec } from '../../verify/verify-spec.ts';
 import type { CompareAxis, CompareSpec, CompareUntil } from '../compare-spec.ts';
 import { scopeOf } from '../compile/topology-index.ts';
+import { printBackups } from '../format/backups.ts';
+import { printConfigChanges } from '../format/config-changes.ts';
 import { printObjective } from '../format/objective.ts';
 import { formatOf } from '../kinds/registry.ts';
 import type { PrintContext } from '../kinds/service-format.ts';
@@ -146,7 +148,7 @@ const head = (scenario: Scenario): string[] => {
 export const printScenario = (scenario: Scenario, options: PrintOptions = {}): string => {
   const { vocabulary = builtInVocabulary, comment } = options;
   const { topology, services, clients, jobs = [], faults, repair, monitoring, maintenance } = scenario;
-  const { expect, rareEvents, verify, compare } = scenario;
+  const { expect, rareEvents, verify, compare, backups, configChanges } = scenario;
   const servers = topology.nodes.filter(({ role }) => role === 'server');
   const zones = zonesOf(topology);
   const kinds = new Map(services.map(({ name, kind }) => [name, kind]));
@@ -181,6 +183,8 @@ export const printScenario = (scenario: Scenario, options: PrintOptions = {}): s
     observation.fields.length === 0 ? [] : layOut([['monitoring', observation]]),
     repair === undefined ? [] : layOut([['repair', printRepair(repair)]]),
     maintenance === undefined ? [] : layOutSection('maintenance', printMaintenance(maintenance, servers)),
+    configChanges === undefined ? [] : layOutSection('configChanges', printConfigChanges(configChanges)),
+    backups === undefined ? [] : layOutSection('backups', printBackups(backups)),
     layOut(mapping(['objective', scenario.objective && printObjective(scenario.objective, clients)]).fields),
     expect.length === 0 ? [] : layOutSection('expect', { rows: expect.map(({ expression }) => printText(expression)) }),
     compare === undefined ? [] : layOutSection('compare', printCompare(compare)),

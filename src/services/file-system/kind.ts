@@ -3,6 +3,7 @@
 import type { NodeId } from '../../kernel/observation.ts';
 import { fileFamily } from '../../measure/files/file-metrics.ts';
 import type { Disrupted } from '../maintenance/disruption-budget.ts';
+import { storeRequests } from '../replicated-store/failed-requests.ts';
 import { installClient } from '../replicated-store/install-client.ts';
 import { replicaStatus } from '../replicated-store/kind.ts';
 import { storeAsDisrupted } from '../replicated-store/store-disruption.ts';
@@ -35,6 +36,8 @@ export const fileSystemKind: ServiceKind<FileSystemSpec, FileSystem> = {
   // Every request draws its data servers.
   idle: { isPeriodic: () => false },
   fastForward: {},
+  // Every operation begins at the metadata servers.
+  requests: storeRequests,
   metrics: fileFamily,
   nodes: allNodes,
   innerStore: ({ metadata }) => metadata,

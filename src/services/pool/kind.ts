@@ -9,6 +9,7 @@ import { groupOf } from '../service.ts';
 import type { InstallContext, ServiceKind } from '../service-kind.ts';
 import { poolControlPlaneHooks } from './control-plane-hooks.ts';
 import { createPoolEgress } from './egress/pool-egress.ts';
+import { poolRequests } from './failed-requests.ts';
 import { installCaller } from './install-caller.ts';
 import type { Pool } from './install-pool.ts';
 import { installPool } from './install-pool.ts';
@@ -36,6 +37,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
     keySpace: keySpaceOfPool,
   },
   fastForward: {},
+  requests: poolRequests,
   metrics: poolFamily,
   nodes: ({ nodes }) => nodes,
   dependencies: ({ calls }) => calls,

@@ -41,7 +41,7 @@ export interface PoolResponse extends Message {
 export interface ServerFailure {
   /** The number of the release whose bad version failed it. */
   readonly release?: number;
-  /** The call to another service that failed, or that the request is waiting for. */
+  /** The call to another service that failed, or that the request is waiting for. For a request that a gate has failed, the call to this server. */
   readonly downstream?: CallFailure;
   /** The request ran out of time, and spent more of it in the server's queue or in its own work than on that call. */
   readonly delay?: 'queue' | 'work';

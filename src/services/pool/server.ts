@@ -119,6 +119,20 @@ export class PoolServer implements Process {
     if (this.inProgress === 0 && this.queue.length === 0) this.parts.observer.empty(this.server);
   }
 
+  /** Answers a request with an error as it arrives, without queueing or work. */
+  failAtOnce(from: ProcessId, request: PoolRequest, failure: ServerFailure): void {
+    const { server } = this;
+    const { books, jobs, calendar } = this.parts;
+    const now = this.environment.now();
+    const job = jobs.take(server, from, request, now, calendar.now);
+    books.arrived(server);
+    jobs.start(job, now, calendar.now);
+    books.started(server);
+    this.answerJob(job, 'failed', failure);
+    this.leave(job, 'failed', false);
+    if (this.inProgress === 0) this.reportIdle();
+  }
+
   start(): void {
     this.parts.observer.state(this.server, 'starting');
     this.environment.setTimer(READY_TIMER, this.state === 'ready' ? 0 : this.readiness());

@@ -9,6 +9,7 @@ import { storeFamily } from '../../measure/replication/store-metrics.ts';
 import { groupOf, groupsOf } from '../service.ts';
 import type { ServiceKind } from '../service-kind.ts';
 import type { ObservedState, ServiceStatus } from '../service-status.ts';
+import { storeRequests } from './failed-requests.ts';
 import { installClient } from './install-client.ts';
 import { keySpaceOfStore } from './key-space.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
@@ -50,6 +51,7 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
       replicationSchemes.get(consensus)?.steadyCopies === undefined,
   },
   fastForward: {},
+  requests: storeRequests,
   metrics: storeFamily,
   nodes: replicaNodes,
   auxiliaryMachine: ({ name, consensus, configuration, voters }) =>

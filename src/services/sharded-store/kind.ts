@@ -1,8 +1,10 @@
 /** The kind `sharded-store`: a key-value store whose ranges are consensus groups that split, merge and move. */
+
 import { rangeFamily } from '../../measure/ranges/range-metrics.ts';
 import type { KeySpace } from '../../workload/probe-keys.ts';
 import type { Extrapolator, ExtrapolatorContext } from '../extrapolation/extrapolator.ts';
 import { steadyStateExtrapolator } from '../extrapolation/steady-state-extrapolator.ts';
+import { storeRequests } from '../replicated-store/failed-requests.ts';
 import { installClient } from '../replicated-store/install-client.ts';
 import { createStoreEgress } from '../replicated-store/store-egress.ts';
 import { groupOf } from '../service.ts';
@@ -44,6 +46,7 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
   },
   idle: { obstacle: loadDependence, isPeriodic: () => false },
   fastForward: { obstacle: loadDependence },
+  requests: storeRequests,
   metrics: rangeFamily,
   nodes: ({ nodes }) => nodes,
   install(spec, context) {

@@ -2,6 +2,7 @@
 
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { Simulation } from '../build-simulation.ts';
+import { countedRequests } from '../gated-faults.ts';
 import type { ChangeWatch } from './change-watch.ts';
 import { COLLAPSED } from './collapse-test.ts';
 import { reasons } from './messages.ts';
@@ -51,7 +52,7 @@ export function planSegment(
   const { simulation, changes, participants, offered } = parts;
   const { now } = simulation.kernel;
   if (now < changes.simulateUntil) return reasons.disturbance;
-  const needed = participants.needsRequests();
+  const needed = participants.needsRequests() ?? countedRequests(simulation.gated?.gates.values() ?? []);
   if (needed !== undefined) return needed;
   const end = Math.min(until, offered.levelEnd(now), participants.nextChange());
   const whole = planUntil(parts, state, end, isStart);

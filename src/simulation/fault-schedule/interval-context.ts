@@ -27,7 +27,8 @@ export const isScripted = (scenario: Scenario): boolean =>
   scenario.faults.every(({ schedule }) => schedule.type === 'at') && !failsAtRandom(scenario);
 
 /** Whether something fails at random that is not in the fault schedule. */
-const failsAtRandom = ({ services, maintenance = [] }: Scenario): boolean =>
+const failsAtRandom = ({ services, maintenance = [], configChanges = [] }: Scenario): boolean =>
+  configChanges.some(({ recurrence, bad }) => recurrence !== undefined || (bad?.chance ?? 1) < 1) ||
   services.some((spec) => formatOf(spec).failsAtRandom?.(spec)) ||
   maintenance.some(({ recurrence, bad }) => recurrence !== undefined || bad !== undefined);
 

@@ -1,0 +1,117 @@
+/** The metrics `backups.<store>.*`: what the backups of a store cost, and how it recovered from damage to its data. */
+import type { DeclaredMetric, MetricFamily } from '../metric-family.ts';
+import { means } from '../metric-meaning.ts';
+
+/** One restore that has ended. All values are seconds. `rto` is the sum of the four phases. */
+export interface RunRestore {
+  readonly damagedAt: number;
+  /** From the data of the restored backup to the damage, and to the start of the restore. */
+  readonly rpo: number;
+  readonly rolledBack: number;
+  readonly rto: number;
+  readonly detecting: number;
+  readonly deciding: number;
+  readonly transferring: number;
+  readonly replaying: number;
+}
+
+export interface RunBackupJob {
+  readonly completed: number;
+  readonly skipped: number;
+  readonly transferredBytes: number;
+  /** The most that the repository held. */
+  readonly storedBytes: number;
+  /** The durations of the completed backups, added up. */
+  readonly busySeconds: number;
+  /** The age of the data in the newest finished backup, in seconds: its mean over time, and its maximum. */
+  readonly meanAge: number;
+  readonly maxAge: number;
+}
+
+export interface RunBackups {
+  /** Undefined for a store without backups. */
+  readonly job: RunBackupJob | undefined;
+  readonly damages: number;
+  /** Damage for which no usable backup was within the retention. */
+  readonly lostForGood: number;
+  /** Damage that was neither repaired nor given up when the run ended. */
+  readonly unresolved: number;
+  /** The backups that a restore found to be unusable. */
+  readonly unusable: number;
+  readonly restores: readonly RunRestore[];
+}
+
+const seconds = (title: string): DeclaredMetric => ({ ...means('seconds', 'lower'), title });
+const count = (title: string, better: 'lower' | 'neither' = 'lower'): DeclaredMetric => ({
+  ...means('count', better),
+  title,
+});
+
+const METRICS = {
+  damages: count('data damaged'),
+  lostForGood: count('data lost for good'),
+  unresolved: count('damage left at the end'),
+  restores: count('restores', 'neither'),
+  unusable: count('unusable backups found'),
+  rpo: seconds('RPO, mean'),
+  maxRpo: seconds('RPO, worst'),
+  rolledBack: seconds('work rolled back, mean'),
+  rto: seconds('RTO, mean'),
+  detecting: seconds('RTO: detecting'),
+  deciding: seconds('RTO: deciding'),
+  transferring: seconds('RTO: transferring'),
+  replaying: seconds('RTO: replaying'),
+  maxRto: seconds('RTO, worst'),
+  completed: count('backups completed', 'neither'),
+  skipped: count('backups skipped'),
+  duration: seconds('time per backup'),
+  meanAge: seconds('age of last backup, mean'),
+  maxAge: seconds('age of last backup, worst'),
+  transferredBytes: { ...means('bytes', 'lower'), title: 'bytes backed up' },
+  storedBytes: { ...means('bytes', 'lower'), title: 'bytes stored, peak' },
+} as const satisfies Readonly<Record<string, DeclaredMetric>>;
+
+type BackupSummary = Partial<Record<keyof typeof METRICS, number>>;
+
+const sum = <T>(items: readonly T[], of: (item: T) => number): number => items.reduce((all, item) => all + of(item), 0);
+const most = <T>(items: readonly T[], of: (item: T) => number): number =>
+  items.reduce((all, item) => Math.max(all, of(item)), 0);
+
+function summarizeRestores(restores: readonly RunRestore[]): BackupSummary {
+  if (restores.length === 0) return {};
+  const mean = (key: keyof RunRestore): number => sum(restores, (restore) => restore[key]) / restores.length;
+  return {
+    ...{ rpo: mean('rpo'), maxRpo: most(restores, ({ rpo }) => rpo), rolledBack: mean('rolledBack') },
+    ...{ rto: mean('rto'), detecting: mean('detecting'), deciding: mean('deciding') },
+    ...{ transferring: mean('transferring'), replaying: mean('replaying'), maxRto: most(restores, ({ rto }) => rto) },
+  };
+}
+
+function summarizeJobs(jobs: readonly RunBackupJob[]): BackupSummary {
+  if (jobs.length === 0) return {};
+  const total = (key: keyof RunBackupJob): number => sum(jobs, (job) => job[key]);
+  const completed = total('completed');
+  return {
+    ...{ completed, skipped: total('skipped'), ...(completed > 0 && { duration: total('busySeconds') / completed }) },
+    ...{ meanAge: total('meanAge') / jobs.length, maxAge: most(jobs, ({ maxAge }) => maxAge) },
+    ...{ transferredBytes: total('transferredBytes'), storedBytes: most(jobs, ({ storedBytes }) => storedBytes) },
+  };
+}
+
+/** Counts are totals over all runs. Times are over all restores, and are absent without one. */
+export const backupFamily: MetricFamily<RunBackups, BackupSummary> = {
+  section: 'backups',
+  title: 'Backups',
+  metrics: METRICS,
+  summarize(runs) {
+    const restores = runs.flatMap((run) => run.restores);
+    const total = (key: 'damages' | 'lostForGood' | 'unresolved' | 'unusable'): number => sum(runs, (run) => run[key]);
+    return {
+      ...{ damages: total('damages'), lostForGood: total('lostForGood'), unresolved: total('unresolved') },
+      ...{ restores: restores.length, unusable: total('unusable') },
+      ...summarizeRestores(restores),
+      ...summarizeJobs(runs.flatMap(({ job }) => job ?? [])),
+    };
+  },
+  values: (summary) => Object.entries(summary),
+};

@@ -1,0 +1,185 @@
+/** `backups`: the backups of each store. Shape, compile step and printer. */
+import type { NodePlan } from '../../cluster/topology.ts';
+import { nearestName } from '../../core/nearest-name.ts';
+import { SECOND } from '../../core/time.ts';
+import { formatDuration } from '../../core/units/format-quantity.ts';
+import type { BackupSpec } from '../../services/backups/backup-spec.ts';
+import { nodesOf } from '../../services/registry.ts';
+import type { ServiceSpec } from '../../services/service.ts';
+import type { RunPeriod } from '../compile/run-period.ts';
+import type { TopologyIndex } from '../compile/topology-index.ts';
+import { optionalPart, orNone } from '../decode/alternatives.ts';
+import { mapOf } from '../decode/collections.ts';
+import { quantity } from '../decode/quantity.ts';
+import { decodeDefault, optional, record, required, withDefault } from '../decode/record.ts';
+import { text, truth } from '../decode/scalars.ts';
+import { type Decoded, type Located, located } from '../decode/shape.ts';
+import { sentences } from '../messages.ts';
+import { printQuantity } from '../print/print-quantity.ts';
+import { printText } from '../print/print-text.ts';
+import { differing, type Mapping, mapping, unlessEmpty, type WrittenField } from '../print/yaml-layout.ts';
+import { count, quote, say } from '../problems/phrases.ts';
+import type { Reporter } from '../problems/reporter.ts';
+import type { Span } from '../problems/source-text.ts';
+import { canBeBackedUp } from '../recoverable-stores.ts';
+
+/** The most backups in a run together with its history, and in the repository. */
+const BACKUPS_MAX = { taken: 1e7, kept: 1e5 };
+
+const assumed = (value: string, what: string) => ({ text: value, source: `an assumption: ${what}` });
+
+const DEFAULT = {
+  dailyChange: assumed('5%', 'a database in which most data is old'),
+  full: assumed('1d', 'a nightly backup'),
+  retention: assumed('7d', 'a week'),
+  bandwidth: assumed('100MB/s', 'one stream to object storage'),
+  decide: assumed('30min', 'operators assess the damage and choose a backup'),
+  replay: assumed('20MB/s', 'changes are applied by one thread'),
+  online: assumed('false', 'the whole store is replaced'),
+  restore: { text: '{}', source: 'the defaults of its keys' },
+};
+
+const messages = {
+  notAStore: (name: string, kind: string) =>
+    say('conflict', `${quote(name)} is a ${kind}, which cannot be backed up`, { expected: 'the name of a store' }),
+  badPlace: (written: string) =>
+    say('bad-target', `${quote(written)} is no place for backups`, { expected: 'region NAME or zone NAME' }),
+  incrementalTooRare: () =>
+    say('conflict', 'incremental backups must be more frequent than full ones', {
+      expected: 'a shorter period than that of "full", such as {full: 1w, incremental: 1d}',
+    }),
+  tooMany: (backups: number, limit: number, what: string) =>
+    say('too-costly', `${count(Math.round(backups))} backups would be ${what}, and the limit is ${count(limit)}`, {
+      expected: 'a longer period, or a shorter retention or duration',
+    }),
+  tooSlow: (takes: number) =>
+    say(
+      'questionable',
+      `a full backup takes at least ${formatDuration(takes)}, longer than its period, so some are skipped`,
+    ),
+  shortRetention: () =>
+    say('questionable', 'a backup expires before the next one is finished, so at times none can be restored'),
+};
+
+const period = quantity('duration', { min: SECOND });
+const bandwidth = quantity('bandwidth', { min: 1000 });
+
+const restoreShape = record('a restore such as {decide: 30min, bandwidth: 200MB/s}', {
+  decide: withDefault(quantity('duration'), DEFAULT.decide, 'the time from detecting damage to starting the restore'),
+  bandwidth: optional(bandwidth, 'the limit of the transfer from the repository (default: that of the backups)'),
+  replay: withDefault(bandwidth, DEFAULT.replay, 'the rate at which incremental backups are applied'),
+  online: withDefault(truth, DEFAULT.online, 'only requests for the damaged data fail during a restore, and not all'),
+});
+
+const backupRecord = record('backups such as {size: 500GB, full: 1w, incremental: 1h}', {
+  size: required(quantity('size', { min: 1, max: 1e15 }), 'the size of a full backup'),
+  dailyChange: withDefault(
+    quantity('share', { min: 0, max: 1 }),
+    DEFAULT.dailyChange,
+    'the share of the data that changes in a day, which sets the size of incremental backups',
+  ),
+  full: withDefault(period, DEFAULT.full, 'the period of full backups'),
+  incremental: optionalPart(located(period), 'the period of incremental backups; none by default'),
+  retention: withDefault(period, DEFAULT.retention, 'a backup can be restored until it is this old'),
+  to: optional(
+    located(text('a place such as region us')),
+    'the region or zone of the repository (default: the first region without a node of the store, or else the zone of its first node)',
+  ),
+  bandwidth: withDefault(bandwidth, DEFAULT.bandwidth, 'the limit of a backup; slower links and disks lower it'),
+  restore: withDefault(restoreShape, DEFAULT.restore, 'how a backup is restored'),
+});
+
+export const backupsShape = mapOf('backups by store, such as {db: {size: 500GB}}', orNone(backupRecord));
+
+export interface BackupContext {
+  /** By name; null for a service that did not decode. */
+  readonly services: ReadonlyMap<string, ServiceSpec | null>;
+  readonly places: TopologyIndex;
+  readonly calendar: RunPeriod;
+  readonly reporter: Reporter;
+}
+
+type Zones = readonly { readonly name: string; readonly region: string }[];
+
+function defaultZone(store: ServiceSpec, nodes: readonly NodePlan[], zones: Zones): string | undefined {
+  const own = nodesOf(store).map((node) => nodes[node]);
+  const regions = new Set(own.map(({ region }) => region));
+  return zones.find(({ region }) => !regions.has(region))?.name ?? own[0]?.zone;
+}
+
+function zoneOf({ value, node }: Located<string>, { places, reporter }: BackupContext): string | undefined {
+  const [, level, name] = /^(region|zone)\s+(\S+)$/.exec(value.trim()) ?? [];
+  if (name === undefined) {
+    reporter.report(node, messages.badPlace(value));
+    return undefined;
+  }
+  const zone = places.zones.find((each) => (level === 'zone' ? each.name : each.region) === name);
+  const known = level === 'zone' ? places.zones.map((each) => each.name) : places.regions;
+  if (zone === undefined)
+    reporter.report(node, sentences.unknownReference(level, name, nearestName(name, known), known));
+  return zone?.name;
+}
+
+function checkSchedule(spec: BackupSpec, at: Span, { calendar, reporter }: BackupContext): void {
+  const { size, full, incremental = full, retention } = spec;
+  const takes = Math.round((size / spec.bandwidth) * SECOND);
+  const kept = (retention + full) / incremental;
+  const taken = kept + (Number.isFinite(calendar.end) ? calendar.end / incremental : 0);
+  if (kept > BACKUPS_MAX.kept) reporter.report(at, messages.tooMany(kept, BACKUPS_MAX.kept, 'kept'));
+  else if (taken > BACKUPS_MAX.taken) reporter.report(at, messages.tooMany(taken, BACKUPS_MAX.taken, 'taken in a run'));
+  else if (takes > full) reporter.warn(at, messages.tooSlow(takes));
+  else if (retention < incremental + takes) reporter.warn(at, messages.shortRetention());
+}
+
+export function compileBackups(draft: Decoded<typeof backupsShape>, context: BackupContext): BackupSpec[] {
+  const { services, places, reporter } = context;
+  return draft.flatMap(({ name, key, value }): BackupSpec[] => {
+    const store = services.get(name);
+    const names = [...services.keys()];
+    if (store === undefined)
+      reporter.report(key, sentences.unknownReference('service', name, nearestName(name, names), names));
+    else if (store !== null && !canBeBackedUp(store)) reporter.report(key, messages.notAStore(name, store.kind));
+    if (!store || !canBeBackedUp(store) || value === undefined || value === 'none') return [];
+    const { to, incremental, restore, ...rest } = value;
+    const zone = to === undefined ? defaultZone(store, places.nodes, places.zones) : zoneOf(to, context);
+    if (incremental !== undefined && incremental.value >= rest.full) {
+      reporter.report(incremental.node, messages.incrementalTooRare());
+    }
+    if (zone === undefined) return [];
+    const spec = {
+      ...{ service: name, ...rest, ...(incremental && { incremental: incremental.value }), zone },
+      restore: { ...restore, bandwidth: restore.bandwidth ?? rest.bandwidth },
+    };
+    checkSchedule(spec, key, context);
+    return [spec];
+  });
+}
+
+const defaults = decodeDefault(backupRecord, '{size: 1B}');
+const duration = (value: number): string => printQuantity('duration', value);
+const rate = (value: number): string => printQuantity('bandwidth', value);
+
+export function printBackups(backups: readonly BackupSpec[]): Mapping {
+  const usual = defaults().value;
+  return mapping(
+    ...backups.map(({ service, restore, ...spec }): WrittenField => {
+      const restoring = mapping(
+        ['decide', differing(restore.decide, usual.restore.decide, duration)],
+        ['bandwidth', differing(restore.bandwidth, spec.bandwidth, rate)],
+        ['replay', differing(restore.replay, usual.restore.replay, rate)],
+        ['online', differing(restore.online, usual.restore.online, String)],
+      );
+      const fields = mapping(
+        ['size', printQuantity('size', spec.size)],
+        ['dailyChange', differing(spec.dailyChange, usual.dailyChange, (share) => printQuantity('share', share))],
+        ['full', differing(spec.full, usual.full, duration)],
+        ['incremental', spec.incremental === undefined ? undefined : duration(spec.incremental)],
+        ['retention', differing(spec.retention, usual.retention, duration)],
+        ['to', printText(`zone ${spec.zone}`)],
+        ['bandwidth', differing(spec.bandwidth, usual.bandwidth, rate)],
+        ['restore', unlessEmpty(restoring)],
+      );
+      return [service, fields];
+    }),
+  );
+}

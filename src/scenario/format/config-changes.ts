@@ -1,0 +1,156 @@
+/** `configChanges`: changes of configuration, by name. Shape, compile step and printer. */
+import { nearestName } from '../../core/nearest-name.ts';
+import type { ConfigChangeSpec, ConfigDefect } from '../../services/config-changes/config-change.ts';
+import { kindOf } from '../../services/registry.ts';
+import { compileAlerts } from '../compile/compile-alerts.ts';
+import { optionalPart, orNone } from '../decode/alternatives.ts';
+import { listOf, mapOf } from '../decode/collections.ts';
+import { quantity } from '../decode/quantity.ts';
+import { decodeDefault, record, required, withDefault } from '../decode/record.ts';
+import { text } from '../decode/scalars.ts';
+import { type Decoded, located, refine } from '../decode/shape.ts';
+import { REVERT_AFTER } from '../kinds/pool/release-shape.ts';
+import { sentences } from '../messages.ts';
+import { printAlerts } from '../print/print-alerts.ts';
+import { printQuantity } from '../print/print-quantity.ts';
+import { printText } from '../print/print-text.ts';
+import { differing, type Mapping, mapping, unlessEmpty, type WrittenField } from '../print/yaml-layout.ts';
+import { quote, say } from '../problems/phrases.ts';
+import { alertsShape } from './alerts-shape.ts';
+import type { BackupContext } from './backups.ts';
+import { compileTiming, printTiming, timed, timingFields } from './timing-fields.ts';
+
+const DEFAULT = {
+  propagation: { text: '10s', source: 'an assumption: nodes watch or poll a configuration service' },
+  bake: { text: '10min', source: 'an assumption: several windows of a typical alert' },
+  errors: { text: '100%', source: 'the worst case' },
+  after: { text: '0s', source: 'the defect shows at once' },
+  chance: { text: '100%', source: 'every change is bad' },
+};
+
+const messages = {
+  notConfigurable: (name: string, kind: string) =>
+    say('conflict', `${quote(name)} is a ${kind}, whose configuration cannot be changed`, {
+      expected: 'the name of a pool or a store',
+    }),
+  stagesShrink: () =>
+    say('conflict', 'each stage must have a larger share than the one before', {
+      expected: 'stages such as [{share: 10%, for: 5min}, {share: 50%, for: 5min}]',
+    }),
+};
+
+const duration = quantity('duration');
+const share = quantity('share', { min: 0, max: 1 });
+
+const stagesShape = refine(
+  listOf(
+    'stages such as [{share: 10%, for: 5min}]',
+    record('a stage such as {share: 10%, for: 5min}', {
+      share: required(
+        quantity('share', { above: 0, max: 1 }),
+        'the share of the nodes that have the change, rounded up',
+      ),
+      for: required(duration, 'the time from their getting it to the push of the next stage'),
+    }),
+  ),
+  (stages, node, reporter) => {
+    if (stages.every((stage, i) => i === 0 || stage.share > stages[i - 1].share)) return stages;
+    reporter.report(node, messages.stagesShrink());
+    return undefined;
+  },
+);
+
+const defectShape = record('a defect such as {errors: 50%}', {
+  errors: withDefault(share, DEFAULT.errors, 'the share of the attempts that fail at a node with the change'),
+  after: withDefault(duration, DEFAULT.after, 'the defect shows this long after the first node has the change'),
+  chance: withDefault(share, DEFAULT.chance, 'the chance that a change is bad; the same ones are in all variants'),
+  revertAfter: withDefault(
+    duration,
+    REVERT_AFTER,
+    'unless the analysis has caught it, an operator rolls the change back this long after the defect shows',
+  ),
+});
+
+const changeRecord = record('a configuration change such as {target: web, at: 10min}', {
+  target: required(located(text('the name of a service')), 'the pool or store whose nodes get the change'),
+  ...timingFields,
+  stages: optionalPart(stagesShape, 'the stages before all nodes get the change; by default all get it at once'),
+  propagation: withDefault(
+    duration,
+    DEFAULT.propagation,
+    'the time that a push or a rollback takes to reach the nodes',
+  ),
+  analysis: optionalPart(
+    located(alertsShape),
+    'alerts on the errors at the nodes that have the change; it is rolled back if one fires. None by default',
+  ),
+  bake: withDefault(duration, DEFAULT.bake, 'how long the analysis goes on after all nodes have the change'),
+  bad: optionalPart(defectShape, 'the defect of the new configuration; none by default'),
+});
+
+export const configChangesShape = mapOf(
+  'configuration changes such as {limits: {target: web, at: 10min}}',
+  orNone(timed(changeRecord)),
+);
+
+export function compileConfigChanges(
+  draft: Decoded<typeof configChangesShape>,
+  { services, calendar, reporter }: Omit<BackupContext, 'places'>,
+): ConfigChangeSpec[] {
+  return draft.flatMap(({ name, value }): ConfigChangeSpec[] => {
+    if (value === undefined || value === 'none') return [];
+    const { stages = [], propagation, analysis, bake, bad } = value;
+    const { value: target, node } = value.target;
+    const service = services.get(target);
+    const names = [...services.keys()];
+    if (service === undefined) {
+      reporter.report(node, sentences.unknownReference('service', target, nearestName(target, names), names));
+    } else if (service !== null && kindOf(service).requests === undefined) {
+      reporter.report(node, messages.notConfigurable(target, service.kind));
+    }
+    const watched = analysis && compileAlerts(analysis.value, undefined, [target], reporter);
+    return [
+      {
+        ...{ name, target, ...compileTiming(value, calendar, reporter), stages, propagation, bake },
+        ...(watched && {
+          analysis: { every: watched.evaluationInterval, objective: watched.objective, alerts: watched.alerts },
+        }),
+        ...(bad && { bad }),
+      },
+    ];
+  });
+}
+
+const defaults = decodeDefault(changeRecord, '{target: any, at: 0s}');
+const defectDefaults = decodeDefault(defectShape, '{}');
+const printTime = (value: number): string => printQuantity('duration', value);
+const printShare = (value: number): string => printQuantity('share', value);
+
+function printDefect({ errors, after, chance, revertAfter }: ConfigDefect): Mapping {
+  const usual = defectDefaults().value;
+  return mapping(
+    ['errors', printShare(errors)],
+    ['after', differing(after, usual.after, printTime)],
+    ['chance', differing(chance, usual.chance, printShare)],
+    ['revertAfter', differing(revertAfter, usual.revertAfter, printTime)],
+  );
+}
+
+export function printConfigChanges(changes: readonly ConfigChangeSpec[]): Mapping {
+  const usual = defaults().value;
+  return mapping(
+    ...changes.map(({ name, target, stages, propagation, analysis, bake, bad, ...timing }): WrittenField => {
+      const written = stages.map((stage) => mapping(['share', printShare(stage.share)], ['for', printTime(stage.for)]));
+      const fields = mapping(
+        ['target', printText(target)],
+        ...printTiming(timing),
+        ['stages', written.length === 0 ? undefined : written],
+        ['propagation', differing(propagation, usual.propagation, printTime)],
+        ['analysis', analysis && unlessEmpty(printAlerts(analysis))],
+        ['bake', differing(bake, usual.bake, printTime)],
+        ['bad', bad && printDefect(bad)],
+      );
+      return [name, fields];
+    }),
+  );
+}

@@ -1,0 +1,206 @@
+/**
+ * From damage to the data of a store to its recovery: detecting, deciding, transferring and replaying. One restore runs at a time.
+ *
+ * A restore changes who is answered, and is measured. It does not rewind the replicas' logs and state machines, which are no
+ * model of the store's contents; invariants and histories are thus unaffected by it.
+ */
+
+import type { DataEffect, DataFault } from '../../cluster/data-damage.ts';
+import { mix32, mixIn } from '../../core/hash.ts';
+import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
+import type { EventHandle } from '../../kernel/event-queue.ts';
+import { type HandlerId, type Kernel, PRIORITY } from '../../kernel/kernel.ts';
+import type { RunBackups, RunRestore } from '../../measure/backups/backup-metrics.ts';
+import type { FaultSource } from '../../measure/causes/fault-sources.ts';
+import type { RequestGate } from '../request-gate/request-gate.ts';
+import type { RestorePlan } from './backup-catalog.ts';
+import type { BackupJob } from './backup-job.ts';
+import type { BackupPath } from './backup-path.ts';
+import type { BackupSpec } from './backup-spec.ts';
+
+/** What a store has if it is backed up. */
+export interface StoreBackups {
+  readonly spec: BackupSpec;
+  readonly job: BackupJob;
+  readonly path: BackupPath;
+}
+
+interface Damage {
+  readonly time: Micros;
+  readonly detect: Micros;
+  readonly share: number;
+  readonly source: FaultSource;
+  /** Whether a request is for the damaged data. */
+  readonly touches: (request: number) => boolean;
+  /** Ends the failures of such requests. */
+  reopen?: () => void;
+}
+
+interface Restore {
+  readonly damage: Damage;
+  readonly plan: RestorePlan;
+  readonly start: Micros;
+  readonly reopen: () => void;
+  /** Undefined while the backups are being transferred. */
+  transferredAt?: Micros;
+  /** Of the present phase, as of `since`. */
+  bytesLeft: number;
+  rate: number;
+  since: Micros;
+  phaseEnd?: EventHandle;
+}
+
+const TWO_TO_32 = 4_294_967_296;
+
+export class DataRecovery {
+  private readonly kernel: Kernel;
+  private readonly gate: RequestGate;
+  private readonly backups: StoreBackups | undefined;
+  /** The end of the measured period. Nothing is begun or counted after it. */
+  private readonly end: Micros;
+  private readonly decided: HandlerId;
+  private readonly phaseEnded: HandlerId;
+  /** Damage that is neither repaired nor given up, and the part of it that waits for a restore. */
+  private readonly open = new Set<Damage>();
+  private readonly waiting: Damage[] = [];
+  private restore: Restore | undefined;
+  private readonly restores: RunRestore[] = [];
+  private readonly counts = { damages: 0, lostForGood: 0, unusable: 0 };
+
+  constructor(kernel: Kernel, gate: RequestGate, backups: StoreBackups | undefined, end: Micros) {
+    this.kernel = kernel;
+    this.gate = gate;
+    this.backups = backups;
+    this.end = end;
+    const decide = (_a: number, _b: number, damage: unknown): void => {
+      this.waiting.push(damage as Damage);
+      this.beginNext();
+    };
+    this.decided = kernel.register(decide, { name: `the decision to restore ${gate.service}` });
+    this.phaseEnded = kernel.register(() => this.endPhase(), { name: `a phase of the restore of ${gate.service}` });
+  }
+
+  inject({ effect, kind, description }: DataFault): void {
+    if (effect.type === 'damage') {
+      if (effect.share > 0) this.damage(effect, { kind, description });
+      return;
+    }
+    this.backups?.job.advance(this.kernel.now);
+    this.backups?.job.catalog.spoil(effect.which);
+  }
+
+  /** To be called when the state of a node, a disk or a link may have changed. */
+  updateRates(): void {
+    const { backups, restore, kernel } = this;
+    if (backups === undefined || kernel.now >= this.end) return;
+    backups.job.setRate(backups.path.backup(), kernel.now);
+    if (restore === undefined) return;
+    const rate = restore.transferredAt === undefined ? backups.path.transfer() : backups.path.replay();
+    if (rate === restore.rate) return;
+    restore.bytesLeft = Math.max(0, restore.bytesLeft - restore.rate * toSeconds(kernel.now - restore.since));
+    restore.rate = rate;
+    restore.since = kernel.now;
+    if (restore.phaseEnd !== undefined) kernel.cancelScheduled(restore.phaseEnd);
+    restore.phaseEnd = rate > 0 ? this.after((restore.bytesLeft * SECOND) / rate, this.phaseEnded) : undefined;
+  }
+
+  result(): RunBackups {
+    this.backups?.job.advance(this.end);
+    return { job: this.backups?.job.result(), ...this.counts, unresolved: this.open.size, restores: this.restores };
+  }
+
+  private after(delay: Micros, handler: HandlerId, payload?: unknown): EventHandle | undefined {
+    const time = this.kernel.now + delay;
+    return time < this.end ? this.kernel.at(time, PRIORITY.fault, handler, 0, 0, payload) : undefined;
+  }
+
+  private damage({ share, isSilent, detect }: Extract<DataEffect, { type: 'damage' }>, source: FaultSource): void {
+    const salt = ++this.counts.damages;
+    const touches = (request: number): boolean => mix32(mixIn(salt, request >>> 0)) >>> 0 < share * TWO_TO_32;
+    const damage: Damage = { time: this.kernel.now, detect, share, source, touches };
+    this.open.add(damage);
+    if (!isSilent) damage.reopen = this.close('data loss', damage, false);
+    this.after(detect + (this.backups?.spec.restore.decide ?? 0), this.decided, damage);
+  }
+
+  /** Fails the requests for the damaged data, or all requests. Returns the function that ends this. */
+  private close(cause: 'data loss' | 'restore', { share, source, touches }: Damage, isWhole: boolean): () => void {
+    return this.gate.add({
+      description: `${cause} of ${this.gate.service}`,
+      health: { state: isWhole || share === 1 ? 'down' : 'degraded', cause, source },
+      rejects: (_node, request) => isWhole || touches(request),
+    });
+  }
+
+  private beginNext(): void {
+    const { backups, kernel } = this;
+    while (this.restore === undefined && this.waiting.length > 0) {
+      const damage = this.waiting.shift() as Damage;
+      if (!this.open.has(damage)) continue;
+      backups?.job.advance(kernel.now);
+      const plan = backups?.job.catalog.plan(damage.time, kernel.now);
+      if (backups === undefined || plan === undefined || plan.transferBytes === 0) {
+        this.giveUp(damage);
+        continue;
+      }
+      backups.job.suspend(kernel.now);
+      const reopen = this.close('restore', damage, !backups.spec.restore.online);
+      damage.reopen?.();
+      const { now } = kernel;
+      this.restore = { damage, plan, start: now, reopen, bytesLeft: plan.transferBytes, rate: 0, since: now };
+      this.updateRates();
+    }
+  }
+
+  private endPhase(): void {
+    const { restore, backups, kernel } = this;
+    if (restore === undefined || backups === undefined) return;
+    const { damage, plan } = restore;
+    const isTransfer = restore.transferredAt === undefined;
+    restore.transferredAt ??= kernel.now;
+    if (isTransfer) this.counts.unusable += plan.unusable;
+    if (isTransfer && plan.replayBytes > 0) {
+      Object.assign(restore, { bytesLeft: plan.replayBytes, rate: 0, since: kernel.now, phaseEnd: undefined });
+      this.updateRates();
+      return;
+    }
+    this.restore = undefined;
+    backups.job.resume(kernel.now);
+    if (plan.point === undefined) this.giveUp(damage);
+    else {
+      backups.job.catalog.discardAfter(plan.point);
+      this.restores.push(measureRestore(restore, plan.point.start, kernel.now));
+      // A restore of the whole store also undoes all other damage that the backup does not have.
+      const { end } = plan.point;
+      const undone = backups.spec.restore.online ? [damage] : [...this.open].filter(({ time }) => time >= end);
+      for (const each of undone) this.resolve(each);
+    }
+    restore.reopen();
+    this.beginNext();
+  }
+
+  /** The store goes on without the data. */
+  private giveUp(damage: Damage): void {
+    this.counts.lostForGood++;
+    this.resolve(damage);
+  }
+
+  private resolve(damage: Damage): void {
+    this.open.delete(damage);
+    damage.reopen?.();
+  }
+}
+
+function measureRestore({ damage, start, transferredAt }: Restore, point: Micros, now: Micros): RunRestore {
+  const transferred = transferredAt ?? now;
+  return {
+    damagedAt: toSeconds(damage.time),
+    rpo: toSeconds(damage.time - point),
+    rolledBack: toSeconds(start - point),
+    rto: toSeconds(now - damage.time),
+    detecting: toSeconds(damage.detect),
+    deciding: toSeconds(start - damage.time - damage.detect),
+    transferring: toSeconds(transferred - start),
+    replaying: toSeconds(now - transferred),
+  };
+}

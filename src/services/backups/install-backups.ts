@@ -1,0 +1,94 @@
+/** Gives the stores of a simulation their backup jobs and their recovery from data faults. See docs/backups.md. */
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { DataFault } from '../../cluster/data-damage.ts';
+import { type Micros, SECOND } from '../../core/time.ts';
+import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
+import type { Trace } from '../../kernel/trace.ts';
+import type { RunBackups } from '../../measure/backups/backup-metrics.ts';
+import { nodesOf } from '../registry.ts';
+import type { RequestGate } from '../request-gate/request-gate.ts';
+import type { Service } from '../service.ts';
+import { BackupJob } from './backup-job.ts';
+import { BackupPath } from './backup-path.ts';
+import { type BackupSpec, repositoryOf } from './backup-spec.ts';
+import { DataRecovery, type StoreBackups } from './data-recovery.ts';
+
+export interface BackupWorld {
+  readonly cluster: Cluster;
+  readonly kernel: Kernel;
+  readonly trace: Trace;
+  /** The end of the measured period. */
+  readonly end: Micros;
+  /** Whether no injected fault changes anything until it ends. */
+  faultsAreInert(): boolean;
+}
+
+export interface RecoverableStore {
+  readonly service: Service;
+  readonly gate: RequestGate;
+  /** Undefined: the store has no backups. */
+  readonly spec: BackupSpec | undefined;
+}
+
+export interface InstalledBackups {
+  inject(fault: DataFault): void;
+  /** By store. To be called at the end of the run. */
+  result(): Record<string, RunBackups>;
+}
+
+/** A fault such as a flapping link changes the network without an observation. Rates are read this often while one is active. */
+const RATE_POLL: Micros = SECOND;
+
+export function installBackups(world: BackupWorld, stores: readonly RecoverableStore[]): InstalledBackups {
+  const recoveries = stores.map(({ service, gate, spec }) => ({
+    spec: service.spec,
+    recovery: new DataRecovery(world.kernel, gate, spec && backupsOf(world, service, spec), world.end),
+  }));
+  if (stores.some(({ spec }) => spec !== undefined)) {
+    watchRates(world, () => {
+      for (const { recovery } of recoveries) recovery.updateRates();
+    });
+  }
+  return {
+    inject(fault) {
+      const { services, nodes } = fault;
+      for (const { spec, recovery } of recoveries) {
+        const isHit =
+          services.length > 0 ? services.includes(spec.name) : nodesOf(spec).some((node) => nodes.includes(node));
+        if (isHit) recovery.inject(fault);
+      }
+    },
+    result: () => Object.fromEntries(recoveries.map(({ spec, recovery }) => [spec.name, recovery.result()])),
+  };
+}
+
+/** RangeError if the topology has no machine for the repository. */
+function backupsOf({ cluster, kernel }: BackupWorld, service: Service, spec: BackupSpec): StoreBackups {
+  const repository = cluster.topology.nodes.find(({ name }) => name === `${repositoryOf(spec.service)}@${spec.zone}`);
+  if (repository === undefined) throw new RangeError(`no machine for the backups of ${spec.service}`);
+  const path = new BackupPath(cluster, spec, repository.id, () => service.view.replicas());
+  return { spec, path, job: new BackupJob(spec, path.backup(nodesOf(service.spec)), kernel.now) };
+}
+
+/** A fault is published before it takes effect, so `update` is called in an event of its own at the same instant. */
+function watchRates({ kernel, trace, faultsAreInert }: BackupWorld, update: () => void): void {
+  let isDue = false;
+  let isPolling = false;
+  const look = kernel.register(
+    (isPoll) => {
+      if (isPoll === 1) isPolling = false;
+      else isDue = false;
+      update();
+      if (isPolling || faultsAreInert()) return;
+      isPolling = true;
+      kernel.at(kernel.now + RATE_POLL, PRIORITY.measure, look, 1);
+    },
+    { name: 'a change of the rate of backups', routine: true },
+  );
+  const changed = (): void => {
+    if (!isDue) kernel.at(kernel.now, PRIORITY.measure, look);
+    isDue = true;
+  };
+  trace.subscribe('node', changed);
+  trace.subscribe('fault', changed);
+}

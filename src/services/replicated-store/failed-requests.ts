@@ -1,0 +1,19 @@
+/** Error replies of the kinds whose clients send `store/request`. */
+import {
+  HEALTH_CHECK,
+  isStoreRequest,
+  responseBytes,
+  type StoreRequest,
+  type StoreResponse,
+} from '../../algorithms/client-library/store-messages.ts';
+import type { RequestProtocol } from '../request-gate/request-gate.ts';
+
+export const storeRequests: RequestProtocol = {
+  idOf: (_server, _from, message) =>
+    isStoreRequest(message) && message.operation !== HEALTH_CHECK.operation ? message.operation : undefined,
+  fail({ environment, from, message }) {
+    const { operation, attempt } = message as StoreRequest;
+    const response: StoreResponse = { kind: 'store/response', operation, attempt, answer: { status: 'error' } };
+    environment.send(from, response, responseBytes(0));
+  },
+};

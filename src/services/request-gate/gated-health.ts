@@ -1,0 +1,41 @@
+/** The health of a service with a request gate: its own conditions, overlaid with those of the gate. */
+import { type Condition, type Health, type HealthLog, SERVING } from '../../measure/incidents/health.ts';
+import type { RequestGate } from './request-gate.ts';
+
+const SEVERITY: Readonly<Record<Health['state'], number>> = { serving: 0, degraded: 1, down: 2 };
+
+export function gatedHealth(log: HealthLog, gate: RequestGate | undefined): HealthLog {
+  if (gate === undefined) return log;
+  let merged: readonly Condition[] = [];
+  let inputs: readonly unknown[] = [];
+  const conditions = (): readonly Condition[] => {
+    const own = log.conditions;
+    if (gate.conditions.length === 0) return own;
+    // Both lists change only at their ends.
+    const now = [own.length, own.at(-1), gate.conditions.at(-1)];
+    if (now.some((input, i) => input !== inputs[i])) merged = overlay(own, gate.conditions);
+    inputs = now;
+    return merged;
+  };
+  return Object.create(log, {
+    conditions: { get: conditions },
+    settle: { value: (now: number) => log.settle(now) },
+  });
+}
+
+/** At each time the more severe of the two conditions holds. The gate wins a tie. */
+function overlay(own: readonly Condition[], gated: readonly Condition[]): Condition[] {
+  const merged: Condition[] = [];
+  let [i, j] = [0, 0];
+  let last: Health = SERVING;
+  while (i < own.length || j < gated.length) {
+    const time = Math.min(own[i]?.time ?? Infinity, gated[j]?.time ?? Infinity);
+    while (own[i]?.time === time) i++;
+    while (gated[j]?.time === time) j++;
+    const [below, above] = [own[i - 1] ?? SERVING, gated[j - 1] ?? SERVING];
+    const winner = SEVERITY[above.state] >= Math.max(1, SEVERITY[below.state]) ? above : below;
+    if (winner !== last) merged.push({ ...winner, time });
+    last = winner;
+  }
+  return merged;
+}
