@@ -201,6 +201,15 @@ export function cases(quick) {
     wanted: '0.3 s a year',
   };
 
+  const fileYear = {
+    group: 'file-system-year.yaml',
+    subject: 'a year of a million blocks on 1,000 data servers',
+    case: 'years',
+    parameters: { file: 'scenarios/file-system-year.yaml', years: 1, repeats: 1, warm: false },
+    wanted: '60 s a year',
+    once: true,
+  };
+
   const withEtcd = 'configuration: etcd}\n  etcd: {kind: replicated-store, replication: raft}';
   const withWorkers = 'raft}\n  workers: {kind: worker-group, store: store, election: client-go}';
   const storeYears = Object.entries({
@@ -347,7 +356,7 @@ export function cases(quick) {
     },
     {
       title: 'Years',
-      rows: [years, ...storeYears, ...busyYears],
+      rows: [years, ...storeYears, ...busyYears, ...(quick ? [] : [fileYear])],
       rate: ({ seconds, events }) => `${seconds.toFixed(2)} s a year, ${Math.round(events / 1000)} k events`,
       speed: ({ seconds }) => 1 / seconds,
       alone: true,

@@ -1,4 +1,5 @@
 /** Every check, in the order of the table. */
+
 import type { Check } from '../check.ts';
 import { alerts } from './alerts.ts';
 import { boundedLoads } from './bounded-loads.ts';
@@ -9,6 +10,7 @@ import { craqReads } from './craq.ts';
 import { deadTcpPeer } from './dead-tcp-peer.ts';
 import { dominantResources } from './dominant-resources.ts';
 import { etcdFailover } from './etcd-failover.ts';
+import { fileSystemChecks } from './file-systems.ts';
 import { horizontalAutoscaler } from './horizontal-autoscaler.ts';
 import { leaderLeases } from './leader-leases.ts';
 import { lifeguardFalsePositives } from './lifeguard.ts';
@@ -60,6 +62,7 @@ export const allChecks: readonly Check[] = [
   craqReads,
   rebalancing,
   ...rareQuorumLoss,
+  ...fileSystemChecks,
   ninesTable,
   ...meaningfulAvailability,
   lostWrites,
@@ -73,6 +76,7 @@ export const allChecks: readonly Check[] = [
 export const NOT_YET: readonly string[] = [
   'Lifeguard (DSN 2018), the size of the first two steps. LHA-Probe removes a third of the false positives in the paper and 8 % here. The Buddy System removes 6 % in the paper and about 1 % here, so little that other seeds can reverse that step. memberlist itself, blocked in the same way, behaves like the simulator (`bench/truth/README.md`)',
   "Envoy's least request with unequal weights (Envoy then weighs round robin by 1/(active + 1)^bias)",
+  'RS(10,4) at Facebook, HotStorage 2013: 98.08, 1.87 and 0.05 % of the damaged stripes miss one, two and more blocks (it depends on that cluster’s failure trace)',
   'correlated failures at Google, OSDI 2010 (a preset with its rates and bursts)',
   'OSDI ’04, outage after the failure of a middle replica, 4 messages (its neighbours talk to each other here and not to a master: 3)',
   'OSDI ’04, outage after the failure of a primary, 5 messages (here the backups ask each other, propose a successor, and that one confirms its lease first)',
