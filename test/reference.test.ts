@@ -74,7 +74,7 @@ describe('the reference', () => {
     expect(declared.filter(({ examples }) => examples.length === 0)).toEqual([]);
     for (const { line } of declared.flatMap(({ examples }) => examples)) {
       expect(PAGES['commands.md']).toContain(line);
-      const words = line.replace(/^fivenines | [|>] .*/g, '');
+      const words = line.replace(/^(.* \| )?fivenines | [|>] .*/g, '');
       expect(() => yargs().command(commands).strict().fail(false).parseSync(words), line).not.toThrow();
     }
   });

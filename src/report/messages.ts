@@ -27,7 +27,11 @@ export function coverageSentence(result: Result): string {
       ? `${formatShare(skippedSeconds / virtualSeconds)} of it skipped while the cluster was idle`
       : 'none of it skipped';
   const passed = fastForward === undefined ? skipped : extrapolationClause(fastForward, virtualSeconds);
-  return `${covered}; ${passed}; ${formatCount(events)} events.${stopped}`;
+  const totals =
+    runs === 1
+      ? ''
+      : ' Requests, incidents, downtime and the samples behind percentiles are totals of all runs; other values are means per run.';
+  return `${covered}; ${passed}; ${formatCount(events)} events.${stopped}${totals}`;
 }
 
 const MAX_ZONES = 3;

@@ -46,7 +46,7 @@ describe('fivenines list', () => {
   it('shows every metric with its unit and which way is better, on one line', () => {
     const { stdout } = fivenines(['list', 'metrics']);
     expect(stdout).toMatch(/\n {2}latency\.<client>\.<operation>\.<quantile> +seconds, lower is better; mean, p50/);
-    expect(stdout).toMatch(/\n {2}availability\.time +share, higher is better; the share of the calendar in which/);
+    expect(stdout).toMatch(/\n {2}availability\.time +share, higher is better; the share of simulated time in which/);
     for (const name of Object.keys(BATCH_METRICS)) expect(stdout).toContain(`batches.<batch>.${name} `);
     const names = [...stdout.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name);
     expect(new Set(names).size).toBe(names.length);

@@ -55,8 +55,8 @@ describe('axes of the file and of the command line', () => {
     [['a', 'a'], /--vary a is given twice/],
     [['seed'], /--vary seed: all variants must share it/],
     [['expect[0]'], /--vary expect: /],
-    [['clients.web'], /--vary clients.web.rate lies within clients.web, /],
-    [['faults.0.for', 'faults[0]'], /--vary faults.0.for lies within faults\[0\]/],
+    [['clients.web'], /--vary clients.web.rate is part of clients.web, /],
+    [['faults.0.for', 'faults[0]'], /--vary faults.0.for is part of faults\[0\]/],
   ])('%j is refused', (paths, message) => {
     const added = paths.map((path) => ({ path, values: ['x', 'y'] }));
     expect(mergeAxes(file, added)).toEqual({ ok: false, message: expect.stringMatching(message) });

@@ -384,7 +384,9 @@ describe('configuration agreement', () => {
       removal(script);
       membership(script, 4, 2, 1, two, true);
     });
-    expect(told).toEqual(['store: n3 goes by {n1, n2} at index 1; the committed one is {n1, n2, n3} of index 0']);
+    expect(told).toEqual([
+      'store: n3 uses the configuration {n1, n2} at index 1; the committed one is {n1, n2, n3} of index 0',
+    ]);
   });
 
   it('reports a configuration that outlives its entry', () => {

@@ -1,5 +1,5 @@
 /** Manifests say nothing about traffic. These assumptions keep every tier lightly loaded and every timeout far from the latency. */
-import { type CallGraph, type DraftService, isProxy, isStore } from './call-graph.ts';
+import { type DraftService, type InferredCalls, isProxy, isStore } from './call-graph.ts';
 
 /** Calls that one user request may cause on a service. In a dense graph they would otherwise grow exponentially. */
 const VISITS_MAX = 3;
@@ -25,7 +25,7 @@ export const serviceMilliseconds = ({ workload }: DraftService): number => (work
 export const speedOf = ({ workload: { cpuLimit } }: DraftService): number =>
   cpuLimit === undefined ? 1 : Math.max(0.001, Number((cpuLimit / Math.ceil(cpuLimit)).toFixed(3)));
 
-export function assumeLoad({ services, entries }: CallGraph): AssumedLoad {
+export function assumeLoad({ services, entries }: InferredCalls): AssumedLoad {
   const offered = new Map(services.map((service) => [service, entries.includes(service) ? 1 : 0]));
   const visitsOf = (service: DraftService): number => Math.min(VISITS_MAX, offered.get(service) ?? 0);
   const routed = (caller: DraftService): number => (isProxy(caller) ? 1 / caller.calls.length : 1);

@@ -11,7 +11,7 @@ export interface DraftService {
   calls: { readonly target: DraftService; readonly isAssumed: boolean }[];
 }
 
-export interface CallGraph {
+export interface InferredCalls {
   /** Callers before the services that they call. */
   readonly services: readonly DraftService[];
   /** At least one. */
@@ -100,7 +100,7 @@ function entriesOf(services: readonly DraftService[]): DraftService[] {
   return candidates.filter((each) => !behind.has(each));
 }
 
-export function buildCallGraph({ workloads }: ImportedSystem, ignored: string[]): CallGraph {
+export function buildCallGraph({ workloads }: ImportedSystem, ignored: string[]): InferredCalls {
   const names = serviceNames(workloads);
   const all = workloads.map((workload, i): DraftService => ({ name: names[i], workload, calls: [] }));
   const kept = all.filter(({ workload }) => {

@@ -35,9 +35,9 @@ describe('latency over time', () => {
     expect(drawn(1)).toEqual(['max']);
   });
 
-  it('says what skipped calendar has, if there was any', () => {
-    expect(chartOf([window(0, 9)], 60).caption).toContain('Skipped calendar');
-    expect(chartOf([window(0, 9)]).caption).not.toContain('Skipped calendar');
+  it('explains the latencies of skipped time, if there was any', () => {
+    expect(chartOf([window(0, 9)], 60).caption).toContain('in skipped time');
+    expect(chartOf([window(0, 9)]).caption).not.toContain('in skipped time');
   });
 
   it('joins windows that are neighbours only', () => {

@@ -39,7 +39,7 @@ describe('charts of pools over time', () => {
       endSeconds: i / 5 + 0.1,
     }));
     const chart = poolGoodputChart(result, [{ ...run, timeline: { ...timeline, faults } }])!;
-    expect(chart.caption).toContain('in force (the 80 longest): slow-cpu.');
+    expect(chart.caption).toContain('active (the 80 longest): slow-cpu.');
   });
 
   it('say nothing of faults where there were none', () => {

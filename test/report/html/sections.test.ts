@@ -19,7 +19,7 @@ describe('the table of causes', () => {
     expect(withZones({ a: 1, b: 0.4, c: 1 })).toContain(
       'mean over the 3 zones that send probes. Downtime by zone: b for 6 h, the other 2 never.',
     );
-    expect(withZones({ a: 0.9, b: 0.4 })).toContain('Down were b for 6 h, a for 1 h.');
+    expect(withZones({ a: 0.9, b: 0.4 })).toContain('Downtime by zone: b for 6 h, a for 1 h.');
     expect(withZones({ a: 0.9 })).not.toContain('mean over');
   });
 });
@@ -29,7 +29,7 @@ describe('the counts of requests', () => {
     const { result } = edgeCase('ordinary');
     const { time, ...availability } = result.summary.availability;
     const probeless = { ...result, summary: { ...result.summary, availability } };
-    expect(requestsSentence(result)?.html).toContain('By time: the share of the calendar in which a write probed');
+    expect(requestsSentence(result)?.html).toContain('By time: the share of simulated time in which probes succeed');
     expect(requestsSentence(probeless)?.html).toMatch(/By request: .* By user: .* A request counts if/);
     expect(requestsSentence(probeless)?.html).not.toContain('By time');
   });

@@ -39,11 +39,11 @@ latency.web.call.p99, lower is better
     3  random          92 ms  ± 3.44 ms  +78.6 ms  ± 3.62 ms  yes
     –  maglev           none
 
-Differences are paired by seed (same arrivals, same faults). Places are those
-that a variant may have: by each metric, the chance of even one false
-distinction is at most 5 % (Holm, over all pairs). “+12 seeds”: so many more
-would mostly tell a difference of this size, if it is real. Pairing by seed
-gains little here.
+Values are means per run. Differences are paired by seed (same arrivals, same
+faults). A rank such as 1–2 covers the variants that are not significantly
+different. For each metric, the chance of even one false positive is at most 5 %
+(Holm, over all pairs). “+12 seeds” estimates how many more seeds would show a
+real difference of this size. Pairing by seed gains little here.
 `);
   });
 
