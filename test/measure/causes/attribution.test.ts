@@ -77,6 +77,17 @@ it('charges calls that a circuit breaker refuses to what opened it, also in the 
   expect(labels(lostRequests)).toEqual(['db: loss of quorum (crash of nodes of db)', 'db: election (no fault)']);
 });
 
+it('does not charge those calls to a healthy service that the trial calls of the breaker wait for', () => {
+  const { lostRequests } = run(`
+duration: 40s
+services:
+  web: {kind: pool, instances: 1, serviceTime: 1ms, concurrency: 50, calls: [{target: bank}], circuitBreaker: {minimum: 5, open: 2s},
+    releases: [{at: 1s, bad: {errors: 100%}}]}
+  bank: {kind: external, latency: 300ms}
+clients: {users: {target: web, arrivals: {poisson: 30/s}, timeout: 1s, retry: none}}`);
+  expect(labels(lostRequests)).toEqual(['web: release (bad release v1 of web)']);
+});
+
 describe('a saturated tier', () => {
   it.each<[string, string, string, Parts]>([
     ['edge', 'all slots busy', 'slots', { edge: 'concurrency: 1', rate: 130 }],

@@ -31,11 +31,11 @@ export class FailedAttempts {
     this.byFlight.set(flight, { call: this.flights.fields.call[flight], failure });
   }
 
-  /** Why a call has ended with `outcome`. */
-  ofEnded(flight: CallHandle, outcome: PoolOutcome, now: Micros): CallFailure | undefined {
+  /** Why a call has ended with `outcome`. `isClosed`: the breaker is, so only its limit of calls in flight can have refused one. */
+  ofEnded(flight: CallHandle, outcome: PoolOutcome, now: Micros, isClosed: boolean): CallFailure | undefined {
     const earlier = this.earlier(flight);
     if (outcome !== 'no-backend' && outcome !== 'breaker-open') return earlier;
-    const suspect = earlier ?? (outcome === 'breaker-open' ? this.ofOldest(now) : undefined) ?? this.latest;
+    const suspect = earlier ?? (outcome === 'breaker-open' && isClosed ? this.ofOldest(now) : undefined) ?? this.latest;
     const symptom = outcome === 'no-backend' ? 'no-instance' : outcome;
     return this.pool.diagnosis?.unsent(symptom, this.self, suspect);
   }
@@ -47,7 +47,7 @@ export class FailedAttempts {
     return server[attempt] >= 0 ? this.diagnose(flight, attempt, 'timeout', now) : this.earlier(flight);
   }
 
-  /** A breaker also refuses calls while too many are in flight. The oldest of them is looked for once a second. */
+  /** Why the oldest call in flight has no answer yet. It is looked for once a second. */
   private ofOldest(now: Micros): CallFailure | undefined {
     if (this.oldest === undefined || Math.abs(now - this.oldest.time) >= SECOND) {
       const [flight] = this.flights.attempting();

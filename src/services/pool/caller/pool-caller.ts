@@ -328,7 +328,10 @@ export class PoolCaller implements Process {
     this.environment.cancelTimer(timerOf(flight));
     this.flights.giveBack(flight);
     if (outcome !== 'ok') this.pool.unanswered?.();
-    const why = outcome === 'ok' ? undefined : this.failures.ofEnded(flight, outcome, this.environment.now());
+    const why =
+      outcome === 'ok'
+        ? undefined
+        : this.failures.ofEnded(flight, outcome, this.environment.now(), this.breaker?.state === 'closed');
     const end = done[slotOf(flight)];
     end(outcome, sent[flight], lost[flight] === 1, calledAt[flight], session[flight], tag[flight], why);
   }
