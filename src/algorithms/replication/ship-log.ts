@@ -76,6 +76,8 @@ export interface Shipment {
   offset: number;
   /** Defined if `copy` is only padding (`backlog.ts`): the size of its chunks. */
   paddingChunk: number | undefined;
+  /** Padding was sent for this catch-up. It includes what the next full copy lacks. */
+  isPadded: boolean;
   /** When something was sent or answered last. */
   activeAt: Micros;
   /** Since when, and how many bytes of data have been sent. */
@@ -102,6 +104,8 @@ export interface Shipping {
   readonly ready: () => number;
   readonly now: () => Micros;
   readonly send: (to: ProcessId, message: LogMessage, bytes: number) => void;
+  /** What a replica whose log ends at `index` has missed in skipped time. */
+  readonly paddingFor: (index: number) => Padding | undefined;
   /** Told when a full copy begins. */
   readonly copying: (to: ProcessId, copy: Copy) => void;
 }
@@ -115,6 +119,7 @@ export const newShipment = (next: number, now: Micros): Shipment => ({
   copy: undefined,
   offset: 0,
   paddingChunk: undefined,
+  isPadded: false,
   activeAt: now,
   begunAt: now,
   bytes: 0,
@@ -129,6 +134,8 @@ export function ship(shipping: Shipping, to: ProcessId, shipment: Shipment, empt
   while (shipment.next <= last || empty) {
     empty = false;
     if (log.termAt(shipment.next - 1) === undefined) {
+      // The log may have been compacted since the catch-up began.
+      if (!shipment.isPadded && sendPadding(shipping, to, shipment, shipment.next - 1)) return;
       shipment.copy = log.state.copy;
       shipment.offset = 0;
       shipment.paddingChunk = undefined;
@@ -165,20 +172,25 @@ function sendUpdates(
 
 /**
  * Begins a catch-up with padding. It travels as chunks without a copy, which the receiver only acknowledges. As with real data, each
- * chunk of the snapshot waits for the one before, and the updates do not wait.
+ * chunk of the snapshot waits for the one before, and the updates do not wait. `index`: where the receiver's log ends. Returns whether
+ * the real data has to wait for chunks.
  */
-export function sendPadding(shipping: Shipping, to: ProcessId, shipment: Shipment, padding: Padding | undefined): void {
-  if (padding === undefined) return;
+export function sendPadding(shipping: Shipping, to: ProcessId, shipment: Shipment, index: number): boolean {
+  const padding = shipping.paddingFor(index);
+  if (padding === undefined) return false;
+  shipment.isPadded = true;
   const position = { index: -1, term: 0 };
   for (let left = padding.updateBytes; left > 0; left -= BATCH_BYTES) {
     const message = { kind: 'log/copy', stamp: shipping.stamp(), position, offset: 0, copy: undefined } as const;
     shipping.send(to, message, HEADER_BYTES + Math.min(left, BATCH_BYTES));
   }
   shipment.bytes += padding.updateBytes;
-  if (padding.snapshotBytes === 0) return;
+  if (padding.snapshotBytes === 0) return false;
   shipment.copy = { position, data: undefined, bytes: padding.snapshotBytes };
+  shipment.offset = 0;
   shipment.paddingChunk = padding.snapshotBytes / padding.roundTrips;
   sendChunk(shipping, to, shipment);
+  return true;
 }
 
 function startPass(shipment: Shipment, next: number): void {
@@ -259,6 +271,7 @@ export function handleCopied(
     ship(shipping, from, shipment, true);
     return;
   }
+  shipment.isPadded = false;
   shipment.durable = Math.max(shipment.durable, position.index);
   startPass(shipment, position.index + 1);
   ship(shipping, from, shipment);

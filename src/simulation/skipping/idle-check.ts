@@ -5,6 +5,7 @@
  */
 
 import type { Micros } from '../../core/time.ts';
+import { exchangedSpeeds } from '../../scenario/scenario.ts';
 import { membershipSteadyState } from '../../services/membership/steady-state.ts';
 import type {
   BackgroundCalls,
@@ -22,7 +23,7 @@ export interface IdleCluster {
   readonly detectors: readonly IdleDetectors[];
   readonly calls: readonly BackgroundCalls[];
   readonly leases: readonly LeaseRenewals[];
-  /** Names the steady state of all services. */
+  /** Names the steady state of all services, and the speeds of the cores if maintenance changes them. */
   readonly state: string;
   /** The smallest `IdleState.lengthMax`. */
   readonly lengthMax: Micros;
@@ -47,6 +48,10 @@ export const isUndisturbed = ({ faults, clients, cluster, controlPlane }: Simula
   controlPlane?.settled() !== false &&
   clients.every((client) => client.pending() === 0);
 
+/** Samples of latency and utilization are valid only for the speeds at which they were taken. */
+const coreSpeeds = ({ scenario, cluster }: Simulation): number[] =>
+  exchangedSpeeds(scenario).length === 0 ? [] : scenario.topology.nodes.map(({ id }) => cluster.speedOf(id));
+
 /** Undefined unless the cluster is idle. */
 export function findIdle(simulation: Simulation): IdleCluster | undefined {
   if (!isUndisturbed(simulation)) return undefined;
@@ -66,7 +71,7 @@ export function findIdle(simulation: Simulation): IdleCluster | undefined {
     detectors: states.flatMap(({ detectors = [] }) => detectors),
     calls: states.flatMap(({ calls = [] }) => calls),
     leases: states.flatMap(({ leases = [] }) => leases),
-    state: states.map(({ name }) => name).join('; '),
+    state: [...states.map(({ name }) => name), ...coreSpeeds(simulation)].join('; '),
     lengthMax: Math.min(...states.map(({ lengthMax = Number.POSITIVE_INFINITY }) => lengthMax)),
     period: periods.reduce<Micros | undefined>(commonPeriod, 1),
     phase: states.flatMap(({ phases = [] }) => phases).reduce((all, one) => commonPeriod(all, one) ?? all, 1),

@@ -17,6 +17,7 @@ interface Parts {
   readonly clients?: string;
   readonly faults?: string;
   readonly duration?: string;
+  readonly more?: string;
 }
 
 const textOf = ({
@@ -26,6 +27,7 @@ const textOf = ({
   clients = PROBES,
   faults = '',
   duration = '10min',
+  more = '',
 }: Parts) => `
 name: stores
 duration: ${duration}
@@ -33,7 +35,7 @@ topology: ${topology}
 services: {store: {kind: replicated-store, ${store}}, ${services}}
 clients: {${clients}}
 faults: [${faults}]
-`;
+${more}`;
 
 /** Expects each metric to be positive and to agree within its relative tolerance, while skipping saves most events. */
 function expectAgreement(parts: Parts, tolerances: Readonly<Record<string, number>>): void {
@@ -86,6 +88,13 @@ describe('a replica that returns', () => {
     expect(Math.abs(bytes[0] / bytes[1] - 1)).toBeLessThan(0.12);
   });
 
+  it('gets a snapshot of the full size if the log is compacted during its catch-up', () => {
+    const clients = `${PROBES}, users: {target: store, arrivals: {constant: 1/s}, mix: {write: 100%}, keys: {uniform: 1000}}`;
+    const store = 'replication: chain, options: {snapshotEvery: 20, logKept: 2}';
+    const faults = '{partition: [n1, n2], at: 484s, for: 16s}';
+    expectAgreement({ store, topology: REGIONS, clients, faults }, { 'stores.store.catchUpBytes': 0.05 });
+  });
+
   it('needs as many round trips for the chunks of a snapshot', () => {
     const store = 'replication: primary-backup, options: {snapshotEvery: 600, logKept: 10, copyChunk: 16KiB}';
     const parts = {
@@ -126,6 +135,15 @@ it('the slow syncs that a run stops for are not taken as typical latencies', () 
   );
   expect(metrics.get('latency.probes.write.max')).toBeGreaterThan(0.1);
   expect(metrics.get('latency.probes.write.p99')).toBeLessThan(0.04);
+});
+
+it('utilization is sampled anew after maintenance has changed the speed of the cores', () => {
+  const parts = {
+    store:
+      'consensus: raft, options: {heartbeatInterval: 300ms, leaderPreference: voter-order, leaderPreferenceDelay: 3s}',
+    more: 'maintenance: {swap: {at: 3min, nodes: n1..n3, takes: 2s, speed: 4}}',
+  };
+  expectAgreement(parts, { 'services.store.utilization': 0.05 });
 });
 
 it('a worker group writes as often, and causes as much load', () => {

@@ -66,6 +66,7 @@ export class Downstream {
         const stamped: Stamped = incarnations.has(to) ? { ...message, life: incarnations.get(to) } : message;
         environment.send(to, stamped, bytes);
       },
+      paddingFor: (index) => store.paddingFor(index),
       copying(peer, { position }) {
         environment.observe({ type: 'snapshot', action: 'sent', index: position.index, term: position.term, peer });
       },
@@ -116,7 +117,7 @@ export class Downstream {
     const begun = this.shipments.get(process);
     const shipment = begun ?? newShipment(next, this.group.environment.now());
     this.shipments.set(process, shipment);
-    if (begun === undefined) sendPadding(this.shipping, process, shipment, this.store.paddingFor(position.index));
+    if (begun === undefined) sendPadding(this.shipping, process, shipment, position.index);
     ship(this.shipping, process, shipment, true);
   }
 

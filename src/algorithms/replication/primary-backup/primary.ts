@@ -71,6 +71,7 @@ export class Primary {
       ready: () => (options.acknowledge === 'synchronous' ? log.last.index : log.state.durable),
       now: () => environment.now(),
       send: (to, message, bytes) => environment.send(to, message, bytes),
+      paddingFor: (index) => store.paddingFor(index),
       copying(peer, { position }) {
         environment.observe({ type: 'snapshot', action: 'sent', index: position.index, term: position.term, peer });
       },
@@ -278,7 +279,7 @@ export class Primary {
       const matches = log.termAt(position.index) === position.term;
       shipment = newShipment(matches ? position.index + 1 : log.last.index + 1, this.group.environment.now());
       this.shipments.set(process, shipment);
-      sendPadding(this.shipping, process, shipment, this.store.paddingFor(position.index));
+      sendPadding(this.shipping, process, shipment, position.index);
     }
     ship(this.shipping, process, shipment, true);
   }
