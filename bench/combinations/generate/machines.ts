@@ -69,7 +69,7 @@ export function placeService(
     keys: {
       instances: size,
       zones: machines.domains.map(({ zone }) => zone),
-      node: draw.maybe(0.4, () => ({ cores: 8 })),
+      node: draw.maybe(0.4, () => ({ cores: 8, price: 0.75 })),
     },
   };
 }

@@ -10,6 +10,16 @@ import type { Finding } from './finding.ts';
 const SEEDS_MAX = 14;
 /** Relative. A smaller difference is not reported, even if it is systematic. */
 const TOLERANCE = 0.05;
+/**
+ * Absolute, for the imbalance of load. It can be exactly 0, and then one request more on a node exceeds any relative tolerance.
+ * `stddev` is `cv` times `mean`, which are both compared.
+ */
+const IMBALANCE_TOLERANCES: Readonly<Record<string, number>> = {
+  cv: 0.01,
+  gini: 0.01,
+  stddev: Number.POSITIVE_INFINITY,
+};
+const ROUNDING = 1e-9;
 
 export type Metrics = ReadonlyMap<string, number>;
 
@@ -28,7 +38,8 @@ export function sameMetrics(
     suspects ??= [...new Set(samples.flatMap(([metrics]) => [...metrics.keys()]))].filter(isCompared);
     suspects = suspects.filter((name) => {
       const [a, b] = valuesOf(name);
-      return isBelow(a, b) || isBelow(b, a);
+      const margin = IMBALANCE_TOLERANCES[/^load\..+\.(\w+)$/.exec(name)?.[1] ?? ''] ?? ROUNDING;
+      return isBelow(a, b, margin) || isBelow(b, a, margin);
     });
   }
   return (suspects ?? []).map((name) => ({
@@ -37,8 +48,8 @@ export function sameMetrics(
   }));
 }
 
-const isBelow = (low: readonly number[], high: readonly number[]): boolean =>
-  Math.max(...low) < Math.min(...high) * (1 - TOLERANCE) - 1e-9;
+const isBelow = (low: readonly number[], high: readonly number[], margin: number): boolean =>
+  Math.max(...low) < Math.min(...high) * (1 - TOLERANCE) - margin;
 
 const range = (values: readonly number[]): string =>
   `${Math.min(...values).toPrecision(4)} … ${Math.max(...values).toPrecision(4)}`;

@@ -52,6 +52,12 @@ describe('the properties of whole scenarios', () => {
     expect(failing(wellFormed({ ...outage, run: { ...outage.run, events: Number.NaN } }))).toEqual(['no value is NaN']);
   });
 
+  it('report an imbalance of load, but not one request more on a node', () => {
+    const side = (cv: number) => () => new Map(Object.entries({ 'load.db.cv': cv, 'load.db.stddev': 200 * cv }));
+    expect(sameMetrics('same', [side(0), side(0.0025)], 1, () => true)).toEqual([]);
+    expect(sameMetrics('same', [side(0), side(0.03)], 1, () => true)).toHaveLength(1);
+  });
+
   it('tell a systematic difference from chance', () => {
     const side = (length: string, offset: number) => (seed: number) =>
       run(`faults: [{crash: all nodes, at: 10s, for: ${length}}]`, seed + offset).metrics;
