@@ -1,18 +1,18 @@
 /** Whether a sharded store is serving, and whether maintenance may take one of its nodes. */
-import { MILLISECOND, type Micros } from '../../core/time.ts';
+import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
 import { type Cause, compareCauses } from '../../measure/incidents/causes.ts';
 import {
+  degradedBy,
   type Health,
   type HealthContext,
   type HealthLog,
-  SERVING,
   sampleHealth,
 } from '../../measure/incidents/health.ts';
 import type { Maintainable } from '../maintenance/maintainable.ts';
 import { DRIVER_GROUP, type RangeRoute } from './range-messages.ts';
 import type { ShardedStore } from './sharded-store.ts';
 
-/** The health is derived from all ranges, so between changes of nodes and faults it is reused for this long. */
+/** The health is derived from all ranges, so between changes of nodes and faults it is reused for this long, or for 1 ms per range. */
 const HEALTH_REUSED_FOR = 50 * MILLISECOND;
 /** A replica that lacks more committed entries than this is still catching up. */
 const LAG_MAX = 16;
@@ -28,7 +28,8 @@ export function watchRangeHealth(store: ShardedStore, context: HealthContext): H
   }
   const health = (): Health => {
     const { now } = world.kernel;
-    if (last === undefined || now - last.at >= HEALTH_REUSED_FOR) last = { at: now, health: healthOf(store) };
+    if (last === undefined || now - last.at >= Math.max(HEALTH_REUSED_FOR, store.catalog.ranges.size * MILLISECOND))
+      last = { at: now, health: healthOf(store) };
     return last.health;
   };
   return sampleHealth(context, { name: spec.name, nodes: spec.nodes, health });
@@ -37,8 +38,19 @@ export function watchRangeHealth(store: ShardedStore, context: HealthContext): H
 function healthOf(store: ShardedStore): Health {
   const ranges = [...store.catalog.ranges.values()].filter(({ start, end }) => start < end);
   const causes = ranges.flatMap((range) => causeOf(store, range) ?? []);
-  if (causes.length === 0) return SERVING;
+  if (causes.length === 0) return degradedBy(causeOfDetours(store));
   return { state: causes.length === ranges.length ? 'down' : 'degraded', cause: causes.sort(compareCauses)[0] };
+}
+
+/** Why requests may go astray although every range has a leader: clients learn of a new leader only by trying the old one. */
+function causeOfDetours({ spec, catalog, context: { cluster, kernel }, changedAt }: ShardedStore): Cause | undefined {
+  const members = spec.nodes.filter((_, node) => catalog.nodes[node] !== 'off');
+  if (!members.every(cluster.isRunning)) return 'replica down';
+  if (members.some((node) => !cluster.connected(members[0], node) || !cluster.connected(node, members[0])))
+    return 'partition';
+  return catalog.operations.size > 0 || (catalog.version > 0 && kernel.now - changedAt < SECOND)
+    ? 'membership change'
+    : undefined;
 }
 
 /** Why a range cannot serve; undefined if it can. */

@@ -27,15 +27,24 @@ export const ROUTER: ProcessId = 0;
 const RESEND_TIMER = 1 << 30;
 /** How long a request waits when no range is known to own its key, and the least time between two fetches of the table. */
 const RESEND_DELAY = 20 * MILLISECOND;
+/** An attempt waits for a leader this often, each time twice as long: 620 ms in all, which outlasts a transfer between continents. */
+const LEADER_WAITS_MAX = 5;
 
 interface RoutedAttempt {
   readonly request: StoreRequest;
   readonly position: number;
+  /** From the table of this version, or from a range's hint. A newer table replaces it. */
   route: RangeRoute;
+  version: number;
   /** The replica whose answer is due. Undefined while the attempt waits for `RESEND_TIMER`, and after a refusal. */
   target: ReplicaId | undefined;
   /** The replicas that this operation has found not to lead, or not to answer. */
   tried: readonly ReplicaId[];
+  /** How often it has waited for a new leader, and until when it is parked. */
+  leaderWaits: number;
+  resendAt: Micros;
+  /** A replica may have applied it without an answer, so no later refusal means that it had no effect. */
+  isUncertain: boolean;
 }
 
 const NONE: readonly ReplicaId[] = [];
@@ -96,8 +105,12 @@ class RangeRouter {
       request,
       position,
       route: this.routeOf(position),
+      version: this.table.version,
       target: undefined,
       tried: previous?.tried ?? NONE,
+      leaderWaits: 0,
+      resendAt: 0,
+      isUncertain: false,
     };
     this.attempts.set(request.operation, attempt);
     this.transmit(attempt);
@@ -181,10 +194,18 @@ class RangeRouter {
     this.avoid(attempt);
     if (isNewHint) this.leaders.set(attempt.route.id, leader);
     if (refusal.status === 'not-leader' && isNewHint && isFirstRound) this.transmit(attempt);
-    else this.endAttempt(attempt, { status: refusal.status, leader: undefined });
+    else this.awaitLeader(attempt, refusal.status);
   }
 
-  private endAttempt({ request: { operation, attempt } }: RoutedAttempt, answer: StoreRefusal): void {
+  /** The driver moves leaders in a healthy store, so a short time without one is part of routing and no failed attempt. */
+  private awaitLeader(attempt: RoutedAttempt, status: 'not-leader' | 'unknown'): void {
+    attempt.isUncertain ||= status === 'unknown';
+    if (attempt.leaderWaits < LEADER_WAITS_MAX) this.park(attempt, RESEND_DELAY << attempt.leaderWaits++);
+    else this.endAttempt(attempt, { status: 'not-leader', leader: undefined });
+  }
+
+  private endAttempt({ request: { operation, attempt }, isUncertain }: RoutedAttempt, refusal: StoreRefusal): void {
+    const answer: StoreRefusal = isUncertain ? { status: 'unknown', leader: undefined } : refusal;
     this.deliver({ kind: 'store/response', operation, attempt, answer });
   }
 
@@ -198,7 +219,9 @@ class RangeRouter {
     else this.transmit(attempt);
   }
 
-  private park(attempt: RoutedAttempt): void {
+  private park(attempt: RoutedAttempt, delay = RESEND_DELAY): void {
+    // The timer ticks with `RESEND_DELAY`, so the wait is rounded to the nearest tick.
+    attempt.resendAt = this.environment.now() + delay - RESEND_DELAY / 2;
     attempt.target = undefined;
     if (this.parked.push(attempt) === 1) this.environment.setTimer(RESEND_TIMER, RESEND_DELAY);
   }
@@ -208,9 +231,14 @@ class RangeRouter {
     this.parked = [];
     for (const attempt of parked) {
       if (this.attempts.get(attempt.request.operation) !== attempt) continue;
-      const known = this.routeOf(attempt.position);
-      if (known.id === attempt.route.id || this.table.routes.some(({ id }) => id === attempt.route.id))
-        attempt.route = known;
+      if (attempt.resendAt > this.environment.now()) {
+        if (this.parked.push(attempt) === 1) this.environment.setTimer(RESEND_TIMER, RESEND_DELAY);
+        continue;
+      }
+      if (attempt.version < this.table.version) {
+        attempt.version = this.table.version;
+        attempt.route = this.routeOf(attempt.position);
+      }
       this.transmit(attempt);
     }
   }
@@ -227,7 +255,7 @@ class RangeRouter {
     for (const attempt of [...this.attempts.values()]) {
       if (attempt.target !== replica) continue;
       this.avoid(attempt);
-      this.endAttempt(attempt, { status: 'unknown', leader: undefined });
+      this.awaitLeader(attempt, 'unknown');
     }
   }
 

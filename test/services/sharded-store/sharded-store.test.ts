@@ -100,6 +100,14 @@ describe('the placement driver', () => {
     expect(values).toMatchObject({ moves: 3, movedOverLeast: 1, converged: 1, thrashing: 0 });
   });
 
+  it('creates the replica that a node has missed because it was down during a split', () => {
+    const text = file('operations: [{at: 5s, split: k50}]', 'faults: [{crash: n3, at: 0s, for: 10s}]', {
+      nodes: '{nodes: 3}',
+    });
+    const store = storeAfter(text, 20);
+    expect(store.processes.runningOn(2).map((replica) => replica.generation())).toEqual([0, 1, 1]);
+  });
+
   it('splits by size until every range is below the threshold', () => {
     expect(run(file('ranges: 1, data: 300MiB')).values).toMatchObject({ count: 4 });
   });
@@ -166,6 +174,12 @@ describe('the ranges', () => {
     const { summary } = run(text);
     expect(summary.availability.time?.mean).toBeCloseTo(1 - withBoth.length / 8, 1);
     expect(summary.downtime[0]).toMatchObject({ cause: 'loss of quorum' });
+  });
+
+  it('answer the first attempt of a client that has slept through a merge', () => {
+    const clients = 'script: {target: db, retry: none, operations: [{at: 20s, write: k9000}]}';
+    const { summary } = run(file('ranges: 2, operations: [{at: 1s, merge: k9000}]', '', { clients }));
+    expect(summary.availability.requests?.mean).toBe(1);
   });
 
   it('serve a pool whose routing table has become stale', () => {

@@ -86,12 +86,16 @@ export function routingTable({ version, ranges }: Catalog): RoutingTable {
   return { kind: 'range/table', version, routes };
 }
 
-/** Every replica that is a voter, or that a move is about to add. Any other replica with an assigned id is garbage for good. */
-export function neededReplicas({ ranges, operations }: Catalog): ReplicaPlace[] {
-  const added = [...operations.values()].flatMap(({ steps }) =>
-    steps.flatMap((step) => (step.type === 'move' ? [step.to] : [])),
-  );
-  return [...[...ranges.values()].flatMap(({ replicas }) => replicas), ...added];
+/** By node: every replica that is a voter, or that a move is to add. Any other replica with an assigned id is garbage for good. */
+export function neededByNode(catalog: Catalog): readonly ReadonlyMap<ReplicaId, GroupOrigin>[] {
+  const needed = catalog.nodes.map(() => new Map<ReplicaId, GroupOrigin>());
+  for (const { replicas, origin } of catalog.ranges.values())
+    for (const { id, node } of replicas) needed[node].set(id, origin);
+  for (const { steps } of catalog.operations.values()) {
+    for (const step of steps)
+      if (step.type === 'move') needed[step.to.node].set(step.to.id, rangeOf(catalog, step.range).origin);
+  }
+  return needed;
 }
 
 export const rangeOf = ({ ranges }: Catalog, id: RangeId): CatalogRange => ranges.get(id) as CatalogRange;

@@ -19,7 +19,7 @@ import { CONTROL_BYTES } from '../range-messages.ts';
 import { FIRST_FREE_TIMER, GroupReplica } from '../replica/group-replica.ts';
 import type { StoreWorld } from '../store-world.ts';
 import type { Catalog, CatalogCommand, CatalogEvent, RangeOperation } from './catalog.ts';
-import { applyToCatalog, copyCatalog, neededReplicas, rangeOf, routingTable } from './catalog.ts';
+import { applyToCatalog, copyCatalog, neededByNode, rangeOf, routingTable } from './catalog.ts';
 import { ClusterReports, HEARTBEATS_UNTIL_SILENT } from './cluster-reports.ts';
 import { scaleNodes } from './scale-nodes.ts';
 import { SchedulingRound } from './scheduling-round.ts';
@@ -61,7 +61,7 @@ export class DriverReplica extends GroupReplica {
   private readonly autoscaler: Autoscaler | undefined;
   /** Derived from the catalog when they are needed. */
   private table: RoutingTable | undefined = undefined;
-  private needed: Set<number> | undefined = undefined;
+  private needed: ReturnType<typeof neededByNode> | undefined = undefined;
   private readonly transfers = new Map<RangeId, { readonly to: number; readonly at: Micros }>();
   /** By operation id: when its orders were last sent. */
   private orderedAt = new Map<number, Micros>();
@@ -193,11 +193,20 @@ export class DriverReplica extends GroupReplica {
     const known = this.reports.nodes[node];
     if (this.isLeader && (known.isCordoned !== isCordoned || !this.reports.isUp(node))) this.isRoundDue = true;
     this.reports.hear(heartbeat);
-    if (report === undefined || !this.isLeader) return;
-    this.needed ??= new Set(neededReplicas(this.catalog).map(({ id }) => id));
-    for (const { replica } of report.replicas) {
-      if (replica < this.catalog.nextId && !this.needed.has(replica))
-        this.tellNode(node, { kind: 'range/destroy', replica });
+    if (report !== undefined && this.isLeader) this.reconcile(node, report);
+  }
+
+  /** Destroys the node's garbage, and creates the replicas that it lacks because it was down when their range was split off. */
+  private reconcile(node: number, { replicas, erased }: NonNullable<NodeHeartbeat['report']>): void {
+    const { catalog } = this;
+    this.needed ??= neededByNode(catalog);
+    const needed = this.needed[node];
+    const present = new Set([...replicas.map(({ replica }) => replica), ...erased]);
+    for (const replica of present) {
+      if (replica < catalog.nextId && !needed.has(replica)) this.tellNode(node, { kind: 'range/destroy', replica });
+    }
+    for (const [replica, origin] of needed) {
+      if (!present.has(replica)) this.tellNode(node, { kind: 'range/create', replica, origin });
     }
   }
 

@@ -14,7 +14,7 @@ import { indexOfSpan } from '../key-positions.ts';
 import { DRIVER_GROUP, type RangeId, type RangeRoute, type ReplicaPlace } from '../range-messages.ts';
 import { RANGES_MAX, type RangeAdminOperation } from '../sharded-spec.ts';
 import type { StoreWorld } from '../store-world.ts';
-import { type Catalog, type CatalogCommand, type MoveReason, neededReplicas, rangeOf } from './catalog.ts';
+import { type Catalog, type CatalogCommand, type MoveReason, neededByNode, rangeOf } from './catalog.ts';
 import type { ClusterReports } from './cluster-reports.ts';
 
 /** The most merges and leader transfers in progress: the defaults of TiKV's placement driver. */
@@ -178,9 +178,9 @@ export class SchedulingRound {
       world.spec.driver.moves - this.running.move,
       ({ node }) => catalog.nodes[node] === 'draining',
     );
-    const inUse = new Set(neededReplicas(catalog).map(({ node }) => node));
+    const needed = neededByNode(catalog);
     for (const [node, state] of catalog.nodes.entries()) {
-      if (state === 'draining' && !inUse.has(node)) this.commands.push({ type: 'node', node, state: 'off' });
+      if (state === 'draining' && needed[node].size === 0) this.commands.push({ type: 'node', node, state: 'off' });
     }
   }
 

@@ -111,7 +111,7 @@ export class RangeReplica extends GroupReplica {
     } else {
       const proposal = this.consensus.propose({ data: command, bytes: requestBytes(command) });
       if (proposal.status === 'accepted') this.waiting.set(proposal.position.index, waiting);
-      else if (proposal.status === 'busy') this.answer(waiting, { status: 'overload' });
+      // A busy leader is nearly always handing over.
       else this.redirect(waiting, 'not-leader');
     }
   }
