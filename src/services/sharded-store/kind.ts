@@ -60,6 +60,8 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
       extrapolator: (extrapolation) => rangeExtrapolator(store, steadyState, extrapolation),
       groups: [store],
       view: { name: spec.name, replicas, leader },
+      // A node that joins is a member before its machine is provisioned.
+      monitored: { machines: () => replicas().filter((node) => !context.cluster.isSwitchedOff(node)) },
       health: (health) => [watchRangeHealth(store, health)],
       maintenance: rangeMaintenance(store),
       statusOn: (node) => statusOn(store, spec.nodes.indexOf(node)),

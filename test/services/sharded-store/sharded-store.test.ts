@@ -89,6 +89,14 @@ describe('the placement driver', () => {
     expect(store.context.cluster.isSwitchedOff(store.spec.nodes[0])).toBe(true);
   });
 
+  it('is not scraped on a node that it has drained, but on one that has crashed', () => {
+    const firings = (faults: string) => {
+      const rest = `alerts: {silent: {expr: up == 0}}\nmonitoring: {scrapeInterval: 2s, evaluationInterval: 2s}\nfaults: [${faults}]`;
+      return run(file('ranges: 1, operations: [{at: 1s, drain: n1}]', rest, { duration: '20s' })).result.alerts?.pages.firings;
+    };
+    expect([firings(''), firings('{crash: n5, at: 8s}')]).toEqual([0, 1]);
+  });
+
   it('reports that a drain without a node to move to does not converge', () => {
     const text = file('ranges: 2, operations: [{at: 10s, drain: n1}]', '', { nodes: '{nodes: 3}' });
     expect(parsed(text).warnings).toMatchObject([{ message: expect.stringContaining('n1 cannot be drained') }]);
