@@ -43,12 +43,13 @@ export class FailureAttribution {
     this.find = find;
   }
 
-  /** To be called when the call has failed, in the order of time. `isRefused`: a store has said that it is overloaded. */
-  attribute(failure: CallFailure, isRefused = false): Blame {
+  /** To be called when the call has failed, in the order of time. `reason`: the error that a direct client of a store saw. */
+  attribute(failure: CallFailure, reason?: string): Blame {
     const inquiry = this.inquire(failure);
     if (inquiry === undefined) return { service: failure.service, cause: 'unknown', source: undefined };
-    const refusal = isRefused ? inquiry.blame('overload', inquiry.onService(takesCapacity, true)) : undefined;
-    return this.confirm(failure) ?? refusal ?? this.guess(inquiry);
+    const refusal =
+      reason === 'overload' ? inquiry.blame('overload', inquiry.onService(takesCapacity, true)) : undefined;
+    return this.confirm(failure) ?? refusal ?? this.guess(inquiry, reason);
   }
 
   /** The saturation at `from` has gone on through extrapolated time. */
@@ -110,7 +111,7 @@ export class FailureAttribution {
     }
   }
 
-  private guess(inquiry: Inquiry): Blame {
+  private guess(inquiry: Inquiry, reason: string | undefined): Blame {
     const { symptom, suspect, timedOut, since, until } = inquiry.failure;
     // The breaker or the ejections follow from the earlier failure.
     if (suspect !== undefined && (symptom === 'breaker-open' || symptom === 'no-instance'))
@@ -125,7 +126,8 @@ export class FailureAttribution {
       inquiry.byHealth(LOOK_BACK) ??
       recentFault ??
       inquiry.bySource(inquiry.onService(undefined, true) ?? inquiry.anywhere(partitions, true)) ??
-      inquiry.blame('unknown', undefined)
+      // Clients also try replicas that are switched off: those that have left the store or have yet to join it.
+      inquiry.blame(reason === 'disconnected' ? 'replica down' : 'unknown', undefined)
     );
   }
 }

@@ -92,7 +92,7 @@ export function watchCauses(
     const timedOut = reason === 'timeout';
     const evidence = failure ?? { service, symptom: 'no-answer', caller: node, since, until, timedOut };
     // Failures in the warm-up can begin an episode of saturation, so they are attributed too.
-    const blame = attribution.attribute(evidence, failure === undefined && reason === 'overload');
+    const blame = attribution.attribute(evidence, failure === undefined ? reason : undefined);
     if (!isMeasured(period, since)) return;
     if (probe && f === 'call') addProbe(caller, since, blame);
     if (probe && !probesToo) return;
@@ -109,7 +109,7 @@ export function watchCauses(
         const sampled = failure ?? { service, symptom: 'no-answer', caller: node, since: 0, until: 0, timedOut };
         // The change that has ended the segment must not get the blame.
         const evidence = movedBy(sampled, Math.min(from - sampled.since, time - 1 - sampled.until));
-        const blame = attribution.attribute(evidence, failure === undefined && reason === 'overload');
+        const blame = attribution.attribute(evidence, failure === undefined ? reason : undefined);
         if (f === 'call') for (const tick of failed) ticks.push({ tick, blame });
         if (probe && !probesToo) continue;
         countLost(blame, count);

@@ -116,6 +116,16 @@ it('blames a timeout on the service that was too slow', () => {
   expect(labels(run(shop({ call: 'timeout: 100us' })).lostRequests)).toEqual(['db: slow response (no fault)']);
 });
 
+it('knows why requests fail that a client with a short timeout sends to a replica that is switched off', () => {
+  const { lostRequests } = run(`
+duration: 10s
+topology: {nodes: 4}
+services: {db: {kind: replicated-store, replication: chain, nodes: n1..n3, operations: [{at: 9s, run-on: n2..n4}]}}
+clients: {users: {target: db, arrivals: {poisson: 20/s}, mix: {read: 50%, write: 50%}, timeout: 3ms}}`);
+  expect(labels(lostRequests)).toContain('db: replica down (no fault)');
+  expect(labels(lostRequests)).not.toContain('db: unknown (no fault)');
+});
+
 it('tells the outages, the errors and the slow answers of an external service apart', () => {
   const { lostRequests, services } = run(`
 duration: 40s

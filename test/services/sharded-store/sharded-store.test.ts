@@ -92,7 +92,8 @@ describe('the placement driver', () => {
   it('is not scraped on a node that it has drained, but on one that has crashed', () => {
     const firings = (faults: string) => {
       const rest = `alerts: {silent: {expr: up == 0}}\nmonitoring: {scrapeInterval: 2s, evaluationInterval: 2s}\nfaults: [${faults}]`;
-      return run(file('ranges: 1, operations: [{at: 1s, drain: n1}]', rest, { duration: '20s' })).result.alerts?.pages.firings;
+      return run(file('ranges: 1, operations: [{at: 1s, drain: n1}]', rest, { duration: '20s' })).result.alerts?.pages
+        .firings;
     };
     expect([firings(''), firings('{crash: n5, at: 8s}')]).toEqual([0, 1]);
   });
