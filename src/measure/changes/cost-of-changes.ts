@@ -154,6 +154,39 @@ export function watchCosts(
     step(id, time, service, change, change === 'waiting' ? detail : undefined);
   });
 
+  const finishCounting = countRequests(trace, entries, clients, period, causes);
+
+  return (places) => {
+    finishCounting();
+    const changes: Record<string, RunChange> = {};
+    for (const [id, entry] of entries) {
+      const { what, waitsFor, made, answered } = entry;
+      count(id, period.end, '', 0);
+      const stretches = entry.stretches.map(({ start, end }) => ({ start, end: Math.min(end, period.end) }));
+      const length = stretches.reduce((sum, { start, end }) => sum + end - start, 0);
+      const record = series.all.get(id);
+      // A series is as planned unless its last occurrence is blocked. Its counts tell the rest.
+      const outcome = record === undefined || waitsFor !== undefined ? entry.outcome : 'done';
+      changes[id] = {
+        ...{ what, outcome, startSeconds: toSeconds(stretches[0]?.start ?? 0), seconds: toSeconds(length) },
+        ...(record === undefined ? {} : { occurrences: countOccurrences(record) }),
+        ...(waitsFor === undefined ? {} : { waitsFor }),
+        ...{ requests: made, lostRequests: made - answered, machineHours: entry.machineTime / HOUR },
+        ...(places.length === 0 ? {} : { downSeconds: toSeconds(downtimeOf(id, stretches, places, causes)) }),
+      };
+    }
+    return changes;
+  };
+}
+
+/** Counts the requests that are made and answered during each change. The returned function completes the counts. */
+function countRequests(
+  trace: Trace,
+  entries: ReadonlyMap<string, Entry>,
+  clients: readonly ObservedClient[],
+  period: Period,
+  causes: CauseWatch | undefined,
+): () => void {
   const probesToo = countsProbes(clients);
   const callers = trace.operations.bySubject((caller: Caller) => (!caller.probe || probesToo ? caller : undefined));
   /** The requests made at the latest instant. They are counted when it has passed, since a change may yet begin or end at it. */
@@ -196,35 +229,17 @@ export function watchCosts(
   trace.subscribe('skip', ({ time, credits }) => {
     for (const entry of entries.values()) {
       if (!isDuring(entry, time)) continue;
-      for (const { probe, count: credited } of credits) {
+      for (const { probe, count } of credits) {
         if (probe && !probesToo) continue;
-        entry.made += credited;
-        entry.answered += credited;
+        entry.made += count;
+        entry.answered += count;
       }
     }
   });
 
-  return (places) => {
+  return () => {
     trace.operations.flush();
     countLatest();
-    const changes: Record<string, RunChange> = {};
-    for (const [id, entry] of entries) {
-      const { what, waitsFor, made, answered } = entry;
-      count(id, period.end, '', 0);
-      const stretches = entry.stretches.map(({ start, end }) => ({ start, end: Math.min(end, period.end) }));
-      const length = stretches.reduce((sum, { start, end }) => sum + end - start, 0);
-      const record = series.all.get(id);
-      // A series is as planned unless its last occurrence is blocked. Its counts tell the rest.
-      const outcome = record === undefined || waitsFor !== undefined ? entry.outcome : 'done';
-      changes[id] = {
-        ...{ what, outcome, startSeconds: toSeconds(stretches[0]?.start ?? 0), seconds: toSeconds(length) },
-        ...(record === undefined ? {} : { occurrences: countOccurrences(record) }),
-        ...(waitsFor === undefined ? {} : { waitsFor }),
-        ...{ requests: made, lostRequests: made - answered, machineHours: entry.machineTime / HOUR },
-        ...(places.length === 0 ? {} : { downSeconds: toSeconds(downtimeOf(id, stretches, places, causes)) }),
-      };
-    }
-    return changes;
   };
 }
 

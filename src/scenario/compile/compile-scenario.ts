@@ -152,6 +152,23 @@ const checkCost = (scenario: Scenario, draft: ScenarioDraft, reporter: Reporter)
   if (blamed !== undefined) reporter.report(blamed.key ?? blamed, sentences.tooCostly(text));
 };
 
+/** Rare-event sampling needs identical cycles, which repair rules, maintenance and a moving store would disturb. */
+function checkRareEventConflicts(
+  { rareEvents, repair }: ScenarioDraft,
+  services: Scenario['services'],
+  hasMaintenance: boolean,
+  reporter: Reporter,
+): void {
+  if (rareEvents === undefined) return;
+  const key = rareEvents.node.key ?? rareEvents.node;
+  if (repair !== undefined) reporter.report(key, rareEventMessages.rareEventsRepaired());
+  if (hasMaintenance) reporter.warn(key, rareEventMessages.rareEventsUnplanned());
+  const moves = services.some(
+    (service) => isStore(service) && service.operations.some(({ type }) => type === 'run-on'),
+  );
+  if (moves) reporter.report(key, rareEventMessages.rareEventsOnTheMove());
+}
+
 const NOTHING: CompiledScenario = { scenario: undefined, metrics: new Map() };
 
 /** Problems with one part do not keep the others from being checked. */
@@ -230,15 +247,7 @@ export const compileScenario = (
   const compare = (scenario: Scenario | undefined): CompareSpec | undefined =>
     tryVariant && compileCompare(draft.compare, { tree, scenario, metrics, tryVariant, force, reporter });
   const expect = compileExpectations(draft.expect ?? [], metrics, reporter);
-  if (repaired && draft.rareEvents !== undefined)
-    reporter.report(draft.rareEvents.node.key ?? draft.rareEvents.node, rareEventMessages.rareEventsRepaired());
-  if (maintenance !== undefined && draft.rareEvents !== undefined)
-    reporter.warn(draft.rareEvents.node.key ?? draft.rareEvents.node, rareEventMessages.rareEventsUnplanned());
-  const moves = (services ?? []).some(
-    (service) => isStore(service) && service.operations.some(({ type }) => type === 'run-on'),
-  );
-  if (moves && draft.rareEvents !== undefined)
-    reporter.report(draft.rareEvents.node.key ?? draft.rareEvents.node, rareEventMessages.rareEventsOnTheMove());
+  checkRareEventConflicts(draft, services ?? [], maintenance !== undefined, reporter);
   const rareEvents = compileRareEvents(draft.rareEvents, clients, services ?? [], placedFaults, faults, reporter);
   const isStored = services?.some((service) => isStore(service) || isShardedStore(service)) !== false;
   const verify = compileVerify(draft.verify, clients, isStored, calendar, reporter);

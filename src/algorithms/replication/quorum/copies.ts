@@ -119,17 +119,8 @@ export function createCopies(
   const isCollectable = ({ deleted, time }: Version): boolean =>
     deleted && environment.wallClock() - time >= tombstoneGrace;
 
-  const addHint = (hint: Hint): void => {
-    const ofHome = hints.get(hint.home);
-    if (ofHome === undefined) hints.set(hint.home, new Map([[hint.key, hint]]));
-    else ofHome.set(hint.key, hint);
-  };
-  const removeHint = ({ home, key, since }: Hint): void => {
-    const ofHome = hints.get(home);
-    if (ofHome?.get(key)?.since !== since) return;
-    ofHome.delete(key);
-    if (ofHome.size === 0) hints.delete(home);
-  };
+  const addHint = (hint: Hint): void => void getOrCreate(hints, hint.home, () => new Map()).set(hint.key, hint);
+  const removeHint = (hint: Hint): void => deleteHint(hints, hint);
 
   const write = (record: CopyRecord, bytes: number): void => {
     storage.append(record, RECORD_BYTES + bytes);
@@ -232,6 +223,14 @@ export function createCopies(
     },
   };
   return copies;
+}
+
+/** Keeps a newer hint for the same key. */
+function deleteHint(hints: CopiesState['hints'], { home, key, since }: Hint): void {
+  const ofHome = hints.get(home);
+  if (ofHome?.get(key)?.since !== since) return;
+  ofHome.delete(key);
+  if (ofHome.size === 0) hints.delete(home);
 }
 
 const hintBytes = (hints: readonly Hint[]): number => hints.reduce((sum, { key }) => sum + 2 * 8 + key.length, 0);
