@@ -23,7 +23,7 @@ const row = (judged: Judged, sizes: ReadonlyMap<string, string>): string[] => {
     Number.isFinite(runs) ? String(runs) : '–',
     Number.isFinite(seconds) ? seconds.toFixed(1) : '–',
     Number.isFinite(decisions) ? String(decisions) : (sizes.get(name) ?? '–'),
-    `${mutant.pattern} (${mutant.decisions})`,
+    `${mutant.pattern} (${mutant.decisions} decisions)`,
   ];
 };
 

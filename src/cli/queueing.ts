@@ -120,7 +120,8 @@ export function tellCampaign(work: CampaignWork, call: CampaignCall): ToldCampai
       }
       repeats.differing.push(name);
       page.update({ differing: repeats.differing });
-      if (repeats.differing.length > 1) return say('other runs also gave different results: campaign.html lists them');
+      if (repeats.differing.length > 1)
+        return say('other runs also gave different results when they were repeated: campaign.html lists them');
       say(`${name} gave different results on ${differs}: it is not deterministic, so the results cannot be trusted`);
     },
   };

@@ -13,7 +13,7 @@ export const blunders: readonly Mutant[] = [
   raft.slip(
     'Z1',
     'a candidate that has returned to the pre-vote phase still counts late votes of its term',
-    'own: they are then counted together with pre-votes',
+    'devised here; see: they are then counted together with pre-votes',
     ['election-safety', 'halted', 'log-matching', ...LOST],
     'two of five campaign in one term, delay a vote for the loser, deliver it when the loser has one pre-vote',
     5,
@@ -26,7 +26,7 @@ export const blunders: readonly Mutant[] = [
   raft.slip(
     'Z2',
     'after a restart, all entries on the disk count as matching the leader’s log',
-    'own: the term may have been written before the tail was repaired',
+    'devised here; see: the term may have been written before the tail was repaired',
     [...LOST, 'log-matching', 'exception'],
     'a deposed leader with a tail learns the new term and restarts, then gets fewer entries than its tail had',
     5,
@@ -35,7 +35,7 @@ export const blunders: readonly Mutant[] = [
   raft.slip(
     'Z3',
     'in a joint configuration, the new voters alone commit',
-    'own: the old ones may elect a leader that has never heard of it',
+    'devised here; see: the old ones may elect a leader that has never heard of it',
     SPLIT,
     'cut the leader and the newcomers off from the old voters, replace those, write on both sides',
     4,
@@ -49,7 +49,7 @@ export const blunders: readonly Mutant[] = [
   raft.slip(
     'Z4',
     'a follower skips a snapshot if its log reaches that index, regardless of the term there',
-    'own: step 6 of Figure 13 asks for the same index and term',
+    'devised here; see: step 6 of Figure 13 asks for the same index and term',
     [...LOST, 'log-matching', 'configuration-agreement'],
     'an isolated leader appends a long tail, the others write up to a snapshot, heal',
     4,
@@ -58,7 +58,7 @@ export const blunders: readonly Mutant[] = [
   raft.slip(
     'Z5',
     'a read through the log waits for the last in-flight entry instead of appending its own',
-    'own: that entry may have been acknowledged before the read began',
+    'devised here; see: that entry may have been acknowledged before the read began',
     STALE_READ,
     'delay the acknowledgements of a write, isolate the leader, write elsewhere, read from it, deliver them',
     5,
@@ -76,7 +76,7 @@ export const blunders: readonly Mutant[] = [
   raft.slip(
     'Z6',
     'a heartbeat response makes the leader send only unsent entries, not unacknowledged ones',
-    'own: the loss of the last entry is then detected only by a later one',
+    'devised here; see: the loss of the last entry is then detected only by a later one',
     STUCK,
     'lose the last write on its way to the followers, write no more',
     2,
@@ -89,7 +89,7 @@ export const blunders: readonly Mutant[] = [
   raft.slip(
     'Z7',
     'chunks are cut from the latest snapshot, not from the one that is being sent',
-    'own: the leader may take another snapshot during the transfer',
+    'devised here; see: the leader may take another snapshot during the transfer',
     STUCK,
     'a follower lags behind a snapshot of several chunks, the leader takes the next before the last has left',
     4,
@@ -98,7 +98,7 @@ export const blunders: readonly Mutant[] = [
   raft.slip(
     'Z8',
     'entries appended just before a snapshot share the sync of the rewrite',
-    'own: if the rewrite fails, they are not durable',
+    'devised here; see: if the rewrite fails, they are not durable',
     [...STUCK, ...LOST, 'halted', 'one-vote-per-term', 'monotonic-term'],
     'an entry comes with the commit that makes a snapshot due, the disk refuses the snapshot, the follower is needed',
     4,
@@ -111,7 +111,7 @@ export const blunders: readonly Mutant[] = [
   raft.slip(
     'Z9',
     'a follower records only the last of several configurations in one message',
-    'own: the one before is in force again when the last is truncated, and belongs in a snapshot until then',
+    'devised here; see: the one before is in force again when the last is truncated, and belongs in a snapshot until then',
     SPLIT,
     'a follower gets a whole change and the beginning of the next at once, a new leader truncates that, cut the follower off with a removed voter, write on both sides',
     8,
@@ -124,7 +124,7 @@ export const blunders: readonly Mutant[] = [
   raft.slip(
     'Z10',
     'the most recently expired session can be reopened',
-    'own: the remembered session number is itself closed',
+    'devised here; see: the remembered session number is itself closed',
     ['session-exactly-once', 'linearizability'],
     'few sessions are remembered: write, others write until the session is dropped, its duplicate reaches a leader',
     3,
@@ -133,7 +133,7 @@ export const blunders: readonly Mutant[] = [
   paxos.slip(
     'Z11',
     'phase 1 ends when it is won, not when a higher ballot is promised',
-    'own: a candidate that has its promises may still be learning, and then leads in another proposer’s ballot',
+    'devised here; see: a candidate that has its promises may still be learning, and then leads in another proposer’s ballot',
     ['election-safety', 'one-value-per-ballot', 'exception', ...LOST],
     'a lagging candidate has its promises, lose its request to learn, another wins and sends it the chosen values, write at both',
     6,
@@ -151,7 +151,7 @@ export const blunders: readonly Mutant[] = [
   paxos.slip(
     'Z12',
     'a learner stores chosen values only for empty slots',
-    'own: a value that it accepted in a lower ballot need not be the chosen one',
+    'devised here; see: a value that it accepted in a lower ballot need not be the chosen one',
     [...LOST, 'configuration-agreement'],
     'isolate the leader, write on both sides, heal',
     3,
@@ -164,7 +164,7 @@ export const blunders: readonly Mutant[] = [
   paxos.slip(
     'Z13',
     'responses that waited for the disk are released regardless of their ballot, since receivers compare ballots',
-    'own: responses of the local acceptor are not compared',
+    'devised here; see: responses of the local acceptor are not compared',
     [...LOST, 'election-safety', 'one-value-per-ballot', 'promise-kept', 'exception'],
     'a replica with a stalled disk campaigns, accepts another proposer’s value and campaigns again; the disk resumes, write',
     6,
@@ -178,7 +178,7 @@ export const blunders: readonly Mutant[] = [
   paxos.slip(
     'Z14',
     'every acknowledgement counts towards a value’s quorum, even from a non-voter of that slot',
-    'own: learners and the voters of other configurations are sent values, too',
+    'devised here; see: learners and the voters of other configurations are sent values, too',
     [...LOST, 'quorum-intersection'],
     'cut the leader off with a learner, write on both sides',
     3,
@@ -187,7 +187,7 @@ export const blunders: readonly Mutant[] = [
   paxos.slip(
     'Z15',
     'a replica that serves chosen values treats the base of its slots as the first that it still has',
-    'own: the base is the last compacted slot',
+    'devised here; see: the base is the last compacted slot',
     ['exception'],
     'a follower misses the last slot that compaction drops and none before it, and asks for it',
     3,
@@ -196,7 +196,7 @@ export const blunders: readonly Mutant[] = [
   paxos.slip(
     'Z16',
     'a restart takes the commit index only from accept records, not from the snapshot',
-    'own: nothing may have been accepted since the snapshot was written',
+    'devised here; see: nothing may have been accepted since the snapshot was written',
     [...STUCK, ...LOST, 'exception', 'halted', 'monotonic-commit', 'monotonic-apply'],
     'a follower installs a snapshot and restarts before it accepts anything, write',
     4,
@@ -205,7 +205,7 @@ export const blunders: readonly Mutant[] = [
   paxos.slip(
     'Z17',
     'a new leader holds a lease from the start, based on the promises for its ballot',
-    'own: a promise does not keep an acceptor from promising a higher one',
+    'devised here; see: a promise does not keep an acceptor from promising a higher one',
     STALE_READ,
     'delay a promise, another wins and writes, deliver it, read from its proposer',
     4,
@@ -218,7 +218,7 @@ export const blunders: readonly Mutant[] = [
   paxos.slip(
     'Z18',
     'a leader ignores the promise of an acceptor that is far ahead of it, and keeps leading',
-    'own: a leader never learns from others, and its heartbeats keep them from campaigning',
+    'devised here; see: a leader never learns from others, and its heartbeats keep them from campaigning',
     [...STUCK, 'joint-completion'],
     'old voters miss the end of a change, the new ones write on, isolate the leader, an old voter wins, heal, write',
     6,
@@ -231,7 +231,7 @@ export const blunders: readonly Mutant[] = [
   paxos.slip(
     'Z19',
     'a repeated request for the leadership transfer in progress restarts its timeout',
-    'own: the leader preference repeats the request at every check, and the takeover request is sent only once',
+    'devised here; see: the leader preference repeats the request at every check, and the takeover request is sent only once',
     STUCK,
     'a preferred replica catches up, lose the takeover request, write',
     3,
@@ -244,7 +244,7 @@ export const blunders: readonly Mutant[] = [
   paxos.slip(
     'Z20',
     'the session table is copied shallowly, so a snapshot’s sessions keep changing while its values do not',
-    'own: commands after the snapshot are then treated as duplicates when they are applied to it',
+    'devised here; see: commands after the snapshot are then treated as duplicates when they are applied to it',
     ['linearizability', 'session-exactly-once', 'state-machine-agreement', 'durable-acknowledgement'],
     'write up to a snapshot and once more, restart a replica, it comes to lead, read',
     5,

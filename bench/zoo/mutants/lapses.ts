@@ -11,7 +11,7 @@ export const lapses: readonly Mutant[] = [
   raft.slip(
     'Y1',
     'waiting reads are failed when a higher term deposes the leader, not when it steps down by itself',
-    'own: check-quorum ends a leadership within its term',
+    'devised here; see: check-quorum ends a leadership within its term',
     STUCK,
     'isolate the leader, read from it, it steps down, heal',
     2,
@@ -24,7 +24,7 @@ export const lapses: readonly Mutant[] = [
   raft.slip(
     'Y2',
     'a follower whose connection to the leader breaks is free to vote at once',
-    'own: a broken connection ends no lease',
+    'devised here; see: a broken connection ends no lease',
     STALE_READ,
     'cut one follower off from the leader until it campaigns, break the connection of the other, write there, read from the leader',
     4,
@@ -37,7 +37,7 @@ export const lapses: readonly Mutant[] = [
   raft.slip(
     'Y3',
     'in a joint configuration, a majority of either half wins an election',
-    'own: it takes a majority of each',
+    'devised here; see: it takes a majority of each',
     SPLIT,
     'a joint configuration reaches the new voters only, cut them off, both sides elect and write',
     4,
@@ -46,7 +46,7 @@ export const lapses: readonly Mutant[] = [
   raft.slip(
     'Y4',
     'a single-server change is never joint, however many votes the server has',
-    'own: with weighted votes, the majorities before and after need not intersect',
+    'devised here; see: with weighted votes, the majorities before and after need not intersect',
     SPLIT,
     'isolate a follower that has most votes, remove it, write on both sides',
     4,
@@ -55,7 +55,7 @@ export const lapses: readonly Mutant[] = [
   raft.slip(
     'Y5',
     'every heartbeat response restarts the retransmission timer of a snapshot chunk',
-    'own: a reachable follower need not have received the chunk',
+    'devised here; see: a reachable follower need not have received the chunk',
     STUCK,
     'a follower lags behind a snapshot, lose a chunk, then the follower is needed',
     3,
@@ -68,7 +68,7 @@ export const lapses: readonly Mutant[] = [
   raft.slip(
     'Y6',
     'an installed snapshot gets the term of its sender, not that of its last entry',
-    'own: the log then looks more up to date than it is',
+    'devised here; see: the log then looks more up to date than it is',
     [...LOST, 'log-matching'],
     'a new leader sends an older snapshot and crashes before its no-op is replicated, the receiver campaigns',
     5,
@@ -77,7 +77,7 @@ export const lapses: readonly Mutant[] = [
   raft.slip(
     'Y7',
     'the last term of a log that compaction has emptied is 0',
-    'own: in elections too, the snapshot represents the last entry',
+    'devised here; see: in elections too, the snapshot represents the last entry',
     [...LOST, 'log-matching'],
     'isolate a follower, write up to a snapshot that keeps no entries, crash the leader, the follower campaigns',
     3,
@@ -86,7 +86,7 @@ export const lapses: readonly Mutant[] = [
   raft.slip(
     'Y8',
     'a leadership transfer that replaces another relies on the timer of the first, which was cancelled with it',
-    'own: the second target may fail as well',
+    'devised here; see: the second target may fail as well',
     STUCK,
     'transfer leadership twice in a row to different followers, lose both takeover requests, write',
     4,
@@ -104,7 +104,7 @@ export const lapses: readonly Mutant[] = [
   raft.slip(
     'Y9',
     'a vote is written only if the record of its term still waits for the disk',
-    'own: the term may have been learned long before the request that gets the vote',
+    'devised here; see: the term may have been learned long before the request that gets the vote',
     ['one-vote-per-term', 'election-safety', 'halted', ...LOST],
     'a voter learns a term from a candidate that it refuses, votes for a second, restarts, votes for a third',
     5,
@@ -117,7 +117,7 @@ export const lapses: readonly Mutant[] = [
   raft.slip(
     'Y10',
     'a compare-and-set that changed nothing is not recorded in its session',
-    'own: its duplicate may find the value that it expects',
+    'devised here; see: its duplicate may find the value that it expects',
     ['session-exactly-once', 'linearizability'],
     'a compare-and-set fails, another client writes what it expected, its duplicate reaches a leader, read',
     4,
@@ -130,7 +130,7 @@ export const lapses: readonly Mutant[] = [
   paxos.slip(
     'Y11',
     'a request for chosen values is not retried within a ballot',
-    'own: the request or its answer may be lost',
+    'devised here; see: the request or its answer may be lost',
     [...STUCK, 'joint-completion'],
     'a follower misses a write, lose its request to learn, a new configuration waits for it',
     3,
@@ -139,7 +139,7 @@ export const lapses: readonly Mutant[] = [
   paxos.slip(
     'Y12',
     'prepare requests are sent before their ballot is on the proposer’s disk',
-    'own: its next incarnation may reuse the ballot',
+    'devised here; see: its next incarnation may reuse the ballot',
     ['one-value-per-ballot', 'ballot-monotonicity', 'monotonic-term', 'promise-kept', ...LOST],
     'a proposer with a slow disk leads and proposes to one acceptor, power failure, it leads in the same ballot with the other',
     5,
@@ -152,7 +152,7 @@ export const lapses: readonly Mutant[] = [
   paxos.slip(
     'Y13',
     'an aborted leadership transfer restores the lease',
-    'own: the takeover request may still arrive',
+    'devised here; see: the takeover request may still arrive',
     STALE_READ,
     'delay a takeover request until the transfer is aborted, deliver it, isolate the leader, write at the target, read from the leader',
     5,
@@ -165,7 +165,7 @@ export const lapses: readonly Mutant[] = [
   paxos.slip(
     'Y14',
     'an acknowledgement of values renews the lease from when it arrives',
-    'own: it may have waited long for the disk or the network',
+    'devised here; see: it may have waited long for the disk or the network',
     STALE_READ,
     'delay an acknowledgement, isolate the leader, write elsewhere, read from it',
     4,
@@ -178,7 +178,7 @@ export const lapses: readonly Mutant[] = [
   paxos.slip(
     'Y15',
     'the answer to a heartbeat stops values from being sent again, but does not count as their acceptance',
-    'own: nothing else makes up for a lost acknowledgement',
+    'devised here; see: nothing else makes up for a lost acknowledgement',
     STUCK,
     'lose the acknowledgements of one slot, write',
     3,
@@ -187,7 +187,7 @@ export const lapses: readonly Mutant[] = [
   paxos.slip(
     'Y16',
     'the phase 2 quorum keeps its size when fewer votes remain',
-    'own: quorum sizes are checked only for the initial cluster',
+    'devised here; see: quorum sizes are checked only for the initial cluster',
     [...STUCK, 'joint-completion', 'exception'],
     'a quorum of three of three: remove a voter, write',
     2,
@@ -196,7 +196,7 @@ export const lapses: readonly Mutant[] = [
   paxos.slip(
     'Y17',
     'the votes for a value are compared with a majority of the replicas, not of the votes',
-    'own: such a quorum need not intersect a phase 1 quorum',
+    'devised here; see: such a quorum need not intersect a phase 1 quorum',
     [...LOST, 'quorum-intersection'],
     'isolate a follower that has most votes, write on both sides',
     3,
@@ -209,7 +209,7 @@ export const lapses: readonly Mutant[] = [
   paxos.slip(
     'Y18',
     'installing a snapshot empties the slots in memory, those beyond it too',
-    'own: an acceptor that lags behind may have helped to choose later slots',
+    'devised here; see: an acceptor that lags behind may have helped to choose later slots',
     [...LOST, 'exception'],
     'a lagging acceptor helps to choose a value and then installs a snapshot, crash the leader, the others write',
     5,
@@ -222,7 +222,7 @@ export const lapses: readonly Mutant[] = [
   paxos.slip(
     'Y19',
     'a candidate counts a late promise of one of its earlier ballots',
-    'own: the acceptor may have accepted more since',
+    'devised here; see: the acceptor may have accepted more since',
     [...LOST, 'quorum-intersection', 'promise-kept', 'election-safety'],
     'delay a promise, the others choose a value, deliver it when its proposer tries a higher ballot, write',
     4,
@@ -235,7 +235,7 @@ export const lapses: readonly Mutant[] = [
   paxos.slip(
     'Y20',
     'accepted values are written with the leader’s commit index instead of the acceptor’s',
-    'own: the acceptor’s slots up to that index may be empty or hold other values',
+    'devised here; see: the acceptor’s slots up to that index may be empty or hold other values',
     ['halted', ...LOST],
     'a follower misses a write, accepts the next, and restarts before it has learned the first',
     3,

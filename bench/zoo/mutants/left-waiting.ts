@@ -11,7 +11,7 @@ export const leftWaiting: readonly Mutant[] = [
   raft.slip(
     'L14',
     'a follower that acknowledged only some of the entries it received believes that it has responded',
-    'own: Raft §5.3; several AppendEntries that share a sync share an answer',
+    'devised here; see: Raft §5.3; several AppendEntries that share a sync share an answer',
     ['bounded-response', ...STUCK],
     'two writes close together',
     2,
@@ -24,7 +24,7 @@ export const leftWaiting: readonly Mutant[] = [
   raft.slip(
     'L15',
     'compaction drops entries that were applied while the snapshot was written',
-    'own: Raft §7: "discards the log entries … up through the last included index"',
+    'devised here; see: Raft §7: "discards the log entries … up through the last included index"',
     STUCK,
     'a lagging follower, writes while the leader saves a snapshot',
     3,
@@ -37,7 +37,7 @@ export const leftWaiting: readonly Mutant[] = [
   raft.slip(
     'L16',
     'a follower does not respond to a snapshot that it already has',
-    'own: Raft, Figure 13, step 6: "retain log entries following it and reply"',
+    'devised here; see: Raft, Figure 13, step 6: "retain log entries following it and reply"',
     STUCK,
     'a lagging follower installs a snapshot, its answer is lost',
     3,
@@ -69,7 +69,7 @@ export const leftWaiting: readonly Mutant[] = [
   raft.slip(
     'L18',
     'a leader without a lease refuses reads rather than ask a majority',
-    'own: dissertation §6.4.1 with §3.10',
+    'devised here; see: dissertation §6.4.1 with §3.10',
     STUCK,
     'lose the takeover request of a transfer, read',
     3,
@@ -82,7 +82,7 @@ export const leftWaiting: readonly Mutant[] = [
   paxos.slip(
     'L6',
     'reads keep waiting for replaced voters, and block all later reads',
-    'own: Reconfiguring a State Machine §2; reads as dissertation §6.4',
+    'devised here; see: Reconfiguring a State Machine §2; reads as dissertation §6.4',
     STUCK,
     'replace distant voters by near ones while reads are in flight',
     2,
@@ -92,7 +92,7 @@ export const leftWaiting: readonly Mutant[] = [
   paxos.slip(
     'L7',
     'an acceptor whose connection broke once is sent no proposals any more',
-    'own: as etcd-io/raft tracker.Progress: a response shows that a peer is reachable again',
+    'devised here; see: as etcd-io/raft tracker.Progress: a response shows that a peer is reachable again',
     STUCK,
     'restart one follower, then the other, and write',
     3,
@@ -101,7 +101,7 @@ export const leftWaiting: readonly Mutant[] = [
   paxos.slip(
     'L8',
     'acceptors that hear a leader ignore prepare requests of that leader, too',
-    'own: Reconfiguring a State Machine §2 with dissertation §4.2.3',
+    'devised here; see: Reconfiguring a State Machine §2 with dissertation §4.2.3',
     STUCK,
     'add two learners, replace two of three voters by them, write',
     4,

@@ -12,7 +12,7 @@ export const memory: readonly Mutant[] = [
   slip(
     'R20',
     'compaction drops the vote from the disk',
-    'own: Raft, Figure 2, persistent state: votedFor',
+    'devised here; see: Raft, Figure 2, persistent state: votedFor',
     ['one-vote-per-term', 'election-safety'],
     'vote, take a snapshot, restart, vote for another',
     3,
@@ -25,7 +25,7 @@ export const memory: readonly Mutant[] = [
   slip(
     'R19',
     'a leader counts acknowledgements of an earlier term',
-    'own: Raft §5.1 rejects requests with a stale term, and the same applies to responses',
+    'devised here; see: Raft §5.1 rejects requests with a stale term, and the same applies to responses',
     LOST,
     'a leader with an uncommitted tail, another leader, the first again, and a late response',
     5,
@@ -38,7 +38,7 @@ export const memory: readonly Mutant[] = [
   slip(
     'D21',
     'a late snapshot replaces newer state',
-    'own: Raft, Figure 13; etcd ignores snapshots that are not beyond its commit index',
+    'devised here; see: Raft, Figure 13; etcd ignores snapshots that are not beyond its commit index',
     ['monotonic-apply', 'monotonic-commit', ...LOST],
     'a follower catches up by a snapshot, compacts, and gets the snapshot again',
     4,
@@ -51,7 +51,7 @@ export const memory: readonly Mutant[] = [
   slip(
     'D22',
     'a failed sync is retried as if no data had been lost',
-    'own: what PostgreSQL did until 2018 (fsyncgate)',
+    'devised here; see: what PostgreSQL did until 2018 (fsyncgate)',
     ['monotonic-term', 'one-vote-per-term', ...LOST],
     'a full disk for a while, then power failure',
     2,
@@ -64,7 +64,7 @@ export const memory: readonly Mutant[] = [
   slip(
     'D23',
     'a snapshot is used although it could not be written',
-    'own: Raft, Figure 13, step 5: "save snapshot file"',
+    'devised here; see: Raft, Figure 13, step 5: "save snapshot file"',
     LOST,
     'a lagging follower with a full disk, then power failure',
     4,
@@ -74,7 +74,7 @@ export const memory: readonly Mutant[] = [
   slip(
     'Q7',
     'a restart forgets that a lease may still be valid',
-    'own: dissertation §6.4.1 with §4.2.3',
+    'devised here; see: dissertation §6.4.1 with §4.2.3',
     STALE_READ,
     'isolate the leader, restart a follower, elect another within the lease, write there, read from the old one',
     5,
@@ -83,7 +83,7 @@ export const memory: readonly Mutant[] = [
   slip(
     'Q8',
     'the lease is restored when a leadership transfer is aborted',
-    'own: dissertation §6.4.1 with §3.10',
+    'devised here; see: dissertation §6.4.1 with §3.10',
     STALE_READ,
     'a takeover request that arrives late, write at the new leader, read from the old one',
     4,
@@ -96,7 +96,7 @@ export const memory: readonly Mutant[] = [
   slip(
     'Q9',
     'learners count towards confirming leadership',
-    'own: dissertation §4.2.1 and §6.4, step 3',
+    'devised here; see: dissertation §4.2.1 and §6.4, step 3',
     STALE_READ,
     'isolate the leader with as many learners, write elsewhere, read from it',
     5,
@@ -109,7 +109,7 @@ export const memory: readonly Mutant[] = [
   slip(
     'M15',
     'a leader exits only the joint configurations that it entered itself',
-    'own: Raft §6; dissertation §4.3',
+    'devised here; see: Raft §6; dissertation §4.3',
     ['joint-completion'],
     'crash the leader in the middle of a change',
     2,

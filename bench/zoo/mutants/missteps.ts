@@ -14,7 +14,7 @@ export const missteps: readonly Mutant[] = [
   raft.slip(
     'V1',
     'the stored vote is tested by truthiness, so a vote for replica 0 counts as none',
-    'own: ids begin at 0',
+    'devised here; see: ids begin at 0',
     TWO_VOTES,
     'replica 0 and another campaign in one term, a third hears replica 0 first',
     3,
@@ -23,7 +23,7 @@ export const missteps: readonly Mutant[] = [
   raft.slip(
     'V2',
     'entries that begin before the commit index are treated as duplicates, wherever they end',
-    'own: a retransmission may have new entries after the old ones',
+    'devised here; see: a retransmission may have new entries after the old ones',
     [...LOST, ...STUCK, 'exception'],
     'lose the acknowledgement of an entry that others commit, lose the next entry, both are sent again at once',
     4,
@@ -32,7 +32,7 @@ export const missteps: readonly Mutant[] = [
   raft.slip(
     'V3',
     'a sync counts for the log as it is when the sync ends, not when it began',
-    'own: entries written in the meantime need the next sync',
+    'devised here; see: entries written in the meantime need the next sync',
     [...LOST, ...STUCK],
     'an entry comes while a follower syncs, the follower acknowledges it and crashes, then wins without the leader',
     5,
@@ -41,7 +41,7 @@ export const missteps: readonly Mutant[] = [
   raft.slip(
     'V4',
     'a restart lets the log begin at the snapshot, though entries before it were kept',
-    'own: the two are the same only if none are kept',
+    'devised here; see: the two are the same only if none are kept',
     ['halted', ...STUCK],
     'write up to a snapshot that keeps entries, restart',
     2,
@@ -54,7 +54,7 @@ export const missteps: readonly Mutant[] = [
   raft.slip(
     'V5',
     'every granted vote counts, since only voters are asked',
-    'own: a candidate may not be a voter itself, and a voter of one half need not be one of the other',
+    'devised here; see: a candidate may not be a voter itself, and a voter of one half need not be one of the other',
     [...SPLIT, 'halted', 'log-matching'],
     'the leader of four removes itself and misses the answers, cut it off with one voter, both sides elect in one term',
     5,
@@ -68,7 +68,7 @@ export const missteps: readonly Mutant[] = [
   raft.slip(
     'V6',
     'the outgoing half of a joint configuration has only the departing voters, not all old voters',
-    'own: a majority of them is not a majority of the old configuration, and there may be none',
+    'devised here; see: a majority of them is not a majority of the old configuration, and there may be none',
     [...SPLIT, ...STUCK, 'joint-completion'],
     'cut the leader and two newcomers off from the other voters, add both in one change, write on both sides',
     4,
@@ -81,7 +81,7 @@ export const missteps: readonly Mutant[] = [
   raft.slip(
     'V7',
     'a lease is compared with the time of the last heartbeat, to save a clock read',
-    'own: that time does not advance while the process is paused',
+    'devised here; see: that time does not advance while the process is paused',
     STALE_READ,
     'pause the leader, another wins and writes, a read reaches the first before its timers fire',
     4,
@@ -94,7 +94,7 @@ export const missteps: readonly Mutant[] = [
   raft.slip(
     'V8',
     'the target of a transfer gets a vote that was already granted to another',
-    'own: the takeover request overrides the rule of §4.2.3, not that of one vote per term',
+    'devised here; see: the takeover request overrides the rule of §4.2.3, not that of one vote per term',
     TWO_VOTES,
     'transfer leadership to one follower and then to the other, both campaign in one term',
     3,
@@ -103,7 +103,7 @@ export const missteps: readonly Mutant[] = [
   raft.slip(
     'V9',
     'a client’s most recently dropped session is assumed to be its highest',
-    'own: sessions are dropped in the order of their use, not of their numbers',
+    'devised here; see: sessions are dropped in the order of their use, not of their numbers',
     TWICE,
     'few sessions are remembered: two of one client are dropped, the higher first; its duplicate reaches a leader',
     4,
@@ -116,7 +116,7 @@ export const missteps: readonly Mutant[] = [
   raft.slip(
     'V10',
     'messages from a leader of a lower term are dropped without a response',
-    'own: with pre-votes, nothing else tells it of a follower whose term is higher',
+    'devised here; see: with pre-votes, nothing else tells it of a follower whose term is higher',
     STUCK,
     'a follower wins its pre-vote and is cut off before it asks for votes, the leader goes on, heal, write',
     4,
@@ -129,7 +129,7 @@ export const missteps: readonly Mutant[] = [
   paxos.slip(
     'V11',
     'a replica whose own ballot is still the highest that it knows reuses that ballot',
-    'own: a crash may have made it forget what it proposed in that ballot',
+    'devised here; see: a crash may have made it forget what it proposed in that ballot',
     ['one-value-per-ballot', 'ballot-monotonicity', 'monotonic-term', 'election-safety', ...LOST, ...STUCK],
     'a proposal reaches one acceptor and not the disk of the leader, which restarts and wins with the other; write',
     5,
@@ -143,7 +143,7 @@ export const missteps: readonly Mutant[] = [
   paxos.slip(
     'V12',
     'a promise ends at the acceptor’s first empty slot',
-    'own: slots are accepted in any order',
+    'devised here; see: slots are accepted in any order',
     [...LOST, 'configuration-agreement'],
     'two writes reach one follower each, isolate the leader, the follower with the first wins, write',
     6,
@@ -152,7 +152,7 @@ export const missteps: readonly Mutant[] = [
   paxos.slip(
     'V13',
     'an acceptor treats all slots up to the last that it accepted as received',
-    'own: a request before it may be lost or late',
+    'devised here; see: a request before it may be lost or late',
     ['exception', 'halted', ...LOST, ...STUCK],
     'lose a write on its way to one follower, write again',
     3,
@@ -165,7 +165,7 @@ export const missteps: readonly Mutant[] = [
   paxos.slip(
     'V14',
     'a leader counts its own acceptor as it proposes, not when its disk has synced',
-    'own: the others may be faster than its disk',
+    'devised here; see: the others may be faster than its disk',
     [...LOST, 'configuration-agreement'],
     'the disk of the leader stalls, a write reaches one follower, the leader restarts and wins with the other, write',
     6,
@@ -178,7 +178,7 @@ export const missteps: readonly Mutant[] = [
   paxos.slip(
     'V15',
     'compaction writes the remaining values as accepted in the currently promised ballot',
-    'own: a value of a lower ballot may lie beyond the snapshot',
+    'devised here; see: a value of a lower ballot may lie beyond the snapshot',
     [...LOST, 'one-value-per-ballot', 'configuration-agreement'],
     'a deposed leader with a long tail learns up to a snapshot, restarts and misses the next write',
     6,
@@ -197,7 +197,7 @@ export const missteps: readonly Mutant[] = [
   paxos.slip(
     'V16',
     'a sender that switches to a newer snapshot continues at the requested offset',
-    'own: the learner accepts a new snapshot only from its beginning, and asks for the old one again',
+    'devised here; see: the learner accepts a new snapshot only from its beginning, and asks for the old one again',
     STUCK,
     'lose the last chunk of a snapshot, the sender takes the next before it is asked again',
     4,
@@ -206,7 +206,7 @@ export const missteps: readonly Mutant[] = [
   paxos.slip(
     'V17',
     'a replica campaigns only if it is a voter in the last configuration that it knows',
-    'own: the old voters decide until that is in force, and the new ones may not have heard of it',
+    'devised here; see: the old voters decide until that is in force, and the new ones may not have heard of it',
     [...STUCK, 'joint-completion'],
     'replace all voters by newcomers that are cut off, restart the leader, heal',
     3,
@@ -219,7 +219,7 @@ export const missteps: readonly Mutant[] = [
   paxos.slip(
     'V18',
     'a leader serves reads once all reported values are chosen, although the voters of the next slot have not promised',
-    'own: new voters answer heartbeats before they report what an earlier leader had chosen with them',
+    'devised here; see: new voters answer heartbeats before they report what an earlier leader had chosen with them',
     STALE_READ,
     'old voters miss the end of a change, the new ones write on, an old voter wins, delay their promises, read',
     7,
@@ -228,7 +228,7 @@ export const missteps: readonly Mutant[] = [
   paxos.slip(
     'V19',
     'the timeout of a leadership transfer starts only when the takeover request is sent',
-    'own: the target may never catch up',
+    'devised here; see: the target may never catch up',
     STUCK,
     'cut a follower off, remove it and transfer leadership to it before that is in force, heal, write',
     4,
@@ -246,7 +246,7 @@ export const missteps: readonly Mutant[] = [
   paxos.slip(
     'V20',
     'a plain write bypasses its session, since it is idempotent',
-    'own: not if another write comes between the two',
+    'devised here; see: not if another write comes between the two',
     TWICE,
     'write, lose the answer, another client writes the key, the first is retried, read',
     4,

@@ -22,7 +22,7 @@ export const mixUps: readonly Mutant[] = [
   raft.slip(
     'E15',
     'a repeated vote request is granted at once, even if the vote is not durable yet',
-    'own: Raft, Figure 2: "updated on stable storage before responding to RPCs"',
+    'devised here; see: Raft, Figure 2: "updated on stable storage before responding to RPCs"',
     ['one-vote-per-term', 'election-safety', 'monotonic-term'],
     'duplicate a vote request, power failure of the voter, another candidate',
     3,
@@ -40,7 +40,7 @@ export const mixUps: readonly Mutant[] = [
   raft.slip(
     'Q10',
     'a lease is measured by the wall clock',
-    'own: dissertation §6.4.1; wall clocks can jump',
+    'devised here; see: dissertation §6.4.1; wall clocks can jump',
     STALE_READ,
     'cut the leader off, set its clock back, write elsewhere, read from it',
     4,
@@ -57,7 +57,7 @@ export const mixUps: readonly Mutant[] = [
   raft.slip(
     'Q11',
     'in a joint configuration, the new voters alone confirm leadership',
-    'own: Raft §6, "separate majorities", with dissertation §6.4, step 3',
+    'devised here; see: Raft §6, "separate majorities", with dissertation §6.4, step 3',
     STALE_READ,
     'cut a leader off with newcomers, have them replace the others, write there, read from it',
     4,
@@ -70,7 +70,7 @@ export const mixUps: readonly Mutant[] = [
   paxos.slip(
     'P21',
     'acknowledgements of single slots are merged into a range that includes the slots between them',
-    'own: Paxos Made Simple §2.2, P1a; acknowledgements that share a sync',
+    'devised here; see: Paxos Made Simple §2.2, P1a; acknowledgements that share a sync',
     AGREEMENT,
     'lose one of several accept requests while the disk of the acceptor is busy',
     3,
@@ -126,7 +126,7 @@ export const mixUps: readonly Mutant[] = [
   paxos.slip(
     'Q8',
     'a takeover request overrides the lease of any leader, not only that of its sender',
-    'own: dissertation §6.4.1 with §3.10; the request may arrive long after it was sent',
+    'devised here; see: dissertation §6.4.1 with §3.10; the request may arrive long after it was sent',
     STALE_READ,
     'delay a takeover request, let a third replica lead, deliver it, write there, read from the third',
     6,
@@ -135,7 +135,7 @@ export const mixUps: readonly Mutant[] = [
   paxos.slip(
     'Q9',
     'reads are confirmed by the voters of a configuration that is not in force yet',
-    'own: Reconfiguring a State Machine §2; reads as dissertation §6.4, step 3',
+    'devised here; see: Reconfiguring a State Machine §2; reads as dissertation §6.4, step 3',
     STALE_READ,
     'replace two of three voters and write, cut the leader off from those two before it hears of the write, read from it',
     4,

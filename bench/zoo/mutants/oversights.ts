@@ -11,7 +11,7 @@ export const oversights: readonly Mutant[] = [
   raft.slip(
     'O1',
     'the drift bound is read as parts per billion, so the lease has almost no margin',
-    'own: `leaseDriftBound` is in parts per million',
+    'devised here; see: `leaseDriftBound` is in parts per million',
     STALE_READ,
     'a slow clock at the leader, fast ones elsewhere, isolate it, write elsewhere, read from it',
     5,
@@ -20,7 +20,7 @@ export const oversights: readonly Mutant[] = [
   raft.slip(
     'O2',
     'duplicate entries are acknowledged at once, even if they are not durable yet',
-    'own: entries in the log need not be durable yet',
+    'devised here; see: entries in the log need not be durable yet',
     [...LOST, 'log-matching', 'liveness'],
     'duplicate an append, power failure of the follower before its sync, lose the leader',
     4,
@@ -37,7 +37,7 @@ export const oversights: readonly Mutant[] = [
   raft.slip(
     'O3',
     'the target of a transfer marks every election as a transfer until it wins one',
-    'own: a takeover request overrides one lease, for one election',
+    'devised here; see: a takeover request overrides one lease, for one election',
     STALE_READ,
     'a leadership transfer whose election fails, cut its target off from the next leader, write at the target, read from that leader',
     5,
@@ -57,7 +57,7 @@ export const oversights: readonly Mutant[] = [
   raft.slip(
     'O4',
     'a takeover request is obeyed whatever its term',
-    'own: only the leader that sent the request has given up its lease',
+    'devised here; see: only the leader that sent the request has given up its lease',
     STALE_READ,
     'delay a takeover request until a later term, write at its target, read from the leader of that term',
     6,
@@ -70,7 +70,7 @@ export const oversights: readonly Mutant[] = [
   raft.slip(
     'O5',
     'a new leader counts its inherited tail as uncommitted bytes, but subtracts only its own entries',
-    'own: `maxUncommittedBytes`',
+    'devised here; see: `maxUncommittedBytes`',
     STUCK,
     'several writes, a replica that has restarted leads, write',
     4,
@@ -84,7 +84,7 @@ export const oversights: readonly Mutant[] = [
   raft.slip(
     'O6',
     'a new leader whose whole log is committed skips the no-op that reads wait for',
-    'own: reads and membership changes wait for an entry of the term',
+    'devised here; see: reads and membership changes wait for an entry of the term',
     STUCK,
     'crash the leader of an idle cluster, read before any write',
     2,
@@ -98,7 +98,7 @@ export const oversights: readonly Mutant[] = [
   raft.slip(
     'O7',
     'a replica that believes it is a learner refuses to vote',
-    'own: a learner may be the last to learn of its promotion',
+    'devised here; see: a learner may be the last to learn of its promotion',
     STUCK,
     'promote a learner while it is cut off, lose the leader permanently',
     4,
@@ -111,7 +111,7 @@ export const oversights: readonly Mutant[] = [
   raft.slip(
     'O8',
     'a replica stops standing for election as soon as its removal is in its log',
-    'own: until the removal is committed, it may be the only one that can win',
+    'devised here; see: until the removal is committed, it may be the only one that can win',
     STUCK,
     'the leader of two removes itself, and steps down before the other has the entry',
     2,
@@ -124,7 +124,7 @@ export const oversights: readonly Mutant[] = [
   raft.slip(
     'O9',
     'a request for an earlier snapshot chunk is treated as a late response',
-    'own: a follower that has lost its chunks starts again',
+    'devised here; see: a follower that has lost its chunks starts again',
     STUCK,
     'a lagging follower loses power between two chunks, or cannot write the snapshot',
     3,
@@ -133,7 +133,7 @@ export const oversights: readonly Mutant[] = [
   raft.slip(
     'O10',
     'a retried command is answered with success, regardless of its original outcome',
-    'own: a session keeps the response, not only the number',
+    'devised here; see: a session keeps the response, not only the number',
     ['linearizability', 'session-exactly-once'],
     'a compare-and-set that does not match, the leader crashes before it answers, retry at the next one',
     3,
@@ -142,7 +142,7 @@ export const oversights: readonly Mutant[] = [
   paxos.slip(
     'O11',
     'a lease allows for the drift of one clock, not of two',
-    'own: the leader may be slow while its acceptors are fast',
+    'devised here; see: the leader may be slow while its acceptors are fast',
     STALE_READ,
     'a slow clock at the leader, fast ones elsewhere, isolate it, write elsewhere, read from it',
     5,
@@ -155,7 +155,7 @@ export const oversights: readonly Mutant[] = [
   paxos.slip(
     'O12',
     'an accept request that writes nothing new is answered without waiting for the disk',
-    'own: the first copy of the request may still wait for its sync',
+    'devised here; see: the first copy of the request may still wait for its sync',
     LOST,
     'duplicate an accept request, power failure of the acceptor before its sync, lose the leader',
     4,
@@ -178,7 +178,7 @@ export const oversights: readonly Mutant[] = [
   paxos.slip(
     'O13',
     'a lease needs only a majority, regardless of the quorum sizes',
-    'own: the grantors of a lease must intersect every phase 1 quorum',
+    'devised here; see: the grantors of a lease must intersect every phase 1 quorum',
     STALE_READ,
     'quorums of two and four of five: two elect another, two more change sides, write there, read from the old leader',
     4,
@@ -191,7 +191,7 @@ export const oversights: readonly Mutant[] = [
   paxos.slip(
     'O14',
     'requests of a lower ballot are dropped without a response',
-    'own: with pre-votes, nothing else tells a leader that an acceptor has left it',
+    'devised here; see: with pre-votes, nothing else tells a leader that an acceptor has left it',
     STUCK,
     'transfer leadership, lose the prepare requests of the target, then it is needed',
     3,
@@ -204,7 +204,7 @@ export const oversights: readonly Mutant[] = [
   paxos.slip(
     'O15',
     'the last promise, not the longest, determines how many slots to recover',
-    'own: every slot that any acceptor reports must be proposed again',
+    'devised here; see: every slot that any acceptor reports must be proposed again',
     LOST,
     'two writes in flight, one acceptor misses the second and is the last to promise',
     4,
@@ -213,7 +213,7 @@ export const oversights: readonly Mutant[] = [
   paxos.slip(
     'O16',
     'a new leader recovers slots only up to the first for which nothing is reported',
-    'own: slots are accepted in any order, and gaps are filled with no-ops',
+    'devised here; see: slots are accepted in any order, and gaps are filled with no-ops',
     [...STUCK, ...LOST],
     'lose the first of two accept requests, crash the leader, read',
     5,
@@ -222,7 +222,7 @@ export const oversights: readonly Mutant[] = [
   paxos.slip(
     'O17',
     'the acceptors of a new configuration are asked for their promise only once',
-    'own: a leader has no election timeout that would repeat phase 1',
+    'devised here; see: a leader has no election timeout that would repeat phase 1',
     [...STUCK, 'joint-completion'],
     'replace two of three voters, lose the prepare requests to the new ones, write',
     3,
@@ -235,7 +235,7 @@ export const oversights: readonly Mutant[] = [
   paxos.slip(
     'O18',
     'a candidate takes the lead with promises from only a phase 2 quorum, and then cannot propose',
-    'own: the quorums of the two phases may differ in size',
+    'devised here; see: the quorums of the two phases may differ in size',
     [...STUCK, 'quorum-intersection', 'leader-completeness'],
     'quorums of three and two of four: crash the leader, lose one prepare request, write',
     3,
@@ -251,7 +251,7 @@ export const oversights: readonly Mutant[] = [
   paxos.slip(
     'O19',
     'after a restart, a value counts as accepted in the ballot that first proposed it',
-    'own: an acceptor must remember the ballot in which it accepted',
+    'devised here; see: an acceptor must remember the ballot in which it accepted',
     [...LOST, 'promise-kept', 'ballot-monotonicity'],
     'two partial accepts, the older value is chosen in a third ballot, its acceptor restarts and promises a fourth',
     6,
@@ -260,7 +260,7 @@ export const oversights: readonly Mutant[] = [
   paxos.slip(
     'O20',
     'the timeout of a leadership transfer is cancelled when the takeover request is sent',
-    'own: the takeover request may be lost',
+    'devised here; see: the takeover request may be lost',
     STUCK,
     'transfer leadership, lose the takeover request, write',
     3,

@@ -27,7 +27,7 @@ export const pitfalls: readonly Mutant[] = [
   raft.slip(
     'W2',
     'a pre-vote that is granted from a lower term is dropped like any stale answer',
-    'own: a replica that grants one stays in its term, and a newcomer cannot campaign to learn a later one',
+    'devised here; see: a replica that grants one stays in its term, and a newcomer cannot campaign to learn a later one',
     [...STUCK, 'joint-completion'],
     'a change needs the votes of newcomers that are cut off, the leader steps down before they hear of it',
     2,
@@ -54,7 +54,7 @@ export const pitfalls: readonly Mutant[] = [
   raft.slip(
     'W5',
     'a torn last record is treated as a corrupt log',
-    'own: a record torn by a crash was never acknowledged',
+    'devised here; see: a record torn by a crash was never acknowledged',
     ['halted', ...STUCK],
     'a crash tears a write, the replica restarts',
     2,
@@ -63,7 +63,7 @@ export const pitfalls: readonly Mutant[] = [
   raft.slip(
     'W6',
     'a snapshot is accepted while another is being written',
-    'own: until it is durable, nothing else shows that it has arrived',
+    'devised here; see: until it is durable, nothing else shows that it has arrived',
     ['exception', 'halted', 'monotonic-commit', 'monotonic-apply', ...LOST],
     'a follower needs a snapshot, which comes a second time before its disk has written the first',
     4,
@@ -103,7 +103,7 @@ export const pitfalls: readonly Mutant[] = [
   raft.slip(
     'W9',
     'every non-learner is accepted as the target of a leadership transfer',
-    'own: it may have been removed, or not have been added yet',
+    'devised here; see: it may have been removed, or not have been added yet',
     ['exception'],
     'remove a voter, then transfer leadership to it',
     2,
@@ -125,7 +125,7 @@ export const pitfalls: readonly Mutant[] = [
   paxos.slip(
     'W11',
     'a candidate learns from the last acceptor that is ahead of it, not from the one that is furthest',
-    'own: an acceptor that is far ahead does not report what it knows to be chosen',
+    'devised here; see: an acceptor that is far ahead does not report what it knows to be chosen',
     LOST,
     'of five, a candidate lags far behind one acceptor and less far behind another, whose promise comes last',
     6,
@@ -165,7 +165,7 @@ export const pitfalls: readonly Mutant[] = [
   paxos.slip(
     'W14',
     'a restart keeps the first value that the disk has for a slot, not the last',
-    'own: later records supersede',
+    'devised here; see: later records supersede',
     [...LOST, 'one-value-per-ballot', 'promise-kept', 'ballot-monotonicity'],
     'a leader accepts a value alone, accepts another for that slot from the next leader, and restarts',
     4,
@@ -178,7 +178,7 @@ export const pitfalls: readonly Mutant[] = [
   paxos.slip(
     'W15',
     'a replica takes a snapshot of its own while a later one that it received is being written',
-    'own: the rewrite that comes last stays on the disk',
+    'devised here; see: the rewrite that comes last stays on the disk',
     ['halted', 'exception', 'monotonic-commit', ...LOST, ...STUCK],
     'a late value makes a snapshot due at a replica that is installing one; it accepts more, and restarts',
     6,
@@ -191,7 +191,7 @@ export const pitfalls: readonly Mutant[] = [
   paxos.slip(
     'W16',
     'the first slot of a configuration is proposed before its voters have learned what came before',
-    'own: once it is chosen the old voters no longer campaign, and the new ones must know that they may',
+    'devised here; see: once it is chosen the old voters no longer campaign, and the new ones must know that they may',
     [...STUCK, 'joint-completion', 'durable-acknowledgement', 'commit-quorum'],
     'replace all voters, the new ones accept but their requests to learn are lost until the leader has left',
     2,
@@ -217,7 +217,7 @@ export const pitfalls: readonly Mutant[] = [
   paxos.slip(
     'W18',
     'a leader that steps down fails the reads that wait for a round, not those that wait for their no-op',
-    'own: there are two queues',
+    'devised here; see: there are two queues',
     STUCK,
     'reads go through the log, a leader that is cut off takes one and steps down',
     2,
@@ -226,7 +226,7 @@ export const pitfalls: readonly Mutant[] = [
   paxos.slip(
     'W19',
     'a takeover request counts as its sender’s promise, since the target has all of the sender’s values',
-    'own: the request may arrive after the transfer was aborted',
+    'devised here; see: the request may arrive after the transfer was aborted',
     [...LOST, 'election-safety'],
     'a takeover request is late, the leader continues and has a value chosen without the target, which then leads and writes',
     5,
@@ -240,7 +240,7 @@ export const pitfalls: readonly Mutant[] = [
   paxos.slip(
     'W20',
     'client and session are packed into a key by a shift of 32 bits, which shifts nothing',
-    'own: JavaScript shifts modulo 32, so sessions of different clients share a record',
+    'devised here; see: JavaScript shifts modulo 32, so sessions of different clients share a record',
     ['linearizability', 'session-exactly-once', 'acknowledged-writes-kept', ...STUCK],
     'two clients whose keys collide write with the same sequence number; read',
     3,

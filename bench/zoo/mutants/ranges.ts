@@ -85,7 +85,7 @@ export const ranges: readonly Mutant[] = [
     ...SHARDED,
     id: 'RG6',
     wrong: 'checks that it owns a key when a write arrives, and not when it is applied',
-    source: 'own',
+    source: 'devised here',
     properties: ['linearizability'],
     pattern: 'a write arrives while the release is committed; read',
     decisions: 3,

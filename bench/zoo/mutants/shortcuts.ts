@@ -27,7 +27,7 @@ export const shortcuts: readonly Mutant[] = [
   raft.slip(
     'X1',
     'a lease does not allow for timeouts that are counted in ticks',
-    'own: the first tick of a follower may come at once',
+    'devised here; see: the first tick of a follower may come at once',
     STALE_READ,
     'followers that tick just after a heartbeat, isolate the leader, write elsewhere, read from it within a tick',
     5,
@@ -36,7 +36,7 @@ export const shortcuts: readonly Mutant[] = [
   raft.slip(
     'X2',
     'a new term resets the time at which a leader was last heard',
-    'own: a lease must remain valid after a higher term is seen',
+    'devised here; see: a lease must remain valid after a higher term is seen',
     STALE_READ,
     'a late answer tells a follower of the term of a candidate that is cut off from the leader, write there, read from the leader',
     6,
@@ -49,7 +49,7 @@ export const shortcuts: readonly Mutant[] = [
   raft.slip(
     'X3',
     'the log of the target of a transfer is not compared in its election',
-    'own: it was up to date when the takeover request was sent, but need not be when it arrives',
+    'devised here; see: it was up to date when the takeover request was sent, but need not be when it arrives',
     [...LOST, 'log-matching'],
     'delay a takeover request until the transfer is aborted, write without its target, deliver it',
     4,
@@ -62,7 +62,7 @@ export const shortcuts: readonly Mutant[] = [
   raft.slip(
     'X4',
     'a new leader reads under its lease before its no-op is committed',
-    'own: heartbeats are answered without the disk, and may be answered first',
+    'devised here; see: heartbeats are answered without the disk, and may be answered first',
     STALE_READ,
     'crash the leader before it announces a commit, delay the next leader’s no-op beyond a heartbeat, read',
     4,
@@ -71,7 +71,7 @@ export const shortcuts: readonly Mutant[] = [
   raft.slip(
     'X5',
     'stepping down cancels the timer of a leadership transfer, but not the transfer itself',
-    'own: a leader that has transferred its leadership may lead again',
+    'devised here; see: a leader that has transferred its leadership may lead again',
     STUCK,
     'transfer leadership, the former leader is elected again, write',
     3,
@@ -81,7 +81,7 @@ export const shortcuts: readonly Mutant[] = [
   raft.slip(
     'X6',
     'a re-elected leader keeps the match indices of its previous term',
-    'own: another leader may have replaced those entries',
+    'devised here; see: another leader may have replaced those entries',
     [...LOST, 'exception', ...STUCK],
     'entries reach one follower of four, another leader replaces them, the first leads again and writes with a minority',
     6,
@@ -96,7 +96,7 @@ export const shortcuts: readonly Mutant[] = [
   raft.slip(
     'X7',
     'a session recognizes only its last command as a duplicate, so an older one is executed again',
-    'own: the first attempt may arrive after the retry and the next command',
+    'devised here; see: the first attempt may arrive after the retry and the next command',
     ['session-exactly-once', 'linearizability'],
     'delay a request, its retry and the next write of the session succeed, deliver it to a leader, read',
     4,
@@ -109,7 +109,7 @@ export const shortcuts: readonly Mutant[] = [
   raft.slip(
     'X8',
     'elections count replicas, while commits count votes',
-    'own: a majority of the replicas need not intersect a majority of the votes',
+    'devised here; see: a majority of the replicas need not intersect a majority of the votes',
     [...LOST, 'quorum-intersection', 'election-safety', ...STUCK],
     'cut off a minority that has most votes and the leader, write there, the others elect',
     2,
@@ -118,7 +118,7 @@ export const shortcuts: readonly Mutant[] = [
   raft.slip(
     'X9',
     'a snapshot that the disk rejected counts as being installed forever',
-    'own: the error path must clear the same state as the success path',
+    'devised here; see: the error path must clear the same state as the success path',
     STUCK,
     'the disk of a lagging follower refuses a snapshot once, then the follower is needed',
     3,
@@ -127,7 +127,7 @@ export const shortcuts: readonly Mutant[] = [
   raft.slip(
     'X10',
     'a read through the log is answered when its index is applied, even if another leader wrote that entry',
-    'own: the entry that replaces it may be older than the read',
+    'devised here; see: the entry that replaces it may be older than the read',
     STALE_READ,
     'isolate the leader, write elsewhere, read from it, heal',
     4,
@@ -143,7 +143,7 @@ export const shortcuts: readonly Mutant[] = [
   paxos.slip(
     'X11',
     'a lease allows for the drift of one heartbeat interval, not of its whole length',
-    'own: clocks drift apart for as long as the lease is not renewed',
+    'devised here; see: clocks drift apart for as long as the lease is not renewed',
     STALE_READ,
     'a slow clock at the leader, fast ones elsewhere, isolate it, write elsewhere, read from it',
     5,
@@ -156,7 +156,7 @@ export const shortcuts: readonly Mutant[] = [
   paxos.slip(
     'X12',
     'a prepare request for the ballot that is promised already is answered without waiting for the disk',
-    'own: the promise may still wait for its sync',
+    'devised here; see: the promise may still wait for its sync',
     [...PROMISE, 'election-safety'],
     'duplicate a prepare request, power failure of the acceptor before its sync, the old leader writes with it',
     4,
@@ -174,7 +174,7 @@ export const shortcuts: readonly Mutant[] = [
   paxos.slip(
     'X13',
     'stepping down cancels the timer of a batch, which still counts as armed',
-    'own: `batchDelay`; nothing is proposed while a batch is gathered',
+    'devised here; see: `batchDelay`; nothing is proposed while a batch is gathered',
     STUCK,
     'depose a leader while it gathers a batch, it leads again, write',
     4,
@@ -184,7 +184,7 @@ export const shortcuts: readonly Mutant[] = [
   paxos.slip(
     'X14',
     'reads are confirmed by a phase 1 quorum',
-    'own: a leader needs only a phase 2 quorum, which may be smaller',
+    'devised here; see: a leader needs only a phase 2 quorum, which may be smaller',
     STUCK,
     'quorums of three and two of four: lose two followers permanently, read',
     3,
@@ -194,7 +194,7 @@ export const shortcuts: readonly Mutant[] = [
   paxos.slip(
     'X15',
     'a value that is on the disk already is not written again for a higher ballot',
-    'own: the ballot of an acceptance must be as durable as its value',
+    'devised here; see: the ballot of an acceptance must be as durable as its value',
     PROMISE,
     'two partial accepts, the older value is chosen in a third ballot, its first acceptor restarts and promises a fourth',
     6,
@@ -209,7 +209,7 @@ export const shortcuts: readonly Mutant[] = [
   paxos.slip(
     'X16',
     'a leader counts its own acceptor for new values only, not for those that it recovers',
-    'own: after a failover there may be no acceptor to spare',
+    'devised here; see: after a failover there may be no acceptor to spare',
     STUCK,
     'permanently lose the leader of three while a write is in flight, write',
     3,
@@ -223,7 +223,7 @@ export const shortcuts: readonly Mutant[] = [
   paxos.slip(
     'X17',
     'compaction omits the promise, assuming that accepted values imply it',
-    'own: no value accepted in that ballot may remain',
+    'devised here; see: no value accepted in that ballot may remain',
     [...PROMISE, 'one-value-per-ballot', 'election-safety'],
     'isolate the leader, write elsewhere up to a snapshot, restart an acceptor, the old leader reaches it first',
     5,
@@ -232,7 +232,7 @@ export const shortcuts: readonly Mutant[] = [
   paxos.slip(
     'X18',
     'a promise is truncated to the number of slots that a message may carry',
-    'own: a slot that is not reported counts as free',
+    'devised here; see: a slot that is not reported counts as free',
     [...LOST, 'exception'],
     'more writes in flight than a message carries, crash the leader, a replica that missed them leads',
     4,
@@ -245,7 +245,7 @@ export const shortcuts: readonly Mutant[] = [
   paxos.slip(
     'X19',
     'a takeover request is matched by its sender, not by its ballot',
-    'own: the same leader may hold a new lease in a later ballot',
+    'devised here; see: the same leader may hold a new lease in a later ballot',
     STALE_READ,
     'delay a takeover request, its sender is elected again, deliver it, write at the target, read from the sender',
     6,
@@ -258,7 +258,7 @@ export const shortcuts: readonly Mutant[] = [
   paxos.slip(
     'X20',
     'reads that failed when a leader stepped down stay in its queue, and later ones wait behind them',
-    'own: heartbeat rounds are renumbered in every ballot',
+    'devised here; see: heartbeat rounds are renumbered in every ballot',
     STUCK,
     'depose a long-standing leader while a read waits, it leads again, read',
     4,

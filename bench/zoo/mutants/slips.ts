@@ -200,7 +200,7 @@ export const slips: readonly Mutant[] = [
   slip(
     'L10',
     'the count of uncommitted bytes is never decreased',
-    'own: `maxUncommittedBytes`',
+    'devised here; see: `maxUncommittedBytes`',
     STUCK,
     'more writes than may be in flight',
     2,

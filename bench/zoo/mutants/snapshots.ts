@@ -26,7 +26,7 @@ export const snapshots: readonly Mutant[] = [
   raft.slip(
     'M16',
     'a restart brings back a configuration whose entry was replaced',
-    'own: dissertation §4.1: "a server … must be prepared to fall back to the previous configuration in its log"',
+    'devised here; see: dissertation §4.1: "a server … must be prepared to fall back to the previous configuration in its log"',
     TWO_QUORUMS,
     'cut off a leader during a membership change, write elsewhere, heal, restart it',
     4,
@@ -39,7 +39,7 @@ export const snapshots: readonly Mutant[] = [
   raft.slip(
     'M17',
     'a snapshot is taken before the configuration that its last entries committed is recorded',
-    'own: Raft §7: "the latest configuration in the log as of last included index"',
+    'devised here; see: Raft §7: "the latest configuration in the log as of last included index"',
     TWO_QUORUMS,
     'a membership change at whose entry a snapshot is due, then a restart',
     3,
@@ -57,7 +57,7 @@ export const snapshots: readonly Mutant[] = [
   raft.slip(
     'D24',
     'the durable index is not lowered when a snapshot replaces a longer log',
-    'own: Raft, Figure 13, step 7, with Figure 2, "updated on stable storage before responding"',
+    'devised here; see: Raft, Figure 13, step 7, with Figure 2, "updated on stable storage before responding"',
     LOST_ENTRY,
     'a leader that is cut off takes more writes than the others, catches up by a snapshot, then power failure',
     5,
@@ -70,7 +70,7 @@ export const snapshots: readonly Mutant[] = [
   raft.slip(
     'D25',
     'a follower takes entries while the snapshot that replaces its log is being written',
-    'own: Raft, Figure 13, step 7: "discard the entire log"',
+    'devised here; see: Raft, Figure 13, step 7: "discard the entire log"',
     ['monotonic-commit', 'monotonic-apply', 'halted', 'exception', ...LOST_ENTRY],
     'delay an AppendEntries until the follower is writing a snapshot, then restart it',
     4,
@@ -84,7 +84,7 @@ export const snapshots: readonly Mutant[] = [
   paxos.slip(
     'M13',
     'a snapshot forgets the configuration that is chosen and not in force yet',
-    'own: Reconfiguring a State Machine §2; as etcd-io/etcd: ConfState in snapshots',
+    'devised here; see: Reconfiguring a State Machine §2; as etcd-io/etcd: ConfState in snapshots',
     [...TWO_QUORUMS, 'one-value-per-ballot', 'exception', 'halted'],
     'change the membership, snapshot before it is in force, restart',
     3,

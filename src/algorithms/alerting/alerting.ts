@@ -85,6 +85,6 @@ export const ALERT_OPTIONS: Parameters = {
     type: { oneOf: ['page', 'ticket'] },
     doc: 'whether the alert pages an operator at once, or can wait until the morning',
     default: 'page',
-    source: 'own: an alert normally needs immediate action',
+    source: 'a choice: an alert normally needs immediate action',
   },
 };

@@ -5,7 +5,7 @@ import { decide } from './parts/decide.ts';
 export const fixed: AutoscalingAlgorithm = {
   name: 'fixed',
   summary: 'keeps the initial number of instances',
-  source: 'own: the baseline',
+  source: 'a choice: the baseline',
   options: {},
   decides: 'nothing',
   create: (_, bounds) => ({

@@ -49,7 +49,7 @@ function check(options: ParameterValues): OptionConflict | undefined {
 }
 
 const weight = (doc: string, usual: number, swarm: readonly number[]) =>
-  ({ type: 'share', doc, default: usual, source: 'own: a day and its changes', min: 0, max: 1, swarm }) as const;
+  ({ type: 'share', doc, default: usual, source: 'a choice: a day and its changes', min: 0, max: 1, swarm }) as const;
 
 export const predictive: AutoscalingAlgorithm = {
   name: 'predictive',
@@ -60,7 +60,7 @@ export const predictive: AutoscalingAlgorithm = {
       type: 'share',
       doc: 'target CPU utilisation of an instance; 60 % if no target is given',
       optional: true,
-      source: 'own: 40 % for errors of the forecast',
+      source: 'a choice: 40 % for errors of the forecast',
       min: 0.01,
       max: 1,
       swarm: [0.6, 0.8],

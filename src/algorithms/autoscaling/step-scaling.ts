@@ -80,7 +80,7 @@ export const stepScaling: AutoscalingAlgorithm = {
       type: 'duration',
       doc: 'how long the metric must be above a threshold before scaling out',
       default: MINUTE,
-      source: 'own: one period of detailed monitoring',
+      source: 'a choice: one period of detailed monitoring',
       min: 0,
       swarm: [MINUTE, 0],
     },

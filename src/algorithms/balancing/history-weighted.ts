@@ -41,7 +41,7 @@ export const historyWeighted: BalancingAlgorithm = {
       type: 'share',
       doc: 'the minimum weight of a backend, as a share of the average',
       default: 0.05,
-      source: 'own: enough requests to notice a recovery',
+      source: 'a choice: enough requests to notice a recovery',
       min: 0.0001,
       max: 1,
       swarm: [0.05, 0.5],

@@ -19,7 +19,7 @@ export const leastResponseTime: BalancingAlgorithm = {
       type: 'share',
       doc: 'weight of the latest latency in the moving average',
       default: 0.1,
-      source: 'own: the average covers about the last ten responses',
+      source: 'a choice: the average covers about the last ten responses',
       min: 0.001,
       max: 1,
       swarm: [0.1, 0.5],

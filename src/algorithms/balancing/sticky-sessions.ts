@@ -41,7 +41,7 @@ export const stickySessions = (inner: ReadonlyMap<string, BalancingAlgorithm>): 
       type: 'integer',
       doc: 'the number of sessions that a balancer instance remembers; the least recently used one is evicted',
       default: 100_000,
-      source: 'own: about 10 MB',
+      source: 'a choice: about 10 MB',
       min: 1,
       max: 10_000_000,
       swarm: [100_000, 10],

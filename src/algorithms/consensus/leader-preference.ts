@@ -35,7 +35,7 @@ export const leaderPreferenceOptions = {
       'how long a preferred replica must have been caught up before leadership moves to it; also the minimum ' +
       'time between two moves',
     default: 10 * SECOND,
-    source: 'own: longer than several elections, so that a flapping replica does not get the lead',
+    source: 'a choice: longer than several elections, so that a flapping replica does not get the lead',
     min: 1,
     swarm: [10 * SECOND, 200 * MILLISECOND],
   },
@@ -43,7 +43,7 @@ export const leaderPreferenceOptions = {
     type: 'share',
     doc: "with nearest: the minimum reduction of the clients' latency for which leadership moves",
     default: 0.1,
-    source: 'own: more than the random variation of an evenly spread load',
+    source: 'a choice: more than the random variation of an evenly spread load',
     min: 0,
     max: 1,
   },

@@ -14,7 +14,7 @@ export const byLoad: RangePlacement = {
       type: 'share',
       doc: 'the least relief for which a leader is transferred; with 0, random variation of the load moves leaders back and forth',
       default: 0.1,
-      source: 'own: above the variation of 100 requests/s over 10 s',
+      source: 'a choice: above the variation of 100 requests/s over 10 s',
       min: 0,
       max: 1,
       swarm: [0.1, 0],

@@ -4,7 +4,7 @@ import type { RangePlacement } from './range-placement.ts';
 export const randomRangePlacement: RangePlacement = {
   name: 'random',
   summary: 'replaces lost and drained replicas on random nodes, and never rebalances',
-  source: 'own: a baseline for comparisons',
+  source: 'a choice: a baseline for comparisons',
   options: {},
   create: () => ({
     chooseNode: (candidates, { random }) => candidates[Math.floor(random() * candidates.length)],

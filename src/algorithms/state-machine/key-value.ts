@@ -126,7 +126,7 @@ export const keyValue: ReplicatedStateMachine<KeyValueState, KeyValueSnapshot> =
       type: 'integer',
       doc: 'the size of the session table; with more concurrent calls than this, retries are rejected as expired',
       default: SESSIONS_MAX,
-      source: 'own: more than the concurrent calls of the clients',
+      source: 'a choice: more than the concurrent calls of the clients',
       min: 1,
       max: 1e9,
       swarm: [SESSIONS_MAX, 1, 2],

@@ -63,7 +63,7 @@ const formatParameterValue = (parameter: Parameter, value: ParameterValue): stri
 const describe = (parameter: Parameter): string => {
   if (parameter.default === undefined) return parameter.doc;
   const value = formatParameterValue(parameter, parameter.default);
-  return `${parameter.doc} (default ${value}${parameter.source === undefined ? '' : `: ${parameter.source}`})`;
+  return `${parameter.doc} (default ${value}${parameter.source === undefined ? '' : `; source: ${parameter.source}`})`;
 };
 
 /** A parameter as a key of a record: required unless it is optional or has a default. */

@@ -165,7 +165,7 @@ export const withDefault = <T>(shape: Shape<T>, fallback: WrittenDefault, doc: s
     what: shape.what,
     required: false,
     schema: (definitions) => ({
-      ...describe(shape.schema(definitions), `${doc} (default ${fallback.text}: ${fallback.source})`),
+      ...describe(shape.schema(definitions), `${doc} (default ${fallback.text}; source: ${fallback.source})`),
       default: decoded().json,
     }),
     decode: (node, reporter) => ({
@@ -179,4 +179,4 @@ export const withDefault = <T>(shape: Shape<T>, fallback: WrittenDefault, doc: s
  * the key is absent; `fallback` is only documented.
  */
 export const inherited = <T>(shape: Shape<T>, fallback: WrittenDefault, doc: string): Field<T | undefined> =>
-  optional(shape, `${doc} (default ${fallback.text}: ${fallback.source})`);
+  optional(shape, `${doc} (default ${fallback.text}; source: ${fallback.source})`);

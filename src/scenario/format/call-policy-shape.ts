@@ -99,7 +99,10 @@ export const callShape = located(
       "the timeout over all attempts; the call ends earlier if the request's own deadline passes",
     ),
     attemptTimeout: attemptTimeoutField,
-    retry: optional(retryShape, `the retry policy (default ${DEFAULTS.callRetry.text}: ${DEFAULTS.callRetry.source})`),
+    retry: optional(
+      retryShape,
+      `the retry policy (default ${DEFAULTS.callRetry.text}; source: ${DEFAULTS.callRetry.source})`,
+    ),
     hedge: optionalPart(located(hedgeShape), 'for a pool: send a second attempt while the first is in flight'),
   }),
 );

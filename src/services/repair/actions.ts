@@ -57,7 +57,7 @@ const takes = (standard: DistributionSpec, source: string): Parameters => ({
 const restart: RepairAction = {
   name: 'restart',
   summary: 'power-cycles the node: ends a crash or a pause, but does not cure slowness',
-  options: takes(constantSpec(MINUTE), 'own: firmware, kernel and services are up within about a minute'),
+  options: takes(constantSpec(MINUTE), 'a choice: firmware, kernel and services are up within about a minute'),
   run({ nodes: [node], world: { machines }, after, done }) {
     const turnOn = machines.turnOff(node);
     after(() => {

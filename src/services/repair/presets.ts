@@ -12,7 +12,7 @@ const presets: readonly RepairPreset[] = [
   {
     name: 'people',
     summary: 'no automation: the on-call operator is paged for a node that is gone',
-    source: 'own: the baseline without automation',
+    source: 'a choice: the baseline without automation',
     example: '{dead: {when: gone, do: page}}',
   },
   {

@@ -8,7 +8,7 @@ import type { Invariant } from '../invariant.ts';
 export const halted: Invariant = {
   name: 'halted',
   statement: 'No process halts unless its disk has failed.',
-  source: 'own: a replica that finds a contradiction stops, so that it does no harm; see halt in the environment',
+  source: 'a choice: a replica that finds a contradiction stops, so that it does no harm; see halt in the environment',
   cost: 'always',
   watch(trace, { nodeName, report }) {
     const excused = new Set<NodeId>();

@@ -46,7 +46,7 @@ export const rangeOwnership: Invariant = {
   name: 'range-ownership',
   statement:
     'A range of a sharded store adopts only keys that another has released, releases only its own, and its replicas agree on its keys.',
-  source: 'own: it implies that every key belongs to exactly one range, or to one handoff between two',
+  source: 'a choice: it implies that every key belongs to exactly one range, or to one handoff between two',
   cost: 'always',
   watch(trace, { report, nodeName }) {
     const stores = new Map<string, StoreOwnership>();

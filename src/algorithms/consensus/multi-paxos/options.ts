@@ -164,7 +164,7 @@ export const multiPaxosOptions = {
     type: 'size',
     doc: 'bytes of proposals that may wait to be applied before the leader answers busy',
     default: 64 * MEBIBYTE,
-    source: 'own: 64 maximal messages, as Raft here',
+    source: 'a choice: 64 maximal messages, as Raft here',
     min: 1,
     swarm: [64 * MEBIBYTE, 500, 50],
   },

@@ -109,7 +109,7 @@ const defect = record('a fault such as {errors: 5%}', {
 });
 
 /** Of keys that must not be there beside others, and so have no value of their own where they are absent. */
-const byDefault = ({ text, source }: WrittenDefault): string => `default ${text}: ${source}`;
+const byDefault = ({ text, source }: WrittenDefault): string => `default ${text}; source: ${source}`;
 
 const releaseRecord = record('a release such as {at: 1h, strategy: canary}', {
   ...timingFields,

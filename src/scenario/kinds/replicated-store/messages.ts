@@ -64,7 +64,7 @@ export const storeMessages = {
     }),
   roleOfNoStore: (service: string) =>
     say('bad-target', `${service} is not a replicated store: it has no leader, followers or majority`, {
-      expected: `nodes of ${service}, or each node of ${service}`,
+      expected: `the target "nodes of ${service}" (all at once) or "each node of ${service}" (independently)`,
     }),
   forPoolsOnly: (key: string) =>
     say('conflict', `${key} do not apply to a replicated store`, { expected: 'a pool as target' }),

@@ -30,7 +30,7 @@ const split = record('thresholds such as {size: 96MiB, load: 2500/s}', {
   ),
   load: withDefault(
     quantity('rate', { above: 0 }),
-    { text: '2500/s', source: 'own: about what one core serves with the default CPU costs' },
+    { text: '2500/s', source: 'a choice: about what one core serves with the default CPU costs' },
     'a busier range is split in the middle of its recent requests',
   ),
 });
@@ -43,7 +43,7 @@ const merge = record('thresholds such as {size: 54MiB, after: 1h}', {
   ),
   after: withDefault(
     quantity('duration'),
-    { text: '1h', source: 'own: longer than a burst of load' },
+    { text: '1h', source: 'a choice: longer than a burst of load' },
     'the least time since either range was split or merged',
   ),
 });
@@ -51,12 +51,12 @@ const merge = record('thresholds such as {size: 54MiB, after: 1h}', {
 const driver = record('settings such as {interval: 10s, lostAfter: 30min}', {
   heartbeat: withDefault(
     located(quantity('duration', { min: SECOND / 100 })),
-    { text: '1s', source: 'own: the shortest default election timeout' },
+    { text: '1s', source: 'a choice: the shortest default election timeout' },
     'between two heartbeats of a node; after three missed ones the followers of its ranges are woken',
   ),
   interval: withDefault(
     located(quantity('duration', { min: SECOND / 100 })),
-    { text: '10s', source: 'own: long enough to average the load of a range' },
+    { text: '10s', source: 'a choice: long enough to average the load of a range' },
     'between two reports of sizes and loads, and between two scheduling rounds; a multiple of heartbeat',
   ),
   lostAfter: withDefault(
@@ -66,13 +66,13 @@ const driver = record('settings such as {interval: 10s, lostAfter: 30min}', {
   ),
   moves: withDefault(
     count,
-    { text: '4', source: `own: the limit of ${PD} on hot-range moves` },
+    { text: '4', source: `a choice: the limit of ${PD} on hot-range moves` },
     'the most concurrent moves for balancing and draining',
   ),
   repairs: withDefault(count, { text: '64', source: PD }, 'the most concurrent replacements of lost replicas'),
   copyRate: withDefault(
     quantity('bandwidth', { min: 1 }),
-    { text: '32MiB/s', source: 'own: a quarter of a 1 Gbit/s link' },
+    { text: '32MiB/s', source: 'a choice: a quarter of a 1 Gbit/s link' },
     'the rate at which the data of a range is copied to each new replica',
   ),
 });
@@ -82,7 +82,7 @@ const scaling = record('scaling such as {min: 3, max: 12}', {
   max: optional(located(count), 'the maximum number of nodes; required with instances (default: all its nodes)'),
   startup: withDefault(
     quantity('duration'),
-    { text: '1min', source: 'own: the boot of a cloud machine' },
+    { text: '1min', source: 'a choice: the boot of a cloud machine' },
     'from the request for a node until it runs',
   ),
 });
