@@ -156,6 +156,12 @@ describe('scenario files', () => {
     ]);
   });
 
+  it('accept checks of the metadata store without a warning', () => {
+    const text = filesText('1min', 'blocks: 10', 'verify: {logs: true, linearizability: true}');
+    const parsed = parseScenario({ name: 'test.yaml', text: `name: test\n${text}`, sha256: '' });
+    expect(parsed.ok && parsed.warnings).toEqual([]);
+  });
+
   it('refuse a scripted operation via a data server', () => {
     const client = 'clients: {script: {target: files, operations: [{at: 1s, read: x, via: files-5}]}}';
     expect(problemsOf(filesText('1min', 'blocks: 10', client))[0].message).toContain('not a metadata server');

@@ -77,7 +77,11 @@ export function idleWithoutStores({ services }: Scenario): readonly Ineffective[
     path: ['topology', 'node', 'disk'],
     why: ['only replicated stores write to disks, and there is none', 'a replicated store, or no disk'],
   };
-  const checks = ['logs', 'linearizability', 'steadyLeader', ...(services.some(isMembership) ? [] : ['liveness'])];
+  const hasInnerStore = services.some((service) => kindOf(service).innerStore !== undefined);
+  const checks = [
+    ...(hasInnerStore ? [] : ['logs', 'linearizability', 'steadyLeader']),
+    ...(services.some(isMembership) ? [] : ['liveness']),
+  ];
   return [
     ...(hasDisks ? [] : [unusedDisk]),
     ...checks.map(
