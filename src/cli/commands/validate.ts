@@ -1,7 +1,10 @@
 /** `fivenines validate FILE…`: reports all errors of a scenario without running it. `--print` shows its normalized form. */
+
 import type { CommandModule } from 'yargs';
 import { loadScenario } from '../../node/load-scenario.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { printScenario } from '../../scenario/print/print-scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { EXIT } from '../exit.ts';
 import { loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, SET_OPTION, settings } from '../options.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
@@ -11,6 +14,19 @@ interface ValidateArguments extends PluginArguments {
   json: boolean;
   print: boolean;
   set: string[];
+}
+
+const COMPARE_OMITTED =
+  '`compare` is omitted: it sets keys that this form lacks, such as those of a load balancer, which is printed as a pool.';
+
+/** The paths of a comparison refer to the file as it was written, and may not exist in the normalized form. */
+function printValid(scenario: Scenario, file?: string): string {
+  const parses = (text: string): boolean => parseScenario({ name: 'printed.yaml', text, sha256: '' }).ok;
+  const whole = printScenario(scenario, { comment: file });
+  if (scenario.compare === undefined || parses(whole)) return whole;
+  const comment = file === undefined ? COMPARE_OMITTED : `${file}: ${COMPARE_OMITTED}`;
+  const plain = printScenario({ ...scenario, compare: undefined }, { comment });
+  return parses(plain) ? plain : whole;
 }
 
 export const validateCommand: CommandModule<object, ValidateArguments> = {
@@ -53,7 +69,7 @@ export const validateCommand: CommandModule<object, ValidateArguments> = {
                   valid: true,
                   problems: [],
                   warnings: loaded.warnings,
-                  ...(print ? { printed: printScenario(loaded.scenario) } : {}),
+                  ...(print ? { printed: printValid(loaded.scenario) } : {}),
                 }
               : {
                   file,
@@ -70,7 +86,7 @@ export const validateCommand: CommandModule<object, ValidateArguments> = {
       for (const { file, loaded } of outcomes) {
         if (!('unreadable' in loaded)) reportWarnings(loaded.warnings);
         if (loaded.ok) {
-          process.stdout.write(print ? printScenario(loaded.scenario, { comment: file }) : `${file}: valid\n`);
+          process.stdout.write(print ? printValid(loaded.scenario, file) : `${file}: valid\n`);
         } else reportProblems(loaded);
       }
     }
