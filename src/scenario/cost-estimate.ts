@@ -152,8 +152,8 @@ const listedRequests = (client: ClientSpec): number => {
   return client.kind === 'open' && client.arrivals.kind === 'timestamps' ? client.arrivals.times.length : 0;
 };
 
-/** A task waits, starts and ends, and the scheduler looks at the cluster. */
-const EVENTS_PER_TASK = 3;
+/** A task has about seven events, and with the scheduler's work it takes as long as this many events of a pool. */
+const EVENTS_PER_TASK = 15;
 
 /** What a class of jobs costs to simulate. Over `seconds` of one run. */
 const jobEvents = ({ arrivals, tasks }: JobClassSpec, seconds: number): number => {

@@ -76,7 +76,7 @@ ${rest}`;
     // No more can wait than there are.
     expect(parse(web(', queue: 1_000_000'), clients).bytes - parse(web(', queue: 100'), clients).bytes).toBe(200 * 300);
     const jobs = 'jobs: {j: {target: grid, arrivals: {constant: 1/s}, tasks: 2..4, runtime: 1s}}';
-    expect(parse('grid: {kind: batch, scheduler: random}', jobs).events).toBe(60 * 3 * 3);
+    expect(parse('grid: {kind: batch, scheduler: random}', jobs).events).toBe(60 * 3 * 15);
   });
 
   it('refuses the absurd unless forced, and what cannot be expanded in any case', () => {
