@@ -7,6 +7,7 @@
  * extrapolated time.
  */
 import type { RandomStream } from '../../core/random/random-stream.ts';
+import type { Histogram } from '../../core/statistics/histogram.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { JobFastForward } from '../../measure/fast-forward/fast-forward-result.ts';
@@ -80,6 +81,11 @@ export interface Pressure {
   readonly waiting: number;
   /** Queues make attempts time out and callers retry, so the state can tip over at any utilization. */
   readonly amplifies?: boolean;
+  /**
+   * Present if queues dominate the tail of the time at a server, and timed-out attempts are served all the same: that time in the
+   * tally, and the most that a full queue allows, in seconds.
+   */
+  readonly tail?: { readonly sojourn: Histogram; readonly limit: number };
 }
 
 export const NO_PRESSURE: Pressure = { peak: 0, mean: 0, resource: 'cores', waiting: 0 };

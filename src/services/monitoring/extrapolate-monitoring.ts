@@ -6,6 +6,7 @@
 import type { MonitoredService } from '../../algorithms/alerting/alerting.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
 import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
+import { dispersionOf } from '../extrapolation/burstiness.ts';
 import type { Meter } from '../extrapolation/extrapolator.ts';
 import { type Estimate, quantileOf } from '../extrapolation/tally.ts';
 import type { AlertWatch } from './alert-watch.ts';
@@ -50,11 +51,12 @@ export function extrapolateMonitoring(
     endWindow: () => monitor.endWindow(),
     extrapolate(estimate) {
       const { rates, distributions } = estimate;
+      const excess = excessVariance(rates);
       estimates.set(monitor, estimate);
       return {
         advance(load) {
           const expected = { answered: rates[COUNT.answered] * load, failed: rates[COUNT.failed] * load };
-          monitor.extrapolate(expected, distributions[0] ?? [], isDozing ? undefined : random);
+          monitor.extrapolate(expected, distributions[0] ?? [], isDozing ? undefined : random, excess);
         },
         finish() {
           if (isDozing) monitor.scrapeNow();
@@ -80,6 +82,14 @@ export function extrapolateMonitoring(
   };
 }
 
+/** What bursts of queueing add to the variance of a mean latency, in units of its variance if latencies were independent. */
+function excessVariance(rates: Float64Array): number {
+  if (!(rates[COUNT.latency] > 0)) return 0;
+  const mean = rates[COUNT.latency] / rates[COUNT.answered];
+  const independent = rates[COUNT.squares] / rates[COUNT.answered] / (mean * mean) - 1;
+  return independent > 1e-6 ? Math.max(0, dispersionOf(rates, COUNT.bursts, mean) / independent - 1) : 0;
+}
+
 /** The service with the lowest (−1) or highest (1) metrics that it may show in the segment, while its windows fill with the estimate. */
 function viewOf(monitor: ServiceMonitor, { rates, distributions }: Estimate, side: -1 | 1): MonitoredService {
   const rate = rates[COUNT.answered] + rates[COUNT.failed];
@@ -103,7 +113,8 @@ function viewOf(monitor: ServiceMonitor, { rates, distributions }: Estimate, sid
     },
     requests: (window) => extreme(monitor.requests(window), rate, byChance(window, 1)),
     latency(quantile, window) {
-      const rank = quantile + side * DEVIATIONS * Math.sqrt((quantile * (1 - quantile)) / inWindow(window));
+      const independent = inWindow(window) / (1 + excessVariance(rates));
+      const rank = quantile + side * DEVIATIONS * Math.sqrt((quantile * (1 - quantile)) / independent);
       const expected = quantileOf(distributions[0] ?? [], Math.max(0, Math.min(1, rank))) * SECOND;
       return extreme(monitor.latency(quantile, window), expected, MARGIN);
     },

@@ -14,13 +14,13 @@
 
 import type { MonitoredService } from '../../algorithms/alerting/alerting.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { poissonCount } from '../../core/random/poisson-count.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
 import { createHistogram, type Histogram } from '../../core/statistics/histogram.ts';
 import type { WeightedHistogram } from '../../core/statistics/histogram-mixture.ts';
 import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import { BURST_COUNTS, BurstMeter, clusteredCount } from '../extrapolation/burstiness.ts';
 import { noisyCount } from '../extrapolation/sampling-noise.ts';
 import type { Tally } from '../extrapolation/tally.ts';
 import { RequestCounters } from './request-counters.ts';
@@ -56,8 +56,18 @@ export interface ExpectedRequests {
   readonly failed: number;
 }
 
-/** The layout of a monitor's tally. If a rule reads load, it also has a histogram of the latencies. */
-export const MONITOR_COUNTS = { answered: 0, failed: 1, time: 2, busy: 3, available: 4, waited: 5 } as const;
+/** The layout of a monitor's tally. If a rule reads load, it also has the latencies: a histogram, their sum, the sum of their squares, and the counts of a `BurstMeter`. */
+export const MONITOR_COUNTS = {
+  answered: 0,
+  failed: 1,
+  time: 2,
+  busy: 3,
+  available: 4,
+  waited: 5,
+  latency: 6,
+  squares: 7,
+  bursts: 8,
+} as const;
 
 /** Of the time since the sample before. */
 interface LoadSample {
@@ -118,7 +128,8 @@ export class ServiceMonitor implements MonitoredService {
   private age: Micros = 0;
   private calmOnly = false;
   /** The open window of a fast-forward. */
-  private window: { readonly before: Float64Array; readonly latencies: Histogram } | undefined;
+  private window: { readonly before: Float64Array; readonly latencies: Histogram; squares: number } | undefined;
+  private readonly bursts = new BurstMeter();
   private seen:
     | { readonly last: LoadSample; readonly window: Micros; readonly calmOnly: boolean; readonly load: LoadSample }
     | undefined;
@@ -151,35 +162,42 @@ export class ServiceMonitor implements MonitoredService {
     if (!answered) this.failed++;
     else if (this.horizon.load > 0) {
       this.latencies.record(took);
-      this.window?.latencies.record(toSeconds(took));
+      if (this.window === undefined) return;
+      this.window.latencies.record(toSeconds(took));
+      this.window.squares += toSeconds(took) * toSeconds(took);
     }
   }
 
-  /** Counts extrapolated requests, whose latencies are in seconds. With `random` they have sampling noise. */
+  /** Counts extrapolated requests, whose latencies are in seconds. With `random` they have sampling noise. `excess`: see `clusteredCount`. */
   extrapolate(
     { answered, failed }: ExpectedRequests,
     latencies: readonly WeightedHistogram[],
     random?: RandomStream,
+    excess = 0,
   ): void {
     const failures = random === undefined ? failed : noisyCount(failed, random);
     this.ended += failures + (random === undefined ? answered : noisyCount(answered, random));
     this.failed += failures;
     if (this.horizon.load === 0) return;
-    const draw = random && ((expected: number) => poissonCount(expected, random));
+    const draw = random && ((expected: number) => clusteredCount(expected, excess, random));
     for (const { histogram, weight } of latencies)
       this.latencies.addScaled(histogram, weight * answered, { draw, unit: SECOND });
   }
 
   /** See `Meter`. */
   beginWindow(): void {
-    this.window = { before: this.readCounts(), latencies: createHistogram() };
+    this.window = { before: this.readCounts(), latencies: createHistogram(), squares: 0 };
+    this.bursts.begin(this.kernel.now);
   }
 
   endWindow(): Tally {
-    const { before, latencies } = this.window as NonNullable<ServiceMonitor['window']>;
+    const { before, latencies, squares } = this.window as NonNullable<ServiceMonitor['window']>;
     this.window = undefined;
+    const counts = new Float64Array(MONITOR_COUNTS.bursts + BURST_COUNTS);
+    counts.set([...this.readCounts().map((count, i) => count - before[i]), latencies.sum, squares]);
+    this.bursts.end(this.kernel.now, latencies.sum, latencies.count, counts, MONITOR_COUNTS.bursts);
     return {
-      counts: this.readCounts().map((count, i) => count - before[i]),
+      counts,
       histograms: this.horizon.load > 0 ? [latencies] : [],
     };
   }

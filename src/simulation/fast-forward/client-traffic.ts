@@ -10,6 +10,7 @@ import { ln1p } from '../../core/maths/ln1p.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { WeightedHistogram } from '../../core/statistics/histogram-mixture.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
+import type { CallFailure } from '../../kernel/call-failure.ts';
 import type { ExtrapolatedCalls, ExtrapolatedFailures, FailureExample } from '../../kernel/extrapolation.ts';
 import { UNKNOWN } from '../../kernel/observation-columns.ts';
 import { mixtureOf, Rounder } from '../../services/extrapolation/tally.ts';
@@ -22,6 +23,9 @@ import type { RegimeSample, WeightedSample } from './sample.ts';
 
 /** A stand-in has at least this many answers in the sample, and at most this share of failures. */
 const STAND_IN = { answers: 500, failures: 0.005 };
+
+/** If requests wait for more than this share of their time, the slowest ones are taken to have waited at the bottleneck. */
+const QUEUED_TAIL = 0.25;
 
 /** The chance of each kind of failure, by its key. */
 type FailureShares = Map<string, { readonly example: FailureExample; share: number }>;
@@ -249,14 +253,13 @@ export class ClientTraffic {
     const { timeout } = this.specs[client];
     const slow = latencies.get(`${standIn} ${caller.f}`)?.shareAbove(toSeconds(timeout)) ?? 0;
     if (slow > 0) {
-      const failure = {
-        service: caller.service,
-        symptom: 'slow',
-        caller: caller.node,
-        since: 0,
-        until: timeout,
-      } as const;
-      addShare(shares, 'slow', { change: UNKNOWN, reason: 'timeout', failure }, weight * slow);
+      const { waiting, service, resource } = sample.bottleneck;
+      const evidence: Pick<CallFailure, 'service' | 'symptom'> =
+        waiting > QUEUED_TAIL
+          ? { service, symptom: resource === 'cores' ? 'cpu' : 'slots' }
+          : { service: caller.service, symptom: 'slow' };
+      const failure = { ...evidence, caller: caller.node, since: 0, until: timeout };
+      addShare(shares, `slow ${evidence.symptom}`, { change: UNKNOWN, reason: 'timeout', failure }, weight * slow);
     }
     for (const [other, { failures }] of failed[standIn] > 0 ? callers : []) {
       for (const [key, { example, count }] of other.client === standIn ? failures : []) {

@@ -15,6 +15,7 @@ import type { ServiceSpec } from '../../services/service.ts';
 import type { Simulation } from '../build-simulation.ts';
 import type { ClientLoad } from './client-load.ts';
 import type { PressedService, SampledWindow } from './sample.ts';
+import { mayTip } from './tipping-risk.ts';
 
 export interface ServiceMeter {
   readonly meter: Meter;
@@ -33,6 +34,8 @@ export class Participants {
   readonly names: readonly string[];
   private readonly extrapolators: readonly Extrapolator[];
   private readonly simulation: Simulation;
+  /** The expected requests of the whole run. */
+  private readonly requests: number;
   private readonly nodes: readonly ReadonlySet<NodeId>[];
   /** Count the changes after which no earlier sample is valid, although the services name the same regime. */
   readonly epochs = { upgrades: 0, faultSteps: 0 };
@@ -50,6 +53,7 @@ export class Participants {
     );
     for (const { node, name } of nodes) if (!owners.has(node)) owners.set(node, name);
     this.simulation = simulation;
+    this.requests = offered.total();
     this.sharesNodes = owners.size < nodes.length;
     this.names = services.map(({ spec }) => spec.name);
     this.extrapolators = services.map(({ spec: { name }, extrapolator }) => {
@@ -145,11 +149,12 @@ export class Participants {
   }
 
   /** A caller's slots fill up while it waits for a saturated service, so the cores of one service go before the slots of another. */
-  bottleneck({ tallies, seconds }: Pick<SampledWindow, 'tallies' | 'seconds'>): PressedService {
-    const all = this.extrapolators.map((each, i) => ({
-      ...each.pressure(tallies[i], seconds),
-      service: this.names[i],
-    }));
+  bottleneck({ tallies, seconds, rate }: Pick<SampledWindow, 'tallies' | 'seconds' | 'rate'>): PressedService {
+    const all = this.extrapolators.map((each, i): PressedService => {
+      const [pressure, service] = [each.pressure(tallies[i], seconds), this.names[i]];
+      const isAtRisk = mayTip(this.simulation.scenario, service, pressure, { requests: this.requests, rate });
+      return { ...pressure, service, amplifies: pressure.amplifies === true || isAtRisk };
+    });
     const rank = ({ peak, resource, amplifies }: PressedService): number =>
       (amplifies === true ? Math.max(peak, 0.9) : peak) + (resource === 'cores' && peak >= 0.9 ? 1 : 0);
     const worst = all.reduce((a, b) => (rank(b) > rank(a) ? b : a), { ...NO_PRESSURE, service: '' });

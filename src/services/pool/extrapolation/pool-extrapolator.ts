@@ -5,6 +5,7 @@ import { createDistribution } from '../../../core/distributions/create-distribut
 import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
 import type { AttemptCount } from '../../../kernel/extrapolation.ts';
 import { OK } from '../../../kernel/observation-columns.ts';
+import { burstFactor, dispersionOf } from '../../extrapolation/burstiness.ts';
 import type { Extrapolation, Extrapolator, ExtrapolatorContext } from '../../extrapolation/extrapolator.ts';
 import { fastForwardMessages } from '../../extrapolation/messages.ts';
 import { noisyCount, standardNoise } from '../../extrapolation/sampling-noise.ts';
@@ -18,6 +19,7 @@ import type { PoolContext, ServerLifecycle } from '../server-lifecycle.ts';
 import { type PoolLayout, PoolRegime } from './pool-regime.ts';
 import {
   ARRIVED,
+  BURSTS,
   BUSY,
   type CallCounts,
   CPU_QUEUE,
@@ -26,6 +28,7 @@ import {
   POOL_COUNTS,
   PoolCounter,
   poolPressure,
+  queueingOf,
   reconcileAnswers,
   rowAt,
   SOJOURN,
@@ -110,6 +113,8 @@ class PoolExtrapolation implements Extrapolation {
   private readonly rates: Float64Array;
   /** Attempts per second. */
   private readonly arrivals: number;
+  /** Of the time in queues. */
+  private readonly dispersion: number;
   /** A vertical autoscaler reads each server by itself, so each needs noise of its own. Others read the sum. */
   private readonly readsEachServer: boolean;
   private readonly p99: { readonly value: Micros; readonly deviation: Micros } | undefined;
@@ -130,7 +135,9 @@ class PoolExtrapolation implements Extrapolation {
     this.constants = constants;
     this.rates = smoothRows(estimate.rates, layout, estimate.sampledSeconds);
     reconcileAnswers(this.rates, layout);
-    this.arrivals = layout.machines.reduce((sum, _, row) => sum + this.rates[rowAt(row) + ARRIVED], 0);
+    const { queued, arrived } = queueingOf(this.rates, layout.machines.length);
+    this.arrivals = arrived;
+    this.dispersion = dispersionOf(this.rates, BURSTS, queued / arrived);
     this.isRead = scaling !== undefined || internals.analysis.version !== undefined;
     this.readsEachServer = autoscalingAlgorithms.get(scaling?.algorithm ?? '')?.decides === 'size';
     this.p99 = scaling && p99Of(estimate, this.rates[OK] * toSeconds(scaling.metrics.window));
@@ -144,6 +151,7 @@ class PoolExtrapolation implements Extrapolation {
     const expected = this.arrivals * load;
     let requests = this.requestNoise(expected);
     let work = this.workNoise(expected, requests);
+    const queueing = load * requests * burstFactor(this.dispersion, expected, random);
     for (let row = 0; row < machines.length; row++) {
       const at = rowAt(row);
       if (this.readsEachServer) {
@@ -152,8 +160,8 @@ class PoolExtrapolation implements Extrapolation {
       }
       const node = spec.nodes[machines[row]];
       const scale = load * work;
-      if (options.ownsCpu(node)) cluster.addUse(node, rates[at + BUSY] * scale, rates[at + CPU_QUEUE] * scale);
-      const waited = rates[at + WAITED] * scale;
+      if (options.ownsCpu(node)) cluster.addUse(node, rates[at + BUSY] * scale, rates[at + CPU_QUEUE] * queueing);
+      const waited = rates[at + WAITED] * queueing;
       ledger.extrapolate(machines[row], rates[at + ARRIVED] * load * requests, waited, rates[at + IN_SERVICE] * scale);
     }
     if (p99 !== undefined) {

@@ -3,6 +3,7 @@ import { createHistogram } from '../../../core/statistics/histogram.ts';
 import { SECOND, toSeconds } from '../../../core/time.ts';
 import type { AttemptCount } from '../../../kernel/extrapolation.ts';
 import { type AttemptRows, OK, OUTCOMES } from '../../../kernel/observation-columns.ts';
+import { BURST_COUNTS, BurstMeter } from '../../extrapolation/burstiness.ts';
 import type { Pressure } from '../../extrapolation/extrapolator.ts';
 import type { Tally } from '../../extrapolation/tally.ts';
 import type { PoolContext } from '../server-lifecycle.ts';
@@ -33,7 +34,9 @@ const ROUTING_COUNTS: Readonly<Record<string, number | undefined>> = {
 /** A row for each machine follows. Attempts that arrived and that failed; then microseconds of cores, of jobs and of requests. */
 export const [ARRIVED, FAILED, BUSY, CPU_QUEUE, WAITED, IN_SERVICE] = [0, 1, 2, 3, 4, 5];
 const ROW = 6;
-export const rowAt = (row: number): number => POOL_COUNTS.length + ROW * row;
+/** The counts of a `BurstMeter` for the time in queues lie between the counts of the pool and the rows. */
+export const BURSTS = POOL_COUNTS.length;
+export const rowAt = (row: number): number => BURSTS + BURST_COUNTS + ROW * row;
 
 /** The histograms, in seconds. */
 export const [WAIT, SOJOURN] = [0, 1];
@@ -50,6 +53,7 @@ export class PoolCounter {
   private readonly histograms = [createHistogram(), createHistogram()];
   /** By node; −1 for a node without a row. */
   private readonly rowOf: Int32Array;
+  private readonly bursts = new BurstMeter();
   private machines: readonly number[] = [];
   private counts = new Float64Array(rowAt(0));
 
@@ -79,13 +83,17 @@ export class PoolCounter {
     this.counts = new Float64Array(rowAt(machines.length));
     for (const histogram of this.histograms) histogram.clear();
     this.addTotals(-1);
+    this.bursts.begin(this.context.kernel.now);
   }
 
   /** Valid until the next `begin`. */
   end(): Tally {
     this.context.trace.attempts.flush();
     this.addTotals(1);
-    return { counts: this.counts, histograms: this.histograms };
+    const { counts, machines } = this;
+    const { queued, arrived } = queueingOf(counts, machines.length);
+    this.bursts.end(this.context.kernel.now, queued, arrived, counts, BURSTS);
+    return { counts, histograms: this.histograms };
   }
 
   private addTotals(sign: 1 | -1): void {
@@ -116,6 +124,16 @@ export class PoolCounter {
       histograms[SOJOURN].record(toSeconds(waits[i] + inService[i]));
     } else if (outcome !== CANCELLED) counts[at + FAILED]++;
   }
+}
+
+/** The attempts of all rows, and the microseconds that they waited for a slot or a core. */
+export function queueingOf(counts: Float64Array, rows: number): { readonly queued: number; readonly arrived: number } {
+  let [queued, arrived] = [0, 0];
+  for (let row = 0; row < rows; row++) {
+    queued += counts[rowAt(row) + WAITED] + counts[rowAt(row) + CPU_QUEUE];
+    arrived += counts[rowAt(row) + ARRIVED];
+  }
+  return { queued, arrived };
 }
 
 /**
@@ -197,5 +215,9 @@ export function poolPressure(
   const waiting = present > 0 ? Math.min(1, queued / present) : 0;
   const timedOut = counts[LATE] + counts[indexOf('expired')];
   const amplifies = waiting > CONGESTED && timedOut > 0 && counts[RETRIES] > 0;
-  return { resource, peak, mean: capacity > 0 ? used / capacity : 0, waiting, amplifies };
+  const pressure = { resource, peak, mean: capacity > 0 ? used / capacity : 0, waiting, amplifies };
+  if (waiting <= CONGESTED || spec.dropExpired) return pressure;
+  const perServer = queueingOf(counts, layout.machines.length).arrived / layout.machines.length / seconds;
+  const limit = ((spec.queue.limit + spec.concurrency) * peak) / perServer;
+  return { ...pressure, tail: { sojourn: tally.histograms[SOJOURN], limit } };
 }
