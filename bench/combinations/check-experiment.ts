@@ -31,6 +31,7 @@ const PROPERTIES: Readonly<Record<ConditionsName, readonly Property[]>> = {
   anything: [],
   rewritten: [noViolation, ignoresHowItIsWritten],
   skipping: [noViolation, ignoresSkipping],
+  'fast-forward': [noViolation],
 };
 
 export function checkExperiment(experiment: Experiment): Verdict {

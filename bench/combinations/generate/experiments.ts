@@ -8,6 +8,7 @@ import { addBadRelease, addChanges } from './changes.ts';
 import { addClients } from './clients.ts';
 import { createDraw, type Draw, type Mapping } from './draw.ts';
 import { addExternal } from './edges.ts';
+import { forceFastForward } from './fast-forward.ts';
 import { drawAnyFaults, drawSparseFaults, drawTolerableFaults, HEALED_BY_SECONDS } from './faults.ts';
 import { addOperations } from './operations.ts';
 import { drawServices } from './services.ts';
@@ -73,6 +74,15 @@ const CONDITIONS = {
     disturb(draw, system) {
       if (draw.chance(0.25)) addChanges(draw, system, false);
       system.file.faults = drawSparseFaults(draw, system);
+    },
+  },
+  'fast-forward': {
+    weight: 1,
+    durationSeconds: 1200,
+    disturb(draw, system) {
+      if (draw.chance(0.25)) addChanges(draw, system, false);
+      system.file.faults = drawSparseFaults(draw, system);
+      forceFastForward(draw, system);
     },
   },
 } satisfies Readonly<Record<string, Conditions>>;

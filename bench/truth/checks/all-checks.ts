@@ -10,6 +10,7 @@ import { craqReads } from './craq.ts';
 import { deadTcpPeer } from './dead-tcp-peer.ts';
 import { dominantResources } from './dominant-resources.ts';
 import { etcdFailover } from './etcd-failover.ts';
+import { fastForwardAgreement, fastForwardStorm, fastForwardTiers } from './fast-forward.ts';
 import { fileSystemChecks } from './file-systems.ts';
 import { horizontalAutoscaler } from './horizontal-autoscaler.ts';
 import { leaderLeases } from './leader-leases.ts';
@@ -70,6 +71,9 @@ export const allChecks: readonly Check[] = [
   deadTcpPeer,
   ...rollingUpdates,
   ...alerts,
+  fastForwardAgreement,
+  fastForwardTiers,
+  fastForwardStorm,
 ];
 
 /** Figures of the same sources that are missed, or that the simulator has nothing to show for yet. */

@@ -13,6 +13,7 @@ const SCENARIOS: Record<ConditionsName, number> = {
   anything: 20,
   rewritten: 3,
   skipping: 4,
+  'fast-forward': 2,
 };
 
 describe('generated whole scenarios', () => {

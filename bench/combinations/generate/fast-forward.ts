@@ -1,0 +1,23 @@
+/** Turns a generated system into one that the statistical fast-forward can extrapolate within a short run. */
+import type { Draw, Mapping } from './draw.ts';
+import type { System } from './system.ts';
+
+export function forceFastForward(draw: Draw, { file }: System): void {
+  file.fastForward = 'always';
+  // The linearizability check needs every operation.
+  file.verify = { logs: true };
+  const clients = (file.clients ?? {}) as Record<string, Mapping>;
+  for (const [name, client] of Object.entries(clients)) {
+    if (client.operations !== undefined) delete clients[name];
+    if (client.arrivals !== undefined) client.arrivals = drawArrivals(draw, 8);
+  }
+  for (const job of Object.values((file.jobs ?? {}) as Record<string, Mapping>))
+    Object.assign(job, { arrivals: drawArrivals(draw, 4), runtime: { exponential: '100ms' } });
+}
+
+const drawArrivals = (draw: Draw, perSecond: number): Mapping =>
+  draw.pick<Mapping>([
+    { poisson: `${perSecond}/s` },
+    { constant: `${perSecond}/s` },
+    { diurnal: { low: `${0.75 * perSecond}/s`, high: `${1.25 * perSecond}/s`, period: '4min' } },
+  ]);

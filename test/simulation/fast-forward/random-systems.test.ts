@@ -1,0 +1,15 @@
+/** The short version of `npm run validate:truth -- fast-forward/agreement`. */
+import { describe, expect, it } from 'vitest';
+import { compareRuns, extrapolatedShare, runPairs, scenarioOf } from '../../../bench/truth/fast-forward/agreement.ts';
+import { drawSystem } from '../../../bench/truth/fast-forward/draw-system.ts';
+
+const SYSTEMS = [1, 5];
+
+describe('a fast-forward of a random multi-tier system', () => {
+  it.each(SYSTEMS)('agrees with the full simulation of system %i', (number) => {
+    const pairs = runPairs(scenarioOf(drawSystem(number, { minutes: 120, rate: 20 })), 3);
+    expect(pairs.fast.flatMap(({ violations }) => violations)).toEqual([]);
+    expect(extrapolatedShare(pairs.fast)).toBeGreaterThan(0.6);
+    expect(compareRuns(pairs).filter(({ agrees }) => !agrees)).toEqual([]);
+  });
+});
