@@ -60,7 +60,7 @@ export const fileSystemKind: ServiceKind<FileSystemSpec, FileSystem> = {
         nextChange: () => blocks.current().nextChange(),
       }),
       health: (parts) => [watchFileHealth(files, context, parts)],
-      maintenance: { disrupted: () => [storeAsDisrupted(cluster, metadata), dataServers] },
+      maintenance: { stores: [metadata], disrupted: () => [storeAsDisrupted(cluster, metadata), dataServers] },
       statusOn: (node, observed) => [
         ...(spec.metadata.voters.includes(node) ? [replicaStatus(cluster, metadata, node, observed)] : []),
         ...dataStatus(files, node),

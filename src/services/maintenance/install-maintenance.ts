@@ -14,9 +14,7 @@ import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { type Series, scheduleSeries } from '../recurrence.ts';
 import { kindOf } from '../registry.ts';
-import { storeKind } from '../replicated-store/kind.ts';
 import type { Service, Services } from '../service.ts';
-import { groupsOf } from '../service.ts';
 import { MachineRotation, type RotationPlan } from './machine-rotation.ts';
 import type { MaintenanceSpec } from './maintenance.ts';
 
@@ -40,7 +38,7 @@ export function installMaintenance(
 ): void {
   const { name, rollback } = spec;
   const services = [...world.services.values()].sort((a, b) => Number(hasServers(b)) - Number(hasServers(a)));
-  const stores = groupsOf(storeKind, services);
+  const stores = services.flatMap(({ maintenance }) => maintenance?.stores ?? []);
   const progress = createProgressLog(kernel, trace, spec);
   const rotation = new MachineRotation(cluster, kernel, {
     spec,

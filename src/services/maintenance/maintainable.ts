@@ -2,9 +2,12 @@
 
 import type { NodeId } from '../../kernel/observation.ts';
 import type { ServerAmount } from '../pool/releases/release.ts';
+import type { ReplicatedStore } from '../replicated-store/replicated-store.ts';
 import type { Disrupted } from './disruption-budget.ts';
 
 export interface Maintainable {
+  /** The replicated stores that it consists of. Their leaders hand over before a machine goes down. */
+  readonly stores?: readonly ReplicatedStore[];
   /** The service as a disruption budget sees it; called once for each plan. Absent: it is healthy on every node that runs. */
   disrupted?(): readonly Disrupted[];
   /** Called when careful maintenance begins. The returned function is called when it ends. */

@@ -75,7 +75,7 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
       extrapolator: storeExtrapolator(spec, shards, steadyState, { cluster, kernel, trace, system }),
       health: (context) => shards.map((shard) => watchStoreHealth(shard, cluster, kernel.now, context)),
       monitored: { calledAs: shards.map(({ name }) => name) },
-      maintenance: { disrupted: () => shards.map((shard) => storeAsDisrupted(cluster, shard)) },
+      maintenance: { stores: shards, disrupted: () => shards.map((shard) => storeAsDisrupted(cluster, shard)) },
       statusOn: (node, observed) =>
         shards.slice(0, SHARDS_SHOWN_MAX).map((shard) => replicaStatus(cluster, shard, node, observed)),
     };

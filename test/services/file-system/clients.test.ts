@@ -39,6 +39,13 @@ describe('clients of a file system', () => {
     },
   );
 
+  it('wait for no election during maintenance, because the metadata leader hands over', () => {
+    const rest = `${users(MIXED)}maintenance: {kernel: {at: 1s, nodes: files-1..files-3, takes: 2s}}`;
+    const { result, ended } = run(filesText('30s', 'blocks: 100, metadata: {nodes: files-1..files-3}', rest));
+    expect(result.changes?.kernel.outcome).toBe('done');
+    expect(ended.filter(({ type, time, invokedAt }) => type !== 'ok' || time - invokedAt > 5e5)).toEqual([]);
+  });
+
   it('read from their own zone', () => {
     const from = new Set<string>();
     runText(filesText('10s', 'blocks: 100', users('from: zone b, mix: {read: 100%}')), 1, {
