@@ -72,7 +72,8 @@ function ignoresHowItIsWritten(outcome: Outcome, experiment: Experiment): Findin
   const system = structuredClone(experiment.system);
   const faults = JSON.stringify(system.file.faults);
   // A bridge splits all other nodes in two, and a control plane counts all nodes: no service is unrelated to those.
-  if (!faults.includes('bridge') && system.file.repair === undefined) {
+  const addsService = !faults.includes('bridge') && system.file.repair === undefined;
+  if (addsService) {
     const nodes = takeNodes(system.machines, 1, false);
     const entry = { kind: 'membership', nodes, detector: 'fixed-timeout' };
     system.services.push({ name: 'unrelated', kind: entry.kind, nodes, entry, hasLeader: false });
@@ -82,7 +83,8 @@ function ignoresHowItIsWritten(outcome: Outcome, experiment: Experiment): Findin
     'node names, the order of the file and unrelated services change no metric',
     [metricsBySeed(outcome), (seed) => simulate(rewritten, seed).metrics],
     experiment.seed,
-    (name) => !name.includes('.unrelated.') && name !== 'skippedSeconds',
+    // The node of the added service costs money.
+    (name) => !name.includes('.unrelated.') && name !== 'skippedSeconds' && !(addsService && name === 'cost.perYear'),
   );
 }
 
