@@ -30,7 +30,17 @@ export function topicGroups(): TopicGroup[] {
 
 /** Singular, plural, case and hyphens need no entry here. */
 const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
-  file: ['scenario', 'format', 'maintenance', 'monitoring', 'compare', 'verify', 'rare-events'],
+  file: [
+    'scenario',
+    'format',
+    'maintenance',
+    'backups',
+    'config-changes',
+    'monitoring',
+    'compare',
+    'verify',
+    'rare-events',
+  ],
   topology: ['nodes', 'machines', 'zones', 'regions', 'links', 'network', 'disks', 'cluster'],
   quantities: ['units', 'durations', 'sizes'],
   consensus: ['protocols', 'consensus-protocols'],

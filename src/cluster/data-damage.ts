@@ -19,7 +19,7 @@ export interface DataFault {
   /** The kind of the fault, and the description of this occurrence. */
   readonly kind: string;
   readonly description: string;
-  /** The services that its target names. If it names none, it affects every store with one of `nodes`. */
+  /** The services that its target names. If it names no store, it affects every store with one of `nodes`. */
   readonly services: readonly string[];
   readonly nodes: readonly NodeId[];
 }

@@ -19,6 +19,8 @@ export interface MetricFamily<Run = unknown, Summarized = unknown> {
   values(summary: Summarized): Iterable<readonly [string, number]>;
   /** The meaning of a whole name that does not end in a key of `metrics`, such as that of a quantile. */
   meaning?(name: string): MetricMeaning | undefined;
+  /** Sentences for the reports, below the table of `title`: what a reader must not miss about a service. */
+  notes?(service: string, summary: Summarized): readonly string[];
   /** The charts of one service in the run that the report draws. */
   charts?(run: Run): readonly DeclaredChart[];
 }

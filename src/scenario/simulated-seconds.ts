@@ -4,6 +4,7 @@ import { createDistribution } from '../core/distributions/create-distribution.ts
 import { type Micros, SECOND } from '../core/time.ts';
 import type { FaultSpec } from '../faults/fault.ts';
 import { faultKinds } from '../faults/registry.ts';
+import { isRepository } from '../services/backups/backup-spec.ts';
 import { type Scenario, whyNeverAtRest } from './scenario.ts';
 
 export type Skippable = Pick<Scenario, 'duration' | 'warmup' | 'services' | 'clients' | 'topology' | 'faults'>;
@@ -14,7 +15,8 @@ const AROUND_CHANGE: Micros = 15 * SECOND;
 
 /** Why no time of this scenario can be skipped as idle, as the end of a sentence. Undefined if some can, as far as the file tells. */
 export function whyNoIdleSkips(scenario: Skippable): string | undefined {
-  const { nodes, links } = scenario.topology;
+  const { links } = scenario.topology;
+  const nodes = scenario.topology.nodes.filter((node) => !isRepository(node));
   const disks = nodes.filter(({ role }) => role === 'server').map(({ machine }) => machine.disk);
   const obstacle = whyNeverAtRest(scenario);
   if (obstacle !== undefined) return obstacle;

@@ -115,9 +115,9 @@ export function assembleSimulation(
   const all = [...services.values()];
   const start = 0;
   const end = scenario.duration;
-  const gatedWorld = { cluster, kernel, trace, seed, end, faultsAreInert: (): boolean => injected.inert() };
+  const gatedWorld = { cluster, kernel, trace, seed, end };
   const gated = gates.size === 0 ? undefined : { gates, ...installGated(scenario, gates, service, gatedWorld) };
-  const injected: FaultEngine = schedule(
+  const injected = schedule(
     { kernel, trace, cluster, services: all.map(({ view }) => view), seed, injectDataFault: gated?.injectDataFault },
     scenario.faults,
     start,

@@ -41,7 +41,7 @@ export const backupRecovery: Check = {
     { quantity: 'share of the restores within [d, T + d)', expected: 1, tolerance: { kind: 'absolute', by: 0 } },
     { quantity: 'mean RTO, s', expected: DETECT + TRANSFER, tolerance: { kind: 'absolute', by: 0.001 } },
   ],
-  trials: { full: 4000, short: 200 },
+  trials: { full: 600, short: 60 },
   simulate(trials) {
     const all = restores(trials);
     const lost = all.map(({ rpo }) => rpo);

@@ -98,6 +98,15 @@ function summarizeJobs(jobs: readonly RunBackupJob[]): BackupSummary {
   };
 }
 
+function notes(store: string, { damages, lostForGood = 0, unresolved = 0, completed }: BackupSummary): string[] {
+  const reason =
+    completed === undefined ? 'it has no backups' : 'no usable backup from before the damage was within the retention';
+  const lost = `Data of ${store} was lost for good in ${lostForGood} of ${damages} cases: ${reason}.`;
+  const open = `Data of ${store} was still damaged at the end of the run in ${unresolved} of ${damages} cases.`;
+  const found = [...(lostForGood > 0 ? [lost] : []), ...(unresolved > 0 ? [open] : [])];
+  return found.length === 0 ? [] : [...found, 'RPO and RTO leave these cases out.'];
+}
+
 /** Counts are totals over all runs. Times are over all restores, and are absent without one. */
 export const backupFamily: MetricFamily<RunBackups, BackupSummary> = {
   section: 'backups',
@@ -114,4 +123,5 @@ export const backupFamily: MetricFamily<RunBackups, BackupSummary> = {
     };
   },
   values: (summary) => Object.entries(summary),
+  notes,
 };

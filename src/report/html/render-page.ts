@@ -100,8 +100,12 @@ export async function renderPage(input: PageInput): Promise<string> {
     section('Pools', poolsTable(result), chart('pool-goodput', 'pool-sojourn', 'pool-servers')),
     section('Jobs', batchesTable(result), chart('job-response', 'batch-wait', 'batch-use', 'batch-held')),
     section('Copies', storesTable(result)),
-    ...metricTables(result).map(({ title, rows }) =>
-      section(title, renderTable([{ title: 'service' }, { title: 'metric' }, ...numbers('over all runs')], rows)),
+    ...metricTables(result).map(({ title, rows, notes }) =>
+      section(
+        title,
+        renderTable([{ title: 'service' }, { title: 'metric' }, ...numbers('over all runs')], rows),
+        notes.map((note) => html`<p>${note}</p>`),
+      ),
     ),
     section('Load', loadTables(result), chart('lorenz', 'pool-busy', 'pool-queues', 'load')),
     section('Lost requests', lostRequestTables(result.summary, errorsTable(result))),

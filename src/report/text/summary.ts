@@ -231,14 +231,15 @@ export function renderSummary(result: Result, options: SummaryOptions): string {
     poolsSection(result, paint, options.width),
     ...batchesSections(result, paint, options.width),
     storesSection(result, paint),
-    ...metricTables(result).map(({ title, rows }) =>
-      tableSection(
+    ...metricTables(result).map(({ title, rows, notes }) => [
+      ...tableSection(
         paint,
         [title, 'over all runs'],
         rows.map(([service, metric, value]) => [plain(`${service} ${metric}`, 40), value]),
         ['left', 'right'],
       ),
-    ),
+      ...notes.flatMap((note) => wrap(plain(note, 400), options.width - 2).map((line) => paint('yellow', `  ${line}`))),
+    ]),
     expectationSection(result, paint),
     violationSection(result, paint, options.width),
   ];

@@ -32,3 +32,6 @@ export interface RestoreSpec {
 
 /** The name of the machine that keeps the backups, without its zone. */
 export const repositoryOf = (service: string): string => `${service}/backups`;
+
+/** No message goes to or from such a machine. */
+export const isRepository = ({ name }: { readonly name: string }): boolean => name.includes(`${repositoryOf('')}@`);

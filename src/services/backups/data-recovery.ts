@@ -7,6 +7,7 @@
 
 import type { DataEffect, DataFault } from '../../cluster/data-damage.ts';
 import { mix32, mixIn } from '../../core/hash.ts';
+import { type RandomStream, randomStream } from '../../core/random/random-stream.ts';
 import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
 import type { EventHandle } from '../../kernel/event-queue.ts';
 import { type HandlerId, type Kernel, PRIORITY } from '../../kernel/kernel.ts';
@@ -23,6 +24,13 @@ export interface StoreBackups {
   readonly spec: BackupSpec;
   readonly job: BackupJob;
   readonly path: BackupPath;
+}
+
+export interface RecoveryWorld {
+  readonly kernel: Kernel;
+  readonly seed: number;
+  /** The end of the measured period. */
+  readonly end: Micros;
 }
 
 interface Damage {
@@ -58,6 +66,7 @@ export class DataRecovery {
   private readonly backups: StoreBackups | undefined;
   /** The end of the measured period. Nothing is begun or counted after it. */
   private readonly end: Micros;
+  private readonly random: RandomStream;
   private readonly decided: HandlerId;
   private readonly phaseEnded: HandlerId;
   /** Damage that is neither repaired nor given up, and the part of it that waits for a restore. */
@@ -67,7 +76,8 @@ export class DataRecovery {
   private readonly restores: RunRestore[] = [];
   private readonly counts = { damages: 0, lostForGood: 0, unusable: 0 };
 
-  constructor(kernel: Kernel, gate: RequestGate, backups: StoreBackups | undefined, end: Micros) {
+  constructor({ kernel, seed, end }: RecoveryWorld, gate: RequestGate, backups: StoreBackups | undefined) {
+    this.random = randomStream(seed, `damage/${gate.service}`);
     this.kernel = kernel;
     this.gate = gate;
     this.backups = backups;
@@ -115,7 +125,8 @@ export class DataRecovery {
   }
 
   private damage({ share, isSilent, detect }: Extract<DataEffect, { type: 'damage' }>, source: FaultSource): void {
-    const salt = ++this.counts.damages;
+    this.counts.damages++;
+    const salt = Math.floor(this.random() * TWO_TO_32);
     const touches = (request: number): boolean => mix32(mixIn(salt, request >>> 0)) >>> 0 < share * TWO_TO_32;
     const damage: Damage = { time: this.kernel.now, detect, share, source, touches };
     this.open.add(damage);

@@ -1,8 +1,7 @@
 /** Gives the stores of a simulation their backup jobs and their recovery from data faults. See docs/backups.md. */
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { DataFault } from '../../cluster/data-damage.ts';
-import { type Micros, SECOND } from '../../core/time.ts';
-import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
+import { PRIORITY } from '../../kernel/kernel.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { RunBackups } from '../../measure/backups/backup-metrics.ts';
 import { nodesOf } from '../registry.ts';
@@ -11,16 +10,11 @@ import type { Service } from '../service.ts';
 import { BackupJob } from './backup-job.ts';
 import { BackupPath } from './backup-path.ts';
 import { type BackupSpec, repositoryOf } from './backup-spec.ts';
-import { DataRecovery, type StoreBackups } from './data-recovery.ts';
+import { DataRecovery, type RecoveryWorld, type StoreBackups } from './data-recovery.ts';
 
-export interface BackupWorld {
+export interface BackupWorld extends RecoveryWorld {
   readonly cluster: Cluster;
-  readonly kernel: Kernel;
   readonly trace: Trace;
-  /** The end of the measured period. */
-  readonly end: Micros;
-  /** Whether no injected fault changes anything until it ends. */
-  faultsAreInert(): boolean;
 }
 
 export interface RecoverableStore {
@@ -36,13 +30,10 @@ export interface InstalledBackups {
   result(): Record<string, RunBackups>;
 }
 
-/** A fault such as a flapping link changes the network without an observation. Rates are read this often while one is active. */
-const RATE_POLL: Micros = SECOND;
-
 export function installBackups(world: BackupWorld, stores: readonly RecoverableStore[]): InstalledBackups {
   const recoveries = stores.map(({ service, gate, spec }) => ({
     spec: service.spec,
-    recovery: new DataRecovery(world.kernel, gate, spec && backupsOf(world, service, spec), world.end),
+    recovery: new DataRecovery(world, gate, spec && backupsOf(world, service, spec)),
   }));
   if (stores.some(({ spec }) => spec !== undefined)) {
     watchRates(world, () => {
@@ -51,12 +42,9 @@ export function installBackups(world: BackupWorld, stores: readonly RecoverableS
   }
   return {
     inject(fault) {
-      const { services, nodes } = fault;
-      for (const { spec, recovery } of recoveries) {
-        const isHit =
-          services.length > 0 ? services.includes(spec.name) : nodesOf(spec).some((node) => nodes.includes(node));
-        if (isHit) recovery.inject(fault);
-      }
+      const named = recoveries.filter(({ spec }) => fault.services.includes(spec.name));
+      const onNodes = recoveries.filter(({ spec }) => nodesOf(spec).some((node) => fault.nodes.includes(node)));
+      for (const { recovery } of named.length > 0 ? named : onNodes) recovery.inject(fault);
     },
     result: () => Object.fromEntries(recoveries.map(({ spec, recovery }) => [spec.name, recovery.result()])),
   };
@@ -71,17 +59,12 @@ function backupsOf({ cluster, kernel }: BackupWorld, service: Service, spec: Bac
 }
 
 /** A fault is published before it takes effect, so `update` is called in an event of its own at the same instant. */
-function watchRates({ kernel, trace, faultsAreInert }: BackupWorld, update: () => void): void {
+function watchRates({ cluster, kernel, trace }: BackupWorld, update: () => void): void {
   let isDue = false;
-  let isPolling = false;
   const look = kernel.register(
-    (isPoll) => {
-      if (isPoll === 1) isPolling = false;
-      else isDue = false;
+    () => {
+      isDue = false;
       update();
-      if (isPolling || faultsAreInert()) return;
-      isPolling = true;
-      kernel.at(kernel.now + RATE_POLL, PRIORITY.measure, look, 1);
     },
     { name: 'a change of the rate of backups', routine: true },
   );
@@ -91,4 +74,6 @@ function watchRates({ kernel, trace, faultsAreInert }: BackupWorld, update: () =
   };
   trace.subscribe('node', changed);
   trace.subscribe('fault', changed);
+  // A flapping link changes without an observation.
+  cluster.watchControls(changed);
 }

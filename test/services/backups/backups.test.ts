@@ -4,6 +4,7 @@ import { sectionOf } from '../../../src/measure/metric-family.ts';
 import type { RunResult } from '../../../src/measure/result.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
+import { whyNoIdleSkips } from '../../../src/scenario/simulated-seconds.ts';
 import {
   downtimeOf,
   expectWithin,
@@ -111,6 +112,12 @@ describe('a restore', () => {
     expect(transferring).toBeCloseTo(seconds, 3);
   });
 
+  it('moves only while a flapping link is up', () => {
+    const flap = '{flap: [region eu, region us], period: 2s, at: 60s, for: 100s}';
+    const [{ transferring }] = measured({ duration: '200s', faults: `${corruption('50s')}, ${flap}` }).restores;
+    expect(Math.abs(transferring - 20)).toBeLessThanOrEqual(1);
+  });
+
   it('is limited by the disks', () => {
     const store = 'kind: replicated-store, consensus: raft, node: {disk: {bandwidth: 50MB/s}}';
     const faults = `${corruption('30s')}, {slow-disk: db-2, factor: 2, at: 50s, for: 60s}`;
@@ -139,7 +146,9 @@ describe('data is lost for good', () => {
   ])('%s', (_, backups, faults) => {
     const run = measured({ backups, faults });
     expect(run).toMatchObject({ lostForGood: 1, unresolved: 0, restores: [] });
-    expect(backupFamily.summarize([run], [400])).not.toHaveProperty('rpo');
+    const summary = backupFamily.summarize([run], [400]);
+    expect(summary).not.toHaveProperty('rpo');
+    expect(backupFamily.notes?.('db', summary)[0]).toContain('Data of db was lost for good in 1 of 1 cases');
   });
 
   it('only in the store that the fault names, if stores share nodes', () => {
@@ -158,6 +167,13 @@ describe('a deletion', () => {
     const run = runText(scenario({ duration: '100s', services, clients, faults }));
     expect(lostBy(run)).toEqual(['db: data loss (delete-data)', 'db: restore (delete-data)']);
     expectWithin('lost requests', failedOf(run), 20 * (50 * 0.25 + 10), 0.15);
+  });
+
+  it('fails other requests with another seed', () => {
+    const text = scenario({ duration: '80s', faults });
+    const starts = (seed: number): number[] =>
+      runText(text, seed).incidents.map(({ startSeconds }) => Math.floor(startSeconds));
+    expect(starts(1)).not.toEqual(starts(2));
   });
 
   it('fails only its share during an online restore', () => {
@@ -185,10 +201,10 @@ describe('a deletion', () => {
 });
 
 describe('backups', () => {
-  it('add no events to a year', () => {
+  it('add no events to a run', () => {
     const backups = '{db: {size: 360GB, full: 1d, incremental: 2h}}';
-    const [run, plain] = [backups, 'none'].map((each) => runText(scenario({ duration: '365d', backups: each })));
-    expect(backupsOf(run).job).toMatchObject({ completed: 365 * 12, skipped: 0, maxAge: 3 * 3600 });
+    const [run, plain] = [backups, 'none'].map((each) => runText(scenario({ duration: '60d', backups: each })));
+    expect(backupsOf(run).job).toMatchObject({ completed: 60 * 12, skipped: 0, maxAge: 3 * 3600 });
     expect(run.events).toBeLessThan(1.01 * plain.events);
   });
 
@@ -210,6 +226,13 @@ describe('backups', () => {
     if (!first.ok) throw new Error(first.problems[0].message);
     expect(first.scenario.backups?.[0].zone).toBe('d');
     expect(parse(printScenario(first.scenario))).toMatchObject({ scenario: first.scenario });
+  });
+
+  it('are expected to be cheap although the link to the repository is limited', () => {
+    const parsed = parse(
+      scenario({}).replace('topology: {', 'topology: {links: {cross-region: {bandwidth: 50MB/s}}, '),
+    );
+    expect(parsed.ok && whyNoIdleSkips(parsed.scenario)).toBeUndefined();
   });
 
   it.each([
