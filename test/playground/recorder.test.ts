@@ -26,7 +26,6 @@ describe('a recording', () => {
   it.each([
     ['a store', repair],
     ['a pool', storm],
-    ['a store with backups', scenarioOf('scenarios/storage/restore-after-corrupting-release.yaml')],
   ])('has the fingerprint of the run after every event: %s', (_, scenario) => {
     const { kernel } = buildSimulation(scenario, scenario.seed);
     const recorder = openRecorder(scenario, scenario.seed);

@@ -2,6 +2,7 @@
 
 import type { Check } from '../check.ts';
 import { alerts } from './alerts.ts';
+import { backupRecovery } from './backups.ts';
 import { boundedLoads } from './bounded-loads.ts';
 import { boundedStaleness } from './bounded-staleness.ts';
 import { chainReplication } from './chain-replication.ts';
@@ -70,6 +71,7 @@ export const allChecks: readonly Check[] = [
   ...silentMachines,
   deadTcpPeer,
   ...rollingUpdates,
+  backupRecovery,
   ...alerts,
   fastForwardAgreement,
   fastForwardTiers,

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { backupFamily, type RunBackups } from '../../../src/measure/backups/backup-metrics.ts';
 import { sectionOf } from '../../../src/measure/metric-family.ts';
 import type { RunResult } from '../../../src/measure/result.ts';
+import { openRecorder } from '../../../src/playground/engine/recorder.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { whyNoIdleSkips } from '../../../src/scenario/simulated-seconds.ts';
@@ -247,5 +248,14 @@ describe('backups', () => {
     expect(parsed.ok ? [] : parsed.problems.map((problem) => problem.message)).toEqual([
       expect.stringContaining(message),
     ]);
+  });
+});
+
+describe('the playground', () => {
+  it('records a scenario with backups, and shows its restore as an active fault', () => {
+    const text = scenario({ duration: '3s', faults: corruption('0s', '0s') }).replace('decide: 5s', 'decide: 0s');
+    const parsed = parseScenario({ name: 'test', text: `${text}\nwarmup: 0s`, sha256: '' });
+    if (!parsed.ok) throw new Error(parsed.problems[0].message);
+    expect(JSON.stringify(openRecorder(parsed.scenario, 1).record(0))).toContain('restore of db');
   });
 });
