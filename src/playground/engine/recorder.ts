@@ -67,6 +67,10 @@ function buildObservedRun(scenario: Scenario, seed: number, indexed: IndexedLayo
     messages = trackMessages(trace, kernel, indexed);
     calls = trackCalls(trace, kernel, indexed);
   });
+  // A restore or a bad configuration is an active fault without an observation of its own.
+  simulation.faults.onStep(() => {
+    changes.faults = true;
+  });
   return { simulation, viewOf: createMachineViewer(simulation, observed), messages, calls, changes };
 }
 
