@@ -26,6 +26,7 @@ describe('a recording', () => {
   it.each([
     ['a store', repair],
     ['a pool', storm],
+    ['a sharded store that adds processes', { ...scenarioOf('scenarios/validation/node-joins.yaml'), warmup: 0 }],
   ])('has the fingerprint of the run after every event: %s', (_, scenario) => {
     const { kernel } = buildSimulation(scenario, scenario.seed);
     const recorder = openRecorder(scenario, scenario.seed);

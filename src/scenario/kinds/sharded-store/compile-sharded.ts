@@ -23,7 +23,7 @@ type Written = DraftOf<ShardedDraft>;
 
 /** Between the default thresholds for merging and for splitting. */
 export const DATA_PER_RANGE = 64 * 1024 * 1024;
-/** Thousands of logs have to be short. TiKV also truncates the log of a region after some dozens of entries. */
+/** Own values: thousands of logs have to be short to fit into memory. */
 const LOG_DEFAULTS: Readonly<Record<string, number>> = { snapshotEvery: 256, snapshotKeep: 64 };
 /** They refer to a fixed list of voters, or would compete with the placement driver. */
 export const OPTIONS_OF_DRIVER = ['votes', 'leaderPreference', 'leaderWeights'];
