@@ -30,7 +30,7 @@ const split = record('thresholds such as {size: 96MiB, load: 2500/s}', {
   ),
   load: withDefault(
     quantity('rate', { above: 0 }),
-    { text: '2500/s', source: 'a choice: about what one core serves with the default CPU costs' },
+    { text: '2500/s', source: 'a choice: a third of what one core serves with the default CPU costs' },
     'a busier range is split in the middle of its recent requests',
   ),
 });
