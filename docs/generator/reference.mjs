@@ -81,7 +81,7 @@ const INTRODUCTION = [
   'A scenario is a YAML file that describes a system, its workload and the faults to inject. These pages list every key, ' +
     'algorithm, fault and metric. [Scenarios](../scenarios.md) explains how to write and run one.',
   'In a key path, `<name>` stands for a name that you choose and `<index>` for a position in a list. `--set` takes the same ' +
-    'paths. A default is followed by its source; "own" marks a value that this project chose.',
+    'paths. A default is followed by its source; "a choice" marks a value that this project chose.',
   'An unknown key or name is an error, reported with its position and the closest valid name. For completion and checks in ' +
     'an editor, save the JSON Schema with `fivenines schema > scenario.schema.json`.',
 ];

@@ -52,7 +52,7 @@ export const describeValues = (parameter: Parameter): string => typeName(paramet
 const typeName = ({ type }: Parameter): string => (typeof type === 'string' ? type : type.oneOf.join(' | '));
 
 function defaultOf(parameter: Parameter): string {
-  const source = parameter.source === undefined ? '' : `, ${parameter.source}`;
+  const source = parameter.source === undefined ? '' : `, source: ${parameter.source}`;
   if (parameter.default === undefined) return parameter.optional ? `, optional${source}` : ', required';
   return `, default ${formatValue(parameter, parameter.default)}${source}`;
 }

@@ -21,7 +21,7 @@ export const scheduled: AutoscalingAlgorithm = {
       type: 'text',
       doc: 'the day of the week and the time at which the run starts',
       default: 'mon 00:00',
-      source: 'own',
+      source: 'a choice',
       swarm: ['mon 00:00', 'fri 18:30'],
     },
   },
