@@ -2,14 +2,17 @@
 import type { Draw, Mapping } from './draw.ts';
 import type { System } from './system.ts';
 
-export function forceFastForward(draw: Draw, { file }: System): void {
+export function forceFastForward(draw: Draw, { file, services }: System): void {
   file.fastForward = 'always';
   // The linearizability check needs every operation.
   file.verify = { logs: true };
   const clients = (file.clients ?? {}) as Record<string, Mapping>;
   for (const [name, client] of Object.entries(clients)) {
     if (client.operations !== undefined) delete clients[name];
-    if (client.arrivals !== undefined) client.arrivals = drawArrivals(draw, 8);
+    // A closed loop can only be extrapolated if it calls a pool.
+    const callsPool = services.some(({ name: service, kind }) => service === client.target && kind === 'pool');
+    if (client.arrivals !== undefined || (client.concurrency !== undefined && !callsPool))
+      Object.assign(client, { arrivals: drawArrivals(draw, 8), concurrency: undefined, think: undefined });
   }
   for (const job of Object.values((file.jobs ?? {}) as Record<string, Mapping>))
     Object.assign(job, { arrivals: drawArrivals(draw, 4), runtime: { exponential: '100ms' } });

@@ -55,7 +55,7 @@ function tiersInSeries(count: number): object {
   const client = { target: 't0', timeout: '1s', retry: { attempts: 1 } };
   return {
     name: 'tiers in series',
-    duration: '10y',
+    duration: '2y',
     topology: { nodes: count },
     services: Object.fromEntries(Array.from({ length: count }, (_, i) => tier(i))),
     clients: { users: { ...client, arrivals: { poisson: '10/s' } }, probes: { ...client, kind: 'probe' } },
@@ -68,7 +68,7 @@ export const fastForwardTiers: Check = {
   name: 'fast-forward/tiers',
   title: 'Busy tiers in series, each one node with an MTBF of 30 days and a repair time of 1 hour',
   source: 'closed form: a tier is up 720/721 of the time, and independent tiers multiply',
-  exercised: 'statistical fast-forward, runs of ten years',
+  exercised: 'statistical fast-forward, runs of two years',
   figures: [1, 3].map((tiers) => ({
     quantity: `availability of ${tiers === 1 ? 'one tier' : 'three tiers'}, %`,
     expected: 100 * (720 / 721) ** tiers,

@@ -13,7 +13,7 @@ const SCENARIOS: Record<ConditionsName, number> = {
   anything: 20,
   rewritten: 3,
   skipping: 4,
-  'fast-forward': 2,
+  'fast-forward': 4,
 };
 
 describe('generated whole scenarios', () => {
