@@ -55,7 +55,14 @@ export function createMachineUse(kernel: Kernel, cluster: Cluster, nodes: readon
   };
   const extrapolate = (length: Micros, { time, counters }: Use): void => {
     if (time === 0) return;
-    for (let i = 0; i < counters.length; i++) skipped.counters[i] += (counters[i] / time) * length;
+    for (const [node, position] of positions) {
+      // A replica that has left its store is switched off a little later, so the sample may include time in which it was on.
+      const isOff = cluster.isSwitchedOff(node);
+      COUNTERS.forEach((counter, i) => {
+        const at = position * COUNTERS.length + i;
+        if (!isOff || counter === 'observed') skipped.counters[at] += (counters[at] / time) * length;
+      });
+    }
   };
   return {
     found(state, still) {

@@ -11,7 +11,7 @@ const SCENARIOS: Record<ConditionsName, number> = {
   'planned changes': 15,
   'bad release': 4,
   anything: 20,
-  rewritten: 3,
+  rewritten: 4,
   skipping: 4,
   'fast-forward': 4,
 };

@@ -146,6 +146,18 @@ it('utilization is sampled anew after maintenance has changed the speed of the c
   expectAgreement(parts, { 'services.store.utilization': 0.05 });
 });
 
+it('a replica that has left its store has no idle core time in skipped time', () => {
+  const store = 'consensus: raft, options: {heartbeatInterval: 300ms}, nodes: n1, operations: [{at: 22s, run-on: n2}]';
+  const text = textOf({
+    store,
+    topology: '{nodes: 2}',
+    clients: `${PROBES.replace('1s', '7s')}, ${users('uniform: 10', '12/min')}`,
+  });
+  const [skipped, simulated] = [true, false].map((skip) => runText(text, 1, { skip }));
+  expect(skipped.skippedSeconds).toBeGreaterThan(300);
+  expect(skipped.load.store[0].busyShare / simulated.load.store[0].busyShare).toBeCloseTo(1, 1);
+});
+
 it('a worker group writes as often, and causes as much load', () => {
   const parts = {
     store: 'consensus: raft, options: {heartbeatInterval: 300ms}',
