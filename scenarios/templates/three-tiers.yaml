@@ -4,8 +4,8 @@ description: >-
   A load balancer, autoscaled web servers that are released every week, and a database with a standby. Machines fail,
   zones fail, and some releases are bad. Probes measure the time in which requests fail.
 
-duration: 30d   # simulated time of one run
-runs: 6         # independent runs; more runs give narrower intervals
+duration: 120d  # simulated time of one run
+runs: 5         # independent runs; more runs give narrower intervals
 fastForward: always   # extrapolate steady periods from samples, instead of simulating every request
 
 topology:
@@ -25,15 +25,15 @@ services:
     serviceTime: {lognormal: {median: 20ms, p99: 100ms}}   # CPU time of a request
     concurrency: 50   # requests in progress on one server
     autoscaler: {horizontal: {cpu: 60%}}
-    scaling: {min: 3, max: 6}
+    scaling: {min: 3, max: 6, every: 1min}
     calls:
       - {target: db, share: 30%}
       - {target: db, write: true, share: 10%}
     releases:
       - every: 1w
         strategy: rolling
-        # One release in ten fails 20 % of the requests, until an operator rolls it back.
-        bad: {chance: 10%, errors: 20%, revertAfter: 30min}
+        # One release in ten fails every request, until an operator rolls it back.
+        bad: {chance: 10%, errors: 100%, revertAfter: 30min}
   db:
     kind: replicated-store
     replication: primary-backup
@@ -41,13 +41,13 @@ services:
     options: {acknowledge: semi-synchronous, failureTimeout: 30s}
 
 clients:
-  users: {target: edge, arrivals: {poisson: 20/s}, timeout: 2s}
+  users: {target: edge, arrivals: {poisson: 5/s}, timeout: 2s}
   probes: {kind: probe, target: edge, every: 10s}
 
 # mtbf is the mean time between failures of each node or zone. `fivenines list faults` shows all kinds.
 faults:
   - {crash: each node, mtbf: {exponential: 30d}, repair: 10min}
-  - {outage: each zone, mtbf: {exponential: 1y}, repair: 30min}
+  - {outage: each zone, mtbf: {exponential: 90d}, repair: 10min}
 
 # fivenines run ends with exit code 1 if this is missed.
 expect:

@@ -4,7 +4,7 @@ description: >-
   Three stateless servers behind health checks, released every week. Machines fail, zones fail, and some releases are
   bad. Probes measure the time in which requests fail.
 
-duration: 30d   # simulated time of one run
+duration: 90d   # simulated time of one run
 runs: 6         # independent runs; more runs give narrower intervals
 fastForward: always   # extrapolate steady periods from samples, instead of simulating every request
 
@@ -21,17 +21,17 @@ services:
     releases:
       - every: 1w
         strategy: rolling
-        # A quarter of the releases fail 20 % of the requests, until an operator rolls them back.
-        bad: {chance: 25%, errors: 20%, revertAfter: 30min}
+        # One release in five fails every request, until an operator rolls it back.
+        bad: {chance: 20%, errors: 100%, revertAfter: 30min}
 
 clients:
-  users: {target: web, arrivals: {poisson: 20/s}, timeout: 2s}
+  users: {target: web, arrivals: {poisson: 5/s}, timeout: 2s}
   probes: {kind: probe, target: web, every: 10s}
 
 # mtbf is the mean time between failures of each node or zone. `fivenines list faults` shows all kinds.
 faults:
   - {crash: each node, mtbf: {exponential: 30d}, repair: 10min}
-  - {outage: each zone, mtbf: {exponential: 1y}, repair: 30min}
+  - {outage: each zone, mtbf: {exponential: 90d}, repair: 10min}
 
 # fivenines run ends with exit code 1 if this is missed.
 expect:

@@ -64,6 +64,24 @@ describe('a draft from Kubernetes manifests', () => {
     expect(serviceOf(v1, 'web')).toMatchObject({ scaling: { options: { cpu: 0.4 } } });
   });
 
+  it('takes a store with one replica down during its drain', () => {
+    const workload = (kind: string, name: string, image: string): string =>
+      `{apiVersion: apps/v1, kind: ${kind}, metadata: {name: ${name}}, spec: {template: {spec: {containers: [{image: ${image}}]}}}}`;
+    const { text } = draftOf(
+      `${workload('Deployment', 'api', 'api')}\n---\n${workload('StatefulSet', 'db', 'postgres')}\n`,
+    );
+    const short = text
+      .replace(/^ {2}drain-api: .*\n/m, '')
+      .replace(/(drain-db: .*)every: 4w/, '$1at: 1min')
+      .replace('5/s', '1/s');
+    const parsed = parseScenario({ name: 'draft.yaml', text: short, sha256: '' });
+    if (!parsed.ok) throw new Error(JSON.stringify(parsed));
+    const result = runScenario({ ...parsed.scenario, fastForward: 'never', duration: 600 * SECOND, faults: [] }, 1);
+    // The machine is off for 2 of the 10 minutes.
+    expect(result.availability.time).toBeCloseTo(0.8, 1);
+    expect(text).toContain('maintenance.drain-db.order: leader-last');
+  });
+
   it('lists what it ignored', () => {
     expect(draftOf(MANIFESTS).ignored).toEqual(
       expect.arrayContaining([

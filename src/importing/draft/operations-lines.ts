@@ -2,7 +2,7 @@
 import type { Check, ImportedSystem } from '../system.ts';
 import { type DraftService, isStore, titleOf } from './call-graph.ts';
 import { assumed, from, inBraces, section } from './lines.ts';
-import { rotationCheck } from './service-lines.ts';
+import { instancesOf, rotationCheck } from './service-lines.ts';
 
 const RESTART_SECONDS = 5;
 
@@ -28,6 +28,9 @@ export function faultLines({ platform }: ImportedSystem): string[] {
   ]);
 }
 
+/** A store with one replica cannot transfer its leadership, so a graceful drain would wait forever. Kubernetes evicts the pod. */
+export const isEvicted = (service: DraftService): boolean => isStore(service) && instancesOf(service) === 1;
+
 /** A node upgrade drains one machine at a time, or as many as a disruption budget allows. */
 export function maintenanceLines(
   { platform }: ImportedSystem,
@@ -35,13 +38,15 @@ export function maintenanceLines(
   ignored: string[],
 ): string[] {
   if (platform !== 'kubernetes') return [];
-  const lines = services.flatMap(({ name, workload }) => {
+  const lines = services.flatMap((service) => {
+    const { name, workload } = service;
     const { disruptionBudget: budget } = workload;
     if (budget === 0)
       ignored.push(
         `the disruption budget of ${titleOf(workload)}: it allows no eviction, so it would block every drain`,
       );
-    const drain = `drain-${name}: ${inBraces({ nodes: `nodes of ${name}`, every: '4w', takes: '2min', unavailable: budget || 1 })}`;
+    const order = isEvicted(service) ? { order: 'as-listed' } : {};
+    const drain = `drain-${name}: ${inBraces({ nodes: `nodes of ${name}`, every: '4w', takes: '2min', unavailable: budget || 1, ...order })}`;
     return [assumed(drain, budget ? 'the times; unavailable is from its PodDisruptionBudget' : undefined)];
   });
   return section('maintenance', lines);

@@ -2,6 +2,7 @@
 import type { ImportedSystem } from '../system.ts';
 import { type DraftService, isStore } from './call-graph.ts';
 import { section } from './lines.ts';
+import { isEvicted } from './operations-lines.ts';
 import { instancesOf, isReleased, rotationCheck } from './service-lines.ts';
 
 type Settings = Readonly<Record<string, string | number>>;
@@ -15,13 +16,14 @@ export function changeLines({ platform }: ImportedSystem, services: readonly Dra
     name: string,
     some: readonly DraftService[],
     settings: (service: DraftService) => Settings,
+    more: readonly string[] = [],
   ): string[] =>
-    section(
-      name,
-      some.flatMap((each) =>
+    section(name, [
+      ...some.flatMap((each) =>
         Object.entries(settings(each)).map(([path, value]) => `services.${each.name}.${path}: ${value}`),
       ),
-    );
+      ...more,
+    ]);
   const isSingle = (service: DraftService): boolean => instancesOf(service) === 1;
   const isConfined = ({ workload }: DraftService): boolean => workload.placement !== 'zones';
   const second = ({ workload: { autoscaler } }: DraftService): Settings =>
@@ -33,12 +35,14 @@ export function changeLines({ platform }: ImportedSystem, services: readonly Dra
       ? { instances: 3, options: '{}' }
       : { instances: 3 };
   const spreadable = platform === 'compose' ? [] : services.filter((each) => isConfined(each) && !isSingle(each));
+  const evicted = platform === 'kubernetes' ? services.filter(isEvicted) : [];
   const changes = [
     ...change('two instances of each server', pools.filter(isSingle), second),
     ...change(
       'three replicas of each store',
       services.filter((each) => isStore(each) && instancesOf(each) < 3),
       three,
+      evicted.map(({ name }) => `maintenance.drain-${name}.order: leader-last`),
     ),
     ...change('spread over zones', spreadable, () => ({ zones: ALL_ZONES })),
     ...change(

@@ -50,7 +50,9 @@ function unusedByStores(services: readonly DraftService[]): string[] {
       workload.autoscaler && 'autoscaling',
       workload.references.length > 0 && 'calls to other services',
     ];
-    return [`${titleOf(workload)}, being a store: ${['update strategy', ...parts].filter(Boolean).join(', ')}`];
+    return [
+      `the ${['update strategy', ...parts].filter(Boolean).join(', ')} of ${titleOf(workload)}: it is modelled as a store`,
+    ];
   });
 }
 
@@ -65,8 +67,8 @@ export function writeDraft(system: ImportedSystem, source: string): Draft {
   const body = [
     [
       `name: ${printText(`Draft from ${source}`)}`,
-      assumed('duration: 30d'),
-      assumed('runs: 5'),
+      assumed('duration: 90d'),
+      assumed('runs: 4'),
       'fastForward: always  # extrapolate steady periods from samples',
     ],
     [

@@ -36,12 +36,14 @@ function shareTable(
     formatShare(sumOf(of, 'amount') / sumOf(rows, 'amount')),
   ];
   const others = rows.slice(ROWS_MAX);
+  const [first] = others;
+  const othersName = first !== undefined && others.length === 1 ? first.name : `${others.length} other ${rest}`;
   return tableSection(
     paint,
     heading,
     [
       ...rows.slice(0, ROWS_MAX).map((row) => line(row.name, [row])),
-      ...(others.length > 0 ? [line(`${others.length} other ${rest}`, others)] : []),
+      ...(others.length > 0 ? [line(othersName, others)] : []),
       ...(rows.length > 1 ? [line('all', rows)] : []),
     ],
     heading.map((_, column) => (column === 0 ? 'left' : 'right')),
