@@ -53,7 +53,7 @@ function specOf(ranking: ChangeRanking): TopLevelSpec {
     scale: { domain, nice: false, clamp: true },
     axis: {
       title: gainName(ranking),
-      values: { expr: ticksExpression(unit, JSON.stringify(domain), false) },
+      values: { expr: ticksExpression(unit, JSON.stringify(domain), false, true) },
       labelExpr: `(datum.value < 0 ? '−' : '') + ${valueExpression('abs(datum.value)', unit)}`,
       tickCount: TICK_COUNT,
       labelOverlap: true,

@@ -1,6 +1,6 @@
 import { parse, View } from 'vega';
 import { expect, it } from 'vitest';
-import { tickExpression, valueExpression } from '../../../src/report/comparison/templates/parts.ts';
+import { tickExpression, ticksExpression, valueExpression } from '../../../src/report/comparison/templates/parts.ts';
 import { formatFigure } from '../../../src/report/format.ts';
 
 const evaluate = (expression: string): unknown =>
@@ -17,4 +17,9 @@ it.each([
 it('ticks of sizes are as round as they lie', () => {
   const tick = (value: number) => evaluate(tickExpression("'bytes'").replaceAll('datum.value', `${value}`));
   expect([0, 500, 5e6, 2.5e9].map(tick)).toEqual(['0 B', '500 B', '5 MB', '2.5 GB']);
+});
+
+it('a clamped axis has no tick outside its domain', () => {
+  const ticks = evaluate(ticksExpression("'seconds'", '[-192, 32148]', false, true)) as number[];
+  expect(ticks.map((seconds) => Math.abs(seconds) / 3600)).toEqual([0, 2, 4, 6, 8]);
 });

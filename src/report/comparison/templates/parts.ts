@@ -84,13 +84,15 @@ const DECADES = Array.from({ length: 30 }, (_, i) => [1, 2, 5].map((digit) => Nu
  * Where an axis has its ticks; null leaves it to Vega, which counts in tens even where there are sixty. `domain`: an expression.
  * What lies beyond it is left out.
  */
-export function ticksExpression(unit: string, domain: string, log: boolean): string {
+export function ticksExpression(unit: string, domain: string, log: boolean, isClamped = false): string {
   const [low, high] = [`${domain}[0]`, `${domain}[1]`];
   if (log) {
     const all = `(${unit} == 'seconds' ? ${JSON.stringify(TIMES)} : ${JSON.stringify(DECADES)})`;
     return `${high} < 5 * ${low} ? null : ${all}`;
   }
   const step = STEPS.reduceRight((rest, each) => `(${high} - ${low}) / 6 <= ${each} ? ${each} : ${rest}`, '2592000');
-  const ticks = `sequence(floor(${low} / (${step})) * (${step}), ${high} * 1.1 + (${step}), ${step})`;
+  // A clamped scale would draw a tick outside the domain at the edge, with a wrong label.
+  const [round, end] = isClamped ? ['ceil', `${high} + 1`] : ['floor', `${high} * 1.1 + (${step})`];
+  const ticks = `sequence(${round}(${low} / (${step})) * (${step}), ${end}, ${step})`;
   return `${unit} == 'seconds' && ${high} - ${low} > 120 ? ${ticks} : null`;
 }
