@@ -11,15 +11,30 @@ export interface CheckResult {
 
 const HEAD = ['What', 'Metric', 'Source', 'Expected', 'Simulated', 'Tolerance', 'Verdict', 'Exercised'];
 
-/** `notYet`: what cannot be checked, listed below. */
-export function markdownTable(results: readonly CheckResult[], notYet: readonly string[]): string {
-  const rows = results.flatMap(({ check, verdicts }) => verdicts.map((verdict) => row(check, verdict)));
-  const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
-  const passed = results.flatMap(({ verdicts }) => verdicts).filter(({ pass }) => pass).length;
+const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
+
+/** The rows of `page` that belong to none of the checks in `results`. */
+export const otherRows = (page: string, results: readonly CheckResult[]): string[] =>
+  page
+    .split('\n')
+    .filter((text) => / \| (pass|\*\*FAIL\*\*) \| /.test(text))
+    .filter((text) => !results.some(({ check }) => text.startsWith(`| ${check.title} | `)));
+
+/** `notYet`: what cannot be checked, listed below. `kept`: rows of an earlier table, which come first. */
+export function markdownTable(
+  results: readonly CheckResult[],
+  notYet: readonly string[],
+  kept: readonly string[] = [],
+): string {
+  const rows = [
+    ...kept,
+    ...results.flatMap(({ check, verdicts }) => verdicts.map((verdict) => line(row(check, verdict)))),
+  ];
+  const passed = rows.filter((text) => text.includes(' | pass | ')).length;
   return [
     `${passed} of ${rows.length} values are within their tolerance.`,
     '',
-    ...[line(HEAD), line(HEAD.map(() => '---')), ...rows.map(line)],
+    ...[line(HEAD), line(HEAD.map(() => '---')), ...rows],
     '',
     'Missed, or not expressible yet:',
     '',

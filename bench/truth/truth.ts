@@ -2,7 +2,7 @@
  * `npm run validate:truth`: runs every check in full, prints the table, writes it into docs/truth.md and as JSON to
  * reports/truth.json. Exits with 1 if a figure is out of its tolerance.
  *
- * Arguments select checks by a part of their name; then nothing is written.
+ * Arguments select checks by a part of their name. Then nothing is written, except that `--write-docs` updates their rows of the table.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,10 +11,10 @@ import { allChecks, NOT_YET } from './checks/all-checks.ts';
 import { formatValue } from './format-value.ts';
 import { projectRoot } from './project-root.ts';
 import { replaceBlock } from './replace-block.ts';
-import { type CheckResult, markdownTable } from './table.ts';
+import { type CheckResult, markdownTable, otherRows } from './table.ts';
 import { verdict } from './verdict.ts';
 
-const wanted = process.argv.slice(2);
+const wanted = process.argv.slice(2).filter((word) => word !== '--write-docs');
 const chosen = allChecks.filter(({ name }) => wanted.length === 0 || wanted.some((part) => name.includes(part)));
 if (chosen.length === 0) {
   process.stderr.write(`no check is called ${wanted.join(' or ')}; there are:\n`);
@@ -37,10 +37,14 @@ const results = chosen.map((check): CheckResult => {
 });
 const failed = results.flatMap(({ verdicts }) => verdicts).filter(({ pass }) => !pass).length;
 
-if (wanted.length === 0) {
-  const root = projectRoot();
+const root = projectRoot();
+if (wanted.length === 0 || process.argv.includes('--write-docs')) {
   const page = join(root, 'docs/truth.md');
-  writeFileWhole(page, replaceBlock(readFileSync(page, 'utf8'), 'truth', markdownTable(results, NOT_YET)));
+  const text = readFileSync(page, 'utf8');
+  const kept = wanted.length === 0 ? [] : otherRows(text, results);
+  writeFileWhole(page, replaceBlock(text, 'truth', markdownTable(results, NOT_YET, kept)));
+}
+if (wanted.length === 0) {
   writeFileWhole(join(root, 'reports/truth.json'), `${JSON.stringify(report(results), undefined, 1)}\n`);
 }
 process.stdout.write(failed === 0 ? 'all within tolerance\n' : `${failed} out of tolerance\n`);
