@@ -39,7 +39,7 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/at: 2min, takes: 10s(.*)rollback: 5min/, 'at: 10s, takes: 2s$1rollback: 40s'],
   [/at: 12min, takes: 10s/, 'at: 70s, takes: 2s'],
   [/duration: 1h/, 'duration: 1min'],
-  [/duration: 10min/, 'duration: 3min'],
+  [/duration: 10min/, 'duration: 125s'],
   [/duration: 1min\nwarmup: 10s/, 'duration: 3s\nwarmup: 500ms'],
   [/at: 20s, for: 20s/, 'at: 1s, for: 1s'],
 ];
@@ -47,7 +47,8 @@ const shorter = (text: string): string => SHORTER.reduce((short, [long, by]) => 
 
 /** The command with fewer and shorter runs. `isShipped`: its file is not shown on the page, and so was not shortened there. */
 const fewer = (command: string, hasPage: boolean, isShipped: boolean): string[] => {
-  const words = command.replace(/--runs 100\b/, '--runs 4').split(' ');
+  const quotedOrPlain = command.replace(/--runs 100\b/, '--runs 4').matchAll(/'([^']*)'|(\S+)/g);
+  const words = [...quotedOrPlain].map(([, quoted, plain]) => quoted ?? plain);
   if (words[0] === 'run' && !hasPage && !/--(charts|shard)/.test(command)) words.push('--no-report');
   if (command.includes('nine-nines')) words.push('--rare-events', '5', '--set', 'expect=[]');
   else if (isShipped && /^(run|compare) /.test(command) && !command.includes('--plugin')) {
@@ -85,7 +86,9 @@ describe.each(PAGES.filter((page) => commandsOf(page).length > 0))('%s', (page) 
     const words = fewer(command, hasPage, !shownFiles.includes(command.split(' ')[1]));
     const { status, stdout, stderr } = fivenines(words, { cwd, page: hasPage });
     const finds = command.startsWith('hunt') && command.includes('--stop-after');
-    expect({ status, stderr: stderr.replace(/^.*: --resume reuses them\n/, '') }).toEqual({
+    // A weekly release does not happen in a shortened run.
+    const expected = /^.*: --resume reuses them\n|^.*warning: 7 d is after the end of the run.*\n.*\n.*\n/gm;
+    expect({ status, stderr: stderr.replace(expected, '') }).toEqual({
       status: finds ? 1 : 0,
       stderr: '',
     });

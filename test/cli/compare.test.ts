@@ -91,7 +91,7 @@ describe('fivenines compare', () => {
     });
     child.kill('SIGINT');
     expect(await new Promise((done) => child.on('close', done))).toBe(130);
-    expect(stderr).toMatch(/^interrupted: kept \d+ of 100000 runs; the same call with --resume goes on from there\n$/);
+    expect(stderr).toMatch(/^interrupted: kept \d+ of 100000 runs; repeat the command with --resume to continue\n$/);
     const { interrupted, seeds } = comparisonIn(cwd);
     expect(interrupted).toBe(true);
     expect(seeds.length).toBeGreaterThan(1);

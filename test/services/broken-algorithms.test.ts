@@ -50,7 +50,7 @@ it.each([Number.NaN, 9, 0.5])('an autoscaler that wants %s instances', (replicas
 
 it.each([
   [0, 'the scheduler greedy-0 starts more on machine 0 than fits there'],
-  [1, 'the scheduler greedy-1 starts a task on machine 1, which is missing'],
+  [1, 'the scheduler greedy-1 starts a task on machine 1, which is not there'],
 ])('a scheduler that puts everything on machine %i', (machine, message) => {
   const create = (): Scheduler => {
     const waiting: number[] = [];
