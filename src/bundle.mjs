@@ -32,6 +32,11 @@ const PLAYGROUND = {
   'playground-engine': 'src/playground/engine/worker.ts',
   'playground-page': 'src/playground/page/main.ts',
 };
+/** The page awaits at its top level, which a classic script may do only inside a function. */
+const SCRIPT_FORMATS = {
+  'playground-engine': { format: 'iife' },
+  'playground-page': { format: 'esm', postBanner: '(async () => {"use strict";', postFooter: '})();' },
+};
 /** They find files of their own beside themselves, or are used by people's own tests as well. */
 const APART = [
   /^node:/,
@@ -98,7 +103,7 @@ const scripts = await Promise.all(
       input,
       platform: 'browser',
       logLevel: 'warn',
-      output: { file: join(OUTPUT, `${name}.js`), format: 'iife', minify: true, codeSplitting: false },
+      output: { file: join(OUTPUT, `${name}.js`), minify: true, codeSplitting: false, ...SCRIPT_FORMATS[name] },
     }),
   ),
 );

@@ -1,6 +1,7 @@
 /** Writes playgrounds: pages with the engine in them, whose scripts were built beside the program. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { type Micros, SECOND } from '../core/time.ts';
 import type { Result } from '../measure/result.ts';
 import { drawPreview } from '../playground/draw-preview.ts';
@@ -25,7 +26,8 @@ export interface Playground extends Omit<EmbeddedData, 'engine' | 'start'> {
 /** As a whole or not at all. */
 export async function writePlayground(file: string, playground: Playground): Promise<void> {
   const { start = {}, plugins = [], ...rest } = playground;
-  const engine = plugins.length === 0 ? readBuilt('playground-engine.js') : await engineWith(plugins);
+  const code = plugins.length === 0 ? readBuilt('playground-engine.js') : await engineWith(plugins);
+  const engine = gzipSync(code, { level: 3 }).toString('base64');
   writeFileWhole(file, await renderPlayground({ ...rest, start, engine }, readBuilt('playground-page.js')));
 }
 

@@ -14,7 +14,7 @@ export interface Scene extends PlayedScenario {
 
 export interface EmbeddedData {
   readonly version: string;
-  /** Code of the worker: a classic script. */
+  /** The code of the worker, a classic script, gzipped and then encoded in base64. */
   readonly engine: string;
   /** More than one: a menu comes first. */
   readonly scenes: readonly Scene[];

@@ -71,7 +71,7 @@ describe('a recipe owes', () => {
 
   it.each([
     [{ stop() {} }, 'n1, n2 still lead at once'],
-    [{ lead() {} }, 'no replica leads'],
+    [{ lead() {} }, 'no worker leads'],
   ])('exactly one leader in the end (%#)', (wrong, said) =>
     withElection(clientGoWith(wrong), () => {
       const { violations } = runPlan(paused);

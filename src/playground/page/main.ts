@@ -21,9 +21,11 @@ import { tracePanel } from './trace-panel.ts';
 const { engine, scenes, start, version } = JSON.parse(
   document.getElementById(EMBEDDED_DATA_ID)!.textContent!,
 ) as EmbeddedData;
+const gzipped = new Blob([Uint8Array.from(atob(engine), (byte) => byte.charCodeAt(0))]);
+const code = await new Response(gzipped.stream().pipeThrough(new DecompressionStream('gzip'))).blob();
+const url = URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
 const root = document.getElementById('play')!;
 root.replaceChildren();
-const url = URL.createObjectURL(new Blob([engine], { type: 'text/javascript' }));
 const still = matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 let scene: number | undefined;

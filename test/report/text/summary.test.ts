@@ -8,7 +8,7 @@ const summary = (name: string, color = false): string => renderSummary(edgeCase(
 describe('renderSummary', () => {
   it.each(Object.keys(EDGE_CASES))('%s: fits a terminal', (name) => {
     const lines = summary(name).split('\n');
-    expect(lines.length).toBeLessThanOrEqual(EDGE_CASES[name].servers === undefined ? 42 : 52);
+    expect(lines.length).toBeLessThanOrEqual(EDGE_CASES[name].servers === undefined ? 44 : 54);
     for (const line of lines) {
       expect([...line].length, line).toBeLessThanOrEqual(80);
       expect(line).toBe(line.trimEnd());

@@ -93,8 +93,8 @@ function signedRank(differences: readonly number[]): number {
 /** Of a run without calendar to skip, or of skipping itself. The greatest answer is that of those simulated: no example shows a greater one. */
 const isExcepted = (name: string): boolean => name === 'skippedSeconds' || /^latency\..*\.(max|simulated)$/.test(name);
 
-describe('calendar skipped at rest', () => {
-  it('changes no figure', () => {
+describe('skipped idle time', () => {
+  it('changes no metric', () => {
     const differences = new Map<string, number[]>();
     let skippedShare = 0;
     for (const [seed, text] of fc.sample(scenario, { seed: 20, numRuns: SCENARIOS }).entries()) {
@@ -117,7 +117,9 @@ describe('calendar skipped at rest', () => {
     const compared = [...differences.keys()];
     const missing = metricEntries()
       .map(({ name }) => name)
-      .filter((name) => !/^(pools|batches|elections|external|rareEvents)\./.test(name))
+      // These scenarios have none of the following; the tests of each compare it with a run that skips nothing.
+      .filter((name) => !/^(pools|batches|elections|external|ranges|files|rareEvents)\./.test(name))
+      .filter((name) => !/^(objective|changes|backups|configChanges)\.|^extrapolatedSeconds$/.test(name))
       // There is one for each cause and each kind of fault. Those that occur are compared. Stores have no slots.
       .filter((name) => !/\.(cause|source)\.|slotUtilization$/.test(name))
       // One run has no interval. Intervals are computed from the incidents, which are compared.
