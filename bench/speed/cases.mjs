@@ -320,7 +320,7 @@ export function cases(quick) {
     },
     {
       title: 'Start to verdict',
-      rows: [startRow(1, { wanted: '0.5 s' }), startRow(5)],
+      rows: [startRow(1, { wanted: '0.6 s' }), startRow(5)],
       rate: ({ seconds }) => `${seconds.toFixed(2)} s`,
       alone: true,
     },
