@@ -50,7 +50,7 @@ it('a detector that forgives nobody is found, made small, told and replayed', as
   expect(plan.faults).toHaveLength(1);
   const { yaml, text, html } = await renderFinding({ plan, command: 'run', version: '' });
   expect(text).toMatch(/n\d takes n\d for failed/);
-  expect(text).toMatch(/n\d still holds n\d as failed, although it reaches it/);
+  expect(text).toMatch(/n\d still marks n\d as failed, although it reaches it/);
   expect(html).toContain('<svg class="space-time"');
   const parsed = parseScenario({ name: '', text: yaml, sha256: '' });
   expect(parsed.warnings).toEqual([]);

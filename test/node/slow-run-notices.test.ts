@@ -12,12 +12,12 @@ describe('a run that has to simulate every second for long', () => {
     // Of so many hours even the quickest take their time.
     const until = 1e12 * HOUR;
     for (let hour = 1; hour <= 9; hour++) {
-      report({ reason: hour < 7 ? 'a fault is in force' : 'web never rests', since: 0, now: hour * HOUR, until });
+      report({ reason: hour < 7 ? 'a fault is active' : 'web never rests', since: 0, now: hour * HOUR, until });
     }
     await new Promise((resolve) => setTimeout(resolve, 50));
     close();
     expect(heard.map(({ seed, reason }) => [seed, reason])).toEqual([
-      [7, 'a fault is in force'],
+      [7, 'a fault is active'],
       [7, 'web never rests'],
     ]);
     expect(heard[0].secondsLeft).toBeGreaterThan(5);

@@ -33,9 +33,7 @@ const options = {
 
 export const envoyLeastRequest: BalancingAlgorithm = {
   name: 'envoy-least-request',
-  summary:
-    'picks the less busy of two backends sampled with replacement; uses earliest-deadline-first round robin if ' +
-    'weights differ',
+  summary: 'picks the less busy of two samples with replacement; earliest-deadline-first round robin if weights differ',
   source: 'Envoy LEAST_REQUEST',
   complexity: 'pick O(choices), O(n) with unequal weights; update O(n)',
   panicThreshold: 0.5,

@@ -14,9 +14,7 @@ import { leastOfSample, randomAvailable, sampleOf } from './parts/choose-availab
 
 export const peakEwma: BalancingAlgorithm = {
   name: 'peak-ewma',
-  summary:
-    'picks the less loaded of two random backends; load is the peak-sensitive moving average of latency times ' +
-    'the in-flight requests',
+  summary: 'picks the less loaded of two random backends, by peak-sensitive average latency times in-flight requests',
   source: 'Finagle, PeakEwma.scala; Linkerd',
   complexity: 'pick O(d), update O(n)',
   options: {

@@ -1,7 +1,7 @@
 /** Puts a replacement replica on any allowed node and never rebalances, so a node that joins stays empty. */
 import type { RangePlacement } from './range-placement.ts';
 
-export const randomRangePlacement: RangePlacement = {
+export const random: RangePlacement = {
   name: 'random',
   summary: 'replaces lost and drained replicas on random nodes, and never rebalances',
   source: 'a choice: a baseline for comparisons',

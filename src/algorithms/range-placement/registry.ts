@@ -2,12 +2,10 @@
 import { addToRegistry } from '../../core/add-to-registry.ts';
 import { byCount } from './by-count.ts';
 import { byLoad } from './by-load.ts';
-import { randomRangePlacement } from './random.ts';
+import { random } from './random.ts';
 import type { RangePlacement } from './range-placement.ts';
 
-const policies = new Map<string, RangePlacement>(
-  [byCount, byLoad, randomRangePlacement].map((policy) => [policy.name, policy]),
-);
+const policies = new Map<string, RangePlacement>([byCount, byLoad, random].map((policy) => [policy.name, policy]));
 
 export const rangePlacements: ReadonlyMap<string, RangePlacement> = policies;
 

@@ -59,7 +59,7 @@ describe('eject', () => {
     writeFileSync(join(cwd, 'full/thesis.txt'), 'all of it');
     expect(() => ejected('raft', 'full')).toThrow('is not empty: name a new folder');
     expect(() => ejected('raft', 'full/thesis.txt')).toThrow('is a file: name a new folder');
-    expect(() => ejected('random', 'new')).toThrow('write balancing/random or scheduling/random');
+    expect(() => ejected('random', 'new')).toThrow('balancing/random or scheduling/random');
     expect(() => ejected('raftt', 'new')).toThrow('did you mean raft?');
     expect(ejected('raft', 'Raft 2.0').name).toBe('raft-2-0');
     expect(ejected('raft', 'raft').name).toBe('my-raft');

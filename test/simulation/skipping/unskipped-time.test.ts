@@ -21,7 +21,7 @@ describe('a standstill', () => {
     const told = standstillsOf(`${PROBES}\nfaults: [{slow-disk: n2, at: 1h, for: 130min}]`);
     expect(told.length).toBe(2);
     const [{ reason, since, now, until }] = told;
-    expect(reason).toMatch(/^a fault is in force \(.*n2.*\)$/);
+    expect(reason).toMatch(/^a fault is active \(.*n2.*\)$/);
     expect(Math.abs(since - HOUR)).toBeLessThan(60_000_000);
     expect(Math.abs(now - since - HOUR)).toBeLessThan(1_000_000);
     expect(until).toBe((1 + 130 / 60) * HOUR);
