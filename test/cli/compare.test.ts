@@ -91,7 +91,9 @@ describe('fivenines compare', () => {
     });
     child.kill('SIGINT');
     expect(await new Promise((done) => child.on('close', done))).toBe(130);
-    expect(stderr).toMatch(/^interrupted: kept \d+ of 100000 runs; repeat the command with --resume to continue\n$/);
+    expect(stderr).toMatch(
+      /^these 100000 runs will take roughly .*\ninterrupted: kept \d+ of 100000 runs; repeat the command with --resume to continue\n$/,
+    );
     const { interrupted, seeds } = comparisonIn(cwd);
     expect(interrupted).toBe(true);
     expect(seeds.length).toBeGreaterThan(1);
@@ -110,7 +112,9 @@ describe('fivenines compare', () => {
       stderr += data.toString();
     });
     expect(await new Promise((done) => child.on('close', done))).toBe(130);
-    expect(stderr).toBe('small: interrupted before the first of 40000 runs was finished\n');
+    expect(stderr).toMatch(
+      /^these 40000 runs will take .*\nsmall: interrupted before the first of 40000 runs was finished\n$/,
+    );
   });
 
   it('resumes whatever still fits when the file has changed, and says so when nothing does', () => {
