@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createContext, runInContext } from 'node:vm';
+import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { fivenines, PROJECT, temporaryFolder } from './fivenines.ts';
 
@@ -47,7 +48,7 @@ describe('fivenines play', () => {
     // As a worker has it: a classic script whose global object takes and sends messages.
     const { engine, scenes } = carriedBy(join(cwd, 'reports/play/own/index.html'));
     const context = createContext(Object.assign(worker, { globalThis: worker, performance, TextEncoder, console }));
-    runInContext(engine, context);
+    runInContext(gunzipSync(Buffer.from(engine, 'base64')).toString(), context);
     const ask = worker.onmessage as (event: object) => void;
     ask({ data: { id: 1, ask: 'open', with: [scenes[0]] } });
     ask({ data: { id: 2, ask: 'record', with: [0] } });
