@@ -87,7 +87,7 @@ describe.each(PAGES.filter((page) => commandsOf(page).length > 0))('%s', (page) 
     const { status, stdout, stderr } = fivenines(words, { cwd, page: hasPage });
     const finds = command.startsWith('hunt') && command.includes('--stop-after');
     // A weekly release does not happen in a shortened run.
-    const expected = /^.*: --resume reuses them\n|^.*warning: 7 d is after the end of the run.*\n.*\n.*\n/gm;
+    const expected = /^.*: --resume reuses them\n|^.*warning: 7 d is after the end of the run.*\n.*\n.*\n+/gm;
     expect({ status, stderr: stderr.replace(expected, '') }).toEqual({
       status: finds ? 1 : 0,
       stderr: '',
