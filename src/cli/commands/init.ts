@@ -1,5 +1,6 @@
 /** `fivenines init [TEMPLATE] [FILE]` and `fivenines init --from PATH [FILE]`: writes a first scenario. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+
+import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { nearestName } from '../../core/nearest-name.ts';
@@ -8,6 +9,7 @@ import { importScenario } from '../../importing/import-scenario.ts';
 import { commandText } from '../../node/command-text.ts';
 import { STANDARD_INPUT } from '../../node/input.ts';
 import { readManifests } from '../../node/read-manifests.ts';
+import { makeFolder } from '../../node/write-file.ts';
 import { packagePlace } from '../command-line.ts';
 import { explainFailure, UsageError } from '../exit.ts';
 import { last } from '../options.ts';
@@ -122,7 +124,7 @@ function fromManifests(path: string): Written {
 
 function writeNewFile(file: string, text: string): void {
   try {
-    mkdirSync(dirname(file), { recursive: true });
+    makeFolder(dirname(file));
     writeFileSync(file, text, { flag: 'wx' });
   } catch (error) {
     const { code, syscall } = error as NodeJS.ErrnoException;
