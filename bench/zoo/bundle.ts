@@ -6,6 +6,8 @@ import { applyPatches } from './apply-patches.ts';
 import type { Mutant } from './mutant.ts';
 
 const SRC = join(projectRoot(), 'src');
+/** The parent folder of bundles. It is within node_modules, so that what is not bundled is found. */
+export const BUNDLES = join(projectRoot(), 'node_modules/.cache/fivenines-zoo');
 
 /**
  * Bundles modules (absolute names) into `folder`, each under the last part of its name, with the mutant's patches applied;

@@ -6,9 +6,10 @@
  * The algorithms take turns, one configuration of a few hundred runs at a time, so a partial result covers all of them. Each
  * finished configuration is a line of reports/correct.jsonl, with its first failing plan. `--resume` continues that file.
  */
-import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { consensusProtocols } from '../../src/algorithms/consensus/registry.ts';
 import { detectionAlgorithms } from '../../src/algorithms/detection/registry.ts';
@@ -17,6 +18,7 @@ import { huntedAlgorithms } from '../../src/hunt/hunted-algorithm.ts';
 import { runOnWorkers } from '../../src/node/threads/run-on-workers.ts';
 import { tuneEngine } from '../../src/node/tune-engine.ts';
 import { projectRoot } from '../truth/project-root.ts';
+import { BUNDLES, bundleMutant } from './bundle.ts';
 import type { ConfigurationTask } from './correct-worker.ts';
 import type { FalseReport } from './hunt-correct.ts';
 
@@ -33,7 +35,7 @@ interface Finished extends Configuration {
 const RUNS_EACH = 250;
 const PROGRESS_MS = 60_000;
 
-tuneEngine();
+tuneEngine('hunt');
 
 const { values } = parseArgs({
   options: {
@@ -65,9 +67,11 @@ const open = seeds
   .flatMap((seed) => wanted.map((name) => ({ name, seed })))
   .filter(({ name, seed }) => !finished.some((each) => each.name === name && each.seed === seed));
 const hunts = new Map(wanted.map((name) => [name, huntOf(name)]));
+const folder = join(BUNDLES, `correct-${process.pid}`);
+await bundleMutant([join(projectRoot(), 'bench/zoo/correct-worker.ts')], folder, undefined);
 const ticker = setInterval(() => process.stderr.write(`${wanted.map(summary).join('; ')}\n`), PROGRESS_MS);
 await runOnWorkers<Configuration, ConfigurationTask, readonly FalseReport[]>({
-  module: new URL('./correct-worker.js', import.meta.url),
+  module: pathToFileURL(join(folder, 'correct-worker.js')),
   threads: Math.max(1, Math.min(Number(values.jobs), open.length)),
   plugins: [],
   next: () => open.shift(),
@@ -82,6 +86,7 @@ await runOnWorkers<Configuration, ConfigurationTask, readonly FalseReport[]>({
   onTick() {},
 });
 clearInterval(ticker);
+rmSync(folder, { recursive: true });
 process.stdout.write(`${wanted.map(summary).join('\n')}\n`);
 process.exitCode = finished.some(({ reported }) => reported > 0) ? 1 : 0;
 

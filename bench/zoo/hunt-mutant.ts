@@ -7,7 +7,7 @@ import type { HuntSpace } from '../../src/hunt/hunt-space.ts';
 import type { huntAll } from '../../src/node/hunt/hunt-all.ts';
 import { allRangePlacements } from '../../src/node/hunt/range-space.ts';
 import { projectRoot } from '../truth/project-root.ts';
-import { bundleMutant } from './bundle.ts';
+import { BUNDLES, bundleMutant } from './bundle.ts';
 import type { Mutant } from './mutant.ts';
 
 export interface CampaignLimits {
@@ -36,8 +36,6 @@ export interface FirstFinding {
 }
 
 const MODULES = ['hunt-all.ts', 'hunt-worker.ts'].map((name) => join(projectRoot(), 'src/node/hunt', name));
-/** Within node_modules, so that what is not bundled is found. */
-const CACHE = join(projectRoot(), 'node_modules/.cache/fivenines-zoo');
 
 const spaces = new Map<string, HuntSpace>();
 
@@ -63,7 +61,7 @@ export function spaceOf({ protocol, upgrade, isSharded }: Mutant): HuntSpace {
  * found, if `shrink`.
  */
 export async function huntMutant(mutant: Mutant, limits: CampaignLimits, shrink = true): Promise<CampaignResult[]> {
-  const folder = join(CACHE, `${mutant.protocol}-${mutant.id}-${process.pid}`);
+  const folder = join(BUNDLES, `${mutant.protocol}-${mutant.id}-${process.pid}`);
   try {
     await bundleMutant(MODULES, folder, mutant);
     const module = (await import(pathToFileURL(join(folder, 'hunt-all.js')).href)) as { huntAll: typeof huntAll };
