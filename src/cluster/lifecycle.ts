@@ -1,5 +1,5 @@
 /**
- * Starts and ends nodes and their processes. Faults do not affect client machines: `crash`, `stop`, `restart` and `pause` ignore them.
+ * Starts and ends nodes and their processes. `stop` and `pause` ignore client machines, and so does `crash` unless they have `canCrash`.
  *
  * When a process ends, its timers, its messages in the CPU's queue and its pending syncs end with it, so that nothing of one
  * incarnation reaches the next. The cases differ in what the machine does. After `crash` it has no power: its unsynced data are
@@ -15,6 +15,8 @@ import { type ClusterNode, setOpen } from './node.ts';
 import { cpuSpeed, isUp, standsBy, switchedOff } from './node-status.ts';
 import { type IncarnationParts, ProcessIncarnation } from './process-incarnation.ts';
 import { requireSynchronous } from './require-synchronous.ts';
+
+const isCrashable = ({ plan }: ClusterNode): boolean => plan.role !== 'client' || plan.canCrash === true;
 
 export class Lifecycle {
   private readonly parts: IncarnationParts;
@@ -50,7 +52,7 @@ export class Lifecycle {
   }
 
   crash(node: ClusterNode, torn: boolean): void {
-    if (node.plan.role === 'client' || node.state === 'crashed') return;
+    if (!isCrashable(node) || node.state === 'crashed') return;
     if (switchedOff(node)) {
       // No process is affected, but the node cannot be switched on until it is repaired.
       node.state = 'crashed';
@@ -68,7 +70,7 @@ export class Lifecycle {
   }
 
   restart(node: ClusterNode): void {
-    if (node.plan.role === 'client' || node.state === 'paused') return;
+    if (!isCrashable(node) || node.state === 'paused') return;
     if (switchedOff(node)) {
       // The node has been repaired, and can be switched on again.
       node.state = 'down';

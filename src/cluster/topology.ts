@@ -21,6 +21,8 @@ export interface NodePlan extends Place {
    * off. The control plane's machine is not one of the servers, and is affected by faults that name it.
    */
   readonly role: 'server' | 'client' | 'control-plane';
+  /** An exception for the machine of a scripted client of a replicated store: a `crash` that names it takes it down. */
+  readonly canCrash?: true;
   readonly machine: MachineSpec;
 }
 

@@ -18,7 +18,7 @@ export interface FaultInjection {
   readonly holds: OutageHolds;
   /** The targeted machines, in disjoint groups. Includes client machines if the target names them (see `target.ts`). */
   readonly groups: readonly (readonly NodeId[])[];
-  /** The servers in `groups`, in order. */
+  /** The servers in `groups`, in order. With `FaultKind.crashesClients`, also the named client machines that can crash. */
   readonly servers: readonly NodeId[];
   /** The fault's parameters, with defaults filled in. */
   readonly parameters: ParameterValues;
@@ -65,6 +65,8 @@ export interface FaultKind {
   readonly needsBackup?: true;
   /** The fault puts false messages on the network, which no protocol tolerates unless they are authenticated. */
   readonly attacksMessages?: true;
+  /** The fault also affects a client machine with `NodePlan.canCrash`, if its target names that machine. */
+  readonly crashesClients?: true;
   /** The fault may make a process halt, even after it has ended. */
   readonly mayHalt?: true;
   /**

@@ -4,6 +4,7 @@
  */
 
 import type { Cure, MachineRepairs } from '../cluster/control.ts';
+import type { NodePlan } from '../cluster/topology.ts';
 import type { ParameterValues } from '../core/parameters.ts';
 import type { RandomStream } from '../core/random/random-stream.ts';
 import type { Micros } from '../core/time.ts';
@@ -16,7 +17,7 @@ import type { FaultTimers } from './fault-timers.ts';
 import { createOutageHolds } from './overlapping-outages.ts';
 import { createPerNodeUndo, type PerNodeUndo } from './per-node-undo.ts';
 import { resolveGroups } from './resolve-groups.ts';
-import type { Target } from './target.ts';
+import { namesNode, type Target } from './target.ts';
 import type { FaultWorld } from './world.ts';
 
 export interface ActiveFault {
@@ -75,6 +76,9 @@ interface Entry extends ActiveFault {
   readonly timers: Set<EventHandle>;
   undo?: Heal;
 }
+
+const isCrashedClient = ({ kind, targets }: PlannedInjection, { name, canCrash }: NodePlan): boolean =>
+  kind.crashesClients === true && canCrash === true && namesNode(targets[0], name);
 
 export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occurrences {
   const { kernel, trace, cluster } = world;
@@ -157,7 +161,9 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
       const { name, kind, targets, parameters } = attempt;
       const groups = resolveGroups(targets, surroundings, attempt.choices);
       if (targets.some(({ type }, index) => type !== 'rest' && groups[index].length === 0)) return undefined;
-      const struck = groups.flat().filter((node) => servers.has(node));
+      const struck = groups
+        .flat()
+        .filter((node) => servers.has(node) || isCrashedClient(attempt, cluster.topology.nodes[node]));
       if (kind.targets === 'nodes' && struck.length === 0) return undefined;
       const until = endTime(attempt, struck.length);
       if (until === undefined && holdsAlready(name, groups)) return undefined;

@@ -3,7 +3,11 @@ export const TARGET_FORMS: readonly { readonly name: string; readonly summary: s
   { name: 'n1', summary: 'that node' },
   { name: 'n1 and n2', summary: 'the union of two targets; any forms can be joined, except `rest` and `each`' },
   { name: 'control-plane', summary: "the control plane's node, which monitors the nodes of pools and batch clusters" },
-  { name: 'web@a', summary: "a client's machine in one zone (here client web in zone a), for network faults" },
+  {
+    name: 'web@a',
+    summary:
+      "the machine of client web in zone a, for network faults; a replicated store's scripted client can also crash",
+  },
   { name: 'all nodes', summary: 'every server' },
   { name: 'zone a', summary: 'all nodes of the zone, including client machines; likewise `rack r1` and `region eu`' },
   { name: 'nodes of store', summary: 'the servers that run this service' },

@@ -17,7 +17,7 @@
  * everybody.
  *
  * `control-plane` is a NODE, which only its name and `rest` mean: it stands in a place of its own. So is the machine of a client
- * in a zone, `web@a`, for faults of the network.
+ * in a zone, `web@a`, for faults of the network. A scripted client of a replicated store can also be crashed by that name.
  */
 export { parseTarget } from './parse-target.ts';
 
@@ -45,6 +45,12 @@ export type Target =
   | { readonly type: 'random'; readonly count: number; readonly level: Level; readonly scope?: Scope }
   | { readonly type: 'each'; readonly level: Level; readonly scope?: Scope }
   | { readonly type: 'union'; readonly parts: readonly Target[] };
+
+/** Whether the target names this machine itself, and not just its place or role. */
+export const namesNode = (target: Target, name: string): boolean =>
+  target.type === 'union'
+    ? target.parts.some((part) => namesNode(part, name))
+    : target.type === 'node' && target.name === name;
 
 /** The names that expressions may use. */
 export interface TargetVocabulary {

@@ -31,6 +31,7 @@ import { lockServices } from './elections/lock-services.ts';
 import { huntedAlgorithm, isDetector, isElection } from './hunted-algorithm.ts';
 import { keeperServices } from './keeper-service.ts';
 import {
+  FIRST_CLIENT_MACHINE,
   type Healing,
   KEEPER,
   MEMBERS,
@@ -62,7 +63,7 @@ const ATTEMPTS_PER_CALL = 6;
 export function planToScenario(plan: Plan): Scenario {
   const { name, faults } = {
     name: `${plan.protocol} ${plan.seed}`,
-    faults: [...plan.faults, ...faultsOfHealing(plan)],
+    faults: [...faultsWithTargets(plan), ...faultsOfHealing(plan)],
   };
   const run = { name, description: '', sha256: '', duration: plan.duration, warmup: 0, runs: 1, seed: plan.seed };
   return {
@@ -72,6 +73,12 @@ export function planToScenario(plan: Plan): Scenario {
     expect: [],
   };
 }
+
+/** A client without calls has no machine. Mutation and shrinking can remove its calls and keep its faults. */
+const faultsWithTargets = ({ faults, operations }: Plan): readonly PlannedFault[] =>
+  operations.some(({ client }) => client === 0)
+    ? faults
+    : faults.filter(({ groups }) => !groups.includes(FIRST_CLIENT_MACHINE));
 
 type Cast = Pick<Scenario, 'topology' | 'services' | 'clients' | 'verify'>;
 
@@ -170,7 +177,7 @@ function storeOf(plan: Plan): Cast {
   const machineCount = servers + (plan.keepers ?? 0);
   const nodes = [
     ...Array.from({ length: machineCount }, (_, id) => server(id, plan.fsync)),
-    ...clients.map(({ name }, index) => clientMachine(machineCount + index, name)),
+    ...clients.map(({ name }, index): NodePlan => ({ ...clientMachine(machineCount + index, name), canCrash: true })),
     ...(auxiliary === undefined
       ? []
       : [clientMachine(machineCount + clients.length, auxiliary.name, auxiliary.apart ? APART : ZONE)]),

@@ -21,6 +21,8 @@ export const KEEPER = 'keeper';
 export const MEMBERS = 'members';
 /** In hunts of an election recipe the voters are workers, and the lock store runs on the machines after them. */
 export const WORKERS = 'workers';
+/** The machine of client 0, as a fault target. It is the only client machine that plans name. */
+export const FIRST_CLIENT_MACHINE = 'c1@a';
 
 export interface Plan {
   /** The seed of the run's random streams, which decide latencies and timeouts. */

@@ -13,6 +13,7 @@ export const crash: FaultKind = {
   lasting: true,
   endedBy: 'restart',
   toldByEffect: true,
+  crashesClients: true,
   inert: () => true,
   obscurity: 0,
   parameters: {

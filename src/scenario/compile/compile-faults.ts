@@ -3,7 +3,7 @@
 import { nearestName } from '../../core/nearest-name.ts';
 import { checkTargets } from '../../faults/check-targets.ts';
 import type { FaultSchedule, FaultSpec } from '../../faults/fault.ts';
-import { parseTarget, type Target, type TargetVocabulary } from '../../faults/target.ts';
+import { namesNode, parseTarget, type Target, type TargetVocabulary } from '../../faults/target.ts';
 import { kindOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import { definedValues } from '../decode/algorithm-shape.ts';
@@ -57,7 +57,7 @@ const serviceWithoutNodes = (target: Target, services: readonly ServiceSpec[]): 
 const checkFaultTargets = (
   { kind, key, targets }: FaultDraft,
   names: TargetVocabulary,
-  { services, reporter }: Pick<FaultContext, 'services' | 'reporter'>,
+  { services, crashable, reporter }: Pick<FaultContext, 'services' | 'crashable' | 'reporter'>,
 ) => {
   const parsed: Target[] = [];
   for (const written of targets) {
@@ -76,9 +76,12 @@ const checkFaultTargets = (
     else reporter.report(spanWithin(written, result.offset, result.length), sentences.badTarget(result.message));
   }
   if (parsed.length < targets.length) return;
+  const crashesClient = (target: Target): boolean =>
+    kind.crashesClients === true && crashable.some((name) => namesNode(target, name));
+  const isEmpty = (target: Target): boolean => isNobodyThere(target, names, services) && !crashesClient(target);
   if (kind.needs !== undefined && !parsed.some((target) => hasWhat(kind.needs, target, names, services))) {
     reporter.warn(targets[0] ?? key, sentences.nothingToBreak(kind.name, kind.needs));
-  } else if (kind.targets === 'nodes' && parsed.every((target) => isNobodyThere(target, names, services))) {
+  } else if (kind.targets === 'nodes' && parsed.every(isEmpty)) {
     reporter.warn(targets[0] ?? key, sentences.nobodyThere(kind.name));
   }
   const problem = checkTargets(kind, parsed);
@@ -150,6 +153,8 @@ export interface FaultContext {
   readonly names: TargetVocabulary | undefined;
   /** Those that decoded. */
   readonly services: readonly ServiceSpec[];
+  /** The client machines that can crash. */
+  readonly crashable: readonly string[];
   /** Names of all faults in the file, also of those that did not decode. */
   readonly knownNames: readonly string[];
   /** Names that some fault heals. */

@@ -1,6 +1,8 @@
 /** Machines with every default filled in: those of the topology, of clients, of schedulers, and of the control plane. */
 import type { MachineSpec, NodePlan } from '../../cluster/topology.ts';
 import { CONTROL_PLANE } from '../../services/control-plane/install-control-plane.ts';
+import { isStore } from '../../services/replicated-store/store-spec.ts';
+import type { ServiceSpec } from '../../services/service.ts';
 import type { AuxiliaryMachine } from '../../services/service-kind.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import { decodeDefault } from '../decode/record.ts';
@@ -67,6 +69,12 @@ export const APART = '@apart';
 
 export const machineOfClient = (client: string, zone: string): string => `${client}@${zone}`;
 
+/** The machines of the scripted clients of replicated stores. Other clients stand for many users, and never crash. */
+export const crashableMachines = (clients: readonly ClientSpec[], services: readonly ServiceSpec[]): string[] =>
+  clients
+    .filter(({ kind, target }) => kind === 'scripted' && services.some((each) => each.name === target && isStore(each)))
+    .flatMap(({ name, zones }) => zones.map((zone) => machineOfClient(name, zone)));
+
 /**
  * One machine per client and zone, named `<client>@<zone>`, numbered after the servers; then one for what watches over
  * machines of a service and is not on them (`<service>/scheduler@<zone>`), in the zone of its first one or apart.
@@ -75,6 +83,7 @@ export const clientMachines = (
   clients: readonly Pick<ClientSpec, 'name' | 'zones'>[],
   auxiliaries: readonly AuxiliaryMachine[],
   places: TopologyIndex,
+  crashable: readonly string[],
 ): NodePlan[] => {
   const machine = clientMachine();
   const regionOf = new Map(places.zones.map(({ name, region }) => [name, region]));
@@ -89,6 +98,7 @@ export const clientMachines = (
       id: places.nodes.length + index,
       name: machineOfClient(name, zone),
       role: 'client',
+      ...(crashable.includes(machineOfClient(name, zone)) ? { canCrash: true } : {}),
       region,
       zone,
       rack: `${zone}/${CLIENT_RACK}`,

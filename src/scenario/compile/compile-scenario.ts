@@ -37,7 +37,7 @@ import { compileExpectations } from './compile-expectations.ts';
 import { compileFaults, type PlacedFault } from './compile-faults.ts';
 import { compileGated } from './compile-gated.ts';
 import { compileJobs } from './compile-jobs.ts';
-import { clientMachines, controlPlaneMachine, machineOfClient } from './compile-machines.ts';
+import { clientMachines, controlPlaneMachine, crashableMachines, machineOfClient } from './compile-machines.ts';
 import { compileMaintenance } from './compile-maintenance.ts';
 import { compileRareEvents } from './compile-rare-events.ts';
 import { compileRepair } from './compile-repair.ts';
@@ -219,6 +219,7 @@ export const compileScenario = (
   const faultContext = {
     names: targets,
     services: services ?? [],
+    crashable: crashableMachines(clients ?? [], services ?? []),
     knownNames: namesOfFaults(tree),
     calendar,
     repaired,
@@ -293,6 +294,7 @@ export const compileScenario = (
       // A file that is wrong may name no machine.
       services.flatMap((service) => auxiliaryMachineOf(service) ?? []).filter(({ nodes }) => nodes.length > 0),
       places,
+      faultContext.crashable,
     ),
   ];
   // A detector may be wrong without any fault, and a machine that is switched off undrained looks crashed.

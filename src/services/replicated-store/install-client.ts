@@ -1,12 +1,13 @@
 /**
  * Puts a client onto its machines, one process per zone, and starts its load. Publishes an `operation` observation for
  * every invocation and completion. Arrivals, ticks and thinking are calendar events; time-outs and back-offs are
- * timers of the client's machine.
+ * timers of the client's machine. While that machine is down, its calls are skipped.
  */
 
 import type {
   ClientObserver,
   Invoke,
+  OperationOutcome,
   StoreClient,
   StoreOperation,
 } from '../../algorithms/client-library/client-library.ts';
@@ -106,6 +107,11 @@ function installMachine(
         });
         return caller.living;
       },
+      ended() {
+        const interrupted = caller.living?.waiting() ?? [];
+        caller.living = undefined;
+        for (const operation of interrupted) observer.completed(operation, outcomeOfCrash(operation));
+      },
     });
     return { process, observer, caller };
   });
@@ -125,6 +131,13 @@ function installMachine(
     waiting: () => callers.flatMap(({ caller, observer }) => caller.living?.waiting().map(observer.waiting) ?? []),
   };
 }
+
+/** A write that was in flight when its client crashed may still take effect. */
+const outcomeOfCrash = ({ f, value }: StoreOperation): OperationOutcome => ({
+  type: f === 'read' ? 'fail' : 'info',
+  value,
+  reason: 'disconnected',
+});
 
 /** A probe writes, whatever else is said. */
 const mixOf = (spec: ClientSpec): Load['mix'] => (spec.kind === 'probe' ? { write: 1 } : spec.mix);
