@@ -25,5 +25,8 @@ const THREADS = new Map([
 const thread = THREADS.get(process.argv[2]);
 const simulatesHere = !process.argv.some((word) => /^(-h|--help|--queue)\b/.test(word));
 if (thread !== undefined && simulatesHere) prestartWorker(new URL(thread, import.meta.url));
+// A thread that starts after `tuneEngine` cannot use the precompiled code of Node's own modules, and compiles them again.
+if (thread !== undefined && !process.argv.includes('--no-report'))
+  prestartWorker(new URL('./lock-heartbeat.js', import.meta.url));
 
 await import('./program.ts');

@@ -10,9 +10,10 @@ import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { Worker } from 'node:worker_threads';
+import type { Worker } from 'node:worker_threads';
 import type { HeartbeatOrder } from './lock-heartbeat.ts';
 import { describeSelf, isLocal, isRunning, type LockHolder, parseHolder } from './lock-holder.ts';
+import { takeThread } from './threads/prestart-worker.ts';
 import { guardWrites, makeFolder } from './write-file.ts';
 
 export interface LockOptions {
@@ -52,7 +53,7 @@ export async function lockFolder(folder: string, options: LockOptions): Promise<
   if (holder !== undefined) return { ok: false, holder, file };
 
   // If the thread fails, the lock can expire, which the guard below notices.
-  heartbeat ??= new Worker(new URL('./lock-heartbeat.js', import.meta.url)).on('error', () => {});
+  heartbeat ??= takeThread(new URL('./lock-heartbeat.js', import.meta.url)).on('error', () => {});
   heartbeat.unref();
   heartbeat.postMessage({ file, token, intervalMs: timeoutMs / BEATS_PER_TIMEOUT } satisfies HeartbeatOrder);
   const isHeld = (): boolean => read(file)?.includes(token) === true;
