@@ -101,8 +101,8 @@ function idleShard(context: InstallContext, store: ReplicatedStore): IdleState |
   if (quiescence === undefined) return undefined;
   const { keepAliveInterval: interval, toleratedSilence, readsAppend, waitsForEach, order, lease } = quiescence;
   const voters = members.map(store.processOn).filter((process) => status.membership.voters.includes(process));
+  // The spread comes last: V8 is slow to add keys to an object that begins as a copy, and every idle check gets here.
   const servers: IdleServers = {
-    ...costsOf(store),
     leader,
     readsAnywhere: entryPointsOf(store) !== 'one',
     running: members,
@@ -111,6 +111,7 @@ function idleShard(context: InstallContext, store: ReplicatedStore): IdleState |
     keepAlives: { interval, toleratedSilence },
     syncs: readsAppend ? 'all' : 'writes',
     order,
+    ...costsOf(store),
   };
   // The beacons of a replication scheme have the same phase for every seed, and the time of a failover depends on it.
   const phases = waitsForEach ? [quiescence.period] : [];

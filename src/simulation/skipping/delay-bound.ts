@@ -19,6 +19,8 @@ export interface DelayBound {
 export interface DelayBounds {
   /** `owner` and `key` identify the delay. */
   of(owner: object, key: string, exceeds: Exceeds): DelayBound;
+  /** The delay, given that it is never longer than `max`. */
+  truncated(delay: DelayBound, max: Micros): DelayBound;
   sum(delays: readonly DelayBound[]): DelayBound;
   /** A bound that holds for each of the delays. */
   worst(delays: readonly DelayBound[]): DelayBound;
@@ -54,6 +56,7 @@ export function createDelayBounds(limit: Micros): DelayBounds {
         key,
         () => create((i) => exceeds((i / SLICES) * limit)),
       ),
+    truncated: ({ id, tail }, max) => derive(`${id}<${max}`, (i) => ((i / SLICES) * limit < max ? tail[i] : 0)),
     sum: (delays) => delays.reduce(add, none),
     worst: (delays) => [...new Set(delays)].sort((a, b) => a.id - b.id).reduce(larger, none),
     quorum: ({ id, tail }, count, slow) =>

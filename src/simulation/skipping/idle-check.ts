@@ -62,19 +62,31 @@ export function findIdle(simulation: Simulation): IdleCluster | undefined {
     states.push(state);
   }
   const periods = [
-    ...states.flatMap(({ periods = [] }) => periods),
-    ...simulation.clients.flatMap(({ loads }) => loads.flatMap(({ period }) => period ?? [])),
+    ...gather(states, ({ periods }) => periods),
+    ...gather(simulation.clients, ({ loads }) => gather(loads, ({ period }) => (period === undefined ? [] : [period]))),
     ...(simulation.controlPlane?.rhythms ?? []),
   ];
   return {
-    // `flatMap` is slow for the thousands of groups of a sharded store.
-    servers: ([] as IdleServers[]).concat(...states.map(({ servers = [] }) => servers)),
-    detectors: states.flatMap(({ detectors = [] }) => detectors),
-    calls: states.flatMap(({ calls = [] }) => calls),
-    leases: states.flatMap(({ leases = [] }) => leases),
+    servers: gather(states, ({ servers }) => servers),
+    detectors: gather(states, ({ detectors }) => detectors),
+    calls: gather(states, ({ calls }) => calls),
+    leases: gather(states, ({ leases }) => leases),
     state: [...states.map(({ name }) => name), ...coreSpeeds(simulation)].join('; '),
     lengthMax: Math.min(...states.map(({ lengthMax = Number.POSITIVE_INFINITY }) => lengthMax)),
     period: periods.reduce<Micros | undefined>(commonPeriod, 1),
-    phase: states.flatMap(({ phases = [] }) => phases).reduce((all, one) => commonPeriod(all, one) ?? all, 1),
+    phase: gather(states, ({ phases }) => phases).reduce((all, one) => commonPeriod(all, one) ?? all, 1),
   };
+}
+
+/** Like `flatMap`, which is several times slower. A run makes hundreds of thousands of idle checks. */
+function gather<Source, Item>(
+  sources: readonly Source[],
+  itemsOf: (source: Source) => readonly Item[] | undefined,
+): Item[] {
+  const all: Item[] = [];
+  for (const source of sources) {
+    const items = itemsOf(source);
+    if (items !== undefined) for (const item of items) all.push(item);
+  }
+  return all;
 }

@@ -144,11 +144,9 @@ class RequestPaths {
         `write/${perSecond}`,
         (time) => 2 * (write.survival(0.2 * time) + waitsLonger([{ perSecond, time: write }], 0.3 * time)),
       );
-      const rest = bounds.of(disk, `rest/${perSecond}/${syncMax}`, (time) =>
-        time < syncMax ? residualShare({ perSecond, time: fsync }, time) : 0,
-      );
-      const own = bounds.of(disk, `own/${syncMax}`, (time) => (time < syncMax ? fsync.survival(time) : 0));
-      return bounds.sum([writing, rest, own]);
+      const rest = bounds.of(disk, `rest/${perSecond}`, (time) => residualShare({ perSecond, time: fsync }, time));
+      const own = bounds.of(disk, 'own', (time) => fsync.survival(time));
+      return bounds.sum([writing, bounds.truncated(rest, syncMax), bounds.truncated(own, syncMax)]);
     };
     return bounds.worst([...new Set(nodes.map((node) => this.topology.nodes[node].machine.disk))].map(boundOf));
   }

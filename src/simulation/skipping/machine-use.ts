@@ -39,7 +39,7 @@ export function createMachineUse(kernel: Kernel, cluster: Cluster, nodes: readon
 
   /** All that was done by now, skipped time included. */
   const present = (): Use => {
-    const use: Use = { time: kernel.now, counters: Float64Array.from(skipped.counters) };
+    const use: Use = { time: kernel.now, counters: skipped.counters.slice() };
     for (const [node, position] of positions) {
       const statistics = cluster.statistics(node);
       COUNTERS.forEach((counter, i) => {
