@@ -25,17 +25,22 @@ const UNIT = [
 ];
 /** They take longest, in this order, and begin first: a new machine knows no lengths, and one that began last would be waited for alone. */
 const LONGEST = [
-  'bench/truth/truth',
   'docs',
-  'cli/hunt',
-  'simulation/rest/skip-rest',
-  'cli/compare',
+  'bench/truth/truth',
   'cli/run',
+  'cli/compare',
+  'cli/hunt',
   'determinism/determinism',
-  'scenarios-compare',
-  'cli/merge',
   'cli/queue',
+  'scenarios-compare',
   'report/page',
+  'bench/combinations/combinations',
+  'simulation/skipping/time-skipper',
+  'hunt/shrink/broken-raft',
+  'playground/lessons-page',
+  'cli/precision',
+  'cli/merge',
+  'simulation/skipping/every-metric',
 ].map((name) => `/test/${name}.test.ts`);
 
 class LongestFirst extends BaseSequencer {

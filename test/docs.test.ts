@@ -33,23 +33,32 @@ const filesOf = (page: string): [name: string, text: string][] => [
 /** The same in less time. */
 const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/duration: (2h|20min)/, 'duration: 2min'],
-  [/duration: 30d/, 'duration: 1d'],
+  [/duration: 30d/, 'duration: 1min'],
   [/at: 30min, for: 1h/, 'at: 20s, for: 1min'],
   [/at: 5min\n( +strategy)/, 'at: 20s\n$1'],
   [/at: 2min, takes: 10s(.*)rollback: 5min/, 'at: 10s, takes: 2s$1rollback: 40s'],
   [/at: 12min, takes: 10s/, 'at: 70s, takes: 2s'],
-  [/duration: 1h/, 'duration: 1min'],
+  [/duration: (1h|10min(?=\nruns))/, 'duration: 10s'],
+  [/duration: 5min([\s\S]*)at: 1min/, 'duration: 30s$1at: 5s'],
+  [/duration: 3min([\s\S]*)at: 1min/, 'duration: 1min$1at: 15s'],
   [/duration: 10min/, 'duration: 125s'],
   [/duration: 1min\nwarmup: 10s/, 'duration: 3s\nwarmup: 500ms'],
+  [/duration: 1min(?=\ntopology.*nodes: 10)/, 'duration: 3s'],
   [/at: 20s, for: 20s/, 'at: 1s, for: 1s'],
 ];
 const shorter = (text: string): string => SHORTER.reduce((short, [long, by]) => short.replace(long, by), text);
 
+/** Shrinking takes most of the time of a hunt that finds a bug. `cli/hunt.test.ts` and `hunt/shrink/` test it. */
+const WITHOUT_SHRINKING = ['--shrink-time', '0s'];
+
 /** The command with fewer and shorter runs. `isShipped`: its file is not shown on the page, and so was not shortened there. */
 const fewer = (command: string, hasPage: boolean, isShipped: boolean): string[] => {
-  const quotedOrPlain = command.replace(/--runs 100\b/, '--runs 4').matchAll(/'([^']*)'|(\S+)/g);
+  const short = command.replace(/--runs (100|20)\b/, '--runs 4').replace('2min --trace-to 3min', '2s --trace-to 3s');
+  const quotedOrPlain = short.matchAll(/'([^']*)'|(\S+)/g);
   const words = [...quotedOrPlain].map(([, quoted, plain]) => quoted ?? plain);
   if (words[0] === 'run' && !hasPage && !/--(charts|shard)/.test(command)) words.push('--no-report');
+  if (words[0] === 'run') words.push('--no-auto-rare-events');
+  if (words[0] === 'hunt') words.push(...WITHOUT_SHRINKING);
   if (command.includes('nine-nines')) words.push('--rare-events', '5', '--set', 'expect=[]');
   else if (isShipped && /^(run|compare) /.test(command) && !command.includes('--plugin')) {
     words.push(...['duration=5s', 'warmup=1s', 'expect=[]', 'faults=[]'].flatMap((value) => ['--set', value]));
@@ -154,7 +163,7 @@ describe('the docs', () => {
     const [plant] = /^sed -i .*$/m.exec(page) ?? [];
     expect(spawnSync('sh', ['-c', plant ?? 'false'], { cwd }).status).toBe(0);
 
-    const hunted = fivenines([...hunt, '--seed', '1'], { cwd });
+    const hunted = fivenines([...hunt, '--seed', '1', ...WITHOUT_SHRINKING], { cwd });
     expect(hunted.stdout).toContain('leader-completeness');
     expect(hunted.status).toBe(1);
     const replayed = fivenines(replay, { cwd });

@@ -38,8 +38,11 @@ const RETIRED: readonly (readonly [RegExp, string])[] = [
 const withoutNames = (text: string): string =>
   text.replace(/`[^`\n]*`|\]\([^)]*\)|<\/?\w[^>]*>|\S*\w[/:.#]\w\S*|\w+-\w+\.\w+/g, ' ');
 
+const ANY_RETIRED = new RegExp(RETIRED.map(([{ source }]) => source).join('|'), 'i');
+
 const retiredIn = (text: string): string[] => {
   const prose = withoutNames(text).replace(/\s+/g, ' ');
+  if (!ANY_RETIRED.test(prose)) return [];
   return RETIRED.flatMap(([pattern, instead]) =>
     [...prose.matchAll(new RegExp(pattern, 'gi'))].map(
       ({ 0: word, index }) => `"${word}" (write: ${instead}) in "${prose.slice(Math.max(0, index - 30), index + 40)}"`,
@@ -85,8 +88,8 @@ describe('retired words', () => {
   });
 
   it('are not in the messages and descriptions of the source', () => {
-    const files = filesIn('src', /\.ts$/);
-    expect(files.flatMap(phrasesOf).length).toBeGreaterThan(3000);
-    expect(found(files, phrasesOf)).toEqual([]);
+    const phrases = new Map(filesIn('src', /\.ts$/).map((file) => [file, phrasesOf(file)]));
+    expect([...phrases.values()].flat().length).toBeGreaterThan(3000);
+    expect(found([...phrases.keys()], (file) => phrases.get(file) ?? [])).toEqual([]);
   });
 });

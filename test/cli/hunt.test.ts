@@ -27,6 +27,9 @@ async function plugIn(id: string): Promise<void> {
 
 const broken = (id: string): string[] => ['--plugin', plugins.get(id) ?? '', '--protocol', 'my-raft'];
 
+/** For the tests that do not read the shrunk plan: shrinking takes most of the time. */
+const FIRST_UNSHRUNK = ['--runs', '100000', '--stop-after', '1', '--shrink-time', '0s'];
+
 function hunt(args: readonly string[], cwd = folderWith({ 'raft.yaml': HUNT })) {
   const { status, stdout, stderr } = fivenines(['hunt', 'raft.yaml', '--json', ...args], { cwd });
   return { status, stderr, result: (stdout === '' ? undefined : JSON.parse(stdout)) as HuntResult, cwd };
@@ -60,7 +63,7 @@ describe('fivenines hunt', () => {
       import register from '${pathToFileURL(plugins.get('E6') ?? '').href}';
       export default register satisfies Plugin;`;
     const cwd = folderWith({ 'raft.yaml': HUNT, 'my raft.ts': typed });
-    const args = ['--runs', '64', '--stop-after', '1', '--plugin', 'my raft.ts', '--protocol', 'my-raft'];
+    const args = ['--runs', '2000', '--stop-after', '1', '--plugin', 'my raft.ts', '--protocol', 'my-raft'];
     const { status, result } = hunt(args, cwd);
     expect(status).toBe(1);
     const [finding] = result.findings;
@@ -81,7 +84,7 @@ describe('fivenines hunt', () => {
   it('prints the pages of a finding, and a command that replays it in a shell', () => {
     const plugin = "it's $mine.js";
     const cwd = folderWith({ 'raft.yaml': HUNT, [plugin]: readFileSync(plugins.get('R9') ?? '', 'utf8') });
-    const args = ['--runs', '8', '--stop-after', '1', '--plugin', plugin, '--protocol', 'my-raft', '--out=-a b'];
+    const args = [...FIRST_UNSHRUNK, '--plugin', plugin, '--protocol', 'my-raft', '--out=-a b'];
     const { stdout } = fivenines(['hunt', 'raft.yaml', ...args], { cwd });
     const [page, play, replay] = ['page', 'play', 'replay'].map(
       (label) => new RegExp(`^  ${label} +(.*)$`, 'm').exec(stdout)?.[1] ?? 'missing',
@@ -101,7 +104,7 @@ describe('fivenines hunt', () => {
       hostname();
       export { default } from ${JSON.stringify(plugins.get('R9'))};`;
     const cwd = folderWith({ 'raft.yaml': HUNT, 'mine.mjs': needsNode });
-    const args = ['--runs', '8', '--stop-after', '1', '--plugin', 'mine.mjs', '--protocol', 'my-raft'];
+    const args = [...FIRST_UNSHRUNK, '--plugin', 'mine.mjs', '--protocol', 'my-raft'];
     const { status, stdout } = fivenines(['hunt', 'raft.yaml', ...args], { cwd });
     expect(status).toBe(1);
     expect(stdout).toContain('no playable page was written: a plug-in imports node:os');
@@ -120,7 +123,7 @@ describe('fivenines hunt', () => {
   });
 
   it('stops after the first finding if that is enough', () => {
-    const { result } = hunt(['--runs', '100000', '--stop-after', '1', ...broken('R9')]);
+    const { result } = hunt([...FIRST_UNSHRUNK, ...broken('R9')]);
     expect(result.runs).toBeLessThan(2000);
     expect(result.findings.length).toBeGreaterThanOrEqual(1);
   });
@@ -138,7 +141,8 @@ describe('fivenines hunt', () => {
     child.kill('SIGKILL');
     await end;
     const more = runs() + 4;
-    const { status, result } = hunt(['--resume', '--runs', String(more), '--jobs', '1', ...broken('R9')], cwd);
+    const resume = ['--resume', '--runs', String(more), '--shrink-time', '0s'];
+    const { status, result } = hunt([...resume, ...broken('R9')], cwd);
     expect(status).toBe(1);
     expect(result.runs).toBe(more);
     expect(result.findings.map(({ property }) => property)).toContain('commit-quorum');

@@ -43,18 +43,18 @@ describe('a run that never ends', () => {
   }, 300_000);
 
   it('is left out where shrinking comes across it', async () => {
-    const votesForAnybody = MUTANTS.find(({ id, protocol }) => id === 'E6' && protocol === 'raft')?.patches;
-    // Of a second at least by default: few runs draw that, and shrinking tries it.
-    const hunt = await huntWith('patient', 'while (raft.options.electionTimeout.min === 1_000_000);', votesForAnybody);
+    // This bug needs no fault, so its plans shrink quickly.
+    const miscounts = MUTANTS.find(({ id, protocol }) => id === 'R9' && protocol === 'raft')?.patches;
+    // The default timeout is a second at least: few runs draw that, and shrinking tries it.
+    const hunt = await huntWith('default', 'while (raft.options.electionTimeout.min === 1_000_000);', miscounts);
+    const shrunk = new AbortController();
     const { groups } = await hunt({
-      space: RAFT,
-      seed: 1,
-      runs: 30,
-      jobs: 1,
-      plugins: [],
+      ...{ space: RAFT, seed: 1, runs: 2000, jobs: 1, plugins: [], signal: shrunk.signal },
       // A run that is merely slow, on a busy machine, may be taken for one that hangs.
       patience: 1500,
-      stopAfter: 2,
+      async onGroup({ property }) {
+        if (property !== 'hang') shrunk.abort();
+      },
     });
     const found = groups.filter(({ property }) => property !== 'hang');
     expect(found).not.toEqual([]);
