@@ -23,9 +23,14 @@ async function plugIn(id: string): Promise<void> {
   const mutant = MUTANTS.find((each) => each.id === id && each.protocol === 'raft');
   await bundleMutant([join(import.meta.dirname, 'raft-plugin.ts')], folder, mutant);
   plugins.set(id, join(folder, 'raft-plugin.js'));
+  const needsNode = "import { hostname } from 'node:os'; hostname(); export { default } from './raft-plugin.js';";
+  writeFileSync(join(folder, 'needs-node.mjs'), needsNode);
 }
 
-const broken = (id: string): string[] => ['--plugin', plugins.get(id) ?? '', '--protocol', 'my-raft'];
+/** The plug-in in a form that needs Node. Its findings get no playable page, which takes seconds to bundle. */
+function broken(id: string): string[] {
+  return ['--plugin', join(dirname(plugins.get(id) ?? ''), 'needs-node.mjs'), '--protocol', 'my-raft'];
+}
 
 /** For the tests that do not read the shrunk plan: shrinking takes most of the time. */
 const FIRST_UNSHRUNK = ['--runs', '100000', '--stop-after', '1', '--shrink-time', '0s'];
@@ -100,12 +105,8 @@ describe('fivenines hunt', () => {
   });
 
   it('says why it wrote no playable page for a plug-in that needs Node', () => {
-    const needsNode = `import { hostname } from 'node:os';
-      hostname();
-      export { default } from ${JSON.stringify(plugins.get('R9'))};`;
-    const cwd = folderWith({ 'raft.yaml': HUNT, 'mine.mjs': needsNode });
-    const args = [...FIRST_UNSHRUNK, '--plugin', 'mine.mjs', '--protocol', 'my-raft'];
-    const { status, stdout } = fivenines(['hunt', 'raft.yaml', ...args], { cwd });
+    const cwd = folderWith({ 'raft.yaml': HUNT });
+    const { status, stdout } = fivenines(['hunt', 'raft.yaml', ...FIRST_UNSHRUNK, ...broken('R9')], { cwd });
     expect(status).toBe(1);
     expect(stdout).toContain('no playable page was written: a plug-in imports node:os');
     expect(readFileSync(join(cwd, /^ {2}page +(.*)$/m.exec(stdout)?.[1] ?? ''), 'utf8')).not.toContain('.play.html');

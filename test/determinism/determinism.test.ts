@@ -9,6 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { chromium } from 'playwright-core';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { getOrCreate } from '../../src/core/get-or-create.ts';
 import type { Kernel } from '../../src/kernel/kernel.ts';
 import type { ObservationKind } from '../../src/kernel/observation.ts';
 import type { Trace } from '../../src/kernel/trace.ts';
@@ -80,13 +81,13 @@ async function onThreads(names: readonly string[], options: Partial<SimulateOpti
   return results;
 }
 
-/** The build again, without threads. */
+const withoutThreads = new Map<string, RunResult[]>();
+
+/** The build again, without threads. Each scenario runs once. */
 async function onThisThread(names: readonly string[]): Promise<RunResult[][]> {
   const { runScenario } = (await import(built('index.js'))) as typeof import('../../src/index.ts');
-  return names.map((name) => {
-    const { seed } = parsed(name);
-    return Array.from({ length: SEEDS }, (_, i) => runScenario(parsed(name), seed + i));
-  });
+  const run = (scenario: Scenario) => Array.from({ length: SEEDS }, (_, i) => runScenario(scenario, scenario.seed + i));
+  return names.map((name) => getOrCreate(withoutThreads, name, () => run(parsed(name))));
 }
 
 const built = (path: string): string => pathToFileURL(join(PROJECT, 'dist', path)).href;
@@ -151,14 +152,10 @@ describe('the same seed gives the same run, bit for bit', { timeout: TIMEOUT_MS 
     expect(recorded).toBe(found.runs.membership.events);
   });
 
-  it.concurrent('in a second process', async () => {
-    expectSame(await inProcess(process.execPath));
-  });
-
-  it.concurrent.for(NODE_VERSIONS)('under Node %s', async (version, { skip }) => {
+  it.concurrent.for(NODE_VERSIONS)('in a second process, under Node %s', async (version, { skip }) => {
     const binary = await nodeBinary(version);
-    if (!binary.ok) return skip(`no Node ${version}: ${binary.why}`);
-    expectSame(await inProcess(binary.file));
+    expectSame(await inProcess(binary.ok ? binary.file : process.execPath));
+    if (!binary.ok) skip(`checked under Node ${process.versions.node} only. No Node ${version}: ${binary.why}`);
   });
 
   it.concurrent('on worker threads, with 1 and 2 jobs', async () => {

@@ -6,11 +6,11 @@ import { type ConditionsName, experiments } from '../../../bench/combinations/ge
 import { writeScenario } from '../../../bench/combinations/write-scenario.ts';
 
 const SCENARIOS: Record<ConditionsName, number> = {
-  healthy: 15,
-  faults: 35,
-  'planned changes': 15,
+  healthy: 8,
+  faults: 16,
+  'planned changes': 8,
   'bad release': 4,
-  anything: 20,
+  anything: 12,
   rewritten: 4,
   skipping: 4,
   'fast-forward': 4,

@@ -6,8 +6,12 @@ import { describe, expect, it } from 'vitest';
 import { allChecks } from '../../../bench/truth/checks/all-checks.ts';
 import { verdict } from '../../../bench/truth/verdict.ts';
 
+/** The slowest check. It differs from `availability/rare-3-of-5-0.0002` only in the failure rate. */
+const ONLY_IN_FULL = 'availability/rare-3-of-5-0.001';
+const checks = allChecks.filter(({ name }) => name !== ONLY_IN_FULL);
+
 describe('held against the truth', () => {
-  it.each(allChecks.map((check) => [check.name, check] as const))('%s', (_, check) => {
+  it.each(checks.map((check) => [check.name, check] as const))('%s', (_, check) => {
     const { full, short } = check.trials;
     const simulated = check.simulate(short);
     expect(simulated).toHaveLength(check.figures.length);
