@@ -4,7 +4,8 @@
  * members learn of a failure by gossip (`reachability.ts`).
  *
  * Source: akka/akka, ClusterHeartbeat.scala (`HeartbeatNodeRing`). Akka gossips all the time. Here a member gossips only while its
- * table names an unreachable member: once in each interval it exchanges rows with a random reachable peer.
+ * table names an unreachable member: once in each interval it exchanges rows with a random peer that it has not convicted itself
+ * (MembershipState.scala, `validNodeForGossip`).
  */
 import { mix32 } from '../../../core/hash.ts';
 import { type Micros, SECOND } from '../../../core/time.ts';
@@ -91,7 +92,8 @@ export class HeartbeatRing implements Detector {
     environment.setTimer(BEAT, this.plan.interval);
     for (const peer of this.monitored.keys()) environment.send(peer, HEARTBEAT, HEARTBEAT_BYTES);
     if (!table.hasEntries()) return;
-    const reachable = environment.peers.filter((peer) => !this.unreachable.has(peer));
+    // The rows of other observers may be outdated, and only the peers that they accuse may have newer ones.
+    const reachable = environment.peers.filter((peer) => this.monitored.get(peer)?.failed !== true);
     if (reachable.length === 0) return;
     this.gossip(reachable[Math.floor(environment.random() * reachable.length)], 'detector/gossip', table.rows());
   }
