@@ -54,7 +54,8 @@ function receiveUpdate(
   peer.highest = Math.max(peer.highest, incarnation);
   if (verdict !== 'cleared' || incarnation <= peer.alive) return;
   peer.alive = incarnation;
-  if (member.probe?.peer === peer) member.probe.isAnswered = true;
+  // An accused peer may be known in a higher incarnation than `alive`. There, only the verdict shows that the update was newer.
+  if (member.probe?.peer === peer && peer.standing === 'cleared') member.probe.isAnswered = true;
 }
 
 export function sendUpdates(group: SwimGroup, time: Micros, member: MemberView, message: SwimMessage): void {
@@ -90,6 +91,7 @@ export function checkVerdict(
   const isJustified = peer.justifiedAt[verdict] === time;
   if (verdict === 'suspected' && !isJustified) peer.accusers = new Set();
   if (hasMissedProbe) peer.accusers.add(member.node);
+  if (verdict === 'cleared' && probe?.peer === peer) probe.isAnswered = true;
   group.perform(`${verdict} ${peer.node}`);
 
   const marked = `marked ${group.nodeName(peer.node)} as ${verdict}`;
