@@ -191,6 +191,7 @@ class PrimaryBackupReplica {
     if (!group.isFirst() || store.committed() === log.last.index) return undefined;
     const next = store.committed() + 1;
     const missing = group.others().filter((each) => this.primary.durableAt(each) < next);
+    if (missing.length === 0) return `more backups, to acknowledge entry ${next}`;
     return `entry ${next} to be acknowledged: not yet by ${missing.map((each) => name(each)).join(', ')}`;
   }
 

@@ -174,9 +174,19 @@ export class Primary {
     if (state.degraded && committedOf(store.log.state.durable, durable, options, false) === store.log.last.index) {
       state.degraded = false;
     }
-    this.apply(index);
+    this.apply(Math.max(index, this.committedByTakeover()));
     if (store.committed() >= state.inherited) for (const read of this.reads.splice(0)) this.answerRead(read);
     group.handOver();
+  }
+
+  /**
+   * With a semi-synchronous timeout, the inherited log needs no backups. No client waits for it here, so it has no deadline, and
+   * reads would wait for missing backups without end.
+   */
+  private committedByTakeover(): number {
+    const { acknowledge, timeout } = this.options;
+    if (acknowledge !== 'semi-synchronous' || timeout === 0) return 0;
+    return Math.min(this.state.inherited, this.store.log.state.durable);
   }
 
   private apply(index: number): void {
