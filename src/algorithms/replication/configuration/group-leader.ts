@@ -14,7 +14,7 @@ export function lead(group: GroupView): void {
     group.send(peer, { kind: 'group/beacon', configuration, sentAt, news: member.commitIndex() });
   }
   const timeout = EVICTION_SHARE * group.options.failureTimeout;
-  const watchedSince = (peer: ProcessId): Micros => Math.max(state.firstSince, state.memberSince.get(peer) ?? 0);
+  const watchedSince = (peer: ProcessId): Micros => Math.max(state.firstSince, state.watchedSince.get(peer) ?? 0);
   const dropped = peers.filter(
     (peer) => state.leavers.has(peer) || Math.min(group.silence(peer), sentAt - watchedSince(peer)) > timeout,
   );
@@ -35,6 +35,15 @@ export function lead(group: GroupView): void {
 export function handleHeard(group: GroupView, from: ProcessId, { epoch, sentAt }: GroupMessageOf<'group/heard'>): void {
   const { heardAt } = group.state;
   if (epoch === group.epoch()) heardAt.set(from, Math.max(sentAt, heardAt.get(from) ?? sentAt));
+  else noteOutdatedReply(group, from);
+}
+
+/**
+ * A reply to a beacon of an earlier epoch grants no lease, but shows that the member is alive. Without this, each new epoch would
+ * make the members look silent for two round trips.
+ */
+export function noteOutdatedReply(group: GroupView, from: ProcessId): void {
+  if (group.members().includes(from)) group.state.watchedSince.set(from, group.environment.now());
 }
 
 export function beginTransfer(group: GroupView, transferee: ProcessId): void {

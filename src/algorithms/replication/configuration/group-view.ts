@@ -23,8 +23,8 @@ export interface GroupState {
   startedBlank: boolean;
   /** This replica is a member, but started with an empty disk. */
   lostDisk: boolean;
-  /** When this replica first saw each member in a configuration. */
-  readonly memberSince: Map<ProcessId, Micros>;
+  /** When each member entered the configuration, or last replied to a beacon of an earlier epoch. Eviction counts from then. */
+  readonly watchedSince: Map<ProcessId, Micros>;
   /** When the member lease ends. */
   memberLeaseUntil: Micros;
   /** Replicas that this one is about to admit. They may be members already. */
@@ -69,7 +69,7 @@ const initialState = (incarnation: number): GroupState => ({
   informed: false,
   startedBlank: false,
   lostDisk: false,
-  memberSince: new Map(),
+  watchedSince: new Map(),
   memberLeaseUntil: 0,
   invited: new Set(),
   founders: new Set(),

@@ -20,7 +20,7 @@ import type { Environment, Message, ProcessId } from '../../environment.ts';
 import type { StoreConfiguration } from './configuration.ts';
 import type { GroupMessage, GroupMessageOf, GroupOptions, Member } from './group-contract.ts';
 import { acknowledgeBeacon, follow, handleInquiry, handlePosition } from './group-follower.ts';
-import { beginTransfer, completeTransfer, handleHeard, lead } from './group-leader.ts';
+import { beginTransfer, completeTransfer, handleHeard, lead, noteOutdatedReply } from './group-leader.ts';
 import { EVICTION_SHARE, type GroupAddresses, GroupView } from './group-view.ts';
 import { extendMemberLease, fetchConfiguration, isRenewalDue, renewalsOf } from './member-lease.ts';
 import { RoleReporter } from './role-reporter.ts';
@@ -130,6 +130,7 @@ export class ReplicaGroup extends GroupView {
     if (isFirstReply) state.passiveUpTo = configuration.epoch;
     if (lease !== undefined) extendMemberLease(this, lease.from, lease.lasts);
     this.adopt(configuration, state.startedBlank);
+    noteOutdatedReply(this, from);
     state.startedBlank = false;
     this.reporter.reportLease();
     if (isFirstReply) this.act();
@@ -153,7 +154,7 @@ export class ReplicaGroup extends GroupView {
     this.forgetPreviousEpoch();
     state.beaconAt = now;
     for (const each of configuration.members) {
-      if (!before.members.includes(each)) state.memberSince.set(each, now);
+      if (!before.members.includes(each)) state.watchedSince.set(each, now);
     }
     // A passive leader needs a new term. A configuration that another member made in the same term does not reactivate it.
     if (before.epoch <= state.passiveUpTo && configuration.term === before.term)
