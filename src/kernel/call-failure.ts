@@ -45,6 +45,12 @@ export interface CallFailure {
   readonly until: Micros;
   /** For `no-answer`: the caller gave up waiting, and got no error reply. */
   readonly timedOut?: boolean;
+  /** For `no-answer`: the error that the caller got, such as `overload` or `not-leader`. */
+  readonly reason?: string;
+  /** For a store: the replica that was asked last. Unlike `node`, it is only one of the nodes that may be behind the failure. */
+  readonly replica?: NodeId;
+  /** For a store that refused the request: the lost attempt that last made the caller turn to another replica. */
+  readonly divertedBy?: CallFailure;
   /** For `defect`: the number of the release. */
   readonly release?: number;
   /** Another call that may be behind this failure, such as the downstream call that holds a slot. It need not have failed. */

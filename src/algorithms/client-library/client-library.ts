@@ -93,6 +93,8 @@ export interface StoreOperation {
    * only other replicas were asked.
    */
   waited: Micros;
+  /** The replica that was asked last, unless it has answered with a result. Only the attribution of failures uses it. */
+  asked?: ProcessId;
 }
 
 export interface OperationOutcome {
@@ -110,6 +112,8 @@ export interface OperationOutcome {
 export interface ClientObserver {
   invoked(operation: StoreOperation): void;
   completed(operation: StoreOperation, outcome: OperationOutcome): void;
+  /** An attempt got no result within `elapsed`, so the library turns to another replica. Libraries need not report this. */
+  attemptLost?(operation: StoreOperation, reason: FailureReason, elapsed: Micros): void;
 }
 
 /** The client library on one client machine: a process that serves callers. */

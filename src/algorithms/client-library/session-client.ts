@@ -123,6 +123,7 @@ class SessionClient {
       value: historyValue(command),
       attempts: 1,
       waited: 0,
+      asked: undefined,
       slot,
       deadline: now + Math.min(plan.timeout, demand.timeout ?? plan.timeout),
       command,
@@ -166,6 +167,7 @@ class SessionClient {
 
   private transmit(operation: InFlight, target: ProcessId): void {
     operation.target = target;
+    operation.asked = target;
     const { id, attempts, command } = operation;
     const request: StoreRequest = { kind: 'store/request', operation: id, attempt: attempts, command };
     this.environment.send(target, request, requestBytes(command));
@@ -192,6 +194,7 @@ class SessionClient {
 
   private handleResult(operation: InFlight, { status, value, position }: StoreResult): void {
     const { f, key, command } = operation;
+    operation.asked = undefined;
     if (f !== 'append') this.lastSeen.set(key, f === 'read' || status === 'mismatch' ? value : (command.value ?? null));
     if (status === 'ok')
       this.complete(operation, { type: 'ok', value: f === 'read' ? value : operation.value, position });
@@ -256,6 +259,7 @@ class SessionClient {
 
   private handleLoss(operation: InFlight, reason: FailureReason): void {
     operation.lost = true;
+    this.observer.attemptLost?.(operation, reason, this.environment.now() - operation.since);
     this.router.rotate(operation);
     this.retry(operation, reason);
   }

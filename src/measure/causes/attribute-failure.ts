@@ -43,14 +43,14 @@ export class FailureAttribution {
     this.find = find;
   }
 
-  /** To be called when the call has failed, in the order of time. `reason`: the error that a direct client of a store saw. */
-  attribute(failure: CallFailure, reason?: string): Blame {
+  /** To be called when the call has failed, in the order of time. */
+  attribute(failure: CallFailure): Blame {
+    const { reason } = failure;
     const inquiry = this.inquire(failure);
     if (inquiry === undefined) return { service: failure.service, cause: 'unknown', source: undefined };
-    if (reason === 'denied') return inquiry.blame('access denied', undefined);
     const refusal =
       reason === 'overload' ? inquiry.blame('overload', inquiry.onService(takesCapacity, true)) : undefined;
-    return this.confirm(failure) ?? refusal ?? this.guess(inquiry, reason);
+    return this.confirm(failure) ?? refusal ?? this.guess(inquiry);
   }
 
   /** The saturation at `from` has gone on through extrapolated time. */
@@ -116,21 +116,27 @@ export class FailureAttribution {
     }
   }
 
-  private guess(inquiry: Inquiry, reason: string | undefined): Blame {
-    const { symptom, suspect, timedOut, since, until } = inquiry.failure;
+  private guess(inquiry: Inquiry): Blame {
+    const { symptom, suspect, timedOut, reason, divertedBy, since, until } = inquiry.failure;
     // The breaker or the ejections follow from the earlier failure.
     if (suspect !== undefined && (symptom === 'breaker-open' || symptom === 'no-instance'))
       return this.attribute(suspect);
     const isTrusted = inquiry.part.log.isInferred !== true || until - since < SHORT_TIMEOUT;
-    if (symptom === 'no-answer' && timedOut === true && isTrusted) return inquiry.blame('slow response', undefined);
+    const stoppedReplica = inquiry.bySource(inquiry.onReplica(stopsNodes));
+    if (symptom === 'no-answer' && timedOut === true && isTrusted && stoppedReplica === undefined)
+      return inquiry.blame('slow response', undefined);
     const recentFault = inquiry.bySource(inquiry.onPath(hitsNetwork, true) ?? inquiry.onInstance(stopsNodes, true));
     if (symptom === 'slow')
       return recentFault ?? inquiry.blame('slow response', inquiry.onService(takesCapacity, true));
     return (
       inquiry.bySource(inquiry.anywhere(partitions)) ??
       inquiry.byHealth(LOOK_BACK) ??
+      stoppedReplica ??
       recentFault ??
       inquiry.bySource(inquiry.onService(undefined, true) ?? inquiry.anywhere(partitions, true)) ??
+      inquiry.bySource(inquiry.onReplica(takesCapacity, true)) ??
+      // A spare knows no leader. The caller asked it only because another replica had not answered.
+      (divertedBy && this.attribute(divertedBy)) ??
       // Clients also try replicas that are switched off: those that have left the store or have yet to join it.
       inquiry.blame(reason === 'disconnected' ? 'replica down' : 'unknown', undefined)
     );

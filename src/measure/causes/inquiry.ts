@@ -61,6 +61,12 @@ export class Inquiry {
     return this.source(node === undefined ? this.part.log.nodes : new Set([node]), accepts, aftermath);
   }
 
+  /** A source that acted on the replica of a store that was asked last. The store may have removed that member long ago. */
+  onReplica(accepts: Filter, aftermath = false): ActingSource | undefined {
+    const { replica } = this.failure;
+    return replica === undefined ? undefined : this.source(new Set([replica]), accepts, aftermath);
+  }
+
   onService(accepts?: Filter, aftermath = false): ActingSource | undefined {
     return this.source(this.part.log.nodes, accepts, aftermath);
   }

@@ -41,6 +41,7 @@ const movedBy = (failure: CallFailure, shift: Micros): CallFailure => ({
   since: failure.since + shift,
   until: failure.until + shift,
   suspect: failure.suspect && movedBy(failure.suspect, shift),
+  divertedBy: failure.divertedBy && movedBy(failure.divertedBy, shift),
 });
 
 type FailedOperation = (caller: Caller, since: Micros, until: Micros, reason?: string, failure?: CallFailure) => void;
@@ -90,9 +91,9 @@ export function watchCauses(
   watchFailedOperations(trace, (caller, since, until, reason, failure) => {
     const { service, node, probe, f } = caller;
     const timedOut = reason === 'timeout';
-    const evidence = failure ?? { service, symptom: 'no-answer', caller: node, since, until, timedOut };
+    const evidence = failure ?? { service, symptom: 'no-answer', caller: node, since, until, timedOut, reason };
     // Failures in the warm-up can begin an episode of saturation, so they are attributed too.
-    const blame = attribution.attribute(evidence, failure === undefined ? reason : undefined);
+    const blame = attribution.attribute(evidence);
     if (!isMeasured(period, since)) return;
     if (probe && f === 'call') addProbe(caller, since, blame);
     if (probe && !probesToo) return;
@@ -106,10 +107,18 @@ export function watchCauses(
       const ticks: { readonly tick: Micros; readonly blame: Blame }[] = [];
       for (const { reason, failure, count, ticks: failed = [] } of failures) {
         const timedOut = reason === 'timeout';
-        const sampled = failure ?? { service, symptom: 'no-answer', caller: node, since: 0, until: 0, timedOut };
+        const sampled = failure ?? {
+          service,
+          symptom: 'no-answer',
+          caller: node,
+          since: 0,
+          until: 0,
+          timedOut,
+          reason,
+        };
         // The change that has ended the segment must not get the blame.
         const evidence = movedBy(sampled, Math.min(from - sampled.since, time - 1 - sampled.until));
-        const blame = attribution.attribute(evidence, failure === undefined ? reason : undefined);
+        const blame = attribution.attribute(evidence);
         if (f === 'call') for (const tick of failed) ticks.push({ tick, blame });
         if (probe && !probesToo) continue;
         countLost(blame, count);

@@ -31,6 +31,7 @@ import { type KeySpace, ONE_PARTITION, probeKeys } from '../../workload/probe-ke
 import type { Client, WaitingOperation } from '../client.ts';
 import { probeKeyOfShard } from './key-space.ts';
 import { shardOfKey } from './shards.ts';
+import { StoreEvidence } from './store-evidence.ts';
 
 /** The service as a client needs to know it. */
 export interface CalledService {
@@ -86,7 +87,14 @@ function installMachine(
   const { client, zone, index, seed } = share;
   const callers = shards.map((service, shard) => {
     const name = shards.length === 1 ? `${client}@${zone}` : `${client}@${zone}/${shard + 1}`;
-    const observer = observeOperations(kernel, trace, spec, service.name, node, zone);
+    const evidence = new StoreEvidence({
+      service: service.name,
+      caller: node,
+      replicas: service.processes,
+      cluster,
+      kernel,
+    });
+    const observer = observeOperations(kernel, trace, spec, service.name, { node, zone }, evidence);
     const caller: { living?: StoreClient } = {};
     const process = cluster.addProcess({
       name,
@@ -100,6 +108,7 @@ function installMachine(
         const plan = { replicas: service.processes, first, timeout, attemptTimeout, retry, valueBytes, random };
         caller.living = service.createClient(environment, plan, {
           invoked: observer.invoked,
+          attemptLost: evidence.attemptLost,
           completed(operation, outcome) {
             observer.completed(operation, outcome);
             onCompleted?.(operation.user);
@@ -195,17 +204,14 @@ function observeOperations(
   trace: Trace,
   spec: ClientSpec,
   service: string,
-  node: NodeId,
-  zone: string,
+  { node, zone }: { readonly node: NodeId; readonly zone: string },
+  evidence: StoreEvidence,
 ): ClientObserver & { waiting(operation: StoreOperation): WaitingOperation } {
   const probe = spec.kind === 'probe';
   const invokedAt = new Map<number, number>();
   /** Field by field: copying records by spread took a third of a run's time. */
-  const publish = (
-    { id, user, f, key, attempts, waited }: StoreOperation,
-    outcome: PublishedOutcome,
-    start: Micros,
-  ): void => {
+  const publish = (operation: StoreOperation, outcome: PublishedOutcome, start: Micros): void => {
+    const { id, user, f, key, attempts, waited } = operation;
     const { type, value, reason, position } = outcome;
     trace.publish({
       kind: 'operation',
@@ -225,6 +231,7 @@ function observeOperations(
       attempts,
       waited: waited === 0 ? undefined : waited,
       reason,
+      failure: reason === undefined || reason === 'cas-mismatch' ? undefined : evidence.of(operation, start, reason),
       position,
     });
   };

@@ -3,11 +3,14 @@
  * then complete without what servers write.
  */
 
+import type { StoreOperation } from '../../algorithms/client-library/client-library.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
+import type { Micros } from '../../core/time.ts';
 import type { CallerSite, Egress } from '../egress.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
 import { createStoreCaller, type StoreCaller } from './store-caller.ts';
+import { StoreEvidence } from './store-evidence.ts';
 
 export interface StoreEgressPlan extends CallerSite {
   readonly cluster: Cluster;
@@ -16,13 +19,19 @@ export interface StoreEgressPlan extends CallerSite {
   readonly store: () => Pick<ReplicatedStore, 'processes' | 'createClient'>;
 }
 
+interface OpenCall {
+  readonly operation: StoreOperation;
+  readonly since: Micros;
+}
+
 export const VALUE_BYTES = 100;
 
 export function createStoreEgress(plan: StoreEgressPlan): Egress {
-  const { cluster, seed, name, service, node, index, call, store } = plan;
+  const { cluster, kernel, seed, name, service, node, index, call, store } = plan;
   const { timeout, attemptTimeout, retry } = call;
   const random = randomStream(seed, `retry/${name}`);
   let caller: StoreCaller | undefined;
+  let evidence: StoreEvidence;
 
   const process = cluster.addProcess({
     name,
@@ -33,20 +42,28 @@ export function createStoreEgress(plan: StoreEgressPlan): Egress {
       const { processes: replicas, createClient } = store();
       const first = index % replicas.length;
       const calls = { replicas, first, timeout, attemptTimeout, retry, valueBytes: VALUE_BYTES, random };
-      caller = createStoreCaller(createClient, environment, calls);
+      evidence = new StoreEvidence({ service: call.target, caller: node, replicas, cluster, kernel });
+      caller = createStoreCaller(createClient, environment, calls, evidence.attemptLost);
       return caller.client;
     },
   });
 
   return {
     process,
-    call(request, done) {
-      const operation = call.write ? 'write' : 'read';
-      caller?.call(operation, `${service}/${request.key}`, { timeout: request.timeout }, (outcome) => {
-        if (outcome.type === 'ok' || outcome.reason !== 'denied') return done(outcome.type === 'ok');
-        const { now } = plan.kernel;
-        done(false, { service: call.target, symptom: 'denied', caller: node, since: now, until: now });
-      });
+    call({ key, timeout }, done): OpenCall | undefined {
+      const since = kernel.now;
+      const operation = caller?.call(
+        call.write ? 'write' : 'read',
+        `${service}/${key}`,
+        { timeout },
+        (outcome, ended) =>
+          outcome.type === 'ok' ? done(true) : done(false, evidence.of(ended, since, outcome.reason)),
+      );
+      return operation && { operation, since };
+    },
+    inspect(handle) {
+      const open = handle as OpenCall | undefined;
+      return open ? evidence.of(open.operation, open.since, 'timeout') : undefined;
     },
   };
 }

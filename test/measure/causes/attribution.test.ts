@@ -126,6 +126,45 @@ clients: {users: {target: db, arrivals: {poisson: 20/s}, mix: {read: 50%, write:
   expect(labels(lostRequests)).not.toContain('db: unknown (no fault)');
 });
 
+describe('a request that goes to the wrong replica of a healthy store', () => {
+  const web = (timeout: string): string =>
+    `web: {kind: pool, nodes: n5, serviceTime: 10us, calls: [{target: db, write: true, timeout: ${timeout}, retry: none}]}`;
+
+  it.each(['target: web', 'target: db, timeout: 5ms, mix: {write: 100%}'])(
+    'is charged to the timeout that made the caller try a spare (%s)',
+    (client) => {
+      const { lostRequests } = run(`
+duration: 10s
+warmup: 40s
+topology: {regions: {eu: {zones: {a: {nodes: 1}}}, us: {zones: {b: {nodes: 1}}}, ap: {zones: {c: {nodes: 3}}}}}
+services:
+  db: {kind: replicated-store, consensus: raft, voters: n1..n3, spares: [n4]}
+  ${web('5ms')}
+clients: {users: {${client}, arrivals: {constant: 2/s}, retry: none}}`);
+      expect(labels(lostRequests)).toEqual(['db: slow response (no fault)']);
+    },
+  );
+
+  // The first request after the failover comes so late that the former primary is no longer a member.
+  it.each([
+    ['web', '2s', '3s'],
+    ['web', '3s', '2s'],
+    ['web', '500ms', '3s'],
+    ['db', '2s', '2s'],
+  ])('is charged to the crash of a former member (to %s, timeouts %s and %s)', (target, ofCall, ofUsers) => {
+    const { lostRequests } = run(`
+duration: 150s
+topology: {nodes: 5}
+controlPlane: off
+services:
+  db: {kind: replicated-store, replication: primary-backup, nodes: n1..n3}
+  ${web(ofCall)}
+clients: {users: {target: ${target}, arrivals: {constant: 0.01/s}, timeout: ${ofUsers}, retry: none}}
+faults: [{crash: n1, at: 1s}]`);
+    expect(labels(lostRequests)).toEqual(['db: replica down (crash of n1)']);
+  });
+});
+
 it('tells the outages, the errors and the slow answers of an external service apart', () => {
   const { lostRequests, services } = run(`
 duration: 40s

@@ -1,0 +1,46 @@
+/** Turns what the client library of a store knows about a failed operation into evidence for observers. */
+import type { FailureReason, StoreOperation } from '../../algorithms/client-library/client-library.ts';
+import type { ProcessId } from '../../algorithms/environment.ts';
+import type { Micros } from '../../core/time.ts';
+import type { CallFailure } from '../../kernel/call-failure.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+
+export interface EvidencePlan {
+  readonly service: string;
+  readonly caller: NodeId;
+  readonly replicas: readonly ProcessId[];
+  readonly cluster: { nodeOf(process: ProcessId): NodeId };
+  readonly kernel: { readonly now: Micros };
+}
+
+/** One for each calling process. */
+export class StoreEvidence {
+  private readonly plan: EvidencePlan;
+  private lastLoss: CallFailure | undefined = undefined;
+
+  constructor(plan: EvidencePlan) {
+    this.plan = plan;
+  }
+
+  /** See `ClientObserver.attemptLost`. */
+  readonly attemptLost = (operation: StoreOperation, reason: FailureReason, elapsed: Micros): void => {
+    this.lastLoss = this.of(operation, this.plan.kernel.now - elapsed, reason);
+  };
+
+  /** Why an operation that began at `since` has failed. For one that is still in flight, pass the reason `timeout`. */
+  of({ asked }: StoreOperation, since: Micros, reason: string | undefined): CallFailure {
+    const { service, caller, replicas, cluster, kernel } = this.plan;
+    return {
+      service,
+      symptom: reason === 'denied' ? 'denied' : 'no-answer',
+      caller,
+      since,
+      until: kernel.now,
+      timedOut: reason === 'timeout',
+      reason,
+      // The library of a sharded store asks a router in its own process.
+      replica: asked !== undefined && replicas.includes(asked) ? cluster.nodeOf(asked) : undefined,
+      divertedBy: reason === 'not-leader' ? this.lastLoss : undefined,
+    };
+  }
+}
