@@ -2,10 +2,11 @@
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { WindowLatency } from '../../measure/result.ts';
 import { type ChartMaker, ROWS, type Row } from '../chart.ts';
-import { CATEGORY_COLOURS } from '../theme.ts';
-import { chosenRun, LOG_SECONDS_LABEL, logSecondsAxis, onAxis, timeUnitFor, WIDTH } from './layout.ts';
+import { chosenRun, LOG_SECONDS_LABEL, logSecondsAxis, onAxis, seriesMarkers, timeUnitFor, WIDTH } from './layout.ts';
 
 const QUANTILES = ['p50', 'p90', 'p99', 'max'] as const;
+/** As in the charts of pools and batch clusters. */
+const STYLES = [0, 2, 4, 1];
 /** Answers that a window needs for one of them to lie beyond the quantile: with fewer, p99 would be the slowest by another name. */
 const LEAST: Readonly<Record<(typeof QUANTILES)[number], number>> = { p50: 2, p90: 10, p99: 100, max: 1 };
 const MAX_PANELS = 6;
@@ -65,6 +66,7 @@ export const latencyOverTimeChart: ChartMaker = (_result, runs) => {
       ? ' Latencies in skipped time are extrapolated from the steady state.'
       : '';
   const joined = size > 1 ? ` Each dash is the worst of ${size} windows.` : '';
+  const markers = seriesMarkers({ field: 'quantile', domain: QUANTILES, styles: STYLES, panel: 'client' });
   return {
     name: 'latency-over-time',
     title: 'Latency over time',
@@ -85,7 +87,10 @@ export const latencyOverTimeChart: ChartMaker = (_result, runs) => {
       spec: {
         width: WIDTH,
         height: 150,
-        mark: { type: 'rule', strokeWidth: 2 },
+        layer: [
+          { mark: { type: 'rule', strokeWidth: 2 }, encoding: { x2: { field: 'end' }, color: markers.encoding.color } },
+          markers,
+        ],
         encoding: {
           x: {
             field: 'start',
@@ -94,23 +99,12 @@ export const latencyOverTimeChart: ChartMaker = (_result, runs) => {
             scale: { domain: [0, run.virtualSeconds / unit.seconds], nice: false },
             axis: { format: '~f' },
           },
-          x2: { field: 'end' },
           y: {
             field: 'seconds',
             type: 'quantitative',
             title: 'latency',
             scale: { type: 'log', domain: axis.domain, nice: false },
             axis: { labelExpr: LOG_SECONDS_LABEL, values: axis.ticks },
-          },
-          color: {
-            field: 'quantile',
-            type: 'nominal',
-            sort: [...QUANTILES],
-            scale: {
-              domain: [...QUANTILES],
-              range: [CATEGORY_COLOURS[0], CATEGORY_COLOURS[2], CATEGORY_COLOURS[4], CATEGORY_COLOURS[1]],
-            },
-            legend: { title: null },
           },
           tooltip: [
             { field: 'client', type: 'nominal', title: 'client' },

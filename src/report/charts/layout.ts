@@ -1,5 +1,5 @@
 import type { Result, RunResult } from '../../measure/result.ts';
-import { CATEGORY_COLOURS, CATEGORY_DASHES, CATEGORY_SHAPES } from '../theme.ts';
+import { CATEGORY_COLOURS, CATEGORY_DASHES, CATEGORY_SHAPES, INK } from '../theme.ts';
 
 /** What the charts share: their width, units for axes of time, legends, and which run is drawn. */
 export const WIDTH = 640;
@@ -77,6 +77,43 @@ export function lineStyles(
     legend: legend && { ...legend, symbolSize: 360 },
   });
   return { color: by([...colours]), strokeDash: by(CATEGORY_DASHES.map((dash) => [...dash])) };
+}
+
+export interface SeriesMarkers {
+  /** The field that names the series, its values, and for each the index of its colour and shape in the theme. */
+  readonly field: string;
+  readonly domain: readonly string[];
+  readonly styles: readonly number[];
+  /** The field by which the chart is split into panels. */
+  readonly panel: string;
+  /** A series has at most this many markers in a panel. Default: 8. */
+  readonly most?: number;
+  readonly legend?: object | null;
+}
+
+/**
+ * A second cue beside the colour, for marks that are too short for a dash pattern: a layer that puts a marker of the
+ * series' own shape on some of its rows. Each series marks other rows, so series with equal values do not hide each other's markers.
+ */
+export function seriesMarkers({ field, domain, styles, panel, most = 8, legend = { title: null } }: SeriesMarkers) {
+  const groupby = [panel, field];
+  const step = `ceil(datum.series_rows / ${most})`;
+  const phase = `floor(${step} * indexof(${JSON.stringify(domain)}, datum.${field}) / ${domain.length})`;
+  const by = (range: readonly string[]) => ({
+    field,
+    type: 'nominal' as const,
+    scale: { domain: [...domain], range: styles.map((index) => range[index % range.length]) },
+    legend,
+  });
+  return {
+    transform: [
+      { window: [{ op: 'row_number' as const, as: 'series_row' }], groupby },
+      { joinaggregate: [{ op: 'count' as const, as: 'series_rows' }], groupby },
+      { filter: `(datum.series_row - 1) % ${step} == ${phase}` },
+    ],
+    mark: { type: 'point' as const, filled: true, size: 55, opacity: 1, stroke: INK, strokeWidth: 0.7 },
+    encoding: { color: by(CATEGORY_COLOURS), shape: by(CATEGORY_SHAPES) },
+  };
 }
 
 /** The run that is drawn in detail: the one that kept its timeline, else the first. */

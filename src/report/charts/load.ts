@@ -1,7 +1,6 @@
 /** Requests and busy share of each node: how evenly a service spreads its work. */
 import { type ChartMaker, ROWS } from '../chart.ts';
-import { CATEGORY_COLOURS } from '../theme.ts';
-import { legendColumns, WIDTH } from './layout.ts';
+import { legendColumns, seriesMarkers, WIDTH } from './layout.ts';
 
 const REQUESTS = 'requests';
 const CORE_TIME = 'CPU utilisation, %';
@@ -9,18 +8,26 @@ const COUNT_LABEL = "datum.value >= 1000 ? format(datum.value, '~s') : format(da
 
 /** Bars thinner than this are lines of no width. */
 const MAX_BARS = 150;
+/** For each service. More would overlap on a phone. */
+const MAX_MARKERS = 16;
 
 export const loadChart: ChartMaker = (result) => {
   const services = Object.entries(result.summary.load).filter(([, load]) => load.nodes.length > 0);
   if (services.length === 0) return undefined;
   const bars = services.flatMap(([service, load]) => load.nodes.map((node) => ({ service, node }))).slice(0, MAX_BARS);
   const several = services.length > 1;
+  const sharesNodes = new Set(bars.map(({ node }) => node.id)).size < bars.length;
   const rows = bars.flatMap(({ service, node }) => [
     { service, node: node.id, measure: REQUESTS, value: node.requests, queue_mean: node.queueMean },
     { service, node: node.id, measure: CORE_TIME, value: node.busyShare * 100, queue_mean: node.queueMean },
   ]);
   const total = services.reduce((sum, [, load]) => sum + load.nodes.length, 0);
   const cut = bars.length < total ? ` The first ${bars.length} of ${total} nodes are drawn.` : '';
+  const names = [...new Set(bars.map(({ service }) => service))];
+  const markers = seriesMarkers({
+    ...{ field: 'service', domain: names, styles: [...names.keys()], panel: 'measure', most: MAX_MARKERS },
+    legend: several ? { title: null, columns: legendColumns(names) } : null,
+  });
   return {
     name: 'load',
     title: 'Requests and CPU utilisation by node',
@@ -41,7 +48,10 @@ export const loadChart: ChartMaker = (result) => {
       spec: {
         width: WIDTH,
         height: 110,
-        mark: { type: 'bar', cornerRadiusEnd: 2 },
+        layer: [
+          { mark: { type: 'bar', cornerRadiusEnd: 2 } },
+          ...(several ? [{ ...markers, mark: { ...markers.mark, yOffset: -7 } }] : []),
+        ],
         encoding: {
           x: {
             field: 'node',
@@ -51,7 +61,7 @@ export const loadChart: ChartMaker = (result) => {
             scale: { paddingInner: 0.35, paddingOuter: 0.2 },
             axis: { labelAngle: 0, labelOverlap: true, ticks: false, labelLimit: 90 },
           },
-          ...(several ? { xOffset: { field: 'service', type: 'nominal' } } : {}),
+          ...(sharesNodes ? { xOffset: { field: 'service', type: 'nominal' } } : {}),
           y: {
             field: 'value',
             type: 'quantitative',
@@ -59,12 +69,7 @@ export const loadChart: ChartMaker = (result) => {
             axis: { tickCount: 4, labelExpr: COUNT_LABEL },
             stack: null,
           },
-          color: {
-            field: 'service',
-            type: 'nominal',
-            scale: { range: [...CATEGORY_COLOURS] },
-            legend: several ? { title: null, columns: legendColumns(services.map(([service]) => service)) } : null,
-          },
+          color: markers.encoding.color,
           tooltip: [
             { field: 'service', type: 'nominal', title: 'service' },
             { field: 'node', type: 'nominal', title: 'node' },

@@ -3,7 +3,7 @@ import type { RunResult } from '../../measure/result.ts';
 import { type Chart, ROWS, type Row } from '../chart.ts';
 import { CATEGORY_COLOURS, FAULT_COLOUR } from '../theme.ts';
 import { coarsen, type LaneSpan } from './coarsen.ts';
-import { type AxisUnit, lineStyles, onAxis, timeUnitFor, WIDTH } from './layout.ts';
+import { type AxisUnit, lineStyles, onAxis, seriesMarkers, timeUnitFor, WIDTH } from './layout.ts';
 
 const MAX_PANELS = 4;
 const MAX_FAULTS = 80;
@@ -120,12 +120,8 @@ export function serviceLines<S extends Measured>(
   const values = rows.flatMap(({ value }) => (typeof value === 'number' ? [value] : []));
   if (values.length === 0) return undefined;
   const names = measures.map(({ name }) => name);
-  const styles = lineStyles(
-    'measure',
-    names,
-    { title: null },
-    measures.map(({ colour }) => CATEGORY_COLOURS[colour]),
-  );
+  const styles = measures.map(({ colour }) => colour);
+  const colours = styles.map((index) => CATEGORY_COLOURS[index]);
   const x = {
     field: 'start',
     type: 'quantitative' as const,
@@ -145,6 +141,24 @@ export function serviceLines<S extends Measured>(
     { field: 'value', type: 'quantitative', title: 'value', format: ',.4~g' },
     { field: 'start', type: 'quantitative', title: unit.name, format: ',.3~f' },
   ];
+  const measured = { filter: { field: 'measure', oneOf: names } };
+  const markers = seriesMarkers({ field: 'measure', domain: names, styles, panel: 'service' });
+  const series = lines.dashes
+    ? [
+        {
+          transform: [measured],
+          mark: { type: 'rule', strokeWidth: 2 },
+          encoding: { x, x2: { field: 'end' }, y, color: markers.encoding.color, tooltip },
+        },
+        { ...markers, transform: [measured, ...markers.transform], encoding: { ...markers.encoding, x, y, tooltip } },
+      ]
+    : [
+        {
+          transform: [measured],
+          mark: { type: 'line', strokeWidth: 1.5, interpolate: 'step-after' },
+          encoding: { x, y, ...lineStyles('measure', names, { title: null }, colours), tooltip },
+        },
+      ];
   return {
     name: lines.name,
     title: lines.title,
@@ -179,19 +193,7 @@ export function serviceLines<S extends Measured>(
             },
             encoding: { x, x2: { field: 'end' }, tooltip: [{ field: 'text', type: 'nominal', title: FAULT }] },
           },
-          {
-            transform: [{ filter: { field: 'measure', oneOf: names } }],
-            mark: lines.dashes
-              ? { type: 'rule', strokeWidth: 2 }
-              : { type: 'line', strokeWidth: 1.5, interpolate: 'step-after' },
-            encoding: {
-              x,
-              ...(lines.dashes ? { x2: { field: 'end' } } : {}),
-              y,
-              ...(lines.dashes ? { color: styles.color } : styles),
-              tooltip,
-            },
-          },
+          ...series,
           ...(lines.layers ?? []).map((layer) => ({
             ...layer,
             encoding: { x, y, tooltip: [...tooltip.slice(2), { field: 'text', type: 'nominal', title: 'why' }] },

@@ -91,6 +91,20 @@ describe('every chart, in every corner', () => {
     await expect(`${JSON.stringify(structure, null, 1)}\n`).toMatchFileSnapshot('../golden/charts.txt');
   });
 
+  it.each([
+    ['latency-over-time', 'ordinary', 'quantile'],
+    ['pool-sojourn', 'pools and jobs', 'measure'],
+    ['batch-wait', 'pools and jobs', 'measure'],
+    ['load', 'pools and jobs', 'service'],
+  ])('%s: gives each series a marker of its own shape', async (name, among, field) => {
+    const chart = chartNamed(name, among);
+    const series = new Set(chart.rows.map((row) => row[field]).filter((each) => each !== 'fault'));
+    const { svg } = await chartToSvg(chart);
+    const markers = svg.match(/<g class="mark-symbol role-mark.*?<\/g>/g)?.join('') ?? '';
+    expect(series.size).toBeGreaterThan(1);
+    expect(new Set(markers.match(/ d="[^"]+"/g)).size).toBe(series.size);
+  });
+
   it('draws a different picture from different data', async () => {
     const one = await chartToSvg(chartNamed('incidents'));
     const other = await chartToSvg(chartNamed('incidents', '200 runs'));
