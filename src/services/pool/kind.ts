@@ -57,7 +57,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
   dependencies: ({ calls }) => calls,
   missShare,
   shields: ({ cache }, { services }) => (cache === undefined ? [] : [cache.origin, sourceOf(cache, services)]),
-  label: (spec) => cacheServiceOf(spec) && 'cache',
+  label: (spec) => (cacheServiceOf(spec) === undefined ? spec.role : 'cache'),
   plannedChanges: ({ releases }) => ({ release: releases.length }),
   install(spec, context) {
     const { cluster, kernel, trace, seed } = context;

@@ -14,6 +14,8 @@ import type { ReleaseSpec } from './releases/release.ts';
 export interface PoolSpec {
   readonly kind: 'pool';
   readonly name: string;
+  /** What reports call it. It changes nothing in a run. */
+  readonly role?: 'load-balancer';
   /** Machines that may run a server, one each. `initial` of them have one at the start (`placement.ts`). */
   readonly nodes: readonly NodeId[];
   /** The weights for balancers that use them, in the order of `nodes`; above 0. */

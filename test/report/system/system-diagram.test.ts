@@ -1,12 +1,14 @@
 /** The diagram of the services, and the tables of causes in the terminal and on the page. */
 import { describe, expect, it } from 'vitest';
 import type { ServiceSummary, SystemSummary } from '../../../src/measure/causes/attribution.ts';
+import { summarize } from '../../../src/measure/summarize.ts';
 import { downtimeTables } from '../../../src/report/html/cause-tables.ts';
 import { callGraph } from '../../../src/report/system/call-graph.ts';
 import { layOutInList, layOutInTiers } from '../../../src/report/system/layouts.ts';
 import { describeAttribution } from '../../../src/report/system/messages.ts';
 import { systemDiagram } from '../../../src/report/system/system-diagram.ts';
 import { renderSummary } from '../../../src/report/text/summary.ts';
+import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { assembleResult } from '../../../src/simulation/assemble-result.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import { scenarioOf } from '../../services/control-plane/clusters.ts';
@@ -34,6 +36,21 @@ describe('the diagram of services', () => {
     expect(html).toMatch(/web; pool; 6[56]\.\d+\s% available; CPU [\d.]+\s%; 100\s% of downtime/);
     expect(html).toMatch(/edge; bottleneck: slots; .*slots \d+\s%; 0\s% of downtime/);
     expect(html).toContain('edge calls web');
+  });
+
+  it('labels load balancers and caches by what they are, also in a printed scenario', () => {
+    const written = scenarioOf(`
+duration: 2s
+services:
+  lb: {kind: load-balancer, instances: 1, target: web}
+  web: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: memo}]}
+  memo: {kind: cache, instances: 1, origin: api, capacity: 10, policy: lru}
+  api: {kind: pool, instances: 1, serviceTime: 1ms}
+clients: {users: {target: lb, arrivals: {constant: 2/s}}}`);
+    for (const each of [written, scenarioOf(printScenario(written).replace(/^name:.*/, ''))]) {
+      const { html } = systemDiagram(summarize([runScenario(each, 1)])) ?? { html: '' };
+      for (const label of ['lb; load-balancer;', 'web; pool;', 'memo; cache;']) expect(html).toContain(label);
+    }
   });
 
   it('escapes names', () => {

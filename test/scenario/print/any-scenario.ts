@@ -437,6 +437,7 @@ const pool = fc
         ),
         shedding: some({ expectedWait: micros(), exempt: small }, ['expectedWait']),
         dropExpired: fc.boolean(),
+        role: fc.constant('load-balancer'),
         startUp: some({ readiness: distribution, length: micros(), slowdown: fc.nat(9) }),
         drain: micros(),
         price: fc.constantFrom(0, 0.1, 12),

@@ -101,6 +101,7 @@ const compileDraft = (service: DraftOf<PoolDraft>, context: ServiceContext): Poo
   return {
     kind: 'pool',
     name,
+    ...(draft.role === undefined ? {} : { role: draft.role }),
     nodes,
     weights:
       draft.weights === undefined

@@ -104,6 +104,7 @@ export function loadBalancerShape(vocabulary: Vocabulary): Shape<ProxyDraft> {
     return {
       ...pool,
       ...same,
+      role: LOAD_BALANCER,
       concurrency: maxConnections,
       calls: [{ node, value: { ...pool.calls[0].value, target, timeout, attemptTimeout, retry } }],
       // What the control plane knows reaches clients no sooner than what the checks find.

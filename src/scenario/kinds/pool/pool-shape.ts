@@ -101,6 +101,10 @@ const startUp = record('a start such as {readiness: 5s, length: 30s, slowdown: 2
 
 export const poolFields = (vocabulary: Vocabulary) => ({
   kind: serviceKindField('pool', 'a group of interchangeable servers that queue and serve requests'),
+  role: optional(
+    choice('role', ['load-balancer']),
+    'what reports call the pool; it changes nothing in a run. `kind: load-balancer` sets it (default: none)',
+  ),
   nodes: optional(nodesShape, 'machines that may run a server, one each; all nodes by default'),
   ...placementFields,
   spares: optional(

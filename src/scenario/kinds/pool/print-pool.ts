@@ -89,6 +89,7 @@ const printServers = (
   const [standardCall] = standard.calls;
   return mapping(
     ['kind', pool.kind],
+    ['role', pool.role],
     ['nodes', unlessEverywhere(nodes, servers, scope)],
     hasOwnNodes
       ? ['spares', differing(nodes.length - (scaling?.max ?? pool.initial), 0, count)]

@@ -17,7 +17,7 @@ export const CACHE = 'cache';
 const positive = quantity('duration', { above: 0 });
 
 function cacheRecord(vocabulary: Vocabulary) {
-  const { kind: _kind, calls: _calls, cache: _cache, ...ofPools } = poolFields(vocabulary);
+  const { kind: _kind, role: _role, calls: _calls, cache: _cache, ...ofPools } = poolFields(vocabulary);
   return longRecord(CACHE, 'a cache such as {kind: cache, origin: db, capacity: 1000, policy: lru}', {
     kind: serviceKindField(
       CACHE,
@@ -70,5 +70,5 @@ export const cacheShape = (vocabulary: Vocabulary): Shape<PoolDraft> =>
   refine(cacheRecord(vocabulary), (draft, node): PoolDraft => {
     const { origin: target, timeout, attemptTimeout, retry } = draft;
     const call = { ...standardCall().value.value, target, timeout, attemptTimeout, retry };
-    return { ...draft, kind: 'pool', calls: [{ node, value: call }], cache: { node, value: draft } };
+    return { ...draft, kind: 'pool', role: undefined, calls: [{ node, value: call }], cache: { node, value: draft } };
   });
