@@ -13,7 +13,7 @@ import { drawAnyFaults, drawSparseFaults, drawTolerableFaults, HEALED_BY_SECONDS
 import { addOperations } from './operations.ts';
 import { addCompression, addSecurity } from './security.ts';
 import { drawServices } from './services.ts';
-import type { Constraints, System } from './system.ts';
+import { type Constraints, type System, servicesOf } from './system.ts';
 
 /** After the last fault has healed, a system must answer every request again within this time. */
 export const RECOVERY_SECONDS = 90;
@@ -97,6 +97,16 @@ function addChecks({ services, file }: System, { skippable }: Constraints): void
   file.verify = { logs: true, linearizability: !readsStale && !skippable };
 }
 
+/** Only a harsh limit is ever reached. It crashes all machines, and the metrics of such a run must still agree. */
+function addEventLimit(draw: Draw, { file }: System, { harsh }: Constraints): void {
+  file.verify = { ...(file.verify as Mapping), maxEvents: harsh ? draw.integer(1, 50) * 1000 : 1_000_000_000 };
+}
+
+function addRole(draw: Draw, system: System): void {
+  const pools = servicesOf(system, 'pool').filter(({ entry }) => entry.kind === 'pool');
+  if (pools.length > 0) draw.pick(pools).entry.role = 'load-balancer';
+}
+
 function drawExperiment(draw: Draw, only: ConditionsName | undefined): Experiment {
   const drawn = draw.pick(CONDITIONS_NAMES.flatMap((name) => new Array(CONDITIONS[name].weight).fill(name)));
   const name: ConditionsName = only ?? drawn;
@@ -111,7 +121,10 @@ function drawExperiment(draw: Draw, only: ConditionsName | undefined): Experimen
   if (draw.chance(0.2)) addExternal(draw, system, constraints);
   if (draw.chance(0.15)) addCompression(draw, system);
   if (draw.chance(0.2)) addSecurity(draw, system, constraints);
-  return { conditions: name, seed: draw.integer(1, 1_000_000), system };
+  const seed = draw.integer(1, 1_000_000);
+  if (draw.chance(0.15)) addEventLimit(draw, system, constraints);
+  if (draw.chance(0.05)) addRole(draw, system);
+  return { conditions: name, seed, system };
 }
 
 /** Whole scenarios, under all conditions or under one. `../shrink.ts` shrinks them part by part, so fast-check does not. */
