@@ -95,11 +95,11 @@ export class Guide implements LessonPosition {
   /** The branch that has the actions of all steps before `step`. */
   private async branchOf(step: number): Promise<Branch | undefined> {
     let text = this.sceneText;
-    let branch = await this.show.branchWith(text, this.seed, { words: 'the lesson' }, this.show.branches[0]);
+    let branch = await this.show.tree.branchWith(text, this.seed, { words: 'the lesson' }, this.show.branches[0]);
     for (const { task } of this.steps.slice(0, step)) {
       if (task === undefined || branch === undefined) continue;
       text = applyChange(text, task.change);
-      branch = await this.show.branchWith(text, this.seed, { words: task.words, line: task.line }, branch);
+      branch = await this.show.tree.branchWith(text, this.seed, { words: task.words, line: task.line }, branch);
     }
     return branch;
   }

@@ -1,4 +1,5 @@
 /** What can be done to a machine, a message or the cluster. Each action begins another branch. */
+
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ServiceStatus } from '../../services/service-status.ts';
 import type { FaultState, SentMessage } from '../engine/trace-segment.ts';
@@ -7,6 +8,7 @@ import type { Frame, VisibleMessage } from '../frame-at.ts';
 import { undoLabel } from '../undo-label.ts';
 import { isAnswer, kindColour, shortKind } from './colours.ts';
 import { answerOf, shortName, stateOf, timeoutLeft } from './describe-view.ts';
+import { fireTimer, interfere } from './fork.ts';
 import { formatLeft } from './format-time.ts';
 import { swatch } from './legend.ts';
 import type { Show } from './show.ts';
@@ -26,7 +28,7 @@ const action = (label: string, act: () => void, title?: string): TemplateResult 
 
 /** Nothing unless the scenario can take the action. */
 const actionButton = (show: Show, label: string, act: UserAction, title?: string): TemplateResult | typeof nothing =>
-  show.current!.allows(act) ? action(label, () => void show.interfere(act), title) : nothing;
+  show.current!.allows(act) ? action(label, () => void interfere(show, act), title) : nothing;
 
 /** Says why there are no actions at this time, if there are none. */
 function timeNote(show: Show): TemplateResult | undefined {
@@ -113,7 +115,7 @@ function timeOut(show: Show, place: number, { state, timeoutAt }: ServiceStatus)
   if (timeoutAt === undefined && (show.playing || !show.current!.hasTimer(show.now(), place))) return nothing;
   return action(
     'Let it time out',
-    () => void show.fireTimer(place),
+    () => void fireTimer(show, place),
     'advances its clock until a timer fires that makes it act',
   );
 }
@@ -146,7 +148,7 @@ function everything(show: Show, place: number): TemplateResult {
   const toggle = (event: Event): void => {
     show.inspect((event.target as HTMLDetailsElement).open ? place : undefined);
   };
-  return html`<details @toggle=${toggle}><summary>Full state</summary><pre class="state">${show.inspected}</pre></details>`;
+  return html`<details @toggle=${toggle}><summary>Full state</summary><pre class="state">${show.inspector.text}</pre></details>`;
 }
 
 const undo = (show: Show, { faults }: FaultState, place: number): unknown[] =>

@@ -1,4 +1,5 @@
 /** The playground: draws the show, passes on time and keys, and opens what the address says. */
+
 import { html, nothing, render, type TemplateResult } from 'lit-html';
 import { EMBEDDED_DATA_ID, type EmbeddedData, type Scene } from '../embedded-data.ts';
 import type { TraceSegment } from '../engine/trace-segment.ts';
@@ -11,6 +12,7 @@ import { describe, differingFrom } from './describe-view.ts';
 import { drawCluster } from './draw-cluster.ts';
 import { drawTime, timeSlider } from './draw-time.ts';
 import { drawViolationProbability } from './draw-violation-probability.ts';
+import { otherSeed } from './fork.ts';
 import { formatCount } from './format-time.ts';
 import { Guide } from './guide.ts';
 import { chosen } from './interfere.ts';
@@ -115,7 +117,7 @@ function fullView(current: Branch, segment: TraceSegment | undefined): TemplateR
       ${drawViolationProbability(show, zoom)}
       ${settings(show, zoom, zoomBy)}
       ${branchList(show)}
-      <p class="quiet moment">seed ${seed} <button @click=${() => show.otherSeed()}>another</button>, event ${formatCount(show.moment.event)}, fingerprint <code id="fingerprint">${show.fingerprint()}</code>${layout.unseen > 0 ? html`; ${formatCount(layout.unseen)} more machines are not shown` : nothing}</p>
+      <p class="quiet moment">seed ${seed} <button @click=${() => otherSeed(show)}>another</button>, event ${formatCount(show.moment.event)}, fingerprint <code id="fingerprint">${show.fingerprint()}</code>${layout.unseen > 0 ? html`; ${formatCount(layout.unseen)} more machines are not shown` : nothing}</p>
       ${keyList()}
     </div>
     <div class="right">${frame === undefined ? nothing : html`${machineList(show, frame)}${chosen(show, frame)}`}${panels()}</div>

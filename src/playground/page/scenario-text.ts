@@ -1,7 +1,9 @@
 /** The branches that there are, and the text of the one that is shown: what was done is in it. */
+
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { type Branch, divergenceOf, titleOf } from './branch.ts';
+import { fork } from './fork.ts';
 import { formatTime } from './format-time.ts';
 import type { Show } from './show.ts';
 
@@ -35,7 +37,7 @@ export function scenario(
   const { script, opened } = show.current!;
   const changed = draft !== undefined && draft !== script.text;
   const run = async (): Promise<void> => {
-    if (await show.fork(draft!, { words: 'edited by hand' })) edit(undefined);
+    if (await fork(show, draft!, { words: 'edited by hand' })) edit(undefined);
   };
   const save = (): void => {
     const link = document.createElement('a');

@@ -1,30 +1,20 @@
-/** What the page shows and what can be done to it. Whoever draws it reads this and changes nothing. */
+/** What the page shows: a branch, a moment in it and a selection, and the playback that moves the moment. */
 import type { Micros } from '../../core/time.ts';
 import type { Problem } from '../../scenario/problems/problem.ts';
 import { advancePlayback } from '../advance-playback.ts';
 import type { OverviewLine } from '../engine/run-overview.ts';
-import type { UserAction } from '../engine/user-action.ts';
 import type { PlayedScenario } from '../engine/worker.ts';
 import { type Frame, frameAt, type Moment } from '../frame-at.ts';
-import { type Address, BRANCHES_MAX } from './address.ts';
-import { type AppliedAction, Branch, type OpenedScenario } from './branch.ts';
-import { startEngine } from './engine-client.ts';
+import type { Address } from './address.ts';
+import type { Branch } from './branch.ts';
+import { BranchTree } from './branch-tree.ts';
+import { Inspector } from './inspector.ts';
+import { initialRate, steppedRate, tripRate } from './playback-rate.ts';
 
-/** Microseconds of the run that pass in a second. */
-export const RATES: readonly number[] = [1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9].flatMap((rate) => [
-  rate,
-  3 * rate,
-]);
-/** A message should be seen for about so many seconds. */
-const FLIGHT_SECONDS = 0.8;
-/** Where nobody follows single messages: queues grow and shrink within seconds. */
-const CROWD_RATE = 3e5;
 /** Time axes that there is room for. */
 const AXES = 3;
 /** Who wants no motion sees one step after the other. */
 const STILL_SECONDS = 1.2;
-/** The least and the most that the way from one step of a lesson to the next takes. */
-const TRIP_SECONDS = { min: 0.8, max: 6 };
 
 export type Selection =
   | { readonly of: 'machine'; readonly place: number }
@@ -34,7 +24,8 @@ export type Selection =
 type Position = Partial<Moment>;
 
 export class Show {
-  readonly branches: Branch[] = [];
+  readonly tree: BranchTree;
+  readonly inspector = new Inspector();
   current: Branch | undefined;
   moment: Moment = { event: 0, time: 0 };
   playing = false;
@@ -44,25 +35,37 @@ export class Show {
   selection: Selection | undefined;
   /** Lines that happen in every run are shown, too. */
   everything = false;
-  problems: readonly Problem[] = [];
   notice = '';
-  private readonly url: string;
-  private readonly changed: () => void;
+  /** Of the engine's script. */
+  readonly url: string;
+  readonly changed: () => void;
   private readonly still: boolean;
   private waited = 0;
-  /** Counts what was opened and closed. */
-  private turn = 0;
   /** To be shown once its segment is there. */
   private wanted: Position | undefined;
   /** Where playback stops, and the simulated time from its start to there. */
   private trip: { readonly to: Moment; readonly span: Micros } | undefined;
-  private adding: Promise<Branch | undefined> = Promise.resolve(undefined);
 
   /** `changed`: called when there is something new to draw. `still`: no motion. */
   constructor(url: string, still: boolean, changed: () => void) {
     this.url = url;
     this.still = still;
     this.changed = changed;
+    this.tree = new BranchTree(url, {
+      arrived: () => this.arrived(),
+      refused: (notice = this.notice) => {
+        this.notice = notice;
+        changed();
+      },
+    });
+  }
+
+  get branches(): readonly Branch[] {
+    return this.tree.branches;
+  }
+
+  get problems(): readonly Problem[] {
+    return this.tree.problems;
   }
 
   /** Shows the branches of an address, at its moment. Returns false only if one of them has problems. */
@@ -71,28 +74,8 @@ export class Show {
     { branches: saved, branch, event, time = 0 }: Omit<Address, 'scene'>,
   ): Promise<boolean> {
     this.close();
-    const { turn } = this;
-    const engine = startEngine(this.url);
-    const scripts = saved.map(({ text }) => ({ name: script.name, files: script.files, text }));
-    const all = await Promise.all(saved.map(({ seed }, i) => engine.ask('open', scripts[i], seed)));
-    // The engine keeps the last scenario open.
-    const isReused = branch === saved.length - 1;
-    this.problems = all.flatMap((opened) => (opened.ok ? [] : opened.problems));
-    // The reader may have opened another scene meanwhile.
-    const isShown = turn === this.turn && this.problems.length === 0;
-    if (!isShown || !isReused) engine.close();
-    if (!isShown) return turn !== this.turn;
-    for (const [i, { parent, words, line }] of saved.entries()) {
-      const parts = {
-        script: scripts[i],
-        opened: all[i] as OpenedScenario,
-        action: words === undefined ? undefined : { words, line },
-        parent: parent === undefined ? undefined : this.branches[parent],
-      };
-      this.branches.push(
-        new Branch(parts, isReused && i === branch ? engine : undefined, this.url, () => this.arrived()),
-      );
-    }
+    const outcome = await this.tree.open(script, saved, branch);
+    if (outcome !== 'opened') return outcome === 'superseded';
     this.selection = undefined;
     this.moment = { event: 0, time: this.branches[branch].opened.layout.start };
     this.turnTo(this.branches[branch], event === undefined ? { time } : { event });
@@ -101,59 +84,19 @@ export class Show {
 
   /** What a link needs to restore the branches and the moment. */
   address(): Omit<Address, 'scene'> {
-    const { branches } = this;
     return {
-      branches: branches.map(({ parent, opened, script, action }) => ({
-        parent: parent && branches.indexOf(parent),
-        seed: opened.seed,
-        text: script.text,
-        ...action,
-      })),
-      branch: branches.indexOf(this.current!),
+      branches: this.tree.saved(),
+      branch: this.branches.indexOf(this.current!),
       event: this.moment.event,
     };
   }
 
   /** Nothing is shown any more. */
   close(): void {
-    this.turn++;
-    for (const branch of this.branches.splice(0)) branch.leave();
+    this.tree.close();
     this.current = undefined;
     this.playing = false;
     this.trip = undefined;
-  }
-
-  /** Adds a branch; undefined if its text has problems, or the page has as many branches as a link can hold. */
-  private async create(
-    text: string,
-    seed: number,
-    action: AppliedAction,
-    parent: Branch,
-    recorder = startEngine(this.url),
-  ): Promise<Branch | undefined> {
-    const { turn } = this;
-    const script = { ...parent.script, text };
-    const opened = await recorder.ask('open', script, seed);
-    const isFull = this.branches.length >= BRANCHES_MAX;
-    if (isFull)
-      this.notice = `The page holds at most ${BRANCHES_MAX} branches. Save the scenario and play that file to go on.`;
-    this.problems = opened.ok ? [] : opened.problems;
-    if (!opened.ok || isFull || turn !== this.turn) {
-      recorder.close();
-      this.changed();
-      return undefined;
-    }
-    const branch = new Branch({ script, opened, action, parent }, recorder, this.url, () => this.arrived());
-    this.branches.push(branch);
-    return branch;
-  }
-
-  /** The branch with this text and seed. It is added as a child of `parent` if there is none. */
-  branchWith(text: string, seed: number, action: AppliedAction, parent: Branch): Promise<Branch | undefined> {
-    // One at a time, so that two quick requests do not add the same branch twice.
-    const find = () => this.branches.find(({ script, opened }) => script.text === text && opened.seed === seed);
-    this.adding = this.adding.then(() => find() ?? this.create(text, seed, action, parent));
-    return this.adding;
   }
 
   /** Plays a branch from one moment to another within a few seconds, at a constant rate. */
@@ -219,9 +162,7 @@ export class Show {
   private choosePace(branch: Branch): void {
     if (this.paced !== undefined && this.branches.includes(this.paced)) return;
     this.paced = branch;
-    const single = branch.opened.layout.stores.length > 0;
-    const rate = single ? branch.latency / FLIGHT_SECONDS : CROWD_RATE;
-    this.rate = RATES.findLast((one) => one <= rate) ?? RATES[0];
+    this.rate = initialRate(branch);
   }
 
   /** `seconds`: since the last picture. */
@@ -245,8 +186,7 @@ export class Show {
   }
 
   private advanceTrip(branch: Branch, { to, span }: NonNullable<Show['trip']>, seconds: number): void {
-    const natural = (span / branch.latency) * FLIGHT_SECONDS;
-    const rate = span / Math.min(Math.max(natural, TRIP_SECONDS.min), TRIP_SECONDS.max);
+    const rate = tripRate(branch, span);
     if (this.moment.time + rate * seconds < to.time && !this.isAtEnd()) {
       this.moment = advancePlayback(this.moment, seconds, { rate, shorten: false }, (event) => branch.segmentOf(event));
       return;
@@ -287,26 +227,25 @@ export class Show {
     else this.seek({ event: 0 });
   }
 
-  /** As far as anybody looks ahead. */
+  /** To the end of the run. */
   toEnd(): void {
     if (this.current !== undefined) this.seek({ time: this.current.opened.layout.end });
   }
 
-  /** Lines of the story that are shown. */
+  /** Lines of the annotated trace that are shown. */
   told(): readonly OverviewLine[] {
     const lines = this.current?.lines ?? [];
     return this.everything ? lines : lines.filter(({ routine }) => !routine);
   }
 
   changeRate(steps: number): void {
-    const i = RATES.indexOf(this.rate) + steps;
-    this.rate = RATES[Math.min(Math.max(i, 0), RATES.length - 1)];
+    this.rate = steppedRate(this.rate, steps);
     this.changed();
   }
 
   select(selection: Selection | undefined): void {
     this.selection = selection;
-    this.looksInto = undefined;
+    this.inspector.place = undefined;
     if (selection !== undefined && this.trip === undefined) this.playing = false;
     this.changed();
   }
@@ -316,7 +255,7 @@ export class Show {
     return segment && frameAt(segment, this.moment, this.current!.latency);
   }
 
-  /** The branch to hold this one against: the one that it began in, or the latest that began in it. */
+  /** The branch to compare this one with: the one that it began in, or the latest that began in it. */
   against(): Branch | undefined {
     const { current, branches } = this;
     return current?.parent ?? branches.findLast(({ parent }) => parent === current);
@@ -334,84 +273,12 @@ export class Show {
     return segment?.fingerprints[this.moment.event - segment.first] ?? '';
   }
 
-  /** The state of `looksInto`, as it is now. */
-  inspected = '';
-  private looksInto: number | undefined;
-  private lookedAt = '';
-
-  /** Looks into a machine, and again whenever time stands still elsewhere; undefined: no more. */
-  async inspect(place: number | undefined = this.looksInto): Promise<void> {
-    this.looksInto = place;
+  /** Fetches the state of a machine, and again whenever playback stands still at another event. */
+  async inspect(place: number | undefined = this.inspector.place): Promise<void> {
+    this.inspector.place = place;
     const { current } = this;
-    const { event } = this.moment;
-    const key = `${this.branches.indexOf(current!)}/${event}/${place}`;
-    if (place === undefined || current === undefined || this.playing || key === this.lookedAt) return;
-    this.lookedAt = key;
-    const text = await current.inspect(event, place);
-    if (key !== this.lookedAt) return;
-    this.inspected = text === '' ? 'No state: the process is not running.' : text;
-    this.changed();
-  }
-
-  /** Does something to the run, here and now: another branch begins, and this one is kept. */
-  async interfere(action: UserAction): Promise<void> {
-    const { current } = this;
-    if (current === undefined) return;
-    this.playing = false;
-    const engine = startEngine(this.url);
-    const edited = await engine.ask('edit', current.script.text, action);
-    this.notice = edited.ok ? '' : edited.message;
-    if (edited.ok) await this.fork(edited.text, edited, engine);
-    else {
-      engine.close();
-      this.changed();
-    }
-  }
-
-  /** Lets the timer go off that makes a replica act: as a rule, it gives up waiting for a leader. */
-  async fireTimer(place: number): Promise<void> {
-    const { current } = this;
-    const at = this.now();
-    const machine = current!.opened.layout.machines[place].name;
-    this.playing = false;
-    const by = await current!.findClockAdvance(at, place);
-    if (by !== undefined) return this.interfere({ do: 'clock-rush', machine, by, at });
-    this.notice = `No timer of ${machine} would make it do anything now.`;
-    this.changed();
-  }
-
-  /** The same from a text that somebody has edited. */
-  async fork(text: string, action: AppliedAction, engine = startEngine(this.url)): Promise<boolean> {
-    const { current } = this;
-    if (current === undefined) return false;
-    const branch = await this.create(text, current.opened.seed, action, current, engine);
-    if (branch === undefined) {
-      const [problem] = this.problems;
-      if (action.line !== undefined && problem !== undefined) this.notice = `${action.line}: ${problem.message}`;
-      this.changed();
-      return false;
-    }
-    this.selection = this.sameIn(branch, current);
-    this.turnTo(branch, { time: this.now() });
-    return true;
-  }
-
-  /** What is selected, in another branch: a machine has its name, a message its number. */
-  private sameIn(branch: Branch, from: Branch): Selection | undefined {
-    const { selection } = this;
-    if (selection?.of !== 'machine') return selection;
-    const { name } = from.opened.layout.machines[selection.place];
-    const place = branch.opened.layout.machines.findIndex((machine) => machine.name === name);
-    return place < 0 ? undefined : { of: 'machine', place };
-  }
-
-  /** The same with other luck from the beginning on. */
-  async otherSeed(): Promise<void> {
-    const { current } = this;
-    if (current === undefined) return;
-    const seed = Math.max(...this.branches.map(({ opened }) => opened.seed)) + 1;
-    const branch = await this.create(current.script.text, seed, { words: `seed ${seed}` }, current);
-    if (branch !== undefined) this.turnTo(branch);
+    if (current === undefined || this.playing) return;
+    if (await this.inspector.refresh(current, this.branches.indexOf(current), this.moment.event)) this.changed();
   }
 
   /** The branches whose time axes are shown: this one, the one it began in, and the latest others. */
