@@ -1,0 +1,93 @@
+/** The command line of `fivenines hunt`. */
+import { availableParallelism } from 'node:os';
+import { parseDuration } from '../../core/units/parse-duration.ts';
+import { STANDARD_INPUT } from '../../node/input.ts';
+import { UsageError } from '../exit.ts';
+import { RESTRICTION_OPTIONS, type RestrictionArguments } from '../hunt-restrictions.ts';
+import { last, PLUGIN_OPTION, type PluginArguments, wholeNumber } from '../options.ts';
+import { QUEUE_OPTION, type QueueArguments, readQueue } from '../queueing.ts';
+import { readShard, SHARD_OPTION, type ShardArguments } from '../sharding.ts';
+
+export interface HuntArguments extends PluginArguments, ShardArguments, QueueArguments, RestrictionArguments {
+  file: string;
+  runs?: string | string[];
+  time?: string | string[];
+  jobs?: string | string[];
+  seed?: string | string[];
+  protocol?: string | string[];
+  upgrade?: string | string[];
+  out?: string | string[];
+  stopAfter?: string | string[];
+  shrinkTime?: string | string[];
+  beyond: boolean;
+  resume: boolean;
+  json: boolean;
+}
+
+const JOBS_MAX = 512;
+const RUNS_MAX = 1e9;
+const USUAL_TIME = '60s';
+const USUAL_SHRINK_TIME = '3min';
+
+export const HUNT_OPTIONS = {
+  runs: { string: true, describe: 'Number of runs; the same seed always generates the same runs' },
+  time: { string: true, describe: `Wall-clock time limit [${USUAL_TIME}; none with --runs]` },
+  jobs: {
+    string: true,
+    describe: 'Number of worker threads; does not affect which runs are generated [all cores]',
+  },
+  seed: { string: true, default: '1', describe: 'Seed from which all runs are generated' },
+  protocol: { string: true, describe: 'Test this protocol instead of the one in the scenario' },
+  upgrade: {
+    string: true,
+    describe: 'Upgrade and roll back nodes between two protocol versions in every run, such as raft..raft-2',
+  },
+  ...PLUGIN_OPTION,
+  out: { string: true, describe: 'Output folder [reports/hunts/<file name>]' },
+  'stop-after': { string: true, describe: 'Stop after this many distinct bugs' },
+  'shrink-time': {
+    string: true,
+    describe: `Wall-clock time limit for shrinking each finding; 0s turns shrinking off [${USUAL_SHRINK_TIME}]`,
+  },
+  ...RESTRICTION_OPTIONS,
+  beyond: {
+    boolean: true,
+    default: false,
+    describe: 'Also inject lost fsyncs, bit rot and disk wipes (outside the fault model)',
+  },
+  resume: { boolean: true, default: false, describe: 'Continue an earlier hunt with the same seed' },
+  ...SHARD_OPTION,
+  ...QUEUE_OPTION,
+  json: { boolean: true, default: false, describe: 'Print hunt.json to standard output' },
+} as const;
+
+export type HuntRequest = ReturnType<typeof readHuntRequest>;
+
+/** The values of the options. Throws a UsageError for a bad value, and for options that exclude each other. */
+export function readHuntRequest(args: HuntArguments) {
+  const runs = wholeNumber('runs', last(args.runs), 1, RUNS_MAX);
+  const seconds = secondsOf('time', last(args.time) ?? (runs === undefined ? USUAL_TIME : undefined));
+  const shrinkSeconds = secondsOf('shrink-time', last(args.shrinkTime) ?? USUAL_SHRINK_TIME);
+  const jobs = wholeNumber('jobs', last(args.jobs), 1, JOBS_MAX) ?? availableParallelism();
+  const seed = wholeNumber('seed', last(args.seed), 0, Number.MAX_SAFE_INTEGER) ?? 1;
+  const stopAfter = wholeNumber('stop-after', last(args.stopAfter), 1, RUNS_MAX);
+  const out = last(args.out);
+  if (out === '') throw new UsageError('--out takes a folder name');
+  if (args.file === STANDARD_INPUT) throw new UsageError('hunt needs a scenario file and cannot read standard input');
+  const shard = readShard(args, {
+    '--stop-after: a shard cannot see the findings of other shards': stopAfter !== undefined,
+    '--json: pass it to merge instead': args.json,
+  });
+  const queue = readQueue(args, {
+    '--shard: the queue already distributes the work': shard !== undefined,
+    '--stop-after: findings are deduplicated only after all runs have finished': stopAfter !== undefined,
+  });
+  return { runs, seconds, shrinkSeconds, jobs, seed, stopAfter, out, shard, queue };
+}
+
+function secondsOf(option: string, text: string | undefined): number | undefined {
+  if (text === undefined) return undefined;
+  const parsed = parseDuration(text);
+  if (!parsed.ok) throw new UsageError(`--${option}: ${parsed.message}`);
+  return parsed.value / 1e6;
+}

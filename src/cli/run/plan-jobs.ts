@@ -1,0 +1,87 @@
+/** Loads the plug-ins and scenario files of `fivenines run`, and makes one job of each file. */
+import { join } from 'node:path';
+import { loadScenario } from '../../node/load-scenario.ts';
+import { usedPlugins } from '../../node/plugins/plugin-files.ts';
+import type { Shard } from '../../node/shards/shard.ts';
+import type { PrecisionGoal } from '../../node/simulate-to-precision.ts';
+import type { TraceRequest } from '../../node/trace-file.ts';
+import type { CHART_FORMATS } from '../../node/write-report.ts';
+import type { ScenarioSource } from '../../scenario/files/scenario-source.ts';
+import type { Override } from '../../scenario/parse-scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { UsageError } from '../exit.ts';
+import { type choices, loadNamedPlugins } from '../options.ts';
+import { labelFiles } from '../output-folders.ts';
+import { reportProblems, reportWarnings } from '../report-problems.ts';
+import { shardFolder } from '../sharding.ts';
+import { checkWindow } from '../trace-options.ts';
+import type { RunArguments, RunRequest } from './run-arguments.ts';
+
+export interface Job {
+  readonly scenario: Scenario;
+  readonly source: ScenarioSource;
+  readonly label: string;
+  readonly folder: string;
+  readonly timelineSeed: number;
+  readonly jobs: number;
+  readonly plugins: readonly string[];
+  readonly used: ReturnType<typeof usedPlugins>;
+  /** Of the command line; `values` as `path=value`, those that say which seeds included. */
+  readonly overrides: readonly Override[];
+  readonly values: readonly string[];
+  readonly trace: TraceRequest | undefined;
+  readonly args: RunArguments;
+  readonly formats: ReturnType<typeof choices<(typeof CHART_FORMATS)[number]>>;
+  readonly signal: AbortSignal;
+  readonly shard: Shard | undefined;
+  readonly precision: PrecisionGoal | undefined;
+}
+
+/** Returns undefined if a file has problems, after reporting them. */
+export async function planJobs(
+  args: RunArguments,
+  request: RunRequest,
+  signal: AbortSignal,
+): Promise<Job[] | undefined> {
+  const { runs, seed, jobs, chosenSeed, formats, out, trace, overrides, precision, shard } = request;
+  const plugins = await loadNamedPlugins(args);
+  // Hashed now, because the files may be edited during the runs.
+  const used = usedPlugins(args.plugin);
+
+  // All files are read before the first one runs: a typo in the last should not cost an hour.
+  const numbers: [string, string][] = [];
+  if (runs !== undefined) numbers.push(['runs', String(runs)]);
+  if (seed !== undefined) numbers.push(['seed', String(seed)]);
+  const options = { overrides: [...overrides, ...numbers], force: args.force };
+  const labels = labelFiles(args.files);
+  const loaded = args.files.map((file, i) => ({ label: labels[i], loaded: loadScenario(file, options) }));
+  const wrong = loaded.flatMap((each) => (each.loaded.ok ? [] : [each.loaded]));
+  if (wrong.length > 0) {
+    wrong.forEach(reportProblems);
+    return undefined;
+  }
+  for (const { loaded: each } of loaded) if (each.ok) reportWarnings(each.warnings);
+
+  return loaded.flatMap(({ label, loaded: each }): Job[] => {
+    if (!each.ok) return [];
+    const { scenario, source } = each;
+    if (trace !== undefined) checkWindow(trace, scenario);
+    if (precision !== undefined && scenario.clients.length === 0) {
+      throw new UsageError(`--precision needs an availability, and ${label} has no client: add a probe`);
+    }
+    const timelineSeed = chosenSeed ?? scenario.seed;
+    if (timelineSeed < scenario.seed || timelineSeed >= scenario.seed + scenario.runs) {
+      const range = `${scenario.seed} to ${scenario.seed + scenario.runs - 1}`;
+      throw new UsageError(`--timeline-seed ${timelineSeed} is outside the seed range, ${range}`);
+    }
+    const usual = shardFolder(join('reports', label), shard);
+    const folder = out === undefined ? usual : args.files.length > 1 ? join(out, label) : out;
+    const values = options.overrides.map(([path, value]) => `${path}=${value}`);
+    return [
+      {
+        ...{ scenario, source, label, folder, timelineSeed, jobs, plugins, used, overrides, values },
+        ...{ trace, args, formats, signal, shard, precision },
+      },
+    ];
+  });
+}

@@ -1,0 +1,106 @@
+/** Turns the runs of one job into its result, summary, report and exit code. */
+import type { Result } from '../../measure/result.ts';
+import { addRareEvents } from '../../node/add-rare-events.ts';
+import type { Build } from '../../node/build.ts';
+import { formatDifference } from '../../node/determinism/format-difference.ts';
+import type { Simulated } from '../../node/simulate-all.ts';
+import type { PreciseRuns } from '../../node/simulate-to-precision.ts';
+import { type ReportOptions, writeReport } from '../../node/write-report.ts';
+import { renderSummary } from '../../report/text/summary.ts';
+import { undecidedHistories, verdictOf } from '../../report/verdict.ts';
+import { printScenario } from '../../scenario/print/print-scenario.ts';
+import { assembleResult, type FinishedRun } from '../../simulation/assemble-result.ts';
+import { planCycles } from '../../simulation/rare-events/plan-cycles.ts';
+import { commandLine, currentBuild } from '../command-line.ts';
+import { EXIT, type ExitCode } from '../exit.ts';
+import { last } from '../options.ts';
+import { tellShard } from '../sharding.ts';
+import { colorWanted, createProgress, widthOf } from '../terminal.ts';
+import { sayOutcome } from '../trace-options.ts';
+import type { MadeRuns } from './make-runs.ts';
+import type { Job } from './plan-jobs.ts';
+
+export interface JobOutcome {
+  /** Absent for a shard, for runs that are not deterministic, and if no run was finished. */
+  readonly result?: Result;
+  readonly exit: ExitCode;
+}
+
+export async function reportRuns(job: Job, made: MadeRuns): Promise<JobOutcome> {
+  const { scenario, args, folder, shard } = job;
+  const { simulated, wanted, determinism, repeats, traced } = made;
+  const { runs, interrupted, planned = scenario.runs } = simulated;
+  if (determinism?.verdict === 'differs') {
+    const names = scenario.topology.nodes.map(({ name }) => name);
+    process.stderr.write(formatDifference(job.label, determinism, names));
+    return { exit: EXIT.internal };
+  }
+  if (repeats !== undefined && repeats.differing.length > 0) return { exit: EXIT.internal };
+  if (shard !== undefined) return { exit: tellShard(folder, shard, { runs: runs.length, of: wanted, interrupted }) };
+  if (runs.length === 0) {
+    process.stderr.write(`${job.label}: interrupted before the first of ${scenario.runs} runs was finished\n`);
+    return { exit: EXIT.interrupted };
+  }
+  const result = await resultOf(job, simulated, currentBuild());
+  if (!args.json)
+    process.stdout.write(renderSummary(result, { color: colorWanted(process.stdout), width: widthOf(process.stdout) }));
+  if (args.report) {
+    const report = await writeReport(
+      folder,
+      result,
+      runs.map((run) => run.result),
+      { command: args.merging?.command ?? commandLine(), formats: job.formats, page: args.page, play: playable(job) },
+    );
+    if (!args.json) process.stdout.write(`\nReport    ${report}\n`);
+  }
+  if (!args.json && determinism?.verdict === 'repeats') {
+    process.stdout.write(`Repeated  ${determinism.runs} runs in other threads: same fingerprints, same results\n`);
+  }
+  if (!args.json && args.verifyDeterminism && repeats !== undefined) {
+    process.stdout.write(`Repeated  ${repeats.same} runs on workers: same fingerprints, same results\n`);
+  }
+  if (job.trace !== undefined && traced !== undefined) {
+    const note = sayOutcome(job.trace, traced);
+    if (!args.json) process.stdout.write(`Trace     ${last(args.trace)}${note === undefined ? '' : ` ${note}`}\n`);
+    else if (note !== undefined) process.stderr.write(`${job.label}: the trace ${note}\n`);
+  }
+  if (determinism?.verdict === 'interrupted') {
+    process.stderr.write('interrupted while the runs were repeated: determinism is not verified\n');
+    return { result, exit: EXIT.interrupted };
+  }
+  if (interrupted) {
+    const hint = args.report ? '; repeat the command with --resume to continue' : '';
+    process.stderr.write(`interrupted: kept ${runs.length} of ${planned} runs${hint}\n`);
+    return { result, exit: EXIT.interrupted };
+  }
+  const verdict = verdictOf(result);
+  const open = verdict === 'undecided' || undecidedHistories(result).length > 0;
+  return { result, exit: verdict === 'failed' ? EXIT.found : open ? EXIT.undecided : EXIT.ok };
+}
+
+/** The result of the runs, with a rare-event estimate if they missed a dominant outage state and one can be made cheaply. */
+async function resultOf(job: Job, simulated: Simulated & Partial<PreciseRuns>, build: Build): Promise<Result> {
+  const { scenario, args, jobs, plugins, signal } = job;
+  const { runs, interrupted, precision, planned = scenario.runs } = simulated;
+  const overrides = precision
+    ? [...job.values.filter((value) => !value.startsWith('runs=')), `runs=${planned}`]
+    : job.values;
+  const context = { ...build, interrupted, text: job.source.text, overrides, plugins: job.used };
+  const assemble = (finished: readonly FinishedRun[]): Result => ({
+    ...assembleResult({ ...scenario, runs: planned }, finished, context),
+    ...(precision && { precision }),
+  });
+  const result = assemble(runs);
+  const plan = args.autoRareEvents !== false && args.skip && !interrupted ? planCycles(scenario, result) : undefined;
+  if (plan === undefined) return result;
+  const progress = createProgress(`${job.label}, rare events`, plan.seeds.length);
+  const options = { jobs, plugins, signal, onProgress: progress.update };
+  return assemble(await addRareEvents(runs, scenario, plan, options).finally(progress.end));
+}
+
+/** What a page can run by itself: the file, or how it was understood where the command line has changed it. */
+function playable({ scenario, source, overrides, plugins, timelineSeed }: Job): ReportOptions['play'] {
+  if (plugins.length > 0) return undefined;
+  const text = overrides.length === 0 ? source.text : printScenario(scenario);
+  return { source: { ...source, text }, seed: timelineSeed };
+}

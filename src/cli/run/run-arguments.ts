@@ -1,0 +1,156 @@
+/** The command line of `fivenines run`. */
+import { availableParallelism } from 'node:os';
+import { STANDARD_INPUT } from '../../node/input.ts';
+import { CHART_FORMATS } from '../../node/write-report.ts';
+import { CYCLES_MAX } from '../../scenario/format/rare-events-shape.ts';
+import { RUNS_MAX } from '../../scenario/format/scenario-shape.ts';
+import { UsageError } from '../exit.ts';
+import {
+  choices,
+  FAST_FORWARD_OPTION,
+  last,
+  overridesOf,
+  PAGE_OPTION,
+  PLUGIN_OPTION,
+  type PluginArguments,
+  SET_OPTION,
+  wholeNumber,
+} from '../options.ts';
+import { PRECISION_OPTIONS, type PrecisionArguments, readPrecision } from '../precision-options.ts';
+import { QUEUE_OPTION, type QueueArguments, readQueue } from '../queueing.ts';
+import { readShard, SHARD_OPTION, type ShardArguments } from '../sharding.ts';
+import { readTraceOptions, TRACE_OPTIONS, type TraceArguments } from '../trace-options.ts';
+
+export interface RunArguments
+  extends TraceArguments,
+    PluginArguments,
+    ShardArguments,
+    QueueArguments,
+    PrecisionArguments {
+  files: string[];
+  runs?: string | string[];
+  rareEvents?: string | string[];
+  /** Absent in the shards of earlier releases. */
+  autoRareEvents?: boolean;
+  seed?: string | string[];
+  jobs?: string | string[];
+  out?: string | string[];
+  set: string[];
+  report: boolean;
+  page: boolean;
+  charts?: string | string[];
+  timelineSeed?: string | string[];
+  resume: boolean;
+  skip: boolean;
+  fastForward?: boolean;
+  verifyDeterminism: boolean;
+  json: boolean;
+  force: boolean;
+}
+
+const JOBS_MAX = 512;
+
+export const RUN_OPTIONS = {
+  runs: { string: true, describe: 'Number of independent runs, one seed each [from the scenario]' },
+  seed: {
+    string: true,
+    describe:
+      'Seed of the first run. Seeds are consecutive, so --seed 1 and --seed 2 share all runs but one [from the scenario]',
+  },
+  ...PRECISION_OPTIONS,
+  'rare-events': {
+    string: true,
+    describe:
+      'Estimate outages too rare for ordinary runs: simulate this many importance-sampled failure cycles per run',
+  },
+  'auto-rare-events': {
+    boolean: true,
+    default: true,
+    describe:
+      'Add a few rare-event cycles if the runs missed a dominant outage state (disable with --no-auto-rare-events)',
+  },
+  jobs: { string: true, describe: 'Number of worker threads; does not affect the result [all cores]' },
+  out: { string: true, describe: 'Output folder [reports/<file name>]' },
+  ...SET_OPTION,
+  report: {
+    boolean: true,
+    default: true,
+    describe: 'Write result.json, runs.jsonl and index.html (--no-report writes no files)',
+  },
+  ...PAGE_OPTION,
+  charts: { string: true, describe: `Also write each chart as ${CHART_FORMATS.join(', ')} (comma-separated)` },
+  ...TRACE_OPTIONS,
+  'timeline-seed': {
+    string: true,
+    describe: 'Seed of the run that the timeline and --trace show [the first seed]',
+  },
+  ...PLUGIN_OPTION,
+  skip: {
+    boolean: true,
+    default: true,
+    describe: 'Skip idle time and extrapolate steady periods (--no-skip simulates every second)',
+  },
+  ...FAST_FORWARD_OPTION,
+  resume: {
+    boolean: true,
+    default: false,
+    describe: 'Reuse the finished runs of an earlier or interrupted command',
+  },
+  ...SHARD_OPTION,
+  ...QUEUE_OPTION,
+  'verify-determinism': {
+    boolean: true,
+    default: false,
+    describe: 'Run every seed twice and report the first difference; exit code 70 if there is one',
+  },
+  json: {
+    boolean: true,
+    default: false,
+    describe: 'Print result.json to standard output (an array for several files)',
+  },
+  force: { boolean: true, default: false, describe: 'Run even if the estimated run time exceeds the limit' },
+} as const;
+
+export type RunRequest = ReturnType<typeof readRunRequest>;
+
+/** The values of the options. Throws a UsageError for a bad value, and for options that exclude each other. */
+export function readRunRequest(args: RunArguments) {
+  const runs = wholeNumber('runs', last(args.runs), 1, RUNS_MAX);
+  const seed = wholeNumber('seed', last(args.seed), 0, Number.MAX_SAFE_INTEGER - RUNS_MAX);
+  const jobs = wholeNumber('jobs', last(args.jobs), 1, JOBS_MAX) ?? availableParallelism();
+  const chosenSeed = wholeNumber('timeline-seed', last(args.timelineSeed), 0, Number.MAX_SAFE_INTEGER);
+  const formats = choices('charts', last(args.charts), CHART_FORMATS);
+  const out = last(args.out);
+  const trace = readTraceOptions(args);
+  const cycles = wholeNumber('rare-events', last(args.rareEvents), 1, CYCLES_MAX);
+  const overrides = overridesOf(args);
+  if (cycles !== undefined) overrides.push(['rareEvents.cycles', String(cycles)]);
+  if (out === '') throw new UsageError('--out takes a folder name');
+  if (args.resume && !args.report)
+    throw new UsageError('--resume cannot be combined with --no-report, which disables the run journal');
+  if (formats.length > 0 && !args.report)
+    throw new UsageError('--charts cannot be combined with --no-report, which writes no files');
+  if (args.resume && args.verifyDeterminism) {
+    throw new UsageError('--verify-determinism cannot be combined with --resume: it runs every seed twice');
+  }
+  const precision = readPrecision(args, runs, {
+    '--shard': args.shard !== undefined,
+    '--queue': args.queue !== undefined,
+    '--verify-determinism': args.verifyDeterminism,
+  });
+  const shard = readShard(args, {
+    'several scenarios: shard one at a time': args.files.length > 1,
+    'a scenario from standard input: merge has to read the file again': args.files.includes(STANDARD_INPUT),
+    '--no-report: merge needs the finished runs': !args.report,
+    '--trace: trace the seed in a separate run': trace !== undefined,
+    '--verify-determinism': args.verifyDeterminism,
+    '--json: pass it to merge instead': args.json,
+  });
+  const queue = readQueue(args, {
+    '--shard: the queue already distributes the work': shard !== undefined,
+    '--no-report: finished runs must be saved': !args.report,
+    '--trace: trace the seed in a separate run': trace !== undefined,
+  });
+  if (trace !== undefined && args.files.length > 1) throw new UsageError('--trace takes one scenario at a time');
+  return { runs, seed, jobs, chosenSeed, formats, out, trace, overrides, precision, shard, queue };
+}
