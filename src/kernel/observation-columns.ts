@@ -19,11 +19,16 @@ const FEW = 256;
 const MANY = 8192;
 const FILLINGS = 256;
 
+/** The columns before the first subject is entered. Most hunted runs never have one. */
+const NO_BYTES = new Uint8Array(0);
+const NO_INTEGERS = new Int32Array(0);
+const NO_NUMBERS = new Float64Array(0);
+
 export abstract class Rows<Subject> {
   count = 0;
   /** The subject number of each row. */
-  subjects = new Int32Array(FEW);
-  times = new Float64Array(FEW);
+  subjects = NO_INTEGERS;
+  times = NO_NUMBERS;
   /**
    * True if an observer wants a record of each observation. The observation must then be published, which also adds the
    * row.
@@ -31,7 +36,7 @@ export abstract class Rows<Subject> {
   recorded = false;
   protected readonly known: Subject[] = [];
   private fillings = 0;
-  private readonly takers: ((rows: this) => void)[] = [];
+  protected readonly takers: ((rows: this) => void)[] = [];
 
   /** Whether any observer wants these observations. */
   get wanted(): boolean {
@@ -63,6 +68,7 @@ export abstract class Rows<Subject> {
 
   /** Registers a new subject and returns its number. */
   enter(subject: Subject): number {
+    if (this.known.length === 0) this.makeRoom(FEW);
     return this.known.push(subject) - 1;
   }
 
@@ -116,9 +122,9 @@ const changeOf = (operation: OperationObservation): Change => {
 export type Caller = Pick<OperationObservation, 'service' | 'client' | 'probe' | 'node' | 'zone' | 'f'>;
 
 export class OperationRows extends Rows<Caller> {
-  changes = new Uint8Array(FEW);
-  madeAt = new Float64Array(FEW);
-  users = new Int32Array(FEW);
+  changes = NO_BYTES;
+  madeAt = NO_NUMBERS;
+  users = NO_INTEGERS;
   /** The reason for each operation that was not answered. */
   readonly reasons: (string | undefined)[] = [];
   readonly failures: (CallFailure | undefined)[] = [];
@@ -126,7 +132,7 @@ export class OperationRows extends Rows<Caller> {
    * For a completion: how many operations have been invoked since it was, as a hint for finding it. 0 if that is
    * unknown, and for other rows.
    */
-  ages = new Int32Array(FEW);
+  ages = NO_INTEGERS;
   /** The number of operations invoked so far. */
   made = 0;
 
@@ -156,6 +162,7 @@ export class OperationRows extends Rows<Caller> {
   }
 
   addRecord(operation: OperationObservation): void {
+    if (this.takers.length === 0) return;
     const { service, client, probe, node, zone, f, time, invokedAt, user, reason, failure } = operation;
     const known = this.known.findIndex(
       (caller) => caller.f === f && caller.node === node && caller.client === client && caller.service === service,
@@ -179,16 +186,16 @@ export const OK = 0;
 
 /** Attempts at pool servers. The subject is the service. */
 export class AttemptRows extends Rows<string> {
-  nodes = new Int32Array(FEW);
-  outcomes = new Uint8Array(FEW);
+  nodes = NO_INTEGERS;
+  outcomes = NO_BYTES;
   /** 1 for `late`. */
-  late = new Uint8Array(FEW);
-  arrivedAt = new Float64Array(FEW);
-  waits = new Float64Array(FEW);
-  inService = new Float64Array(FEW);
+  late = NO_BYTES;
+  arrivedAt = NO_NUMBERS;
+  waits = NO_NUMBERS;
+  inService = NO_NUMBERS;
   /** −1 if the observation has none. */
-  keys = new Float64Array(FEW);
-  sessions = new Float64Array(FEW);
+  keys = NO_NUMBERS;
+  sessions = NO_NUMBERS;
 
   add(
     service: number,

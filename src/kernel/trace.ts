@@ -63,6 +63,10 @@ export function createTrace(): Trace {
     'ca-rotation': [],
     audit: [],
   };
+  // Named look-ups are much faster than computed ones, and these kinds are most of what a consensus protocol publishes.
+  const { log, apply, protocol } = watchers;
+  const watchersOf = (kind: ObservationKind): Watcher[] =>
+    kind === 'log' ? log : kind === 'apply' ? apply : kind === 'protocol' ? protocol : watchers[kind];
   return {
     subscribe(kind, watcher) {
       watchers[kind].push(watcher as Watcher);
@@ -71,17 +75,18 @@ export function createTrace(): Trace {
     },
     wants(kind) {
       if (kind === 'operation') return operations.wanted;
-      return kind === 'attempt' ? attempts.wanted : watchers[kind].length > 0;
+      return kind === 'attempt' ? attempts.wanted : watchersOf(kind).length > 0;
     },
-    watchersOf: (kind) => watchers[kind],
+    watchersOf,
     publish(observation) {
-      if (observation.kind === 'operation') operations.addRecord(observation);
-      else if (observation.kind === 'attempt') attempts.addRecord(observation);
-      else {
+      const { kind } = observation;
+      if (kind === 'operation') operations.addRecord(observation);
+      else if (kind === 'attempt') attempts.addRecord(observation);
+      else if (operations.count + attempts.count > 0) {
         operations.flush();
         attempts.flush();
       }
-      const list = watchers[observation.kind];
+      const list = watchersOf(kind);
       for (let i = 0; i < list.length; i++) list[i](observation);
     },
     operations,

@@ -1,12 +1,10 @@
 /**
  * Alea, a generator of uniform numbers on three lagged fractions and a carry. All four are 32-bit integers here, the
  * fractions times 2³², and lie in an array of the caller's: a hundred thousand streams stand side by side, four to a cache
- * line, instead of being closures of their own. The package seedrandom seeds a stream, and this goes on from there as it would.
+ * line, instead of being closures of their own. A test checks that the numbers equal those of the package seedrandom.
  *
  * Source: J. Baagøe, "Better random numbers for JavaScript" (2010).
  */
-/// <reference path="./seedrandom.d.ts" />
-import alea from 'seedrandom/lib/alea.js';
 
 /** Numbers of a stream's state. */
 export const ALEA_STATE = 4;
@@ -14,13 +12,34 @@ export const ALEA_STATE = 4;
 const TWO_TO_32 = 4294967296;
 const TWO_TO_MINUS_32 = 2.3283064365386963e-10;
 
+/** The two constants of Mash, the hash function that seeds Alea. */
+const MASH_START = 0xefc8249d;
+const MASH_FACTOR = 0.02519603282416938;
+
+/** Returns Mash's state after it has read `text`. The integer part of a state, modulo 2³², is the hash. */
+function mash(start: number, text: string): number {
+  let state = start;
+  for (let i = 0; i < text.length; i++) {
+    const scaled = MASH_FACTOR * (state + text.charCodeAt(i));
+    const whole = scaled >>> 0;
+    const product = (scaled - whole) * whole;
+    const high = product >>> 0;
+    state = high + (product - high) * TWO_TO_32;
+  }
+  return state;
+}
+
+/** Every seeding begins by hashing three blanks. */
+const BLANKS = [' ', '  ', '   '].map((text) => mash(MASH_START, text));
+
 /** Writes the state of the stream `seed` to `states[at]` and the places behind it. */
 export function seedAlea(states: Uint32Array, at: number, seed: string): void {
-  const { s0, s1, s2, c } = alea(seed, { state: true }).state();
-  states[at] = s0 * TWO_TO_32;
-  states[at + 1] = s1 * TWO_TO_32;
-  states[at + 2] = s2 * TWO_TO_32;
-  states[at + 3] = c;
+  let state = BLANKS[2];
+  for (let i = 0; i < BLANKS.length; i++) {
+    state = mash(state, seed);
+    states[at + i] = (BLANKS[i] >>> 0) - (state >>> 0);
+  }
+  states[at + 3] = 1;
 }
 
 /** The next number of the stream whose state begins at `at`: a multiple of 2⁻³² in [0, 1). */
