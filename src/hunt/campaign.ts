@@ -65,6 +65,7 @@ interface Known {
   readonly plan: () => Plan;
 }
 
+const SEEDS = 2 ** 32;
 const BATCH = 64;
 const STAGE = 512 * BATCH;
 /** A batch is proposed when all those more than so many before it are known. */
@@ -81,6 +82,8 @@ export function createCampaign(space: HuntSpace, options: CampaignOptions): Camp
   let stage = firstRun;
   let corpus = createCorpus();
   let draw = createDraw(randomStream(seed, `hunt/campaign/${firstRun}`));
+  /** Drawn plans have consecutive seeds, which spreads them evenly over the fault patterns (`draw-plan.ts`). */
+  let nextSeed = draw.integer(SEEDS);
   let completedStage = { firstRun, met: [] as MetStates[] };
   const known = new Map<number, Known>();
   const states = new Set<number>();
@@ -103,17 +106,15 @@ export function createCampaign(space: HuntSpace, options: CampaignOptions): Camp
     learned = proposed;
     corpus = createCorpus();
     draw = createDraw(randomStream(seed, `hunt/campaign/${stage}`));
+    nextSeed = draw.integer(SEEDS);
   };
   const nextSource = (): PlanSource => {
-    const own = draw.integer(2 ** 32);
-    const fresh = draw.chance(FRESH);
-    if (!guided || fresh) return { seed: own };
-    const chosen = corpus.choose(draw);
-    const other = corpus.choose(draw);
-    if (chosen === undefined || other === undefined) return { seed: own };
+    const isMutation = !draw.chance(FRESH) && guided;
+    const [chosen, other] = isMutation ? [corpus.choose(draw), corpus.choose(draw)] : [];
+    if (chosen === undefined || other === undefined) return { seed: nextSeed++ % SEEDS };
     const { plan, mark } = chosen;
     const reached = timeOfMark(mark, endOfFaults(plan));
-    return { seed: own, near: { plan, other: other.plan, reached } };
+    return { seed: draw.integer(SEEDS), near: { plan, other: other.plan, reached } };
   };
 
   const findingsOf = ({ trial, outcome, plan }: Known): Finding[] => {

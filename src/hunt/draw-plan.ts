@@ -28,13 +28,20 @@ const GRANTED = 0.7;
 const ALONE = 0.35;
 const ON_THEME = 0.5;
 /** In a run. Few, as a rule: what one leaves stuck, the next is likely to clear away. For that reason the theme comes last. */
-const PATTERN_COUNTS = [1, 1, 1, 2, 2, 3, 4, 6];
+const PATTERN_COUNTS = { small: [1, 1, 1, 2, 2, 3], large: [1, 1, 1, 2, 2, 3, 4, 6] };
+/**
+ * The share of small runs: at most three voters unless the pattern asks for more, few heartbeats per timeout, few patterns and
+ * little background load. Most bugs need no more. The other runs have none of these limits.
+ */
+const SMALL = 0.75;
+/** Background load fills a small run up to this number of calls. */
+const SMALL_OPERATIONS = 12;
 /** Of the runs that are about an upgrade, how many have it set the scene. */
 const UPGRADING = 0.8;
 /** How many runs strike a second time while a fault pattern is being played. */
 const PAIRED = 0.3;
 /** How many have an aftermath. */
-const FOLLOWED_UP = 0.3;
+const FOLLOWED_UP = 0.4;
 /** How often those who stay cut off in the end are still heard by the others. */
 const DEAF = 0.5;
 /** What is called first once all is well again. */
@@ -67,7 +74,9 @@ export function drawPlan(space: HuntSpace, seed: number): Plan {
   const draw = createDraw(randomStream(seed, 'hunt/plan'));
   const known = faultPatternsFor(space);
   // One of them sets the scene: where there is an upgrade, as a rule that.
-  const theme = space.upgrade !== undefined && draw.chance(UPGRADING) ? rollingUpgrade : draw.weighted(known);
+  const theme =
+    space.upgrade !== undefined && draw.chance(UPGRADING) ? rollingUpgrade : draw.weighted(known, evenlySpread(seed));
+  const isSmall = draw.chance(SMALL);
   const share = draw.chance(ALONE) ? 0 : ON;
   // Where a bound on drifting clocks was asked for, they are wanted in every run, and so is an upgrade.
   const wanted = new Set([
@@ -75,17 +84,21 @@ export function drawPlan(space: HuntSpace, seed: number): Plan {
     ...(space.upgrade === undefined ? [] : [rollingUpgrade]),
   ]);
   const on = [theme, ...known.filter((pattern) => pattern !== theme && (draw.chance(share) || wanted.has(pattern)))];
-  const configuration = drawConfiguration(space, protocol, draw, draw.chance(GRANTED) ? theme.hints : {});
+  const configuration = drawConfiguration(space, protocol, draw, {
+    isSmall,
+    ...(draw.chance(GRANTED) ? theme.hints : {}),
+  });
   const kinds = space.messageKinds.length === 0 ? [] : draw.some(space.messageKinds, ON);
   const builder = createPlanBuilder(configuration, drawClientProfile(draw), space, kinds, draw);
 
   const { timeout } = configuration.timing;
   const fitting = (list: readonly FaultPattern[]) => list.filter((pattern) => pattern.fits?.(builder) ?? true);
   const patterns = fitting(on).length > 0 ? fitting(on) : draw.some(fitting(known), ON);
-  const count = draw.pick(PATTERN_COUNTS);
+  const count = draw.pick(PATTERN_COUNTS[isSmall ? 'small' : 'large']);
   const longest = Math.max(LONGEST, 8 * timeout.max);
   // Most runs wait for a leader; some begin with trouble.
-  const begin = draw.chance(0.8) ? draw.between(1.2 * timeout.max, 3 * timeout.max) : draw.between(1, timeout.max);
+  const latest = (isSmall ? 2 : 3) * timeout.max;
+  const begin = draw.chance(0.8) ? draw.between(1.2 * timeout.max, latest) : draw.between(1, timeout.max);
   const paired = draw.chance(PAIRED);
   let time = begin;
   for (let i = 0; i < count && time < longest; i++) {
@@ -98,7 +111,7 @@ export function drawPlan(space: HuntSpace, seed: number): Plan {
   const calm = Math.min(longest, Math.round(time + draw.between(timeout.min / 10, 3 * timeout.max)));
   const isStore = !isDetector(protocol.name) && !isElection(protocol.name);
   const end = isStore && draw.chance(FOLLOWED_UP) ? addRecoveryProbe(builder, calm) : calm;
-  steadyLoad(builder, calm);
+  steadyLoad(builder, calm, isSmall ? SMALL_OPERATIONS : OPERATIONS_MAX);
 
   const { protocol: name, options, voters, spares, transport, latency, fsync } = configuration;
   const without = draw.chance(0.6) ? leftOut(builder) : [];
@@ -120,6 +133,12 @@ export function drawPlan(space: HuntSpace, seed: number): Plan {
   return enforceFaultModel(plan, end, space, protocol);
 }
 
+/**
+ * The fractional part of seed × golden ratio. Any few consecutive seeds cover [0, 1) evenly, so a hunt tries each fault pattern
+ * early, where independent draws would repeat some and miss others.
+ */
+const evenlySpread = (seed: number): number => (Math.imul(seed, 0x9e3779b9) >>> 0) / 2 ** 32;
+
 function addedSince(before: Decisions, after: Decisions): Decisions {
   const added = <T>(known: readonly T[], list: readonly T[]): T[] => {
     const old = new Set(known);
@@ -138,10 +157,10 @@ const drawClientProfile = (draw: Draw): ClientProfile => ({
   writes: draw.pick(WRITES),
 });
 
-/** Now and then somebody calls, whatever else happens: as often as the calls that belong to some trouble leave room for. */
-function steadyLoad(builder: PlanBuilder, end: Micros): void {
+/** Adds background calls, until the plan has about `most` calls together with those of its fault patterns. */
+function steadyLoad(builder: PlanBuilder, end: Micros, most: number): void {
   const { draw, clientProfile } = builder;
-  const room = OPERATIONS_MAX - builder.decisions().operations.length;
+  const room = most - builder.decisions().operations.length;
   if (draw.chance(0.2) || room <= 0) return;
   const gap = Math.max(draw.between(20 * MILLISECOND, 500 * MILLISECOND), (1.2 * end) / room);
   const reading = draw.pick([0, 0.3, 0.6]);

@@ -73,6 +73,10 @@ const CONSTANT = 0.3;
 /** The share of runs whose options and delays are drawn again if no leader could last, so that liveness can be checked. */
 const CALM = 0.75;
 const REDRAWS = 4;
+const OPTION_REDRAWS = 2;
+/** The limits of a small run: voters, and heartbeats within the shortest timeout. */
+const SMALL_VOTERS = 3;
+const SMALL_HEARTBEATS = 6;
 /** The share of runs of a scheme with a configuration in which another store keeps it, without a pattern that asks for that. */
 const WITH_KEEPER = 0.08;
 
@@ -84,24 +88,33 @@ export function drawConfiguration(
   hints: ConfigurationHints = {},
 ): DrawnConfiguration {
   const sizes = sizesFor(protocol, space.options, space.restrictions?.voters);
-  const { voters: size } = draw.weighted(sizes);
+  const small = hints.isSmall ? sizes.filter(({ voters }) => voters <= SMALL_VOTERS) : [];
+  const { voters: size } = draw.weighted(small.length > 0 ? small : sizes);
   const { spares: others } = draw.weighted(SPARES);
   const hinted = (hints.voters ?? []).filter((voters) => sizes.some((each) => each.voters === voters));
   const voters = hinted.length === 0 ? size : draw.pick(hinted);
   const sparesMax = takesMembershipOrders(protocol.name) ? (space.restrictions?.spares ?? Number.POSITIVE_INFINITY) : 0;
   const spares = Math.min(sparesMax, Math.max(hints.spares ?? 0, others));
   const rules = { fixed: space.options, wished: hints.options ?? {}, voters };
-  let options = drawOptions(protocol, rules, draw);
   const isCalm = draw.chance(CALM);
-  if ((hints.quick === true || isCalm) && isRestless(protocol, options)) options = drawOptions(protocol, rules, draw);
-  const timeout = timeoutOf(defaultValues(protocol.options, options));
+  const isWanted = (filled: ParameterValues): boolean => {
+    if ((hints.quick || isCalm) && !keepsItsLeader(timingOf(filled, QUICK))) return false;
+    const { timeout, heartbeat } = timingOf(filled, { protocol: protocol.name, ...QUICK });
+    return !hints.isSmall || timeout.min <= SMALL_HEARTBEATS * heartbeat;
+  };
+  let options = drawOptions(protocol, rules, draw);
+  let filled = defaultValues(protocol.options, options);
+  for (let i = 0; i < OPTION_REDRAWS && !isWanted(filled); i++) {
+    options = drawOptions(protocol, rules, draw);
+    filled = defaultValues(protocol.options, options);
+  }
+  const timeout = timeoutOf(filled);
   // A detector owes no truth about members whose answers are late.
   const quick = hints.quick === true || isDetector(protocol.name);
   const drawDelays = (): Pick<Plan, 'latency' | 'fsync'> => ({
     latency: hints.steadyLinks ? drawSteady(draw) : drawLatency(timeout, draw, { ...hints, quick }),
     fsync: hints.steadyDisk ? drawSteady(draw) : drawFsync(timeout, draw, hints),
   });
-  const filled = defaultValues(protocol.options, options);
   let delays = drawDelays();
   for (let i = 0; isCalm && i < REDRAWS && !keepsItsLeader(timingOf(filled, delays)); i++) delays = drawDelays();
   const wantsKeeper = protocol.configured === true && (hints.hasKeeper === true || draw.chance(WITH_KEEPER));
@@ -110,10 +123,6 @@ export function drawConfiguration(
   const plan = { protocol: protocol.name, options, voters, spares, transport, ...delays, ...keeper };
   return configurationOf(plan, protocol, space);
 }
-
-/** Leaders would not last, though messages and disks are quick. */
-const isRestless = (protocol: HuntedAlgorithm, options: ParameterValues): boolean =>
-  !keepsItsLeader(timingOf(defaultValues(protocol.options, options), QUICK));
 
 /** Clusters that a file with these options would be accepted for. */
 function sizesFor(protocol: HuntedAlgorithm, fixed: ParameterValues, wanted?: Range): readonly Size[] {

@@ -12,8 +12,8 @@ export interface Draw {
   between(min: number, max: number): number;
   /** RangeError on an empty list. */
   pick<T>(list: readonly T[]): T;
-  /** By weight. */
-  weighted<T extends { readonly weight: number }>(list: readonly T[]): T;
+  /** By weight. `quantile`, in [0, 1), replaces the random draw. */
+  weighted<T extends { readonly weight: number }>(list: readonly T[], quantile?: number): T;
   /** Each with probability `share`, in their order; never none of them. */
   some<T>(list: readonly T[], share: number): readonly T[];
 }
@@ -31,8 +31,8 @@ export function createDraw(random: RandomStream): Draw {
       if (list.length === 0) throw new RangeError('nothing to choose from');
       return list[randomInteger(random, list.length)];
     },
-    weighted(list) {
-      let left = random() * list.reduce((sum, { weight }) => sum + weight, 0);
+    weighted(list, quantile = random()) {
+      let left = quantile * list.reduce((sum, { weight }) => sum + weight, 0);
       const found = list.find(({ weight }) => {
         left -= weight;
         return left < 0;

@@ -11,6 +11,8 @@ import type { PlanBuilder } from './plan-builder.ts';
 export interface ConfigurationHints {
   /** The number of voters is drawn from these. */
   readonly voters?: readonly number[];
+  /** Prefers few voters, unless `voters` is given, and options with few heartbeats per timeout. */
+  readonly isSmall?: boolean;
   /** Minimum number of replicas outside the initial membership. */
   readonly spares?: number;
   readonly transport?: Transport;
