@@ -4,6 +4,7 @@ import type { Mutant } from './mutant.ts';
 import { blunders } from './mutants/blunders.ts';
 import { caches } from './mutants/caches.ts';
 import { chains } from './mutants/chains.ts';
+import { clients } from './mutants/clients.ts';
 import { copies } from './mutants/copies.ts';
 import { detectors } from './mutants/detectors.ts';
 import { elections } from './mutants/elections.ts';
@@ -44,6 +45,7 @@ export const THEMES: Readonly<Record<string, readonly Mutant[]>> = {
   ranges,
   caches,
   holdout,
+  clients,
 };
 
 export const MUTANTS: readonly Mutant[] = Object.values(THEMES).flat();

@@ -4,6 +4,7 @@ import { detectionAlgorithms } from '../../src/algorithms/detection/registry.ts'
 import { endOfFaults } from '../../src/hunt/enforce-fault-model.ts';
 import { printFinding } from '../../src/hunt/explain/render-finding.ts';
 import { huntedAlgorithms } from '../../src/hunt/hunted-algorithm.ts';
+import { FIRST_CLIENT_MACHINE, type Plan } from '../../src/hunt/plan.ts';
 import { buildPlan } from '../../src/hunt/plan-source.ts';
 import { planToScenario } from '../../src/hunt/plan-to-scenario.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -18,16 +19,33 @@ function fingerprintOf(scenario: Scenario, until: number): string {
   return kernel.fingerprint.toString();
 }
 
+const planOf = (protocol: string, seed: number): Plan =>
+  buildPlan({ protocol, options: {}, messageKinds: [], beyond: false }, { seed });
+
+function expectSameRun(plan: Plan): void {
+  const text = printFinding({ plan, command: '', version: '' }, { property: 'p', detail: '', atSeconds: 0 });
+  const parsed = parseScenario({ name: 'finding.yaml', text, sha256: '' });
+  if (!parsed.ok) throw new Error(`seed ${plan.seed}: ${parsed.problems[0].message}`);
+  const until = endOfFaults(plan) + 1;
+  expect(fingerprintOf(parsed.scenario, until), `seed ${plan.seed}`).toBe(fingerprintOf(planToScenario(plan), until));
+}
+
 describe('the file of a finding', () => {
   const protocols = [...huntedAlgorithms().map(({ name }) => name), ...detectionAlgorithms.keys()];
   it.each(protocols)('makes the run of its plan: %s', (protocol) => {
     for (let seed = 0; seed < SEEDS; seed++) {
-      const plan = buildPlan({ protocol, options: {}, messageKinds: [], beyond: false }, { seed });
-      const text = printFinding({ plan, command: '', version: '' }, { property: 'p', detail: '', atSeconds: 0 });
-      const parsed = parseScenario({ name: 'finding.yaml', text, sha256: '' });
-      if (!parsed.ok) throw new Error(`seed ${seed}: ${parsed.problems[0].message}`);
-      const until = endOfFaults(plan) + 1;
-      expect(fingerprintOf(parsed.scenario, until), `seed ${seed}`).toBe(fingerprintOf(planToScenario(plan), until));
+      expectSameRun(planOf(protocol, seed));
     }
+  });
+
+  it.each(['raft', 'quorum'])('does so if a client crashes, and if that client has no calls left: %s', (protocol) => {
+    const crashesClient = ({ faults }: Plan): boolean =>
+      faults.some(({ kind, groups }) => kind === 'crash' && groups[0] === FIRST_CLIENT_MACHINE);
+    let seed = 0;
+    while (seed < 1000 && !crashesClient(planOf(protocol, seed))) seed++;
+    const plan = planOf(protocol, seed);
+    expect(crashesClient(plan)).toBe(true);
+    expectSameRun(plan);
+    expectSameRun({ ...plan, operations: plan.operations.filter(({ client }) => client !== 0) });
   });
 });

@@ -58,6 +58,7 @@ import { rollingUpgrade } from './fault-patterns/rolling-upgrade.ts';
 import { singleVoter } from './fault-patterns/single-voter.ts';
 import { snapshotTransfer } from './fault-patterns/snapshot-transfer.ts';
 import { split } from './fault-patterns/split.ts';
+import { splitConfiguration } from './fault-patterns/split-configuration.ts';
 import { staleConfiguration } from './fault-patterns/stale-configuration.ts';
 import { staleIncarnation } from './fault-patterns/stale-incarnation.ts';
 import { staleLease } from './fault-patterns/stale-lease.ts';
@@ -66,6 +67,7 @@ import { unansweredTakeover } from './fault-patterns/unanswered-takeover.ts';
 import { unequalQuorums } from './fault-patterns/unequal-quorums.ts';
 import { unflushedWrites } from './fault-patterns/unflushed-writes.ts';
 import { unnoticedRemoval } from './fault-patterns/unnoticed-removal.ts';
+import { writesDuringHandoff } from './fault-patterns/writes-during-handoff.ts';
 
 /** Patterns that stay within the fault model. */
 export const FAULT_PATTERNS: readonly FaultPattern[] = [
@@ -109,6 +111,7 @@ const OF_CONFIGURED: readonly FaultPattern[] = [
     rejoin,
     readsDuringWrites,
     unnoticedRemoval,
+    splitConfiguration,
     delayedProposal,
     configurationStoreOutage,
   ],
@@ -119,7 +122,15 @@ const OF_CONFIGURED: readonly FaultPattern[] = [
 ];
 const OF_LEADERLESS: readonly FaultPattern[] = [
   ...OF_SCHEMES,
-  ...[concurrentWrites, forgottenWrite, lostHintedHandoff, missedWrites, partialWrite, repeatedOutage],
+  ...[
+    concurrentWrites,
+    forgottenWrite,
+    lostHintedHandoff,
+    missedWrites,
+    partialWrite,
+    repeatedOutage,
+    writesDuringHandoff,
+  ],
   ...withReplayedMessages([missedWrites]),
   ...withFailedFirstAttempts([missedWrites]),
 ];

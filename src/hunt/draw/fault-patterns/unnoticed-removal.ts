@@ -2,10 +2,8 @@
  * For schemes with a configuration. A replica loses the other replicas, and goes on renewing its lease until shortly before they
  * remove or depose it. The news of that is lost. Clients read from it all the time around the end of its lease.
  */
-import type { Micros } from '../../../core/time.ts';
 import { machineName } from '../../shrink/machine-names.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
-import type { PlanBuilder } from '../plan-builder.ts';
 
 /** Messages of a link: all of them. */
 const ALL = 1000;
@@ -13,13 +11,12 @@ const READS = 14;
 
 export const unnoticedRemoval: FaultPattern = {
   name: 'unnoticed-removal',
-  weight: 8,
+  weight: 6,
   hints: { voters: [2, 3, 3], quick: true, options: { reads: ['primary', 'tail'], consistency: ['strong'] } },
   fits: ({ voters }) => voters > 1,
   inject(builder, at) {
     const { draw, voters, timing, clientProfile } = builder;
     const { timeout, heartbeat } = timing;
-    if (voters > 2 && draw.chance(0.3)) return askRemovedTail(builder, at);
     const machine = draw.pick([0, voters - 1, draw.integer(voters)]);
     const [name, key] = [machineName(machine), draw.pick(clientProfile.keys)];
     // A leader drops a member after half the timeout. The members replace a leader after all of it.
@@ -36,29 +33,3 @@ export const unnoticedRemoval: FaultPattern = {
     return over + builder.shortDelay();
   },
 };
-
-/**
- * The last member misses a write and is removed, but the first member still reaches it and does not hear the news either. Each
- * read at the new last member is followed by one at the first, which may ask the old one.
- */
-function askRemovedTail(builder: PlanBuilder, at: Micros): Micros {
-  const { draw, voters, timing, clientProfile } = builder;
-  const { timeout, roundTrip } = timing;
-  const [tail, key] = [machineName(voters - 1), draw.pick(clientProfile.keys)];
-  const [removedAt, over] = [at + timeout.max / 2, at + 1.1 * timeout.max];
-  builder.fault(at, 'one-way-partition', [machineName(voters - 2), tail], over - at);
-  builder.fault(at, 'tamper', [tail], over - at, { messages: 'group/heard', count: ALL });
-  const deafFrom = removedAt - draw.integer(timeout.max / 8);
-  builder.fault(deafFrom, 'tamper', ['rest', `n1 and ${tail}`], over - deafFrom, {
-    messages: 'configuration/is',
-    count: ALL,
-  });
-  builder.call(at + 1, draw.pick(clientProfile.writes), { via: 0, key });
-  builder.suppressLoad(at, over);
-  for (let i = 0; i < READS; i++) {
-    const time = removedAt + ((over - removedAt) * i) / READS;
-    builder.call(time, 'read', { via: voters - 2, key });
-    builder.call(time + 2 * roundTrip, 'read', { via: 0, key });
-  }
-  return over;
-}
