@@ -136,7 +136,7 @@ class ChainReplica {
     return {
       ensureInitialized: () => store.ensureInitialized(),
       position: () => log.last,
-      commitIndex: () => store.committed(),
+      committed: () => store.applied.position,
       reconfigured: (before) => this.reconfigured(before),
       sponsor: (members) => members[members.length - 1],
       joinRequested: (process, position, incarnation) => this.downstream.beginCatchUp(process, position, incarnation),

@@ -6,12 +6,12 @@ import type { ConfigurationMessage, StoreConfiguration } from './configuration.t
 
 export type GroupMessage =
   | ConfigurationMessage
-  /** The leader's heartbeat. `sentAt` is on the leader's clock and is echoed in the reply. `news` is its commit index. */
+  /** The leader's heartbeat. `sentAt` is on the leader's clock and is echoed in the reply. */
   | {
       readonly kind: 'group/beacon';
       readonly configuration: StoreConfiguration;
       readonly sentAt: Micros;
-      readonly news: number;
+      readonly committed: LogPosition;
     }
   | { readonly kind: 'group/heard'; readonly epoch: number; readonly sentAt: Micros }
   /** Asks for the receiver's log position. A member that replies no longer obeys the leader of that epoch. */
@@ -49,10 +49,10 @@ export interface Member {
   position(): LogPosition;
   /** Whether a failover may rely on that position now. It may not if a crash could still shorten the log. Default: true. */
   isPositionReliable?(): boolean;
-  /** The leader's commit index, which every beacon carries. */
-  commitIndex(): number;
-  /** Called on a follower with the commit index of a beacon. */
-  leaderCommitted?(index: number): void;
+  /** The leader's last committed update, which every beacon carries. */
+  committed(): LogPosition;
+  /** Called on a follower with the committed position of a beacon. */
+  leaderCommitted?(position: LogPosition): void;
   /** Called when a new configuration has taken effect. */
   reconfigured(before: StoreConfiguration): void;
   /** The member that brings joining replicas up to date. */

@@ -15,14 +15,14 @@ export function follow(group: GroupView): void {
 /** The acknowledgement grants the leader a lease: this follower joins no failover for one failure timeout. */
 export function acknowledgeBeacon(group: GroupView, from: ProcessId, beacon: GroupMessageOf<'group/beacon'>): void {
   const { state } = group;
-  const { configuration, sentAt, news } = beacon;
+  const { configuration, sentAt, committed } = beacon;
   if (!group.obeys(from, configuration.term)) return;
   state.beaconAt = group.environment.now();
   state.grantedUntil = state.beaconAt + group.options.failureTimeout;
   state.positions = undefined;
   state.inquirers.clear();
   group.send(from, { kind: 'group/heard', epoch: configuration.epoch, sentAt });
-  group.member.leaderCommitted?.(news);
+  group.member.leaderCommitted?.(committed);
 }
 
 /** One round of a failover: proposes successors from the replies to the previous round, and asks the other followers again. */

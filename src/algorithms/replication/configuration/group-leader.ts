@@ -11,7 +11,7 @@ export function lead(group: GroupView): void {
   const peers = group.others();
   const sentAt = group.environment.now();
   for (const peer of peers) {
-    group.send(peer, { kind: 'group/beacon', configuration, sentAt, news: member.commitIndex() });
+    group.send(peer, { kind: 'group/beacon', configuration, sentAt, committed: member.committed() });
   }
   const timeout = EVICTION_SHARE * group.options.failureTimeout;
   const watchedSince = (peer: ProcessId): Micros => Math.max(state.firstSince, state.watchedSince.get(peer) ?? 0);

@@ -1,4 +1,5 @@
 /** The backup's role in primary–backup replication: it appends the primary's updates, acknowledges them, and applies commits. */
+import type { LogPosition } from '../../consensus/consensus.ts';
 import type { ProcessId } from '../../environment.ts';
 import type { ReplicaGroup } from '../configuration/group.ts';
 import type { LocalStore } from '../local-store.ts';
@@ -71,6 +72,16 @@ export class Backup {
     if (primary === undefined) return;
     this.receiver.synced(primary);
     this.receiver.tell(primary);
+  }
+
+  /**
+   * Handles the committed position of a beacon. Logs that share an update match up to it. A restarted backup that lacks no update
+   * learns this in no other way until the next write.
+   */
+  primaryCommitted({ index, term }: LogPosition): void {
+    const { state } = this.receiver;
+    if (this.store.log.termAt(index) === term) state.matched = Math.max(state.matched, index);
+    this.commitUpTo(index);
   }
 
   /** Applies the updates up to the primary's commit index, as far as this log is known to match the primary's. */

@@ -121,8 +121,8 @@ class PrimaryBackupReplica {
       position: () => log.last,
       // In the other modes, either every member has all acknowledged updates on disk, or none has to.
       isPositionReliable: () => options.acknowledge !== 'semi-synchronous' || log.state.durable === log.last.index,
-      commitIndex: () => store.committed(),
-      leaderCommitted: (index) => this.backup.commitUpTo(index),
+      committed: () => store.applied.position,
+      leaderCommitted: (position) => this.backup.primaryCommitted(position),
       reconfigured: (before) => this.reconfigured(before),
       sponsor: ([first]) => first,
       joinRequested: (process, position) => this.primary.beginCatchUp(process, position),
