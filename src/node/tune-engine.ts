@@ -23,6 +23,8 @@ const HUNT_FLAGS: readonly string[] = isNode20
       '--max-inlined-bytecode-size-cumulative=150',
       '--no-turbo-escape',
       '--no-turbo-loop-peeling',
+      // An object that V8 allocates in the old generation keeps its whole run alive until the next full collection.
+      '--no-allocation-site-pretenuring',
     ]
   : [];
 
