@@ -7,7 +7,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import type { Result } from '../../src/measure/result.ts';
 import { type Finished, fivenines, folderWith, MAIN, SMALL } from './fivenines.ts';
 
-const LONG = SMALL.replace('duration: 20s', 'duration: 20min').replace('runs: 3', 'runs: 1000000');
+const ENDLESS = SMALL.replace('runs: 3', 'runs: 1000000');
 const linesOf = (cwd: string): string[] =>
   existsSync(join(cwd, 'reports/a/runs.jsonl'))
     ? readFileSync(join(cwd, 'reports/a/runs.jsonl'), 'utf8').split('\n').slice(0, -1)
@@ -15,7 +15,7 @@ const linesOf = (cwd: string): string[] =>
 const wallSeconds = ({ stdout }: Finished) => (JSON.parse(stdout) as Result).runs.map((run) => run.wallSeconds);
 
 describe('finished runs', () => {
-  const cwd = folderWith({ 'a.yaml': LONG });
+  const cwd = folderWith({ 'a.yaml': ENDLESS });
   let second: Finished;
 
   /** Killed with some runs finished, while somebody else tried to write to its folder. */
@@ -23,6 +23,8 @@ describe('finished runs', () => {
     const first = spawn(process.execPath, [MAIN, 'run', 'a.yaml', '--jobs', '1'], { cwd, stdio: 'ignore' });
     const end = new Promise((done) => first.on('close', done));
     while (linesOf(cwd).length < 3) await setTimeout(20);
+    // Stopped, it still holds the folder, and makes no further runs.
+    first.kill('SIGSTOP');
     second = fivenines(['compare', 'a.yaml', '--vary', 'topology.nodes=3,5', '--runs', '1', '--out', 'reports/a'], {
       cwd,
     });

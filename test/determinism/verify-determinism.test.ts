@@ -24,7 +24,7 @@ function verify(plugin: string, runs: number, options: readonly string[] = []): 
 
 describe('fivenines run --verify-determinism', () => {
   it('says that the runs repeat, and goes on as ever', () => {
-    const { cwd, status, stdout, stderr } = verify('steady', 2);
+    const { cwd, status, stdout, stderr } = verify('steady', 2, ['--jobs', '1']);
     expect(stderr).toBe('');
     expect(status).toBe(0);
     expect(stdout).toContain('Repeated  2 runs in other threads: same fingerprints, same results');
