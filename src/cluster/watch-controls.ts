@@ -31,12 +31,11 @@ export function withControlWatch<Controls extends Watched>(controls: Controls): 
       tell({ type: 'rot', node });
     },
     faultDisk(node, fault) {
-      const change = { type: 'disk', node, fault } as const;
       const undo = controls.faultDisk(node, fault);
-      tell({ ...change, isActive: true });
+      tell({ type: 'disk', node, fault, isActive: true });
       return () => {
         undo();
-        tell({ ...change, isActive: false });
+        tell({ type: 'disk', node, fault, isActive: false });
       };
     },
     impair(impairment) {

@@ -70,7 +70,8 @@ export interface AlgorithmChoice {
 export function defaultValues(parameters: Parameters, given: ParameterValues = {}): ParameterValues {
   const values: Record<string, ParameterValue> = {};
   for (const name in parameters) {
-    const value = given[name] ?? parameters[name].default;
+    // A hunt passes thousands of differently shaped records, and reading an absent key is slow for each new shape.
+    const value = (Object.hasOwn(given, name) ? given[name] : undefined) ?? parameters[name].default;
     if (value !== undefined) values[name] = value;
   }
   return values;

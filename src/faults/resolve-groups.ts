@@ -19,6 +19,7 @@ export function resolveGroups(
     for (const node of group) taken.add(node);
     return group;
   });
+  if (!targets.some(({ type }) => type === 'rest')) return groups;
   const rest = surroundings.topology.nodes.map(({ id }) => id).filter((node) => !taken.has(node));
   return groups.map((group, index) => (targets[index].type === 'rest' ? rest : group));
 }

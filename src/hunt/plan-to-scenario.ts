@@ -177,7 +177,7 @@ function storeOf(plan: Plan): Cast {
   const machineCount = servers + (plan.keepers ?? 0);
   const nodes = [
     ...Array.from({ length: machineCount }, (_, id) => server(id, plan.fsync)),
-    ...clients.map(({ name }, index): NodePlan => ({ ...clientMachine(machineCount + index, name), canCrash: true })),
+    ...clients.map(({ name }, index): NodePlan => ({ canCrash: true, ...clientMachine(machineCount + index, name) })),
     ...(auxiliary === undefined
       ? []
       : [clientMachine(machineCount + clients.length, auxiliary.name, auxiliary.apart ? APART : ZONE)]),

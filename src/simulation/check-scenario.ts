@@ -44,7 +44,6 @@ export function checkScenario(scenario: Scenario, seed: number, trace: Trace, op
     elections: checkedElections(scenario),
     linearizable: scenario.services.filter(isShardedStore).map(({ name }) => name),
     replicas: {
-      ...watchIdleness(scenario, trace, options.simulation),
       describe: () => stores().flatMap((store) => describeReplicas(store, nodes)),
       behind: (service, index) =>
         stores()
@@ -78,6 +77,7 @@ export function checkScenario(scenario: Scenario, seed: number, trace: Trace, op
           const [a, b] = found.between.map((node) => `${name}@${nodes[node]}`);
           return [`${a} and ${b} are connected but have different values of ${found.key}`];
         }),
+      ...watchIdleness(scenario, trace, options.simulation),
     },
     // Beside pools nothing is known of queues, and records of all their calls would slow them down.
     // Nor does the bound know the time of handshakes, of compression and of access checks.

@@ -89,12 +89,12 @@ export function checkRun(trace: Trace, options: RunCheckOptions): RunCheck {
     let told = 0;
     let lastTime: Micros = 0;
     const context: InvariantContext = {
-      ...shared,
       report(time, detail) {
         lastTime = time;
         if (++told > TOLD_PER_PROPERTY) return;
         tell({ property: invariant.name, seed, atSeconds: toSeconds(time), detail });
       },
+      ...shared,
     };
     const finish = invariant.watch(of, context);
     return (end) => {
@@ -198,7 +198,7 @@ function invariantsOf({
 function servicesOwing({ of }: Invariant, { services }: RunCheckOptions): readonly string[] | undefined {
   if (of === undefined) return undefined;
   if (services === undefined) return of === 'slots' ? [] : undefined;
-  const those: readonly string[] = [of].flat();
+  const those: readonly string[] = typeof of === 'string' ? [of] : of;
   const owing = services
     .filter(({ logs = 'schemes' }) => those.includes(logs) || (logs !== 'schemes' && those.includes('logs')))
     .map(({ name }) => name);

@@ -141,7 +141,7 @@ export class KeyHistory {
   }
 
   private noteRequest({ time, from, toNode: node, message }: MessageObservation): void {
-    const request = isStoreRequest(message) ? { ...message, from } : (message as { request?: ClientRequest }).request;
+    const request = isStoreRequest(message) ? { from, ...message } : (message as { request?: ClientRequest }).request;
     if (request === undefined) return;
     const { command } = request;
     const id = `${request.from}/${request.operation}`;

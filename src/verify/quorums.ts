@@ -11,7 +11,14 @@ export const halvesOf = ({ voters, outgoing }: Membership): readonly (readonly P
   outgoing.length === 0 ? [voters] : [voters, outgoing];
 
 export const isQuorum = (membership: Membership, has: (process: ProcessId) => boolean): boolean =>
-  halvesOf(membership).every((half) => votesAmong(membership, half.filter(has)) * 2 > votesAmong(membership, half));
+  isMajority(membership, membership.voters, has) &&
+  (membership.outgoing.length === 0 || isMajority(membership, membership.outgoing, has));
+
+function isMajority({ votes }: Membership, half: readonly ProcessId[], has: (process: ProcessId) => boolean): boolean {
+  let lead = 0;
+  for (let i = 0; i < half.length; i++) lead += (has(half[i]) ? 1 : -1) * (votes?.[half[i]] ?? 1);
+  return lead > 0;
+}
 
 /**
  * A quorum of `a` and one of `b` without a common member; undefined if there are none. Tries the ways to divide the
@@ -25,9 +32,10 @@ export function disjointQuorums(a: Membership, b: Membership): readonly (readonl
     kinds.set(kind, [...(kinds.get(kind) ?? []), voter]);
   }
   const groups = [...kinds.values()];
+  const voters = groups.flat();
   const divide = (next: number, toA: readonly ProcessId[]): readonly (readonly ProcessId[])[] | undefined => {
     if (next === groups.length) {
-      const rest = groups.flat().filter((voter) => !toA.includes(voter));
+      const rest = voters.filter((voter) => !toA.includes(voter));
       const disjoint = isQuorum(a, (voter) => toA.includes(voter)) && isQuorum(b, (voter) => rest.includes(voter));
       return disjoint ? [toA, rest] : undefined;
     }

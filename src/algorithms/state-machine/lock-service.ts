@@ -28,20 +28,26 @@ const nextNumber = (state: KeyValueState): number => Number(readKeyValue(state, 
 const sessionIn = (element: Scalar): string => String(element).replace(/^\d+ /, '');
 const elementsOf = (value: Value): readonly Scalar[] => (typeof value === 'object' && value !== null ? value : [value]);
 
+const refused = (command: KeyValueCommand): KeyValueCommand => ({
+  ...command,
+  op: 'cas',
+  value: null,
+  expected: NEVER,
+});
+
 /** The same for a store that knows no sessions, with what it lacks put in; refused where the rules above say so. */
 function translate(state: KeyValueState, command: KeyValueCommand): KeyValueCommand {
   const { op, key, value, expected } = command;
-  const refused: KeyValueCommand = { ...command, op: 'cas', value: null, expected: NEVER };
   const held = readKeyValue(state, key);
   if (isSession(key)) {
-    if (op === 'delete') return expected === undefined || expected === held ? command : refused;
-    if (op === 'write' && held === null) return refused;
+    if (op === 'delete') return expected === undefined || expected === held ? command : refused(command);
+    if (op === 'write' && held === null) return refused(command);
     return { ...command, value: `${nextNumber(state)} ${value}` };
   }
   if (!isSession(value)) return command;
   const isThere = readKeyValue(state, value) !== null;
   const waits = op === 'append' && elementsOf(held).some((element) => sessionIn(element) === value);
-  return isThere && !waits ? { ...command, value: `${nextNumber(state)} ${value}` } : refused;
+  return isThere && !waits ? { ...command, value: `${nextNumber(state)} ${value}` } : refused(command);
 }
 
 export function applyLockService(state: KeyValueState, command: KeyValueCommand): KeyValueResponse {

@@ -142,14 +142,17 @@ export class FlowTable {
 
   /** True if nothing befalls a packet but its latency, until some impairment comes or goes. */
   private clear(flow: FlowNumber): boolean {
-    const { records, flows } = this;
+    const isClear = this.refresh(flow);
     // The way back as well, so that their streams are neighbours.
-    for (const way of [flow, reverseOf(flow)]) {
-      const stream = flows[way].link.clearStream();
-      records[way * WORDS + STREAM] = Math.max(stream, 0);
-      records[way * WORDS + CLEAR_AT] = stream < 0 ? -1 : this.impairments.version;
-    }
-    return records[flow * WORDS + CLEAR_AT] >= 0;
+    this.refresh(reverseOf(flow));
+    return isClear;
+  }
+
+  private refresh(flow: FlowNumber): boolean {
+    const stream = this.flows[flow].link.clearStream();
+    this.records[flow * WORDS + STREAM] = Math.max(stream, 0);
+    this.records[flow * WORDS + CLEAR_AT] = stream < 0 ? -1 : this.impairments.version;
+    return stream >= 0;
   }
 
   private write(flow: FlowNumber): void {

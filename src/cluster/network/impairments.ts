@@ -94,11 +94,13 @@ export function tamperingOf(
   kind: string,
   { active }: Impairments,
 ): MessageTampering | undefined {
-  const [sender, receiver] = [from.plan.id, to.plan.id];
+  const sender = from.plan.id;
+  const receiver = to.plan.id;
   // The loopback knows no impairments.
   if (sender === receiver) return undefined;
   let decided: MessageTampering | undefined;
-  for (const { tampering, from: senders, to: receivers } of active) {
+  for (let i = 0; i < active.length; i++) {
+    const { tampering, from: senders, to: receivers } = active[i];
     if (tampering === undefined || !senders.has(sender) || !receivers.has(receiver)) continue;
     if (tampering.strikes(link, kind)) decided ??= tampering.spec;
   }

@@ -1,7 +1,6 @@
 /** The network: finds or makes the flow of a message and hands it to the sender's transport. */
 import type { Message, ProcessId } from '../../algorithms/environment.ts';
 import type { Distribution, DistributionSpec } from '../../core/distributions/distribution.ts';
-import { getOrCreate } from '../../core/get-or-create.ts';
 import { StreamBank } from '../../core/random/stream-bank.ts';
 import type { Micros } from '../../core/time.ts';
 import { type Fingerprint, hashText } from '../../kernel/fingerprint.ts';
@@ -168,8 +167,14 @@ export class Network {
     this.otherKind = this.oneKind;
     this.otherHash = this.oneHash;
     this.oneKind = kind;
-    this.oneHash = getOrCreate(this.kindHashes, kind, () => hashText(kind));
+    this.oneHash = this.kindHashes.get(kind) ?? this.addKind(kind);
     return this.oneHash;
+  }
+
+  private addKind(kind: string): number {
+    const hash = hashText(kind);
+    this.kindHashes.set(kind, hash);
+    return hash;
   }
 
   private transmit(flow: FlowNumber, payload: unknown, bytes: number): void {

@@ -48,8 +48,9 @@ export class PacketFaults {
     let ordered = 1 - spec.reorder;
     this.blocked = false;
     this.bandwidth = spec.bandwidth;
-    this.extras = [];
-    for (const impairment of active) {
+    if (this.extras.length > 0) this.extras = [];
+    for (let i = 0; i < active.length; i++) {
+      const impairment = active[i];
       if (!impairment.from.has(from) || !impairment.to.has(to)) continue;
       this.blocked ||= impairment.blocked;
       kept *= 1 - impairment.loss;

@@ -8,14 +8,14 @@
 
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { ProtocolEvent, Role } from '../../algorithms/protocol-event.ts';
-import { getOrCreate } from '../../core/get-or-create.ts';
 import { mixIn } from '../../core/hash.ts';
 import type { NodeId, NodeObservation } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 
 interface ReplicaState {
   readonly node: NodeId;
-  role: Role;
+  /** A value of `ROLES`. */
+  role: number;
   term: number;
   lastIndex: number;
   lastTerm: number;
@@ -43,44 +43,53 @@ export const conditionAfter = (change: NodeObservation['change']): number | unde
 
 /** `met`: told the state that the cluster is in whenever that may have changed. */
 export function watchStates(trace: Pick<Trace, 'subscribe'>, met: (state: number) => void): void {
-  const replicas = new Map<ProcessId, ReplicaState>();
-  /** How far from running. */
-  const condition = new Map<NodeId, number>();
+  const replicas: ReplicaState[] = [];
+  const byProcess: (ReplicaState | undefined)[] = [];
+  /** By node: how far it is from running. */
+  const condition: (number | undefined)[] = [];
+  /** The distinct states of the replicas, in ascending order. */
+  const parts: number[] = [];
+
+  const replicaOf = (process: ProcessId, node: NodeId): ReplicaState => {
+    byProcess[process] ??= replicas[replicas.push(createState(node)) - 1];
+    return byProcess[process];
+  };
 
   const look = (): void => {
     let term = 0;
     let lastTerm = 0;
     let lastIndex = 0;
     let commit = 0;
-    for (const replica of replicas.values()) {
+    for (let i = 0; i < replicas.length; i++) {
+      const replica = replicas[i];
       if (replica.term > term) term = replica.term;
       if (replica.commit > commit) commit = replica.commit;
       if (replica.lastTerm < lastTerm || (replica.lastTerm === lastTerm && replica.lastIndex <= lastIndex)) continue;
       lastTerm = replica.lastTerm;
       lastIndex = replica.lastIndex;
     }
-    const parts: number[] = [];
-    for (const replica of replicas.values()) {
-      let part = condition.get(replica.node) ?? 0;
-      part = part * 5 + ROLES[replica.role];
+    let count = 0;
+    for (let i = 0; i < replicas.length; i++) {
+      const replica = replicas[i];
+      let part = condition[replica.node] ?? 0;
+      part = part * 5 + replica.role;
       part = part * 2 + (replica.term < term ? 1 : 0);
       part = part * 3 + logRank(replica, lastTerm, lastIndex);
       part = part * 2 + (replica.commit < commit ? 1 : 0);
       part = part * 2 + (replica.changing ? 1 : 0);
-      insert(parts, part);
+      count = insert(parts, count, part);
     }
     let hash = HASH_SEED;
-    for (let i = 0; i < parts.length; i++) hash = mixIn(hash, parts[i]);
+    for (let i = 0; i < count; i++) hash = mixIn(hash, parts[i]);
     met(hash);
   };
 
   trace.subscribe('protocol', ({ process, node, event }) => {
-    const replica = getOrCreate(replicas, process, () => createState(node));
-    note(replica, event);
+    note(replicaOf(process, node), event);
     look();
   });
   trace.subscribe('log', ({ process, node, change, index, term }) => {
-    const replica = getOrCreate(replicas, process, () => createState(node));
+    const replica = replicaOf(process, node);
     const { terms } = replica;
     if (change === 'commit') {
       replica.commit = index;
@@ -94,14 +103,14 @@ export function watchStates(trace: Pick<Trace, 'subscribe'>, met: (state: number
   });
   trace.subscribe('node', ({ node, change }) => {
     const down = conditionAfter(change);
-    if (down !== undefined) condition.set(node, down);
+    if (down !== undefined) condition[node] = down;
     look();
   });
 }
 
 const createState = (node: NodeId): ReplicaState => ({
   node,
-  role: 'follower',
+  role: ROLES.follower,
   term: 0,
   lastIndex: 0,
   lastTerm: 0,
@@ -113,7 +122,7 @@ const createState = (node: NodeId): ReplicaState => ({
 function note(replica: ReplicaState, event: ProtocolEvent): void {
   switch (event.type) {
     case 'role':
-      replica.role = event.role;
+      replica.role = ROLES[event.role];
       replica.term = event.term;
       break;
     case 'promise':
@@ -137,11 +146,12 @@ function logRank(replica: ReplicaState, lastTerm: number, lastIndex: number): nu
   return replica.lastIndex === lastIndex ? 0 : 1;
 }
 
-/** Keeps `sorted` in ascending order, each part once. */
-function insert(sorted: number[], part: number): void {
-  let at = sorted.length;
+/** Inserts `part` among the first `count` numbers of `sorted`, unless it is one of them. Returns their new count. */
+function insert(sorted: number[], count: number, part: number): number {
+  let at = count;
   while (at > 0 && sorted[at - 1] > part) at--;
-  if (at > 0 && sorted[at - 1] === part) return;
-  for (let i = sorted.length; i > at; i--) sorted[i] = sorted[i - 1];
+  if (at > 0 && sorted[at - 1] === part) return count;
+  for (let i = count; i > at; i--) sorted[i] = sorted[i - 1];
   sorted[at] = part;
+  return count + 1;
 }

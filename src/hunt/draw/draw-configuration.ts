@@ -112,7 +112,7 @@ export function drawConfiguration(
   // A detector owes no truth about members whose answers are late.
   const quick = hints.quick === true || isDetector(protocol.name);
   const drawDelays = (): Pick<Plan, 'latency' | 'fsync'> => ({
-    latency: hints.steadyLinks ? drawSteady(draw) : drawLatency(timeout, draw, { ...hints, quick }),
+    latency: hints.steadyLinks ? drawSteady(draw) : drawLatency(timeout, draw, { quick }),
     fsync: hints.steadyDisk ? drawSteady(draw) : drawFsync(timeout, draw, hints),
   });
   let delays = drawDelays();

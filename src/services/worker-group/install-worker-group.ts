@@ -182,7 +182,7 @@ function installLockClient(
     },
   });
   return (call, request, timeout) =>
-    caller?.call(request.op, request.key, { ...request, timeout }, (outcome) => answered(call, answerOf(outcome)));
+    caller?.call(request.op, request.key, { timeout, ...request }, (outcome) => answered(call, answerOf(outcome)));
 }
 
 const answerOf = ({ type, value, reason }: OperationOutcome): LockAnswer => {

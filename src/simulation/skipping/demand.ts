@@ -57,7 +57,7 @@ export function serve<Servers extends ServerCosts & Pick<IdleServers, 'keepAlive
   const appends = { none: 0, writes, all: reads + writes }[syncs];
   // A read takes one more keep-alive. An append takes its entry and the news of its commit.
   const messages = (keepAlives === undefined ? 0 : SECOND / keepAlives.interval) + reads + 2 * appends;
-  return { ...servers, callers, appends, messages };
+  return Object.assign({}, servers, { callers, appends, messages });
 }
 
 /** `detecting`: the work of failure detectors. */

@@ -100,7 +100,8 @@ export function withMixedVersions(own: ConsensusProtocol, lineage: Lineage, firs
 
       const { storage } = environment;
       const signing = overrideEnvironment(environment, {
-        send: (to, message, bytes) => environment.send(to, { ...message, writtenBy: own.name } as SignedMessage, bytes),
+        send: (to, message, bytes) =>
+          environment.send(to, Object.assign({}, message, { writtenBy: own.name }) as SignedMessage, bytes),
         storage: {
           append: (record, bytes) => storage.append(sign(record), bytes),
           rewrite: (records, bytes) => storage.rewrite([...records.map(sign), ...strange], bytes),

@@ -106,7 +106,7 @@ class ChainReplica {
     this.log = log;
     this.clients = clients;
     this.config = config;
-    const groupOptions = { ...options, automatic: options.failover === 'automatic', memberLeases: true };
+    const groupOptions = { automatic: options.failover === 'automatic', memberLeases: true, ...options };
     const group = new ReplicaGroup(environment, config, groupOptions, TIMER.group, this.groupCallbacks());
     const epoch = (): number => group.epoch();
     this.group = group;
@@ -329,7 +329,7 @@ class ChainReplica {
     const isExtending = downstream.state.newcomer !== undefined || downstream.state.resigned;
     const isCommitted = store.isWritten() && store.committed() === this.log.last.index;
     const quiescence = isCommitted && !isExtending && this.pending() === 0 ? group.quiescence(alive) : undefined;
-    return quiescence && { ...quiescence, order: 'chain' };
+    return quiescence && { order: 'chain', ...quiescence };
   }
 
   awaiting(name: (process: ProcessId) => string): string | undefined {
