@@ -20,6 +20,7 @@ import { faultKinds } from '../faults/registry.ts';
 import { isCacheHunt } from './caches/cache-protocol.ts';
 import { driftBoundOf } from './draw/draw-configuration.ts';
 import {
+  abandonsRequestAfter,
   changesVoters,
   ignoresRemovedServers,
   keepsItsLeader,
@@ -116,7 +117,7 @@ export function enforceFaultModel(plan: Plan, end: number, space: HuntSpace, pro
     return { ...kept, faults: [...faults, ...healed], healing: undefined, duration: end + rest };
   }
   const rounds = BACKLOG + 2 * orders.length * slotsOfChange(options) + messagesOfCopy(options);
-  const within = upToTenth(livenessBound(timing) + slowest + rounds * timing.roundTrip);
+  const within = upToTenth(livenessBound(timing) + slowest + abandonsRequestAfter(options) + rounds * timing.roundTrip);
   const without = minorityOf(plan.healing?.without ?? [], kept, options).slice(0, mostCutOff(kept, options));
   const deaf =
     plan.healing?.deaf === true && !orders.some(changesVoters) && without.length > 0 && toleratesSendOnlyNodes(options)

@@ -116,6 +116,9 @@ export const changesVoters = ({ type }: Pick<PlannedAdminOperation, 'type'>): bo
 export const livenessBound = ({ timeout, roundTrip }: ProtocolTiming): Micros =>
   25 * timeout.max + 60 * roundTrip + 6 * SECOND;
 
+/** How long a coordinator may keep a request whose messages were lost. This is independent of how soon it suspects a replica. */
+export const abandonsRequestAfter = ({ requestTimeout }: ParameterValues): Micros => numberOf(requestTimeout) ?? 0;
+
 /** Bounds that people read. */
 export const upToTenth = (time: Micros): Micros => Math.ceil(time / (100 * MILLISECOND)) * 100 * MILLISECOND;
 
