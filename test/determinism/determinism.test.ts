@@ -3,11 +3,10 @@
  * bundle of the library runs in all of them; worker threads run the build.
  */
 import { execFile } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { chromium } from 'playwright-core';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { getOrCreate } from '../../src/core/get-or-create.ts';
 import type { Kernel } from '../../src/kernel/kernel.ts';
@@ -18,6 +17,7 @@ import { recordEvents } from '../../src/node/determinism/record-events.ts';
 import type { SimulateOptions } from '../../src/node/simulate-all.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
+import { CHROMIUM, hasBrowser, launchBrowser } from '../browser.ts';
 import { PROJECT, temporaryFolder } from '../cli/fivenines.ts';
 import { type Bundle, bundleWorld } from './bundle.ts';
 import { nodeBinary } from './node-binary.ts';
@@ -26,7 +26,6 @@ import type { Found, runAll, Texts } from './world.ts';
 const SCENARIOS = join(import.meta.dirname, 'scenarios');
 /** The oldest that is supported, and the newest. */
 const NODE_VERSIONS = ['20.19.0', '24.21.0'];
-const CHROMIUM = '/usr/bin/chromium';
 const OUTPUT_MAX = 1 << 28;
 const SEEDS = 2;
 const TIMEOUT_MS = 300_000;
@@ -173,8 +172,8 @@ describe('the same seed gives the same run, bit for bit', { timeout: TIMEOUT_MS 
   });
 
   it.concurrent('in Chromium', async ({ skip }) => {
-    skip(!existsSync(CHROMIUM), `no ${CHROMIUM}`);
-    const browser = await chromium.launch({ executablePath: CHROMIUM, args: ['--no-sandbox'] });
+    skip(!hasBrowser, `no ${CHROMIUM}`);
+    const browser = await launchBrowser();
     try {
       const page = await browser.newPage();
       await page.route('**/*', (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html>' }));

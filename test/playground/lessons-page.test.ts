@@ -1,15 +1,15 @@
 /** The lessons, links and layouts of the playground, in a browser. */
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { deflateSync } from 'node:zlib';
-import { type Browser, chromium, type Locator, type Page } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { readScene, writePlayground } from '../../src/node/write-playground.ts';
 import type { Scene } from '../../src/playground/embedded-data.ts';
+import { CHROMIUM, hasBrowser, launchBrowser } from '../browser.ts';
 import { PROJECT, temporaryFolder } from '../cli/fivenines.ts';
 
-const CHROMIUM = '/usr/bin/chromium';
 const LESSONS = ['13-lesson-raft', '14-lesson-paxos', '15-lesson-balancing'];
 const [RAFT, , BALANCING, REPAIR] = [0, 1, 2, 3];
 const HEIGHTS: Readonly<Record<number, number>> = { 390: 760, 1280: 720 };
@@ -58,7 +58,7 @@ const readStep = (step: number, choice: number | undefined): string => `(async (
   };
 })()`;
 
-describe.skipIf(!existsSync(CHROMIUM))(`the playground in a browser (${CHROMIUM})`, () => {
+describe.skipIf(!hasBrowser)(`the playground in a browser (${CHROMIUM})`, () => {
   let browser: Browser;
   let url: string;
   let scenes: Scene[];
@@ -66,11 +66,7 @@ describe.skipIf(!existsSync(CHROMIUM))(`the playground in a browser (${CHROMIUM}
   const errors: string[] = [];
 
   beforeAll(async () => {
-    // Emulating a GPU would cost more than the tests themselves.
-    browser = await chromium.launch({
-      executablePath: CHROMIUM,
-      args: ['--no-sandbox', '--disable-gpu', '--disable-software-rasterizer'],
-    });
+    browser = await launchBrowser();
     scenes = [...LESSONS, '03-log-repair'].map(sceneOf);
     const file = join(temporaryFolder(), 'index.html');
     await writePlayground(file, { version: '0', scenes });

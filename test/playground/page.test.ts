@@ -1,16 +1,16 @@
 /** The playground in a browser, from the file system, as people open it. */
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readSource } from '../../src/node/load-scenario.ts';
 import { readScene, writePlayground } from '../../src/node/write-playground.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { buildSimulation } from '../../src/simulation/build-simulation.ts';
+import { CHROMIUM, hasBrowser, launchBrowser } from '../browser.ts';
 import { PROJECT, temporaryFolder } from '../cli/fivenines.ts';
 
-const CHROMIUM = '/usr/bin/chromium';
 const SCENE = join(PROJECT, 'scenarios/scenes/03-log-repair.yaml');
 
 /** Of a run after so many events, as the command line makes it. */
@@ -22,12 +22,12 @@ function fingerprintOf(text: string, events: number): string {
   return kernel.fingerprint.toString();
 }
 
-describe.skipIf(!existsSync(CHROMIUM))(`the playground in a browser (${CHROMIUM})`, () => {
+describe.skipIf(!hasBrowser)(`the playground in a browser (${CHROMIUM})`, () => {
   let browser: Browser;
   let file: string;
 
   beforeAll(async () => {
-    browser = await chromium.launch({ executablePath: CHROMIUM, args: ['--no-sandbox'] });
+    browser = await launchBrowser();
     const read = readSource(SCENE);
     const found = read.ok ? readScene(read.source) : undefined;
     if (!found?.ok) throw new Error(`${SCENE} is not valid`);

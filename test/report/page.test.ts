@@ -1,17 +1,16 @@
 /** The page in a browser, from the file system, at the widths of a phone and of a desk, light and dark. */
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { loadPageAssets } from '../../src/node/write-report.ts';
 import { allCharts } from '../../src/report/charts/all-charts.ts';
 import { renderPage } from '../../src/report/html/render-page.ts';
+import { CHROMIUM, hasBrowser, launchBrowser } from '../browser.ts';
 import { edgeCase } from './fixture.ts';
 
-const CHROMIUM = '/usr/bin/chromium';
-const installed = existsSync(CHROMIUM);
 /** A screen that shows all of the page at once. */
 const ALL = 30_000;
 
@@ -22,12 +21,12 @@ interface Visit {
   close(): Promise<void>;
 }
 
-describe.skipIf(!installed)(`the page in a browser (${CHROMIUM})`, () => {
+describe.skipIf(!hasBrowser)(`the page in a browser (${CHROMIUM})`, () => {
   let browser: Browser;
   const folder = mkdtempSync(join(tmpdir(), 'fivenines-page-'));
 
   beforeAll(async () => {
-    browser = await chromium.launch({ executablePath: CHROMIUM, args: ['--no-sandbox', '--disable-gpu'] });
+    browser = await launchBrowser();
     const assets = await loadPageAssets();
     for (const name of ['ordinary', 'pools and jobs', 'hostile names']) {
       const { result, runs } = edgeCase(name);

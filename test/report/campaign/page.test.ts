@@ -1,15 +1,13 @@
 /** The page of a campaign: what it says, and in a browser at the widths of a phone and of a desk. */
-import { existsSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { chromium } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { hourlyPace } from '../../../src/report/campaign/campaign-status.ts';
 import { renderCampaignPage } from '../../../src/report/campaign/render-campaign-page.ts';
+import { CHROMIUM, hasBrowser, launchBrowser } from '../../browser.ts';
 import { temporaryFolder } from '../../cli/fivenines.ts';
 import { sampleStatus } from './sample-status.ts';
-
-const CHROMIUM = '/usr/bin/chromium';
 
 describe('the page of a campaign', () => {
   it('tells the pace of the last hour, not of all', () => {
@@ -32,10 +30,10 @@ describe('the page of a campaign', () => {
     expect(asleep).toContain('seed 7 gave a different result');
   });
 
-  it.skipIf(!existsSync(CHROMIUM))(`fits every screen and asks for nothing (${CHROMIUM})`, async () => {
+  it.skipIf(!hasBrowser)(`fits every screen and asks for nothing (${CHROMIUM})`, async () => {
     const file = join(temporaryFolder(), 'campaign.html');
     writeFileSync(file, await renderCampaignPage(sampleStatus));
-    const browser = await chromium.launch({ executablePath: CHROMIUM, args: ['--no-sandbox'] });
+    const browser = await launchBrowser();
     try {
       for (const width of [390, 1280]) {
         const page = await browser.newPage({ viewport: { width, height: 900 } });

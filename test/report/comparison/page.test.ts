@@ -1,24 +1,23 @@
 /** The page of a comparison in a browser, from the file system: what the controls do, at the widths of a phone and of a desk. */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import Papa from 'papaparse';
-import { type Browser, chromium, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { loadPageAssets } from '../../../src/node/write-report.ts';
 import { renderComparisonPage } from '../../../src/report/comparison/render-comparison-page.ts';
+import { CHROMIUM, hasBrowser, launchBrowser } from '../../browser.ts';
 import { sampleComparison } from './sample-comparisons.ts';
 
-const CHROMIUM = '/usr/bin/chromium';
-
-describe.skipIf(!existsSync(CHROMIUM))(`the page of a comparison in a browser (${CHROMIUM})`, () => {
+describe.skipIf(!hasBrowser)(`the page of a comparison in a browser (${CHROMIUM})`, () => {
   let browser: Browser;
   const folder = mkdtempSync(join(tmpdir(), 'fivenines-comparison-'));
   const fileOf = (name: string): string => join(folder, `${name.replaceAll(' ', '-')}.html`);
 
   beforeAll(async () => {
-    browser = await chromium.launch({ executablePath: CHROMIUM, args: ['--no-sandbox'] });
+    browser = await launchBrowser();
     const assets = await loadPageAssets();
     for (const name of ['names over quantities', 'three axes', 'hostile names']) {
       writeFileSync(fileOf(name), await renderComparisonPage(sampleComparison(name), { assets }));
