@@ -36,6 +36,8 @@ function watchStore(
   if (acknowledgement === undefined) return;
   const tree = logTree(service);
   const timedOutTerms = new Set<number>();
+  /** A primary that has timed out does not wait in its next term either, unless another replica leads in between. */
+  const timedOutPrimaries = new Set<ProcessId>();
   /** The last write that each replica has acknowledged, until the replica follows another term. */
   const latest = new Map<ProcessId, { readonly index: number; readonly term: number }>();
   const badDisks = new Set<NodeId>();
@@ -49,6 +51,7 @@ function watchStore(
     // Without the entry it is not known whether this write has timed out.
     if (entry === undefined || time - entry.createdAt >= CLOCK_MARGIN * acknowledgement.timeout) {
       timedOutTerms.add(position.term);
+      timedOutPrimaries.add(from);
     } else if (entry.holders.size < acknowledgement.copies && !timedOutTerms.has(position.term)) {
       const when = `after ${toSeconds(time - entry.createdAt)} s`;
       const copies = `${entry.holders.size} of ${acknowledgement.copies} copies`;
@@ -59,8 +62,11 @@ function watchStore(
     if (losesData) for (const node of nodes) badDisks.add(node);
   });
   trace.subscribe('protocol', ({ time, process, node, event }) => {
+    if (event.type !== 'role') return;
+    if (event.leader !== process) timedOutPrimaries.delete(process);
+    else if (timedOutPrimaries.has(process)) timedOutTerms.add(event.term);
     const position = latest.get(process);
-    if (event.type !== 'role' || position === undefined) return;
+    if (position === undefined) return;
     const log = replicas().of(process)?.log;
     const isLost = log !== undefined && !holds(log, position.index, position.term) && !badDisks.has(node);
     if (isLost) report(time, `${name}: ${nodeName(node)} has lost index ${position.index}, which it had acknowledged`);
