@@ -52,6 +52,7 @@ import { repeatedOutage } from './fault-patterns/repeated-outage.ts';
 import { replacedMajority } from './fault-patterns/replaced-majority.ts';
 import { replacedTail } from './fault-patterns/replaced-tail.ts';
 import { withReplayedMessages } from './fault-patterns/replayed-messages.ts';
+import { restartDuringFailover } from './fault-patterns/restart-during-failover.ts';
 import { restarts } from './fault-patterns/restarts.ts';
 import { rivalChanges } from './fault-patterns/rival-changes.ts';
 import { rollingUpgrade } from './fault-patterns/rolling-upgrade.ts';
@@ -113,6 +114,7 @@ const OF_CONFIGURED: readonly FaultPattern[] = [
     unnoticedRemoval,
     splitConfiguration,
     delayedProposal,
+    restartDuringFailover,
     configurationStoreOutage,
   ],
   ...[deposedLeader, { ...staleLease, weight: 8 }, { ...delayedReplies, weight: 6 }, leaderChurn, newLeader, handover],
