@@ -61,6 +61,8 @@ export function createRisk(simulation: Simulation): (idle: IdleServices) => Risk
   function withoutSlowSyncs(served: readonly Served[], demand: MachineDemand): { late: number; slow: SlowSyncs[] } {
     const bare = served.filter(({ spareVoters, appends }) => spareVoters === 1 && appends > 0);
     const timeout = Math.min(...bare.flatMap(({ callers }) => callers.map((caller) => caller.timeout)));
+    // Handshakes can use up a short timeout. Requests are then late however fast the disks are.
+    if (timeout <= 0) return { late: Number.POSITIVE_INFINITY, slow: [] };
     const lateWith = (share: number): number =>
       served.reduce((sum, one) => sum + lateRequests(one, demand, bare.includes(one) ? share * timeout : undefined), 0);
     const enough = Math.max(negligible, 2 * lateWith(Math.min(...SLOW_SYNC_SHARES)));
