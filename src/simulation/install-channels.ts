@@ -24,6 +24,8 @@ export class Channels {
   readonly access = new Map<string, AccessControl>();
   /** Requests that wait for a first handshake are not typical of a steady state, so the run sets this to keep them out of its samples. */
   onFirstHandshake: ChannelPlan['firstHandshake'] = () => {};
+  /** By node: the core time of all its handshakes so far. */
+  readonly handshakeTimes = new Map<number, number>();
   private checkCertificate: ChannelPlan['checkCertificate'] | undefined;
   private now = (): Micros => 0;
   /** The time in which the clients were held back, and the reading of the connection clock if they are held back now. */
@@ -60,6 +62,7 @@ export class Channels {
           end: duration,
           connectionClock: () => this.connectionClock(),
           firstHandshake: (isAfterBreak) => this.onFirstHandshake(isAfterBreak),
+          handshakeComputed: (node, time) => this.handshakeTimes.set(node, (this.handshakeTimes.get(node) ?? 0) + time),
           checkCertificate: (...asked) => this.checkCertificate?.(...asked),
         }
       : undefined;

@@ -194,6 +194,10 @@ export class ChannelLayer implements HandshakeHost {
     return this.parts.plan.connectionClock();
   }
 
+  handshakeComputed({ host: { node, plan } }: ProcessIncarnation, work: Micros): void {
+    this.parts.plan.handshakeComputed(plan.id, work / (node.cpu?.speed || 1));
+  }
+
   firstHandshake(isAfterBreak: boolean): void {
     this.parts.plan.firstHandshake(isAfterBreak);
   }

@@ -82,6 +82,8 @@ export interface ChannelPlan {
   connectionClock(): Micros;
   /** Called when a server accepts a connection that replaces no aged one: after a start of either end, or after a break. */
   firstHandshake(isAfterBreak: boolean): void;
+  /** Called with the core time of each step of a handshake. */
+  handshakeComputed(node: NodeId, time: number): void;
   /** Asked in every handshake. Undefined if `verifier` accepts the certificate of `holder` now. */
   checkCertificate(service: string, verifier: NodeId, holder: NodeId): CertificateProblem | undefined;
 }

@@ -65,6 +65,8 @@ export interface HandshakeHost {
   accepts(channel: Channel, verifier: ProcessIncarnation, holder: ProcessId): boolean;
   /** See `ChannelPlan.firstHandshake`. */
   firstHandshake(isAfterBreak: boolean): void;
+  /** See `ChannelPlan.handshakeComputed`. `work` is at nominal speed. */
+  handshakeComputed(life: ProcessIncarnation, work: Micros): void;
   /** Closes the pipe and tells its process. */
   disconnect(pipe: Pipe): void;
 }
@@ -207,6 +209,7 @@ export class TlsHandshakes {
     sequence = new WorkSequence(),
   ): void {
     this.host.countsOf(channel).cryptoWork += work;
+    this.host.handshakeComputed(pipe.life, work);
     this.host.work.run(pipe.life, sequence, work, () => pipe.isClosed || action());
   }
 

@@ -27,8 +27,13 @@ interface Use {
   readonly counters: Float64Array;
 }
 
-/** `nodes`: those whose use is reported. */
-export function createMachineUse(kernel: Kernel, cluster: Cluster, nodes: readonly NodeId[]): MachineUse {
+/** `nodes`: those whose use is reported. `handshakeTimes`: see `Channels`. */
+export function createMachineUse(
+  kernel: Kernel,
+  cluster: Cluster,
+  nodes: readonly NodeId[],
+  handshakeTimes: ReadonlyMap<NodeId, number> = new Map(),
+): MachineUse {
   const positions = new Map(nodes.map((node, position) => [node, position]));
   const newUse = (): Use => ({ time: 0, counters: new Float64Array(nodes.length * COUNTERS.length) });
   const states = new Map<string, Use>();
@@ -48,6 +53,14 @@ export function createMachineUse(kernel: Kernel, cluster: Cluster, nodes: readon
     }
     return use;
   };
+  /** Connections age in an idle skip, and are replaced right after it. Those handshakes have happened, and must not be extrapolated too. */
+  const withoutHandshakes = (use: Use): Use => {
+    for (const [node, time] of handshakeTimes) {
+      const position = positions.get(node);
+      if (position !== undefined) use.counters[position * COUNTERS.length + COUNTERS.indexOf('busy')] -= time;
+    }
+    return use;
+  };
   /** What was done between two looks. */
   const addBetween = (sum: Use, before: Use, after: Use): void => {
     sum.time += after.time - before.time;
@@ -60,7 +73,8 @@ export function createMachineUse(kernel: Kernel, cluster: Cluster, nodes: readon
       const isOff = cluster.isSwitchedOff(node);
       COUNTERS.forEach((counter, i) => {
         const at = position * COUNTERS.length + i;
-        if (!isOff || counter === 'observed') skipped.counters[at] += (counters[at] / time) * length;
+        // A handshake is subtracted when it begins, so a short sample can be negative.
+        if (!isOff || counter === 'observed') skipped.counters[at] += (Math.max(0, counters[at]) / time) * length;
       });
     }
   };
@@ -72,9 +86,9 @@ export function createMachineUse(kernel: Kernel, cluster: Cluster, nodes: readon
     },
     idleSkipped(length, state, simulateQuiet) {
       const use = getOrCreate(quiet, state, newUse);
-      const before = present();
+      const before = withoutHandshakes(present());
       simulateQuiet();
-      addBetween(use, before, present());
+      addBetween(use, before, withoutHandshakes(present()));
       extrapolate(length, use);
     },
     fastForwarded(length, state) {

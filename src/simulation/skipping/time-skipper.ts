@@ -82,7 +82,7 @@ export class TimeSkipper {
     this.recovery = createRecoveryGuard(simulation);
     this.alerts = createAlertGuard(simulation, steady);
     const loaded = scenario.services.filter((spec) => kindOf(spec).hasLoad).flatMap(nodesOf);
-    this.use = createMachineUse(kernel, cluster, [...new Set(loaded)]);
+    this.use = createMachineUse(kernel, cluster, [...new Set(loaded)], simulation.channels?.handshakeTimes);
     this.stalledState = watchStalls(simulation);
     this.periodOf = watchSkipPeriod(simulation, this.periodic);
     this.resume = createLoadResumer(simulation);
