@@ -5,6 +5,14 @@ import { StreamBank } from '../../../src/core/random/stream-bank.ts';
 
 const draws = (stream: () => number, count: number) => Array.from({ length: count }, stream);
 
+test('streams are seeded like seedrandom.alea, whatever the length and the characters of their names', () => {
+  const random = seedrandom.alea('names');
+  for (let seed = 0; seed < 2000; seed++) {
+    const name = String.fromCharCode(...draws(random, seed % 80).map((u) => Math.floor(65_536 * u ** 8)));
+    expect(draws(randomStream(seed, name), 3)).toEqual(draws(seedrandom.alea(`${seed}/${name}`), 11).slice(8));
+  }
+});
+
 test('a stream has the draws of seedrandom.alea, without the first eight', () => {
   for (const name of ['', 'network/n1→n2', 'arrivals/web']) {
     const expected = draws(seedrandom.alea(`42/${name}`), 1008).slice(8);
