@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { discoverMessageKinds } from '../../src/hunt/discover-message-kinds.ts';
 import type { HuntSpace } from '../../src/hunt/hunt-space.ts';
+import { runPlan } from '../../src/hunt/run-plan.ts';
 import type { huntAll } from '../../src/node/hunt/hunt-all.ts';
 import { allRangePlacements } from '../../src/node/hunt/range-space.ts';
 import { projectRoot } from '../truth/project-root.ts';
@@ -34,6 +35,9 @@ export interface FirstFinding {
   /** Faults, orders and operations of the simplest counterexample; undefined where none was shrunk. */
   readonly decisions: number | undefined;
 }
+
+/** Takes the place of the property if the plan fails without the patch too. */
+const FALSE_REPORT = 'also without the patch';
 
 const MODULES = ['hunt-all.ts', 'hunt-worker.ts'].map((name) => join(projectRoot(), 'src/node/hunt', name));
 
@@ -91,8 +95,12 @@ async function campaign(
   let first: Omit<FirstFinding, 'decisions'> | undefined;
   const hunted = await hunt({
     ...{ space: spaceOf(mutant), seed, seconds, runs, jobs, plugins: [], stopAfter: 1, signal: enough.signal },
-    onFinding({ violation, run }) {
-      first ??= { property: violation.property, runs: run + 1, seconds: passed() };
+    onFinding({ violation, run, plan }) {
+      first ??= {
+        runs: run + 1,
+        seconds: passed(),
+        property: runPlan(plan).violations.length === 0 ? violation.property : FALSE_REPORT,
+      };
       if (!shrinks) enough.abort();
     },
   });
