@@ -66,12 +66,10 @@ export function planToScenario(plan: Plan): Scenario {
     faults: [...faultsWithTargets(plan), ...faultsOfHealing(plan)],
   };
   const run = { name, description: '', sha256: '', duration: plan.duration, warmup: 0, runs: 1, seed: plan.seed };
-  return {
-    ...run,
-    ...castOf(plan),
-    faults: faults.map(toFault),
-    expect: [],
-  };
+  const cast = castOf(plan);
+  // A hunt skips no time, so the replay must not. Scripted clients prevent skipping by themselves.
+  const skipping = cast.clients.length === 0 ? ({ skipIdle: false } as const) : {};
+  return { faults: faults.map(toFault), expect: [], ...run, ...cast, ...skipping };
 }
 
 /** A client without calls has no machine. Mutation and shrinking can remove its calls and keep its faults. */

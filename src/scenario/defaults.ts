@@ -29,6 +29,7 @@ export const LATENCY_DEFAULTS = {
 export const DEFAULTS = {
   warmup: of('30s', 'a cluster boots, elects a leader and fills its caches well within it'),
   fastForward: of('auto', 'a choice: a run of fewer than 10⁸ events takes a minute or two, and is exact'),
+  skipIdle: of('true', 'skipping changes no metric beyond chance'),
   runs: of('5', 'the fewest independent seeds with a usable confidence interval'),
   seed: of('42', 'an arbitrary choice'),
   none: of('0', 'faults happen only if the scenario has them'),

@@ -67,6 +67,8 @@ export interface Scenario {
   readonly verify: VerifySpec;
   /** Whether busy services are fast-forwarded. Absent: in runs that would otherwise take long. */
   readonly fastForward?: 'always' | 'never';
+  /** Absent: idle time is skipped where that is possible. */
+  readonly skipIdle?: false;
   /** Absent: no rare-event estimation. */
   readonly rareEvents?: RareEventsSpec;
   /** What `fivenines compare` varies. Runs ignore it. Absent: nothing. */
@@ -104,7 +106,9 @@ export function whyNeverAtRest({
   services,
   clients,
   security,
-}: Pick<Scenario, 'services' | 'clients' | 'security'>): string | undefined {
+  skipIdle,
+}: Pick<Scenario, 'services' | 'clients' | 'security' | 'skipIdle'>): string | undefined {
+  if (skipIdle === false) return 'the scenario sets skipIdle: false';
   const [checked] = security?.access ?? [];
   if (checked !== undefined) return `${checked.service} checks the permissions of its callers`;
   const busy = services.find((service) => kindOf(service).idle === undefined);

@@ -1,6 +1,7 @@
 /** The file of a finding must hold everything that its run depends on, such as the latency to a configuration service. */
 import { describe, expect, it } from 'vitest';
 import { detectionAlgorithms } from '../../src/algorithms/detection/registry.ts';
+import { MINUTE } from '../../src/core/time.ts';
 import { endOfFaults } from '../../src/hunt/enforce-fault-model.ts';
 import { printFinding } from '../../src/hunt/explain/render-finding.ts';
 import { huntedAlgorithms } from '../../src/hunt/hunted-algorithm.ts';
@@ -10,6 +11,7 @@ import { planToScenario } from '../../src/hunt/plan-to-scenario.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import { buildSimulation } from '../../src/simulation/build-simulation.ts';
+import { runScenario } from '../../src/simulation/run-scenario.ts';
 
 const SEEDS = Number(process.env.FINDING_SEEDS ?? 2);
 
@@ -22,12 +24,18 @@ function fingerprintOf(scenario: Scenario, until: number): string {
 const planOf = (protocol: string, seed: number): Plan =>
   buildPlan({ protocol, options: {}, messageKinds: [], beyond: false }, { seed });
 
-function expectSameRun(plan: Plan): void {
+function scenarioOfFile(plan: Plan): Scenario {
   const text = printFinding({ plan, command: '', version: '' }, { property: 'p', detail: '', atSeconds: 0 });
   const parsed = parseScenario({ name: 'finding.yaml', text, sha256: '' });
   if (!parsed.ok) throw new Error(`seed ${plan.seed}: ${parsed.problems[0].message}`);
+  return parsed.scenario;
+}
+
+function expectSameRun(plan: Plan): void {
   const until = endOfFaults(plan) + 1;
-  expect(fingerprintOf(parsed.scenario, until), `seed ${plan.seed}`).toBe(fingerprintOf(planToScenario(plan), until));
+  expect(fingerprintOf(scenarioOfFile(plan), until), `seed ${plan.seed}`).toBe(
+    fingerprintOf(planToScenario(plan), until),
+  );
 }
 
 describe('the file of a finding', () => {
@@ -36,6 +44,13 @@ describe('the file of a finding', () => {
     for (let seed = 0; seed < SEEDS; seed++) {
       expectSameRun(planOf(protocol, seed));
     }
+  });
+
+  it('does not let `run` skip the idle time that the hunt simulated', () => {
+    const plan = { ...planOf('swim', 0), faults: [], healing: undefined, duration: 10 * MINUTE };
+    const { skipIdle, ...skipping } = scenarioOfFile(plan);
+    expect(runScenario(skipping, plan.seed).skippedSeconds).toBeGreaterThan(0);
+    expect(runScenario({ ...skipping, skipIdle }, plan.seed).skippedSeconds).toBe(0);
   });
 
   it.each(['raft', 'quorum'])('does so if a client crashes, and if that client has no calls left: %s', (protocol) => {

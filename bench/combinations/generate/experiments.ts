@@ -123,6 +123,7 @@ function drawExperiment(draw: Draw, only: ConditionsName | undefined): Experimen
   if (draw.chance(0.2)) addSecurity(draw, system, constraints);
   const seed = draw.integer(1, 1_000_000);
   if (draw.chance(0.15)) addEventLimit(draw, system, constraints);
+  if (!constraints.skippable && draw.chance(0.05)) system.file.skipIdle = false;
   if (draw.chance(0.05)) addRole(draw, system);
   return { conditions: name, seed, system };
 }

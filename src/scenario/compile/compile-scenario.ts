@@ -313,6 +313,7 @@ export const compileScenario = (
     ...(draft.fastForward === undefined || draft.fastForward.value === 'auto'
       ? {}
       : { fastForward: draft.fastForward.value }),
+    ...(draft.skipIdle === false ? { skipIdle: false } : {}),
     topology: {
       nodes: machines,
       ...(topology.racks === undefined ? {} : { racks: topology.racks }),

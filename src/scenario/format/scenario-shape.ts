@@ -4,7 +4,7 @@ import { optionalPart } from '../decode/alternatives.ts';
 import { listOf, listOfParts, mapOf } from '../decode/collections.ts';
 import { quantity } from '../decode/quantity.ts';
 import { optional, partialRecord, required, withDefault } from '../decode/record.ts';
-import { choice, text } from '../decode/scalars.ts';
+import { choice, text, truth } from '../decode/scalars.ts';
 import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import type { Vocabulary } from '../vocabulary.ts';
@@ -53,6 +53,11 @@ export const scenarioShape = (vocabulary: Vocabulary) =>
       located(choice('a fast-forward mode', ['auto', 'always', 'never'])),
       DEFAULTS.fastForward,
       'whether the steady periods of busy services are extrapolated from samples; auto: in runs of more than 10⁸ events',
+    ),
+    skipIdle: withDefault(
+      truth,
+      DEFAULTS.skipIdle,
+      'whether time in which the cluster is idle is skipped; findings of `hunt` turn this off, to repeat their run exactly',
     ),
     topology: optional(
       located(topologyShape),

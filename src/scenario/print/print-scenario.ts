@@ -140,6 +140,7 @@ const head = (scenario: Scenario): string[] => {
     ['runs', differing(runs, standard.runs, String)],
     ['seed', differing(seed, standard.seed, String)],
     ['fastForward', scenario.fastForward],
+    ['skipIdle', scenario.skipIdle?.toString()],
   );
   return layOut(fields);
 };
