@@ -22,7 +22,7 @@ export interface CampaignLimits {
 
 export interface CampaignResult {
   readonly seed: number;
-  /** Runs and seconds to the first finding; undefined for none. */
+  /** Runs and CPU seconds to the first finding; undefined for none. */
   readonly found: FirstFinding | undefined;
   readonly runs: number;
   readonly seconds: number;
@@ -89,8 +89,11 @@ async function campaign(
   { seconds, runs, jobs }: CampaignLimits,
   shrinks: boolean,
 ): Promise<CampaignResult> {
-  const begin = performance.now();
-  const passed = () => (performance.now() - begin) / 1000;
+  const begin = process.cpuUsage();
+  const passed = (): number => {
+    const { user, system } = process.cpuUsage(begin);
+    return (user + system) / 1e6;
+  };
   const enough = new AbortController();
   let first: Omit<FirstFinding, 'decisions'> | undefined;
   const hunted = await hunt({

@@ -66,13 +66,14 @@ const all = withEarlier({ machine, limits, judged }, earlier, MUTANTS);
 const within = (bound: number) => all.filter(({ seconds }) => seconds <= bound).length;
 const outcome =
   `${all.filter(({ pass }) => pass).length} of ${all.length} found and named; ` +
-  `${within(5)} within 5 s, ${within(20)} within 20 s`;
+  `${within(5)} within 5 CPU seconds, ${within(20)} within 20`;
 writeFileWhole(file, `${JSON.stringify({ machine, limits, judged: all }, undefined, 1)}\n`);
 if (values['write-docs']) {
   const page = join(root, 'docs/zoo.md');
   const campaigns = limits.seeds.length === 1 ? 'One campaign each' : `Medians of ${limits.seeds.length} campaigns`;
   const text = readFileSync(page, 'utf8');
-  const block = `${outcome}.\n\n${markdownTable(all, text)}\n\n${campaigns} of at most ${limits.seconds} s; ${machine}.`;
+  const limit = limits.runs === undefined ? `${limits.seconds} s` : `${limits.runs.toLocaleString('en')} runs`;
+  const block = `${outcome}.\n\n${markdownTable(all, text)}\n\n${campaigns} of at most ${limit}; ${machine}.`;
   writeFileWhole(page, replaceBlock(text, 'zoo', block));
 }
 process.stdout.write(`${outcome}\n`);

@@ -1,7 +1,7 @@
 /** The table mutant / property / runs and seconds to the first finding / size, as Markdown. */
 import type { Judged } from './judge.ts';
 
-const HEAD = ['Bug', 'What the wrong code does', 'Property', 'Runs', 'Seconds', 'Shrunk to', 'Known trigger'];
+const HEAD = ['Bug', 'What the wrong code does', 'Property', 'Runs', 'CPU seconds', 'Shrunk to', 'Known trigger'];
 
 const SHRUNK = HEAD.indexOf('Shrunk to');
 
