@@ -3,6 +3,8 @@
  * replica whose log has an update of it that the replica does not know to be committed.
  */
 import { isStoreRequest, isStoreResponse } from '../../algorithms/client-library/store-messages.ts';
+import type { ProcessId } from '../../algorithms/environment.ts';
+import { NO_CONFIGURATION, type StoreConfiguration } from '../../algorithms/replication/configuration/configuration.ts';
 import { commandDigest } from '../../algorithms/state-machine/command-digest.ts';
 import type { KeyValueCommand } from '../../algorithms/state-machine/key-value-command.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
@@ -30,11 +32,13 @@ interface Known {
   /** When each message was sent, by id. */
   readonly sentAt: Map<number, number>;
   epoch: number;
+  /** The members in that epoch. */
+  members: readonly ProcessId[];
 }
 
 export function tellAnswers(run: RecordedRun): TraceLine[] {
   if (!hasEpochs(run)) return [];
-  const known: Known = { run, replicas: new Map(), commands: new Map(), sentAt: new Map(), epoch: 0 };
+  const known: Known = { run, replicas: new Map(), commands: new Map(), sentAt: new Map(), epoch: 0, members: [] };
   const isTold = isKeyInQuestion(run);
   /** By client and operation. */
   const calls = new Map<string, KeyValueCommand>();
@@ -69,10 +73,11 @@ function noteLog(replica: Replica, { change, index, digest }: LogObservation): v
 
 function noteMessage(known: Known, about: MessageObservation): void {
   const { id, type, time, message, toNode } = about;
-  const epoch = 'configuration' in message ? (message.configuration as { epoch: number }).epoch : 0;
+  const { epoch, members } =
+    'configuration' in message ? (message.configuration as StoreConfiguration) : NO_CONFIGURATION;
   if (type === 'send') {
     known.sentAt.set(id, time);
-    if (message.kind === 'configuration/is') known.epoch = Math.max(known.epoch, epoch);
+    if (message.kind === 'configuration/is' && epoch > known.epoch) Object.assign(known, { epoch, members });
   } else if (type === 'deliver' && !isStoreResponse(message) && message.kind !== 'configuration/propose') {
     const replica = replicaOn(known, toNode);
     replica.epoch = Math.max(replica.epoch, epoch);
@@ -93,7 +98,10 @@ function groundsOfRead(known: Known, { time, fromNode }: MessageObservation, key
   const { message, id } = heard;
   const kind = message.kind === 'version/is' ? 'the version reply' : `a ${message.kind}`;
   const says = 'committed' in message ? `, which says that entry ${message.committed} is committed` : '';
-  return `${held}, on ${kind} that ${nameOf(known.run, heard.fromNode)} sent at ${formatInstant(known.sentAt.get(id) ?? time)}${says}`;
+  const sender = nameOf(known.run, heard.fromNode);
+  const isRemoved = message.kind === 'version/is' && !known.members.includes(heard.from);
+  const removed = isRemoved ? `; ${sender} is no longer a member` : '';
+  return `${held}, on ${kind} that ${sender} sent at ${formatInstant(known.sentAt.get(id) ?? time)}${says}${removed}`;
 }
 
 function holdersOf({ run, replicas }: Known, command: KeyValueCommand): string {

@@ -38,10 +38,12 @@ export function tellConfigurations(run: RecordedRun): TraceLine[] {
     if (message.kind !== 'group/join' && message.kind !== 'group/position') return [];
     const { index, term } = message.position;
     const life = message.kind === 'group/join' ? message.life : message.epoch;
-    // A replica with an empty log has nothing that it could keep or lose.
-    if (index === 0) return [];
-    const what = message.kind === 'group/join' ? `asks ${who(about.to)} to let it join` : 'reports its position';
-    const text = `${who(about.from)} ${what} in epoch ${message.epoch}: its log ends at entry ${index} of term ${term}`;
+    // A joining replica with an empty log has nothing that it could keep or lose.
+    if (index === 0 && message.kind === 'group/join') return [];
+    const what =
+      message.kind === 'group/join' ? `asks ${who(about.to)} to let it join` : 'reports its position for a failover';
+    const log = index === 0 ? 'is empty' : `ends at entry ${index} of term ${term}`;
+    const text = `${who(about.from)} ${what} in epoch ${message.epoch}: its log ${log}`;
     return once(about, about.fromNode, text, `${message.kind}/${about.from}/${life}/${index}/${term}`);
   });
 }

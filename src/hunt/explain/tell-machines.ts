@@ -1,7 +1,7 @@
 /** Faults, upgrades, and what machines go through: crashes with what was never synced, restarts with what the disk kept. */
 import { faultKinds } from '../../faults/registry.ts';
 import type { NodeObservation, Observation } from '../../kernel/observation.ts';
-import { nameOf, processNames, type RecordedRun } from './recorded-run.ts';
+import { nameOf, ofKind, processNames, type RecordedRun } from './recorded-run.ts';
 import { formatInstant, listed, type TraceLine } from './trace-line.ts';
 
 export function tellMachines(run: RecordedRun): TraceLine[] {
@@ -39,6 +39,8 @@ function textOf(run: RecordedRun, observation: NodeObservation, place: number): 
   const name = nameOf(run, node);
   switch (change) {
     case 'crash':
+      // A client has no disk.
+      if (ofKind(run, 'operation').some((call) => call.node === node)) return `${name} crashes`;
       return `${name} crashes${lossOf(run, neighbours(run, observation, place))}`;
     case 'stop':
       return `${name} stops cleanly; all its data is synced`;

@@ -1,8 +1,9 @@
 /** What members of a group take each other for. */
 import type { News } from '../../algorithms/detection/swim/messages.ts';
+import type { Micros } from '../../core/time.ts';
 import type { MessageObservation, NodeId, SuspicionObservation } from '../../kernel/observation.ts';
 import { nameOf, processNames, type RecordedRun } from './recorded-run.ts';
-import { listed, type TraceLine } from './trace-line.ts';
+import { formatInstant, listed, type TraceLine } from './trace-line.ts';
 
 export const describeSuspicion = (run: RecordedRun, { by, node, change }: SuspicionObservation): string =>
   `${nameOf(run, by)} takes ${nameOf(run, node)} for ${change === 'cleared' ? 'well' : change}`;
@@ -20,10 +21,19 @@ export function tellSuspicions(run: RecordedRun): TraceLine[] {
       .map(({ state, incarnation }) => `${state} in incarnation ${incarnation}`);
     return said.length === 0 ? '' : `, since ${nameOf(run, arrival.fromNode)} says that it is ${listed(said)}`;
   };
+  /** When each suspicion that still lasts began, by observer and member. */
+  const suspicions = new Map<string, Micros>();
+  const endedBy = ({ time, by, node, change }: SuspicionObservation): string => {
+    const since = suspicions.get(`${by}/${node}`);
+    if (change === 'suspected') suspicions.set(`${by}/${node}`, time);
+    else suspicions.delete(`${by}/${node}`);
+    if (since === undefined) return '';
+    return `; this ends its suspicion, which began at ${formatInstant(since)}`;
+  };
   return run.observations.flatMap((about): TraceLine[] => {
     if (about.kind === 'message' && about.type === 'deliver') arrivals.set(about.toNode, about);
     if (about.kind !== 'suspicion') return [];
-    const text = describeSuspicion(run, about) + causeOf(about);
+    const text = describeSuspicion(run, about) + causeOf(about) + endedBy(about);
     return [
       { time: about.time, about, node: about.by, subject: 'election', text, routine: about.change === 'suspected' },
     ];

@@ -4,6 +4,7 @@ import type { Version } from '../../algorithms/replication/quorum/versions.ts';
 import { SECOND } from '../../core/time.ts';
 import type { MessageObservation, NodeId } from '../../kernel/observation.ts';
 import { nameOf, ofKind, processNames, type RecordedRun } from './recorded-run.ts';
+import { watchHandoffs } from './tell-handoffs.ts';
 import { isKeyInQuestion } from './tell-operations.ts';
 import { listed, type TraceLine } from './trace-line.ts';
 
@@ -27,9 +28,12 @@ export function tellVersions(run: RecordedRun): TraceLine[] {
         return line(about, about.toNode, `receives ${content} from ${who(about.from)}${how}`);
       return isNew(content) ? line(about, about.fromNode, `sends out ${content}`) : [];
     });
+  const tellHandoff = watchHandoffs(run, isTold, (versions) => describeVersions(versions, writers));
   return ofKind(run, 'message').flatMap((about): TraceLine[] => {
     const message = about.message as QuorumMessage;
     if (about.type === 'drop') return [];
+    const handoff = tellHandoff(about);
+    if (handoff.length > 0) return handoff;
     switch (message.kind) {
       case 'quorum/write': {
         if (message.home !== undefined)

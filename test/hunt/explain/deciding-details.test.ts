@@ -66,6 +66,27 @@ describe('an annotated trace', () => {
     ]);
   });
 
+  it('has a handoff whose acknowledgement comes after a newer version', () => {
+    const write = (token: number, value: number) => ({
+      ...{ kind: 'quorum/write', token },
+      entries: [['k1', [{ writer: 77, time: 1000 * value, value, deleted: false, bytes: 1 }]]],
+    });
+    const lines = told(
+      run('hinted-handoff', 'key k1', [
+        call(1, 'invoke', { id: 1, f: 'write', value: 1 }),
+        ...passes(1, [0, 1], write(1, 1)),
+        ...passes(3, [1, 0], { kind: 'quorum/written', token: 1 }),
+        ...passes(5, [0, 2], write(2, 1)),
+        ...passes(7, [0, 1], write(3, 7)),
+        ...passes(9, [2, 0], { kind: 'quorum/written', token: 2 }),
+      ]),
+    );
+    expect(lines.slice(0, -1).filter((line) => line.includes('hand'))).toEqual([
+      'n1 hands off k1 = 1 [stamp 0.001000 of writer 1] to n3',
+      'n1 learns that n3 has stored the handoff of k1 from 0.005 s; since then n1 has seen k1 = 7 [stamp 0.007000 of writer 1]',
+    ]);
+  });
+
   it('says that a key was dirty, and that the replica was in an old epoch', () => {
     const write = { op: 'write', key: 'k1', value: 7 } as const;
     const is = (epoch: number) => ({ kind: 'configuration/is', configuration: { epoch, members: [0, 1], by: 0 } });
@@ -126,5 +147,17 @@ describe('an annotated trace', () => {
       ]),
     );
     expect(lines[0]).toBe('n1 takes n3 for failed, since n2 says that it is dead in incarnation 3');
+  });
+
+  it('has the suspicion that a verdict ends', () => {
+    const verdict = (time: number, change: string) =>
+      ({ kind: 'suspicion', time, service: 'members', by: 0, node: 2, change }) as Observation;
+    const lines = told(
+      run('liveness', 'wrong', [verdict(1000, 'suspected'), verdict(3000, 'failed'), verdict(5000, 'cleared')]),
+    );
+    expect(lines.slice(1, -1)).toEqual([
+      'n1 takes n3 for failed; this ends its suspicion, which began at 0.001 s',
+      'n1 takes n3 for well',
+    ]);
   });
 });

@@ -103,11 +103,9 @@ export function checkVerdict(
       group.report(time, member, `${marked} after ${toSeconds(time - peer.since)} s of suspicion, not ${bounds}`);
     }
   } else if (!isJustified && !(verdict === 'suspected' && hasMissedProbe)) {
-    group.report(
-      time,
-      member,
-      `${marked} without a missed probe or an update that overrides incarnation ${peer.alive}`,
-    );
+    const cause = `a missed probe or an update that overrides incarnation ${peer.alive}`;
+    const timer = verdict === 'failed' ? ', and no suspicion was open whose timer could have expired' : '';
+    group.report(time, member, `${marked} without ${cause}${timer}`);
   }
   if (verdict === 'suspected' && !isJustified && hasMissedProbe) {
     if (group.timers.isLate(member.node, probe.sentAt, time, probe.period.max))
