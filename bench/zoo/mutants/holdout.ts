@@ -53,7 +53,7 @@ export const holdout: readonly Mutant[] = [
     protocol: 'raft',
     wrong: 'a new term is written to disk only together with a vote',
     source: 'Raft, Figure 2: currentTerm is persistent',
-    properties: ['monotonic-term', 'promise-kept', ...LOST],
+    properties: ['monotonic-term', 'promise-kept', 'election-safety', ...LOST],
     pattern:
       'Of five voters, B misses the election of term 2 and then completes the majority for an entry of that term. ' +
       'B restarts in term 1, and lets the old leader overwrite the committed entry.',
@@ -277,7 +277,7 @@ export const holdout: readonly Mutant[] = [
     protocol: 'client-go',
     wrong: 'the late response to an abandoned call is taken for the response to the current one',
     source: 'client-go, leaderelection.go: the renew deadline cancels the call in flight',
-    properties: [...TWO_LEADERS, 'fencing', 'lease-takeover'],
+    properties: [...TWO_LEADERS, 'fencing', 'lease-takeover', 'exception'],
     pattern:
       'Any options: the renew deadline passes with a call in flight, so two attempts overlap from then on. The response to ' +
       'one read starts a compare-and-set that is lost, the other counts as its success, and the worker leads while another takes the lease.',
