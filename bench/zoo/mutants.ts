@@ -25,6 +25,7 @@ import { quorums } from './mutants/quorums.ts';
 import { ranges } from './mutants/ranges.ts';
 import { reads } from './mutants/reads.ts';
 import { replication } from './mutants/replication.ts';
+import { secondHoldout } from './mutants/second-holdout.ts';
 import { shortcuts } from './mutants/shortcuts.ts';
 import { slips } from './mutants/slips.ts';
 import { snapshots } from './mutants/snapshots.ts';
@@ -45,6 +46,7 @@ export const THEMES: Readonly<Record<string, readonly Mutant[]>> = {
   ranges,
   caches,
   holdout,
+  'second-holdout': secondHoldout,
   clients,
 };
 
