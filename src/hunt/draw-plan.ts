@@ -9,7 +9,6 @@ import { createDraw, type Draw } from './draw/draw.ts';
 import { drawConfiguration } from './draw/draw-configuration.ts';
 import { drawMachineOptions, USUAL_MACHINE } from './draw/draw-options.ts';
 import type { FaultPattern } from './draw/fault-pattern.ts';
-import { clientRestart } from './draw/fault-patterns/client-restart.ts';
 import { clocks } from './draw/fault-patterns/clocks.ts';
 import { rollingUpgrade } from './draw/fault-patterns/rolling-upgrade.ts';
 import { faultPatternsFor } from './draw/fault-patterns.ts';
@@ -39,8 +38,6 @@ const SMALL = 0.75;
 const SMALL_OPERATIONS = 12;
 /** Of the runs that are about an upgrade, how many have it set the scene. */
 const UPGRADING = 0.8;
-/** The share of a store's runs whose main pattern restarts a client. It is the same for all algorithms, as the client library is. */
-const CLIENT_RESTARTS = 0.02;
 /** How many runs strike a second time while a fault pattern is being played. */
 const PAIRED = 0.3;
 /** How many have an aftermath. */
@@ -78,9 +75,8 @@ export function drawPlan(space: HuntSpace, seed: number): Plan {
   const known = faultPatternsFor(space);
   const isStore = !isDetector(protocol.name) && !isElection(protocol.name);
   // One of them sets the scene: where there is an upgrade, as a rule that.
-  const drawn =
+  const theme =
     space.upgrade !== undefined && draw.chance(UPGRADING) ? rollingUpgrade : draw.weighted(known, evenlySpread(seed));
-  const theme = isStore && randomStream(seed, 'hunt/client')() < CLIENT_RESTARTS ? clientRestart : drawn;
   const isSmall = draw.chance(SMALL);
   const share = draw.chance(ALONE) ? 0 : ON;
   // Where a bound on drifting clocks was asked for, they are wanted in every run, and so is an upgrade.

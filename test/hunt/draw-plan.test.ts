@@ -17,7 +17,7 @@ import {
 } from '../../src/hunt/enforce-fault-model.ts';
 import { areSpared } from '../../src/hunt/memberships.ts';
 import { mutatePlan } from '../../src/hunt/mutate-plan.ts';
-import type { Plan, PlannedAdminOperation } from '../../src/hunt/plan.ts';
+import { FIRST_CLIENT_MACHINE, type Plan, type PlannedAdminOperation } from '../../src/hunt/plan.ts';
 import { runPlan } from '../../src/hunt/run-plan.ts';
 import { RAFT } from './raft-space.ts';
 
@@ -38,6 +38,20 @@ function expectWellFormed(plan: Plan): void {
 }
 
 describe('drawPlan', () => {
+  it('delays the requests of a client but never duplicates them, since a copy could apply a refused write', () => {
+    const actions = Array.from({ length: 1000 }, (_, seed) => drawPlan(RAFT, seed).faults)
+      .flat()
+      .filter(({ kind, groups }) => kind === 'tamper' && groups[0] === FIRST_CLIENT_MACHINE)
+      .map(({ parameters }) => parameters.action);
+    expect(new Set(actions)).toEqual(new Set(['hold']));
+  });
+
+  it('draws mostly small clusters, and still large ones under heavy load', () => {
+    const plans = Array.from({ length: 500 }, (_, seed) => drawPlan(RAFT, seed));
+    expect(plans.filter(({ voters }) => voters <= 3).length).toBeGreaterThan(plans.length / 2);
+    expect(plans.some(({ voters, operations }) => voters >= 5 && operations.length > OPERATIONS_MAX / 2)).toBe(true);
+  });
+
   it('draws the same plan for the same seed, and another for another', () => {
     check(
       50,

@@ -11,6 +11,7 @@
  *
  * A write carries the same session stamp in every attempt, so that it takes effect at most once. The outcome is `ok`; `fail` if the
  * operation certainly had no effect (all attempts were refused, it is a read, or a `cas` found another value); otherwise `info`.
+ * That rests on the stream to the replica, which delivers a request at most once.
  */
 
 import type { Micros } from '../../core/time.ts';

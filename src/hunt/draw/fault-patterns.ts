@@ -7,6 +7,7 @@ import { isDetector, isElection } from '../hunted-algorithm.ts';
 import type { FaultPattern } from './fault-pattern.ts';
 import { badDisk } from './fault-patterns/bad-disk.ts';
 import { blankDisk } from './fault-patterns/blank-disk.ts';
+import { clientRestart } from './fault-patterns/client-restart.ts';
 import { clocks } from './fault-patterns/clocks.ts';
 import { concurrentWrites } from './fault-patterns/concurrent-writes.ts';
 import { configurationStoreOutage } from './fault-patterns/configuration-store-outage.ts';
@@ -86,7 +87,7 @@ export const FAULT_PATTERNS: readonly FaultPattern[] = [
   ...[crashAfterAppend, powerFailure, laggard, snapshotTransfer, staleIncarnation, badDisk, lateFsync, replacedTail],
   ...[split, partialMesh, lostMessages, lostAnswers, flakyNetwork],
   ...[membershipChanges, rivalChanges, exchangedVoters, replacedMajority, relocation, clocks, faultFreePeriod],
-  ...[previousIncarnation, unflushedWrites, singleVoter],
+  ...[previousIncarnation, unflushedWrites, singleVoter, clientRestart],
   ...withReplayedMessages([
     handover,
     disturbedElection,
@@ -102,6 +103,7 @@ const OUTSIDE_FAULT_MODEL: readonly FaultPattern[] = [diskDataLoss];
 /** Patterns for all replication schemes. Those about votes, log tails of many terms and membership changes do not apply. */
 const OF_SCHEMES: readonly FaultPattern[] = [
   ...[restarts, crashAfterAppend, powerFailure, unflushedWrites, badDisk, previousIncarnation, blankDisk],
+  clientRestart,
   ...[split, partialMesh, lostMessages, lostAnswers, flakyNetwork, clocks, faultFreePeriod],
 ];
 const OF_CONFIGURED: readonly FaultPattern[] = [

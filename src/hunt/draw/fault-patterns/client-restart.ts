@@ -12,7 +12,7 @@ const ALL = 1000;
 
 export const clientRestart: FaultPattern = {
   name: 'client-restart',
-  weight: 3,
+  weight: 4,
   hints: { quick: true, steadyLinks: true, steadyDisk: true },
   inject(builder, at) {
     const { draw, timing, clientProfile } = builder;
@@ -41,11 +41,8 @@ export const clientRestart: FaultPattern = {
     builder.call(interrupted, draw.pick(clientProfile.writes), { client: 0, key });
     if (draw.chance(0.6)) {
       const from = draw.chance(0.5) ? at : interrupted;
-      const late = {
-        action: draw.pick(['hold', 'duplicate']),
-        by: draw.between(2 * roundTrip, 2 * period),
-        count: ALL,
-      };
+      // Held, not duplicated: a client reports a refused write as failed, which a second copy of the request could contradict.
+      const late = { action: 'hold', by: draw.between(2 * roundTrip, 2 * period), count: ALL };
       builder.fault(from, 'tamper', [FIRST_CLIENT_MACHINE], at + period - from, late);
     }
     builder.call(at + period + active, 'read', { client: 1, key });
