@@ -28,8 +28,10 @@ export function mostCutOff({ protocol, voters, faults }: Plan, options: Paramete
     return scheme.guarantees(options).becomesIdle === true && voters > toServe ? 1 : 0;
   }
   if (scheme.writesNeed === undefined) return voters;
-  const { readQuorum } = options;
+  const { readQuorum, hintWindow = 0 } = options;
   if (typeof readQuorum !== 'number') return 0;
   const readsNeed = voters - (scheme.copies?.(options) ?? voters) + readQuorum;
-  return Math.min(1, voters - Math.max(readsNeed, scheme.writesNeed(options, voters)));
+  // A fallback replica holds a hint, so none stands in for a replica that has been away for longer than the hint window.
+  const lasting = hintWindow === 0 ? options : { ...options, handoff: 'strict' };
+  return Math.min(1, voters - Math.max(readsNeed, scheme.writesNeed(lasting, voters)));
 }
