@@ -95,7 +95,7 @@ it('a leader that does not stop is found, made small, told and replayed', async 
       (plan) => plan.faults.length > 1 && !needsFence(plan) && runPlan(plan).violations[0]?.property === property,
     );
     const { plan } = shrinkViolation(found!, property, { budget: 40 });
-    expect(plan.faults.length).toBeLessThan(Math.min(3, found!.faults.length));
+    expect(plan.faults.length).toBeLessThanOrEqual(Math.min(3, found!.faults.length / 2));
     return renderFinding({ plan, command: 'run', version: '' });
   });
   expect(text).toMatch(/n\d begins to lead the workers, with token 1/);
