@@ -66,6 +66,14 @@ export function addClients(draw: Draw, system: System, constraints: Constraints)
   );
 }
 
+/** Beside other faults, the scripted client of a replicated store crashes with a call in flight. */
+export function addClientCrash(draw: Draw, system: System): void {
+  const { clients, faults } = system.file as { clients: Mapping; faults?: Mapping[] };
+  if (clients.script === undefined || faults === undefined || frontService(system).kind !== 'replicated-store') return;
+  const at = `${draw.pick([0, 10, 20])}.0002s`;
+  faults.push({ crash: `script@${system.machines.domains[0].zone}`, at, for: draw.pick(['1ms', '15s']) });
+}
+
 function drawLoad(draw: Draw, system: System, { skippable, harsh }: Constraints): Mapping {
   if (skippable) return { arrivals: { [draw.pick(['poisson', 'constant'])]: draw.pick(['12/min', '1/s']) } };
   if (harsh && draw.chance(0.15)) return { arrivals: { poisson: '20/s' } };

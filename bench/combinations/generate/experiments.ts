@@ -5,7 +5,7 @@
 
 import fc from 'fast-check';
 import { addBadRelease, addChanges } from './changes.ts';
-import { addClients } from './clients.ts';
+import { addClientCrash, addClients } from './clients.ts';
 import { createDraw, type Draw, type Mapping } from './draw.ts';
 import { addExternal } from './edges.ts';
 import { forceFastForward } from './fast-forward.ts';
@@ -125,6 +125,7 @@ function drawExperiment(draw: Draw, only: ConditionsName | undefined): Experimen
   if (draw.chance(0.15)) addEventLimit(draw, system, constraints);
   if (!constraints.skippable && draw.chance(0.05)) system.file.skipIdle = false;
   if (draw.chance(0.05)) addRole(draw, system);
+  addClientCrash(draw, system);
   return { conditions: name, seed, system };
 }
 
