@@ -7,7 +7,7 @@ import { serviceKinds } from '../src/services/registry.ts';
 const SRC = resolve(import.meta.dirname, '../src');
 
 /** Floor numbers as in ARCHITECTURE.md; imports go to the same folder or to a lower floor. */
-const FLOORS: Record<string, number> = {
+const LAYERS: Record<string, number> = {
   core: 0,
   algorithms: 1,
   kernel: 2,
@@ -28,7 +28,7 @@ const FLOORS: Record<string, number> = {
   testing: 7.75,
   cli: 8,
 };
-const SAME_FLOOR: ReadonlySet<string> = new Set(['measure→verify', 'verify→measure']);
+const SAME_LAYER: ReadonlySet<string> = new Set(['measure→verify', 'verify→measure']);
 
 interface Import {
   readonly file: string;
@@ -46,7 +46,7 @@ const importsOf = (file: string): Import[] =>
   }));
 
 const imports = files.flatMap(importsOf);
-const floorOf = (file: string): string => file.split('/')[0];
+const layerOf = (file: string): string => file.split('/')[0];
 
 describe('the floors of the house', () => {
   it('has files to look at', () => {
@@ -56,7 +56,7 @@ describe('the floors of the house', () => {
   it('every folder has a floor', () => {
     const unknown = files
       .map((file) => relative(SRC, file))
-      .filter((file) => file.includes('/') && !(floorOf(file) in FLOORS));
+      .filter((file) => file.includes('/') && !(layerOf(file) in LAYERS));
     expect(unknown).toEqual([]);
   });
 
@@ -65,15 +65,15 @@ describe('the floors of the house', () => {
       .filter(({ file, specifier }) => specifier.startsWith('.') && file.includes('/'))
       .map(({ file, specifier }) => ({ file, target: relative(SRC, resolve(SRC, dirname(file), specifier)) }))
       .filter(({ file, target }) => {
-        const [from, to] = [floorOf(file), floorOf(target)];
-        return from !== to && FLOORS[from] <= FLOORS[to] && !SAME_FLOOR.has(`${from}→${to}`);
+        const [from, to] = [layerOf(file), layerOf(target)];
+        return from !== to && LAYERS[from] <= LAYERS[to] && !SAME_LAYER.has(`${from}→${to}`);
       });
     expect(climbing).toEqual([]);
   });
 
   it('only cli/ and node/ know Node', () => {
     const leaks = imports.filter(
-      ({ file, specifier }) => specifier.startsWith('node:') && !['cli', 'node'].includes(floorOf(file)),
+      ({ file, specifier }) => specifier.startsWith('node:') && !['cli', 'node'].includes(layerOf(file)),
     );
     expect(leaks).toEqual([]);
   });
@@ -121,7 +121,7 @@ describe('kinds of services', () => {
       })
       .map((file) => relative(SRC, file))
       // Algorithms are below services and cannot mean one.
-      .filter((file) => floorOf(file) !== 'algorithms');
+      .filter((file) => layerOf(file) !== 'algorithms');
     expect(naming).toContain(`services/${kind}/kind.ts`);
     expect(naming.filter((file) => !isOwn.test(file))).toEqual([]);
   });

@@ -11,7 +11,7 @@ import { loadScenario } from './load-scenario.ts';
 /** Long enough for whoever was away to wait for the lease like anybody else. */
 const SETTLE = 30 * SECOND;
 /** Longer than any lease. */
-const PATIENCE = 60 * SECOND;
+const TAKEOVER_TIMEOUT = 60 * SECOND;
 
 interface Bench {
   readonly simulation: Simulation;
@@ -51,8 +51,8 @@ export function simulateTakeovers(count: number, seed: number): number[] {
     const leader = settle();
     crashedAt = kernel.now;
     cluster.crash(leader);
-    kernel.run(kernel.now + PATIENCE);
-    if (crashedAt > 0) throw new Error(`no leader ${toSeconds(PATIENCE)} s after a crash (seed ${seed})`);
+    kernel.run(kernel.now + TAKEOVER_TIMEOUT);
+    if (crashedAt > 0) throw new Error(`no leader ${toSeconds(TAKEOVER_TIMEOUT)} s after a crash (seed ${seed})`);
     cluster.restart(leader);
   }
   return times;
@@ -79,7 +79,7 @@ export function simulateSkew(ratio: number, count: number, seed: number): number
     kernel.run(kernel.now + SETTLE);
     together = false;
     const heal = impairRoutes(cluster, betweenGroups([leader], othersThan(cluster, [leader])), { blocked: true });
-    kernel.run(kernel.now + PATIENCE);
+    kernel.run(kernel.now + TAKEOVER_TIMEOUT);
     if (together) overlaps++;
     heal();
     slowDown();

@@ -57,7 +57,7 @@ export class ProcessIncarnation implements Environment<Message, unknown>, Corres
     this.parts = parts;
     this.clock = host.plan.id;
     this.host = host;
-    this.storage = new LifeStorage(this);
+    this.storage = new IncarnationStorage(this);
     this.incarnation = host.starts++;
     this.setOpen(host.node.open);
   }
@@ -131,7 +131,7 @@ export class ProcessIncarnation implements Environment<Message, unknown>, Corres
 }
 
 /** Its part of the machine's disk. */
-class LifeStorage implements Storage<unknown> {
+class IncarnationStorage implements Storage<unknown> {
   private readonly life: ProcessIncarnation;
 
   constructor(life: ProcessIncarnation) {

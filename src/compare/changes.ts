@@ -1,7 +1,7 @@
 /** Named changes as the variants of a comparison: the baseline first, then each change alone. */
 import type { Parsed } from '../core/units/messages.ts';
 import { BASELINE, COMMON_TO_CHANGES, type CompareAxis, type CompareChange } from '../scenario/compare-spec.ts';
-import { sentences } from './messages.ts';
+import { messages } from './messages.ts';
 
 /**
  * The changes of the file, with those of `--change [NAME:]path=value`. Flags with the same name form one change, which replaces
@@ -12,10 +12,10 @@ export function mergeChanges(file: readonly CompareChange[], flags: readonly str
   for (const text of flags) {
     const [, label, path, value] = /^(?:([^=]*):)?\s*([^=:\s]+)\s*=(.*\S.*)$/s.exec(text) ?? [];
     const name = (label ?? text).trim();
-    if (path === undefined || name === '') return { ok: false, message: sentences.changeForm(text) };
-    if (name === BASELINE) return { ok: false, message: sentences.reservedChangeName(name) };
+    if (path === undefined || name === '') return { ok: false, message: messages.changeForm(text) };
+    if (name === BASELINE) return { ok: false, message: messages.reservedChangeName(name) };
     const [section] = path.split(/[.[]/);
-    if (COMMON_TO_CHANGES.includes(section)) return { ok: false, message: sentences.commonToChanges(section) };
+    if (COMMON_TO_CHANGES.includes(section)) return { ok: false, message: messages.commonToChanges(section) };
     added.set(name, { name, settings: [...(added.get(name)?.settings ?? []), [path, value.trim()]] });
   }
   return {

@@ -1,6 +1,6 @@
 /** Variants as points of a grid of axes, the last axis varying fastest. */
 import { COMPARE_LIMITS } from '../scenario/compare-spec.ts';
-import { sentences } from './messages.ts';
+import { messages } from './messages.ts';
 
 /** Index into the values of each axis, by variant. One variant without axes. */
 export function gridOf(sizes: readonly number[]): number[][] {
@@ -62,8 +62,8 @@ export function gridSize(sizes: readonly number[], seeds: number): GridSize {
 /** What is absurd about it; undefined if nothing is. */
 export function tooLarge({ variants, runs, pairs }: GridSize): string | undefined {
   const { variants: variantsMax, runs: runsMax } = COMPARE_LIMITS;
-  if (variants > variantsMax) return sentences.tooManyVariants(variants, runs, variantsMax);
-  if (runs > runsMax) return sentences.tooManyRuns(variants, runs, runsMax);
-  if (pairs > PAIRS_MAX) return sentences.tooManyPairs(variants, pairs, PAIRS_MAX);
+  if (variants > variantsMax) return messages.tooManyVariants(variants, runs, variantsMax);
+  if (runs > runsMax) return messages.tooManyRuns(variants, runs, runsMax);
+  if (pairs > PAIRS_MAX) return messages.tooManyPairs(variants, pairs, PAIRS_MAX);
   return undefined;
 }

@@ -4,7 +4,7 @@ import { formatCount } from '../core/units/format-quantity.ts';
 /** Beyond reading as powers of ten. */
 const count = (value: number): string => (value < 1e9 ? formatCount(value) : value.toExponential(1).replace('e+', 'e'));
 
-export const sentences = {
+export const messages = {
   varyForm: (text: string) =>
     `--vary takes path=value,value,… such as services.store.consensus=raft,multi-paxos, not "${text}"`,
   emptyValue: (path: string) => `--vary ${path}: a value is missing between commas`,

@@ -6,7 +6,7 @@ import { parseQuantity, type QuantityKind } from '../core/units/parse-quantity.t
 import { metricInfo, suggestMetrics } from '../measure/metric-info.ts';
 import { COMMON_TO_VARIANTS, type CompareAxis, type CompareUntil } from '../scenario/compare-spec.ts';
 import type { MetricInfo } from './comparison.ts';
-import { sentences } from './messages.ts';
+import { messages } from './messages.ts';
 import { isLeftOut } from './run-metrics.ts';
 
 /**
@@ -17,15 +17,15 @@ import { isLeftOut } from './run-metrics.ts';
 export function parseVary(text: string): Parsed<CompareAxis> {
   const at = text.indexOf('=');
   const path = text.slice(0, Math.max(at, 0)).trim();
-  if (path === '') return { ok: false, message: sentences.varyForm(text) };
+  if (path === '') return { ok: false, message: messages.varyForm(text) };
   const values: string[] = [];
   for (const item of splitList(text.slice(at + 1))) {
     const value = item.trim();
-    if (value === '') return { ok: false, message: sentences.emptyValue(path) };
+    if (value === '') return { ok: false, message: messages.emptyValue(path) };
     const spaced = parseLinearRange(value);
-    if (spaced?.ok === false) return { ok: false, message: sentences.inVary(path, spaced.message) };
+    if (spaced?.ok === false) return { ok: false, message: messages.inVary(path, spaced.message) };
     for (const each of spaced?.value ?? [value]) {
-      if (values.includes(each)) return { ok: false, message: sentences.valueTwice(path, each) };
+      if (values.includes(each)) return { ok: false, message: messages.valueTwice(path, each) };
       values.push(each);
     }
   }
@@ -64,10 +64,10 @@ export function mergeAxes(file: readonly CompareAxis[], added: readonly CompareA
   const seen = new Set<string>();
   for (const axis of added) {
     const { path } = axis;
-    if (seen.has(path)) return { ok: false, message: sentences.varyTwice(path) };
+    if (seen.has(path)) return { ok: false, message: messages.varyTwice(path) };
     seen.add(path);
     const [first] = path.split(/[.[]/);
-    if (COMMON_TO_VARIANTS.includes(first)) return { ok: false, message: sentences.commonToAll(first) };
+    if (COMMON_TO_VARIANTS.includes(first)) return { ok: false, message: messages.commonToAll(first) };
     const index = axes.findIndex((each) => each.path === path);
     if (index < 0) axes.push(axis);
     else axes[index] = { ...axis, label: axes[index].label };
@@ -75,7 +75,7 @@ export function mergeAxes(file: readonly CompareAxis[], added: readonly CompareA
   const overlap = axes.flatMap(({ path }) =>
     axes.filter((other) => isWithin(other.path, path)).map((o) => [path, o.path]),
   );
-  if (overlap.length > 0) return { ok: false, message: sentences.axesOverlap(overlap[0][0], overlap[0][1]) };
+  if (overlap.length > 0) return { ok: false, message: messages.axesOverlap(overlap[0][0], overlap[0][1]) };
   return { ok: true, value: axes };
 }
 
@@ -98,9 +98,9 @@ export function checkMetrics(asked: readonly string[], known: readonly string[])
   const wrong = asked.find((metric) => !names.has(metric));
   if (wrong === undefined) return undefined;
   const instead = wrong.replace(/(\.ci95)?\.\w+$/, '');
-  if (isLeftOut(wrong) && names.has(instead)) return sentences.incomparableMetric(wrong, instead);
+  if (isLeftOut(wrong) && names.has(instead)) return messages.incomparableMetric(wrong, instead);
   const { nearest, others } = suggestMetrics(wrong, comparable);
-  return sentences.unknownMetric(wrong, nearest, others.slice(0, LISTED));
+  return messages.unknownMetric(wrong, nearest, others.slice(0, LISTED));
 }
 
 const UNTIL = /^\s*(\S+?)\s*(?:±|\+\/?-)\s*(.+?)\s*$/s;
@@ -121,11 +121,11 @@ const KINDS: Readonly<Record<MetricInfo['unit'], QuantityKind>> = {
  */
 export function parseUntil(text: string): Parsed<CompareUntil> {
   const match = UNTIL.exec(text);
-  if (match === null) return { ok: false, message: sentences.untilForm(text) };
+  if (match === null) return { ok: false, message: messages.untilForm(text) };
   const [, metric, width] = match;
   const kind = KINDS[metricInfo(metric).unit];
   const parsed = parseQuantity(width, kind);
-  if (!parsed.ok) return { ok: false, message: sentences.untilWidth(metric, parsed.message) };
-  if (!(parsed.value > 0)) return { ok: false, message: sentences.untilZero(metric) };
+  if (!parsed.ok) return { ok: false, message: messages.untilWidth(metric, parsed.message) };
+  if (!(parsed.value > 0)) return { ok: false, message: messages.untilZero(metric) };
   return { ok: true, value: { metric, halfWidth: kind === 'duration' ? parsed.value / 1e6 : parsed.value } };
 }

@@ -47,9 +47,9 @@ export function installFault(
     return parts.strike({ name, kind, targets, parameters, length: lasting, over, choices, effects })?.servers;
   };
 
-  const takeAlong = (path: string, struck: readonly NodeId[]): void => {
+  const takeAlong = (path: string, affected: readonly NodeId[]): void => {
     if (burst === undefined || kind.targets !== 'nodes') return;
-    for (const neighbour of neighbours(topology, struck, burst.within)) {
+    for (const neighbour of neighbours(topology, affected, burst.within)) {
       const below = `${path}/burst/${neighbour.name}`;
       const random = stream(below);
       const taken = random() < burst.share;
@@ -65,11 +65,11 @@ export function installFault(
     const scheduled = { schedule, length, start, earliest: spec.from ?? 0, latest, random: stream(path) };
     installOccurrences(scheduled, at, (lasting, over) => {
       if (left <= 0) return false;
-      const struck = strike(member, path, lasting, over && (() => left > 0 && over(kernel.now)));
-      if (struck === undefined) over?.(kernel.now);
+      const affected = strike(member, path, lasting, over && (() => left > 0 && over(kernel.now)));
+      if (affected === undefined) over?.(kernel.now);
       else {
         left--;
-        takeAlong(path, struck);
+        takeAlong(path, affected);
       }
       return left > 0;
     });

@@ -145,9 +145,9 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
     };
 
   /** When it will be over, if that is known; a length beyond exact time is for ever. */
-  const endTime = ({ kind, parameters, length }: PlannedInjection, struck: number): Micros | undefined => {
+  const endTime = ({ kind, parameters, length }: PlannedInjection, affected: number): Micros | undefined => {
     if (!kind.lasting) return kernel.now;
-    const until = kernel.now + (length ?? kind.naturalLength?.(parameters, struck) ?? Number.POSITIVE_INFINITY);
+    const until = kernel.now + (length ?? kind.naturalLength?.(parameters, affected) ?? Number.POSITIVE_INFINITY);
     return until <= Number.MAX_SAFE_INTEGER ? until : undefined;
   };
 
@@ -161,11 +161,11 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
       const { name, kind, targets, parameters } = attempt;
       const groups = resolveGroups(targets, surroundings, attempt.choices);
       if (targets.some(({ type }, index) => type !== 'rest' && groups[index].length === 0)) return undefined;
-      const struck = groups
+      const affected = groups
         .flat()
         .filter((node) => servers.has(node) || isCrashedClient(attempt, cluster.topology.nodes[node]));
-      if (kind.targets === 'nodes' && struck.length === 0) return undefined;
-      const until = endTime(attempt, struck.length);
+      if (kind.targets === 'nodes' && affected.length === 0) return undefined;
+      const until = endTime(attempt, affected.length);
       if (until === undefined && holdsAlready(name, groups)) return undefined;
 
       const texts = targets.map((target, index) => describeGroup(target, groups[index], cluster.topology));
@@ -175,7 +175,7 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
         name,
         kind: kind.name,
         description: kind.describe(texts, parameters),
-        nodes: kind.targets === 'nodes' ? struck : named,
+        nodes: kind.targets === 'nodes' ? affected : named,
         since: kernel.now,
         until,
         groups,
@@ -193,7 +193,7 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
         cluster: entry.nodeUndo.cluster,
         holds: entry.nodeUndo.holds,
         groups,
-        servers: struck,
+        servers: affected,
         parameters,
         random: attempt.effects,
         after,
@@ -205,7 +205,7 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
       });
       if (!kind.lasting) end(entry);
       else if (entry.until !== undefined) after(entry.until - kernel.now, () => end(entry));
-      return { servers: struck };
+      return { servers: affected };
     },
     active: () =>
       [...entries.values()].map(({ id, name, kind, description, nodes, since, until, inert }) => ({

@@ -87,9 +87,9 @@ export function scheduleFaults(
       });
     },
     strike: (attempt: PlannedInjection) => {
-      const struck = occurrences.strike(attempt);
-      if (struck === undefined) missed++;
-      return struck;
+      const injected = occurrences.strike(attempt);
+      if (injected === undefined) missed++;
+      return injected;
     },
   };
   const surroundings = { topology, services };

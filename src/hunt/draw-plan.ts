@@ -182,6 +182,6 @@ function leftOut({ draw, voters, decisions }: PlanBuilder): readonly number[] {
   const machines = Array.from({ length: voters }, (_, i) => (first + i) % voters);
   if (draw.chance(0.5)) return machines.slice(0, count);
   const named = decisions().faults.flatMap(({ groups }) => groups.flatMap(partsOf));
-  const trouble = (machine: number) => named.filter((name) => name === machineName(machine)).length;
-  return machines.sort((a, b) => trouble(a) - trouble(b));
+  const faultCount = (machine: number) => named.filter((name) => name === machineName(machine)).length;
+  return machines.sort((a, b) => faultCount(a) - faultCount(b));
 }

@@ -2,7 +2,7 @@
 import { raft } from '../algorithms/consensus/raft/raft.ts';
 import { constantSpec } from '../core/distributions/distribution.ts';
 import { defaultValues, type ParameterValues } from '../core/parameters.ts';
-import { unspokenService } from '../scenario/print/default-values.ts';
+import { defaultService } from '../scenario/print/default-values.ts';
 import { storeKind } from '../services/replicated-store/kind.ts';
 import type { ReplicatedStoreSpec } from '../services/replicated-store/store-spec.ts';
 import { timeoutOf } from './draw/protocol-timing.ts';
@@ -15,7 +15,7 @@ export function keeperServices({ keepers, voters, spares }: Plan, options: Param
   const electionTimeout = { min: 2 * heartbeatInterval, max: 4 * heartbeatInterval };
   return [
     {
-      ...unspokenService<ReplicatedStoreSpec>(storeKind),
+      ...defaultService<ReplicatedStoreSpec>(storeKind),
       name: KEEPER,
       consensus: raft.name,
       options: defaultValues(raft.options, { heartbeatInterval, electionTimeout }),

@@ -14,7 +14,7 @@ import { withDefaults } from '../faults/parameter-values.ts';
 import { faultKinds } from '../faults/registry.ts';
 import { APART } from '../scenario/compile/compile-machines.ts';
 import { mixOfScript } from '../scenario/compile/compile-script.ts';
-import { unspoken, unspokenService } from '../scenario/print/default-values.ts';
+import { defaultScenario, defaultService } from '../scenario/print/default-values.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { membershipKind } from '../services/membership/kind.ts';
 import type { MembershipSpec } from '../services/membership/membership.ts';
@@ -122,19 +122,24 @@ function workersOf(plan: Plan): Cast {
     topology: { nodes: [...servers, ...storage], links: linksOf(plan.latency) },
     services: [store, workers],
     clients: [],
-    verify: { ...unspoken().verify, oneLeader: true, ...(plan.healing && { steadyLeader: true }), ...livenessOf(plan) },
+    verify: {
+      ...defaultScenario().verify,
+      oneLeader: true,
+      ...(plan.healing && { steadyLeader: true }),
+      ...livenessOf(plan),
+    },
   };
 }
 
 function membersOf(plan: Plan): Cast {
   // Nothing is on disks.
-  const { disk } = unspoken().topology.nodes[0].machine;
+  const { disk } = defaultScenario().topology.nodes[0].machine;
   const nodes = Array.from({ length: plan.voters }, (_, id): NodePlan => {
     const node = server(id, plan.fsync);
     return { ...node, machine: { ...node.machine, disk } };
   });
   const members: MembershipSpec = {
-    ...unspokenService<MembershipSpec>(membershipKind),
+    ...defaultService<MembershipSpec>(membershipKind),
     name: MEMBERS,
     nodes: nodes.map(({ id }) => id),
     detector: plan.protocol,
@@ -145,7 +150,7 @@ function membersOf(plan: Plan): Cast {
     topology: { nodes, links: linksOf(plan.latency) },
     services: [members],
     clients: [],
-    verify: { ...unspoken().verify, ...livenessOf(plan) },
+    verify: { ...defaultScenario().verify, ...livenessOf(plan) },
   };
 }
 
@@ -250,7 +255,7 @@ function linksOf(latency: Range): Topology['links'] {
   };
   const sameNode = { ...link, latency: constantSpec(0) };
   // There is one zone: what is said of other links would have no effect.
-  const { crossZone, crossRegion } = unspoken().topology.links;
+  const { crossZone, crossRegion } = defaultScenario().topology.links;
   return { sameNode, sameRack: link, sameZone: link, crossZone, crossRegion, regionPairs: {} };
 }
 
@@ -280,9 +285,9 @@ function clientsOf(plan: Plan): ClientSpec[] {
     ),
   );
   // It never gives up, so it waits for disks as well: its attempts would fill the log faster than they empty it.
-  const patient = Math.max(attempt, TRIPS_PER_ATTEMPT * plan.fsync.max);
+  const healedTimeout = Math.max(attempt, TRIPS_PER_ATTEMPT * plan.fsync.max);
   if (plan.healing === undefined) return scripted;
-  return [...scripted, (plan.ranges === undefined ? healedClient : healedRangeClient)(plan.healing, patient)];
+  return [...scripted, (plan.ranges === undefined ? healedClient : healedRangeClient)(plan.healing, healedTimeout)];
 }
 
 const toCall = ({ at, f, key, via }: PlannedOperation): ScriptedOperation => ({

@@ -35,7 +35,7 @@ const ENTRY = 2;
 const MARK = 1;
 /** A mark is the maker times this, plus an outcome. */
 const OUTCOMES = 256;
-const UNDER_WAY = OUTCOMES - 1;
+const IN_FLIGHT = OUTCOMES - 1;
 
 const SMALLEST = 64;
 /** So many are in a few cache lines. */
@@ -62,15 +62,15 @@ export class InOrder {
     if (this.tail * ENTRY === this.entries.length) this.makeRoom();
     const at = this.tail++ * ENTRY;
     this.entries[at] = time;
-    this.entries[at + MARK] = who * OUTCOMES + UNDER_WAY;
+    this.entries[at + MARK] = who * OUTCOMES + IN_FLIGHT;
   }
 
   /** The one that `who` made then is over; nothing happens if there is none. `outcome`: 0 to 127. `age`: see `OperationRows.ages`. */
   ended(madeAt: Micros, who: number, outcome: number, age = 0): void {
     const { entries, tail } = this;
-    const underWay = who * OUTCOMES + UNDER_WAY;
+    const inFlight = who * OUTCOMES + IN_FLIGHT;
     for (let at = this.guess(madeAt, tail - age); at < tail && entries[at * ENTRY] === madeAt; at++) {
-      if (entries[at * ENTRY + MARK] !== underWay) continue;
+      if (entries[at * ENTRY + MARK] !== inFlight) continue;
       entries[at * ENTRY + MARK] = who * OUTCOMES + outcome;
       if (at === this.head) this.settle();
       return;
@@ -82,7 +82,7 @@ export class InOrder {
     const { entries, tail } = this;
     for (let at = this.head; at < tail; at++) {
       const mark = entries[at * ENTRY + MARK];
-      if (mark % OUTCOMES === UNDER_WAY) entries[at * ENTRY + MARK] = mark - UNDER_WAY + outcome;
+      if (mark % OUTCOMES === IN_FLIGHT) entries[at * ENTRY + MARK] = mark - IN_FLIGHT + outcome;
     }
     this.settle();
   }
@@ -93,7 +93,7 @@ export class InOrder {
     for (; head < tail; head++) {
       const mark = entries[head * ENTRY + MARK];
       const outcome = mark & (OUTCOMES - 1);
-      if (outcome === UNDER_WAY) break;
+      if (outcome === IN_FLIGHT) break;
       this.handOn(entries[head * ENTRY], (mark - outcome) / OUTCOMES, outcome);
     }
     this.head = head;

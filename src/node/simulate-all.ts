@@ -96,10 +96,10 @@ export async function simulateAll(scenario: Scenario, options: SimulateOptions):
         if (!known?.has(seed)) options.onRun?.(run);
         ensureRoom(`the results of ${finished.size} finished runs`);
       },
-      onTick(underWay) {
+      onTick(inFlight) {
         lookAtTrace();
         let done = finished.size;
-        for (const [seed, share] of underWay) if (!finished.has(seed)) done += share;
+        for (const [seed, share] of inFlight) if (!finished.has(seed)) done += share;
         options.onProgress?.(done / seeds.length, finished.size);
       },
     });

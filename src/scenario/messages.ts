@@ -26,7 +26,7 @@ const SYNTAX: Readonly<Record<string, string>> = {
 
 const METRIC_EXAMPLE = 'an expectation such as availability.time >= 99.99% or failover.p99 < 4s';
 
-export const sentences = {
+export const messages = {
   // The YAML underneath.
   syntax: (code: string, detail: string) =>
     say('syntax', SYNTAX[code] ?? `not valid YAML here: ${detail.replace(/\s+/g, ' ').slice(0, 120)}`),

@@ -13,7 +13,7 @@ import type { ScenarioSource } from './files/scenario-source.ts';
 import { foreignFormatProblem } from './foreign-format.ts';
 import { checkLesson, type LessonStep } from './format/lesson.ts';
 import { shapeFor } from './format/scenario-shape.ts';
-import { sentences } from './messages.ts';
+import { messages } from './messages.ts';
 import type { Problem } from './problems/problem.ts';
 import { createReporter, type Reporter, tooManyProblems } from './problems/reporter.ts';
 import { sourceText } from './problems/source-text.ts';
@@ -97,7 +97,7 @@ const readAll = (source: ScenarioSource, options: ParseOptions, reporter: Report
   const text = sourceText(source.name, source.text.replace(/^\uFEFF/, ''));
   const tree = readYaml(text, reporter);
   if (tree === undefined || isNothing(tree)) {
-    if (reporter.problems.length === 0) reporter.report(startOf(text), sentences.emptyFile());
+    if (reporter.problems.length === 0) reporter.report(startOf(text), messages.emptyFile());
     return undefined;
   }
   const edited = applyOverrides(tree, options.overrides ?? [], reporter);

@@ -102,7 +102,7 @@ export const exchangedSpeeds = ({ maintenance = [] }: Pick<Scenario, 'maintenanc
 const STEADY: ReadonlySet<string> = new Set(['poisson', 'constant']);
 
 /** Why no calendar of a scenario can be skipped, as the end of a sentence; undefined if some may be. */
-export function whyNeverAtRest({
+export function whyNeverIdle({
   services,
   clients,
   security,

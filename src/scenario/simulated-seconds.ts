@@ -5,7 +5,7 @@ import { type Micros, SECOND } from '../core/time.ts';
 import type { FaultSpec } from '../faults/fault.ts';
 import { faultKinds } from '../faults/registry.ts';
 import { isRepository } from '../services/backups/backup-spec.ts';
-import { type Scenario, whyNeverAtRest } from './scenario.ts';
+import { type Scenario, whyNeverIdle } from './scenario.ts';
 
 export type Skippable = Pick<Scenario, 'duration' | 'warmup' | 'services' | 'clients' | 'topology' | 'faults'>;
 
@@ -18,7 +18,7 @@ export function whyNoIdleSkips(scenario: Skippable): string | undefined {
   const { links } = scenario.topology;
   const nodes = scenario.topology.nodes.filter((node) => !isRepository(node));
   const disks = nodes.filter(({ role }) => role === 'server').map(({ machine }) => machine.disk);
-  const obstacle = whyNeverAtRest(scenario);
+  const obstacle = whyNeverIdle(scenario);
   if (obstacle !== undefined) return obstacle;
   if (
     disks.some(({ bandwidth, capacity, groupCommit }) => Number.isFinite(Math.min(bandwidth, capacity)) || !groupCommit)

@@ -48,9 +48,9 @@ export function checkScenario(scenario: Scenario, seed: number, trace: Trace, op
       behind: (service, index) =>
         stores()
           .filter(({ name }) => name === service)
-          .flatMap((store) => store.behind(owedOf(store, index)).map((node) => `${service}@${nodes[node]}`)),
+          .flatMap((store) => store.behind(requiredIndexOf(store, index)).map((node) => `${service}@${nodes[node]}`)),
       underWay() {
-        const all = stores().map((store) => underWayIn(store, nodes, scenario.verify.liveness?.after ?? 0));
+        const all = stores().map((store) => inFlightIn(store, nodes, scenario.verify.liveness?.after ?? 0));
         return () => all.flatMap((left) => left());
       },
       misjudged() {
@@ -108,7 +108,7 @@ function withVerdicts(check: RunCheck, services: () => Services, options: Scenar
 }
 
 /** See `ReplicaView.underWay`. Orders count that were due by `dueBy`. */
-function underWayIn(store: ReplicatedStore, nodes: readonly string[], dueBy: Micros): () => string[] {
+function inFlightIn(store: ReplicatedStore, nodes: readonly string[], dueBy: Micros): () => string[] {
   const taken = new Set(store.unanswered().map(({ request }) => request));
   return () => {
     const calls = store
@@ -127,7 +127,7 @@ function underWayIn(store: ReplicatedStore, nodes: readonly string[], dueBy: Mic
 }
 
 /** What was acknowledged may be gone where nobody has promised to keep it: then only what is left is owed. */
-function owedOf(store: ReplicatedStore, acknowledged: number): number {
+function requiredIndexOf(store: ReplicatedStore, acknowledged: number): number {
   const { consensus, options } = store.spec;
   if (replicationSchemes.get(consensus)?.guarantees(options).durable !== false) return acknowledged;
   return Math.min(acknowledged, furthestOf(store));

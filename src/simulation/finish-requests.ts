@@ -15,11 +15,11 @@ const LONGEST_STEP = SECOND;
 /** Polls `goesOn`, and returns false as soon as it does. */
 export function finishRequests(
   { kernel, start, end }: Pick<Simulation, 'kernel' | 'start' | 'end'>,
-  underWay: () => number,
+  inFlight: () => number,
   goesOn: () => boolean,
 ): boolean {
   const last = end + Math.max(end - start, MINUTE);
-  for (let step = FIRST_STEP; underWay() > 0 && kernel.now < last; step = Math.min(2 * step, LONGEST_STEP)) {
+  for (let step = FIRST_STEP; inFlight() > 0 && kernel.now < last; step = Math.min(2 * step, LONGEST_STEP)) {
     kernel.run(Math.min(kernel.now + step, last));
     if (!goesOn()) return false;
   }

@@ -10,7 +10,7 @@ import type { RunResult } from '../measure/result.ts';
 import { watchSteadyStateLatencies } from '../measure/steady-state-latencies.ts';
 import { haveDurability } from '../scenario/compile/compile-rare-events.ts';
 import { usesFastForward } from '../scenario/fast-forward-eligibility.ts';
-import { type Scenario, whyNeverAtRest } from '../scenario/scenario.ts';
+import { type Scenario, whyNeverIdle } from '../scenario/scenario.ts';
 import { isMovable, kindOf } from '../services/registry.ts';
 import type { RunCheck } from '../verify/check-run.ts';
 import { buildSimulation, type Simulation } from './build-simulation.ts';
@@ -59,7 +59,7 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   const extrapolates =
     options.skip !== false &&
     usesFastForward({ ...scenario, fastForward: options.fastForward ?? scenario.fastForward });
-  const skips = options.skip !== false && !extrapolates && whyNeverAtRest(scenario) === undefined;
+  const skips = options.skip !== false && !extrapolates && whyNeverIdle(scenario) === undefined;
   const steady = skips ? watchSteadyStateLatencies(simulation.trace) : undefined;
   if (steady && simulation.channels) simulation.channels.onFirstHandshake = steady.interrupt;
   const observed = observeSimulation(simulation, { timeline: options.timeline ?? false, steady });

@@ -106,12 +106,12 @@ export function checkRun(trace: Trace, options: RunCheckOptions): RunCheck {
     };
   };
 
-  const owed: Invariant[] = [];
+  const required: Invariant[] = [];
   const finishers = invariantsOf(options).flatMap((invariant) => {
     if (invariant.appliesTo?.(shared.system) === false) return [];
     const of = options.invariants === undefined ? filterTrace(trace, servicesOwing(invariant, options)) : trace;
     if (of === undefined) return [];
-    owed.push(invariant);
+    required.push(invariant);
     return [watch(invariant, of)];
   });
   const promising = services?.filter(({ linearizable }) => linearizable !== false).map(({ name }) => name);
@@ -129,7 +129,7 @@ export function checkRun(trace: Trace, options: RunCheckOptions): RunCheck {
   };
 
   return {
-    invariants: owed,
+    invariants: required,
     histories,
     first: () => violations[0],
     isPending: () => waits.some((isPending) => isPending()),

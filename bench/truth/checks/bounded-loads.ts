@@ -9,7 +9,7 @@ import { backendsNamed, bareBalancer } from '../bare-balancer.ts';
 import type { Check } from '../check.ts';
 
 const BACKENDS = 20;
-const UNDER_WAY = 200;
+const IN_FLIGHT = 200;
 const BALANCES = [1, 1.25, 2];
 /** Every second request is for it. */
 const HOT_KEY = 7;
@@ -28,9 +28,9 @@ function worst(balance: number, requests: number): { readonly above: number; rea
     loads[backend]++;
     underWay.push(backend);
     if (loads[backend] > Math.ceil((balance * underWay.length) / BACKENDS)) above++;
-    if (underWay.length < UNDER_WAY) continue;
+    if (underWay.length < IN_FLIGHT) continue;
     greatest = Math.max(greatest, (loads[backend] * BACKENDS) / underWay.length);
-    const [ended] = underWay.splice(Math.floor(random() * UNDER_WAY), 1);
+    const [ended] = underWay.splice(Math.floor(random() * IN_FLIGHT), 1);
     balancer.ended(ended, 1000, true);
     loads[ended]--;
   }
@@ -39,7 +39,7 @@ function worst(balance: number, requests: number): { readonly above: number; rea
 
 export const boundedLoads: Check = {
   name: 'hashing/bounded-loads',
-  title: `Bounded loads, ${BACKENDS} backends, ${UNDER_WAY} requests in flight, half of them for one key`,
+  title: `Bounded loads, ${BACKENDS} backends, ${IN_FLIGHT} requests in flight, half of them for one key`,
   source: 'Mirrokni, Thorup & Zadimoghaddam, SODA 2018',
   exercised: 'bounded-load-hash',
   figures: BALANCES.flatMap((balance) => [
@@ -47,7 +47,7 @@ export const boundedLoads: Check = {
     // The hot key fills its backend to the bound.
     {
       quantity: `greatest load ÷ average, c = ${balance}`,
-      expected: Math.ceil((balance * UNDER_WAY) / BACKENDS) / (UNDER_WAY / BACKENDS),
+      expected: Math.ceil((balance * IN_FLIGHT) / BACKENDS) / (IN_FLIGHT / BACKENDS),
       tolerance: { kind: 'absolute', by: 0 } as const,
     },
   ]),

@@ -115,7 +115,7 @@ const rates: Check = {
 };
 
 /** Long beside a message. */
-const PATIENCE = { heartbeatInterval: 10 * MILLISECOND, failureTimeout: 100 * MILLISECOND };
+const TIMEOUTS = { heartbeatInterval: 10 * MILLISECOND, failureTimeout: 100 * MILLISECOND };
 /** Of a message: so often somebody asks. */
 const STEP = MESSAGE / 20;
 
@@ -125,7 +125,7 @@ const STEP = MESSAGE / 20;
  */
 export function outage(scheme: string, count: number, failed: ProcessId, op: 'read' | 'write'): number {
   let [epoch, known] = [0, Number.POSITIVE_INFINITY];
-  const { kernel, call, stop } = bareReplicas(scheme, PATIENCE, count, {
+  const { kernel, call, stop } = bareReplicas(scheme, TIMEOUTS, count, {
     timers: true,
     delayOf(message) {
       if (message.kind !== 'configuration/is') return MESSAGE;
@@ -138,7 +138,7 @@ export function outage(scheme: string, count: number, failed: ProcessId, op: 're
   stop(failed);
   const answers: Micros[] = [kernel.now];
   const left = Array.from({ length: count }, (_, replica) => replica).filter((replica) => replica !== failed);
-  for (let at = 0; at < 5 * PATIENCE.failureTimeout; at += STEP) {
+  for (let at = 0; at < 5 * TIMEOUTS.failureTimeout; at += STEP) {
     for (const replica of left) {
       call(at, replica, { op, key: KEY, value: at }, (answer) => {
         if ('value' in answer) answers.push(kernel.now);

@@ -53,6 +53,6 @@ export const fixedTimeout: DetectionAlgorithm = {
   },
   create(environment, values) {
     const { heartbeatInterval: interval, timeout } = values as Options;
-    return createHeartbeats(environment, { interval, patience: () => timeout });
+    return createHeartbeats(environment, { interval, timeoutOf: () => timeout });
   },
 };

@@ -289,9 +289,9 @@ export function keepsUp({ log, now }: Shipping, shipment: Shipment, soon: Micros
   return round !== undefined && now() - round.since <= soon;
 }
 
-/** What was sent `patience` ago and not answered is sent again: datagrams get lost, and connections break. */
-export function resend(shipping: Shipping, to: ProcessId, shipment: Shipment, patience: Micros): void {
-  if (shipping.now() - shipment.activeAt < patience) return;
+/** What was sent `timeout` ago and not answered is sent again: datagrams get lost, and connections break. */
+export function resend(shipping: Shipping, to: ProcessId, shipment: Shipment, timeout: Micros): void {
+  if (shipping.now() - shipment.activeAt < timeout) return;
   if (shipment.copy !== undefined) {
     sendChunk(shipping, to, shipment);
   } else if (!shipment.known) {

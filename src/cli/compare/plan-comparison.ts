@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import type { ComparisonContext } from '../../compare/assemble-comparison.ts';
 import { axisOfChanges, mergeChanges } from '../../compare/changes.ts';
 import { gridSize, tooLarge } from '../../compare/grid.ts';
-import { sentences } from '../../compare/messages.ts';
+import { messages } from '../../compare/messages.ts';
 import { checkMetrics, mergeAxes, parseUntil, parseVary } from '../../compare/parse-options.ts';
 import type { Parsed } from '../../core/units/messages.ts';
 import { metricInfo } from '../../measure/metric-info.ts';
@@ -77,7 +77,7 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
   if (unfit !== undefined) throw new UsageError(unfit);
   const plots = readPlots(args.plot, variants.metrics);
   if (design.changes !== undefined && metrics.length > 0 && metricInfo(metrics[0]).better === 'neither') {
-    throw new UsageError(sentences.noDirection(metrics[0]));
+    throw new UsageError(messages.noDirection(metrics[0]));
   }
   if (!args.force) checkEvents(variants.scenarios);
   reportWarnings(variants.warnings);
@@ -114,7 +114,7 @@ type Design = Pick<ComparisonContext, 'axes' | 'changes'> & Pick<ComparisonPlan,
 /** A grid of axes, or the baseline and named changes. A flag of one sort replaces what the file says of the other. */
 function chooseVariants(args: CompareArguments, spec: CompareSpec | undefined, seeds: number): Design {
   const { file, vary, change = [] } = args;
-  if (vary.length > 0 && change.length > 0) throw new UsageError(sentences.varyAndChange());
+  if (vary.length > 0 && change.length > 0) throw new UsageError(messages.varyAndChange());
   const changes = vary.length > 0 ? [] : usable(mergeChanges(spec?.changes ?? [], change));
   const added = vary.map((text) => usable(parseVary(text)));
   const axes = changes.length > 0 ? [axisOfChanges(changes)] : usable(mergeAxes(spec?.vary ?? [], added));
@@ -122,7 +122,7 @@ function chooseVariants(args: CompareArguments, spec: CompareSpec | undefined, s
     axes.map(({ values }) => values.length),
     seeds,
   );
-  const absurd = size.variants < 2 ? sentences.nothingVaried() : tooLarge(size);
+  const absurd = size.variants < 2 ? messages.nothingVaried() : tooLarge(size);
   if (absurd !== undefined) throw new UsageError(absurd);
   if (changes.length === 0) {
     const origin = (path: string) => (added.some((axis) => axis.path === path) ? '--vary' : `${file}, compare.vary`);
@@ -153,7 +153,7 @@ function readUntil(
 function checkEvents(scenarios: readonly Scenario[]): void {
   const events = scenarios.reduce((sum, each) => sum + estimateCost(each).events, 0);
   if (events <= COST_LIMIT.events) return;
-  throw new UsageError(sentences.tooCostly(scenarios.length, scenarios.length * scenarios[0].runs, events));
+  throw new UsageError(messages.tooCostly(scenarios.length, scenarios.length * scenarios[0].runs, events));
 }
 
 function reportVariantProblems({ problems }: Variants): void {

@@ -5,7 +5,7 @@ import type { HuntSpace } from '../../hunt/hunt-space.ts';
 import { huntedRunOptions } from '../../hunt/restrictions.ts';
 import type { Build } from '../../node/build.ts';
 import { replayCommand } from '../../node/command-text.ts';
-import { huntAll, USUAL_PATIENCE_MS } from '../../node/hunt/hunt-all.ts';
+import { HANG_TIMEOUT_MS, huntAll } from '../../node/hunt/hunt-all.ts';
 import { CHUNK_RUNS, type HuntedChunk } from '../../node/hunt/hunt-chunk.ts';
 import { type HuntResult, huntResult, openFindingFiles, writeFound } from '../../node/hunt/hunt-files.ts';
 import { type ChunksOptions, concludeChunks, huntShard, runsOfChunk } from '../../node/hunt/hunt-in-chunks.ts';
@@ -55,7 +55,7 @@ export async function runAlgorithmHunt(request: AlgorithmHunt): Promise<ExitCode
   const ticker = createHuntTicker(label);
   const release = await holdFolders([folder], signal);
   const threads = openHuntThreads({ threads: jobs, plugins });
-  const replayer = openReplayer(plugins, { patience: USUAL_PATIENCE_MS, threads: jobs });
+  const replayer = openReplayer(plugins, { hangTimeoutMs: HANG_TIMEOUT_MS, threads: jobs });
   let connection: QueueConnection | undefined;
   try {
     if (queue !== undefined) connection = await openQueue(queue);
@@ -129,7 +129,7 @@ async function huntToEnd(hunt: OpenHunt, how: ChunksOptions): Promise<ExitCode> 
   const gathered = campaign && (await followed(campaign, collectChunks(how, campaign)));
   const hunted = isInChunks(hunt)
     ? await concludeChunks(chunksOf(how, args.merging), { ...how, onGroup: files.write })
-    : await huntAll({ ...how, stopAfter, onGroup: files.write });
+    : await huntAll({ ...how, plugins, stopAfter, onGroup: files.write });
   await files.complete(hunted.groups);
   ticker.end();
   const about = {

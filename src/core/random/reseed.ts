@@ -12,11 +12,11 @@ const DISCARDED_DRAWS = 8;
 
 /** Undefined if the run will not be reseeded. */
 let open: StreamPositions[] | undefined;
-let luck = '';
+let suffix = '';
 
 /** Writes the state of the stream `name` to `states[at]` and the following elements. */
 export function startReseeded(states: Uint32Array, at: number, name: string): void {
-  seedAlea(states, at, name + luck);
+  seedAlea(states, at, name + suffix);
   for (let i = 0; i < DISCARDED_DRAWS; i++) drawAlea(states, at);
 }
 
@@ -41,7 +41,7 @@ export function withReseed<T>(act: (change: (next: number) => void) => T): T {
   open = all;
   try {
     return act((next) => {
-      luck = `/luck ${next}`;
+      suffix = `/luck ${next}`;
       for (const places of all) {
         const [states, from, to] = places();
         // A stream does not know its name, but no two have the same state.
@@ -51,6 +51,6 @@ export function withReseed<T>(act: (change: (next: number) => void) => T): T {
     });
   } finally {
     open = undefined;
-    luck = '';
+    suffix = '';
   }
 }

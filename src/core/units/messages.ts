@@ -2,7 +2,7 @@
 export type Parsed<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly message: string };
 
 /** The error messages for invalid quantities. Each says what is wrong and, if possible, what to write instead. */
-export const sentences = {
+export const messages = {
   empty: (what: string, example: string) => `expected ${what} such as ${example}`,
   tooLong: (what: string, example: string) => `too long for ${what}: expected one such as ${example}`,
   malformed: (text: string, what: string, example: string) =>

@@ -5,7 +5,7 @@
 import type { Micros } from '../time.ts';
 import { DECIMAL_PATTERN, readDecimal, scaleToInteger, scaleToNumber } from './decimal.ts';
 import { formatDuration } from './format-quantity.ts';
-import { type Parsed, sentences } from './messages.ts';
+import { messages, type Parsed } from './messages.ts';
 import { lookUpUnit, splitQuantity, type UnitTable } from './split-quantity.ts';
 
 const KIND = { what: 'a duration', example: '150ms' };
@@ -55,7 +55,7 @@ export function parseDuration(text: string): Parsed<Micros> {
     if (decimal.digits === 0n) return { ok: true, value: 0 };
     // Nobody counts in fractions of a millisecond without saying so.
     const units = scaleToNumber(decimal) < 1 ? ['s'] : ['ms', 's'];
-    return { ok: false, message: sentences.missingUnit(KIND.what, units.map((unit) => number + unit).join(' or ')) };
+    return { ok: false, message: messages.missingUnit(KIND.what, units.map((unit) => number + unit).join(' or ')) };
   }
   return sumOfParts(text.trim().replace(/^\+\s*/, ''));
 }
@@ -74,28 +74,28 @@ function sumOfParts(text: string): Parsed<Micros> {
   PART.lastIndex = 0;
   for (let at = 0; at < text.length; at = PART.lastIndex) {
     const match = PART.exec(text);
-    if (!match) return { ok: false, message: sentences.malformed(text, KIND.what, KIND.example) };
+    if (!match) return { ok: false, message: messages.malformed(text, KIND.what, KIND.example) };
     const [, number, unit] = match;
     const factor = factorOf(unit);
     if (!factor.ok) return factor;
-    if (factor.value >= smallest) return { ok: false, message: sentences.unitOrder(text) };
+    if (factor.value >= smallest) return { ok: false, message: messages.unitOrder(text) };
     smallest = factor.value;
     const decimal = readDecimal(number);
     const micros = scaleToInteger(decimal, factor.value);
-    if (micros === 0n && decimal.digits > 0n) return { ok: false, message: sentences.tooSmall(KIND.what, '1us') };
+    if (micros === 0n && decimal.digits > 0n) return { ok: false, message: messages.tooSmall(KIND.what, '1us') };
     total += micros;
   }
   if (total > LONGEST) {
-    return { ok: false, message: sentences.tooLarge(KIND.what, formatDuration(Number.MAX_SAFE_INTEGER)) };
+    return { ok: false, message: messages.tooLarge(KIND.what, formatDuration(Number.MAX_SAFE_INTEGER)) };
   }
   return { ok: true, value: Number(total) };
 }
 
 function factorOf(unit: string): Parsed<bigint> {
   const lower = unit.toLowerCase();
-  if (TOO_FINE.has(lower)) return { ok: false, message: sentences.belowMicrosecond(unit) };
-  if (unit.startsWith('/')) return { ok: false, message: sentences.otherKind(unit, 'a rate', KIND.what, KIND.example) };
-  if (unit === '%') return { ok: false, message: sentences.otherKind(unit, 'a share', KIND.what, KIND.example) };
-  if (MONTHS.has(lower)) return { ok: false, message: sentences.noMonths(unit) };
+  if (TOO_FINE.has(lower)) return { ok: false, message: messages.belowMicrosecond(unit) };
+  if (unit.startsWith('/')) return { ok: false, message: messages.otherKind(unit, 'a rate', KIND.what, KIND.example) };
+  if (unit === '%') return { ok: false, message: messages.otherKind(unit, 'a share', KIND.what, KIND.example) };
+  if (MONTHS.has(lower)) return { ok: false, message: messages.noMonths(unit) };
   return lookUpUnit(unit, TABLE);
 }

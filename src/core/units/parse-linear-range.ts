@@ -3,7 +3,7 @@
  * values between them, each as text with its unit. A range may descend. The caller interprets the unit.
  */
 import { DECIMAL_PATTERN } from './decimal.ts';
-import { type Parsed, sentences } from './messages.ts';
+import { messages, type Parsed } from './messages.ts';
 
 const FORM = /^(.+?)\s*\.\.\s*(.+)\s*:\s*(\d+)$/s;
 const END = new RegExp(`^\\s*([+-]?${DECIMAL_PATTERN})(\\s*[^\\d\\s]*)\\s*$`);
@@ -18,13 +18,13 @@ export function parseLinearRange(text: string): Parsed<string[]> | undefined {
   const [, lower, upper, written] = match;
   const [low, high] = [END.exec(lower), END.exec(upper)];
   if (low === null || high === null || low[2].trim() !== high[2].trim()) {
-    return { ok: false, message: sentences.spacedEnds(text.trim()) };
+    return { ok: false, message: messages.spacedEnds(text.trim()) };
   }
   const count = Number(written);
-  if (!(count >= 2 && count <= SPACED_MAX)) return { ok: false, message: sentences.spacedCount(written, SPACED_MAX) };
+  if (!(count >= 2 && count <= SPACED_MAX)) return { ok: false, message: messages.spacedCount(written, SPACED_MAX) };
   const [from, to] = [low, high].map(([, number]) => Number(number.replaceAll('_', '')));
   const value = (i: number): number => Number((from + ((to - from) * i) / (count - 1)).toPrecision(DIGITS));
   const values = Array.from({ length: count }, (_, i) => `${value(i)}${low[2]}`);
-  if (new Set(values).size < count) return { ok: false, message: sentences.spacedAlike(text.trim()) };
+  if (new Set(values).size < count) return { ok: false, message: messages.spacedAlike(text.trim()) };
   return { ok: true, value: values };
 }

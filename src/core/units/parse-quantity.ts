@@ -4,7 +4,7 @@
  */
 import type { ParameterType } from '../parameters.ts';
 import { scaleToInteger, scaleToNumber } from './decimal.ts';
-import { type Parsed, sentences } from './messages.ts';
+import { messages, type Parsed } from './messages.ts';
 import { parseDuration } from './parse-duration.ts';
 import { lookUpUnit, splitQuantity, type UnitTable } from './split-quantity.ts';
 
@@ -14,9 +14,9 @@ export function parseNumber(text: string): Parsed<number> {
   const read = splitQuantity(text, kind);
   if (!read.ok) return read;
   const { decimal, negative, unit } = read.value;
-  if (unit !== '') return { ok: false, message: sentences.malformed(text.trim(), kind.what, kind.example) };
+  if (unit !== '') return { ok: false, message: messages.malformed(text.trim(), kind.what, kind.example) };
   const size = scaleToNumber(decimal);
-  if (size === Infinity) return { ok: false, message: sentences.tooLarge(kind.what, '1e308') };
+  if (size === Infinity) return { ok: false, message: messages.tooLarge(kind.what, '1e308') };
   return { ok: true, value: negative ? 0 - size : size };
 }
 
@@ -26,9 +26,9 @@ export function parseNumber(text: string): Parsed<number> {
 function parseInteger(text: string): Parsed<number> {
   const parsed = parseNumber(text);
   if (!parsed.ok) return parsed;
-  if (!Number.isInteger(parsed.value)) return { ok: false, message: sentences.notWhole(text.trim()) };
+  if (!Number.isInteger(parsed.value)) return { ok: false, message: messages.notWhole(text.trim()) };
   if (Number.isSafeInteger(parsed.value)) return parsed;
-  return { ok: false, message: sentences.tooLarge('a whole number', String(Number.MAX_SAFE_INTEGER)) };
+  return { ok: false, message: messages.tooLarge('a whole number', String(Number.MAX_SAFE_INTEGER)) };
 }
 
 const SHARE = { what: 'a share', example: '10%' };
@@ -55,8 +55,8 @@ export function parseShare(text: string): Parsed<number> {
   if (!power.ok) return power;
   const value = scaleToNumber({ digits: decimal.digits, exponent: decimal.exponent + power.value });
   if (value <= 1) return { ok: true, value };
-  if (unit === '' && value <= 100) return { ok: false, message: sentences.percentMissing(number) };
-  return { ok: false, message: sentences.shareTooLarge(text.trim()) };
+  if (unit === '' && value <= 100) return { ok: false, message: messages.percentMissing(number) };
+  return { ok: false, message: messages.shareTooLarge(text.trim()) };
 }
 
 const PPM = { what: 'a deviation', example: '20ppm', signed: true };
@@ -78,12 +78,12 @@ function parsePpm(text: string): Parsed<number> {
   const { decimal, negative, number, unit } = read.value;
   if (unit === '') {
     if (decimal.digits === 0n) return { ok: true, value: 0 };
-    return { ok: false, message: sentences.missingUnit(PPM.what, `${negative ? '-' : ''}${number}ppm`) };
+    return { ok: false, message: messages.missingUnit(PPM.what, `${negative ? '-' : ''}${number}ppm`) };
   }
   const power = lookUpUnit(unit, PPM_UNITS);
   if (!power.ok) return power;
   const size = scaleToNumber({ digits: decimal.digits, exponent: decimal.exponent + power.value });
-  if (size === Infinity) return { ok: false, message: sentences.tooLarge(PPM.what, '1e308ppm') };
+  if (size === Infinity) return { ok: false, message: messages.tooLarge(PPM.what, '1e308ppm') };
   return { ok: true, value: negative ? 0 - size : size };
 }
 
@@ -122,12 +122,12 @@ export function parseRate(text: string): Parsed<number> {
   const unit = read.value.unit.replace(/^\/\s+/, '/');
   if (unit === '') {
     if (decimal.digits === 0n) return { ok: true, value: 0 };
-    return { ok: false, message: sentences.missingUnit(RATE.what, `${number}/s`) };
+    return { ok: false, message: messages.missingUnit(RATE.what, `${number}/s`) };
   }
   const factor = lookUpUnit(unit, RATE_UNITS);
   if (!factor.ok) return factor;
   const value = scaleToNumber(decimal, ...factor.value);
-  if (value === Infinity) return { ok: false, message: sentences.tooLarge(RATE.what, '1e308/s') };
+  if (value === Infinity) return { ok: false, message: messages.tooLarge(RATE.what, '1e308/s') };
   return { ok: true, value };
 }
 
@@ -170,13 +170,13 @@ export function parseSize(text: string): Parsed<number> {
   const { decimal, number, unit } = read.value;
   if (unit === '') {
     if (decimal.digits === 0n) return { ok: true, value: 0 };
-    return { ok: false, message: sentences.missingUnit(SIZE.what, `${number}B`) };
+    return { ok: false, message: messages.missingUnit(SIZE.what, `${number}B`) };
   }
   const factor = lookUpUnit(unit, SIZE_UNITS);
   if (!factor.ok) return factor;
   const bytes = scaleToInteger(decimal, factor.value);
-  if (bytes === 0n && decimal.digits > 0n) return { ok: false, message: sentences.tooSmall(SIZE.what, '1B') };
-  if (bytes > LARGEST) return { ok: false, message: sentences.tooLarge(SIZE.what, '9PB') };
+  if (bytes === 0n && decimal.digits > 0n) return { ok: false, message: messages.tooSmall(SIZE.what, '1B') };
+  if (bytes > LARGEST) return { ok: false, message: messages.tooLarge(SIZE.what, '9PB') };
   return { ok: true, value: Number(bytes) };
 }
 
@@ -213,12 +213,12 @@ function parseBandwidth(text: string): Parsed<number> {
   const { decimal, number, unit } = read.value;
   if (unit === '') {
     if (decimal.digits === 0n) return { ok: true, value: 0 };
-    return { ok: false, message: sentences.missingUnit(BANDWIDTH.what, `${number}MB/s`) };
+    return { ok: false, message: messages.missingUnit(BANDWIDTH.what, `${number}MB/s`) };
   }
   const factor = lookUpUnit(unit, BANDWIDTH_UNITS);
   if (!factor.ok) return factor;
   const value = scaleToNumber(decimal, ...factor.value);
-  if (value === Infinity) return { ok: false, message: sentences.tooLarge(BANDWIDTH.what, '1e308B/s') };
+  if (value === Infinity) return { ok: false, message: messages.tooLarge(BANDWIDTH.what, '1e308B/s') };
   return { ok: true, value };
 }
 

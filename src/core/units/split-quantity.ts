@@ -1,7 +1,7 @@
 /** Splits one quantity, `-1.5 GiB`, into its sign, number and unit: the first step of every parser here. */
 import { nearestName } from '../nearest-name.ts';
 import { DECIMAL_PATTERN, type Decimal, readDecimal } from './decimal.ts';
-import { type Parsed, sentences } from './messages.ts';
+import { messages, type Parsed } from './messages.ts';
 
 /** The name of a kind of quantity in messages, and an example. */
 export interface QuantityDescription {
@@ -27,15 +27,15 @@ const PATTERN = new RegExp(`^([+-]?)\\s*(${DECIMAL_PATTERN})\\s*(.*)$`);
 /** Does not validate the unit. */
 export function splitQuantity(text: string, { what, example, signed }: QuantityDescription): Parsed<QuantityParts> {
   const trimmed = text.trim();
-  if (trimmed === '') return { ok: false, message: sentences.empty(what, example) };
-  if (trimmed.length > LONGEST) return { ok: false, message: sentences.tooLong(what, example) };
+  if (trimmed === '') return { ok: false, message: messages.empty(what, example) };
+  if (trimmed.length > LONGEST) return { ok: false, message: messages.tooLong(what, example) };
   const match = PATTERN.exec(trimmed);
-  if (!match) return { ok: false, message: sentences.malformed(trimmed, what, example) };
+  if (!match) return { ok: false, message: messages.malformed(trimmed, what, example) };
   const [, sign, number, unit] = match;
-  if (/^,\s*\d/.test(unit)) return { ok: false, message: sentences.decimalComma(withPoint(trimmed)) };
+  if (/^,\s*\d/.test(unit)) return { ok: false, message: messages.decimalComma(withPoint(trimmed)) };
   const decimal = readDecimal(number);
   const negative = sign === '-' && decimal.digits > 0n;
-  if (negative && !signed) return { ok: false, message: sentences.negative(what) };
+  if (negative && !signed) return { ok: false, message: messages.negative(what) };
   return { ok: true, value: { negative, decimal, number, unit } };
 }
 
@@ -63,7 +63,7 @@ export function lookUpUnit<Factor>(unit: string, { units, synonyms, mistaken }: 
   if (factor !== undefined) return { ok: true, value: factor };
   const known = [...units.keys()];
   const suggestion = mistaken.get(unit) ?? mistaken.get(unit.toLowerCase()) ?? nearestName(unit, known);
-  return { ok: false, message: sentences.unknownUnit(unit, suggestion, known) };
+  return { ok: false, message: messages.unknownUnit(unit, suggestion, known) };
 }
 
 const GROUPED = /^[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$/;
@@ -81,7 +81,7 @@ export function plainNumber(text: string, whole: boolean): Parsed<string> {
   const unclear = text.match(/\d[\d.,]*/g)?.find((number) => GROUPED.test(number) && !whole && !CERTAIN.test(number));
   if (unclear !== undefined) {
     const [thousands, decimals] = ['', '.'].map((mark) => text.trim().replace(unclear, unclear.replace(',', mark)));
-    return { ok: false, message: sentences.thousandsOrDecimals(text.trim(), thousands, decimals) };
+    return { ok: false, message: messages.thousandsOrDecimals(text.trim(), thousands, decimals) };
   }
   const value = text
     .replace(/\d[\d.,]*/g, (number) => (GROUPED.test(number) ? number.replaceAll(',', '') : number))

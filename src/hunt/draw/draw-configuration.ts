@@ -48,7 +48,7 @@ interface Span {
   readonly weight: number;
   /** Even the shortest patience is long beside it. */
   readonly quick?: boolean;
-  readonly of: 'time' | 'patience';
+  readonly of: 'time' | 'timeout';
   readonly min: number;
   readonly max: number;
 }
@@ -56,16 +56,16 @@ interface Span {
 const LATENCIES: readonly Span[] = [
   { weight: 25, quick: true, of: 'time', min: 200, max: MILLISECOND },
   { weight: 30, quick: true, of: 'time', min: MILLISECOND, max: 5 * MILLISECOND },
-  { weight: 15, of: 'patience', min: 1 / 40, max: 1 / 15 },
-  { weight: 20, of: 'patience', min: 1 / 200, max: 1 / 5 },
-  { weight: 8, of: 'patience', min: 1 / 20, max: 1 / 2 },
-  { weight: 5, of: 'patience', min: 1 / 50, max: 1.5 },
+  { weight: 15, of: 'timeout', min: 1 / 40, max: 1 / 15 },
+  { weight: 20, of: 'timeout', min: 1 / 200, max: 1 / 5 },
+  { weight: 8, of: 'timeout', min: 1 / 20, max: 1 / 2 },
+  { weight: 5, of: 'timeout', min: 1 / 50, max: 1.5 },
 ];
 const FSYNCS: readonly Span[] = [
   { weight: 20, quick: true, of: 'time', min: 0, max: 0 },
   { weight: 30, quick: true, of: 'time', min: 100, max: 2 * MILLISECOND },
-  { weight: 35, of: 'patience', min: 1 / 40, max: 1 / 8 },
-  { weight: 15, of: 'patience', min: 1 / 20, max: 1 / 2 },
+  { weight: 35, of: 'timeout', min: 1 / 40, max: 1 / 8 },
+  { weight: 15, of: 'timeout', min: 1 / 20, max: 1 / 2 },
 ];
 const QUICK = { latency: { min: 0, max: 2 * MILLISECOND }, fsync: { min: 0, max: 2 * MILLISECOND } };
 /** Uniform otherwise. */

@@ -5,7 +5,7 @@ import { lockService } from '../../algorithms/state-machine/lock-service.ts';
 import { constantSpec } from '../../core/distributions/distribution.ts';
 import { defaultValues } from '../../core/parameters.ts';
 import { MILLISECOND } from '../../core/time.ts';
-import { unspokenService } from '../../scenario/print/default-values.ts';
+import { defaultService } from '../../scenario/print/default-values.ts';
 import { storeKind } from '../../services/replicated-store/kind.ts';
 import type { ReplicatedStoreSpec } from '../../services/replicated-store/store-spec.ts';
 import { workerGroupKind } from '../../services/worker-group/kind.ts';
@@ -25,7 +25,7 @@ export function lockServices(plan: Plan): readonly [ReplicatedStoreSpec, WorkerG
   const timeouts = { heartbeatInterval: heartbeat, electionTimeout: { min: 2 * heartbeat, max: 4 * heartbeat } };
   return [
     {
-      ...unspokenService<ReplicatedStoreSpec>(storeKind),
+      ...defaultService<ReplicatedStoreSpec>(storeKind),
       name: STORE,
       consensus: raft.name,
       options: defaultValues(raft.options, timeouts),

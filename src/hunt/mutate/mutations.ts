@@ -145,9 +145,9 @@ export const retarget: Mutation = {
       const place = draw.integer(operations.length);
       return { ...plan, operations: operations.with(place, { ...operations[place], via: machine }) };
     }
-    const struck = faults.flatMap(({ groups }, place) => (groups.length > 0 ? [place] : []));
-    if (struck.length === 0) return plan;
-    const place = draw.pick(struck);
+    const affected = faults.flatMap(({ groups }, place) => (groups.length > 0 ? [place] : []));
+    if (affected.length === 0) return plan;
+    const place = draw.pick(affected);
     const { groups } = faults[place];
     const target = draw.chance(0.4) ? LEADER : machineName(machine);
     return { ...plan, faults: faults.with(place, { ...faults[place], groups: groups.with(0, target) }) };

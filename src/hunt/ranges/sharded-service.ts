@@ -2,7 +2,7 @@
 import { constantSpec } from '../../core/distributions/distribution.ts';
 import { defaultValues } from '../../core/parameters.ts';
 import { MILLISECOND, SECOND } from '../../core/time.ts';
-import { unspokenService } from '../../scenario/print/default-values.ts';
+import { defaultService } from '../../scenario/print/default-values.ts';
 import { shardedStoreKind } from '../../services/sharded-store/kind.ts';
 import {
   initialNodes,
@@ -22,7 +22,7 @@ export function shardedService(
   plan: Plan,
   { count, hibernate, placement, reshapes, repairs }: PlannedRanges,
 ): ShardedStoreSpec {
-  const usual = unspokenService<ShardedStoreSpec>(shardedStoreKind);
+  const usual = defaultService<ShardedStoreSpec>(shardedStoreKind);
   const options = defaultValues(huntedAlgorithm(plan.protocol).options, plan.options);
   const timeout = timeoutOf(options);
   const heartbeat = 10 * MILLISECOND * Math.ceil(timeout.min / (20 * MILLISECOND));

@@ -43,34 +43,34 @@ export function fromScratch(plan: Plan, attempt: number): Plan {
   // Slow ones: what is not durable yet can be lost.
   const fsync = draw.chance(SAME_DISKS) ? plan.fsync : steady(draw.between(timeout.min / 20, timeout.min / 2));
   const few = draw.chance(FEW) ? withFewVoters(plan) : plan;
-  const lull = () => draw.between(timeout.min / 20, 3 * timeout.max);
+  const gap = () => draw.between(timeout.min / 20, 3 * timeout.max);
   const own = decisionsOf(few);
   const calls = own.filter(({ type }) => type === 'operation');
-  const troubles = own.filter(({ type }) => type !== 'operation');
+  const faults = own.filter(({ type }) => type !== 'operation');
 
   let time: Micros = draw.between(timeout.min / 2, 4 * timeout.max);
   let calling = draw.chance(0.5);
   const decisions = Array.from({ length: Math.min(draw.pick(SIZES), decisionsOf(plan).length - 1) }, () => {
     const called = calling && calls.length > 0;
-    const decision = at(called ? draw.pick(calls) : drawFault(troubles, few.voters, lull, draw), time);
+    const decision = at(called ? draw.pick(calls) : drawFault(faults, few.voters, gap, draw), time);
     if (draw.chance(TURNS)) calling = !calling;
-    time += draw.chance(CLOSE) ? draw.integer(2 * latency.max + fsync.max) : lull();
+    time += draw.chance(CLOSE) ? draw.integer(2 * latency.max + fsync.max) : gap();
     return decision;
   });
-  const end = time + lull();
+  const end = time + gap();
   const healing = few.healing && { ...few.healing, at: end };
   const duration = end + (healing?.within ?? 0);
   return withDecisions({ ...few, seed: attempt, latency, fsync, healing, duration }, decisions);
 }
 
-function drawFault(own: readonly Decision[], voters: number, lull: () => Micros, draw: Draw): Decision {
+function drawFault(own: readonly Decision[], voters: number, gap: () => Micros, draw: Draw): Decision {
   if (own.length > 0 && draw.chance(OWN)) return draw.pick(own);
   const kind = draw.chance(CRASH) ? 'crash' : 'isolate';
   const majority = Math.floor(voters / 2) + 1;
   const count = kind === 'isolate' ? 1 : draw.pick([1, majority, voters]);
   const first = draw.integer(voters);
   const machines = Array.from({ length: count }, (_, i) => (first + i) % voters).sort((a, b) => a - b);
-  const length = kind === 'crash' && draw.chance(AT_ONCE) ? 0 : lull();
+  const length = kind === 'crash' && draw.chance(AT_ONCE) ? 0 : gap();
   const fault: PlannedFault = { kind, groups: [machineNames(machines)], at: 0, for: length, parameters: {} };
   return { type: 'fault', fault };
 }

@@ -22,24 +22,24 @@ export interface Firing {
   readonly end: number;
 }
 
-export interface Trouble {
+export interface Outage {
   readonly start: number;
   readonly end: number;
   readonly significant: boolean;
 }
 
 /** In order. `significantSeconds`: of downtime. */
-export function troublesOf(incidents: readonly Incident[], significantSeconds: number): Trouble[] {
-  const troubles: { start: number; end: number; down: number }[] = [];
+export function outagesOf(incidents: readonly Incident[], significantSeconds: number): Outage[] {
+  const outages: { start: number; end: number; down: number }[] = [];
   for (const { startSeconds: start, endSeconds: end, downSeconds } of incidents) {
-    const last = troubles.at(-1);
-    if (last === undefined || start - last.end > TOGETHER) troubles.push({ start, end, down: downSeconds });
+    const last = outages.at(-1);
+    if (last === undefined || start - last.end > TOGETHER) outages.push({ start, end, down: downSeconds });
     else {
       last.end = Math.max(last.end, end);
       last.down += downSeconds;
     }
   }
-  return troubles.map(({ start, end, down }) => ({ start, end, significant: down >= significantSeconds }));
+  return outages.map(({ start, end, down }) => ({ start, end, significant: down >= significantSeconds }));
 }
 
 /** Stretches in which any of them fired, in order. */
@@ -60,21 +60,21 @@ const histogramOf = (values: readonly number[]): HistogramData => {
 };
 
 /**
- * `firings`: disjoint, in order; those that began before the measured period (`start` below 0) are no new ones. `troubles`:
+ * `firings`: disjoint, in order; those that began before the measured period (`start` below 0) are no new ones. `outages`:
  * undefined without probes.
  */
 export function judgeAlert(
   firings: readonly Firing[],
-  troubles: readonly Trouble[] | undefined,
+  outages: readonly Outage[] | undefined,
   lateness: number,
   isCostly: (firing: Firing) => boolean = () => false,
 ): RunAlert {
   const begun = firings.filter(({ start }) => start >= 0);
-  if (troubles === undefined) return { firings: begun.length };
-  const significant = troubles.filter((trouble) => trouble.significant);
+  if (outages === undefined) return { firings: begun.length };
+  const significant = outages.filter((outage) => outage.significant);
   const belongs = ({ start, end }: Firing): boolean => {
-    const trouble = significant[firstIndex(significant, (each) => each.end + lateness >= start)];
-    return trouble !== undefined && trouble.start < end;
+    const outage = significant[firstIndex(significant, (each) => each.end + lateness >= start)];
+    return outage !== undefined && outage.start < end;
   };
   const detections: number[] = [];
   const resets: number[] = [];

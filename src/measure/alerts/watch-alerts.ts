@@ -2,7 +2,7 @@
 import { toSeconds } from '../../core/time.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { Incident, RunAlert, RunAlerts, Timeline } from '../result.ts';
-import { type Firing, judgeAlert, type Trouble, troublesOf, unionOf, withAlerts } from './judge-alerts.ts';
+import { type Firing, judgeAlert, type Outage, outagesOf, unionOf, withAlerts } from './judge-alerts.ts';
 import { watchRequestLosses } from './request-losses.ts';
 
 export interface ObservedAlert {
@@ -50,22 +50,22 @@ export function watchAlerts(trace: Trace, { alerts, significantSeconds }: Observ
   });
   const latest = (of: readonly AlertLog[]): number => Math.max(0, ...of.map(({ lateness }) => lateness));
   const lost = watchRequestLosses(trace);
-  const judge = (firings: readonly Firing[], troubles: readonly Trouble[] | undefined, lateness: number): RunAlert =>
+  const judge = (firings: readonly Firing[], outages: readonly Outage[] | undefined, lateness: number): RunAlert =>
     judgeAlert(
       firings,
-      troubles,
+      outages,
       lateness,
       ({ start, end }) => lost(start - lateness, end) > 0 && lost(start - LOOK_BACK, end) >= significantSeconds,
     );
   return {
     finish(incidents, judged) {
-      const troubles = judged ? troublesOf(incidents, significantSeconds) : undefined;
+      const outages = judged ? outagesOf(incidents, significantSeconds) : undefined;
       const paging = [...logs.values()].filter(({ severity }) => severity === 'page');
       const pages: Firing[] = unionOf(paging.flatMap(({ firings }) => firings));
       return {
-        pages: judge(pages, troubles, latest(paging)),
+        pages: judge(pages, outages, latest(paging)),
         byName: Object.fromEntries(
-          [...logs].map(([name, { firings, lateness }]) => [name, judge(firings, troubles, lateness)]),
+          [...logs].map(([name, { firings, lateness }]) => [name, judge(firings, outages, lateness)]),
         ),
       };
     },

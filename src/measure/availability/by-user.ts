@@ -31,7 +31,7 @@ const UNKNOWN: Micros = -1;
 type UserState = 1 | -1 | 0;
 
 /** Made by the users `first`, `first + step`, … */
-export interface CreditedUsers extends ExtrapolatedRequests {
+export interface ExtrapolatedUserRequests extends ExtrapolatedRequests {
   readonly first: number;
   readonly step: number;
 }
@@ -64,7 +64,7 @@ export function watchUsers(trace: Trace, clients: readonly ObservedClient[], per
     return { counts: probesToo, first: offset + (clientOf.get(client)?.zones.indexOf(zone) ?? 0), step: 0 };
   });
   /** Users are dealt out to the machines of a client in turn. */
-  const usersIn = (client: string, zone: string): Pick<CreditedUsers, 'first' | 'step' | 'users'> => {
+  const usersIn = (client: string, zone: string): Pick<ExtrapolatedUserRequests, 'first' | 'step' | 'users'> => {
     const { zones, users: own, probe } = clientOf.get(client) ?? { zones: [zone], users: 1 };
     const machine = zones.indexOf(zone);
     const first = (offsets.get(client) ?? 0) + machine;
@@ -82,14 +82,14 @@ export function watchUsers(trace: Trace, clients: readonly ObservedClient[], per
   });
   trace.subscribe('skip', ({ from, time, credits }) => {
     const length = time - from;
-    const machines = new Map<number, CreditedUsers>();
+    const machines = new Map<number, ExtrapolatedUserRequests>();
     for (const { client, zone, probe, rhythm, count } of credits) {
       if (count === 0 || (probe && !probesToo)) continue;
       const of = usersIn(client, zone);
       const requests = count + (machines.get(of.first)?.requests ?? 0);
       machines.set(of.first, { ...of, requests, length, rhythm: rhythm && { ...rhythm, first: rhythm.first - from } });
     }
-    for (const credited of machines.values()) activity.credit(from, credited);
+    for (const extrapolated of machines.values()) activity.credit(from, extrapolated);
   });
   trace.subscribe('extrapolation', (observation) => gaps.add(observation));
   return () => {
@@ -128,9 +128,9 @@ export class UserActivity {
   }
 
   /** From `time` on requests were made and answered that are not recorded one by one. */
-  credit(time: Micros, credited: CreditedUsers): void {
-    if (this.cutoff !== UNKNOWN) this.advanceCredited(time, credited);
-    else this.keptCredits.push({ after: this.kept.count, time, credited });
+  credit(time: Micros, extrapolated: ExtrapolatedUserRequests): void {
+    if (this.cutoff !== UNKNOWN) this.advanceExtrapolated(time, extrapolated);
+    else this.keptCredits.push({ after: this.kept.count, time, extrapolated });
   }
 
   /** To be called once. */
@@ -165,10 +165,10 @@ export class UserActivity {
     this.states[user] = to;
   }
 
-  private advanceCredited(time: Micros, credited: CreditedUsers): void {
-    const { first, step, users } = credited;
+  private advanceExtrapolated(time: Micros, extrapolated: ExtrapolatedUserRequests): void {
+    const { first, step, users } = extrapolated;
     for (let k = 0; k < users; k++) {
-      const between = firstAndLastRequest(credited, this.spread++);
+      const between = firstAndLastRequest(extrapolated, this.spread++);
       if (between === undefined) continue;
       const user = first + k * step;
       if (user >= this.states.length) this.makeRoomFor(user);
@@ -185,7 +185,7 @@ export class UserActivity {
     let next = 0;
     for (let i = 0; i <= count; i++) {
       for (; next < keptCredits.length && keptCredits[next].after === i; next++) {
-        this.advanceCredited(keptCredits[next].time, keptCredits[next].credited);
+        this.advanceExtrapolated(keptCredits[next].time, keptCredits[next].extrapolated);
       }
       if (i < count) this.advance(marks[i] >>> 1, times[i], (marks[i] & OK) > 0 ? 1 : -1);
     }
@@ -214,7 +214,7 @@ interface Requests {
 interface KeptCredit {
   readonly after: number;
   readonly time: Micros;
-  readonly credited: CreditedUsers;
+  readonly extrapolated: ExtrapolatedUserRequests;
 }
 
 const OK = 1;
@@ -236,7 +236,7 @@ interface Change {
 /** A share of the gaps must not be more than there are. */
 const ROUNDING = 1 - 1e-12;
 /** What stands for the gaps between credited requests of a machine. */
-const CREDITED_GAPS = 256;
+const EXTRAPOLATED_GAPS = 256;
 
 /**
  * Smallest gap that at least 99 % of the gaps do not exceed; Infinity if no user was heard of twice. Gaps that end in skipped
@@ -260,15 +260,15 @@ function gapPercentile({ times, marks, count }: Requests, credits: readonly Kept
     return valueOfRank(gaps.subarray(0, found), Math.ceil(INACTIVITY_PERCENTILE * found * ROUNDING));
   }
   const recorded = gaps.subarray(0, found).sort();
-  const credited = creditedGaps(credits);
-  const all = credited.reduce((sum, { weight }) => sum + weight, found);
+  const extrapolated = extrapolatedGaps(credits);
+  const all = extrapolated.reduce((sum, { weight }) => sum + weight, found);
   if (all === 0) return Number.POSITIVE_INFINITY;
   const wanted = INACTIVITY_PERCENTILE * all * ROUNDING;
   let [i, j, seen, gap] = [0, 0, 0, 0];
-  while (seen < wanted && i + j < found + credited.length) {
-    const takesRecorded = j === credited.length || (i < found && recorded[i] <= credited[j].gap);
-    gap = takesRecorded ? recorded[i] : credited[j].gap;
-    seen += takesRecorded ? 1 : credited[j].weight;
+  while (seen < wanted && i + j < found + extrapolated.length) {
+    const takesRecorded = j === extrapolated.length || (i < found && recorded[i] <= extrapolated[j].gap);
+    gap = takesRecorded ? recorded[i] : extrapolated[j].gap;
+    seen += takesRecorded ? 1 : extrapolated[j].weight;
     if (takesRecorded) i++;
     else j++;
   }
@@ -276,18 +276,18 @@ function gapPercentile({ times, marks, count }: Requests, credits: readonly Kept
 }
 
 /** Ascending. All that was skipped of a machine's time has one rhythm. */
-function creditedGaps(credits: readonly KeptCredit[]): { readonly gap: Micros; readonly weight: number }[] {
-  const machines = new Map<number, CreditedUsers>();
-  for (const { credited } of credits) {
-    const { requests, length } = machines.get(credited.first) ?? { requests: 0, length: 0 };
-    machines.set(credited.first, {
-      ...credited,
-      requests: requests + credited.requests,
-      length: length + credited.length,
+function extrapolatedGaps(credits: readonly KeptCredit[]): { readonly gap: Micros; readonly weight: number }[] {
+  const machines = new Map<number, ExtrapolatedUserRequests>();
+  for (const { extrapolated } of credits) {
+    const { requests, length } = machines.get(extrapolated.first) ?? { requests: 0, length: 0 };
+    machines.set(extrapolated.first, {
+      ...extrapolated,
+      requests: requests + extrapolated.requests,
+      length: length + extrapolated.length,
     });
   }
   const gaps = [...machines.values()].flatMap((of) =>
-    gapsOf(of, CREDITED_GAPS).map((gap) => ({ gap, weight: of.requests / CREDITED_GAPS })),
+    gapsOf(of, EXTRAPOLATED_GAPS).map((gap) => ({ gap, weight: of.requests / EXTRAPOLATED_GAPS })),
   );
   return gaps.sort((a, b) => a.gap - b.gap);
 }

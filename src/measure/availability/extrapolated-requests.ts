@@ -29,13 +29,13 @@ function requestsBetween({ users, rhythm }: ExtrapolatedRequests, share: number)
 
 /** When the k-th user makes its first and its last request, from the beginning of the skipped time; undefined if it makes none. */
 export function firstAndLastRequest(
-  credited: ExtrapolatedRequests,
+  extrapolated: ExtrapolatedRequests,
   k: number,
 ): { readonly first: Micros; readonly last: Micros } | undefined {
-  const { requests, length, rhythm } = credited;
+  const { requests, length, rhythm } = extrapolated;
   // Requests of the whole machine up to the first of this user, and from its last one on.
-  const until = requestsBetween(credited, spread(2 * k));
-  const since = requestsBetween(credited, spread(2 * k + 1));
+  const until = requestsBetween(extrapolated, spread(2 * k));
+  const since = requestsBetween(extrapolated, spread(2 * k + 1));
   if (until > requests) return undefined;
   const timeOf = (request: number): Micros =>
     rhythm === undefined ? (request * length) / requests : Math.max(0, rhythm.first + (request - 1) * rhythm.every);
@@ -44,7 +44,7 @@ export function firstAndLastRequest(
 }
 
 /** Returns `count` representative times between two requests of a user, in ascending order. */
-export function gapsOf(credited: ExtrapolatedRequests, count: number): Micros[] {
-  const each = credited.rhythm?.every ?? credited.length / credited.requests;
-  return Array.from({ length: count }, (_, i) => requestsBetween(credited, (i + 0.5) / count) * each);
+export function gapsOf(extrapolated: ExtrapolatedRequests, count: number): Micros[] {
+  const each = extrapolated.rhythm?.every ?? extrapolated.length / extrapolated.requests;
+  return Array.from({ length: count }, (_, i) => requestsBetween(extrapolated, (i + 0.5) / count) * each);
 }

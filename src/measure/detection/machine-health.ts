@@ -68,10 +68,10 @@ export function watchHealth(
       }
     });
   });
-  trace.subscribe('fault', ({ time, id, phase, fault, nodes: struck }) => {
+  trace.subscribe('fault', ({ time, id, phase, fault, nodes: affected }) => {
     const cause = degradationOf(fault);
     if (cause !== 'overload' && cause !== 'partition') return;
-    if (phase === 'start') active.set(id, struck);
+    if (phase === 'start') active.set(id, affected);
     const by = phase === 'start' ? 1 : -1;
     for (const node of active.get(id) ?? []) {
       change(node, time, (machine) => {

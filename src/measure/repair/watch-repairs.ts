@@ -135,7 +135,7 @@ export function watchRepairs(
 
   /** Of the measured period, by action; and those under way, by rule and machines. */
   const actions: Record<string, { needed: number; needless: number }> = {};
-  const underWay = new Map<string, { readonly action: string; needed: boolean }>();
+  const inFlight = new Map<string, { readonly action: string; needed: boolean }>();
   const count = ({ action, needed }: { readonly action: string; readonly needed: boolean }): void => {
     actions[action] ??= { needed: 0, needless: 0 };
     actions[action][needed ? 'needed' : 'needless']++;
@@ -144,11 +144,11 @@ export function watchRepairs(
     const key = `${rule}/${nodes.join()}`;
     const treated = nodes.map(patientOf);
     if (change === 'begun' && time >= period.start) {
-      underWay.set(key, { action, needed: treated.some((patient) => !runs(patient) || patient.own.size > 0) });
+      inFlight.set(key, { action, needed: treated.some((patient) => !runs(patient) || patient.own.size > 0) });
     } else if (change === 'done') {
-      const done = underWay.get(key);
+      const done = inFlight.get(key);
       if (done !== undefined) count({ action, needed: done.needed || cured.length > 0 });
-      underWay.delete(key);
+      inFlight.delete(key);
     }
     for (const patient of treated) {
       if (change === 'noticed') patient.known = true;
@@ -171,7 +171,7 @@ export function watchRepairs(
       return waitedFor(due, start, end);
     },
     finish(incidents) {
-      for (const action of underWay.values()) count(action);
+      for (const action of inFlight.values()) count(action);
       const times = createHistogram();
       let phases = NO_PHASES;
       let unrepaired = 0;

@@ -82,10 +82,10 @@ export async function compareAll(options: CompareAllOptions): Promise<ComparedAl
       runs.push(run);
       options.onRun?.(run);
     },
-    onTick(underWay) {
+    onTick(inFlight) {
       let done = spent;
       let left = dealer.left;
-      for (const [{ variant }, share] of underWay) {
+      for (const [{ variant }, share] of inFlight) {
         done += share * dealer.expected(variant);
         left += (1 - share) * dealer.expected(variant);
       }

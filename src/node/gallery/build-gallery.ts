@@ -52,9 +52,9 @@ export async function buildGallery(options: GalleryOptions): Promise<BuiltGaller
     const entry = entryOf(label, folder, end);
     entries.push(entry);
     const took = Math.round((performance.now() - begin) / 1000);
-    const state = entry.trouble === '' ? 'built' : entry.comparison === undefined ? 'FAILED' : 'INVARIANT VIOLATED';
+    const state = entry.problem === '' ? 'built' : entry.comparison === undefined ? 'FAILED' : 'INVARIANT VIOLATED';
     say(`[${i + 1}/${found.length}] ${label}: ${state}, ${took} s`);
-    if (entry.trouble !== '') say(entry.trouble.replace(/^/gm, '    '));
+    if (entry.problem !== '') say(entry.problem.replace(/^/gm, '    '));
   }
   const page = join(out, 'index.html');
   const scenes = options.scenes === undefined ? [] : await writeScenes(options.scenes, out, version);
@@ -76,11 +76,11 @@ async function writeScenes(folder: string, out: string, version: string): Promis
 function entryOf(label: string, folder: string, { code, said }: CompareEnd): GalleryEntry {
   const href = `${encodeURIComponent(label)}/index.html`;
   if (!WITH_PAGE.includes(code)) {
-    const trouble = said === '' ? `compare ended with ${code === null ? 'a signal' : `exit code ${code}`}` : said;
-    return { label, comparison: undefined, href, trouble };
+    const problem = said === '' ? `compare ended with ${code === null ? 'a signal' : `exit code ${code}`}` : said;
+    return { label, comparison: undefined, href, problem };
   }
   const comparison = parseJson(readFileSync(join(folder, 'comparison.json'))) as Comparison;
-  return { label, comparison, href, trouble: code === 1 ? said || 'a variant violates an invariant' : '' };
+  return { label, comparison, href, problem: code === 1 ? said || 'a variant violates an invariant' : '' };
 }
 
 /** What is wrong with a file, `compare` says. */

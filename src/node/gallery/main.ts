@@ -29,7 +29,7 @@ if (options !== undefined) {
       say,
       signal: interrupt.signal,
     });
-    const failed = entries.filter(({ trouble }) => trouble !== '').map(({ label }) => label);
+    const failed = entries.filter(({ problem }) => problem !== '').map(({ label }) => label);
     if (failed.length > 0) say(`${failed.length} of ${entries.length} failed: ${failed.join(', ')}`);
     if (entries.length === 0) say(`no comparison in ${options.scenarios}`);
     process.stdout.write(`Written   ${page}\n`);

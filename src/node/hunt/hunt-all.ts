@@ -30,9 +30,9 @@ export interface HuntOptions {
   readonly threads?: HuntThreads;
   /**
    * A run that takes so many milliseconds never ends: a handler of the protocol goes round in circles. Default: 10 000; most
-   * take a few. See `runPatiently` for how they are counted.
+   * take a few. See `runWithHangLimit` for how they are counted.
    */
-  readonly patience?: number;
+  readonly hangTimeoutMs?: number;
   /** Absolute paths of modules that register algorithms, loaded in every worker. */
   readonly plugins: readonly string[];
   readonly journal?: HuntJournal;
@@ -65,12 +65,12 @@ export interface Hunted extends Omit<HuntProgress, 'shrinking'> {
 
 const PROGRESS_INTERVAL_MS = 200;
 const JOURNAL_INTERVAL_MS = 1000;
-export const USUAL_PATIENCE_MS = 10_000;
+export const HANG_TIMEOUT_MS = 10_000;
 /** What is being shrunk when the time is up has so long to get done. */
 const GRACE_MS = 10_000;
 
 export async function huntAll(options: HuntOptions): Promise<Hunted> {
-  const { space, plugins, journal, signal, jobs, patience = USUAL_PATIENCE_MS } = options;
+  const { space, plugins, journal, signal, jobs, hangTimeoutMs = HANG_TIMEOUT_MS } = options;
   const groups = createFindingGroups(options.stopAfter);
   const shrinks: Finding[] = [];
   /** The run that broke a property first, by property: the one to be shrunk from scratch. */
@@ -106,7 +106,7 @@ export async function huntAll(options: HuntOptions): Promise<Hunted> {
     journal?.progress({ runs, seconds, failures }, campaign.stage);
   };
 
-  const patient = { patience, threads: jobs };
+  const hangLimit = { hangTimeoutMs, threads: jobs };
 
   const note = (finding: Finding) => {
     const { property } = finding.violation;
@@ -118,7 +118,7 @@ export async function huntAll(options: HuntOptions): Promise<Hunted> {
   };
   const shrunk = (finding: Finding) => {
     const fromScratch = firsts.get(finding.violation.property) === finding.run;
-    return shrinkFinding(threads, space, { finding, fromScratch, seconds: options.shrinkSeconds }, patient);
+    return shrinkFinding(threads, space, { finding, fromScratch, seconds: options.shrinkSeconds }, hangLimit);
   };
   const shrink = async (finding: Finding) => {
     shrinking++;
@@ -157,7 +157,7 @@ export async function huntAll(options: HuntOptions): Promise<Hunted> {
         await runsFinished.wait();
         continue;
       }
-      const ran = await runTrials(threads, space, trials, patient);
+      const ran = await runTrials(threads, space, trials, hangLimit);
       for (const [i, { outcome, plan }] of ran.entries()) campaign.feed(trials[i], outcome, plan).forEach(note);
       runsFinished.notifyAll();
     }

@@ -8,7 +8,7 @@ import { nameOf } from '../../hunt/coverage/corpus.ts';
 import type { Finding } from '../../hunt/finding.ts';
 import type { HuntSpace } from '../../hunt/hunt-space.ts';
 import { createConditionVariable } from './condition-variable.ts';
-import type { HuntThreads, Patience } from './hunt-threads.ts';
+import type { HangLimit, HuntThreads } from './hunt-threads.ts';
 import { HANDFUL, runTrials } from './run-trials.ts';
 
 /** Some seconds of one thread: a lost one costs little, and small hunts still have several. */
@@ -40,7 +40,7 @@ export interface HuntedChunk extends Pick<ChunkTask, 'chunk' | 'runs'> {
 export async function huntChunk(
   { space, seed, chunk, runs }: ChunkTask,
   threads: HuntThreads,
-  { signal, lanes, ...patience }: Patience & { readonly lanes?: number },
+  { signal, lanes, ...hangLimit }: HangLimit & { readonly lanes?: number },
   onRuns?: (made: number) => void,
 ): Promise<HuntedChunk | undefined> {
   const begin = performance.now();
@@ -73,14 +73,14 @@ export async function huntChunk(
         await runsFinished.wait();
         continue;
       }
-      const ran = await runTrials(threads, space, trials, patience);
+      const ran = await runTrials(threads, space, trials, hangLimit);
       for (const [i, { outcome, plan }] of ran.entries()) campaign.feed(trials[i], outcome, plan).forEach(note);
       onRuns?.(campaign.completed - firstRun);
       runsFinished.notifyAll();
     }
     runsFinished.notifyAll();
   };
-  await Promise.all(Array.from({ length: lanes ?? patience.threads }, lane));
+  await Promise.all(Array.from({ length: lanes ?? hangLimit.threads }, lane));
   if (campaign.completed < firstRun + runs) return undefined;
   const states = new Set(campaign.stage.met.flatMap((met) => met.states.map(nameOf)));
   return {

@@ -6,7 +6,7 @@ import { comparePlans } from '../../hunt/shrink/plan-cost.ts';
 import type { HuntJournal } from '../journal/hunt-journal.ts';
 import type { Shard } from '../shards/shard.ts';
 import { createFindingGroups, type FindingGroup, SHRUNK_UP_TO } from './finding-groups.ts';
-import { type Hunted, type HuntProgress, USUAL_PATIENCE_MS } from './hunt-all.ts';
+import { HANG_TIMEOUT_MS, type Hunted, type HuntProgress } from './hunt-all.ts';
 import { CHUNK_RUNS, type HuntedChunk, huntChunk } from './hunt-chunk.ts';
 import type { HuntThreads } from './hunt-threads.ts';
 import type { ShrinkAnswer } from './hunt-worker.ts';
@@ -80,8 +80,8 @@ export async function huntShard(options: ChunksOptions & { readonly shard: Shard
     }
     if (signal?.aborted || performance.now() - begin >= seconds * 1000) break;
     const sum = tally.sum();
-    const patience = { patience: USUAL_PATIENCE_MS, threads: jobs, signal };
-    const hunted = await huntChunk(task, threads, patience, (made) =>
+    const hangLimit = { hangTimeoutMs: HANG_TIMEOUT_MS, threads: jobs, signal };
+    const hunted = await huntChunk(task, threads, hangLimit, (made) =>
       options.onProgress?.({ ...sum, runs: sum.runs + made, shrinking: 0 }),
     );
     if (hunted === undefined) break;
@@ -115,9 +115,9 @@ export async function concludeChunks(
   const lane = async (): Promise<void> => {
     for (let finding = left.shift(); finding !== undefined; finding = left.shift()) {
       options.onProgress?.({ ...sum, shrinking: worthy.length - answers.size });
-      const patience = { patience: USUAL_PATIENCE_MS, threads: jobs };
+      const hangLimit = { hangTimeoutMs: HANG_TIMEOUT_MS, threads: jobs };
       const task = { finding, fromScratch: isFirst(finding), seconds: options.shrinkSeconds };
-      answers.set(finding, await shrinkFinding(threads, space, task, patience));
+      answers.set(finding, await shrinkFinding(threads, space, task, hangLimit));
     }
   };
   await Promise.all(Array.from({ length: jobs }, lane));

@@ -9,7 +9,7 @@ import { loadScenario } from '../load-scenario.ts';
 import { simulateModule } from '../simulate-all.ts';
 import type { SimulateAnswer, SimulateTask } from '../simulate-worker.ts';
 import { openWorkerPool, type WorkerPool } from '../threads/worker-pool.ts';
-import { awaitPatiently, HANG, type Patience } from './hunt-threads.ts';
+import { awaitWithHangLimit, HANG, type HangLimit } from './hunt-threads.ts';
 
 export type ExpectedViolation = Pick<Violation, 'property' | 'atSeconds'>;
 
@@ -20,7 +20,7 @@ export interface Replayer {
 }
 
 /** `plugins`: absolute paths of modules that the main thread has loaded too. The thread starts with the first replay. */
-export function openReplayer(plugins: readonly string[], patience: Patience): Replayer {
+export function openReplayer(plugins: readonly string[], hangLimit: HangLimit): Replayer {
   let pool: WorkerPool<SimulateTask, SimulateAnswer> | undefined;
   return {
     async problemOf(file, expected) {
@@ -36,7 +36,7 @@ export function openReplayer(plugins: readonly string[], patience: Patience): Re
       };
       pool ??= openWorkerPool(simulateModule, { threads: 1, plugins });
       try {
-        const ran = await awaitPatiently(pool, task, `the replay of ${file}`, patience);
+        const ran = await awaitWithHangLimit(pool, task, `the replay of ${file}`, hangLimit);
         if ('hungAt' in ran) return expected.property === HANG ? undefined : 'its run does not end';
         return difference(
           ran.answer !== undefined && 'result' in ran.answer ? ran.answer.result.violations : [],

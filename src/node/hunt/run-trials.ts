@@ -1,7 +1,7 @@
 /** A handful of trials on the threads of a hunt, whatever becomes of them. */
 import type { Trial } from '../../hunt/campaign.ts';
 import type { HuntSpace } from '../../hunt/hunt-space.ts';
-import { type HuntThreads, hungOutcome, type Patience, runPatiently } from './hunt-threads.ts';
+import { type HangLimit, type HuntThreads, hungOutcome, runWithHangLimit } from './hunt-threads.ts';
 import type { RanTrial } from './hunt-worker.ts';
 
 /** Runs that a thread takes at a time: some 50 ms. */
@@ -12,14 +12,14 @@ export async function runTrials(
   pool: HuntThreads,
   space: HuntSpace,
   trials: readonly Trial[],
-  patience: Patience,
+  hangLimit: HangLimit,
 ): Promise<readonly RanTrial[]> {
   if (trials.length === 0) return [];
   const name = `one of the runs ${trials[0].run} to ${trials[trials.length - 1].run}`;
-  const ran = await runPatiently(pool, { type: 'run', space, trials }, name, patience);
+  const ran = await runWithHangLimit(pool, { type: 'run', space, trials }, name, hangLimit);
   if ('answer' in ran) return ran.answer;
   const place = Math.min(ran.hungAt, trials.length - 1);
-  const before = await runTrials(pool, space, trials.slice(0, place), patience);
-  const hung = { outcome: hungOutcome(trials[place].seed, patience.patience) };
-  return [...before, hung, ...(await runTrials(pool, space, trials.slice(place + 1), patience))];
+  const before = await runTrials(pool, space, trials.slice(0, place), hangLimit);
+  const hung = { outcome: hungOutcome(trials[place].seed, hangLimit.hangTimeoutMs) };
+  return [...before, hung, ...(await runTrials(pool, space, trials.slice(place + 1), hangLimit))];
 }

@@ -1,7 +1,7 @@
 /** Shrinks a finding on a thread of the hunt; candidates may never end, as any run may. */
 import type { Finding } from '../../hunt/finding.ts';
 import type { HuntSpace } from '../../hunt/hunt-space.ts';
-import { HANG, type HuntThreads, type Patience, runPatiently } from './hunt-threads.ts';
+import { HANG, type HangLimit, type HuntThreads, runWithHangLimit } from './hunt-threads.ts';
 import type { ShrinkAnswer } from './hunt-worker.ts';
 
 /** Where more candidates never end than that, shrinking stops before the last of them. */
@@ -19,7 +19,7 @@ export async function shrinkFinding(
   pool: HuntThreads,
   space: HuntSpace,
   { finding, fromScratch, seconds = Number.POSITIVE_INFINITY }: FindingToShrink,
-  patience: Patience,
+  hangLimit: HangLimit,
 ): Promise<ShrinkAnswer> {
   if (finding.violation.property === HANG) return unshrunk(finding);
   const deadline = Date.now() + 1000 * seconds;
@@ -28,7 +28,7 @@ export async function shrinkFinding(
   while (endless.length <= ENDLESS_MAX + 1) {
     const budget = endless.length > ENDLESS_MAX ? { budget: endless.at(-1) } : {};
     const task = { type: 'shrink', space, finding, fromScratch, endless, deadline, ...budget } as const;
-    const shrunk = await runPatiently(pool, task, `shrinking run ${finding.run}`, patience);
+    const shrunk = await runWithHangLimit(pool, task, `shrinking run ${finding.run}`, hangLimit);
     if ('answer' in shrunk) return shrunk.answer;
     endless.push(shrunk.hungAt);
   }

@@ -5,7 +5,7 @@
 import { CANARY } from '../../hunt/canary.ts';
 import { compareModule } from '../compare/compare-all.ts';
 import type { CompareAnswer, CompareTask } from '../compare/compare-worker.ts';
-import { USUAL_PATIENCE_MS } from '../hunt/hunt-all.ts';
+import { HANG_TIMEOUT_MS } from '../hunt/hunt-all.ts';
 import { huntChunk } from '../hunt/hunt-chunk.ts';
 import { openHuntThreads } from '../hunt/hunt-threads.ts';
 import { simulateModule } from '../simulate-all.ts';
@@ -62,14 +62,14 @@ function openVariantMaker({ scenarios, skip }: Runs, options: WorkerPoolOptions)
 function openChunkMaker({ space, seed }: Hunt, options: WorkerPoolOptions): TaskRunner {
   const threads = openHuntThreads(options);
   const interrupt = new AbortController();
-  const patience = { patience: USUAL_PATIENCE_MS, threads: options.threads, signal: interrupt.signal };
+  const hangLimit = { hangTimeoutMs: HANG_TIMEOUT_MS, threads: options.threads, signal: interrupt.signal };
   return {
     async make(piece) {
       const { chunk, runs, canary: isCanary } = piece as ChunkPiece;
       const hunted = isCanary ? CANARY : { space, seed };
       // A thread a chunk: within one, runs wait for each other.
       const made = await huntChunk({ space: hunted.space, seed: hunted.seed, chunk, runs }, threads, {
-        ...patience,
+        ...hangLimit,
         lanes: 1,
       });
       return made && { ...made };

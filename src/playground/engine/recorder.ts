@@ -157,11 +157,11 @@ function faultStateOf(
     }
   }
   return {
-    faults: active.map(({ name, kind, description, nodes: struck }) => ({
+    faults: active.map(({ name, kind, description, nodes: affected }) => ({
       name,
       kind,
       text: description,
-      at: struck.flatMap((node) => placeOf(node) ?? []),
+      at: affected.flatMap((node) => placeOf(node) ?? []),
     })),
     cut,
   };

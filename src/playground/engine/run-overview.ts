@@ -47,7 +47,7 @@ export interface RunOverview {
   readonly time: Micros;
   readonly fingerprint: string;
   /** `run`: the run has ended. `patience`: it continues, but the overview has reached its event limit. */
-  readonly end: 'run' | 'patience' | undefined;
+  readonly end: 'run' | 'event-limit' | undefined;
   /** The simulated time at which each segment begins. */
   readonly openings: readonly Micros[];
   readonly lines: readonly OverviewLine[];
@@ -140,7 +140,7 @@ export function createOverviewBuilder(scenario: Scenario, seed: number): Overvie
           end = 'run';
           broken = check.finish(kernel.now);
         }
-        if (end === undefined && kernel.events >= EVENTS_MAX) end = 'patience';
+        if (end === undefined && kernel.events >= EVENTS_MAX) end = 'event-limit';
       }
       const first = check.first();
       if (end !== 'run') broken = first === undefined ? [] : [first];
@@ -151,9 +151,9 @@ export function createOverviewBuilder(scenario: Scenario, seed: number): Overvie
         observations,
         violation: first ?? { property: '', seed, atSeconds: kernel.now / SECOND, detail: '' },
       };
-      const story = annotatedTraceOf(run, { others: [tellServices, tellLostEntries, tellSecurity] });
-      const fewCalls = story.filter(({ subject }) => subject === 'operation').length <= EACH_TOLD;
-      const lines = story.map(({ time, text, subject, node, about, ...line }): OverviewLine => {
+      const annotatedTrace = annotatedTraceOf(run, { others: [tellServices, tellLostEntries, tellSecurity] });
+      const fewCalls = annotatedTrace.filter(({ subject }) => subject === 'operation').length <= EACH_TOLD;
+      const lines = annotatedTrace.map(({ time, text, subject, node, about, ...line }): OverviewLine => {
         // What is stopped by who runs the service is told as such.
         const isService = about?.kind === 'node' && run.observations.some((other) => isStopOf(other, about));
         const routine = isService || (line.routine && !(fewCalls && subject === 'operation'));

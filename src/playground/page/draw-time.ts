@@ -85,7 +85,7 @@ function drawAxis(
     const parting = goTo && branch.parent && divergenceOf(branch, branch.parent);
     return svg`
       ${shown.map((place) => svg`<line class="lane" x1="0" x2=${WIDTH} y1=${y(place)} y2=${y(place)}></line>`)}
-      ${shown.flatMap((place) => (lives[place] ?? []).filter(inside).map((life) => drawLife(life, x, y(place))))}
+      ${shown.flatMap((place) => (lives[place] ?? []).filter(inside).map((life) => drawIncarnation(life, x, y(place))))}
       ${shown.map((place) => drawLoad(branch.overview?.loads, place, x, y(place), span))}
       ${goTo === undefined ? nothing : arrowsOf(branch, span, shown).map((flight) => drawArrow(flight, x, y))}
       ${lines.map(({ time, subject, at }) => svg`<line class="told ${subject}" x1=${x(time)} x2=${x(time)} y1=${at !== undefined && shown.includes(at) ? y(at) - 7 : 0} y2=${at !== undefined && shown.includes(at) ? y(at) + 7 : 6}></line>`)}
@@ -104,7 +104,7 @@ function drawAxis(
 }
 
 /** Leaders are bold, followers a hint. */
-function drawLife({ from, to, state, term }: Lifespan, x: (time: Micros) => number, y: number) {
+function drawIncarnation({ from, to, state, term }: Lifespan, x: (time: Micros) => number, y: number) {
   const width = Math.max(x(to) - x(from), 1);
   if (state === 'up') return nothing;
   if (state === 'off') return svg`<rect class="life off" x=${x(from)} y=${y - 2.5} width=${width} height="5"></rect>`;

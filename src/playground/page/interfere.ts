@@ -59,11 +59,11 @@ function nothingChosen(show: Show, frame: Frame): TemplateResult {
         : html`<p class="deeds">${actionButton(show, 'Write x', { do: 'write', store, key: 'x', at })}${actionButton(show, 'Read x', { do: 'read', store, key: 'x', at })}
       ${hasLeader(frame, store) && layout.unseen === 0 ? actionButton(show, 'Add a replica', { do: 'add-replica', store, machine: next, at }, `${next}, a new node`) : nothing}</p>`
     }
-    ${show.playing ? nothing : underWay(show, frame.flights)}</section>`;
+    ${show.playing ? nothing : inFlight(show, frame.flights)}</section>`;
 }
 
 /** For keys, and where dots are too small to be hit: whatever arrives next comes first. */
-function underWay(show: Show, flights: readonly VisibleMessage[]): TemplateResult | typeof nothing {
+function inFlight(show: Show, flights: readonly VisibleMessage[]): TemplateResult | typeof nothing {
   const { machines } = show.current!.opened.layout;
   const left = flights
     .filter(({ fading }) => fading === undefined)
@@ -169,21 +169,21 @@ function message(show: Show, frame: Frame, id: number): TemplateResult {
     return html`<section class="chosen sheet">${selectionTitle(show, 'A message')}<p class="quiet">It is no longer in flight.</p></section>`;
   const { kind, text, lost, endedBy } = flight;
   const [from, to] = [machines[flight.from], machines[flight.to]];
-  const isUnderWay = (endedBy ?? Infinity) > show.moment.event;
-  const fate = isUnderWay ? '' : lost === undefined ? ' It has arrived.' : ` It was lost: ${lost}.`;
+  const isInFlight = (endedBy ?? Infinity) > show.moment.event;
+  const fate = isInFlight ? '' : lost === undefined ? ' It has arrived.' : ` It was lost: ${lost}.`;
   return html`<section class="chosen sheet">${selectionTitle(show, html`${swatch(kindColour(kind), isAnswer(kind))}${shortKind(kind)}`)}
     <p class="quiet">${shortName(from.name)} → ${shortName(to.name)}: ${text}.${fate}</p>
-    ${timeNote(show)}<p class="deeds">${meddling(show, frame, flight, isUnderWay)}
-    ${endedBy === undefined || !isUnderWay ? nothing : action(lost === undefined ? 'See it arrive' : 'See it end', () => show.seek({ event: endedBy }))}</p></section>`;
+    ${timeNote(show)}<p class="deeds">${meddling(show, frame, flight, isInFlight)}
+    ${endedBy === undefined || !isInFlight ? nothing : action(lost === undefined ? 'See it arrive' : 'See it end', () => show.seek({ event: endedBy }))}</p></section>`;
 }
 
 /** What can be done to one message: also to one that has arrived, as if it had not. */
-function meddling(show: Show, { faultState }: Frame, flight: SentMessage, isUnderWay: boolean): TemplateResult {
+function meddling(show: Show, { faultState }: Frame, flight: SentMessage, isInFlight: boolean): TemplateResult {
   const { machines } = show.current!.opened.layout;
   const { from, to, kind, before, sent, lost, leaves } = flight;
-  if (lost !== undefined && !isUnderWay) return html``;
+  if (lost !== undefined && !isInFlight) return html``;
   const means: Omit<MessageAction, 'do'> = { from: machines[from].name, to: machines[to].name, kind, before, at: sent };
   const isCut = faultState.cut.some((pair) => pair.includes(from) && pair.includes(to));
-  return html`${isUnderWay && !isCut ? actionButton(show, 'Deliver it now', { do: 'deliver', ...means, by: Math.max(show.now() - sent, 0) }) : nothing}
-    ${isUnderWay && leaves !== undefined && show.now() < leaves ? nothing : actionButton(show, 'Hold it', { do: 'hold', ...means }, 'until you deliver it, or for 10 s')}${actionButton(show, 'Lose it', { do: 'drop', ...means })}`;
+  return html`${isInFlight && !isCut ? actionButton(show, 'Deliver it now', { do: 'deliver', ...means, by: Math.max(show.now() - sent, 0) }) : nothing}
+    ${isInFlight && leaves !== undefined && show.now() < leaves ? nothing : actionButton(show, 'Hold it', { do: 'hold', ...means }, 'until you deliver it, or for 10 s')}${actionButton(show, 'Lose it', { do: 'drop', ...means })}`;
 }

@@ -28,7 +28,7 @@ export function tracePanel(show: Show): TemplateResult {
           html`<li class="${line.subject} ${i === present ? 'present' : i > present ? 'to-come' : ''}"><button @click=${() => show.seek({ event: line.event })} aria-current=${i === present ? 'step' : nothing}><time>${(line.time / 1e6).toFixed(3)}</time><span>${line.text}</span></button></li>`,
       ),
     )}</ol>
-    ${overview?.end === 'patience' ? html`<p class="quiet">The run continues after ${formatTime(overview.time)}; the annotated trace ends here.</p>` : nothing}</div>`;
+    ${overview?.end === 'event-limit' ? html`<p class="quiet">The run continues after ${formatTime(overview.time)}; the annotated trace ends here.</p>` : nothing}</div>`;
 }
 
 /** One violation often brings others of the same property. */

@@ -48,10 +48,10 @@ export function tradeOffDrawing(data: PageData, x: number, y: number, held: read
       const known = verdicts[i].get(`${one.variant} ${other.variant}`);
       return known === undefined ? isApart(figure, second) : known !== 0;
     });
-  const isBeaten = (point: (typeof points)[number], butByLuck: boolean): boolean =>
+  const isBeaten = (point: (typeof points)[number], onlySignificant: boolean): boolean =>
     points.some((other) => {
       const [inX, inY] = [gain(xInfo.better, other.x[0], point.x[0]), gain(yInfo.better, other.y[0], point.y[0])];
-      return inX >= 0 && inY >= 0 && (inX > 0 || inY > 0) && (!butByLuck || isTold(point, other));
+      return inX >= 0 && inY >= 0 && (inX > 0 || inY > 0) && (!onlySignificant || isTold(point, other));
     });
   const frontier = points.map((point) => judged && !isBeaten(point, false));
   const unbeaten = points.map((point) => judged && !isBeaten(point, true));

@@ -22,7 +22,7 @@ export async function renderGallery(
 ): Promise<string> {
   const cards: Html[] = [];
   for (const [i, entry] of entries.entries()) cards.push(await card(entry, i));
-  const failed = entries.filter(({ comparison, trouble }) => comparison === undefined || trouble !== '').length;
+  const failed = entries.filter(({ comparison, problem }) => comparison === undefined || problem !== '').length;
   return renderDocument({
     title: 'Comparisons',
     style: PAGE_STYLE + GALLERY_STYLE,
@@ -55,10 +55,10 @@ the outcomes.</p>
     html`<li>${preview !== undefined && html`<div class="preview" aria-hidden="true">${trusted(preview)}</div>`}<h2><a href="${href}">${title}</a></h2><p class="words">${description}</p></li>\n`,
 )}</ul></section>`;
 
-async function card({ label, comparison, href, trouble }: GalleryEntry, i: number): Promise<Html> {
+async function card({ label, comparison, href, problem }: GalleryEntry, i: number): Promise<Html> {
   const wrong =
-    trouble !== '' &&
-    html`<p class="bad">✗ ${comparison === undefined ? 'failed' : 'not sound'}</p><pre>${trouble}</pre>`;
+    problem !== '' &&
+    html`<p class="bad">✗ ${comparison === undefined ? 'failed' : 'not sound'}</p><pre>${problem}</pre>`;
   if (comparison === undefined) return html`<li id="${label}"><h2>${label}</h2>${wrong}</li>\n`;
   const { scenario, text, interrupted } = comparison;
   const data = pageData(comparison);
@@ -96,7 +96,7 @@ export interface GalleryEntry {
   /** Of the page, seen from the gallery. */
   readonly href: string;
   /** What is wrong with it, as the command said it; empty if nothing is. */
-  readonly trouble: string;
+  readonly problem: string;
 }
 
 /** Between axes, in pixels. Beside names there is less room. */

@@ -7,7 +7,7 @@ import type { Result, RunResult } from '../../measure/result.ts';
 import type { Chart } from '../chart.ts';
 import { resultMethods } from '../methods.ts';
 import { metricTables } from '../metric-tables.ts';
-import { probeSentences } from '../probe-sentences.ts';
+import { probeSentences } from '../probe-messages.ts';
 import { DIAGRAM_STYLE, systemDiagram } from '../system/system-diagram.ts';
 import { alertsTable } from './alerts-table.ts';
 import { downtimeTables, lostRequestTables } from './cause-tables.ts';

@@ -122,7 +122,7 @@ export function timesTable(result: Result): Html | undefined {
       ]),
     ),
   ];
-  const isCredited = times.some(([, { simulated }]) => simulated !== undefined);
+  const hasExtrapolated = times.some(([, { simulated }]) => simulated !== undefined);
   const rows = times
     .filter(([, { count, unanswered = 0 }]) => count + unanswered > 0)
     .map(([name, quantiles, isRequest]) => [
@@ -130,7 +130,7 @@ export function timesTable(result: Result): Html | undefined {
       formatCount(quantiles.count),
       // The first release, which has no errors by service, did not count them.
       isRequest && result.summary.errorsByService !== undefined ? formatCount(quantiles.unanswered ?? 0) : '',
-      ...(isCredited ? [formatCount(quantiles.simulated ?? quantiles.count)] : []),
+      ...(hasExtrapolated ? [formatCount(quantiles.simulated ?? quantiles.count)] : []),
       formatSeconds(quantiles.mean),
       ...quantileTexts(quantiles),
     ]);
@@ -141,7 +141,7 @@ export function timesTable(result: Result): Html | undefined {
       ...[
         'count',
         'no answer',
-        ...(isCredited ? ['simulated'] : []),
+        ...(hasExtrapolated ? ['simulated'] : []),
         'mean',
         'p50',
         'p90',

@@ -32,7 +32,7 @@ import {
   unansweredSentence,
 } from '../messages.ts';
 import { metricTables } from '../metric-tables.ts';
-import { probeSentences } from '../probe-sentences.ts';
+import { probeSentences } from '../probe-messages.ts';
 import { undecidedHistories, verdictOf } from '../verdict.ts';
 import { alertsSection } from './alerts-section.ts';
 import { downtimeSection, lostRequestsSection, servicesSection } from './cause-sections.ts';

@@ -5,7 +5,7 @@ import type { Named } from '../decode/collections.ts';
 import { decodeDefault } from '../decode/record.ts';
 import type { Decoded } from '../decode/shape.ts';
 import { type AlertDraft, alertsByName, type alertsShape, monitoringShape } from '../format/alerts-shape.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { findService } from './service-context.ts';
@@ -43,7 +43,7 @@ type AlertsDraft = Decoded<typeof alertsShape>;
 /** A set brings names of its own. */
 const checkNames = (alerts: readonly AlertSpec[], { key }: Named<unknown>, taken: Set<string>, reporter: Reporter) => {
   const twice = alerts.find(({ name }) => taken.has(name));
-  if (twice !== undefined) reporter.report(key, sentences.nameTaken('alert', twice.name));
+  if (twice !== undefined) reporter.report(key, messages.nameTaken('alert', twice.name));
   for (const { name } of alerts) taken.add(name);
 };
 

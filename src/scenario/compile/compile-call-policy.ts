@@ -9,7 +9,7 @@ import type { Located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { type RetryDraft, retryShape } from '../format/call-policy-shape.ts';
 import { storeMessages } from '../kinds/replicated-store/messages.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';
 
@@ -61,9 +61,9 @@ export const compileCallPolicy = (
   const retry = retryOf(draft.retry, standard.retry().value);
   const timeout = draft.timeout ?? standard.timeout().value;
   const attemptTimeout = draft.attemptTimeout?.value ?? standardAttemptTimeout(timeout, retry.attempts, target);
-  if (attemptTimeout > timeout) reporter.report(draft.attemptTimeout?.node ?? at, sentences.attemptBeyondTimeout());
+  if (attemptTimeout > timeout) reporter.report(draft.attemptTimeout?.node ?? at, messages.attemptBeyondTimeout());
   if (draft.attemptTimeout !== undefined && retry.attempts === 1 && attemptTimeout < timeout) {
-    reporter.warn(draft.attemptTimeout.node, sentences.onlyAttempt());
+    reporter.warn(draft.attemptTimeout.node, messages.onlyAttempt());
   }
   const { hedge } = draft;
   if (hedge !== undefined && isCalledViaLeader(target)) {

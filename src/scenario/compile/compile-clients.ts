@@ -16,7 +16,7 @@ import { keysShape } from '../format/keys-shape.ts';
 import { formatOf } from '../kinds/registry.ts';
 import { storeMessages } from '../kinds/replicated-store/messages.ts';
 import { refusalOf } from '../kinds/service-format.ts';
-import { sentences } from '../messages.ts';
+import { messages as commonMessages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
@@ -61,7 +61,7 @@ const inferKind = (draft: ClientDraft, node: TreeNode, reporter: Reporter): Kind
   if (has(node, 'concurrency')) return 'closed';
   if (has(node, 'operations')) return 'scripted';
   if (has(node, 'every')) return 'probe';
-  reporter.report(node.key ?? node, sentences.clientKindUnclear());
+  reporter.report(node.key ?? node, commonMessages.clientKindUnclear());
   return undefined;
 };
 
@@ -69,10 +69,11 @@ const checkKeys = (kind: Kind, node: TreeNode, reporter: Reporter) => {
   if (node.type !== 'map') return;
   for (const { key } of node.entries) {
     const belongs = KIND_KEYS[key.text];
-    if (belongs !== undefined && belongs !== kind) reporter.report(key, sentences.notForKind(key.text, kind, belongs));
+    if (belongs !== undefined && belongs !== kind)
+      reporter.report(key, commonMessages.notForKind(key.text, kind, belongs));
     if (!DRAWN_KEYS.includes(key.text)) continue;
-    if (kind === 'probe') reporter.report(key, sentences.notForProbes(key.text));
-    if (kind === 'scripted') reporter.report(key, sentences.notForScripts(key.text));
+    if (kind === 'probe') reporter.report(key, commonMessages.notForProbes(key.text));
+    if (kind === 'scripted') reporter.report(key, commonMessages.notForScripts(key.text));
   }
 };
 
@@ -101,9 +102,9 @@ const checkTarget = (
   }
   const takesWrites = takesWritesAt(service);
   if (kind === 'scripted' && !takesWrites)
-    reporter.report(keyOf('operations'), sentences.nothingToScript(service.name, service.kind));
+    reporter.report(keyOf('operations'), commonMessages.nothingToScript(service.name, service.kind));
   for (const key of takesWrites ? ['valueSize'] : ['mix', 'valueSize']) {
-    if (has(node, key)) reporter.warn(keyOf(key), sentences.ignoredByTarget(key, service.name, service.kind));
+    if (has(node, key)) reporter.warn(keyOf(key), commonMessages.ignoredByTarget(key, service.name, service.kind));
   }
 };
 
@@ -114,7 +115,7 @@ const arrivalsOf = (
   if (!('file' in draft)) return draft;
   for (const key of Object.keys(JOB_PARAMETERS)) {
     const written = draft.node.type === 'map' ? entryOf(draft.node, key) : undefined;
-    if (written !== undefined) context.reporter.report(written.key, sentences.forJobsOnly(key));
+    if (written !== undefined) context.reporter.report(written.key, commonMessages.forJobsOnly(key));
   }
   return readArrivals(draft, context);
 };
@@ -134,9 +135,9 @@ const compileScripted = (
   { places, services, calendar, reporter }: ClientContext,
 ): ClientSpec | undefined => {
   const { from, operations: script } = draft ?? {};
-  if (from !== undefined && base.zones.length > 1) reporter.report(from[0], sentences.oneZoneOnly());
+  if (from !== undefined && base.zones.length > 1) reporter.report(from[0], commonMessages.oneZoneOnly());
   if (!has(node, 'operations'))
-    reporter.report(key, sentences.neededByKind('operations', 'scripted', '[{at: 1.2s, write: k1}]'));
+    reporter.report(key, commonMessages.neededByKind('operations', 'scripted', '[{at: 1.2s, write: k1}]'));
   if (script === undefined) return undefined;
   const service = services.get(base.target);
   const target =
@@ -194,7 +195,7 @@ const compileClient = (client: Named<ClientDraft>, context: ClientContext): Clie
     ...(draft.mix !== undefined && takesWritesAt(service) && { writeShare: draft.mix.write ?? 0 }),
   };
   if (kind === 'open') {
-    if (!has(node, 'arrivals')) reporter.report(key, sentences.neededByKind('arrivals', kind, '{poisson: 200/s}'));
+    if (!has(node, 'arrivals')) reporter.report(key, commonMessages.neededByKind('arrivals', kind, '{poisson: 200/s}'));
     const arrivals = draft.arrivals && arrivalsOf(draft.arrivals.value, context);
     const recorded = arrivals?.kind === 'timestamps' ? arrivals.keys : undefined;
     if (recorded && has(node, 'keys')) reporter.report(draft.arrivals?.node ?? key, messages.keysTwice());
@@ -210,7 +211,7 @@ const compileClient = (client: Named<ClientDraft>, context: ClientContext): Clie
       }
     );
   }
-  if (!has(node, 'concurrency')) reporter.report(key, sentences.neededByKind('concurrency', kind, '16'));
+  if (!has(node, 'concurrency')) reporter.report(key, commonMessages.neededByKind('concurrency', kind, '16'));
   if (draft.concurrency === undefined) return undefined;
   const concurrency = draft.concurrency.value;
   const think = draft.think?.value ?? { kind: 'constant', value: standard.think().value };

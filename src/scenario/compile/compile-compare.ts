@@ -14,7 +14,7 @@ import {
 import { COST_LIMIT, estimateCost } from '../cost-estimate.ts';
 import type { Located } from '../decode/shape.ts';
 import type { AxisDraft, ChangeDraft, CompareDraft } from '../format/compare-shape.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Problem } from '../problems/problem.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
@@ -50,7 +50,7 @@ const UNTIL = /^(\s*)(\S+?)(\s*(?:±|\+\/?-)\s*)(\S.*?)\s*$/s;
 const checkPath = (key: ScalarNode, tree: TreeNode, reporter: Reporter): boolean => {
   const [section, name] = key.text.replace(/\[(\d+)\]/g, '.$1').split('.');
   if (COMMON_TO_VARIANTS.includes(section)) {
-    reporter.report(key, sentences.commonToVariants(section));
+    reporter.report(key, messages.commonToVariants(section));
     return false;
   }
   const what = NAMED[section];
@@ -58,7 +58,7 @@ const checkPath = (key: ScalarNode, tree: TreeNode, reporter: Reporter): boolean
   if (map?.type !== 'map' || name === undefined || entryOf(map, name) !== undefined) return true;
   const names = map.entries.map((entry) => entry.key.text);
   const at = spanWithin(key, section.length + 1, name.length);
-  reporter.report(at, sentences.unknownReference(what, name, nearestName(name, names), names));
+  reporter.report(at, messages.unknownReference(what, name, nearestName(name, names), names));
   return false;
 };
 
@@ -86,7 +86,7 @@ const checkOverlap = (axes: readonly AxisDraft[], reporter: Reporter) => {
       (path, at) =>
         at < index && (`${path}.`.startsWith(`${normal[index]}.`) || `${normal[index]}.`.startsWith(`${path}.`)),
     );
-    if (other >= 0) reporter.report(key, sentences.axesOverlap(axes[other].path));
+    if (other >= 0) reporter.report(key, messages.axesOverlap(axes[other].path));
   }
 };
 
@@ -98,7 +98,7 @@ const checkSize = (axes: readonly AxisDraft[], node: TreeNode, context: CompareC
   const events = estimateCost(scenario).events * variants;
   const expandable = variants <= COMPARE_LIMITS.variants && runs <= COMPARE_LIMITS.runs;
   if (!expandable || (!force && events > COST_LIMIT.events)) {
-    reporter.report(node.key ?? node, sentences.gridTooLarge(variants, scenario.runs, events, expandable));
+    reporter.report(node.key ?? node, messages.gridTooLarge(variants, scenario.runs, events, expandable));
   }
 };
 
@@ -109,7 +109,7 @@ const compileUntil = (
 ): CompareUntil | undefined => {
   const match = UNTIL.exec(value);
   if (match === null || node.type !== 'scalar') {
-    reporter.report(node, sentences.badUntil(value));
+    reporter.report(node, messages.badUntil(value));
     return undefined;
   }
   const [, indent, metric, sign, width] = match;
@@ -120,8 +120,8 @@ const compileUntil = (
   }
   const read = readMetricValue(unit, width);
   const at = spanWithin(node, indent.length + metric.length + sign.length, width.length);
-  if ('message' in read) reporter.report(at, sentences.badExpectedValue(metric, read.message));
-  else if (read.value <= 0) reporter.report(at, sentences.tooSmall(width, 'more than 0'));
+  if ('message' in read) reporter.report(at, messages.badExpectedValue(metric, read.message));
+  else if (read.value <= 0) reporter.report(at, messages.tooSmall(width, 'more than 0'));
   else return { metric, halfWidth: read.value };
   return undefined;
 };
@@ -167,7 +167,7 @@ export const compileCompare = (
   const { reporter } = context;
   const { vary: axes = [], changes, metrics: asked = [], text = '', until } = draft.value;
   const at = draft.node.key ?? draft.node;
-  if (axes.length === 0 && changes === undefined) reporter.report(at, sentences.nothingVaried());
+  if (axes.length === 0 && changes === undefined) reporter.report(at, messages.nothingVaried());
   if (axes.length > 0 && changes !== undefined) reporter.report(at, changeMessages.besideVary());
   checkOverlap(axes, reporter);
   if (axes.length > 0) checkSize(axes, draft.node, context);

@@ -1,7 +1,7 @@
 /** `availability.time >= 99.999%`: a metric, a comparison and a value in the metric's unit. */
 import { suggestMetrics } from '../../measure/metric-info.ts';
 import type { Located } from '../decode/shape.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';
 import type { Expectation } from '../scenario.ts';
@@ -20,7 +20,7 @@ export const reportUnknownMetric = (
   reporter: Reporter,
 ) => {
   const { nearest, others } = suggestMetrics(metric, [...metrics.keys()]);
-  reporter.report(at, sentences.unknownMetric(metric, nearest, others));
+  reporter.report(at, messages.unknownMetric(metric, nearest, others));
 };
 
 const compileOne = (
@@ -30,7 +30,7 @@ const compileOne = (
 ): Expectation | undefined => {
   const match = FORM.exec(written.text);
   if (match === null) {
-    reporter.report(written, sentences.badExpectation(written.text));
+    reporter.report(written, messages.badExpectation(written.text));
     return undefined;
   }
   const [, indent, metric, gap, operator, secondGap, value] = match;
@@ -43,14 +43,14 @@ const compileOne = (
   }
   const comparison = isOperator(operator) ? operator : undefined;
   if (comparison === undefined) {
-    reporter.report(spanWithin(written, operatorAt, operator.length), sentences.unknownOperator(operator));
+    reporter.report(spanWithin(written, operatorAt, operator.length), messages.unknownOperator(operator));
   }
   if (unit === undefined) return undefined;
   const read = readMetricValue(unit, value);
   if ('message' in read) {
     reporter.report(
       spanWithin(written, valueAt, Math.max(1, value.length)),
-      sentences.badExpectedValue(metric, read.message),
+      messages.badExpectedValue(metric, read.message),
     );
     return undefined;
   }

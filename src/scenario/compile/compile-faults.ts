@@ -11,10 +11,10 @@ import type { Located } from '../decode/shape.ts';
 import type { FaultDraft } from '../format/fault-shape.ts';
 import { formatOf } from '../kinds/registry.ts';
 import { storeMessages } from '../kinds/replicated-store/messages.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { spanWithin } from '../yaml/tree.ts';
-import { hasWhat, isNobodyThere, warnOfStrikes } from './fault-effects.ts';
+import { hasWhat, isTargetEmpty, warnOfInjections } from './fault-effects.ts';
 import { type RunPeriod, warnIfOutside } from './run-period.ts';
 
 /** `heal: all` ends every fault. */
@@ -72,36 +72,35 @@ const checkFaultTargets = (
     }
     if (stranger !== undefined) reporter.report(written, storeMessages.roleOfNoStore(stranger));
     if (result.ok) parsed.push(result.target);
-    else if (level !== undefined) reporter.report(written, sentences.placeWithoutLevel(level, written.text));
-    else reporter.report(spanWithin(written, result.offset, result.length), sentences.badTarget(result.message));
+    else if (level !== undefined) reporter.report(written, messages.placeWithoutLevel(level, written.text));
+    else reporter.report(spanWithin(written, result.offset, result.length), messages.badTarget(result.message));
   }
   if (parsed.length < targets.length) return;
   const crashesClient = (target: Target): boolean =>
     kind.crashesClients === true && crashable.some((name) => namesNode(target, name));
-  const isEmpty = (target: Target): boolean => isNobodyThere(target, names, services) && !crashesClient(target);
+  const isEmpty = (target: Target): boolean => isTargetEmpty(target, names, services) && !crashesClient(target);
   if (kind.needs !== undefined && !parsed.some((target) => hasWhat(kind.needs, target, names, services))) {
-    reporter.warn(targets[0] ?? key, sentences.nothingToBreak(kind.name, kind.needs));
+    reporter.warn(targets[0] ?? key, messages.nothingToBreak(kind.name, kind.needs));
   } else if (kind.targets === 'nodes' && parsed.every(isEmpty)) {
-    reporter.warn(targets[0] ?? key, sentences.nobodyThere(kind.name));
+    reporter.warn(targets[0] ?? key, messages.nobodyThere(kind.name));
   }
   const problem = checkTargets(kind, parsed);
-  if (problem !== undefined) reporter.report(targets[problem.group] ?? key, sentences.badTarget(problem.message));
+  if (problem !== undefined) reporter.report(targets[problem.group] ?? key, messages.badTarget(problem.message));
 };
 
 const checkTimes = (draft: FaultDraft, calendar: RunPeriod, reporter: Reporter) => {
   const { at, from, to, until } = draft;
   if (at !== undefined && until !== undefined) {
     const [only, second] = at.value;
-    if (second !== undefined) reporter.report(until.node.key ?? until.node, sentences.untilNeedsOneTime());
-    else if (until.value <= only) reporter.report(until.node, sentences.untilBeforeStart());
+    if (second !== undefined) reporter.report(until.node.key ?? until.node, messages.untilNeedsOneTime());
+    else if (until.value <= only) reporter.report(until.node, messages.untilBeforeStart());
   }
   if (until !== undefined && draft.for !== undefined) {
-    reporter.report(until.node.key ?? until.node, sentences.forAndUntil());
+    reporter.report(until.node.key ?? until.node, messages.forAndUntil());
   } else if (until !== undefined && at === undefined) {
-    reporter.report(until.node.key ?? until.node, sentences.untilNeedsOneTime());
+    reporter.report(until.node.key ?? until.node, messages.untilNeedsOneTime());
   }
-  if (from !== undefined && to !== undefined && from.value > to.value)
-    reporter.report(to.node, sentences.fromAfterTo());
+  if (from !== undefined && to !== undefined && from.value > to.value) reporter.report(to.node, messages.fromAfterTo());
   for (const time of at?.value ?? []) warnIfOutside(time, at?.node ?? draft.key, calendar, reporter);
   if (from !== undefined && from.value >= calendar.end) warnIfOutside(from.value, from.node, calendar, reporter);
 };
@@ -114,17 +113,17 @@ const scheduleOf = (draft: FaultDraft, reporter: Reporter): FaultSchedule | unde
     { name: 'mtbf', value: mtbf },
   ].filter(({ value }) => value !== undefined);
   if (given.length > 1) {
-    reporter.report(given[1].value?.node.key ?? key, sentences.onlyOneOf('of at, every and mtbf', given[0].name));
+    reporter.report(given[1].value?.node.key ?? key, messages.onlyOneOf('of at, every and mtbf', given[0].name));
   }
   if (repair !== undefined && mtbf === undefined) {
-    reporter.report(repair.node.key ?? key, sentences.repairWithoutMtbf());
+    reporter.report(repair.node.key ?? key, messages.repairWithoutMtbf());
   }
   if (at !== undefined) return { type: 'at', times: [...at.value].sort((a, b) => a - b) };
   if (every !== undefined) return { type: 'every', gap: every.value };
   if (mtbf === undefined) return undefined;
   const length: Located<unknown> | undefined = draft.for ?? draft.until;
   if (length !== undefined) {
-    reporter.report(length.node.key ?? key, sentences.lengthWithMtbf(draft.for === undefined ? 'until' : 'for'));
+    reporter.report(length.node.key ?? key, messages.lengthWithMtbf(draft.for === undefined ? 'until' : 'for'));
   }
   return { type: 'mtbf', mtbf: mtbf.value, ...(repair === undefined ? {} : { repair: repair.value }) };
 };
@@ -134,18 +133,18 @@ const reportMissingTimes = (draft: FaultDraft, repaired: boolean, reporter: Repo
   const written = draft.keys;
   const has = (key: string) => written.includes(key);
   if (!has('at') && !has('every') && !has('mtbf')) {
-    if (!has('repair')) reporter.report(draft.key, sentences.faultWithoutSchedule());
+    if (!has('repair')) reporter.report(draft.key, messages.faultWithoutSchedule());
   } else if (has('mtbf') && !has('repair') && !repaired)
-    reporter.report(draft.mtbf?.node.key ?? draft.key, sentences.repairMissing());
+    reporter.report(draft.mtbf?.node.key ?? draft.key, messages.repairMissing());
 };
 
 const checkHeal = ({ kind, key, targets }: FaultDraft, names: ReadonlySet<string>, reporter: Reporter) => {
   if (kind.subject === undefined) return;
   const [subject, another] = targets;
-  if (another !== undefined) reporter.report(another, sentences.oneSubject(kind.name, kind.subject));
+  if (another !== undefined) reporter.report(another, messages.oneSubject(kind.name, kind.subject));
   if (subject === undefined || subject.text === ALL || names.has(subject.text)) return;
   const near = nearestName(subject.text, [...names]);
-  reporter.report(subject ?? key, sentences.unknownReference('fault', subject.text, near, [...names, ALL]));
+  reporter.report(subject ?? key, messages.unknownReference('fault', subject.text, near, [...names, ALL]));
 };
 
 export interface FaultContext {
@@ -177,11 +176,11 @@ const compileFault = (
   else if (names !== undefined) checkFaultTargets(draft, names, context);
   const length: Located<unknown> | undefined = draft.for ?? until;
   if (!kind.lasting && length !== undefined) {
-    reporter.report(length.node.key ?? draft.key, sentences.lengthOfMoment(kind.name));
+    reporter.report(length.node.key ?? draft.key, messages.lengthOfMoment(kind.name));
   }
   checkTimes(draft, calendar, reporter);
   const endedByName = context.healed.has(ALL) || context.healed.has(nameOfFault(placed));
-  warnOfStrikes(draft, endedByName || context.repaired, reporter);
+  warnOfInjections(draft, endedByName || context.repaired, reporter);
   reportMissingTimes(draft, context.repaired, reporter);
   const schedule = scheduleOf(draft, reporter);
   if (schedule === undefined) return undefined;
@@ -212,7 +211,7 @@ export const compileFaults = (faults: readonly PlacedFault[], rest: Omit<FaultCo
   for (const fault of faults) {
     const name = nameOfFault(fault);
     if (names.has(name) || name === ALL) {
-      context.reporter.report(fault.draft.nameNode ?? fault.draft.key, sentences.nameTaken('fault', name));
+      context.reporter.report(fault.draft.nameNode ?? fault.draft.key, messages.nameTaken('fault', name));
     }
     names.add(name);
   }

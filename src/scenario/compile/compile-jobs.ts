@@ -13,7 +13,7 @@ import { messages } from '../files/messages.ts';
 import { type ArrivalsContext, readArrivals } from '../files/read-arrivals.ts';
 import type { JobDraft } from '../format/job-shape.ts';
 import { batchMessages } from '../kinds/batch/messages.ts';
-import { sentences } from '../messages.ts';
+import { messages as commonMessages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 import { findService } from './service-context.ts';
@@ -58,7 +58,8 @@ const checkRecorded = (node: TreeNode, recorded: RecordedJobs | undefined, repor
   const keys = { runtime: recorded?.runtimes, tasks: recorded?.tasks };
   for (const [key, values] of Object.entries(keys)) {
     const written = node.type === 'map' ? entryOf(node, key) : undefined;
-    if (values !== undefined && written !== undefined) reporter.report(written.key, sentences.recordedAlready(key));
+    if (values !== undefined && written !== undefined)
+      reporter.report(written.key, commonMessages.recordedAlready(key));
   }
 };
 
@@ -92,7 +93,7 @@ const compileJob = (
   } else if (cluster !== null)
     reporter.report(draft.target[0], batchMessages.jobsElsewhere(cluster.name, cluster.kind));
   const { user } = draft;
-  if (user !== undefined && !isName(user.value)) reporter.report(user.node, sentences.badName(user.value));
+  if (user !== undefined && !isName(user.value)) reporter.report(user.node, commonMessages.badName(user.value));
   const written = draft.arrivals.value;
   const arrivals = 'file' in written ? readArrivals(written, context) : written;
   if (arrivals === undefined || target === undefined) return undefined;

@@ -6,7 +6,7 @@ import { randomDuration } from '../decode/random-quantity.ts';
 import { decodeDefault } from '../decode/record.ts';
 import { LATENCY_DEFAULTS } from '../defaults.ts';
 import type { LinkDraft, LinksDraft } from '../format/topology-shape.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { TreeNode } from '../yaml/tree.ts';
 
@@ -40,14 +40,14 @@ const readTable = (
   const times = new Map<string, number>();
   const check = (name: string, at: TreeNode): boolean => {
     if (regions.includes(name)) return true;
-    reporter.report(at, sentences.unknownReference('region', name, nearestName(name, regions), regions));
+    reporter.report(at, messages.unknownReference('region', name, nearestName(name, regions), regions));
     return false;
   };
   for (const row of table) {
     if (!check(row.name, row.key)) continue;
     for (const { name, key, value } of row.value ?? []) {
       if (!check(name, key)) continue;
-      if (name === row.name) reporter.report(key, sentences.sameRegion(name));
+      if (name === row.name) reporter.report(key, messages.sameRegion(name));
       else if (value !== undefined) times.set(`${row.name}→${name}`, value);
     }
   }
@@ -68,7 +68,7 @@ const regionPairs = (
   if (table === undefined) return pairs;
   if (regions.length > REGIONS_MAX) {
     const [row] = table;
-    if (row !== undefined) reporter.report(row.key, sentences.tooManyRegions(regions.length, REGIONS_MAX));
+    if (row !== undefined) reporter.report(row.key, messages.tooManyRegions(regions.length, REGIONS_MAX));
     return pairs;
   }
   const times = readTable(table, regions, reporter);
@@ -78,7 +78,7 @@ const regionPairs = (
       const time = times.get(`${from}→${to}`) ?? times.get(`${to}→${from}`);
       if (time !== undefined)
         pairs[`${from}→${to}`] = { ...crossRegion, latency: oneWay(time, draft['round-trip-jitter']) };
-      else if (from < to && table[0] !== undefined) reporter.warn(table[0].key, sentences.roundTripMissing(from, to));
+      else if (from < to && table[0] !== undefined) reporter.warn(table[0].key, messages.roundTripMissing(from, to));
     }
   }
   return pairs;

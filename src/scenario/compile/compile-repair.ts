@@ -11,7 +11,7 @@ import type { Named } from '../decode/collections.ts';
 import { decodeDefault } from '../decode/record.ts';
 import type { Decoded } from '../decode/shape.ts';
 import { type RepairDraft, repairRules, type repairShape } from '../format/repair-shape.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 
 export interface RepairContext {
@@ -35,12 +35,12 @@ const compileRule = (
   const signals = [...Object.keys(SIGNALS), ...services.filter(isMembership).map((each) => each.name), ...alerts];
   if (!signals.includes(when.value)) {
     const near = nearestName(when.value, signals);
-    reporter.report(when.node, sentences.unknownName('repair trigger', when.value, near, signals));
+    reporter.report(when.node, messages.unknownName('repair trigger', when.value, near, signals));
     return [];
   }
   if (service !== undefined && !serviceNames.includes(service.value)) {
     const near = nearestName(service.value, serviceNames);
-    reporter.report(service.node, sentences.unknownReference('service', service.value, near, serviceNames));
+    reporter.report(service.node, messages.unknownReference('service', service.value, near, serviceNames));
     return [];
   }
   const about = service === undefined ? services : services.filter((each) => each.name === service.value);

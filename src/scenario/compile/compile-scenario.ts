@@ -21,7 +21,7 @@ import { compileObjective } from '../format/objective.ts';
 import type { ScenarioDraft } from '../format/scenario-shape.ts';
 import { formatOf } from '../kinds/registry.ts';
 import { prefixed } from '../kinds/service-format.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
 import { userRegions } from '../user-regions.ts';
@@ -83,7 +83,7 @@ const withinReach = (draft: ScenarioDraft, topology: CompiledTopology, reporter:
   const machines = (draft.clients?.length ?? 0) * places.zones.length;
   if (walkers * places.nodes.length <= NODE_WALKS_MAX && machines <= NODES_MAX) return true;
   const node = sizeInFile(draft);
-  if (node !== undefined) reporter.report(node.key ?? node, sentences.tooManyCombinations());
+  if (node !== undefined) reporter.report(node.key ?? node, messages.tooManyCombinations());
   return false;
 };
 
@@ -149,16 +149,16 @@ const checkCost = (scenario: Scenario, draft: ScenarioDraft, reporter: Reporter)
   const expected = !tooLong && events > EVENTS_OF_HOURS ? expectedCost(scenario) : undefined;
   if (expected !== undefined && expected.events > EVENTS_OF_HOURS && draft.duration !== undefined) {
     const { node } = draft.duration;
-    reporter.warn(node.key ?? node, sentences.takesHours(expected.events, expected.reason));
+    reporter.warn(node.key ?? node, messages.takesHours(expected.events, expected.reason));
   }
   const obstacle = scenario.fastForward === 'always' ? whyNoFastForward(scenario) : undefined;
   if (obstacle !== undefined && draft.fastForward !== undefined) {
     const { node } = draft.fastForward;
-    reporter.warn(node.key ?? node, sentences.noFastForward(obstacle));
+    reporter.warn(node.key ?? node, messages.noFastForward(obstacle));
   }
   if (!tooLong && bytesAtStart <= COST_LIMIT.bytesAtStart && bytes <= COST_LIMIT.bytes) return;
   const blamed = tooLong ? draft.duration?.node : sizeInFile(draft);
-  if (blamed !== undefined) reporter.report(blamed.key ?? blamed, sentences.tooCostly(text));
+  if (blamed !== undefined) reporter.report(blamed.key ?? blamed, messages.tooCostly(text));
 };
 
 /** Rare-event sampling needs identical cycles, which repair rules, maintenance and a moving store would disturb. */
@@ -194,7 +194,7 @@ export const compileScenario = (
   const places = topology?.places;
   const serviceNames = (draft.services ?? []).map((service) => service.name);
   const servicesKey = tree.type === 'map' ? entryOf(tree, 'services')?.key : undefined;
-  if (draft.services?.length === 0 && servicesKey !== undefined) reporter.report(servicesKey, sentences.noServices());
+  if (draft.services?.length === 0 && servicesKey !== undefined) reporter.report(servicesKey, messages.noServices());
   const services = places && compileServices(draft.services ?? [], { places, calendar, vocabulary, reporter });
   const known = new Map(serviceNames.map((each) => [each, services?.find((spec) => spec.name === each) ?? null]));
   const recorded = { readFile: source.readFile, recordings: recordingsOf(source) };
@@ -227,7 +227,7 @@ export const compileScenario = (
   };
   const repairKey = tree.type === 'map' ? entryOf(tree, 'repair')?.key : undefined;
   if (repaired && draft.controlPlane === 'off' && repairKey !== undefined)
-    reporter.report(repairKey, sentences.repairWithoutControlPlane());
+    reporter.report(repairKey, messages.repairWithoutControlPlane());
   const placedFaults = placeFaults(draft, tree);
   const faults = compileFaults(placedFaults, faultContext);
   const clientNames = (draft.clients ?? []).map((client) => client.name);
@@ -269,7 +269,7 @@ export const compileScenario = (
   const isStored = services?.some((service) => isStore(service) || isShardedStore(service)) !== false;
   const verify = compileVerify(draft.verify, clients, isStored, calendar, reporter);
   if (runs !== undefined && seed !== undefined && !Number.isSafeInteger(seed + runs.value)) {
-    reporter.report(runs.node, sentences.tooLarge(formatCount(seed), `seeds up to ${Number.MAX_SAFE_INTEGER}`));
+    reporter.report(runs.node, messages.tooLarge(formatCount(seed), `seeds up to ${Number.MAX_SAFE_INTEGER}`));
   }
   if (
     name === undefined ||

@@ -6,7 +6,7 @@ import type { ScriptedOperation } from '../../workload/client.ts';
 import { attempted, type Located } from '../decode/shape.ts';
 import type { ScriptDraft, ScriptedCallDraft } from '../format/client-shape.ts';
 import { storeMessages } from '../kinds/replicated-store/messages.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf } from '../yaml/tree.ts';
 import { type RunPeriod, warnIfOutside } from './run-period.ts';
@@ -27,12 +27,12 @@ const WITH_VALUE: readonly OperationName[] = ['write', 'cas', 'append'];
 const operationOf = ({ value, node }: Located<ScriptedCallDraft>, reporter: Reporter): OperationName | undefined => {
   const [first, second] = NAMES.filter((name) => node.type === 'map' && entryOf(node, name) !== undefined);
   if (first === undefined) {
-    if (!attempted(node, NAMES, OTHERS)) reporter.report(node, sentences.oneOfNeeded('operation', NAMES));
+    if (!attempted(node, NAMES, OTHERS)) reporter.report(node, messages.oneOfNeeded('operation', NAMES));
     return undefined;
   }
   if (second === undefined) return value[first] === undefined ? undefined : first;
   const place = node.type === 'map' ? entryOf(node, second)?.key : undefined;
-  reporter.report(place ?? node, sentences.onlyOneOf('operation', first));
+  reporter.report(place ?? node, messages.onlyOneOf('operation', first));
   return undefined;
 };
 
@@ -40,7 +40,7 @@ const viaOf = ({ value: { via } }: Located<ScriptedCallDraft>, context: ScriptCo
   if (via === undefined || via.length === 0) return undefined;
   const { places, reporter, target } = context;
   const ids = selectNodes(via, places, reporter);
-  if (ids.length > 1) reporter.report(via[0], sentences.oneNodeOnly('via'));
+  if (ids.length > 1) reporter.report(via[0], messages.oneNodeOnly('via'));
   const [id] = ids;
   if (id !== undefined && target !== undefined && !target.replicas.has(id)) {
     reporter.report(via[0], storeMessages.notAReplica(places.nodes[id].name, target.name));
@@ -57,8 +57,8 @@ const compileCall = (call: Located<ScriptedCallDraft>, context: ScriptContext): 
   if (f === undefined) return undefined;
   const keyOf = (part: Located<unknown>) => part.node.key ?? part.node;
   if (value !== undefined && !WITH_VALUE.includes(f))
-    reporter.report(keyOf(value), sentences.notForOperation('value', f));
-  if (expected !== undefined && f !== 'cas') reporter.report(keyOf(expected), sentences.notForOperation('expected', f));
+    reporter.report(keyOf(value), messages.notForOperation('value', f));
+  if (expected !== undefined && f !== 'cas') reporter.report(keyOf(expected), messages.notForOperation('expected', f));
   return {
     at,
     f,

@@ -7,7 +7,7 @@ import { decodeDefault } from '../decode/record.ts';
 import { attempted } from '../decode/shape.ts';
 import type { ScenarioDraft } from '../format/scenario-shape.ts';
 import { type TopologyDraft, topologyShape } from '../format/topology-shape.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { TreeNode } from '../yaml/tree.ts';
 import { compileLinks } from './compile-links.ts';
@@ -57,7 +57,7 @@ const applyOverrides = (
   for (const { name, key, value } of draft.nodes) {
     const index = indexes.get(name);
     if (index === undefined) {
-      reporter.report(key, sentences.unknownReference('node', name, nearestName(name, names), names));
+      reporter.report(key, messages.unknownReference('node', name, nearestName(name, names), names));
       continue;
     }
     const ofService = requests.find(({ service }) => service === nodes[index].owner)?.machine;
@@ -84,7 +84,7 @@ export const compileTopology = (
   const requests = isPlaced ? requestNodes(services, layout, reporter) : [];
   const count = [...layout.stands, ...requests].reduce((sum, each) => sum + each.count, 0);
   if (count > NODES_MAX) {
-    reporter.report(node.key ?? node, sentences.tooManyNodes(count, NODES_MAX, formatBytes(count * BYTES_PER_NODE)));
+    reporter.report(node.key ?? node, messages.tooManyNodes(count, NODES_MAX, formatBytes(count * BYTES_PER_NODE)));
     return undefined;
   }
   if (count === 0 && !isPlaced) return undefined;

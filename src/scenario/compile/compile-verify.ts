@@ -4,7 +4,7 @@ import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { VerifySpec } from '../../verify/verify-spec.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import type { VerifyDraft } from '../format/verify-shape.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { RunPeriod } from './run-period.ts';
 
@@ -39,9 +39,9 @@ export const compileVerify = (
   const { node, value } = liveness;
   const { after, within } = value;
   if (after + within > end) {
-    reporter.report(node, sentences.livenessBeyondEnd(formatDuration(after + within), formatDuration(end)));
+    reporter.report(node, messages.livenessBeyondEnd(formatDuration(after + within), formatDuration(end)));
   } else if (stored && clients !== undefined && !clients.some((client) => writesAfter(client, after))) {
-    reporter.warn(node, sentences.nobodyWrites(formatDuration(after)));
+    reporter.warn(node, messages.nobodyWrites(formatDuration(after)));
   }
   return { ...always, liveness: value };
 };

@@ -6,7 +6,7 @@ import { CONTROL_PLANE } from '../../services/control-plane/install-control-plan
 import { kindOf, nodesOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { FaultDraft } from '../format/fault-shape.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 
 /** Whether there may be something on the machines that a target names for a fault to matter to. */
@@ -21,7 +21,7 @@ export const hasWhat = (
   const stores = services.filter((service) => kindOf(service).holdsData);
   switch (target.type) {
     case 'node':
-      return !isNobodyThere(target, names, stores);
+      return !isTargetEmpty(target, names, stores);
     case 'union':
       return target.parts.some((part) => hasWhat(needs, part, names, services));
     case 'replicas':
@@ -35,8 +35,8 @@ export const hasWhat = (
 };
 
 /** Whether only machines are named on which no service runs. */
-export const isNobodyThere = (target: Target, names: TargetVocabulary, services: readonly ServiceSpec[]): boolean => {
-  if (target.type === 'union') return target.parts.every((part) => isNobodyThere(part, names, services));
+export const isTargetEmpty = (target: Target, names: TargetVocabulary, services: readonly ServiceSpec[]): boolean => {
+  if (target.type === 'union') return target.parts.every((part) => isTargetEmpty(part, names, services));
   if (target.type !== 'node' || target.name === CONTROL_PLANE) return false;
   return !services.flatMap(nodesOf).some((id) => names.nodes[id] === target.name);
 };
@@ -45,13 +45,13 @@ export const isNobodyThere = (target: Target, names: TargetVocabulary, services:
  * Strikes that come again and again and that nothing ends take one machine after the other, until none is left. Whether the file
  * ends them by name is for the caller to say.
  */
-export const warnOfStrikes = (draft: FaultDraft, endedByName: boolean, reporter: Reporter) => {
+export const warnOfInjections = (draft: FaultDraft, endedByName: boolean, reporter: Reporter) => {
   const { kind, every, until, limit, burst } = draft;
   const ends = draft.for !== undefined || until !== undefined || !kind.lasting || kind.naturalLength !== undefined;
   if (every !== undefined && limit !== 1 && !ends && !endedByName) {
-    reporter.warn(every.node.key ?? draft.key, sentences.nothingEnds(kind.name));
+    reporter.warn(every.node.key ?? draft.key, messages.nothingEnds(kind.name));
   }
   if (burst !== undefined && kind.targets !== 'nodes') {
-    reporter.warn(burst.node.key ?? burst.node, sentences.spreadsNowhere(kind.name));
+    reporter.warn(burst.node.key ?? burst.node, messages.spreadsNowhere(kind.name));
   }
 };

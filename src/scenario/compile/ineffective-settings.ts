@@ -7,7 +7,7 @@ import { dependenciesOf, isMovable, kindOf, nodesOf } from '../../services/regis
 import type { ServiceSpec } from '../../services/service.ts';
 import { offered } from '../cost-estimate.ts';
 import { serviceFormats } from '../kinds/registry.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
@@ -164,7 +164,7 @@ const find = (tree: TreeNode, path: Ineffective['path']): TreeNode | undefined =
 export const warnOfIneffectiveSettings = (scenario: Scenario, tree: TreeNode, reporter: Reporter) => {
   for (const { path, why, name = String(path.at(-1)) } of RULES.flatMap((rule) => rule(scenario))) {
     const node = find(tree, path);
-    if (node !== undefined) reporter.warn(node.key ?? node, sentences.noEffect(name, why));
+    if (node !== undefined) reporter.warn(node.key ?? node, messages.noEffect(name, why));
   }
   checkAlertWindows(scenario, tree, reporter);
 };

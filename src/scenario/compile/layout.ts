@@ -4,7 +4,7 @@
  */
 import { attempted } from '../decode/shape.ts';
 import type { TopologyDraft, ZoneDraft } from '../format/topology-shape.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { TreeNode } from '../yaml/tree.ts';
 
@@ -50,13 +50,13 @@ const oneRack = (region: string, short: string, count: number): ZonePlan => ({
 /** Reports a place that has none of the `keys`, unless it may be empty. */
 const requireNodes = (node: TreeNode, keys: string[], example: string, { reporter, mayBeEmpty }: LayoutContext) => {
   if (mayBeEmpty || attempted(node, keys)) return;
-  reporter.report(node.key ?? node, sentences.placeWithoutNodes(node.path, example));
+  reporter.report(node.key ?? node, messages.placeWithoutNodes(node.path, example));
 };
 
 const zonePlan = (region: string, name: string, zone: ZoneDraft, node: TreeNode, context: LayoutContext): ZonePlan => {
   const { nodes, racks } = zone;
   if (nodes !== undefined && racks !== undefined) {
-    context.reporter.report(node.key ?? node, sentences.nodesOrRacks(node.path));
+    context.reporter.report(node.key ?? node, messages.nodesOrRacks(node.path));
   }
   if (racks === undefined || racks.length === 0) {
     const keys = racks === undefined ? ['nodes', 'racks'] : ['nodes'];
@@ -82,7 +82,7 @@ const regionPlans = (regions: NonNullable<TopologyDraft['regions']>, context: La
   regions.flatMap(({ name, value, node }) => {
     if (value === undefined) return [];
     if (value.zones !== undefined && value.nodes !== undefined) {
-      context.reporter.report(node.key ?? node, sentences.oneOfNodesZonesRegions('zones'));
+      context.reporter.report(node.key ?? node, messages.oneOfNodesZonesRegions('zones'));
     }
     if (value.zones !== undefined) return zonePlans(name, value.zones, context);
     requireNodes(node, ['nodes', 'zones'], '{nodes: 3} or {zones: {a: {nodes: 3}}}', context);
@@ -97,7 +97,7 @@ const plans = (draft: TopologyDraft, node: TreeNode, context: LayoutContext): Zo
   );
   if (keys.length > 1) {
     const second = node.type === 'map' ? node.entries.find(({ key }) => key.text === keys[1]) : undefined;
-    context.reporter.report(second?.key ?? node, sentences.oneOfNodesZonesRegions(keys[0]));
+    context.reporter.report(second?.key ?? node, messages.oneOfNodesZonesRegions(keys[0]));
   }
   if (regions !== undefined) return regionPlans(regions, context);
   if (zones !== undefined) return zonePlans(ONLY_REGION, zones, context);
@@ -126,7 +126,7 @@ export const layOut = (
       'links',
     ]);
     if (!tried || planned?.length === 0) {
-      reporter.report(node.key ?? node, overrides ? sentences.noNodesBesideOverrides() : sentences.noNodes());
+      reporter.report(node.key ?? node, overrides ? messages.noNodesBesideOverrides() : messages.noNodes());
     }
     return undefined;
   }

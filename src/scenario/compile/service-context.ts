@@ -5,7 +5,7 @@ import type { NodeId } from '../../kernel/observation.ts';
 import type { ForNodes } from '../decode/collections.ts';
 import type { Located } from '../decode/shape.ts';
 import type { ServiceFormat } from '../kinds/service-format.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import type { ScalarNode, TreeNode } from '../yaml/tree.ts';
@@ -45,7 +45,7 @@ export const serviceNodes = (
   const before = reporter.problems.length;
   const nodes = selectNodes(written, places, reporter);
   if (nodes.length === 0 && reporter.problems.length === before) {
-    reporter.report(written[0] ?? key, sentences.emptySelection(name));
+    reporter.report(written[0] ?? key, messages.emptySelection(name));
   }
   return nodes;
 };
@@ -65,7 +65,7 @@ export const valuesForNodes = <T>(
   if ('all' in written) return ids.map(() => written.all);
   if ('list' in written) {
     if (written.list.length !== ids.length) {
-      reporter.report(node, sentences.listDoesNotMatch(what, written.list.length, ids.length));
+      reporter.report(node, messages.listDoesNotMatch(what, written.list.length, ids.length));
     }
     return ids.map((_, index) => written.list[index] ?? fallback);
   }
@@ -77,8 +77,8 @@ export const valuesForNodes = <T>(
       reporter.report(
         key,
         places.nodeIds.has(name)
-          ? sentences.notANodeOfIt(name)
-          : sentences.unknownReference('node', name, nearestName(name, names), names),
+          ? messages.notANodeOfIt(name)
+          : messages.unknownReference('node', name, nearestName(name, names), names),
       );
     } else if (value !== undefined) byName.set(name, value);
   }
@@ -94,10 +94,10 @@ export const findService = (
   services: readonly string[],
   reporter: Reporter,
 ): string | undefined => {
-  if (another !== undefined) reporter.report(another, sentences.oneServiceOnly());
+  if (another !== undefined) reporter.report(another, messages.oneServiceOnly());
   if (written === undefined || services.includes(written.text)) return written?.text;
   const near = nearestName(written.text, services);
-  reporter.report(written, sentences.unknownReference('service', written.text, near, services));
+  reporter.report(written, messages.unknownReference('service', written.text, near, services));
   return undefined;
 };
 

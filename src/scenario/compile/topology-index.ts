@@ -3,7 +3,7 @@
 import type { NodePlan } from '../../cluster/topology.ts';
 import { nearestName } from '../../core/nearest-name.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { type ScalarNode, spanWithin } from '../yaml/tree.ts';
 import type { Layout } from './layout.ts';
@@ -65,7 +65,7 @@ const selectPlace = (part: Part, places: TopologyIndex, reporter: Reporter): rea
   const name = match[2];
   const known = { zone: places.zones.map((zone) => zone.name), rack: places.racks, region: places.regions }[level];
   if (!known.includes(name)) {
-    reporter.report(spanOf(part), sentences.unknownReference(level, name, nearestName(name, known), known));
+    reporter.report(spanOf(part), messages.unknownReference(level, name, nearestName(name, known), known));
     return [];
   }
   return places.scope.filter((node) => node[level] === name).map(({ id }) => id);
@@ -85,7 +85,7 @@ const selectOwned = (part: Part, places: TopologyIndex, reporter: Reporter): rea
           service,
           known.filter((name) => name !== service),
         )
-      : sentences.unknownReference('service', service, nearestName(service, known), known),
+      : messages.unknownReference('service', service, nearestName(service, known), known),
   );
   return [];
 };
@@ -94,7 +94,7 @@ const selectRange = (part: Part, places: TopologyIndex, reporter: Reporter): rea
   if (!part.text.includes('..')) return undefined;
   const [first, last] = part.text.split('..').map((name) => places.nodeIds.get(name.trim()));
   if (first === undefined || last === undefined || first > last) {
-    reporter.report(spanOf(part), sentences.badNodeRange(part.text));
+    reporter.report(spanOf(part), messages.badNodeRange(part.text));
     return [];
   }
   return places.nodes.slice(first, last + 1).map(({ id }) => id);
@@ -104,7 +104,7 @@ const selectNode = (part: Part, places: TopologyIndex, reporter: Reporter): read
   const id = places.nodeIds.get(part.text);
   if (id !== undefined) return [id];
   const near = nearestName(part.text, [...places.nodeNames, ...FIRST_WORDS]);
-  reporter.report(spanOf(part), sentences.unknownReference('node', part.text, near, places.nodeNames));
+  reporter.report(spanOf(part), messages.unknownReference('node', part.text, near, places.nodeNames));
   return [];
 };
 
@@ -127,7 +127,7 @@ export const selectNodes = (
           selectRange(part, places, reporter) ??
           selectNode(part, places, reporter));
     for (const id of ids) {
-      if (selected.has(id)) reporter.report(spanOf(part), sentences.repeatedNode(places.nodes[id].name));
+      if (selected.has(id)) reporter.report(spanOf(part), messages.repeatedNode(places.nodes[id].name));
       selected.add(id);
     }
   }
@@ -141,7 +141,7 @@ const selectOne = (written: ScalarNode, places: Layout, reporter: Reporter): rea
   if (region !== undefined) {
     if (!places.regions.includes(region)) {
       const near = nearestName(region, places.regions);
-      reporter.report(written, sentences.unknownReference('region', region, near, places.regions));
+      reporter.report(written, messages.unknownReference('region', region, near, places.regions));
     }
     return places.zones.filter((zone) => zone.region === region).map(({ name }) => name);
   }
@@ -153,8 +153,8 @@ const selectOne = (written: ScalarNode, places: Layout, reporter: Reporter): rea
   reporter.report(
     written,
     candidates.length > 0
-      ? sentences.ambiguousZone(wanted, candidates)
-      : sentences.unknownReference('zone', wanted, near, known),
+      ? messages.ambiguousZone(wanted, candidates)
+      : messages.unknownReference('zone', wanted, near, known),
   );
   return [];
 };

@@ -10,7 +10,7 @@ import type {
   ParameterValues,
   Range,
 } from '../../core/parameters.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { childPath, entryOf, isNothing, type MapNode, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 import { quantity, quantityKinds, quantityRange } from './quantity.ts';
@@ -117,7 +117,7 @@ export const algorithmName = (what: string, names: readonly string[]): Shape<str
       if (node.type !== 'scalar' || isNothing(node) || names.includes(node.text)) return known.decode(node, reporter);
       const near = nearestName(node.text, names);
       const replay = replayWithPlugins(node.source.text);
-      reporter.report(node, sentences.unknownAlgorithm(what, node.text, near, names, { replay }));
+      reporter.report(node, messages.unknownAlgorithm(what, node.text, near, names, { replay }));
       return undefined;
     },
   };
@@ -143,7 +143,7 @@ export const algorithmShape = (
       const names = [...algorithms.keys()];
       reporter.report(
         written,
-        sentences.unknownAlgorithm(what, written.text, nearestName(written.text, names), names, {
+        messages.unknownAlgorithm(what, written.text, nearestName(written.text, names), names, {
           topic: what.endsWith('y') ? `${what.replaceAll(' ', '-').slice(0, -1)}ies` : `${what.replaceAll(' ', '-')}s`,
           replay: replayWithPlugins(written.source.text),
           pluggable,
@@ -162,10 +162,7 @@ export const algorithmShape = (
     if (conflict !== undefined) {
       const entry = options?.type === 'map' ? entryOf(options, conflict.option) : undefined;
       const unwritten = entry === undefined ? conflict.option : undefined;
-      reporter.report(
-        entry?.value ?? written,
-        sentences.optionConflict(conflict.message, conflict.expected, unwritten),
-      );
+      reporter.report(entry?.value ?? written, messages.optionConflict(conflict.message, conflict.expected, unwritten));
     }
     return chosen;
   };
@@ -191,7 +188,7 @@ export const algorithmShape = (
       const [entry, second] = node.entries;
       if (entry === undefined) return reportWrongType(node, expected, reporter);
       if (second !== undefined) {
-        reporter.report(second.key, sentences.onlyOneOf(what, entry.key.text));
+        reporter.report(second.key, messages.onlyOneOf(what, entry.key.text));
         return undefined;
       }
       return decode(entry.key, isNothing(entry.value) ? undefined : entry.value, reporter);

@@ -1,6 +1,6 @@
 /** Parts of a file that can be written in several forms: short or long, of one kind or another, or `none`. */
 import { nearestName } from '../../core/nearest-name.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import { entryOf, isNothing } from '../yaml/tree.ts';
 import { type Field, optional } from './record.ts';
 import { choice } from './scalars.ts';
@@ -44,12 +44,12 @@ export const oneKey = <T>(what: string, variants: Readonly<Record<string, Shape<
       let failed = false;
       for (const { key } of map.entries) {
         if (names.includes(key.text)) continue;
-        reporter.report(key, sentences.unknownName(what, key.text, nearestName(key.text, names), names));
+        reporter.report(key, messages.unknownName(what, key.text, nearestName(key.text, names), names));
         failed = true;
       }
       const [entry, second] = map.entries;
-      if (entry === undefined) reporter.report(map, sentences.oneOfNeeded(what, names));
-      else if (second !== undefined && !failed) reporter.report(second.key, sentences.onlyOneOf(what, entry.key.text));
+      if (entry === undefined) reporter.report(map, messages.oneOfNeeded(what, names));
+      else if (second !== undefined && !failed) reporter.report(second.key, messages.onlyOneOf(what, entry.key.text));
       if (failed || entry === undefined) return undefined;
       return variants[entry.key.text].decode(entry.value, reporter);
     },

@@ -1,6 +1,6 @@
 /** Lists, mappings from names that the user chooses, and values for each node of a service. */
 
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { childPath, isNothing, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 import { orNone } from './alternatives.ts';
@@ -41,7 +41,7 @@ export const mapOf = <T>(what: string, value: Shape<T>): Shape<readonly Named<T>
   decode: (node, reporter: Reporter) => {
     const map = expectMap(node, what, reporter);
     return map?.entries.map(({ key, value: child }) => {
-      if (!isName(key.text)) reporter.report(key, sentences.badName(key.text));
+      if (!isName(key.text)) reporter.report(key, messages.badName(key.text));
       return { name: key.text, key, node: child, value: value.decode(child, reporter) };
     });
   },
@@ -59,7 +59,7 @@ export const mapOrNames = <T>(what: string, value: Shape<T>): Shape<readonly Nam
       if (node.type !== 'list') return map.decode(node, reporter);
       const keys = new Map<string, ScalarNode>();
       for (const key of node.items.flatMap((item) => expectScalar(item, 'a name', reporter) ?? [])) {
-        if (keys.has(key.text)) reporter.report(key, sentences.repeatedNode(key.text));
+        if (keys.has(key.text)) reporter.report(key, messages.repeatedNode(key.text));
         keys.set(key.text, key);
       }
       const entries = [...keys.values()].map((key) => ({

@@ -6,7 +6,7 @@ import type { Parsed } from '../../core/units/messages.ts';
 import { parseSignedDuration } from '../../core/units/parse-duration.ts';
 import { type QuantityKind as CoreKind, parseQuantity } from '../../core/units/parse-quantity.ts';
 import { plainNumber } from '../../core/units/split-quantity.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Sentence } from '../problems/problem.ts';
 import { spanWithin } from '../yaml/tree.ts';
 import { expectScalar, type JsonSchema, type Shape } from './shape.ts';
@@ -126,16 +126,16 @@ const signedWhere = (kind: FileQuantityKind, bounds: Bounds): FileQuantityKind =
 const readQuantity = (kind: FileQuantityKind, text: string, bounds: Bounds): number | Sentence => {
   const info = quantityKinds[kind];
   const parsed = info.parse(text);
-  if (!parsed.ok) return sentences.badQuantity(parsed.message);
+  if (!parsed.ok) return messages.badQuantity(parsed.message);
   const { value } = parsed;
   const min = Math.max(bounds.min ?? Number.NEGATIVE_INFINITY, info.min);
   const max = Math.min(bounds.max ?? Number.POSITIVE_INFINITY, info.max);
   const written = text.trim();
   if (bounds.above !== undefined && value <= bounds.above) {
-    return sentences.tooSmall(written, `more than ${info.format(bounds.above)}`);
+    return messages.tooSmall(written, `more than ${info.format(bounds.above)}`);
   }
-  if (value < min) return sentences.tooSmall(written, `at least ${info.format(min)}`);
-  if (value > max) return sentences.tooLarge(written, `at most ${info.format(max)}`);
+  if (value < min) return messages.tooSmall(written, `at least ${info.format(min)}`);
+  if (value > max) return messages.tooLarge(written, `at most ${info.format(max)}`);
   return value;
 };
 
@@ -179,7 +179,7 @@ export const quantityRange = (kind: FileQuantityKind, bounds: Bounds = {}): Shap
       if (scalar === undefined) return undefined;
       const dots = scalar.text.indexOf('..');
       if (dots < 0) {
-        reporter.report(scalar, sentences.notARange(scalar.text, what));
+        reporter.report(scalar, messages.notARange(scalar.text, what));
         return undefined;
       }
       const read = (from: number, to: number): number | undefined => {
@@ -195,7 +195,7 @@ export const quantityRange = (kind: FileQuantityKind, bounds: Bounds = {}): Shap
       if (min === undefined || max === undefined) return undefined;
       if (min <= max) return { min, max };
       const swapped = `${scalar.text.slice(dots + 2).trim()}..${scalar.text.slice(0, dots).trim()}`;
-      reporter.report(scalar, sentences.rangeBackwards(scalar.text, swapped));
+      reporter.report(scalar, messages.rangeBackwards(scalar.text, swapped));
       return undefined;
     },
   };

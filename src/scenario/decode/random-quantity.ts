@@ -3,7 +3,7 @@ import { createDistribution } from '../../core/distributions/create-distribution
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import { MILLISECOND, YEAR } from '../../core/time.ts';
 import { parseShare } from '../../core/units/parse-quantity.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Sentence } from '../problems/problem.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { TreeNode } from '../yaml/tree.ts';
@@ -49,7 +49,7 @@ const empirical = (what: string, value: Shape<number>): Shape<DistributionSpec> 
     for (const entry of map.entries) {
       const share = QUANTILE.test(entry.key.text) ? parseShare(`${entry.key.text.slice(1)}%`) : undefined;
       const p = share?.ok ? share.value : undefined;
-      if (p === undefined) reporter.report(entry.key, sentences.notAQuantile(entry.key.text));
+      if (p === undefined) reporter.report(entry.key, messages.notAQuantile(entry.key.text));
       const decoded = value.decode(entry.value, reporter);
       if (p === undefined || decoded === undefined) failed = true;
       else quantiles.push({ p, value: decoded, node: entry.value });
@@ -58,16 +58,16 @@ const empirical = (what: string, value: Shape<number>): Shape<DistributionSpec> 
     quantiles.sort((a, b) => a.p - b.p);
     for (const [index, { p, value: high, node: where }] of quantiles.entries()) {
       if (index > 0 && quantiles[index - 1].p === p) {
-        reporter.report(where.key ?? where, sentences.sameQuantile());
+        reporter.report(where.key ?? where, messages.sameQuantile());
         return undefined;
       }
       if (index > 0 && quantiles[index - 1].value > high) {
-        reporter.report(where, sentences.quantilesDescend());
+        reporter.report(where, messages.quantilesDescend());
         return undefined;
       }
     }
     if (quantiles.length < 2 || quantiles[0].p !== 0 || quantiles[quantiles.length - 1].p !== 1) {
-      reporter.report(map.key ?? map, sentences.quantileEndsMissing());
+      reporter.report(map.key ?? map, messages.quantileEndsMissing());
       return undefined;
     }
     return { kind: 'empirical', quantiles: quantiles.map(({ p, value: high }) => ({ p, value: high })) };
@@ -83,7 +83,7 @@ const mixture = (self: Shape<DistributionSpec>): Shape<DistributionSpec> => {
     if (node.type !== 'list' || parts.length < node.items.length) return undefined;
     const total = parts.reduce((sum, { weight }) => sum + weight, 0);
     if (Math.abs(total - 1) > SUM_TOLERANCE) {
-      reporter.report(node.key ?? node, sentences.weightsOff('the weights of the mixture', total));
+      reporter.report(node.key ?? node, messages.weightsOff('the weights of the mixture', total));
       return undefined;
     }
     return { kind: 'mixture', parts };
@@ -104,7 +104,7 @@ const variants = (kind: FileQuantityKind, bounds: Bounds, self: Shape<Distributi
       }),
       ({ mean, sd }, node, reporter): Of<'normal'> | undefined => {
         if (mean >= -TRUNCATED_MAX * sd) return { kind: 'normal', mean, standardDeviation: sd };
-        reporter.report(node.key ?? node, sentences.normalBelowZero(TRUNCATED_MAX));
+        reporter.report(node.key ?? node, messages.normalBelowZero(TRUNCATED_MAX));
         return undefined;
       },
     ),
@@ -115,7 +115,7 @@ const variants = (kind: FileQuantityKind, bounds: Bounds, self: Shape<Distributi
       }),
       ({ median, p99 }, node, reporter): Of<'lognormal'> | undefined => {
         if (p99 >= median) return { kind: 'lognormal', median, p99 };
-        reporter.report(node.key ?? node, sentences.p99BelowMedian());
+        reporter.report(node.key ?? node, messages.p99BelowMedian());
         return undefined;
       },
     ),
@@ -163,7 +163,7 @@ export const randomGap = randomQuantity('randomGap', 'duration', { above: 0 });
 /** The pause of a loop that waits for nothing else. Single draws may be 0; a mean near 0 would make the run spin. */
 export const randomInterval: Shape<DistributionSpec> = refine(randomDuration, (spec, node, reporter) => {
   if (createDistribution(spec).mean >= MILLISECOND) return spec;
-  const written = node.type === 'scalar' ? sentences.tooSmall(node.text, 'at least 1 ms') : MEAN_TOO_SMALL;
+  const written = node.type === 'scalar' ? messages.tooSmall(node.text, 'at least 1 ms') : MEAN_TOO_SMALL;
   reporter.report(node, written);
   return undefined;
 });

@@ -1,6 +1,6 @@
 /** A mapping with known keys. Unknown and missing keys are reported with the nearest known name. */
 import { nearestName } from '../../core/nearest-name.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import { createReporter, type Reporter } from '../problems/reporter.ts';
 import { sourceText } from '../problems/source-text.ts';
 import { readYaml } from '../yaml/read-yaml.ts';
@@ -36,7 +36,7 @@ const decodeFields = (map: MapNode, fields: Fields, reporter: Reporter, topic: s
   const meant = new Set<string>();
   reportUnknownKeys(map, names, ({ key }, nearest) => {
     if (nearest !== undefined) meant.add(nearest);
-    reporter.report(key, sentences.unknownKey(key.text, map.path, nearest, names, topic));
+    reporter.report(key, messages.unknownKey(key.text, map.path, nearest, names, topic));
   });
   let complete = true;
   const values: Record<string, unknown> = {};
@@ -44,7 +44,7 @@ const decodeFields = (map: MapNode, fields: Fields, reporter: Reporter, topic: s
     const field = fields[name];
     const entry = entryOf(map, name);
     if (entry === undefined && field.required && !meant.has(name)) {
-      reporter.report(map.key ?? { ...map, end: map.start + 1 }, sentences.missingKey(name, map.path, field.what));
+      reporter.report(map.key ?? { ...map, end: map.start + 1 }, messages.missingKey(name, map.path, field.what));
     }
     const outcome = field.decode(entry?.value, reporter);
     if (outcome === undefined) complete = false;

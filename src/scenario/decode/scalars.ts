@@ -2,7 +2,7 @@
 import type { Scalar } from '../../algorithms/state-machine/key-value-command.ts';
 import { nearestName } from '../../core/nearest-name.ts';
 import { parseNumber } from '../../core/units/parse-quantity.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import { isNothing, type ScalarNode } from '../yaml/tree.ts';
 import { expectScalar, reportWrongType, type Shape } from './shape.ts';
 
@@ -22,7 +22,7 @@ export const truth: Shape<boolean> = {
     if (scalar === undefined) return undefined;
     if (/^(?:true|True|TRUE)$/.test(scalar.text)) return true;
     if (/^(?:false|False|FALSE)$/.test(scalar.text)) return false;
-    reporter.report(scalar, sentences.notTrueOrFalse(scalar.text));
+    reporter.report(scalar, messages.notTrueOrFalse(scalar.text));
     return undefined;
   },
 };
@@ -36,7 +36,7 @@ export const choice = <const T extends string>(what: string, names: readonly T[]
     if (scalar === undefined) return undefined;
     const found = names.find((name) => name === scalar.text);
     if (found === undefined) {
-      reporter.report(scalar, sentences.unknownName(what, scalar.text, nearestName(scalar.text, names), names));
+      reporter.report(scalar, messages.unknownName(what, scalar.text, nearestName(scalar.text, names), names));
     }
     return found;
   },

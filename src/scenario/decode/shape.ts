@@ -3,7 +3,7 @@
  * its JSON Schema. The format is composed of shapes in `format/`, so editors and the decoder cannot disagree.
  */
 import { nearestName } from '../../core/nearest-name.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { isNothing, type ListNode, type MapNode, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 
@@ -35,7 +35,7 @@ const describe = (node: TreeNode): string => {
 /** Reports that something else than `what` stands at `node`. */
 export const reportWrongType = (node: TreeNode, what: string, reporter: Reporter): undefined => {
   const span = node.end > node.start ? node : (node.key ?? node);
-  reporter.report(span, sentences.wrongType(describe(node), node.path, what));
+  reporter.report(span, messages.wrongType(describe(node), node.path, what));
   return undefined;
 };
 

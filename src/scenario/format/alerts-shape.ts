@@ -13,7 +13,7 @@ import { record, withDefault } from '../decode/record.ts';
 import { choice } from '../decode/scalars.ts';
 import { expectMap, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf, type MapNode } from '../yaml/tree.ts';
 
@@ -65,12 +65,12 @@ const findRule = (map: MapNode, reporter: Reporter): AlertingRule | undefined =>
     own.filter(({ text }) => nearestName(text, Object.keys(rule.options)) !== undefined || text in rule.options).length;
   const chosen = names.filter((name) => entryOf(map, name) !== undefined);
   if (chosen.length > 1) {
-    reporter.report(entryOf(map, chosen[1])?.key ?? map, sentences.onlyOneOf('rule', chosen[0]));
+    reporter.report(entryOf(map, chosen[1])?.key ?? map, messages.onlyOneOf('rule', chosen[0]));
     return undefined;
   }
   const [best] = [...alertingRules.values()].sort((a, b) => known(b) - known(a));
   const rule = alertingRules.get(chosen[0]) ?? (known(best) > 0 ? best : undefined);
-  if (rule === undefined) reporter.report(map.key ?? map, sentences.alertWithoutRule(names));
+  if (rule === undefined) reporter.report(map.key ?? map, messages.alertWithoutRule(names));
   return rule;
 };
 
@@ -95,7 +95,7 @@ const alertShape = (): Shape<AlertDraft> => {
       if (reporter.problems.length === before || conflict.option === rule.name) {
         const at = entryOf(map, conflict.option)?.value;
         const unwritten = at === undefined ? conflict.option : undefined;
-        reporter.report(at ?? map, sentences.optionConflict(conflict.message, conflict.expected, unwritten));
+        reporter.report(at ?? map, messages.optionConflict(conflict.message, conflict.expected, unwritten));
       }
       return undefined;
     },

@@ -6,7 +6,7 @@ import { randomGap } from '../decode/random-quantity.ts';
 import { record, required, withDefault } from '../decode/record.ts';
 import { refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import { type RecordingDraft, recordingShape } from './recording-shape.ts';
 
 /** As decoded: recordings are not read yet. */
@@ -35,7 +35,7 @@ const kinds: Readonly<Record<ArrivalSpec['kind'], Shape<ArrivalDraft>>> = {
   'on-off': refine(onOff, (value): ArrivalDraft => ({ kind: 'on-off', ...value })),
   diurnal: refine(diurnal, (value, node, reporter): ArrivalDraft | undefined => {
     if (value.low <= value.high) return { kind: 'diurnal', ...value };
-    reporter.report(node.key ?? node, sentences.lowAboveHigh());
+    reporter.report(node.key ?? node, messages.lowAboveHigh());
     return undefined;
   }),
   timestamps: recordingShape('timestamps'),

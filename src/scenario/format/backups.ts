@@ -15,7 +15,7 @@ import { quantity } from '../decode/quantity.ts';
 import { decodeDefault, optional, record, required, withDefault } from '../decode/record.ts';
 import { text, truth } from '../decode/scalars.ts';
 import { type Decoded, type Located, located } from '../decode/shape.ts';
-import { sentences } from '../messages.ts';
+import { messages as commonMessages } from '../messages.ts';
 import { printQuantity } from '../print/print-quantity.ts';
 import { printText } from '../print/print-text.ts';
 import { differing, type Mapping, mapping, unlessEmpty, type WrittenField } from '../print/yaml-layout.ts';
@@ -122,7 +122,7 @@ function zoneOf({ value, node }: Located<string>, { places, reporter }: BackupCo
   const zone = places.zones.find((each) => (level === 'zone' ? each.name : each.region) === name);
   const known = level === 'zone' ? places.zones.map((each) => each.name) : places.regions;
   if (zone === undefined)
-    reporter.report(node, sentences.unknownReference(level, name, nearestName(name, known), known));
+    reporter.report(node, commonMessages.unknownReference(level, name, nearestName(name, known), known));
   return zone?.name;
 }
 
@@ -143,7 +143,7 @@ export function compileBackups(draft: Decoded<typeof backupsShape>, context: Bac
     const store = services.get(name);
     const names = [...services.keys()];
     if (store === undefined)
-      reporter.report(key, sentences.unknownReference('service', name, nearestName(name, names), names));
+      reporter.report(key, commonMessages.unknownReference('service', name, nearestName(name, names), names));
     else if (store !== null && !canBeBackedUp(store)) reporter.report(key, messages.notAStore(name, store.kind));
     if (!store || !canBeBackedUp(store) || value === undefined || value === 'none') return [];
     const { to, incremental, restore, compression, ...rest } = value;

@@ -9,7 +9,7 @@ import { inherited, longRecord, optional, record, required } from '../decode/rec
 import { choice, references, scalarOrNothing, scalarValue, text } from '../decode/scalars.ts';
 import { type Decoded, expectMap, located, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import { arrivalsShape } from './arrivals-shape.ts';
 import { attemptTimeoutField, hedgeShape, retryShape } from './call-policy-shape.ts';
 import { keysShape } from './keys-shape.ts';
@@ -42,7 +42,7 @@ const prioritiesShape: Shape<Priorities> = {
     if (whole.length < decoded.length) return undefined;
     const total = whole.reduce((sum, entry) => sum + entry.share, 0);
     if (Math.abs(total - 1) <= SUM_TOLERANCE) return whole.toSorted((a, b) => a.priority - b.priority);
-    reporter.report(node.key ?? node, sentences.weightsOff('the shares of the priorities', total));
+    reporter.report(node.key ?? node, messages.weightsOff('the shares of the priorities', total));
     return undefined;
   },
 };
@@ -93,7 +93,7 @@ export const mixShape: Shape<Mix> = refine(
     const total = present.reduce((sum, [, value]) => sum + value, 0);
     if (node.type === 'map' && present.length < node.entries.length) return undefined;
     if (Math.abs(total - 1) <= SUM_TOLERANCE) return Object.fromEntries(present);
-    reporter.report(node.key ?? node, sentences.weightsOff('the shares of the mix', total));
+    reporter.report(node.key ?? node, messages.weightsOff('the shares of the mix', total));
     return undefined;
   },
 );

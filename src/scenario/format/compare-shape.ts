@@ -4,7 +4,7 @@ import { listOf } from '../decode/collections.ts';
 import { optional, record, required } from '../decode/record.ts';
 import { text } from '../decode/scalars.ts';
 import { type Decoded, expectMap, type JsonSchema, located, reportWrongType, type Shape } from '../decode/shape.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import { printTree } from '../print/print-text.ts';
 import { say } from '../problems/phrases.ts';
 import type { Reporter } from '../problems/reporter.ts';
@@ -30,7 +30,7 @@ const expand = (node: TreeNode, reporter: Reporter): readonly TreeNode[] => {
   const spaced = node.type === 'scalar' ? parseLinearRange(node.text) : undefined;
   if (node.type !== 'scalar' || spaced === undefined) return [node];
   if (spaced.ok) return spaced.value.map((value) => ({ ...node, text: value }));
-  reporter.report(node, sentences.badSpacing(spaced.message));
+  reporter.report(node, messages.badSpacing(spaced.message));
   return [];
 };
 
@@ -46,7 +46,7 @@ const valuesShape: Shape<AxisDraft['values']> = {
       return reportWrongType(node, WHAT, reporter);
     }
     const written = node.type === 'list' ? node.items : [node];
-    if (written.length === 0) reporter.report(node, sentences.noValues());
+    if (written.length === 0) reporter.report(node, messages.noValues());
     return unique(
       written.flatMap((item) => expand(item, reporter)).map((item) => ({ text: printTree(item), node: item })),
       reporter,
@@ -57,7 +57,7 @@ const valuesShape: Shape<AxisDraft['values']> = {
 const unique = (values: readonly DraftValue[], reporter: Reporter): readonly DraftValue[] => {
   const seen = new Set<string>();
   return values.filter(({ text, node }) => {
-    if (seen.has(text)) reporter.report(node, sentences.valueTwice(text));
+    if (seen.has(text)) reporter.report(node, messages.valueTwice(text));
     return !seen.has(text) && seen.add(text);
   });
 };
@@ -69,7 +69,7 @@ const namedValuesShape: Shape<AxisDraft['values']> = {
   }),
   decode: (node, reporter) => {
     if (node.type !== 'map') return valuesShape.decode(node, reporter);
-    if (node.entries.length === 0) reporter.report(node, sentences.noValues());
+    if (node.entries.length === 0) reporter.report(node, messages.noValues());
     return unique(
       node.entries.map(({ key, value }) => ({ text: printTree(value), node: value, name: key.text })),
       reporter,

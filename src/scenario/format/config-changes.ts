@@ -10,7 +10,7 @@ import { decodeDefault, record, required, withDefault } from '../decode/record.t
 import { text } from '../decode/scalars.ts';
 import { type Decoded, located, refine } from '../decode/shape.ts';
 import { REVERT_AFTER } from '../kinds/pool/release-shape.ts';
-import { sentences } from '../messages.ts';
+import { messages as commonMessages } from '../messages.ts';
 import { printAlerts } from '../print/print-alerts.ts';
 import { printQuantity } from '../print/print-quantity.ts';
 import { printText } from '../print/print-text.ts';
@@ -104,7 +104,7 @@ export function compileConfigChanges(
     const service = services.get(target);
     const names = [...services.keys()];
     if (service === undefined) {
-      reporter.report(node, sentences.unknownReference('service', target, nearestName(target, names), names));
+      reporter.report(node, commonMessages.unknownReference('service', target, nearestName(target, names), names));
     } else if (service !== null && kindOf(service).requests === undefined) {
       reporter.report(node, messages.notConfigurable(target, service.kind));
     }

@@ -13,7 +13,7 @@ import { type Field, optional, record, required, withDefault } from '../decode/r
 import { choice, references, text } from '../decode/scalars.ts';
 import { type Decoded, expectMap, located, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 
@@ -113,15 +113,15 @@ const findKind = (
   if (kind !== undefined && second === undefined) return kind;
   if (kind !== undefined) {
     if (second.key.text in kind.parameters) return kind;
-    reporter.report(second.key, sentences.onlyOneOf('kind of fault', first.key.text));
+    reporter.report(second.key, messages.onlyOneOf('kind of fault', first.key.text));
     return undefined;
   }
   const strangers = map.entries.filter(({ key }) => !(key.text in COMMON));
   const similar = strangers.find(({ key }) => nearestName(key.text, names) !== undefined) ?? strangers[0];
-  if (similar === undefined) reporter.report(map, sentences.faultWithoutKind(names));
+  if (similar === undefined) reporter.report(map, messages.faultWithoutKind(names));
   else {
     const near = nearestName(similar.key.text, names);
-    reporter.report(similar.key, sentences.unknownName('kind of fault', similar.key.text, near, names, 'faults'));
+    reporter.report(similar.key, messages.unknownName('kind of fault', similar.key.text, near, names, 'faults'));
   }
   return undefined;
 };

@@ -6,7 +6,7 @@ import { quantity } from '../decode/quantity.ts';
 import { optional, record, required } from '../decode/record.ts';
 import { refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 
 const NAMES = KEY_KINDS.map(({ name }) => name);
 const KEYS_MAX = 1e9;
@@ -37,8 +37,8 @@ export const keysShape: Shape<KeySpec> = refine(written, (value, node, reporter)
   if (given.length !== 1) {
     const sentence =
       given.length === 0
-        ? sentences.oneOfNeeded('distribution of keys', NAMES)
-        : sentences.onlyOneOf('distribution of keys', entries[0].key.text);
+        ? messages.oneOfNeeded('distribution of keys', NAMES)
+        : messages.onlyOneOf('distribution of keys', entries[0].key.text);
     // A distribution that is there but wrong has been reported already.
     if (given.length > 0 || entries.length === 0) reporter.report(entries[1]?.key ?? node.key ?? node, sentence);
     return undefined;
@@ -46,12 +46,12 @@ export const keysShape: Shape<KeySpec> = refine(written, (value, node, reporter)
   const { uniform, zipf, sequential, 'hot-set': hotSet } = value;
   if (zipf !== undefined) return { kind: 'zipf', exponent: zipf, count: value.count ?? DEFAULT_COUNT };
   if (value.count !== undefined) {
-    reporter.report(node.key ?? node, sentences.countBesideZipfOnly(given[0]));
+    reporter.report(node.key ?? node, messages.countBesideZipfOnly(given[0]));
     return undefined;
   }
   if (sequential !== undefined) return { kind: 'sequential', count: sequential };
   if (uniform !== undefined) return { kind: 'uniform', count: typeof uniform === 'number' ? uniform : uniform.count };
   if (hotSet === undefined || hotSet.hot <= hotSet.count) return hotSet && { kind: 'hot-set', ...hotSet };
-  reporter.report(node.key ?? node, sentences.moreHotThanKeys());
+  reporter.report(node.key ?? node, messages.moreHotThanKeys());
   return undefined;
 });

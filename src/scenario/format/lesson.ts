@@ -9,7 +9,7 @@ import { quantity } from '../decode/quantity.ts';
 import { optional, record, required } from '../decode/record.ts';
 import { references, text } from '../decode/scalars.ts';
 import { attempted, type Decoded, expectMap, located, refine, type Shape } from '../decode/shape.ts';
-import { sentences } from '../messages.ts';
+import { messages as commonMessages } from '../messages.ts';
 import { oneOf, quote, say } from '../problems/phrases.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
@@ -49,10 +49,11 @@ const withOneOf = <T>(
     const entries = node.type === 'map' ? node.entries : [];
     const [first, second] = entries.filter(({ key }) => keys.includes(key.text));
     if (first === undefined) {
-      if (!attempted(node, keys, Object.keys(qualifiers))) reporter.report(node, sentences.oneOfNeeded(what, keys));
+      if (!attempted(node, keys, Object.keys(qualifiers)))
+        reporter.report(node, commonMessages.oneOfNeeded(what, keys));
       return undefined;
     }
-    if (second !== undefined) reporter.report(second.key, sentences.onlyOneOf(what, first.key.text));
+    if (second !== undefined) reporter.report(second.key, commonMessages.onlyOneOf(what, first.key.text));
     for (const { key } of entries) {
       const allowed = Object.hasOwn(qualifiers, key.text) ? qualifiers[key.text] : keys;
       if (!allowed.includes(first.key.text)) reporter.report(key, messages.onlyWith(key.text, allowed));
@@ -111,7 +112,7 @@ const settingsShape: Shape<readonly (readonly [path: string, value: string])[]> 
   schema: (definitions) => ({ type: 'object', additionalProperties: settingValue.schema(definitions) }),
   decode(node, reporter) {
     const entries = expectMap(node, settingsShape.what, reporter)?.entries;
-    if (entries?.length === 0) reporter.report(node, sentences.oneOfNeeded('setting', ['PATH: VALUE']));
+    if (entries?.length === 0) reporter.report(node, commonMessages.oneOfNeeded('setting', ['PATH: VALUE']));
     return entries?.map(({ key, value }) => [key.text, settingValue.decode(value, reporter) ?? ''] as const);
   },
 };
@@ -175,7 +176,10 @@ export function checkLesson(steps: readonly LessonStep[], scenario: Scenario, re
   const clients = [...scenario.clients.map(({ name }) => name), READER];
   const check = (what: string, known: readonly string[], name?: { value: string; node: TreeNode }): void => {
     if (name === undefined || known.includes(name.value)) return;
-    reporter.report(name.node, sentences.unknownReference(what, name.value, nearestName(name.value, known), known));
+    reporter.report(
+      name.node,
+      commonMessages.unknownReference(what, name.value, nearestName(name.value, known), known),
+    );
   };
   const visible = [...LESSON_TOPICS, ...services, ...clients, ...nodes];
   for (const { until, highlight = [], do: action } of steps) {

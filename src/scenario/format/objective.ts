@@ -9,7 +9,7 @@ import { quantity } from '../decode/quantity.ts';
 import { optional, record, required } from '../decode/record.ts';
 import { references } from '../decode/scalars.ts';
 import { type Decoded, expectScalar, type Located, type Shape } from '../decode/shape.ts';
-import { sentences } from '../messages.ts';
+import { messages as commonMessages } from '../messages.ts';
 import { printQuantity } from '../print/print-quantity.ts';
 import { printText } from '../print/print-text.ts';
 import { mapping, same, type Written } from '../print/yaml-layout.ts';
@@ -80,7 +80,7 @@ export function compileObjective(
     if (names.includes(written.text)) continue;
     reporter.report(
       written,
-      sentences.unknownReference('client', written.text, nearestName(written.text, names), names),
+      commonMessages.unknownReference('client', written.text, nearestName(written.text, names), names),
     );
   }
   const counted =

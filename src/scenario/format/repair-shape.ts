@@ -11,7 +11,7 @@ import { optional, record, withDefault } from '../decode/record.ts';
 import { choice, text } from '../decode/scalars.ts';
 import { type Decoded, located, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 
 const action = algorithmShape('repair action', repairActions);
 const several = listOf('a list of repair actions', action);
@@ -22,7 +22,7 @@ const actions: Shape<readonly AlgorithmChoice[]> = {
   decode: (node, reporter) => {
     if (node.type === 'list') {
       if (node.items.length === 0)
-        reporter.report(node, sentences.oneOfNeeded('repair action', [...repairActions.keys()]));
+        reporter.report(node, messages.oneOfNeeded('repair action', [...repairActions.keys()]));
       const decoded = several.decode(node, reporter);
       // What did not decode has been reported, and a rule without it would be another one.
       return decoded?.length === node.items.length && decoded.length > 0 ? decoded : undefined;

@@ -16,7 +16,7 @@ import type { DraftOf, ServiceContext } from '../compile/service-context.ts';
 import type { TopologyIndex } from '../compile/topology-index.ts';
 import type { Shape } from '../decode/shape.ts';
 import type { PlacementDraft } from '../format/placement-fields.ts';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { ServiceKinds } from '../print/print-call-policy.ts';
 import type { Mapping } from '../print/yaml-layout.ts';
 import type { Sentence } from '../problems/problem.ts';
@@ -139,7 +139,7 @@ export function refusalOf(
   caller: 'client' | 'service',
 ): Sentence | undefined {
   if (kind.callable !== undefined) return undefined;
-  return refusal?.(service, caller) ?? sentences.answersNoCalls(service, kind.name);
+  return refusal?.(service, caller) ?? messages.answersNoCalls(service, kind.name);
 }
 
 /** The names `<prefix>.<metric>`. */

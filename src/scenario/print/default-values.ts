@@ -27,7 +27,7 @@ jobs:
 
 let cached: Scenario | undefined;
 
-export const unspoken = (): Scenario => {
+export const defaultScenario = (): Scenario => {
   if (cached === undefined) {
     const parsed = parseScenario({ name: 'unspoken', text: minimalFile(), sha256: '' });
     if (!parsed.ok) throw new Error(`no scenario: ${parsed.problems.map(({ message }) => message).join('; ')}`);
@@ -37,9 +37,9 @@ export const unspoken = (): Scenario => {
 };
 
 /** A client of that kind of which nothing is said. */
-export const unspokenClient = <K extends ClientSpec['kind']>(kind: K): Extract<ClientSpec, { kind: K }> =>
-  unspoken().clients.find((client) => client.kind === kind) as Extract<ClientSpec, { kind: K }>;
+export const defaultClient = <K extends ClientSpec['kind']>(kind: K): Extract<ClientSpec, { kind: K }> =>
+  defaultScenario().clients.find((client) => client.kind === kind) as Extract<ClientSpec, { kind: K }>;
 
 /** A service of that kind of which nothing is said but that it has everything that it may have. */
-export const unspokenService = <Spec extends BaseSpec>({ name }: Pick<ServiceKind<Spec>, 'name'>): Spec =>
-  unspoken().services.find(({ kind }) => kind === name) as BaseSpec as Spec;
+export const defaultService = <Spec extends BaseSpec>({ name }: Pick<ServiceKind<Spec>, 'name'>): Spec =>
+  defaultScenario().services.find(({ kind }) => kind === name) as BaseSpec as Spec;

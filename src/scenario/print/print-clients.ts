@@ -5,7 +5,7 @@ import type { NodePlan } from '../../cluster/topology.ts';
 import { deepEqual } from '../../core/deep-equal.ts';
 import type { ClientSpec, KeySpec, ScriptedOperation } from '../../workload/client.ts';
 import { printStep } from '../compile/probe-path.ts';
-import { unspokenClient } from './default-values.ts';
+import { defaultClient } from './default-values.ts';
 import { printArrivals } from './print-arrivals.ts';
 import { printCallPolicy, type ServiceKinds } from './print-call-policy.ts';
 import { printDistribution } from './print-distribution.ts';
@@ -57,7 +57,7 @@ const printKind = (client: ClientSpec): [string, Written | undefined][] => {
   switch (client.kind) {
     case 'probe':
       return [
-        ['every', differing(client.every, unspokenClient('probe').every, duration)],
+        ['every', differing(client.every, defaultClient('probe').every, duration)],
         ['path', client.path && oneOrMore(client.path.map(printStep).map(printText))],
       ];
     case 'open':
@@ -65,7 +65,7 @@ const printKind = (client: ClientSpec): [string, Written | undefined][] => {
     case 'closed':
       return [
         ['concurrency', count(client.concurrency)],
-        ['think', differing(client.think, unspokenClient('closed').think, printDistribution)],
+        ['think', differing(client.think, defaultClient('closed').think, printDistribution)],
       ];
     case 'scripted':
       return [];
@@ -75,7 +75,7 @@ const printKind = (client: ClientSpec): [string, Written | undefined][] => {
 /** What probes and scripts do not choose. */
 const printDrawn = (client: ClientSpec): [string, Written | undefined][] => {
   if (client.kind === 'probe' || client.kind === 'scripted') return [];
-  const standard = unspokenClient(client.kind);
+  const standard = defaultClient(client.kind);
   const users = client.kind === 'closed' ? client.concurrency : standard.users;
   return [
     ['mix', client.writeShare === undefined ? differing(client.mix, standard.mix, printMix) : printMix(client.mix)],
@@ -93,7 +93,7 @@ export const printClient = (
   zones: readonly string[],
   kinds: ServiceKinds,
 ): Mapping => {
-  const standard = unspokenClient(client.kind);
+  const standard = defaultClient(client.kind);
   const everywhere = client.kind === 'scripted' ? zones.slice(0, 1) : zones;
   return mapping(
     ['kind', client.kind === 'probe' ? client.kind : undefined],

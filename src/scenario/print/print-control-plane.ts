@@ -5,7 +5,7 @@ import { membershipKind } from '../../services/membership/kind.ts';
 import type { MembershipSpec } from '../../services/membership/membership.ts';
 import { printDetector } from '../kinds/membership/print-membership.ts';
 import type { Vocabulary } from '../vocabulary.ts';
-import { unspoken, unspokenService } from './default-values.ts';
+import { defaultScenario, defaultService } from './default-values.ts';
 import { printAlgorithm } from './print-algorithm.ts';
 import type { Written } from './yaml-layout.ts';
 import { differing, mapping } from './yaml-layout.ts';
@@ -15,8 +15,8 @@ export const printControlPlane = ({ detection, ...platform }: ControlPlaneSpec, 
   const printPlatform = ({ name, options }: ControlPlaneSpec) =>
     printAlgorithm('control plane', name, options, platforms);
   if (detection === undefined) return printPlatform(platform);
-  return mapping(...printDetector(detection, unspokenService<MembershipSpec>(membershipKind), vocabulary), [
+  return mapping(...printDetector(detection, defaultService<MembershipSpec>(membershipKind), vocabulary), [
     'platform',
-    differing<ControlPlaneSpec>(platform, unspoken().controlPlane ?? platform, printPlatform),
+    differing<ControlPlaneSpec>(platform, defaultScenario().controlPlane ?? platform, printPlatform),
   ]);
 };

@@ -1,6 +1,6 @@
 /** Prints a class of jobs. */
 import type { JobClassSpec } from '../../workload/job-class.ts';
-import { unspoken } from './default-values.ts';
+import { defaultScenario } from './default-values.ts';
 import { printArrivals } from './print-arrivals.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';
@@ -14,7 +14,7 @@ const count = (value: number): string => printQuantity('integer', value);
 const number = (value: number): string => printQuantity('number', value);
 
 export const printJob = (job: JobClassSpec): Mapping => {
-  const [standard] = unspoken().jobs ?? [job];
+  const [standard] = defaultScenario().jobs ?? [job];
   const { tasks, straggler } = job;
   const recorded = job.arrivals.kind === 'timestamps' ? job.arrivals.jobs : undefined;
   return mapping(

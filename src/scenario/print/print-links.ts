@@ -1,6 +1,6 @@
 /** How messages fare between two places, as far as it differs from the defaults. */
 import type { LinkPlan, LinkSpec } from '../../cluster/topology.ts';
-import { unspoken } from './default-values.ts';
+import { defaultScenario } from './default-values.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';
 import { differing, type Mapping, mapping, same, unlessEmpty, type WrittenField } from './yaml-layout.ts';
@@ -96,7 +96,7 @@ const printSameRack = ({ sameRack, sameZone }: LinkPlan, standard: LinkPlan): Ma
 
 /** `regions` in the order of the topology. RangeError on links that no file can describe. */
 export const printLinks = (links: LinkPlan, regions: readonly string[]): Mapping => {
-  const standard = unspoken().topology.links;
+  const standard = defaultScenario().topology.links;
   return mapping(
     ['same-node', unlessEmpty(printLink(links.sameNode, standard.sameNode))],
     ['same-rack', printSameRack(links, standard)],

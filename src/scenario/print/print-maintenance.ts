@@ -11,10 +11,10 @@ import { printLimit, printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
 import { differing, type Mapping, mapping, type WrittenField } from './yaml-layout.ts';
 
-const unspoken = decodeDefault(maintenanceRecord, '{at: 0s}');
+const defaults = decodeDefault(maintenanceRecord, '{at: 0s}');
 
 export const printMaintenance = (plans: readonly MaintenanceSpec[], servers: readonly NodePlan[]): Mapping => {
-  const usual = unspoken().value;
+  const usual = defaults().value;
   return mapping(
     ...plans.map(
       ({ name, nodes, takes, bad, unavailable, order, grace, speed, version, rollback, ...timing }): WrittenField => [

@@ -8,11 +8,11 @@ import { printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
 import { differing, type Mapping, mapping, type WrittenField } from './yaml-layout.ts';
 
-const unspoken = decodeDefault(repairRules, '{rule: {}}');
+const defaults = decodeDefault(repairRules, '{rule: {}}');
 const duration = (value: number): string => printQuantity('duration', value);
 
 const printRule = ({ name, when, service, do: actions, limits }: RepairRule): WrittenField => {
-  const standard = unspoken().value[0].value!;
+  const standard = defaults().value[0].value!;
   const { budget, budgetPeriod, coolDown, maxBroken } = limits;
   return [
     name,

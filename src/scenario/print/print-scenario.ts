@@ -20,7 +20,7 @@ import { formatOf } from '../kinds/registry.ts';
 import type { PrintContext } from '../kinds/service-format.ts';
 import type { RareEventsSpec, Scenario } from '../scenario.ts';
 import { builtInVocabulary, type Vocabulary } from '../vocabulary.ts';
-import { unspoken, unspokenService } from './default-values.ts';
+import { defaultScenario, defaultService } from './default-values.ts';
 import { printAlerts, printMonitoring } from './print-alerts.ts';
 import { printClient } from './print-clients.ts';
 import { printControlPlane } from './print-control-plane.ts';
@@ -83,7 +83,7 @@ const printRareEvents = (spec: RareEventsSpec | undefined): Mapping =>
 const printService = (service: ServiceSpec, topology: Topology, context: Omit<PrintContext, 'scope'>): Mapping => {
   const format = formatOf(service);
   const scope = scopeOf(service.name, context.servers);
-  const printed = format.print(service, unspokenService(format.kind), { ...context, scope });
+  const printed = format.print(service, defaultService(format.kind), { ...context, scope });
   if (scope[0]?.owner !== service.name) return printed;
   const [kind, ...others] = printed.fields;
   const instances = String(format.instances?.(service) ?? scope.length);
@@ -95,7 +95,7 @@ const duration = (value: number): string => printQuantity('duration', value);
 
 /** Empty where nothing is asked for. */
 const printVerify = ({ logs, linearizability, liveness, steadyLeader, oneLeader, maxEvents }: VerifySpec): Mapping => {
-  const standard = unspoken().verify;
+  const standard = defaultScenario().verify;
   return mapping(
     ['logs', differing(logs, standard.logs, String)],
     ['linearizability', differing(linearizability, standard.linearizability, String)],
@@ -111,7 +111,7 @@ const whoWatches = ({ controlPlane, services, repair }: Scenario, vocabulary: Vo
   mapping([
     'controlPlane',
     repair !== undefined || services.some(isMovable)
-      ? differing(controlPlane, unspoken().controlPlane, (chosen) =>
+      ? differing(controlPlane, defaultScenario().controlPlane, (chosen) =>
           chosen === undefined ? 'off' : printControlPlane(chosen, vocabulary),
         )
       : undefined,
@@ -130,7 +130,7 @@ const commentLines = (comment: string): string[] =>
 
 const head = (scenario: Scenario): string[] => {
   const { name, description, duration, warmup, runs, seed } = scenario;
-  const standard = unspoken();
+  const standard = defaultScenario();
   const time = (value: number): string => printQuantity('duration', value);
   const { fields } = mapping(
     ['name', printText(name)],

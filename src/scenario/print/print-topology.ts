@@ -5,7 +5,7 @@ import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Stand } from '../compile/layout.ts';
 import { alternateRegions } from '../compile/own-nodes.ts';
 import { priceOf } from '../machine-price.ts';
-import { unspoken } from './default-values.ts';
+import { defaultScenario } from './default-values.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printLinks } from './print-links.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';
@@ -78,7 +78,7 @@ const printZone = ([zone, stands]: [string, Stand[]], onlyRack: string): [string
 
 /** The names that a topology has where it gives none. */
 const unnamed = (): { readonly region: string; readonly zone: string; readonly rack: string } => {
-  const [{ region, zone, rack }] = unspoken().topology.nodes;
+  const [{ region, zone, rack }] = defaultScenario().topology.nodes;
   return { region, zone, rack: rack.slice(zone.length + 1) };
 };
 
@@ -114,7 +114,7 @@ const commonMachine = (servers: readonly NodePlan[]): NodePlan['machine'] => {
 /** What `topology.node` says. */
 const standardMachine = (nodes: readonly NodePlan[]): MachineSpec => {
   const shared = nodes.filter(isShared);
-  return shared.length === 0 ? unspoken().topology.nodes[0].machine : commonMachine(shared);
+  return shared.length === 0 ? defaultScenario().topology.nodes[0].machine : commonMachine(shared);
 };
 
 /** The names of the zones, in the order of the file. */
@@ -147,7 +147,7 @@ export const printTopology = (topology: Topology): Mapping => {
   return mapping(
     printPlaces(stands, overrides.length > 0),
     ['links', unlessEmpty(printLinks(links, regions))],
-    ['node', unlessEmpty(printMachine(standardMachine(nodes), unspoken().topology.nodes[0].machine))],
+    ['node', unlessEmpty(printMachine(standardMachine(nodes), defaultScenario().topology.nodes[0].machine))],
     ['nodes', unlessEmpty(mapping(...overrides))],
   );
 };

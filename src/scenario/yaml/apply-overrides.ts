@@ -3,7 +3,7 @@
  * the file. `origin` is what messages call the place it was written at.
  */
 
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { sourceText } from '../problems/source-text.ts';
 import { readYaml } from './read-yaml.ts';
@@ -30,14 +30,14 @@ const place = (
   if (node.type === 'list') {
     const index = Number(segment);
     if (!(index < node.items.length)) {
-      reporter.report(at, sentences.noSuchIndex(node.path, node.items.length));
+      reporter.report(at, messages.noSuchIndex(node.path, node.items.length));
       return undefined;
     }
     const placed = place(node.items[index], rest, value, at, reporter);
     return placed && { ...node, items: node.items.with(index, placed) };
   }
   if (node.type === 'scalar' && !isNothing(node)) {
-    reporter.report(at, sentences.overrideThroughScalar(node.path));
+    reporter.report(at, messages.overrideThroughScalar(node.path));
     return undefined;
   }
   const map = node.type === 'map' ? node : emptyMap(node);
@@ -60,7 +60,7 @@ export const placeValue = (
 ): TreeNode | undefined => {
   const segments = segmentsOf(at.text);
   if (segments !== undefined) return place(tree, segments, value, at, reporter);
-  reporter.report(at, sentences.badOverridePath(at.text));
+  reporter.report(at, messages.badOverridePath(at.text));
   return undefined;
 };
 
@@ -76,8 +76,8 @@ export const applyOverrides = (
     const at: ScalarNode = { source, start: 0, end: text.length, type: 'scalar', text, plain: true, path };
     const segments = segmentsOf(path);
     const value = readYaml(source, reporter, path, at);
-    if (segments === undefined) reporter.report(startOf(source), sentences.badOverridePath(path));
-    else if (value === undefined) reporter.report(startOf(source), sentences.emptyOverride(path));
+    if (segments === undefined) reporter.report(startOf(source), messages.badOverridePath(path));
+    else if (value === undefined) reporter.report(startOf(source), messages.emptyOverride(path));
     else edited = place(edited, segments, value, at, reporter) ?? edited;
   }
   return edited;

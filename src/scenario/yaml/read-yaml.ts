@@ -3,7 +3,7 @@
  * are refused, and size, nesting and what aliases expand to are bounded.
  */
 import { Composer, type CST, isAlias, isMap, isScalar, isSeq, type ParsedNode, Parser } from 'yaml';
-import { sentences } from '../messages.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { positionAt, type SourceText, type Span } from '../problems/source-text.ts';
 import { childPath, type MapEntry, type ScalarNode, startOf, type TreeNode } from './tree.ts';
@@ -78,7 +78,7 @@ const readEntries = (node: ParsedNode & { items: readonly unknown[] }, place: Pl
     const keyNode = scalar(span, text, key.type === 'PLAIN', { path });
     const first = seen.get(text);
     if (first !== undefined) {
-      reading.reporter.report(keyNode, sentences.duplicateKey(text, positionAt(reading.source, first.start).line));
+      reading.reporter.report(keyNode, messages.duplicateKey(text, positionAt(reading.source, first.start).line));
       continue;
     }
     seen.set(text, keyNode);
@@ -89,7 +89,7 @@ const readEntries = (node: ParsedNode & { items: readonly unknown[] }, place: Pl
 };
 
 const overrun = (span: Span, reading: Reading) => {
-  if (!reading.overrun) reading.reporter.report(span, sentences.aliasesExpandTooFar());
+  if (!reading.overrun) reading.reporter.report(span, messages.aliasesExpandTooFar());
   reading.overrun = true;
 };
 
@@ -98,7 +98,7 @@ const readAlias = (node: ParsedNode & { source: string }, place: Place, reading:
   const target = reading.anchors.get(node.source);
   reading.aliases++;
   if (target === undefined)
-    reading.reporter.report(span, sentences.unknownAlias(node.source, [...reading.anchors.keys()]));
+    reading.reporter.report(span, messages.unknownAlias(node.source, [...reading.anchors.keys()]));
   else if (reading.aliases <= YAML_LIMITS.aliases && place.depth < YAML_LIMITS.depth) {
     return readNode(target, { ...place, depth: place.depth + 1 }, reading);
   } else overrun(span, reading);
@@ -118,7 +118,7 @@ const readNode = (node: ParsedNode | null, place: Place, reading: Reading): Tree
   if (isAlias(node)) return readAlias(node, place, reading);
   const span = spanOf(source, node);
   const { start, end } = span;
-  if (node.tag !== undefined) reporter.report(span, sentences.tag(node.tag));
+  if (node.tag !== undefined) reporter.report(span, messages.tag(node.tag));
   if (node.anchor !== undefined) reading.anchors.set(node.anchor, node);
   if (isMap(node)) return { source, start, end, type: 'map', entries: readEntries(node, place, reading), path, key };
   if (isSeq(node)) {
@@ -149,12 +149,12 @@ const lastScalarStart = (node: ParsedNode | null): number | undefined => {
 /** The tree of the (single) document, or undefined when there is none to speak of. Reports what is wrong. */
 export const readYaml = (source: SourceText, reporter: Reporter, path = '', key?: ScalarNode): TreeNode | undefined => {
   if (source.text.length > YAML_LIMITS.length) {
-    reporter.report(startOf(source), sentences.fileTooLarge(source.text.length, YAML_LIMITS.length));
+    reporter.report(startOf(source), messages.fileTooLarge(source.text.length, YAML_LIMITS.length));
     return undefined;
   }
   const tokens: CST.Token[] = [...new Parser().parse(source.text)];
   if (depthOf(tokens) > YAML_LIMITS.depth) {
-    reporter.report(startOf(source), sentences.tooDeep(YAML_LIMITS.depth));
+    reporter.report(startOf(source), messages.tooDeep(YAML_LIMITS.depth));
     return undefined;
   }
   const documents = [...new Composer(COMPOSER_OPTIONS).compose(tokens, true, source.text.length)];
@@ -164,12 +164,12 @@ export const readYaml = (source: SourceText, reporter: Reporter, path = '', key?
     const open = /closing ["']/.test(error.message)
       ? lastScalarStart(document.contents as ParsedNode | null)
       : undefined;
-    if (open !== undefined) reporter.report({ source, start: open, end }, sentences.quoteNotClosed());
-    else reporter.report({ source, start, end }, sentences.syntax(error.code, error.message));
+    if (open !== undefined) reporter.report({ source, start: open, end }, messages.quoteNotClosed());
+    else reporter.report({ source, start, end }, messages.syntax(error.code, error.message));
   }
   if (second !== undefined) {
     const start = second.range?.[0] ?? 0;
-    reporter.report({ source, start, end: start + 3 }, sentences.severalDocuments());
+    reporter.report({ source, start, end: start + 3 }, messages.severalDocuments());
   }
   const contents = document.contents as ParsedNode | null;
   if (contents === null) return undefined;

@@ -24,15 +24,15 @@ export function stragglersOf(job: BatchJob, spec: SpeculationSpec, now: Micros):
   const allowed = Math.ceil(shareOf(spec.maxShare, tasks.length)) - copies;
   if (of.gang || allowed <= 0 || durations.length === 0) return NONE;
   if (durations.length < shareOf(spec.finishedShare, tasks.length)) return NONE;
-  const patience = spec.slowerThan * median(durations);
+  const timeout = spec.slowerThan * median(durations);
   const alone = tasks
     .filter(({ done, claims }) => !done && claims.length === 1 && isRunning(claims[0]))
     .map(({ claims }) => claims[0])
     .sort((a, b) => a.startedAt - b.startedAt || a.id - b.id);
-  const slow = alone.filter(({ startedAt }) => startedAt + patience <= now);
+  const slow = alone.filter(({ startedAt }) => startedAt + timeout <= now);
   const copy = slow.slice(0, allowed);
   const following = copy.length < allowed ? alone[slow.length] : undefined;
-  return { copy, next: following === undefined ? Number.POSITIVE_INFINITY : following.startedAt + patience };
+  return { copy, next: following === undefined ? Number.POSITIVE_INFINITY : following.startedAt + timeout };
 }
 
 /** Of an ascending list with at least one entry. */

@@ -41,7 +41,7 @@ export interface ControlPlane {
    * How often machines report, and the timeout after which one counts as silent. Absent if a failure detector decides
    * that.
    */
-  readonly reports?: { readonly every: Micros; readonly patience: Micros };
+  readonly reports?: { readonly every: Micros; readonly tolerance: Micros };
   /** The group of the control plane and its machines, if they monitor each other with a failure detector. */
   readonly members?: MembershipGroup;
 }
@@ -192,7 +192,7 @@ export function installControlPlane(
     ...(members === undefined
       ? {
           rhythms: [rules.heartbeat, rules.look],
-          reports: { every: rules.heartbeat, patience: rules.grace - rules.heartbeat - rules.look },
+          reports: { every: rules.heartbeat, tolerance: rules.grace - rules.heartbeat - rules.look },
         }
       : { rhythms: [rules.look], members }),
   };

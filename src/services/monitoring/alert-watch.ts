@@ -85,7 +85,7 @@ export class AlertWatch {
   /** Whether the rule reads load and could change its result as its window fills with idle samples. */
   isLoadUnsettled(): boolean {
     const { reads, window, monitor, expression } = this;
-    return reads === 'load' && !monitor.staysAtRest(window, () => expression.holds(monitor).length > 0);
+    return reads === 'load' && !monitor.staysIdle(window, () => expression.holds(monitor).length > 0);
   }
 
   /** Whether the alert could fire or resolve by chance while the cluster is idle. */

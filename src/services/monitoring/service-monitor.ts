@@ -296,7 +296,7 @@ export class ServiceMonitor implements MonitoredService {
    * Whether `isTrue`, which asks for load over a window, will go on to be what it is while the cluster is at rest: that is so if it
    * is the same in calm time alone, and enough of that is known.
    */
-  staysAtRest(window: Micros, isTrue: () => boolean): boolean {
+  staysIdle(window: Micros, isTrue: () => boolean): boolean {
     const now = isTrue();
     this.calmOnly = true;
     const isKnown = (this.loadOver(window)?.length ?? 0) >= window / 2;

@@ -142,7 +142,7 @@ export class DownstreamCalls implements ServerCalls {
     this.requests--;
     if (progress.failure !== undefined) this.remember(progress.job, progress.failure);
     // Without a failure of the request, any call that has failed was optional.
-    else if (progress.slowest !== undefined && this.plan.jobs.patienceLeft(progress.job, this.environment.now()) > 0)
+    else if (progress.slowest !== undefined && this.plan.jobs.timeLeft(progress.job, this.environment.now()) > 0)
       this.plan.degraded?.();
     this.finish(progress.job, progress.failure);
   }
@@ -157,7 +157,7 @@ export class DownstreamCalls implements ServerCalls {
     const { jobs, calls, egresses, calendar } = this.plan;
     const { job, next: index } = progress;
     const { timeout, required } = calls[index];
-    const left = jobs.patienceLeft(job, this.environment.now());
+    const left = jobs.timeLeft(job, this.environment.now());
     if (left <= 0) {
       if (required) progress.failure ??= this.outOfTime(progress, calendar.now, undefined);
       return;
@@ -191,7 +191,7 @@ export class DownstreamCalls implements ServerCalls {
   private failed({ progress, index, since }: OpenCall, downstream: CallFailure): void {
     const { jobs, calls } = this.plan;
     if (calls[index].required) {
-      const hasTime = jobs.patienceLeft(progress.job, this.environment.now()) > 0;
+      const hasTime = jobs.timeLeft(progress.job, this.environment.now()) > 0;
       progress.failure ??= hasTime ? { downstream } : this.outOfTime(progress, since, downstream);
     }
     if (lengthOf(downstream) >= lengthOf(progress.slowest)) progress.slowest = downstream;

@@ -157,7 +157,7 @@ export class ServerJobs {
   }
 
   /** How much longer its caller waits, as far as the server can know; 0 or less if it has given up. */
-  patienceLeft(job: ServerJob, now: Micros): Micros {
+  timeLeft(job: ServerJob, now: Micros): Micros {
     return this.numbers[job * NUMBERS + PATIENCE] - (now - this.arrivedAt(job));
   }
 

@@ -250,7 +250,7 @@ export class PoolServer implements Process {
       const job = this.queue.shift(now);
       if (job === NO_JOB) return;
       this.cancels?.remove(job);
-      if (dropExpired && this.parts.jobs.patienceLeft(job, now) <= 0) this.leave(job, 'expired', false);
+      if (dropExpired && this.parts.jobs.timeLeft(job, now) <= 0) this.leave(job, 'expired', false);
       else this.serve(job, now);
     }
   }
@@ -263,7 +263,7 @@ export class PoolServer implements Process {
     this.shedding.served(now - jobs.startedAt(job));
     this.answerJob(job, failure === undefined ? 'ok' : 'failed', failure);
     if (failure !== undefined) this.leave(job, 'failed', false);
-    else this.leave(job, 'ok', jobs.patienceLeft(job, now) <= 0);
+    else this.leave(job, 'ok', jobs.timeLeft(job, now) <= 0);
     this.serveNext(now);
     if (this.inProgress > 0) return;
     if (this.state === 'draining') this.parts.observer.empty(this.server);

@@ -37,7 +37,7 @@ export interface WorkerGroup {
 }
 
 /** A request is repeated until its caller has waited long enough: it looks for the store's leader, as a probe does. */
-const PATIENCE = {
+const CALL_TIMEOUTS = {
   timeout: MINUTE,
   attemptTimeout: SECOND,
   retry: {
@@ -126,7 +126,7 @@ export function installWorkerGroup(
     service,
     storageNode,
     store,
-    calls: { ...PATIENCE, replicas: store.processes, first: 0, valueBytes: VALUE_BYTES, random },
+    calls: { ...CALL_TIMEOUTS, replicas: store.processes, first: 0, valueBytes: VALUE_BYTES, random },
     lastRequest: (node) => workers[nodes.indexOf(node)]?.release(),
   });
 
@@ -176,7 +176,7 @@ function installLockClient(
     node,
     transport: 'stream',
     create(environment) {
-      const plan = { ...PATIENCE, replicas, first: number % replicas.length, valueBytes: VALUE_BYTES, random };
+      const plan = { ...CALL_TIMEOUTS, replicas, first: number % replicas.length, valueBytes: VALUE_BYTES, random };
       caller = createStoreCaller(store.createClient, environment, plan);
       return caller.client;
     },

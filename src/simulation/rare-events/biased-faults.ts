@@ -48,7 +48,7 @@ export interface BiasedFaults extends FaultEngine {
   /** Only while quiet: draws the first failure of a new cycle. */
   beginCycle(): void;
   /** When the first failure of this cycle struck. */
-  readonly firstStrike: Micros | undefined;
+  readonly firstInjection: Micros | undefined;
   /** The failures of this cycle. */
   readonly failures: number;
   /** Of the plain law to the biased one, of what happened in this cycle; what is returned stays as it is. */
@@ -101,7 +101,7 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
   let broken: Broken[] = [];
   let history: PastStage[] = [];
   let ratio = 1;
-  let firstStrike: Micros | undefined;
+  let firstInjection: Micros | undefined;
   let failures = 0;
   let pending: EventHandle | undefined;
   let missed = 0;
@@ -109,7 +109,7 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
 
   const up = (): Source[] => sources.filter(({ downUntil }) => downUntil <= kernel.now);
   const stillBroken = (): Broken[] => broken.filter(({ until }) => until > kernel.now);
-  const active = (): boolean => firstStrike !== undefined && failures < policy.failuresMax && !policy.reached();
+  const active = (): boolean => firstInjection !== undefined && failures < policy.failuresMax && !policy.reached();
 
   const stageFrom = (rate: number): FailureStage => {
     const horizon = broken.reduce((least, { until }) => Math.min(least, until - kernel.now), Number.POSITIVE_INFINITY);
@@ -142,7 +142,7 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
     const wait = stage === undefined ? undefined : drawFailure(stage, stages);
     if (wait !== undefined && stage !== undefined) {
       // At least a microsecond, or failures could hold the calendar at one instant.
-      const isAtOnce = policy.skipsIdleTime === true && firstStrike === undefined;
+      const isAtOnce = policy.skipsIdleTime === true && firstInjection === undefined;
       pending = agenda.at(since + (isAtOnce ? 1 : Math.max(1, Math.round(wait))), owner, () => {
         ratio = before * ratioOfFailure(stage);
         fail(candidates);
@@ -164,7 +164,7 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
     const rates = candidates.map(({ rate }) => rate);
     const victim = drawVictim(rates, policy.bias === 0 ? 0 : EVEN_SHARE, stages);
     ratio *= victim.ratio;
-    firstStrike ??= kernel.now;
+    firstInjection ??= kernel.now;
     failures++;
     strike(candidates[victim.index]);
   };
@@ -173,7 +173,7 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
     const { fault, member, path, length, meanLength } = source;
     const { spec, kind, parameters } = fault;
     const lasts = length === undefined ? undefined : Math.max(0, Math.round(length.sample(stream(path))));
-    const struck = occurrences.strike({
+    const affected = occurrences.strike({
       name: spec.name,
       kind,
       targets: member.targets,
@@ -182,13 +182,13 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
       choices: stream(`${path}/choices`),
       effects: stream(`${path}/effects`),
     });
-    if (struck === undefined) missed++;
+    if (affected === undefined) missed++;
     if (spec.schedule.type === 'mtbf') source.downUntil = kernel.now + (lasts ?? 0);
-    const until = spec.schedule.type === 'mtbf' ? source.downUntil : endOfLast(struck !== undefined, kind.lasting);
+    const until = spec.schedule.type === 'mtbf' ? source.downUntil : endOfLast(affected !== undefined, kind.lasting);
     if (until > kernel.now) broken.push({ until, meanLength: Math.max(1, meanLength) });
   };
-  const endOfLast = (struck: boolean, lasting: boolean): Micros =>
-    struck && lasting ? (occurrences.active().at(-1)?.until ?? Number.POSITIVE_INFINITY) : kernel.now;
+  const endOfLast = (affected: boolean, lasting: boolean): Micros =>
+    affected && lasting ? (occurrences.active().at(-1)?.until ?? Number.POSITIVE_INFINITY) : kernel.now;
 
   return {
     active: occurrences.active,
@@ -207,13 +207,13 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
     beginCycle() {
       history = [];
       ratio = 1;
-      firstStrike = undefined;
+      firstInjection = undefined;
       failures = 0;
       longestExposure = 0;
       nextStage();
     },
-    get firstStrike() {
-      return firstStrike;
+    get firstInjection() {
+      return firstInjection;
     },
     get failures() {
       return failures;

@@ -2,7 +2,7 @@
 import { toSeconds } from '../../core/time.ts';
 import type { Result } from '../../measure/result.ts';
 import { allowsRareEvents } from '../../scenario/compile/compile-rare-events.ts';
-import { type RareEventsSpec, type Scenario, whyNeverAtRest } from '../../scenario/scenario.ts';
+import { type RareEventsSpec, type Scenario, whyNeverIdle } from '../../scenario/scenario.ts';
 import { intervalContext } from '../fault-schedule/interval-context.ts';
 
 export interface CyclePlan {
@@ -26,7 +26,7 @@ const BIAS = 0.5;
 /** Undefined if no outage state was missed, if failure biasing does not apply, or if it would cost too much. */
 export function planCycles(scenario: Scenario, { summary, runs }: Result): CyclePlan | undefined {
   if (summary.availability.time?.corrected === undefined || scenario.rareEvents !== undefined) return undefined;
-  if (!allowsRareEvents(scenario) || whyNeverAtRest(scenario) !== undefined || scenario.repair !== undefined)
+  if (!allowsRareEvents(scenario) || whyNeverIdle(scenario) !== undefined || scenario.repair !== undefined)
     return undefined;
   const seeds = runs.map(({ seed }) => seed);
   const survey = intervalContext(scenario).survey('time', seeds);

@@ -46,7 +46,7 @@ const CALENDAR = { lastBeginning: 20 * YEAR, end: 280 * YEAR } as const;
 /** A cycle that goes on for so many mean times between failures is cut off. */
 const BUSY_MAX = 20;
 /** A cluster that does not come to rest within this after its warm-up has no cycles. */
-const FIRST_REST_MAX = 600_000_000;
+const FIRST_IDLE_MAX = 600_000_000;
 const SEEDS = 0x1_0000_0000;
 
 /** undefined if `onProgress` stopped it. Deterministic. The scenario's faults have no memory (`compile-rare-events.ts`). */
@@ -116,21 +116,21 @@ function simulateSome(
   };
 
   kernel.run(start);
-  while (!recovered() && kernel.now < FIRST_REST_MAX) kernel.run(kernel.now + LOOK_EVERY);
+  while (!recovered() && kernel.now < FIRST_IDLE_MAX) kernel.run(kernel.now + LOOK_EVERY);
   const cycles: FinishedCycle[] = [];
   let cutOff = recovered() ? 0 : batch.cycles;
   while (cycles.length < batch.cycles && cutOff === 0 && kernel.now < CALENDAR.lastBeginning) {
     const begin = kernel.now;
     const events = kernel.events;
     faults.beginCycle();
-    const over = (): boolean => faults.firstStrike !== undefined && recovered();
-    while (!over() && kernel.now - (faults.firstStrike ?? kernel.now) < busyMax && kernel.now < end) look();
+    const over = (): boolean => faults.firstInjection !== undefined && recovered();
+    while (!over() && kernel.now - (faults.firstInjection ?? kernel.now) < busyMax && kernel.now < end) look();
     if (!over()) cutOff = 1;
     else {
       cycles.push({
         start: begin,
         end: kernel.now,
-        busy: kernel.now - (faults.firstStrike ?? begin),
+        busy: kernel.now - (faults.firstInjection ?? begin),
         events: kernel.events - events,
         ratio: faults.likelihoodRatio(),
       });

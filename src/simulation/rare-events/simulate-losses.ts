@@ -66,11 +66,11 @@ function simulateCycle(world: LossWorld): Cycle | undefined {
     if (next > TIMES.end || faults.failures > FAILURES_MAX) return undefined;
     kernel.run(next);
     if (model.lost() > world.lostBefore) loss ??= { time: kernel.now, amount: model.lost() - world.lostBefore };
-  } while (faults.firstStrike === undefined || !faults.quiet() || !model.isSettled());
+  } while (faults.firstInjection === undefined || !faults.quiet() || !model.isSettled());
   const end = loss?.time ?? kernel.now;
   const weight = faults.likelihoodRatio()(end);
   return {
-    busySeconds: (end - faults.firstStrike) / SECOND,
+    busySeconds: (end - faults.firstInjection) / SECOND,
     weight,
     events: kernel.events - eventsBefore,
     incidents: loss === undefined ? [] : [{ segments: [{ cause: 'loss', seconds: loss.amount }], weight }],

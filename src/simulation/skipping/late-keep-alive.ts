@@ -86,7 +86,7 @@ class KeepAliveBounds {
   reports(): number {
     const { controlPlane } = this.simulation;
     if (controlPlane?.reports === undefined) return 0;
-    const { every, patience: slack } = controlPlane.reports;
+    const { every, tolerance: slack } = controlPlane.reports;
     if (!(slack > 0)) return Number.POSITIVE_INFINITY;
     const perSecond = SECOND / every;
     let chance = 0;

@@ -11,7 +11,7 @@ import type { NodeStatistics } from '../../cluster/cluster.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { SteadyStateLatencies } from '../../measure/steady-state-latencies.ts';
-import { whyNeverAtRest } from '../../scenario/scenario.ts';
+import { whyNeverIdle } from '../../scenario/scenario.ts';
 import { kindOf, nodesOf } from '../../services/registry.ts';
 import type { Load } from '../../workload/load.ts';
 import type { Simulation } from '../build-simulation.ts';
@@ -73,7 +73,7 @@ export class TimeSkipper {
     this.simulation = simulation;
     this.steady = steady;
     this.loads = clients.flatMap((client) => client.loads);
-    this.skippable = whyNeverAtRest(scenario) === undefined;
+    this.skippable = whyNeverIdle(scenario) === undefined;
     this.periodic = isPeriodic(scenario);
     this.lead = Math.max(LEAD_MIN, ...calls);
     this.risk = createRiskBudget(simulation, chanceMax);

@@ -1,7 +1,7 @@
 /** Notices when a long time is simulated without any skip, so that the user can be told why. */
 
 import { HOUR, type Micros } from '../../core/time.ts';
-import { whyNeverAtRest } from '../../scenario/scenario.ts';
+import { whyNeverIdle } from '../../scenario/scenario.ts';
 import type { Simulation } from '../build-simulation.ts';
 import { findIdle, steadyStatesOf } from './idle-check.ts';
 
@@ -24,7 +24,7 @@ export function watchUnskippedTime(
 ): (skipped: boolean, undecidedAlert?: string) => void {
   const { kernel, faults, end } = simulation;
   // Of such a scenario people were told before it began.
-  if (whyNeverAtRest(simulation.scenario) !== undefined) return () => {};
+  if (whyNeverIdle(simulation.scenario) !== undefined) return () => {};
   let since = kernel.now;
   let told = since;
   return (skipped, undecidedAlert) => {

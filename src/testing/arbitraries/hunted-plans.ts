@@ -82,9 +82,9 @@ export function huntedPlans(protocol: StoreAlgorithm, options: HuntedPlanOptions
       typeof value === 'object' && value !== null && 'protocol' in value && value.protocol === protocol.name,
     *simpler(plan) {
       for (const proposed of everySimplerPlan(plan)) {
-        const owed = proposed.healing !== undefined;
-        const candidate = owed ? withAdjustedLivenessBound(proposed, plan) : proposed;
-        if (admitted(candidate) && preservesFaultModel(candidate, plan, owed) && comparePlans(candidate, plan) < 0)
+        const required = proposed.healing !== undefined;
+        const candidate = required ? withAdjustedLivenessBound(proposed, plan) : proposed;
+        if (admitted(candidate) && preservesFaultModel(candidate, plan, required) && comparePlans(candidate, plan) < 0)
           yield candidate;
       }
     },

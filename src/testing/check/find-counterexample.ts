@@ -25,7 +25,7 @@ import type { Counterexample } from './counterexample.ts';
 const RUNS = 500;
 /** A plan with more decisions than that after so many runs is put aside: another one may tell the same in less. */
 const LONG = 12;
-const PATIENCE = 250;
+const TRIES_FOR_LONG_PLANS = 250;
 const OTHERS = 3;
 
 /** A plan that breaks a property, and how fast-check comes to it. */
@@ -67,7 +67,7 @@ export function findCounterexample(
   if (path === undefined) {
     let found: Found | undefined = first;
     for (let other = 0; other <= OTHERS && found !== undefined; other++) {
-      const result = minimize(found, (decisions, tried) => decisions > LONG && tried >= PATIENCE);
+      const result = minimize(found, (decisions, tried) => decisions > LONG && tried >= TRIES_FOR_LONG_PLANS);
       if (typeof result !== 'string') return result;
       found = findAfter(found.runs, (property) => property === result);
     }

@@ -80,8 +80,8 @@ interface Told {
 export function checkClientLibrary(library: ClientLibrary, options: ConformanceOptions = {}): void {
   const values = optionValues(library.options, options.options);
   const laws = {
-    calls: fc.property(values, calls, fates, (chosen, script, luck) => {
-      const { told, pending } = play(library, chosen, script, luck);
+    calls: fc.property(values, calls, fates, (chosen, script, callFates) => {
+      const { told, pending } = play(library, chosen, script, callFates);
       demand(told.length === script.length, `${script.length} calls were made, and ${told.length} begun`);
       demand(pending === 0, `${pending} calls are pending when all are over`);
       for (const { operation, begun, ended } of told) {
@@ -90,8 +90,8 @@ export function checkClientLibrary(library: ClientLibrary, options: ConformanceO
         demand(took <= TIMEOUT, `${nameOf(operation)} took ${took / 1000} ms of ${TIMEOUT / 1000}`);
       }
     }),
-    outcomes: fc.property(values, calls, fates, (chosen, script, luck) => {
-      for (const { operation, effects, found, ended } of play(library, chosen, script, luck).told) {
+    outcomes: fc.property(values, calls, fates, (chosen, script, callFates) => {
+      for (const { operation, effects, found, ended } of play(library, chosen, script, callFates).told) {
         if (ended === undefined) continue;
         const { type, value } = ended.outcome;
         const name = nameOf(operation);
@@ -106,13 +106,13 @@ export function checkClientLibrary(library: ClientLibrary, options: ConformanceO
         }
       }
     }),
-    sessions: fc.property(values, calls, fates, (chosen, script, luck) => {
-      for (const { operation, effects } of play(library, chosen, script, luck).told) {
+    sessions: fc.property(values, calls, fates, (chosen, script, callFates) => {
+      for (const { operation, effects } of play(library, chosen, script, callFates).told) {
         demand(effects < 2, `${nameOf(operation)} was carried out ${effects} times`);
       }
     }),
-    repeatability: fc.property(values, calls, fates, (chosen, script, luck) => {
-      const [one, other] = [0, 1].map(() => play(library, chosen, script, luck).requests);
+    repeatability: fc.property(values, calls, fates, (chosen, script, callFates) => {
+      const [one, other] = [0, 1].map(() => play(library, chosen, script, callFates).requests);
       demand(deepEqual(one, other), 'other requests were sent the second time');
     }),
   };
@@ -122,7 +122,7 @@ export function checkClientLibrary(library: ClientLibrary, options: ConformanceO
 const nameOf = ({ f, key, id }: StoreOperation): string => `${f} of ${key}, operation ${id},`;
 
 /** The library against a store of three replicas, whose leader is whoever is asked where nothing else is said. */
-function play(library: ClientLibrary, options: ParameterValues, script: readonly Call[], luck: readonly Fate[]) {
+function play(library: ClientLibrary, options: ParameterValues, script: readonly Call[], callFates: readonly Fate[]) {
   let now: Micros = 0;
   let asked = 0;
   const queue: { readonly at: Micros; readonly run: () => void }[] = [];
@@ -187,7 +187,7 @@ function play(library: ClientLibrary, options: ParameterValues, script: readonly
     send(to, message) {
       demand(isStoreRequest(message), `sends ${message.kind}, which no store understands`);
       requests.push([now, to, message]);
-      const fate = luck[asked++] ?? 'answered';
+      const fate = callFates[asked++] ?? 'answered';
       if (fate !== 'lost') later(MILLISECOND, () => serve(to, message, fate));
     },
     storage: { append() {}, rewrite() {}, sync() {} },

@@ -19,7 +19,7 @@ import { type ConformanceOptions, demand, runConformanceTests } from './run-conf
 const RUNS = 20;
 const NODES = 5;
 /** Faults are over by then, but for those that stay. */
-const TROUBLE = 60;
+const FAULT_PERIOD = 60;
 const SECONDS = 300;
 
 const TEXT = `
@@ -30,7 +30,7 @@ services:
   members: {kind: membership, detector: swim}
 `;
 
-interface Trouble {
+interface DrawnFault {
   readonly kind: string;
   readonly node: number;
   readonly at: number;
@@ -38,12 +38,12 @@ interface Trouble {
 }
 
 const node = fc.integer({ min: 1, max: NODES });
-const troubles = fc.array(
+const drawnFaults = fc.array(
   fc.record({
     kind: fc.constantFrom('crash', 'isolate', 'pause', 'slow-cpu'),
     node,
-    at: fc.integer({ min: 0, max: TROUBLE / 2 }),
-    seconds: fc.integer({ min: 1, max: TROUBLE / 2 }),
+    at: fc.integer({ min: 0, max: FAULT_PERIOD / 2 }),
+    seconds: fc.integer({ min: 1, max: FAULT_PERIOD / 2 }),
   }),
   { minLength: 1, maxLength: 4 },
 );
@@ -63,14 +63,14 @@ const troubles = fc.array(
 export function checkDetector(algorithm: DetectionAlgorithm, options: ConformanceOptions = {}): void {
   const scenario = plainScenario();
   const values = optionValues(algorithm.options, options.options);
-  const run = (chosen: ParameterValues, faults: readonly Trouble[], seed = 1): RunResult =>
+  const run = (chosen: ParameterValues, faults: readonly DrawnFault[], seed = 1): RunResult =>
     // Nothing stops it.
     runScenario(scenarioWith(scenario, algorithm.name, chosen, faults), seed, { timeline: true }) as RunResult;
   withDetection(algorithm, () =>
     runConformanceTests(
       algorithm.name,
       {
-        completeness: fc.property(values, node, fc.integer({ min: 0, max: TROUBLE }), (chosen, crashed, at) => {
+        completeness: fc.property(values, node, fc.integer({ min: 0, max: FAULT_PERIOD }), (chosen, crashed, at) => {
           const { detection } = run(chosen, [{ kind: 'crash', node: crashed, at, seconds: SECONDS }]);
           demand(
             detection?.members.undetected === 0,
@@ -81,16 +81,16 @@ export function checkDetector(algorithm: DetectionAlgorithm, options: Conformanc
           const wrong = run(chosen, [], seed).detection?.members.falsePositives;
           demand(wrong === 0, `a member is marked failed although there is no fault: ${wrong} times`);
         }),
-        recovery: fc.property(values, troubles, (chosen, faults) => {
+        recovery: fc.property(values, drawnFaults, (chosen, faults) => {
           const beliefs = run(chosen, faults).detection?.members.timeline?.beliefs ?? [];
           const last = beliefs.filter(({ endSeconds }) => endSeconds === SECONDS);
           const accused = last.find(({ state }) => state.startsWith('failed'));
           demand(
             accused === undefined,
-            `${accused?.node} is still marked failed, ${SECONDS - TROUBLE} s after the last fault`,
+            `${accused?.node} is still marked failed, ${SECONDS - FAULT_PERIOD} s after the last fault`,
           );
         }),
-        repeatability: fc.property(values, troubles, (chosen, faults) => {
+        repeatability: fc.property(values, drawnFaults, (chosen, faults) => {
           const [once, again] = [1, 2].map(() => run(chosen, faults).fingerprint);
           demand(once === again, 'a second run with the same seed was different');
         }),
@@ -110,15 +110,15 @@ const scenarioWith = (
   scenario: Scenario,
   detector: string,
   options: ParameterValues,
-  faults: readonly Trouble[],
+  faults: readonly DrawnFault[],
 ): Scenario => ({
   ...scenario,
   services: scenario.services.map((service) => (isMembership(service) ? { ...service, detector, options } : service)),
   faults: faults.map(
-    ({ kind, node: struck, at, seconds }, index): FaultSpec => ({
+    ({ kind, node: affected, at, seconds }, index): FaultSpec => ({
       name: `${kind}#${index + 1}`,
       kind,
-      targets: [`n${struck}`],
+      targets: [`n${affected}`],
       schedule: { type: 'at', times: [at * SECOND] },
       length: constantSpec(seconds * SECOND),
       // Messages stay away as long as it lasts; timers do not.

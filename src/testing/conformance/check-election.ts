@@ -18,7 +18,7 @@ import { type ConformanceOptions, demand, runConformanceTests } from './run-conf
 /** Each case is a whole run, or two. */
 const RUNS = 20;
 /** Faults are over by then; a leader is owed at the end. */
-const TROUBLE = 100;
+const FAULT_PERIOD = 100;
 const SECONDS = 200;
 
 const TEXT = `
@@ -36,20 +36,20 @@ services:
   workers: {kind: worker-group, nodes: n4..n6, store: locks, election: client-go}
 `;
 
-interface Trouble {
+interface DrawnFault {
   readonly kind: string;
   readonly worker: number;
   readonly at: number;
   readonly seconds: number;
 }
 
-const troubles = (...kinds: readonly string[]): fc.Arbitrary<readonly Trouble[]> =>
+const drawnFaults = (...kinds: readonly string[]): fc.Arbitrary<readonly DrawnFault[]> =>
   fc.array(
     fc.record({
       kind: fc.constantFrom(...kinds),
       worker: fc.integer({ min: 4, max: 6 }),
-      at: fc.integer({ min: 0, max: TROUBLE / 2 }),
-      seconds: fc.integer({ min: 1, max: TROUBLE / 2 }),
+      at: fc.integer({ min: 0, max: FAULT_PERIOD / 2 }),
+      seconds: fc.integer({ min: 1, max: FAULT_PERIOD / 2 }),
     }),
     { maxLength: 4 },
   );
@@ -70,10 +70,10 @@ const troubles = (...kinds: readonly string[]): fc.Arbitrary<readonly Trouble[]>
 export function checkElection(recipe: ElectionRecipe, options: ConformanceOptions = {}): void {
   const scenario = plainScenario();
   const values = optionValues(recipe.options, options.options);
-  const run = (chosen: ParameterValues, faults: readonly Trouble[]): RunResult =>
+  const run = (chosen: ParameterValues, faults: readonly DrawnFault[]): RunResult =>
     // Nothing stops it.
     runScenario(scenarioWith(scenario, recipe.name, chosen, faults), 1, { timeline: true }) as RunResult;
-  const any = troubles('crash', 'isolate', 'pause');
+  const any = drawnFaults('crash', 'isolate', 'pause');
   withElection(recipe, () =>
     runConformanceTests(
       recipe.name,
@@ -82,14 +82,14 @@ export function checkElection(recipe: ElectionRecipe, options: ConformanceOption
           const [violation] = run(chosen, faults).violations;
           demand(violation === undefined, `${violation?.property} is violated: ${violation?.detail}`);
         }),
-        'one leader': fc.property(values, troubles('crash', 'isolate'), (chosen, faults) => {
+        'one leader': fc.property(values, drawnFaults('crash', 'isolate'), (chosen, faults) => {
           const together = run(chosen, faults).elections?.workers.twoLeadersSeconds;
           demand(together === 0, `two led at once, for ${together} s`);
         }),
         progress: fc.property(values, any, (chosen, faults) => {
           const spans = run(chosen, faults).elections?.workers.timeline?.spans ?? [];
           const leading = spans.filter(({ state, endSeconds }) => state === 'leads' && endSeconds === SECONDS);
-          demand(leading.length === 1, `${leading.length} lead, ${SECONDS - TROUBLE} s after the last fault`);
+          demand(leading.length === 1, `${leading.length} lead, ${SECONDS - FAULT_PERIOD} s after the last fault`);
         }),
         repeatability: fc.property(values, any, (chosen, faults) => {
           const [once, again] = [1, 2].map(() => run(chosen, faults).fingerprint);
@@ -111,7 +111,7 @@ const scenarioWith = (
   scenario: Scenario,
   election: string,
   options: ParameterValues,
-  faults: readonly Trouble[],
+  faults: readonly DrawnFault[],
 ): Scenario => ({
   ...scenario,
   services: scenario.services.map((service) => (isWorkerGroup(service) ? { ...service, election, options } : service)),

@@ -25,13 +25,13 @@ controlPlane: swarm
 repair: {rule: {when: silent, do: restart, coolDown: 1min}}
 `;
 
-interface Trouble {
+interface DrawnFault {
   readonly kind: 'crash' | 'pause';
   readonly node: number;
   readonly at: number;
 }
 
-const troubles = fc.array(
+const drawnFaults = fc.array(
   fc.record({
     kind: fc.constantFrom('crash' as const, 'pause' as const),
     node: fc.integer({ min: 1, max: NODES }),
@@ -61,27 +61,27 @@ interface Repaired {
 export function checkRepairAction(action: RepairAction, options: ConformanceOptions = {}): void {
   const scenario = plainScenario();
   const values = optionValues(action.options, options.options);
-  const run = (chosen: ParameterValues, faults: readonly Trouble[]) =>
+  const run = (chosen: ParameterValues, faults: readonly DrawnFault[]) =>
     repaired(scenarioWith(scenario, action.name, chosen, faults));
   withRepairAction(action, () =>
     runConformanceTests(
       action.name,
       {
-        completion: fc.property(values, troubles, (chosen, faults) => {
-          const underWay = new Map<string, number>();
+        completion: fc.property(values, drawnFaults, (chosen, faults) => {
+          const inFlight = new Map<string, number>();
           for (const { change, nodes, time } of run(chosen, faults).repairs) {
             const on = nodes.join();
-            if (change === 'begun') underWay.set(on, time);
-            else if (change === 'done') demand(underWay.delete(on), 'it was done without having begun');
+            if (change === 'begun') inFlight.set(on, time);
+            else if (change === 'done') demand(inFlight.delete(on), 'it was done without having begun');
           }
-          const left = [...underWay.values()].find((time) => time < (SECONDS / 4) * SECOND);
+          const left = [...inFlight.values()].find((time) => time < (SECONDS / 4) * SECOND);
           demand(left === undefined, `what was begun at ${(left ?? 0) / SECOND} s is not done at ${SECONDS} s`);
         }),
-        'no harm': fc.property(values, troubles, (chosen, faults) => {
+        'no harm': fc.property(values, drawnFaults, (chosen, faults) => {
           const [left] = run(chosen, faults).leftOff;
           demand(left === undefined, `${left} has no fault any more and does not run`);
         }),
-        repeatability: fc.property(values, troubles, (chosen, faults) => {
+        repeatability: fc.property(values, drawnFaults, (chosen, faults) => {
           const [once, again] = [1, 2].map(() => run(chosen, faults).fingerprint);
           demand(once === again, 'a second run with the same seed was different');
         }),
@@ -98,14 +98,14 @@ function repaired(scenario: Scenario): Repaired {
   );
   kernel.run(end);
   const ailing = new Set(faults.active().flatMap(({ nodes }) => nodes));
-  const underWay = new Set<number>();
+  const inFlight = new Set<number>();
   for (const { change, nodes } of repairs) {
     for (const node of nodes)
-      if (change === 'begun') underWay.add(node);
-      else if (change === 'done') underWay.delete(node);
+      if (change === 'begun') inFlight.add(node);
+      else if (change === 'done') inFlight.delete(node);
   }
   const leftOff = scenario.topology.nodes.filter(
-    ({ id }) => !cluster.isRunning(id) && !ailing.has(id) && !underWay.has(id),
+    ({ id }) => !cluster.isRunning(id) && !ailing.has(id) && !inFlight.has(id),
   );
   return { repairs, leftOff: leftOff.map(({ name }) => name), fingerprint: kernel.fingerprint.toString() };
 }
@@ -120,7 +120,7 @@ const scenarioWith = (
   scenario: Scenario,
   name: string,
   options: ParameterValues,
-  faults: readonly Trouble[],
+  faults: readonly DrawnFault[],
 ): Scenario => ({
   ...scenario,
   repair: (scenario.repair ?? []).map((rule) => ({ ...rule, do: [{ name, options }] })),

@@ -23,8 +23,9 @@ export function runConformanceTests(
     });
     if (!failed) continue;
     const what = errorInstance instanceof Error ? errorInstance.message : 'no case for it was found';
-    const story = typeof held === 'function' || counterexample === null ? [] : ['', ...linesOf(counterexample)];
-    throw new Error([`${name} fails the conformance test of ${law}: ${what}`, ...story].join('\n'), {
+    const annotatedTrace =
+      typeof held === 'function' || counterexample === null ? [] : ['', ...linesOf(counterexample)];
+    throw new Error([`${name} fails the conformance test of ${law}: ${what}`, ...annotatedTrace].join('\n'), {
       cause: errorInstance,
     });
   }

@@ -27,7 +27,7 @@ const STEPS_MAX = 10_000;
 /** How often a timer fires early. */
 const EARLY_MAX = 10;
 /** How long `advance until leader` waits. */
-const PATIENCE = 60 * SECOND;
+const ELECTION_WAIT_MAX = 60 * SECOND;
 
 const onBench =
   (run: (bench: Bench, words: DirectiveArguments, script: Script) => void): DirectiveKind['run'] =>
@@ -114,8 +114,8 @@ export const DIRECTIVES: Readonly<Record<string, DirectiveKind>> = {
       }
       const what = words.next('what to wait for');
       if (what !== 'leader') throw new BadDirective(`time can advance until leader, not until "${what}"`);
-      bench.advance(PATIENCE, () => bench.leader() !== undefined);
-      if (bench.leader() === undefined) throw new BadDirective(`no leader after ${formatDuration(PATIENCE)}`);
+      bench.advance(ELECTION_WAIT_MAX, () => bench.leader() !== undefined);
+      if (bench.leader() === undefined) throw new BadDirective(`no leader after ${formatDuration(ELECTION_WAIT_MAX)}`);
     }),
   },
   deliver: {

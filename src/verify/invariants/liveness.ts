@@ -64,7 +64,7 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
     /** Where nobody leads anyway, calls alone tell. */
     let led = leaderless;
     let judged = false;
-    let stillUnderWay: (() => readonly string[]) | undefined;
+    let stillInFlight: (() => readonly string[]) | undefined;
     /** When the first call was answered that was made after the faults. */
     let working: Micros | undefined;
     const kinds = new Map<OperationObservation['f'], Calls>();
@@ -89,14 +89,14 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
         return replicas.behind(service, index).map((name) => `${name} ${lack}`);
       });
     const judge = (now: Micros): void => {
-      if (now > after && now <= after + within / 2) stillUnderWay ??= replicas.underWay?.();
+      if (now > after && now <= after + within / 2) stillInFlight ??= replicas.underWay?.();
       if (judged || now <= deadline) return;
       judged = true;
       if (replicas.isStranded?.() === true) return;
       // In the second half nobody needs to write: see above.
       const disputed = [...(replicas.disputed?.(within / 2) ?? []), ...(replicas.stuck?.(within / 2) ?? [])];
       const groups = [...(replicas.misjudged?.() ?? []), ...(replicas.misled?.() ?? [])];
-      const broken = [...stuck(), ...lagging(), ...(stillUnderWay?.() ?? []), ...disputed, ...groups];
+      const broken = [...stuck(), ...lagging(), ...(stillInFlight?.() ?? []), ...disputed, ...groups];
       if (broken.length > 0) report(deadline, [...broken, ...replicas.describe()].join('\n'));
     };
     const noteLeader = (): void => {

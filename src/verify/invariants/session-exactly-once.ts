@@ -11,7 +11,7 @@ import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Invariant } from '../invariant.ts';
 
-interface ReplicaLife {
+interface ReplicaIncarnation {
   readonly node: NodeId;
   /** The entries up to here came with a snapshot; undefined before the first entry. */
   base: number | undefined;
@@ -25,11 +25,11 @@ export const sessionExactlyOnce: Invariant = {
   source: 'Ongaro, dissertation (2014), §6.3; Ongaro & Ousterhout (extended), §8',
   cost: 'logs',
   watch(trace, { nodeName, report }) {
-    const lives = new Map<ProcessId, ReplicaLife>();
+    const lives = new Map<ProcessId, ReplicaIncarnation>();
     /** By service: where a command took effect first, on any replica. */
     const firstEffects = new Map<string, Map<string, number>>();
-    const lifeOf = (process: ProcessId, node: NodeId): ReplicaLife =>
-      getOrCreate(lives, process, (): ReplicaLife => ({ node, base: undefined, effects: new Map() }));
+    const lifeOf = (process: ProcessId, node: NodeId): ReplicaIncarnation =>
+      getOrCreate(lives, process, (): ReplicaIncarnation => ({ node, base: undefined, effects: new Map() }));
     trace.subscribe('node', (observation) => {
       if (observation.change !== 'start' && observation.change !== 'restart') return;
       for (const [process, { node }] of lives) if (affectsProcess(observation, process, node)) lives.delete(process);

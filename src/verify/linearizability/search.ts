@@ -44,7 +44,7 @@ export interface SearchOutcome {
 
 const DEAD_ENDS_MAX = 3;
 /** Steps between two looks at the clock. */
-const PATIENCE = 1 << 14;
+const STEPS_PER_CHECK = 1 << 14;
 /** Numbers that the states of a model may take up. */
 const MODEL_SIZE_MAX = 1 << 25;
 
@@ -136,7 +136,7 @@ export function search(prepared: PreparedModel, spans: Spans, control: SearchCon
 
   const visited = createVisited(control.entries);
   let steps = 0;
-  let lookAt = PATIENCE;
+  let lookAt = STEPS_PER_CHECK;
   let furthest = -1;
   let longest = -1;
   let deadEnds: DeadEnd[] = [];
@@ -182,7 +182,7 @@ export function search(prepared: PreparedModel, spans: Spans, control: SearchCon
     // Every time: a single state may be large.
     if (prepared.size !== undefined && prepared.size() > MODEL_SIZE_MAX) return outcome(undefined, 'memory');
     if (steps > lookAt) {
-      lookAt = steps + PATIENCE;
+      lookAt = steps + STEPS_PER_CHECK;
       if (control.shouldStop?.()) return outcome(undefined, 'stopped');
     }
     const first = operations[next[0]];
@@ -263,7 +263,7 @@ export function search(prepared: PreparedModel, spans: Spans, control: SearchCon
       }
       if (steps > control.steps) return outcome(undefined, 'steps');
       if (steps > lookAt) {
-        lookAt = steps + PATIENCE;
+        lookAt = steps + STEPS_PER_CHECK;
         if (control.shouldStop?.()) return outcome(undefined, 'stopped');
       }
     }

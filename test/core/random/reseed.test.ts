@@ -4,13 +4,13 @@ import { withReseed } from '../../../src/core/random/reseed.ts';
 import { StreamBank } from '../../../src/core/random/stream-bank.ts';
 
 /** Draws of three streams before and after luck has changed: one alone, one of a bank that grows, one opened later. */
-function story(luck: number | undefined): { readonly past: number[]; readonly future: number[] } {
+function story(suffix: number | undefined): { readonly past: number[]; readonly future: number[] } {
   return withReseed((change) => {
     const alone = randomStream(1, 'alone');
     const bank = new StreamBank(1);
     const numbers = Array.from({ length: 40 }, (_, i) => bank.open(`one of many/${i}`));
     const past = [alone(), ...numbers.map((number) => bank.stream(number)())];
-    if (luck !== undefined) change(luck);
+    if (suffix !== undefined) change(suffix);
     const later = randomStream(1, 'later');
     return { past, future: [alone(), later(), ...numbers.map((number) => bank.stream(number)())] };
   });

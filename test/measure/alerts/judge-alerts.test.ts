@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { judgeAlert, troublesOf, unionOf, withAlerts } from '../../../src/measure/alerts/judge-alerts.ts';
+import { judgeAlert, outagesOf, unionOf, withAlerts } from '../../../src/measure/alerts/judge-alerts.ts';
 import type { Incident } from '../../../src/measure/result.ts';
 
 const incident = (startSeconds: number, endSeconds: number, downSeconds = endSeconds - startSeconds): Incident => ({
@@ -15,38 +15,38 @@ const incident = (startSeconds: number, endSeconds: number, downSeconds = endSec
 describe('alerts against incidents', () => {
   it('takes incidents that follow closely for one, and adds up what they cost', () => {
     const failures = [incident(0, 1), incident(200, 230, 10), incident(531, 600)];
-    expect(troublesOf(failures, 11)).toEqual([
+    expect(outagesOf(failures, 11)).toEqual([
       { start: 0, end: 230, significant: true },
       { start: 531, end: 600, significant: true },
     ]);
-    expect(troublesOf(failures, 12)[0].significant).toBe(false);
+    expect(outagesOf(failures, 12)[0].significant).toBe(false);
   });
 
   it('counts who was told of what, how late, and how long it went on', () => {
-    const troubles = troublesOf([incident(1000, 1100), incident(5000, 5002), incident(9000, 9100)], 50);
+    const outages = outagesOf([incident(1000, 1100), incident(5000, 5002), incident(9000, 9100)], 50);
     const firings = [
       { start: -5, end: 3 },
       { start: 300, end: 310 },
       { start: 1040, end: 1160 },
       { start: 5010, end: 5020 },
     ];
-    const { firings: begun, judged } = judgeAlert(firings, troubles, 60);
+    const { firings: begun, judged } = judgeAlert(firings, outages, 60);
     expect(begun).toBe(3);
     expect(judged).toMatchObject({ justified: 1, incidents: 2, noticed: 1 });
     expect([judged?.timeToDetect.sum, judged?.timeToReset.sum]).toEqual([40, 60]);
   });
 
   it('credits what fired already, but not for its speed', () => {
-    const troubles = troublesOf([incident(1000, 1100)], 50);
-    const { judged } = judgeAlert([{ start: 10, end: Number.POSITIVE_INFINITY }], troubles, 60);
+    const outages = outagesOf([incident(1000, 1100)], 50);
+    const { judged } = judgeAlert([{ start: 10, end: Number.POSITIVE_INFINITY }], outages, 60);
     expect(judged).toMatchObject({ justified: 1, noticed: 1 });
     expect([judged?.timeToDetect.count, judged?.timeToReset.count]).toEqual([0, 0]);
   });
 
   it('blames an alert that comes long after', () => {
-    const troubles = troublesOf([incident(1000, 1100)], 50);
-    expect(judgeAlert([{ start: 1150, end: 1200 }], troubles, 60).judged?.justified).toBe(1);
-    expect(judgeAlert([{ start: 1170, end: 1200 }], troubles, 60).judged).toMatchObject({ justified: 0, noticed: 0 });
+    const outages = outagesOf([incident(1000, 1100)], 50);
+    expect(judgeAlert([{ start: 1150, end: 1200 }], outages, 60).judged?.justified).toBe(1);
+    expect(judgeAlert([{ start: 1170, end: 1200 }], outages, 60).judged).toMatchObject({ justified: 0, noticed: 0 });
   });
 
   it('knows nothing of precision without probes', () => {

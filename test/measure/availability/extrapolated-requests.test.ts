@@ -5,10 +5,13 @@ const mean = (values: readonly number[]): number => values.reduce((sum, value) =
 
 describe('requests credited for skipped calendar', () => {
   it('come from as many users, as early and as late, as if each had been made by any of them', () => {
-    const credited = { users: 1000, requests: 2000, length: 1000 };
-    const heard = Array.from({ length: credited.users }, (_, k) => firstAndLastRequest(credited, k) ?? []).flat();
+    const extrapolated = { users: 1000, requests: 2000, length: 1000 };
+    const heard = Array.from(
+      { length: extrapolated.users },
+      (_, k) => firstAndLastRequest(extrapolated, k) ?? [],
+    ).flat();
     // Each user makes a Poisson number of requests with a mean of 2: e^−2 of them none.
-    expect(heard.length / credited.users).toBeCloseTo(1 - Math.exp(-2), 2);
+    expect(heard.length / extrapolated.users).toBeCloseTo(1 - Math.exp(-2), 2);
     // The first of them is exponential with a mean of 500, cut off at 1000: 500 − 1000 / (e² − 1).
     expect(mean(heard.map(({ first }) => first)) / 1000).toBeCloseTo(0.5 - 1 / (Math.exp(2) - 1), 2);
     for (const { first, last } of heard) expect(first >= 0 && first <= last && last <= 1000).toBe(true);

@@ -32,7 +32,7 @@ describe('a run that never ends', () => {
     const hunt = await huntWith('always', 'while (raft.state.term > 4);');
     const ran: string[] = [];
     const hunted = await hunt({
-      ...{ space: RAFT, seed: 1, runs: 5, jobs: 1, plugins: [], patience: 1000 },
+      ...{ space: RAFT, seed: 1, runs: 5, jobs: 1, plugins: [], hangTimeoutMs: 1000 },
       onFinding: ({ violation }) => ran.push(violation.property),
     });
     expect(hunted.runs).toBe(5);
@@ -51,7 +51,7 @@ describe('a run that never ends', () => {
     const { groups } = await hunt({
       ...{ space: RAFT, seed: 1, runs: 2000, jobs: 1, plugins: [], signal: shrunk.signal },
       // A run that is merely slow, on a busy machine, may be taken for one that hangs.
-      patience: 1500,
+      hangTimeoutMs: 1500,
       async onGroup({ property }) {
         if (property !== 'hang') shrunk.abort();
       },

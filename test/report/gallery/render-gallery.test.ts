@@ -4,13 +4,13 @@ import { SAMPLE_NAMES, sampleComparison } from '../comparison/sample-comparisons
 
 const entries: GalleryEntry[] = SAMPLE_NAMES.map((name) => {
   const label = name.replaceAll(' ', '-');
-  return { label, comparison: sampleComparison(name), href: `${label}/index.html`, trouble: '' };
+  return { label, comparison: sampleComparison(name), href: `${label}/index.html`, problem: '' };
 });
 const FAILED: GalleryEntry = {
   label: 'broken',
   comparison: undefined,
   href: 'broken/index.html',
-  trouble: 'broken.yaml:3:1: unknown key <b>',
+  problem: 'broken.yaml:3:1: unknown key <b>',
 };
 
 describe('the gallery', () => {
@@ -29,7 +29,7 @@ describe('the gallery', () => {
   });
 
   it('says which failed, and why', async () => {
-    const unsound = { ...entries[0], trouble: 'balancer=random: violates an invariant' };
+    const unsound = { ...entries[0], problem: 'balancer=random: violates an invariant' };
     const text = await renderGallery([unsound, FAILED], '0.1.0');
     expect(text).toContain('✗ 2 of 2 failed');
     expect(text).toContain('<pre>broken.yaml:3:1: unknown key &lt;b&gt;</pre>');

@@ -21,7 +21,7 @@ it('keeps all that a request said, however many come after it', () => {
   const seen = [jobs.from, jobs.arrivedAt, jobs.arrivedOn, jobs.startedAt, jobs.startedOn];
   expect(seen.map((field) => field.call(jobs, job))).toEqual([16, 17, 18, 19, 20]);
   expect(jobs.waits(job)).toBe(false);
-  expect(jobs.patienceLeft(job, 117)).toBe(3.6e9 - 100);
+  expect(jobs.timeLeft(job, 117)).toBe(3.6e9 - 100);
 });
 
 it('knows which requests are where, the oldest first, whoever had their records before', () => {

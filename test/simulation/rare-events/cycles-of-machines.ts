@@ -67,7 +67,7 @@ function someCycles({ faults, quorum, machines, bias, cycles }: MachineCycles, s
     while (!biased.quiet());
     const ratio = biased.likelihoodRatio();
     finished.push({
-      busySeconds: (kernel.now - (biased.firstStrike ?? kernel.now)) / 1e6,
+      busySeconds: (kernel.now - (biased.firstInjection ?? kernel.now)) / 1e6,
       weight: ratio(kernel.now),
       events: kernel.events - events,
       incidents: outages.map(({ from, to }) => ({

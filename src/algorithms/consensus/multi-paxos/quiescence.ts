@@ -17,7 +17,7 @@ export function quiescenceOf(paxos: Paxos, alive: (process: ProcessId) => boolea
   if (state.halted || !caughtUp || lastInBallot > commitIndex || isBusy(paxos)) return undefined;
   if (state.leader === undefined || isChanging(state)) return undefined;
   if (state.role !== 'follower' && state.role !== 'learner' && state.role !== 'leader') return undefined;
-  if (leadership !== undefined && !leaderRests(paxos, leadership, alive)) return undefined;
+  if (leadership !== undefined && !isLeaderIdle(paxos, leadership, alive)) return undefined;
   const timers = [options.heartbeatInterval];
   if (options.checkQuorum) timers.push(options.electionTimeout.min);
   // When a better leader is back, the next looks find it.
@@ -54,7 +54,7 @@ const IDLE: Quiescence = {
 const betterLeaders = (paxos: Paxos): readonly ProcessId[] =>
   paxos.betterLeaders(lastConfiguration(paxos.state).membership.voters);
 
-function leaderRests(paxos: Paxos, leadership: Leadership, alive: (process: ProcessId) => boolean): boolean {
+function isLeaderIdle(paxos: Paxos, leadership: Leadership, alive: (process: ProcessId) => boolean): boolean {
   const { reads, logReads, transfer, flushArmed, peers, phase1 } = leadership;
   const { commitIndex } = paxos.state;
   if (reads.length + logReads.length > 0 || transfer !== undefined || flushArmed) return false;

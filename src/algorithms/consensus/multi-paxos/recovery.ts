@@ -19,10 +19,10 @@ export function recoverReplica(paxos: Paxos, recovered: Recovered<PaxosRecord>):
   // A torn tail was never acknowledged; anything before it was, so nobody may go on without it.
   if (integrity === 'corrupt') halt(paxos, 'the log on disk is corrupt before its end');
   else if (damage !== undefined) halt(paxos, `the log on disk is inconsistent: ${damage}`);
-  else beginLife(paxos);
+  else beginIncarnation(paxos);
 }
 
-function beginLife(paxos: Paxos): void {
+function beginIncarnation(paxos: Paxos): void {
   const { state, environment, machine, options } = paxos;
   const { snapshot } = state;
   if (snapshot !== undefined) {

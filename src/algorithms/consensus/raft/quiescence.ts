@@ -21,7 +21,7 @@ export function quiescenceOf(raft: Raft, alive: (process: ProcessId) => boolean)
   }
   if (currentMembership(state).outgoing.length > 0 || state.leader === undefined) return undefined;
   if (state.role !== 'follower' && state.role !== 'learner' && state.role !== 'leader') return undefined;
-  if (state.leadership !== undefined && !leaderRests(state.leadership, last, raft, alive)) return undefined;
+  if (state.leadership !== undefined && !isLeaderIdle(state.leadership, last, raft, alive)) return undefined;
   const timers = [options.heartbeatInterval];
   if (options.checkQuorum) timers.push(options.electionTimeout.min);
   // When a better leader is back, the next looks find it.
@@ -51,7 +51,7 @@ const IDLE: Quiescence = {
 
 const betterLeaders = (raft: Raft): readonly ProcessId[] => raft.betterLeaders(currentMembership(raft.state).voters);
 
-function leaderRests(
+function isLeaderIdle(
   leadership: Leadership,
   last: number,
   raft: Raft,

@@ -20,11 +20,11 @@ export function recoverReplica(raft: Raft, recovered: Recovered<RaftRecord>): vo
   // A torn tail was never acknowledged; anything before it was, so nobody may go on without it (as etcd with a bad CRC).
   if (integrity === 'corrupt') halt(raft, 'the log on disk is corrupt before its end');
   else if (damage !== undefined) halt(raft, `the log on disk is inconsistent: ${damage}`);
-  else beginLife(raft, configurations);
+  else beginIncarnation(raft, configurations);
 }
 
 /** `recorded`: the entries of the log that carry a configuration. */
-function beginLife(raft: Raft, recorded: readonly LogEntry[]): void {
+function beginIncarnation(raft: Raft, recorded: readonly LogEntry[]): void {
   const { state, environment, machine, options } = raft;
   const { snapshot, configurations, log } = state;
   if (snapshot !== undefined) {

@@ -13,8 +13,8 @@ export interface HeartbeatPlan {
    * A heartbeat of that peer has come, `since` the one before; undefined at the start, and for the first after a failure, which
    * tell nothing about its rhythm. Answers how long the next may take.
    */
-  patience(peer: number, since: Micros | undefined): Micros;
-  /** `patience` also gets the interval that ends a failure. A timeout that has become too short recovers only then. */
+  timeoutOf(peer: number, since: Micros | undefined): Micros;
+  /** `timeoutOf` also gets the interval that ends a failure. A timeout that has become too short recovers only then. */
   readonly learnsAfterFailure?: boolean;
   /** A member whose own heartbeat is later than this was paused, and convicts no peer for as long again. Absent: it convicts. */
   readonly maxLocalPause?: Micros;
@@ -36,12 +36,12 @@ const BEAT = 0;
 const FIRST_PEER = 1;
 
 export function createHeartbeats(environment: DetectorEnvironment, plan: HeartbeatPlan): Detector {
-  const { interval, patience, maxLocalPause = Number.POSITIVE_INFINITY } = plan;
+  const { interval, timeoutOf, maxLocalPause = Number.POSITIVE_INFINITY } = plan;
   const { peers } = environment;
   const numbers = new Map(peers.map((peer, number) => [peer, number]));
   const heardAt = peers.map(() => 0);
   const failed = peers.map(() => false);
-  const patienceWith = peers.map(() => 0);
+  const peerTimeouts = peers.map(() => 0);
   let beatDueAt: Micros = 0;
   let convictsFrom: Micros = 0;
 
@@ -52,8 +52,8 @@ export function createHeartbeats(environment: DetectorEnvironment, plan: Heartbe
 
   function expect(peer: number, since: Micros | undefined): void {
     heardAt[peer] = environment.now();
-    patienceWith[peer] = patience(peer, since);
-    environment.setTimer(FIRST_PEER + peer, patienceWith[peer]);
+    peerTimeouts[peer] = timeoutOf(peer, since);
+    environment.setTimer(FIRST_PEER + peer, peerTimeouts[peer]);
   }
 
   return {
@@ -91,7 +91,7 @@ export function createHeartbeats(environment: DetectorEnvironment, plan: Heartbe
       const isAsExpected = (peer: ProcessId, number: number): boolean =>
         alive(peer) ? !failed[number] && now - heardAt[number] < 2 * interval : failed[number];
       if (!peers.every(isAsExpected)) return undefined;
-      const watched = patienceWith.filter((_, number) => !failed[number]);
+      const watched = peerTimeouts.filter((_, number) => !failed[number]);
       const toleratedSilence = toleratedSilenceOf(watched);
       return { signsPerSecond: (watched.length * SECOND) / interval, interval, toleratedSilence };
     },

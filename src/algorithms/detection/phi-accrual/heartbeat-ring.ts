@@ -107,7 +107,7 @@ export class HeartbeatRing implements Detector {
 
   private expect(state: Monitored, since: Micros | undefined): void {
     state.heardAt = this.environment.now();
-    state.timeout = this.plan.patience(state.index, since);
+    state.timeout = this.plan.timeoutOf(state.index, since);
     this.environment.setTimer(FIRST_PEER + state.index, state.timeout);
   }
 

@@ -135,7 +135,7 @@ export const phiAccrual: DetectionAlgorithm = {
       interval,
       learnsAfterFailure: estimate === 'exponential',
       maxLocalPause: estimate === 'exponential' && maxLocalPause > 0 ? maxLocalPause : undefined,
-      patience(peer, since) {
+      timeoutOf(peer, since) {
         const known = getOrCreate(windows, peer, createWindow);
         if (since !== undefined && (estimate === 'normal' || since <= LONGEST * interval)) known.add(since);
         return Math.ceil(convictedAfter(known));

@@ -83,7 +83,7 @@ const noRoom: Mishap = (builder, back, caught, behind, leader) => {
   return restart;
 };
 
-const struck: Mishap = (builder, back, caught, behind, leader) => {
+const affected: Mishap = (builder, back, caught, behind, leader) => {
   const { draw, timing } = builder;
   const who = draw.chance(0.6) ? behind : leader;
   builder.fault(back + draw.integer(Math.max(1, caught - back)), 'crash', [machineName(who)], 2 * timing.roundTrip);
@@ -91,4 +91,4 @@ const struck: Mishap = (builder, back, caught, behind, leader) => {
 
 const none: Mishap = () => undefined;
 
-const MISHAPS: readonly Mishap[] = [lost, lost, noRoom, noRoom, struck, none];
+const MISHAPS: readonly Mishap[] = [lost, lost, noRoom, noRoom, affected, none];

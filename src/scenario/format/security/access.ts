@@ -12,7 +12,7 @@ import { quantity } from '../../decode/quantity.ts';
 import { decodeDefault, optional, record, required, withDefault } from '../../decode/record.ts';
 import { choice, text } from '../../decode/scalars.ts';
 import { type Decoded, located } from '../../decode/shape.ts';
-import { sentences } from '../../messages.ts';
+import { messages } from '../../messages.ts';
 import { printQuantity } from '../../print/print-quantity.ts';
 import { printText } from '../../print/print-text.ts';
 import {
@@ -146,7 +146,7 @@ function compileGrants(
     if (!identities.includes(name))
       reporter.report(
         key,
-        sentences.unknownReference('client or service', name, nearestName(name, identities), identities),
+        messages.unknownReference('client or service', name, nearestName(name, identities), identities),
       );
     const listed = value === 'all' ? offered : value === 'none' ? [] : [value].flat();
     for (const action of listed) {

@@ -2,7 +2,7 @@
 import { nearestName } from '../../../core/nearest-name.ts';
 import { nodesOf } from '../../../services/registry.ts';
 import type { ServiceSpec } from '../../../services/service.ts';
-import { sentences } from '../../messages.ts';
+import { messages } from '../../messages.ts';
 import type { Mapping, Written } from '../../print/yaml-layout.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import type { Span } from '../../problems/source-text.ts';
@@ -19,7 +19,7 @@ export interface NamedServices {
 export function findService(name: string, at: Span, { services, reporter }: NamedServices): ServiceSpec | undefined {
   const names = [...services.keys()];
   if (!services.has(name))
-    reporter.report(at, sentences.unknownReference('service', name, nearestName(name, names), names));
+    reporter.report(at, messages.unknownReference('service', name, nearestName(name, names), names));
   return services.get(name) ?? undefined;
 }
 

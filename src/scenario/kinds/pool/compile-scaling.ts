@@ -8,7 +8,7 @@ import { decodeDefault } from '../../decode/record.ts';
 import { isName } from '../../decode/scalars.ts';
 import type { Located } from '../../decode/shape.ts';
 import { DEFAULTS } from '../../defaults.ts';
-import { sentences } from '../../messages.ts';
+import { messages } from '../../messages.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import type { ScalarNode } from '../../yaml/tree.ts';
 import { poolMessages } from './messages.ts';
@@ -35,16 +35,16 @@ const compileNodePools = (
   const names = new Set<string>();
   const pools = written.map(({ value }): NodePoolSpec => {
     const name = value.name.value;
-    if (!isName(name)) reporter.report(value.name.node, sentences.badName(name));
-    else if (names.has(name)) reporter.report(value.name.node, sentences.nameTaken('node pool', name));
+    if (!isName(name)) reporter.report(value.name.node, messages.badName(name));
+    else if (names.has(name)) reporter.report(value.name.node, messages.nameTaken('node pool', name));
     names.add(name);
     const ids = selectNodes(value.nodes.value, places, reporter);
     const at = value.nodes.node;
     const stranger = ids.find((id) => !own.has(id));
-    if (stranger !== undefined) reporter.report(at, sentences.notANodeOfIt(places.nodes[stranger].name));
+    if (stranger !== undefined) reporter.report(at, messages.notANodeOfIt(places.nodes[stranger].name));
     const taken = ids.find((id) => owners.has(id));
     if (taken !== undefined) {
-      reporter.report(at, sentences.twoRoles(places.nodes[taken].name, owners.get(taken) ?? '', name));
+      reporter.report(at, messages.twoRoles(places.nodes[taken].name, owners.get(taken) ?? '', name));
     }
     for (const id of ids) owners.set(id, name);
     return { name, nodes: ids, pricePerHour: value.price ?? price, provisioning: value.provisioning };

@@ -16,13 +16,13 @@ const share = (value: number): string => printQuantity('share', value);
 const count = (value: number): string => printQuantity('integer', value);
 const amount = (value: ServerAmount): string => ('share' in value ? share(value.share) : count(value.value));
 
-const unspoken = (text: string) => decodeDefault(releaseShape, `{at: 0s, ${text}}`);
+const defaults = (text: string) => decodeDefault(releaseShape, `{at: 0s, ${text}}`);
 const strategies = {
-  rolling: unspoken('strategy: rolling'),
-  'blue-green': unspoken('strategy: blue-green'),
-  canary: unspoken('strategy: canary'),
+  rolling: defaults('strategy: rolling'),
+  'blue-green': defaults('strategy: blue-green'),
+  canary: defaults('strategy: canary'),
 };
-const usualDefect = unspoken('bad: {}');
+const usualDefect = defaults('bad: {}');
 
 const printStrategy = (strategy: ReleaseStrategy): Written => {
   const standard = strategies[strategy.kind]().value.strategy?.value;

@@ -10,7 +10,7 @@ import { selectNodes, type TopologyIndex } from '../../compile/topology-index.ts
 import { definedValues, parameterFields } from '../../decode/algorithm-shape.ts';
 import { record } from '../../decode/record.ts';
 import type { Located } from '../../decode/shape.ts';
-import { sentences } from '../../messages.ts';
+import { messages } from '../../messages.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
 import { childPath, entryOf, type MapNode, type ScalarNode, type TreeNode } from '../../yaml/tree.ts';
@@ -49,7 +49,7 @@ const compileOptions = (
     const written = draft.options?.type === 'map' ? entryOf(draft.options, conflict.option) : undefined;
     const place = written?.value ?? draft.options?.key ?? key;
     const unwritten = written === undefined ? conflict.option : undefined;
-    reporter.report(place, sentences.optionConflict(conflict.message, conflict.expected, unwritten));
+    reporter.report(place, messages.optionConflict(conflict.message, conflict.expected, unwritten));
   }
   return options;
 };
@@ -100,7 +100,7 @@ const place = (draft: StoreDraft, key: ScalarNode, places: TopologyIndex, report
   for (const { role, ids, written } of roles) {
     for (const id of ids) {
       const first = taken.get(id);
-      if (first !== undefined) reporter.report(written?.[0] ?? key, sentences.twoRoles(nameOf(id), first, role));
+      if (first !== undefined) reporter.report(written?.[0] ?? key, messages.twoRoles(nameOf(id), first, role));
       taken.set(id, role);
     }
   }
@@ -150,7 +150,7 @@ const compileOperation = (
     const second = node.type === 'map' && keys[1] !== undefined ? entryOf(node, keys[1])?.key : undefined;
     reporter.report(
       second ?? node,
-      keys.length === 0 ? sentences.oneOfNeeded(what, OPERATION_KEYS) : sentences.onlyOneOf(what, keys[0]),
+      keys.length === 0 ? messages.oneOfNeeded(what, OPERATION_KEYS) : messages.onlyOneOf(what, keys[0]),
     );
     return undefined;
   }
@@ -165,7 +165,7 @@ const compileOperation = (
     const before = reporter.problems.length;
     const nodes = selectNodes(value['run-on'], places, reporter);
     if (nodes.length === 0 && reporter.problems.length === before) {
-      reporter.report(written ?? node, sentences.emptySelection(`the voters of ${service}`));
+      reporter.report(written ?? node, messages.emptySelection(`the voters of ${service}`));
     }
     const votes = !vocabulary.replication.has(draft.consensus);
     if (votes && nodes.length > VOTERS_MAX) reporter.warn(written, storeMessages.manyVoters(nodes.length, service));
@@ -190,7 +190,7 @@ const compileOperation = (
     return { at, ...insists, type, node: ids[0], ...(version === undefined ? {} : { version: version.value }) };
   }
   if (ids.length === 1 && type !== 'restart') return { at, ...insists, type, node: ids[0] };
-  if (ids.length > 1) reporter.report(written[0], sentences.oneNodeOnly(type));
+  if (ids.length > 1) reporter.report(written[0], messages.oneNodeOnly(type));
   return undefined;
 };
 
@@ -203,7 +203,7 @@ export const compileStore = (
   const scheme = vocabulary.replication.get(draft.consensus);
   if (scheme !== undefined) checkScheme(draft, scheme.configured, reporter);
   const voters = replicas.voters.length;
-  if (voters === 0) reporter.report(draft.voters?.node ?? key, sentences.emptySelection(`the voters of ${name}`));
+  if (voters === 0) reporter.report(draft.voters?.node ?? key, messages.emptySelection(`the voters of ${name}`));
   if (scheme === undefined && voters > VOTERS_MAX)
     reporter.warn(draft.voters?.node ?? key, storeMessages.manyVoters(voters, name));
   const [keeper] = draft.configuration ?? [];

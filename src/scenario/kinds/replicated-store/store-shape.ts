@@ -16,7 +16,7 @@ import { type Decoded, type Definitions, type JsonSchema, located, type Shape } 
 import { DEFAULTS } from '../../defaults.ts';
 import { placementFields } from '../../format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../format/service-fields.ts';
-import { sentences } from '../../messages.ts';
+import { messages } from '../../messages.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import type { Vocabulary } from '../../vocabulary.ts';
 import { entryOf, type TreeNode } from '../../yaml/tree.ts';
@@ -159,10 +159,10 @@ export const storeShape = (vocabulary: Vocabulary) => {
     if (node.type !== 'map') return undefined;
     const [consensus, replication] = [entryOf(node, 'consensus'), entryOf(node, 'replication')];
     if (consensus !== undefined && replication !== undefined) {
-      reporter.report(replication.key, sentences.onlyOneOf('replication method', 'consensus'));
+      reporter.report(replication.key, messages.onlyOneOf('replication method', 'consensus'));
     } else if (consensus === undefined && replication === undefined) {
       const place = node.key ?? { ...node, end: node.start + 1 };
-      reporter.report(place, sentences.missingKey('consensus', node.path, consensusShape(vocabulary).what));
+      reporter.report(place, messages.missingKey('consensus', node.path, consensusShape(vocabulary).what));
     }
     const named = draft?.consensus ?? draft?.replication;
     return draft === undefined || named === undefined ? undefined : { ...draft, consensus: named };

@@ -14,7 +14,7 @@ import { selectNodes } from '../../compile/topology-index.ts';
 import { definedValues, parameterFields } from '../../decode/algorithm-shape.ts';
 import { record } from '../../decode/record.ts';
 import type { Located } from '../../decode/shape.ts';
-import { sentences } from '../../messages.ts';
+import { messages } from '../../messages.ts';
 import { childPath, entryOf, type MapNode, type ScalarNode, type TreeNode } from '../../yaml/tree.ts';
 import { shardedMessages } from './messages.ts';
 import type { RangeOperationDraft, ShardedDraft } from './sharded-shape.ts';
@@ -103,7 +103,7 @@ function compileOptions({ key, draft }: Written, { vocabulary, reporter }: Servi
     const unwritten = value === undefined ? conflict.option : undefined;
     reporter.report(
       value ?? draft.options?.key ?? key,
-      sentences.optionConflict(conflict.message, conflict.expected, unwritten),
+      messages.optionConflict(conflict.message, conflict.expected, unwritten),
     );
   }
   return options;
@@ -147,7 +147,7 @@ function compileOperation(
     const what = 'kind of operation';
     reporter.report(
       node,
-      type === undefined ? sentences.oneOfNeeded(what, OPERATION_KEYS) : sentences.onlyOneOf(what, type),
+      type === undefined ? messages.oneOfNeeded(what, OPERATION_KEYS) : messages.onlyOneOf(what, type),
     );
     return [];
   }
@@ -165,7 +165,7 @@ function compileOperation(
   const key = value[type] as string;
   if (type !== 'move') return [{ at, type, key }];
   const targets = select(value.to ?? []);
-  if (targets.length > 1) reporter.report(node, sentences.oneNodeOnly('to'));
+  if (targets.length > 1) reporter.report(node, messages.oneNodeOnly('to'));
   return targets.map((to) => ({ at, type, key, to }));
 }
 

@@ -116,7 +116,7 @@ class CacheServerCalls implements ServerCalls {
 
   private readThrough(job: ServerJob, isWrite: boolean, via: readonly string[]): void {
     const { jobs } = this.plan;
-    const timeout = jobs.patienceLeft(job, this.place.now());
+    const timeout = jobs.timeLeft(job, this.place.now());
     const request = { key: jobs.key(job), session: jobs.session(job), priority: jobs.priority(job), timeout };
     let name: string | undefined;
     let isOver = false;

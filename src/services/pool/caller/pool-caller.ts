@@ -241,7 +241,7 @@ export class PoolCaller implements Process {
     return this.hedgeBudget !== undefined && this.flights.fields.number[hedgeOf(flight)] === NOT_HEDGED_YET;
   }
 
-  private isUnderWay(attempt: Attempt): boolean {
+  private isInFlight(attempt: Attempt): boolean {
     return this.flights.fields.server[attempt] >= 0;
   }
 
@@ -265,7 +265,7 @@ export class PoolCaller implements Process {
     const flight = callInSlot(slot);
     if (fields.call[flight] !== call || fields.phase[flight] === FREE) return;
     const answered = fields.number[flight] === attempt ? flight : hedgeOf(flight);
-    if (!this.isUnderWay(answered) || fields.number[answered] !== attempt) return;
+    if (!this.isInFlight(answered) || fields.number[answered] !== attempt) return;
     const now = this.environment.now();
     const exchange = this.exchanges?.[slot];
     if (exchange !== undefined) exchange.reply = reply;
@@ -275,7 +275,7 @@ export class PoolCaller implements Process {
 
   private succeed(flight: CallHandle, answered: Attempt, now: Micros): void {
     const { fields } = this.flights;
-    if (this.latencies !== undefined && this.isUnderWay(flight)) see(this.latencies, now - fields.sentAt[flight]);
+    if (this.latencies !== undefined && this.isInFlight(flight)) see(this.latencies, now - fields.sentAt[flight]);
     this.end(answered, 'ok', now);
     if (this.hedgeBudget !== undefined) this.cancel(flight, answered === flight ? hedgeOf(flight) : flight, now);
     this.pool.answered(fields.calledAt[flight]);
@@ -294,7 +294,7 @@ export class PoolCaller implements Process {
 
   /** The other request of a call that has its answer, if there is one. */
   private cancel(flight: CallHandle, other: Attempt, now: Micros): void {
-    if (!this.isUnderWay(other)) return;
+    if (!this.isInFlight(other)) return;
     const { call, number, server } = this.flights.fields;
     const message: PoolMessage = { kind: 'pool/cancel', call: call[flight], attempt: number[other] };
     this.environment.send(this.pool.processes[server[other]], message, ENVELOPE_BYTES);
@@ -307,15 +307,15 @@ export class PoolCaller implements Process {
     this.failures.add(flight, failed, failure, now, reply);
     failedServer[flight] = server[failed];
     this.end(failed, failure, now);
-    if (!this.isUnderWay(flight) && !this.isUnderWay(hedgeOf(flight))) this.tryAgain(flight, failure, now);
+    if (!this.isInFlight(flight) && !this.isInFlight(hedgeOf(flight))) this.tryAgain(flight, failure, now);
   }
 
   private expire(flight: CallHandle, now: Micros): void {
     const { sentAt, lost } = this.flights.fields;
-    const first = this.isUnderWay(flight);
+    const first = this.isInFlight(flight);
     if (this.latencies && first) see(this.latencies, now - sentAt[flight]);
     lost[flight] = 1;
-    if (this.isUnderWay(hedgeOf(flight))) this.fail(flight, hedgeOf(flight), 'timeout', now);
+    if (this.isInFlight(hedgeOf(flight))) this.fail(flight, hedgeOf(flight), 'timeout', now);
     if (first) this.fail(flight, flight, 'timeout', now);
   }
 

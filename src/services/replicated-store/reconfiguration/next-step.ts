@@ -89,8 +89,8 @@ function learnerFirst(now: StoreNow, goal: Goal, { newcomers, leavers }: Change)
 function leave(now: StoreNow, { nodes }: Goal, node: NodeId): Step {
   const rest = now.voters.filter((voter) => voter !== node);
   const everybody = (): boolean => true;
-  const wanted = Math.min(failuresBorne(rest, everybody, now), failuresBorne(nodes, everybody, now));
-  if (now.isRunning(node) && failuresBorne(rest, now.isWell, now) < wanted) {
+  const wanted = Math.min(failuresTolerated(rest, everybody, now), failuresTolerated(nodes, everybody, now));
+  if (now.isRunning(node) && failuresTolerated(rest, now.isWell, now) < wanted) {
     return { do: 'wait', for: 'health', node: rest.find((voter) => !now.isWell(voter)) };
   }
   if (node !== now.leader) return { do: 'remove', node };
@@ -103,7 +103,7 @@ function leave(now: StoreNow, { nodes }: Goal, node: NodeId): Step {
  * How many more of these voters may fail, those with most votes first, before the others are no majority; −1 where they are
  * none now.
  */
-export function failuresBorne(
+export function failuresTolerated(
   voters: readonly NodeId[],
   isWell: (node: NodeId) => boolean,
   { votesOf }: Pick<StoreNow, 'votesOf'>,

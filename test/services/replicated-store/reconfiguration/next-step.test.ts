@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  failuresBorne,
+  failuresTolerated,
   type Goal,
   nextStep,
   type Step,
@@ -84,13 +84,13 @@ describe('the next step of an order', () => {
         const look = (): Step => {
           elect(world);
           const now = world.now();
-          const before = failuresBorne(world.voters, now.isWell, now);
+          const before = failuresTolerated(world.voters, now.isWell, now);
           const wasLeader = world.leader;
           const step = nextStep(now, goal);
           carryOut(world, step, goal);
           if (step.do === 'remove') {
             expect(step.node).not.toBe(wasLeader);
-            if (before >= 0) expect(failuresBorne(world.voters, now.isWell, now)).toBeGreaterThanOrEqual(0);
+            if (before >= 0) expect(failuresTolerated(world.voters, now.isWell, now)).toBeGreaterThanOrEqual(0);
           }
           if (step.do === 'add-voter') expect(world.caughtUp.has(step.node)).toBe(true);
           return step;
@@ -144,8 +144,8 @@ describe('the next step of an order', () => {
 
   it('counts votes, not voters', () => {
     const votesOf = (node: number): number => (node === 0 ? 3 : 1);
-    expect(failuresBorne([0, 1, 2], () => true, { votesOf })).toBe(0);
-    expect(failuresBorne([0, 1, 2], () => true, { votesOf: () => 1 })).toBe(1);
-    expect(failuresBorne([0, 1, 2], (node) => node === 0, { votesOf: () => 1 })).toBe(-1);
+    expect(failuresTolerated([0, 1, 2], () => true, { votesOf })).toBe(0);
+    expect(failuresTolerated([0, 1, 2], () => true, { votesOf: () => 1 })).toBe(1);
+    expect(failuresTolerated([0, 1, 2], (node) => node === 0, { votesOf: () => 1 })).toBe(-1);
   });
 });
