@@ -20,7 +20,7 @@ topology: {nodes: 3}
 services: {db: {kind: replicated-store, consensus: raft, options: {heartbeatInterval: 300ms}}}
 clients: {probes: {kind: probe, target: db, every: 5s, timeout: 2s}}
 security: {traffic: {db: {protocol: mutual-tls, resumption: none, maxConnectionAge: 10s}}}`);
-  const [skipped, simulated] = [true, false].map((skip) => runScenario(scenario, 1, { skip }));
+  const [skipped, simulated] = [true, false].map((skip) => runScenario(scenario, 1, { skip })!);
   const [a, b] = [skipped, simulated].map(({ load }) => load.db.reduce((sum, { busyShare }) => sum + busyShare, 0));
   expect(skipped.skippedSeconds).toBeGreaterThan(200);
   // Extrapolating them too gives a factor of 7. A known bias of 11 % remains (docs/security.md, Limits).
