@@ -22,14 +22,14 @@ export interface Firing {
   readonly end: number;
 }
 
-export interface Outage {
+export interface JudgedOutage {
   readonly start: number;
   readonly end: number;
   readonly significant: boolean;
 }
 
 /** In order. `significantSeconds`: of downtime. */
-export function outagesOf(incidents: readonly Incident[], significantSeconds: number): Outage[] {
+export function outagesOf(incidents: readonly Incident[], significantSeconds: number): JudgedOutage[] {
   const outages: { start: number; end: number; down: number }[] = [];
   for (const { startSeconds: start, endSeconds: end, downSeconds } of incidents) {
     const last = outages.at(-1);
@@ -65,7 +65,7 @@ const histogramOf = (values: readonly number[]): HistogramData => {
  */
 export function judgeAlert(
   firings: readonly Firing[],
-  outages: readonly Outage[] | undefined,
+  outages: readonly JudgedOutage[] | undefined,
   lateness: number,
   isCostly: (firing: Firing) => boolean = () => false,
 ): RunAlert {

@@ -2,7 +2,7 @@
 import { toSeconds } from '../../core/time.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { Incident, RunAlert, RunAlerts, Timeline } from '../result.ts';
-import { type Firing, judgeAlert, type Outage, outagesOf, unionOf, withAlerts } from './judge-alerts.ts';
+import { type Firing, type JudgedOutage, judgeAlert, outagesOf, unionOf, withAlerts } from './judge-alerts.ts';
 import { watchRequestLosses } from './request-losses.ts';
 
 export interface ObservedAlert {
@@ -50,7 +50,11 @@ export function watchAlerts(trace: Trace, { alerts, significantSeconds }: Observ
   });
   const latest = (of: readonly AlertLog[]): number => Math.max(0, ...of.map(({ lateness }) => lateness));
   const lost = watchRequestLosses(trace);
-  const judge = (firings: readonly Firing[], outages: readonly Outage[] | undefined, lateness: number): RunAlert =>
+  const judge = (
+    firings: readonly Firing[],
+    outages: readonly JudgedOutage[] | undefined,
+    lateness: number,
+  ): RunAlert =>
     judgeAlert(
       firings,
       outages,
