@@ -27,8 +27,6 @@ export interface ProgramHuntRequest
   /** As absolute paths, and as they were typed. */
   readonly plugins: readonly string[];
   readonly used: readonly UsedPlugin[] | undefined;
-  /** The values of the flags that hunts of programs do not have. */
-  readonly unsupported: Readonly<Record<string, unknown>>;
 }
 
 /** hunt.json. `states` is 0, because a black box gives no coverage. */
@@ -41,9 +39,6 @@ export interface ProgramHuntResult extends HuntResult {
 const GRACE_MS = 5000;
 
 export async function runProgramHunt(request: ProgramHuntRequest): Promise<void> {
-  const flag = Object.keys(request.unsupported).find((name) => request.unsupported[name]);
-  if (flag !== undefined)
-    throw new UsageError(`a hunt of a program does not take ${flag}; use --seed for further runs`);
   const [label] = labelFiles([request.file]);
   const folder = request.out ?? join('reports', 'hunts', label);
   const typed = (request.used ?? []).map(({ file }) => file);

@@ -6,7 +6,7 @@ import { usedPlugins } from '../../node/plugins/plugin-files.ts';
 import { isProgram } from '../../services/program/program-spec.ts';
 import { EXIT } from '../exit.ts';
 import { runAlgorithmHunt } from '../hunt/hunt-algorithm.ts';
-import { HUNT_OPTIONS, type HuntArguments, readHuntRequest } from '../hunt/hunt-arguments.ts';
+import { HUNT_OPTIONS, type HuntArguments, readHuntRequest, refuseForPrograms } from '../hunt/hunt-arguments.ts';
 import { spaceOf } from '../hunt/space-of.ts';
 import { checkRestrictions, readRestrictions } from '../hunt-restrictions.ts';
 import { loadNamedPlugins } from '../options.ts';
@@ -47,18 +47,12 @@ async function hunt(args: HuntArguments): Promise<void> {
   const scenario = loaded.scenario.name;
   const [service] = loaded.scenario.services.filter(isProgram);
   if (service !== undefined) {
+    refuseForPrograms(args);
     const { runProgramHunt } = await import('../hunt-program.ts');
-    const { file, beyond, json, protocol, upgrade, resume } = args;
-    const { seed, runs, seconds, stopAfter, jobs, out, shard, queue } = request;
+    const { file, beyond, json } = args;
+    const { seed, runs, seconds, stopAfter, jobs, out } = request;
     return runProgramHunt({
       ...{ service, scenario, file, seed, beyond, runs, seconds, stopAfter, jobs, out, json, plugins, used },
-      unsupported: {
-        '--protocol': protocol,
-        '--upgrade': upgrade,
-        '--resume': resume,
-        '--shard': shard,
-        '--queue': queue,
-      },
     });
   }
   const known = { ...spaceOf(loaded.scenario, args), ...readRestrictions(args) };

@@ -22,6 +22,18 @@ describe('the Raft example', () => {
 
   it('passes a short hunt', () => checkProgram({ plugin, runs: 12 }));
 
+  it.each([['--shrink-time', '1s'], ['--exclude-faults', 'crash'], ['--resume']])(
+    'refuses %s, which would have no effect',
+    (...flag) => {
+      const { status, stderr } = fivenines(
+        ['hunt', join(RAFT, 'no-fsync.yaml'), '--plugin', plugin, '--runs', '1', ...flag],
+        { cwd: folderWith({}) },
+      );
+      expect(stderr).toContain(`does not take ${flag[0]};`);
+      expect(status).toBe(2);
+    },
+  );
+
   it('is caught without its fsync', async () => {
     const broken = await checkProgram({ plugin, options: { fsync: false } }).catch((error) => error);
     expect(broken).toBeInstanceOf(BrokenProgram);
