@@ -6,6 +6,7 @@
  * - no node is downgraded below a finalized version;
  * - all faults are injected before the healing, or before the end of the run;
  * - operations on a slow disk complete soon after the fault ends;
+ * - a failure detector's network is within the delay that it tolerates;
  * - clock drift stays within the protocol's bound, with one drift fault per clock at a time;
  * - liveness is required where a leader can be stable, within a bound derived from the timeouts, unless removed servers
  *   could depose every leader. The nodes that stay partitioned are a minority of every possible membership. They may
@@ -13,8 +14,9 @@
  * - there are few enough operations for the history to be checked quickly.
  */
 
+import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
 import { deepEqual } from '../core/deep-equal.ts';
-import { defaultValues, type Range } from '../core/parameters.ts';
+import { defaultValues, type ParameterValues, type Range } from '../core/parameters.ts';
 import { MILLISECOND, MINUTE } from '../core/time.ts';
 import { faultKinds } from '../faults/registry.ts';
 import { isCacheHunt } from './caches/cache-protocol.ts';
@@ -147,10 +149,21 @@ function withoutRoles(group: string, members: number): string {
     .replaceAll(`of ${STORE}`, `of ${MEMBERS}`);
 }
 
+/** The share of a detector's tolerated delay that a message may take. The rest allows for clock drift. */
+const TOLERATED_SHARE = 0.9;
+
+/** A detector cannot tell a late reply from a failure, so its verdicts settle only on a network within its tolerated delay. */
+function limitDetectorLatency({ protocol, voters, latency }: Plan, options: ParameterValues): Range {
+  const tolerated = detectionAlgorithms.get(protocol)?.guarantees?.(options, voters).toleratedDelay ?? 0;
+  const max = Math.max(PROMPT, Math.floor(TOLERATED_SHARE * tolerated));
+  return latency.max <= max ? latency : { min: Math.floor((latency.min * max) / latency.max), max };
+}
+
 /** A detector has no clients and no leader. */
 function enforceForDetector(plan: Plan, end: number, space: HuntSpace, protocol: HuntedAlgorithm): Plan {
   const options = defaultValues(protocol.options, plan.options);
-  const timing = timingOf(options, plan);
+  const latency = limitDetectorLatency(plan, options);
+  const timing = timingOf(options, { ...plan, latency });
   const faults = limitClockDrift(plan.faults, driftBoundOf(protocol, options, space))
     .filter(({ kind, at }) => kind !== 'heal' && at < end && !faultKinds.get(kind)?.losesData)
     .sort((a, b) => a.at - b.at)
@@ -160,7 +173,7 @@ function enforceForDetector(plan: Plan, end: number, space: HuntSpace, protocol:
   const without = minorityOf(plan.healing?.without ?? [], { ...plan, orders: [] }, options);
   return {
     ...plan,
-    ...{ faults, orders: [], operations: [], healing: { at: end, without, within }, duration: end + within },
+    ...{ latency, faults, orders: [], operations: [], healing: { at: end, without, within }, duration: end + within },
   };
 }
 

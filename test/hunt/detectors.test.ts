@@ -3,10 +3,13 @@ import { afterAll, describe, expect, it } from 'vitest';
 import type { DetectionAlgorithm } from '../../src/algorithms/detection/detector.ts';
 import { fixedTimeout } from '../../src/algorithms/detection/fixed-timeout.ts';
 import { detectionAlgorithms, registerDetection } from '../../src/algorithms/detection/registry.ts';
+import { SECOND } from '../../src/core/time.ts';
 import { discoverMessageKinds } from '../../src/hunt/discover-message-kinds.ts';
 import { drawPlan } from '../../src/hunt/draw-plan.ts';
+import { enforceFaultModel } from '../../src/hunt/enforce-fault-model.ts';
 import { renderFinding } from '../../src/hunt/explain/render-finding.ts';
 import type { HuntSpace } from '../../src/hunt/hunt-space.ts';
+import { huntedAlgorithm } from '../../src/hunt/hunted-algorithm.ts';
 import { runPlan } from '../../src/hunt/run-plan.ts';
 import { shrinkViolation } from '../../src/hunt/shrink/shrink-violation.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -25,6 +28,15 @@ describe.each([...detectionAlgorithms.keys()])('%s', (name) => {
     expect(space.messageKinds.length).toBeGreaterThan(0);
     for (let seed = 0; seed < RUNS; seed++) expect(runPlan(drawPlan(space, seed)).violations).toEqual([]);
   });
+});
+
+it('a mutated network stays fast enough for a probe to be answered within its period', () => {
+  const space = spaceOf('swim');
+  const latency = { min: SECOND / 2, max: SECOND };
+  const slow = { ...drawPlan(space, 0), options: {}, voters: 5, faults: [], latency };
+  const plan = enforceFaultModel(slow, 30 * SECOND, space, huntedAlgorithm('swim'));
+  expect(runPlan(plan).violations).toEqual([]);
+  expect(plan.latency.max).toBeGreaterThan(SECOND / 4);
 });
 
 const unforgiving: DetectionAlgorithm = {
