@@ -25,6 +25,7 @@ function turnsOf<R extends AttemptRows | OperationRows>(
 
 it('hands over every operation in its order, more at a time in a long run', () => {
   const rows = new OperationRows();
+  rows.enter({ service: 's', client: 'c', probe: false, node: 0, zone: 'a', f: 'read' });
   const turns = turnsOf(
     rows,
     ({ subjects, times, madeAt, users, ages }) => [subjects, times, madeAt, users, ages],
@@ -36,6 +37,7 @@ it('hands over every operation in its order, more at a time in a long run', () =
 
 it('and every attempt', () => {
   const rows = new AttemptRows();
+  rows.enter('s');
   const turns = turnsOf(
     rows,
     (of) => [of.subjects, of.nodes, of.times, of.arrivedAt, of.waits, of.inService, of.keys, of.sessions],
