@@ -26,12 +26,20 @@ export interface MemberLease {
 }
 
 export type ConfigurationMessage =
-  /** `lease`: the sender wants one. */
-  | { readonly kind: 'configuration/get'; readonly lease?: MemberLease }
+  /** `lease`: the sender wants one. `incarnation` is the sender's. */
+  | { readonly kind: 'configuration/get'; readonly lease?: MemberLease; readonly incarnation?: number }
   /** Comes into force if its epoch is the next one, once the leases of those whom it leaves out are over. */
   | { readonly kind: 'configuration/propose'; readonly configuration: StoreConfiguration }
-  /** The one in force: an answer, or news for every replica. `lease`: granted. */
-  | { readonly kind: 'configuration/is'; readonly configuration: StoreConfiguration; readonly lease?: MemberLease };
+  /**
+   * The one in force: an answer, or news for every replica. `lease`: granted. `incarnation` is that of the receiver's last
+   * request. An agent on the receiver's machine leaves it out, because its messages do not outlive a restart.
+   */
+  | {
+      readonly kind: 'configuration/is';
+      readonly configuration: StoreConfiguration;
+      readonly lease?: MemberLease;
+      readonly incarnation?: number;
+    };
 
 export const NO_CONFIGURATION: StoreConfiguration = { epoch: 0, term: 0, members: [], by: -1 };
 
@@ -41,6 +49,8 @@ export const CONFIGURATION_BYTES = 64;
 /** The members whose leases must expire before `proposal` replaces `current`. A proposer has given its own lease up. */
 export const leftOutBy = (proposal: StoreConfiguration, current: StoreConfiguration): readonly ProcessId[] =>
   current.members.filter((each) => each !== proposal.by && !proposal.members.includes(each));
+
+const NEVER_ASKED = -1;
 
 interface ServiceState {
   configuration: StoreConfiguration;
@@ -57,8 +67,19 @@ export function createConfigurationService(
 ): Process<ConfigurationMessage> & { readonly state: ServiceState } {
   const state: ServiceState = { configuration: NO_CONFIGURATION, proposal: undefined, leases: new Map() };
 
+  const incarnations = new Map<ProcessId, number>();
+
   const tell = (to: ProcessId, lease?: MemberLease): void =>
-    environment.send(to, { kind: 'configuration/is', configuration: state.configuration, lease }, CONFIGURATION_BYTES);
+    environment.send(
+      to,
+      {
+        kind: 'configuration/is',
+        configuration: state.configuration,
+        lease,
+        incarnation: incarnations.get(to) ?? NEVER_ASKED,
+      },
+      CONFIGURATION_BYTES,
+    );
 
   const leftOut = (proposal: StoreConfiguration): readonly ProcessId[] => leftOutBy(proposal, state.configuration);
 
@@ -90,6 +111,7 @@ export function createConfigurationService(
     start() {},
     receive(from, message) {
       if (message.kind === 'configuration/get') {
+        incarnations.set(from, message.incarnation ?? 0);
         get(from, message.lease);
       } else if (message.kind === 'configuration/propose') {
         const { configuration } = message;

@@ -122,10 +122,13 @@ export class ReplicaGroup extends GroupView {
 
   // New configurations
 
-  private handleConfiguration(from: ProcessId, { configuration, lease }: GroupMessageOf<'configuration/is'>): void {
+  private handleConfiguration(from: ProcessId, message: GroupMessageOf<'configuration/is'>): void {
     const { state } = this;
+    const { configuration, lease, incarnation } = message;
     const isFirstReply = !state.informed;
     if (isFirstReply && from !== this.addresses.configurationService) return;
+    // A reply to an earlier incarnation may predate a term that this replica has led, which it would then lead again.
+    if (isFirstReply && incarnation !== undefined && incarnation !== (this.environment.incarnation ?? 0)) return;
     state.informed = true;
     if (isFirstReply) state.passiveUpTo = configuration.epoch;
     if (lease !== undefined) extendMemberLease(this, lease.from, lease.lasts);

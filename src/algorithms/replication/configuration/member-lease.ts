@@ -13,7 +13,8 @@ export function fetchConfiguration(group: GroupView): void {
   const lease = memberLeases
     ? { from: group.environment.now(), lasts: shareOf(EVICTION_SHARE, failureTimeout) }
     : undefined;
-  group.send(group.addresses.configurationService, { kind: 'configuration/get', lease });
+  const { incarnation } = group.environment;
+  group.send(group.addresses.configurationService, { kind: 'configuration/get', lease, incarnation });
 }
 
 /** The lease counts from the time of the request, because the member does not know when the service granted it. */
