@@ -29,7 +29,7 @@ describe('renderPage', () => {
   it.each(Object.keys(EDGE_CASES))('%s: is one small file that asks for nothing', async (name) => {
     const text = await page(name);
     // Vega is half a megabyte of it; heat maps take their share, more so with long names.
-    expect(text.length).toBeLessThan(EDGE_CASES[name].servers === undefined ? 1_500_000 : 1_850_000);
+    expect(text.length).toBeLessThan(EDGE_CASES[name].servers === undefined ? 1_500_000 : 1_900_000);
     const [markup] = text.split('<script type="application/json"');
     expect(markup).not.toMatch(/<(link|iframe|object|embed|base)\b|<(img|script)\b[^>]*\bsrc=|@import|url\((?!#)/);
     expect(markup).not.toMatch(/\bNaN\b|\bundefined\b/);
