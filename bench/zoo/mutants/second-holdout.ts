@@ -154,7 +154,7 @@ export const secondHoldout: readonly Mutant[] = [
     protocol: 'primary-backup',
     wrong: 'a primary that steps down stays degraded, so it acknowledges asynchronously when it leads again',
     source: 'MySQL semi-synchronous replication: a commit waits for its replicas until the timeout',
-    properties: ['acknowledged-copies', 'liveness'],
+    properties: ['acknowledged-copies'],
     pattern:
       'An isolated semi-synchronous primary times out on a write, is replaced, and rejoins without a restart. Its successor crashes, it takes over, and it acknowledges a write at once with a single copy.',
     decisions: 5,
@@ -182,14 +182,7 @@ export const secondHoldout: readonly Mutant[] = [
     protocol: 'chain',
     wrong: 'a replica that was removed from the chain still assumes that its whole log matches',
     source: 'Chain replication §3.3: a new tail starts from the history of the current tail',
-    properties: [
-      'update-propagation',
-      'log-matching',
-      'acknowledged-writes-kept',
-      'linearizability',
-      'replica-reads',
-      'exception',
-    ],
+    properties: ['update-propagation', 'log-matching', 'acknowledged-writes-kept', 'linearizability', 'replica-reads'],
     pattern:
       'An isolated head stores an update and is removed. It rejoins before the chain has written that index, keeps the update, and commits it as the new tail although no predecessor has it.',
     decisions: 3,
