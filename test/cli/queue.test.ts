@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, 
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Redis } from 'ioredis';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { freePort, type RedisServer, redisInstalled, startRedis } from '../node/queue/redis-server.ts';
 import { type Started, start, until } from './background.ts';
 import { folderWith, MAIN, PROJECT, SMALL, temporaryFolder } from './fivenines.ts';
@@ -136,12 +136,16 @@ describe.skipIf(!redisInstalled)('campaigns over Redis (redis-server, if it is o
     symlinkSync(join(PROJECT, 'node_modules'), join(other, 'node_modules'));
     const fitting = [...workers];
     const worker = startWorker(join(other, 'dist/program/main.js'));
-    // Whoever could help waits until the other one has refused, however fast the machine is.
+    // The fitting workers wait until the other one has refused, however fast the machine is.
+    const resume = () => {
+      for (const { process } of fitting) process.kill('SIGCONT');
+    };
+    onTestFinished(resume);
     for (const { process } of fitting) process.kill('SIGSTOP');
     const words = ['compare', 'mine.yaml', '--vary', 'topology.nodes=3,5', '--runs', '1', '--no-page'];
     const coordinator = start([...words, ...queue], cwd);
     await until(() => /cannot join.*\n/.test(coordinator.said()));
-    for (const { process } of fitting) process.kill('SIGCONT');
+    resume();
     const { status, stderr } = await coordinator.ended;
     worker.process.kill('SIGINT');
     expect((await worker.ended).status).toBe(130);

@@ -1,9 +1,9 @@
 /**
- * What a campaign keeps in Redis beside its jobs: what it is, who works on it, and results until the coordinator has taken
- * them. All of it has names of its own and expires.
+ * What a campaign keeps in Redis beside its jobs: its description, its workers, and results that the coordinator has not yet
+ * collected. All its keys have the campaign's prefix, and expire.
  *
- * A result is stored once, by the name of its piece. Whoever comes second, since queues deliver at least once, is compared
- * with the first: pieces are pure functions, so a difference is a fault.
+ * A result is stored once, by the name of its piece. The queue delivers at least once, so a second result may arrive. It is
+ * compared with the first: pieces are pure functions, so a difference is a bug.
  */
 import { createHash } from 'node:crypto';
 import { promisify } from 'node:util';
@@ -22,16 +22,16 @@ import type { Redis } from './connection.ts';
 const pack = promisify(deflate);
 const unpack = promisify(inflate);
 
-/** Campaigns that want workers, by when their coordinators were last heard of. */
+/** The campaigns that want workers, sorted by the last announcement of their coordinators. */
 const CAMPAIGNS = 'fivenines:campaigns';
-/** How long a campaign outlives the last of those who take part. */
+/** How long a campaign's keys outlive its last coordinator or worker. */
 const KEPT_SECONDS = 86_400;
-/** Who is silent for longer is gone. They tell every second. */
+/** A worker or coordinator that is silent for longer counts as gone. Both report at least once a second. */
 export const SILENT_SECONDS = 8;
-/** Results taken at a time: some may be large. */
+/** The number of results collected at a time. Some may be large. */
 const TAKEN_AT_ONCE = 32;
 
-/** Everything that it may have: some of it comes into being by the work of others. */
+/** All keys of a campaign, including those that only workers create. */
 const OWN_KEYS = ['about', 'results', 'makers', 'repeats', 'failures', 'workers', 'refusals', 'coordinator'] as const;
 const RESULT_KEYS = ['results', 'makers', 'repeats', 'failures', 'refusals'] as const;
 const QUEUE_KEYS = ['wait', 'active', 'paused', 'meta', 'events', 'marker', 'id', 'stalled', 'pc'];
@@ -53,16 +53,16 @@ export interface Failure {
   readonly worker: string;
 }
 
-/** A piece that was made once more. */
+/** A piece that was executed again. */
 export interface Repeat {
   readonly name: string;
-  /** Absent where both came out the same; else who made them. */
+  /** The two executions, if their results differ. */
   readonly differs?: string;
 }
 
 export interface Crowd {
   readonly workers: readonly PresentWorker[];
-  /** Why others do not help, by worker. */
+  /** The reason of each worker that cannot join, by its name. */
   readonly refusals: Readonly<Record<string, string>>;
 }
 
@@ -71,7 +71,7 @@ export interface PresentWorker {
   readonly threads: number;
 }
 
-/** A first result goes to the coordinator; of others only whether they differ. A command that was sent twice is one result. */
+/** Stores a first result, and for later ones only whether they differ. A command that was sent twice counts once. */
 const DELIVER = `
 local known = redis.call('HGET', KEYS[1], ARGV[1])
 if not known then
@@ -83,7 +83,7 @@ elseif known ~= ARGV[2] .. ' ' .. ARGV[3] then
 end
 for i = 1, 3 do redis.call('EXPIRE', KEYS[i], ARGV[5]) end`;
 
-/** By the clock of Redis: those of machines differ. */
+/** Uses the clock of Redis, because the clocks of machines differ. */
 const APPEAR = `
 redis.call('ZADD', KEYS[1], redis.call('TIME')[1], ARGV[1])
 redis.call('EXPIRE', KEYS[1], ARGV[2])`;
@@ -119,16 +119,16 @@ export function openCampaignStore(redis: Redis, id: string) {
     await pipeline.exec();
   };
   return {
-    /** Of the keys of its jobs. */
+    /** The prefix of the keys of its jobs. */
     prefix,
     keepAlive,
 
     // The coordinator's side.
 
-    /** Nobody else coordinates the campaign from then on, for some seconds. Answers who does already. */
+    /** Makes `owner` the only coordinator for `SILENT_SECONDS`. Returns the other coordinator, if there is one. */
     claim: async (owner: string): Promise<string | undefined> =>
       ((await redis.eval(CLAIM, 1, key('coordinator'), owner, SILENT_SECONDS)) as string | null) ?? undefined,
-    /** Unless it is known already. Redis may have lost it. */
+    /** Lists the campaign, and stores its description if Redis lacks it. */
     async announce(note: CampaignNote, work: CampaignWork): Promise<void> {
       if ((await redis.hexists(key('about'), 'work')) === 0) {
         await redis.hset(key('about'), { note: JSON.stringify(note), work: await pack(packWork(work)) });
@@ -138,7 +138,7 @@ export function openCampaignStore(redis: Redis, id: string) {
       await redis.zadd(CAMPAIGNS, now, id);
       await redis.expire(CAMPAIGNS, KEPT_SECONDS);
     },
-    /** Results stay with the store until they are settled: who takes them may be killed before they are written. */
+    /** Results stay in Redis until `settle`, because the coordinator may be killed before it has written them. */
     async arrived(): Promise<Arrived[]> {
       const names = (await redis.hkeys(key('results'))).slice(0, TAKEN_AT_ONCE);
       if (names.length === 0) return [];
@@ -149,7 +149,7 @@ export function openCampaignStore(redis: Redis, id: string) {
     async settle(pieces: readonly CampaignPiece[]): Promise<void> {
       if (pieces.length > 0) await redis.hdel(key('results'), ...pieces.map(nameOfPiece));
     },
-    /** A result of theirs will be taken for the first one. */
+    /** The next result of each piece will count as its first. */
     async forget(pieces: readonly CampaignPiece[]): Promise<void> {
       if (pieces.length > 0) await redis.hdel(key('makers'), ...pieces.map(nameOfPiece));
     },
@@ -170,18 +170,18 @@ export function openCampaignStore(redis: Redis, id: string) {
         refusals: await redis.hgetall(key('refusals')),
       };
     },
-    /** No further worker joins, those that are there leave once they are done, and somebody else may coordinate. */
+    /** No more workers join, present ones leave when they are done, and another coordinator may claim the campaign. */
     async withdraw(): Promise<void> {
       await redis.zrem(CAMPAIGNS, id);
       await redis.del(key('coordinator'));
     },
-    /** All but what it is. */
+    /** Removes results, failures and refusals, and keeps the description. */
     clear: async (): Promise<void> => void (await redis.del(...RESULT_KEYS.map(key))),
     remove: async (): Promise<void> => void (await redis.del(...OWN_KEYS.map(key))),
 
     // The workers' side.
 
-    /** undefined if it is over. */
+    /** Returns undefined if the campaign is over. */
     async note(): Promise<CampaignNote | undefined> {
       const text = await redis.hget(key('about'), 'note');
       return text === null ? undefined : (JSON.parse(text) as CampaignNote);
@@ -197,7 +197,7 @@ export function openCampaignStore(redis: Redis, id: string) {
       await redis.hset(key('refusals'), worker, reason);
       await redis.expire(key('refusals'), KEPT_SECONDS);
     },
-    /** `maker`: who made it, on which occasion. */
+    /** `maker` names the worker and the execution. */
     async deliver(piece: CampaignPiece, record: PieceRecord, maker: string): Promise<void> {
       const result = await pack([...jsonParts({ piece, record } satisfies Arrived)].join(''));
       const keys = [key('makers'), key('results'), key('repeats')];
@@ -210,10 +210,10 @@ export function openCampaignStore(redis: Redis, id: string) {
   };
 }
 
-/** Of a campaign's jobs. */
+/** The name of the BullMQ queue that holds a campaign's jobs. */
 export const QUEUE = 'chunks';
 
-/** Of what has to be the same: how long it took is not. */
+/** Hashes a result without its wall-clock times. */
 function digest(record: PieceRecord): string {
   const hash = createHash('sha256');
   for (const part of jsonParts({ ...record, wallSeconds: undefined, seconds: undefined })) hash.update(part);

@@ -134,19 +134,28 @@ class CoordinatorSession<P extends CampaignPiece> {
     this.isFinished = true;
   }
 
+  /** Clears what an earlier call has left before it advertises the campaign, since workers respond at once. */
   private async begin(): Promise<void> {
+    await this.claim();
+    if (this.campaign.resume) {
+      await this.dispatcher.resume();
+    } else {
+      await this.jobs.clear();
+      await this.store.clear();
+    }
     await this.announce();
-    if (this.campaign.resume) return this.dispatcher.resume();
-    await this.jobs.clear();
-    await this.store.clear();
+  }
+
+  private async claim(): Promise<void> {
+    const other = await this.store.claim(this.campaign.owner);
+    if (other !== undefined) throw new QueueUnusable(`this campaign already has a coordinator: ${other}`);
+    this.isOwner = true;
   }
 
   /** Renews the claim on the campaign, advertises it to workers, and counts their threads. */
   private async announce(): Promise<void> {
-    const { owner, note, work, onCrowd } = this.campaign;
-    const other = await this.store.claim(owner);
-    if (other !== undefined) throw new QueueUnusable(`this campaign already has a coordinator: ${other}`);
-    this.isOwner = true;
+    const { note, work, onCrowd } = this.campaign;
+    await this.claim();
     await this.store.announce(note, work);
     const crowd = await this.store.crowd();
     const threads = crowd.workers.reduce((sum, worker) => sum + worker.threads, 0);

@@ -65,7 +65,8 @@ class ServedCampaigns {
   private readonly options: ServeOptions;
   private readonly process: WorkerProcess;
   private readonly joined = new Map<string, { readonly note: CampaignNote; readonly consumer: ChunkConsumer }>();
-  private readonly refused = new Set<string>();
+  /** The reason, by campaign id. */
+  private readonly refused = new Map<string, string>();
   /** Consumers that are finishing their last chunks. The worker joins other campaigns meanwhile. */
   private readonly leaving = new Set<Promise<void>>();
 
@@ -74,14 +75,17 @@ class ServedCampaigns {
     this.process = process;
   }
 
-  /** Joins new campaigns, leaves those that have ended, and reports this worker's presence to the others. */
+  /** Joins new campaigns, leaves those that have ended, and reports this worker's presence or refusal to the others. */
   async poll(): Promise<void> {
     const { joined, refused } = this;
     const { connection, name, threads } = this.process;
     const listed = new Set(await listCampaigns(connection.redis));
-    // If a refused campaign is started again, its coordinator must be told again.
-    for (const id of refused) if (!listed.has(id)) refused.delete(id);
     for (const id of listed) if (!joined.has(id) && !refused.has(id)) await this.join(id);
+    for (const [id, reason] of refused) {
+      // A refusal is repeated, because Redis may lose it and a restarted coordinator clears it.
+      if (listed.has(id)) await openCampaignStore(connection.redis, id).refuse(name, reason);
+      else refused.delete(id);
+    }
     for (const [id, { consumer }] of joined) {
       if (listed.has(id)) {
         await consumer.store.appear({ name, threads });
@@ -97,10 +101,9 @@ class ServedCampaigns {
     const store = openCampaignStore(connection.redis, id);
     const note = await store.note();
     if (note === undefined) return;
-    const refuse = async (reason: string): Promise<void> => {
-      this.refused.add(id);
+    const refuse = (reason: string): void => {
+      this.refused.set(id, reason);
       onEvent({ type: 'refused', id, note, reason });
-      await store.refuse(this.process.name, reason);
     };
     const mismatch = buildMismatch(note, this.options);
     if (mismatch !== undefined) return refuse(mismatch);
