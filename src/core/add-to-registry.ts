@@ -1,6 +1,6 @@
 /**
- * Adds to a registry, which has the things of one kind by their names. What comes from elsewhere may have seen no compiler:
- * what it lacks is said here, and not found out in the middle of a run.
+ * Adds entries to a registry: a map from names to the algorithms or faults of one kind. A plug-in may not have been
+ * type-checked, so missing members are reported here and not in the middle of a run.
  */
 import { parameterFault } from './parameter-fault.ts';
 import type { Parameters } from './parameters.ts';
@@ -8,14 +8,14 @@ import type { Parameters } from './parameters.ts';
 export interface Registered {
   readonly name: string;
   readonly options?: Parameters;
-  /** What faults call their options. */
+  /** Faults declare their options under this name. */
   readonly parameters?: Parameters;
 }
 
 export interface RegisteredKind {
-  /** With its article: `a balancing algorithm`. */
+  /** The name of the kind in messages, with its article: `a balancing algorithm`. */
   readonly called: string;
-  /** Members that each must have: functions as they are called, `create(options)`; of the others the name. */
+  /** The required members: a function as its call, `create(options)`, and any other member as its name. */
   readonly needs: readonly string[];
 }
 
@@ -48,7 +48,10 @@ export function checkMembers(entry: Registered, { called, needs }: RegisteredKin
   }
 }
 
-/** Calls `act` while `entry` is known by its name, in place of one that may have it. What `act` leaves to later does not count. */
+/**
+ * Calls `act` with `entry` registered, replacing any entry of that name. The registry is restored when `act` returns,
+ * so asynchronous work does not see `entry`.
+ */
 export function whileInRegistry<T extends Registered, R>(registry: Map<string, T>, entry: T, act: () => R): R {
   const { name } = entry;
   const before = registry.get(name);

@@ -10,7 +10,7 @@ const SLAB = 33 * 1024 * 1024;
 /** Smaller arrays stay in the caches. */
 const LARGE = 64 * 1024;
 
-/** From where a slab begins to the next cache line, in bytes. */
+/** The distance from the start of a slab to the next cache line, in bytes. */
 const TO_NEXT_LINE = 48;
 
 let slab = new ArrayBuffer(0);

@@ -1,2 +1,2 @@
-/** Whether two pieces of plain data are the same, fields in the same order. */
+/** Whether two JSON-serializable values are equal. The order of fields matters. */
 export const deepEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);

@@ -1,5 +1,6 @@
 /**
- * Place of the first for which `isTrue`, once it is for all that follow; the length of the list if there is none. O(log length).
+ * Binary search: the index of the first element for which `isTrue` holds, or the length of the list if there is none.
+ * `isTrue` must also hold for all later elements.
  */
 export function firstIndex<T>(sorted: readonly T[], isTrue: (each: T) => boolean): number {
   let low = 0;

@@ -28,7 +28,7 @@ export function murmur3(text: string, seed = 0): number {
   return mix32(hash ^ scramble(tail) ^ bytes.length);
 }
 
-/** One round of MurmurHash3: the next word of what is hashed. A signed integer. */
+/** One round of MurmurHash3: mixes the next input word into `hash`. Returns a signed integer. */
 export function mixIn(hash: number, word: number): number {
   const mixed = hash ^ scramble(word);
   return (Math.imul((mixed << 13) | (mixed >>> 19), 5) + 0xe6546b64) | 0;

@@ -1,4 +1,4 @@
-/** Of two positive whole numbers. */
+/** Both arguments must be positive integers. */
 export function leastCommonMultiple(a: number, b: number): number {
   let [x, y] = [a, b];
   while (y > 0) [x, y] = [y, x % y];

@@ -4,7 +4,7 @@
  */
 import { distance } from 'fastest-levenshtein';
 
-/** From this length on, the beginning of exactly one name stands for it (`exp` for `exponential`). */
+/** A prefix of at least this length matches if exactly one name starts with it (`exp` for `exponential`). */
 const SHORTEST_PREFIX = 3;
 
 /**
@@ -17,7 +17,7 @@ export function nearestName(name: string, names: readonly string[]): string | un
   let nearest: string | undefined;
   let least = limit + 1;
   for (const candidate of names) {
-    // Lengths differ by no more than the edits: spares the work on hostile lengths.
+    // The edit distance is at least the difference in length. This avoids the work on very long input.
     if (Math.abs(candidate.length - wanted.length) >= least) continue;
     const edits = distance(wanted, candidate.toLowerCase());
     if (edits < least && edits < Math.max(wanted.length, candidate.length)) {

@@ -1,18 +1,18 @@
 /**
- * The numbers of very many small objects, side by side. To the engine a number of an object that is no small integer is an
- * object of its own, somewhere in memory; in a large simulation each is a wait, and their owners are looked at in no order.
+ * Stores the numeric fields of many small objects in one array. The JavaScript engine boxes each field that is not a
+ * small integer. A large simulation visits its objects in random order, so each box would cost a cache miss.
  */
 import { cacheAlignedArray, enlarged } from './cache-aligned-array.ts';
 import { getOrCreate } from './get-or-create.ts';
 
 export class NumberArena {
-  /** Another array after `allocate`. */
+  /** `allocate` may replace this array. */
   values = cacheAlignedArray(1024);
   private used = 0;
-  /** What is free again, by its size. */
+  /** The offsets of released blocks, by block size. */
   private readonly free = new Map<number, number[]>();
 
-  /** Room for `count` numbers, all 0: where they begin in `values`. */
+  /** Allocates `count` zeros and returns their offset in `values`. */
   allocate(count: number): number {
     const again = this.free.get(count)?.pop();
     if (again !== undefined) {
@@ -27,7 +27,7 @@ export class NumberArena {
     return at;
   }
 
-  /** Takes back what `allocate(count)` gave. */
+  /** Frees a block that `allocate(count)` returned. */
   release(at: number, count: number): void {
     getOrCreate(this.free, count, () => []).push(at);
   }

@@ -1,4 +1,4 @@
-/** What is wrong with an option as an algorithm declares it. Those from elsewhere may have seen no compiler. */
+/** Validates the declaration of an algorithm's option. A plug-in may not have been type-checked. */
 import type { Parameter, ParameterType, ParameterValue } from './parameters.ts';
 
 interface Form {
@@ -34,7 +34,7 @@ const FORMS: Readonly<Record<Extract<ParameterType, string>, Form>> = {
   target: { form: 'a text', fits: isText },
 };
 
-/** One sentence without a full stop; undefined if nothing is wrong. */
+/** Returns the problem as a sentence without a full stop, or undefined if the declaration is valid. */
 export function parameterFault(parameter: Parameter): string | undefined {
   if (typeof parameter !== 'object' || parameter === null)
     return "is not a record such as { type: 'integer', doc: '…' }";

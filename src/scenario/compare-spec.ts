@@ -48,10 +48,10 @@ export interface CompareUntil {
   readonly halfWidth: number;
 }
 
-/** How large a comparison may be: asked before anything is multiplied out. */
+/** Size limits of a comparison. They are checked before the variants are expanded. */
 export const COMPARE_LIMITS = {
-  /** Each is a scenario of its own in memory. */
+  /** Each variant keeps a compiled scenario in memory. */
   variants: 2_000,
-  /** Over all variants; each keeps some hundred figures in memory. */
+  /** The total over all variants. Each run keeps a few hundred metrics in memory. */
   runs: 200_000,
 } as const;

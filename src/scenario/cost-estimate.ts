@@ -1,6 +1,6 @@
 /**
- * What a scenario would take, estimated before anything is built, so that a typing error in a size is answered at once
- * and not by a machine that thrashes. It is right to an order of magnitude. Retries count nothing.
+ * Estimates the cost of a scenario before anything is built, so that a mistyped size is reported at once and does not
+ * exhaust the machine. The estimate is right to an order of magnitude, and ignores retries.
  */
 
 import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
@@ -22,29 +22,29 @@ export interface CostEstimate {
   /** Events over all runs if every second is simulated, and if idle time is skipped. */
   readonly events: number;
   readonly expectedEvents: number;
-  /** Memory of one run, bytes: what it takes from its start, and at most, should all queues fill up. */
+  /** The memory of one run in bytes: at its start, and with all queues full. */
   readonly bytesAtStart: number;
   readonly bytes: number;
-  /** Both, for people: `about 3e9 events and 20 MB`. */
+  /** The estimate as text: `about 3e9 events and 20 MB`. */
   readonly text: string;
 }
 
 const GIB = 1_073_741_824;
 
 /**
- * Beyond this a scenario is refused unless forced: years of one core, more memory from the start than Node lets a process
- * have unless told otherwise (V8's heap on machines of 16 GiB and more), or more in the end than machines have.
+ * A scenario beyond these limits is refused unless forced: years of one core, more initial memory than Node's default
+ * heap (V8's limit on machines of 16 GiB and more), or more peak memory than machines usually have.
  */
 export const COST_LIMIT = { events: 1e15, bytesAtStart: 4 * GIB, bytes: 64 * GIB } as const;
 
 /** Beyond this the parser warns. */
 export const EVENTS_OF_HOURS = 1e10;
 
-/** Measured order of magnitude: a machine, its replica and what observers keep about it. */
+/** Measured, to an order of magnitude: a machine, its replica and the observers' state for it. */
 export const BYTES_PER_NODE = 20_000;
 const BYTES_PER_KEY = 200;
 const BYTES_PER_ARRIVAL = 16;
-/** Measured with a pool: 2.7 where nothing is refused or repeated. */
+/** Measured with a pool: 2.7 without rejections or retries. */
 const EVENTS_PER_REQUEST = 3;
 
 type Costed = Pick<
@@ -52,7 +52,7 @@ type Costed = Pick<
   'duration' | 'warmup' | 'runs' | 'services' | 'clients' | 'jobs' | 'topology' | 'controlPlane' | 'repair' | 'faults'
 >;
 
-/** Of a control plane, a second: every machine that it watches over reports to it. */
+/** The control plane's events per second: every monitored machine reports to it. */
 const heartbeatRate = ({ controlPlane, topology, services, repair = [] }: Costed): number => {
   if (controlPlane === undefined || !topology.nodes.some(({ role }) => role === 'control-plane')) return 0;
   const watched = [...services.filter(isMovable).flatMap(nodesOf), ...repair.flatMap(({ nodes }) => nodes)];
@@ -70,7 +70,7 @@ const clientBytes = (client: ClientSpec): number => {
   return client.keys.count * BYTES_PER_KEY + recorded * BYTES_PER_ARRIVAL;
 };
 
-/** To two digits; beyond reading as a power of ten. */
+/** Rounds to two digits, and uses an exponent from a million on. */
 const round = (value: number): string =>
   value < 1e6 ? formatCount(Number(value.toPrecision(2))) : value.toExponential(1).replace('e+', 'e');
 
@@ -108,8 +108,8 @@ export const estimateCost = (scenario: Costed): CostEstimate => {
 };
 
 /**
- * Requests a second of a client, over all its machines, to an order of magnitude: at its busiest where that is not steady.
- * Those that are listed one by one count nothing.
+ * A client's requests per second over all its machines, to an order of magnitude. A varying rate counts at its peak,
+ * and individually listed requests count as 0.
  */
 const arrivalRate = (arrivals: ArrivalSpec): number => {
   switch (arrivals.kind) {
@@ -129,7 +129,7 @@ const requestRate = (client: ClientSpec): number => {
     case 'probe':
       return (client.zones.length * SECOND) / client.every;
     case 'closed': {
-      // A call takes a millisecond at least, or callers without thinking time would be infinitely fast.
+      // Assume at least a millisecond per call. Otherwise, clients without think time would have an infinite rate.
       const cycle = createDistribution(client.think).mean + 1_000;
       return (client.concurrency * SECOND) / cycle;
     }
@@ -155,16 +155,15 @@ const listedRequests = (client: ClientSpec): number => {
 /** A task has about seven events, and with the scheduler's work it takes as long as this many events of a pool. */
 const EVENTS_PER_TASK = 15;
 
-/** What a class of jobs costs to simulate. Over `seconds` of one run. */
+/** The events that a class of jobs causes in `seconds` of one run. */
 const jobEvents = ({ arrivals, tasks }: JobClassSpec, seconds: number): number => {
   const listed = arrivals.kind === 'timestamps' ? arrivals.times.length : 0;
   return (arrivalRate(arrivals) * seconds + listed) * ((tasks.min + tasks.max) / 2) * EVENTS_PER_TASK;
 };
 
 /**
- * What arrives at each service, counting the calls that pools make of each other and of stores. `of`: how much a client
- * sends; what comes out is in its unit, by name of the service. Nothing is refused and nothing is retried. A circle of
- * calls is followed once.
+ * The load that reaches each service, by name, including the calls that pools make. `of` gives a client's load, and the
+ * result has the same unit. It assumes no rejections and no retries. A cycle of calls is followed once.
  */
 export const offered = (
   services: readonly ServiceSpec[],

@@ -1,8 +1,7 @@
 /**
- * Every default of the file format in one place, as a user would write it, with where it comes from, or why it was chosen
- * where there is no source to cite. What is some system's default names the version that it was read from
- * (test/scenario/default-versions.test.ts). Defaults of options and of faults' parameters stand with the protocol or fault
- * that has them.
+ * All defaults of the file format, written as a user would write them. Each has its source, or the reason for the
+ * choice. A default taken from a real system names that system's version (test/scenario/default-versions.test.ts). The
+ * defaults of algorithm options and fault parameters are declared with their algorithm or fault.
  */
 import type { WrittenDefault } from './decode/record.ts';
 

@@ -23,7 +23,7 @@ const SECONDS_PER_DISTURBANCE = 60;
 const SAMPLED_REQUESTS = 1e6;
 /** As in `simulation/fast-forward/sampler.ts`. */
 const NEAR_SATURATION = 0.9;
-/** The load is looked at at this many times of a run. A prime, so that they fall on all phases of a day. */
+/** The number of times in a run at which the load is sampled. A prime, so that they fall on all phases of a day. */
 const LOAD_POINTS = 211;
 
 const reasons = {

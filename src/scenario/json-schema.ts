@@ -88,8 +88,8 @@ const keysIn = (schema: JsonSchema, path: string, isInRegistry: IsInRegistry): F
 };
 
 /**
- * The keys of the file format by section, for people: read off the JSON Schema of the shapes that decode them. What alternatives
- * have in common is told once.
+ * The keys of the file format by section, for documentation. They are read from the JSON Schema of the shapes. A key
+ * that several alternatives share is listed once.
  */
 export const fileKeys = (
   section: FileSection,

@@ -53,7 +53,10 @@ export type ParsedScenario =
     }
   | { readonly ok: false; readonly problems: readonly Problem[]; readonly warnings: readonly Problem[] };
 
-/** What the rest of a file with syntax errors says cannot be trusted beyond them; missing things may stand there. */
+/**
+ * Problems that are still reported in a file with syntax errors. Missing keys are not: they may be in the unparsed
+ * part.
+ */
 const TRUSTED_BEFORE_SYNTAX_ERROR: readonly Problem['code'][] = [
   'unknown-key',
   'unknown-name',
@@ -63,7 +66,7 @@ const TRUSTED_BEFORE_SYNTAX_ERROR: readonly Problem['code'][] = [
   'wrong-type',
 ];
 
-/** In the order of the files and lines; without what is only the echo of a syntax error. */
+/** Sorts problems by file and line, and drops those that only follow from a syntax error. */
 const settle = (found: readonly Problem[], main: string): Problem[] => {
   const syntax = found.filter(({ code }) => code === 'syntax');
   const firstLine = Math.min(...syntax.map(({ line }) => line));
@@ -80,7 +83,7 @@ const settle = (found: readonly Problem[], main: string): Problem[] => {
   );
 };
 
-/** Undefined where the search has ended at too many problems: the reporter has them. */
+/** Returns undefined if reading stopped at too many problems. The reporter has them. */
 const unlessTooMany = <T>(read: () => T): T | undefined => {
   try {
     return read();
@@ -112,7 +115,7 @@ const readAll = (source: ScenarioSource, options: ParseOptions, reporter: Report
     });
     return { problems: own.problems, metrics: compiled?.metrics ?? new Map() };
   };
-  // Without the whole, its parts are checked as far as they go.
+  // If the whole does not decode, its parts are still checked as far as possible.
   const draft = shape.decode(edited, reporter);
   const compiled = compileScenario(draft, edited, {
     ...context,

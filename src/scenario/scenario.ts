@@ -94,14 +94,14 @@ export interface RareEventsSpec {
   readonly bias: number;
 }
 
-/** Of cores that machines get in the course of a run. */
+/** The core speeds that maintenance gives to machines during a run. */
 export const exchangedSpeeds = ({ maintenance = [] }: Pick<Scenario, 'maintenance'>): readonly number[] =>
   maintenance.flatMap(({ speed }) => speed ?? []);
 
-/** Arrivals that can be credited: as many are expected in any minute as in any other. */
+/** Arrivals that can be extrapolated, because their expected number is the same in every minute. */
 const STEADY: ReadonlySet<string> = new Set(['poisson', 'constant']);
 
-/** Why no calendar of a scenario can be skipped, as the end of a sentence; undefined if some may be. */
+/** Why no simulated time of a scenario can be skipped, as the end of a sentence. Undefined if some may be. */
 export function whyNeverIdle({
   services,
   clients,

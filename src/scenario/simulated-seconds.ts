@@ -33,7 +33,7 @@ export function whyNoIdleSkips(scenario: Skippable): string | undefined {
   return used.some(({ bandwidth }) => Number.isFinite(bandwidth)) ? 'a link has a limited bandwidth' : undefined;
 }
 
-/** Of one run, with its warm-up. */
+/** The seconds of one run, including its warm-up, that are simulated event by event. */
 export function simulatedSeconds(scenario: Skippable): number {
   const { duration, warmup, faults } = scenario;
   if (whyNoIdleSkips(scenario) !== undefined) return (warmup + duration) / SECOND;

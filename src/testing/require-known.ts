@@ -1,4 +1,4 @@
-/** Options of a check that would be without effect if they were misspelt: a test must not pass because of that. */
+/** Validates the options of a check. A misspelt option would have no effect, and must not make a test pass. */
 
 import { nearestName } from '../core/nearest-name.ts';
 import { parameterProblem } from '../core/parameter-problem.ts';

@@ -61,8 +61,8 @@ export function historyOf(protocol: StoreAlgorithm, plan: Plan): readonly Histor
 }
 
 /**
- * For checks that look at a whole run and not at its violations: what is missing at the end must not pass for right. The
- * outcome; throws if the run was cut off.
+ * Returns the outcome, or throws if the run was aborted. A check of a whole run must not pass because its end is
+ * missing.
  */
 export function finished(outcome: PlanOutcome): PlanOutcome {
   const cut = outcome.violations.find(({ property }) => property === UNFINISHED);
@@ -71,8 +71,8 @@ export function finished(outcome: PlanOutcome): PlanOutcome {
 }
 
 /**
- * Why a run of a plan went wrong, as lines of text. What is broken, then the story. Empty if the run breaks nothing that
- * `counts`.
+ * Explains a failed run of a plan, as lines of text: the violation, then the annotated trace. Empty if the run violates
+ * no property that `counts`.
  */
 export function explainRun(
   protocol: StoreAlgorithm,

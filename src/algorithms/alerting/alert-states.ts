@@ -10,7 +10,7 @@ import type { AlertElement } from './alerting.ts';
 export interface ElementState {
   readonly activeAt: Micros;
   firing: boolean;
-  /** Fires only because it is kept firing, since then. */
+  /** Since when the alert fires only because of `keepFiringFor`. */
   keptSince: Micros | undefined;
 }
 

@@ -1,15 +1,15 @@
 /**
- * How fast the error budget of an objective is spent, over a long and a short window (Google, "The Site Reliability
- * Workbook", 2018, chapter 5, "Multiwindow, Multi-Burn-Rate Alerts"). At a burn rate of 1 the budget, 1 − objective of all requests, lasts
- * exactly for the period of the objective. The long window says that it matters, the short one that it still goes on: it is what
- * ends the alert soon after the trouble.
+ * Alerts on how fast the error budget of an objective is spent, over a long and a short window (Google, "The Site
+ * Reliability Workbook", 2018, chapter 5, "Multiwindow, Multi-Burn-Rate Alerts"). At a burn rate of 1, the budget (1 −
+ * objective of all requests) lasts exactly for the objective's period. The long window shows that the errors are
+ * significant. The short one shows that they continue, and resolves the alert soon after they stop.
  */
 import type { ParameterValues } from '../../core/parameters.ts';
 import { HOUR, type Micros } from '../../core/time.ts';
 import { formatDecimal, formatShare } from '../../core/units/format-quantity.ts';
 import { type AlertElement, type AlertingRule, WHOLE_SERVICE } from './alerting.ts';
 
-/** Of the long window, where nothing else is said. */
+/** The default short window, as a share of the long one. */
 const SHORT_SHARE = 1 / 12;
 
 const WHOLE: readonly AlertElement[] = [WHOLE_SERVICE];

@@ -1,10 +1,13 @@
-/** Sets of alerts that others recommend, by name. Written as a scenario would have them: they can be copied and changed. */
+/**
+ * Published sets of recommended alerts, by name. They are written in scenario syntax, so users can copy and change
+ * them.
+ */
 
 export interface AlertPreset {
   readonly name: string;
   readonly summary: string;
   readonly source: string;
-  /** What it stands for: the value of `alerts`. */
+  /** The preset's expansion: a value for `alerts`. */
   readonly example: string;
 }
 

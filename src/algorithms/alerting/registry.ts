@@ -18,5 +18,5 @@ export const registerAlertingRule = (rule: AlertingRule): void =>
     needs: ['options', 'window(options)', 'reads(options)', 'create(options, objective)'],
   });
 
-/** Calls `act` while `rule` is known by its name, in place of one that may have it. What `act` leaves to later does not count. */
+/** Calls `act` with `rule` registered, replacing any rule of that name. The registration ends when `act` returns. */
 export const withAlertingRule = <T>(rule: AlertingRule, act: () => T): T => whileInRegistry(rules, rule, act);

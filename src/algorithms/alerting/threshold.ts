@@ -1,6 +1,6 @@
 /**
- * A threshold on one figure, `errors > 5%`: what most alerts of most companies are. Prometheus' expressions are a language;
- * this is the part of it that a reader takes in at a glance.
+ * A threshold on one metric, such as `errors > 5%`: the most common kind of alert. It is a small subset of Prometheus'
+ * expression language.
  */
 import { nearestName } from '../../core/nearest-name.ts';
 import { MINUTE, type Micros } from '../../core/time.ts';
@@ -59,7 +59,7 @@ const EXAMPLES: Readonly<Record<MonitoredMetric['unit'], string>> = {
   number: 'queue > 100',
 };
 
-/** Of an expression that was checked. RangeError for one that was not. */
+/** Parses an expression that has been validated. Throws a RangeError if it is invalid. */
 function comparisonOf(expression: unknown): Comparison {
   const comparison = read(String(expression));
   if ('message' in comparison) throw new RangeError(comparison.message);
@@ -108,7 +108,7 @@ export const threshold: AlertingRule = {
           `${service.nameOf(machine)} of ${service.name} ${service.silent().includes(machine) ? 'does not answer' : 'answers'}`,
       };
     }
-    // Nothing compares with NaN, but for !=.
+    // Every comparison with NaN is false, except !=.
     const figureOf = (service: Parameters<typeof of>[0]): number => of(service, window as Micros);
     return {
       holds(service) {

@@ -1,4 +1,6 @@
-/** No autoscaling: the number stays what it is. What every other algorithm has to beat, in cost or in availability. */
+/**
+ * No autoscaling: the number of instances stays fixed. It is the baseline for the cost and availability of the others.
+ */
 import type { AutoscalingAlgorithm } from './autoscaler.ts';
 import { decide } from './parts/decide.ts';
 

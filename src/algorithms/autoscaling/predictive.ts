@@ -1,11 +1,11 @@
 /**
- * Scales for the load that is to be expected by the time new instances can be there: seasonal Holt–Winters over averages
- * of `step`, the highest forecast until `horizon` from now (the provisioning delay, and the time to get ready) divided by
- * what an instance is there for. Until two seasons have been seen, and as a floor afterwards, it goes by the present.
- * Of this kind: AWS predictive scaling, Google's predictive autoscaling, Scryer (Netflix, 2013).
+ * Scales for the load that is expected by the time new instances are ready. It runs seasonal Holt–Winters on averages
+ * over `step`, takes the highest forecast within `horizon` (the provisioning and start-up time), and divides it by the
+ * target per instance. The current load is used until two seasons have passed, and as a minimum afterwards. Similar
+ * systems: AWS predictive scaling, Google's predictive autoscaling, Scryer (Netflix, 2013).
  *
- * The demand that CPU shows is bounded by the capacity that there is; a service that is overloaded at the peak of every
- * day teaches too little. Requests do not have that flaw.
+ * CPU usage cannot exceed the capacity, so it understates the demand of a service that is overloaded at every daily
+ * peak. The request rate does not have that flaw.
  */
 import type { OptionConflict, ParameterValues } from '../../core/parameters.ts';
 import { DAY, MINUTE, type Micros } from '../../core/time.ts';
@@ -18,9 +18,9 @@ import { inService } from './parts/metric.ts';
 const LONGEST_SEASON = 100_000;
 
 interface Demand {
-  /** Of the whole service, requests per second or cores. */
+  /** The demand on the whole service, in requests per second or cores. */
   readonly total: number;
-  /** What an instance is there for, in the same unit. */
+  /** The target per instance, in the same unit. */
   readonly perInstance: number;
 }
 
@@ -124,14 +124,14 @@ export const predictive: AutoscalingAlgorithm = {
       options.seasonality as 'additive' | 'multiplicative',
     );
     const format = options.requests === undefined ? say.cores : say.rate;
-    /** The step that is under way, and what has been seen of it. */
+    /** The current step, and its samples so far. */
     let index: number | undefined;
     let sum = 0;
     let seen = 0;
     let last = 0;
 
     const close = (): void => {
-      // A step without a value is as it was expected.
+      // A step without samples takes its forecast value.
       last = seen > 0 ? sum / seen : (model.forecast(1) ?? last);
       model.add(last);
       sum = 0;

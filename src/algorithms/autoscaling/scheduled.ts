@@ -1,7 +1,7 @@
 /**
  * By the clock: a number of instances for each time of the day or the week (AWS, "Scheduled scaling for Amazon EC2 Auto
- * Scaling"; KEDA's cron scaler). Knows nothing of the load, and so is never late for a load that keeps its hours and of no
- * use against one that does not.
+ * Scaling"; KEDA's cron scaler). It ignores the load, so it is never late for a predictable load and cannot react to
+ * any other.
  */
 import type { AutoscalingAlgorithm } from './autoscaler.ts';
 import { decide } from './parts/decide.ts';

@@ -136,7 +136,7 @@ export const stepScaling: AutoscalingAlgorithm = {
 
         const because = `${name} ${format(value)}`;
         if (stepUp !== undefined && isHigh) {
-          // Exact numbers and changes of AWS are relative to what works already, not to what was asked for.
+          // In AWS, adjustments are relative to the instances that are in service, not to the requested number.
           const wanted = Math.max(current, adjusted(counted.length, stepUp, least));
           return decide(observation, bounds, wanted, `${because}, step ${stepUp.text}`);
         }

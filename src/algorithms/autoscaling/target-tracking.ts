@@ -109,7 +109,7 @@ export const targetTracking: AutoscalingAlgorithm = {
   },
   create(options, bounds) {
     const policies = policiesOf(options);
-    /** What there was before the cooldown of scaling out began, and until when it lasts. */
+    /** The capacity before the scale-out cooldown began, and the end of that cooldown. */
     let out = { before: 0, until: Number.NEGATIVE_INFINITY };
     let inUntil = Number.NEGATIVE_INFINITY;
 

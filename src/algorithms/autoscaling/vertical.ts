@@ -19,7 +19,7 @@ import { decayingHistogram } from './parts/decaying-histogram.ts';
 import { decide, say } from './parts/decide.ts';
 import { inService } from './parts/metric.ts';
 
-/** However small the request is. */
+/** The minimum weight of a sample, however small the request is. */
 const LEAST_WEIGHT = 0.1;
 
 export interface Recommendation {
@@ -171,7 +171,7 @@ export const vertical: AutoscalingAlgorithm = {
   },
   create(options, bounds) {
     const recommender = createRecommender(options);
-    /** When the sample was taken that was last seen of each instance. */
+    /** The time of each instance's latest sample. */
     let sampled = new Map<string, Micros>();
     return {
       decide(observation) {

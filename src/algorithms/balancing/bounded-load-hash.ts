@@ -1,10 +1,11 @@
 /**
- * Consistent hashing with bounded loads (Mirrokni, Thorup & Zadimoghaddam, SODA 2018): a request goes to the first
- * backend on the ring from its key on that has room, where nobody has more than ⌈c · average⌉, the request itself counted
- * in. A hot key spills over to the next ones instead of drowning its owner; c = 1 is almost round robin, c = ∞ the ring.
+ * Consistent hashing with bounded loads (Mirrokni, Thorup & Zadimoghaddam, SODA 2018). A request goes to the first
+ * backend after its key on the ring that has room. No backend takes more than ⌈c · average⌉ requests, counting the new
+ * one. A hot key spills over to the next backends instead of overloading its owner. c = 1 is almost round robin, and c
+ * = ∞ is the plain ring.
  *
- * Loads are this instance's own requests under way, and capacities are in proportion to weights, over the available
- * backends. The paper moves balls when the bound falls; a request that is under way stays where it is.
+ * Loads are this instance's own in-flight requests, and capacities are proportional to the weights of the available
+ * backends. The paper moves balls when the bound falls; here an in-flight request is never moved.
  */
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { createInFlight, previousPositions, weightsOf } from './parts/backend-records.ts';
@@ -51,7 +52,7 @@ export const boundedLoadHash: BalancingAlgorithm = {
         if (weight === 0) return -1;
         const perWeight = ((balance as number) * requests) / weight;
         const { owners } = ring;
-        // Ends: the capacities of the available ones add up to more than what all have.
+        // The loop ends, because the capacities of the available backends add up to more than the total load.
         for (let index = ringIndex(ring, key); ; index = index + 1 < owners.length ? index + 1 : 0) {
           const backend = owners[index];
           if (!environment.available(backend)) continue;

@@ -55,7 +55,7 @@ export const envoyLeastRequest: BalancingAlgorithm = {
         if (environment.available(backend) && (best < 0 || deadlines[backend] < deadlines[best])) best = backend;
       }
       if (best < 0) return best;
-      // Of one that was away the deadline is long past: it gets one turn for that, and not all that it has missed.
+      // A backend that was unavailable has a deadline far in the past. It gets one turn, not all those that it missed.
       clock = Math.max(clock, deadlines[best]);
       deadlines[best] = clock + turn(best);
       return best;
@@ -79,7 +79,7 @@ export const envoyLeastRequest: BalancingAlgorithm = {
         even = weights.every((weight) => weight === weights[0]);
         backends = list;
         deadlines = Float64Array.from(from, (old, backend) => (old < 0 ? clock + turn(backend) : deadlines[old]));
-        // Instances that begin together do not stay in step.
+        // Keeps instances that start together from running in lockstep.
         if (first && !even)
           for (let skipped = Math.floor(environment.random() * list.length); skipped > 0; skipped--) pickByDeadline();
       },

@@ -4,8 +4,8 @@
  * WeightedResponseTimeRule, with failures counted as in gRPC's client-side weighted round robin (gRFC A58), from which
  * comes too that a backend without history gets the average of the others.
  *
- * Nobody falls below `floor` of the average, so that recovery is noticed. It reacts within a slice of the window and not
- * to queues: a burst is spread by the weights of a while ago.
+ * No backend falls below `floor` of the average, so that recovery is noticed. It reacts within a slice of the window
+ * and not to queues: a burst is spread by the weights of a while ago.
  */
 import { SECOND } from '../../core/time.ts';
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
@@ -53,7 +53,7 @@ export const historyWeighted: BalancingAlgorithm = {
     let weights = weightsOf([]);
     let table = aliasTable(weights);
 
-    /** By how much a weight of 1 counts: 0 without any success, −1 without any answer. */
+    /** The factor on a backend's weight: 0 without any success, −1 without any response. */
     const merit = (backend: number): number => {
       const successes = history.successes(backend);
       const failures = history.failures(backend);

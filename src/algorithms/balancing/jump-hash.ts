@@ -1,10 +1,11 @@
 /**
- * Jump consistent hash: a key's bucket from the key alone, no table, shares as even as a uniform draw. Buckets are
- * positions in the list: one more at the end moves 1/(n+1) of the keys, all of them there; but whoever leaves from within
- * the list shifts all behind it. Made for numbered shards, not for servers that come and go. Weights do not count.
+ * Jump consistent hash: computes a key's bucket from the key alone, without a table. Shares are as even as with a
+ * uniform draw. Buckets are positions in the list. Appending a backend moves 1/(n+1) of the keys, all of them to it,
+ * but removing one from the middle shifts all later backends. It suits numbered shards, not servers that come and go.
+ * Weights are ignored.
  *
- * The paper knows no unavailable buckets. Here the key is hashed again, as often as there are backends, so that the keys
- * of one that is away spread over all; after that the next available one in the list is taken.
+ * The paper has no unavailable buckets. Here the key is rehashed, up to once per backend, so that the keys of an
+ * unavailable backend spread over all others. After that, the next available backend in the list is taken.
  */
 import { mix32 } from '../../core/hash.ts';
 import type { BalancingAlgorithm } from './balancer.ts';

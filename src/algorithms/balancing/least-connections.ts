@@ -1,7 +1,7 @@
 /**
- * The backend with the fewest requests of this instance under way for its weight. Equals take turns by smooth weighted
- * round robin, as in nginx (ngx_http_upstream_least_conn_module.c): at low load, when all have none, weights still count.
- * What other instances send there is unknown: with many instances of few requests each, this is close to round robin.
+ * Picks the backend with the fewest in-flight requests from this instance, relative to its weight. Ties are broken by
+ * smooth weighted round robin, as in nginx (ngx_http_upstream_least_conn_module.c), so weights still count at low load.
+ * Requests from other instances are unknown: with many instances of few requests each, this is close to round robin.
  */
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { carried, createInFlight, previousPositions, weightsOf } from './parts/backend-records.ts';

@@ -1,7 +1,7 @@
 /**
- * The backend where (own requests under way + 1) × mean latency / weight is least: the time that a request would take if
- * they were served one after the other. The mean is an exponential moving average over answers, whatever they were: a
- * backend that fails fast looks fast and draws the requests, unless the host ejects it. Ties at random.
+ * The backend where (own in-flight requests + 1) × mean latency / weight is least: the time that a request would take
+ * if they were served one after the other. The mean is an exponential moving average over answers, whatever they were:
+ * a backend that fails fast looks fast and draws the requests, unless the host ejects it. Ties at random.
  *
  * A backend that has not answered yet is tried with one request at a time.
  */

@@ -41,7 +41,8 @@ export const maglev: BalancingAlgorithm = {
         let place = mix32(key) % size;
         if (environment.available(table[place])) return table[place];
         if (!anyAvailable(environment, count)) return -1;
-        // Ends where fewer backends than places have all got one; otherwise an available one may have none.
+        // The loop finds a backend if each has a table entry. With more backends than entries, an available one may
+        // have none.
         for (let passed = 1; passed < size; passed++) {
           place = place + 1 < size ? place + 1 : 0;
           if (environment.available(table[place])) return table[place];

@@ -7,7 +7,7 @@ import { defaultValues } from '../../core/parameters.ts';
 import type { BalancerEnvironment, BalancingAlgorithm } from './balancer.ts';
 import { createZoneView, type ZoneView } from './parts/zones.ts';
 
-/** `inner`: by name, what may choose within a site. */
+/** `inner`: the algorithms that may choose within a site, by name. */
 export const nearest = (inner: ReadonlyMap<string, BalancingAlgorithm>): BalancingAlgorithm => ({
   name: 'nearest',
   summary: 'the nearest region that has a healthy backend, as with GeoDNS or anycast',

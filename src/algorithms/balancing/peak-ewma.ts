@@ -1,7 +1,8 @@
 /**
  * Finagle's peak EWMA (PeakEwma.scala, P2CPeakEwma): the cost of a backend is a moving average of its latency over time
- * that jumps up to every higher sample and decays from there: quick to flee, slow to trust. Load is cost × (requests
- * under way + 1); of d random backends the less loaded gets the request. Weights do not count.
+ * that jumps up to every higher sample and decays from there, so it avoids a slow backend quickly and returns to it
+ * slowly. Load is cost × (in-flight requests + 1); of d random backends the less loaded gets the request. Weights do
+ * not count.
  *
  * As in Finagle, asking for a load counts as a sample of 0, which lets the cost of a backend that is avoided fade until
  * it is tried again; and failures count with their latency like answers.

@@ -1,8 +1,8 @@
 /**
- * The least loaded of d backends that are drawn at random. With d = 2 queues are exponentially shorter than with one, with
- * more hardly shorter again (the supermarket model: M. Mitzenmacher, "The power of two choices in randomized load
- * balancing", IEEE TPDS 12, 2001; Vvedenskaya, Dobrushin & Karpelevich 1996). And it does not herd: with stale loads the
- * least loaded of all is everybody's choice, the less loaded of two is not.
+ * The least loaded of d backends that are drawn at random. With d = 2 queues are exponentially shorter than with one,
+ * with more hardly shorter again (the supermarket model: M. Mitzenmacher, "The power of two choices in randomized load
+ * balancing", IEEE TPDS 12, 2001; Vvedenskaya, Dobrushin & Karpelevich 1996). And it does not herd: with stale loads
+ * every instance picks the same least loaded backend, but not the same one out of a random two.
  *
  * With unequal weights, candidates are drawn by weight and loads are compared for their weight (nginx, `random two
  * least_conn`). Candidates are distinct.

@@ -1,4 +1,4 @@
-/** The power of d choices with d = 2, under the name that everybody knows. */
+/** The power of d choices with d = 2, under its common name. */
 import type { BalancingAlgorithm } from './balancer.ts';
 import { powerOfDChoices } from './power-of-d-choices.ts';
 

@@ -1,6 +1,7 @@
 /**
- * Each request to a backend drawn uniformly: n queues fed at random, each an M/M/1 if arrivals are Poisson. The yardstick
- * that every other balancer is held against. Weights do not count. A backend that may not be used is drawn again.
+ * Sends each request to a uniformly drawn backend, which makes each an M/M/1 queue if arrivals are Poisson and service
+ * is exponential. It is the baseline for all other balancers. Weights are ignored. After an unavailable backend, it
+ * draws again.
  */
 import type { BalancingAlgorithm } from './balancer.ts';
 import { randomAvailable } from './parts/choose-available.ts';

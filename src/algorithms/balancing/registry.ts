@@ -50,7 +50,7 @@ const plain: readonly BalancingAlgorithm[] = [
   maglev,
   boundedLoadHash,
 ];
-/** Those that another one can wrap. */
+/** The algorithms that another one can wrap. */
 const withinZones = byName(plain);
 const withinSessions = byName([...plain, zoneAware(withinZones)]);
 const algorithms = byName([...withinSessions.values(), stickySessions(withinSessions), nearest(withinZones)]);
@@ -61,7 +61,7 @@ export const balancingAlgorithms: ReadonlyMap<string, BalancingAlgorithm> = algo
 export function registerBalancing(algorithm: BalancingAlgorithm): void {
   const needs = ['options', 'create(environment, options)'];
   addToRegistry(algorithms, algorithm, { called: 'a balancing algorithm', needs });
-  // Wrapped, it runs with its defaults.
+  // A wrapped algorithm runs with its defaults.
   if (Object.values(algorithm.options).some((option) => option.default === undefined && !option.optional)) return;
   for (const wrapped of [withinZones, withinSessions]) wrapped.set(algorithm.name, algorithm);
 }

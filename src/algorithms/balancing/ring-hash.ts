@@ -1,7 +1,7 @@
 /**
- * Consistent hashing on a ring: a key belongs to the backend whose point follows it, and points are many for each backend
- * so that shares come out even (to about 1/√points). When a backend leaves or may not be used, its keys, and no others,
- * go to whoever follows on the ring, spread over all.
+ * Consistent hashing on a ring: a key belongs to the backend whose point follows it. Each backend has many points, so
+ * that shares are even (to about 1/√points). When a backend leaves or is unavailable, only its keys move. They go to
+ * the owners of the following points, which spreads them over all backends.
  */
 import type { BalancingAlgorithm } from './balancer.ts';
 import { anyAvailable } from './parts/choose-available.ts';

@@ -3,8 +3,8 @@
  * instances that begin at the same backend would march in step. Backends that may not be used are passed over; after a
  * change of the list the round goes on at the backend that was next.
  *
- * With unequal weights a round is as long as their sum, and everybody's turns are spread over it (`parts/smooth-pick.ts`), as
- * in nginx and Envoy.
+ * With unequal weights a round is as long as their sum, and each backend's turns are spread over it
+ * (`parts/smooth-pick.ts`), as in nginx and Envoy.
  */
 import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { carried, previousPositions, weightsOf } from './parts/backend-records.ts';
@@ -54,7 +54,7 @@ export const roundRobin: BalancingAlgorithm = {
         }
         const current = turns === undefined ? new Float64Array(list.length) : carried(turns.current, from);
         turns = { weight, effective: weight, current };
-        // As in Envoy, an instance begins so many turns into the round.
+        // As in Envoy, an instance starts at an offset into the round.
         if (first) for (let skipped = next; skipped > 0; skipped--) smoothPick(turns, () => true);
       },
       pick() {

@@ -12,7 +12,7 @@ import type { Backend, BalancingAlgorithm } from './balancer.ts';
 import { previousPositions } from './parts/backend-records.ts';
 import { createSessionTable } from './parts/session-table.ts';
 
-/** `inner`: by name, what may choose for new sessions; `round-robin` among them. More may come. */
+/** `inner`: the algorithms that may choose for new sessions, by name. It includes `round-robin`, and may grow later. */
 export const stickySessions = (inner: ReadonlyMap<string, BalancingAlgorithm>): BalancingAlgorithm => ({
   name: 'sticky-sessions',
   summary: 'sends each session to the backend that served it before',

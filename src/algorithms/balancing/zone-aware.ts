@@ -13,7 +13,7 @@ import type { Balancer, BalancerEnvironment, BalancingAlgorithm } from './balanc
 import { weightsOf } from './parts/backend-records.ts';
 import { chooseZone, createZoneView, type ZoneView } from './parts/zones.ts';
 
-/** `inner`: by name, what may choose within a zone; `round-robin` among them. More may come. */
+/** `inner`: the algorithms that may choose within a zone, by name. It includes `round-robin`, and may grow later. */
 export const zoneAware = (inner: ReadonlyMap<string, BalancingAlgorithm>): BalancingAlgorithm => ({
   name: 'zone-aware',
   summary: "prefers the caller's zone as far as it can carry the load, then zones with spare capacity",

@@ -49,7 +49,7 @@ const LEASES_MAX = 1_000_000;
 export class CacheNode {
   keys: BoundedCache;
   lookups = 0;
-  /** Of keys that were absent. */
+  /** The number of insertions of keys that were absent. */
   insertions = 0;
   private readonly rules: NodeRules;
   private readonly host: NodeHost;

@@ -10,7 +10,7 @@ import { Segments } from './parts/segments.ts';
 const WINDOW = 0;
 const PROBATION = 1;
 const PROTECTED = 2;
-/** Of the main cache. */
+/** The protected segment's share of the main cache. */
 const PROTECTED_SHARE = 0.8;
 
 export const wTinylfu: CachePolicy = {

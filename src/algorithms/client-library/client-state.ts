@@ -1,4 +1,4 @@
-/** What a client machine of a store keeps: its sessions, whom it asks, and what it last saw. */
+/** The state of a store's client machine: its sessions, the replicas that it asks, and the values that it last saw. */
 import type { ProcessId } from '../environment.ts';
 import type { Scalar, SessionStamp, Value } from '../state-machine/key-value-command.ts';
 import type { ClientPlan, OperationName } from './client-library.ts';
@@ -65,8 +65,8 @@ export interface Beliefs {
 }
 
 /**
- * Whom a machine asks. Where one replica is to be asked, all operations share what the machine has last heard of it: of one for
- * everything, or of one for writes and one for reads. Where each replica will do, every operation gets its own from `choose`.
+ * Tracks which replica a machine asks. If a particular replica must be asked, all operations share one belief about it,
+ * or one for writes and one for reads. If any replica will do, each operation gets its own from `choose`.
  */
 export function createBeliefs({ replicas, first, entryPoints = 'one' }: ClientPlan, choose: () => ProcessId): Beliefs {
   const anyone = (): Belief => ({ replica: choose(), isFreeChoice: true });

@@ -21,7 +21,7 @@ export function ballotOf(round: number, process: ProcessId): Ballot {
 
 export const roundOf = (ballot: Ballot): number => Math.floor(ballot / PROCESSES_MAX);
 
-/** Whose ballot it is. */
+/** The process that owns the ballot. */
 export const proposerOf = (ballot: Ballot): ProcessId => ballot % PROCESSES_MAX;
 
 /** The lowest ballot of `process` in a later round than `ballot`. */

@@ -1,13 +1,13 @@
 /**
- * Who should lead, if it can. A leader looks around at times and hands over to the best replica that is better than itself
- * and caught up. Elections know nothing of it: whoever could win one does.
+ * Leader preference. A leader periodically checks for a preferred replica that is caught up, and transfers leadership
+ * to the best one. Elections ignore the preference: any eligible replica may win.
  *
- * - `voter-order`: the earlier among the voters, the better.
- * - `weight`: every machine leads as many shards as its weight says; a store of one shard is led by the heaviest.
- * - `nearest`: where clients would wait least, by the load of late. The present leader stays unless the gain is worth a move.
+ * - `voter-order`: earlier voters are preferred.
+ * - `weight`: each machine leads shards in proportion to its weight. The heaviest leads a store of one shard.
+ * - `nearest`: the replica with the lowest client latency under recent load. The leader stays if the gain is small.
  *
- * Sources: Ongaro, dissertation (2014), §3.10; for `nearest` Sharov et al., "Take me to your leader! Online Optimization of
- * Distributed Storage Configurations" (VLDB 2015).
+ * Sources: Ongaro, dissertation (2014), §3.10; for `nearest` Sharov et al., "Take me to your leader! Online
+ * Optimization of Distributed Storage Configurations" (VLDB 2015).
  */
 import type { Parameters } from '../../core/parameters.ts';
 import { MILLISECOND, SECOND } from '../../core/time.ts';
@@ -58,14 +58,14 @@ export const leaderPreferenceOptions = {
   },
 } satisfies Parameters;
 
-/** The same, typed. */
+/** The preference options, typed. */
 export interface PreferenceOptions {
   readonly leaderPreference: LeaderPreference;
   readonly leaderPreferenceGain: number;
   readonly leaderWeights: string;
 }
 
-/** Who should lead rather than this replica, best first, among the voters in force. */
+/** The current voters that are preferred over this replica as leader, best first. */
 export type BetterLeaders = (voters: readonly ProcessId[]) => readonly ProcessId[];
 
 export function createPreference(
@@ -118,7 +118,7 @@ export function leaderOrder(
   return order;
 }
 
-/** Each gets its share, spread out: who has got least for its weight is next, and the first of equals. */
+/** Spreads turns evenly: the next goes to the machine with the fewest for its weight, and to the first of equals. */
 function deal(machines: readonly number[], weights: readonly number[], count: number): readonly number[] {
   const total = machines.reduce((sum, machine) => sum + weights[machine], 0);
   const credit = machines.map(() => 0);

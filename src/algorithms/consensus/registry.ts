@@ -26,8 +26,8 @@ export function registerConsensus(protocol: ConsensusProtocol): void {
 }
 
 /**
- * Calls `act` while `protocol` is known by its name, in place of one that may have it. What `act` leaves to later does not
- * count.
+ * Calls `act` with `protocol` registered, replacing any protocol of that name. The registration ends when `act`
+ * returns.
  */
 export const withConsensus = <T>(protocol: ConsensusProtocol, act: () => T): T =>
   whileInRegistry(protocols, protocol, act);

@@ -1,7 +1,9 @@
-/** How a restarted replica spares applying its whole log again, where its state machine keeps what it had come to. */
+/**
+ * Lets a restarted replica skip reapplying its log, if its state machine has kept the state of an earlier incarnation.
+ */
 import type { StateMachine } from './consensus.ts';
 
-/** Shorter replays cost little, and whoever watches sees them entry by entry. */
+/** Shorter replays are cheap, and observers can see them entry by entry. */
 const WORTH_SPARING = 1024;
 
 /** The index up to which everything is in effect, given what is applied and what is committed. `termAt`: as `apply` has it. */

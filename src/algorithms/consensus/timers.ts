@@ -7,7 +7,7 @@
 import type { Micros } from '../../core/time.ts';
 import type { Environment } from '../environment.ts';
 
-/** What a replica has of them, whatever its protocol. */
+/** The timer state of a replica of any protocol. */
 export interface Timed {
   readonly environment: Environment;
   readonly options: {
@@ -54,7 +54,7 @@ export function elapsedSince(replica: Timed, since: Micros): Micros {
   return (ticksSince(replica, startedAt, now) - ticksSince(replica, startedAt, since)) * electionTick;
 }
 
-/** A fresh random timeout, so that two rarely stand at once and one soon wins (Raft §5.2). */
+/** Draws a new random timeout, so that two replicas rarely campaign at once and one soon wins (Raft §5.2). */
 export function drawElectionTimeout(replica: Timed): void {
   const { electionTick } = replica.options;
   const { min, max } = replica.options.electionTimeout;
@@ -73,7 +73,9 @@ export function restartElectionTimeout(replica: Timed): void {
   }
 }
 
-/** The armed timer fired. Answers whether the timeout has really elapsed; if not, waits for the rest. */
+/**
+ * Called when the timer fires. Returns whether the timeout has really elapsed; if not, rearms the timer for the rest.
+ */
 export function electionTimeoutElapsed(replica: Timed): boolean {
   const { state, environment } = replica;
   state.electionTimerAt = undefined;

@@ -20,7 +20,7 @@ export const votesOption = {
 
 export const votesOf = ({ votes }: Pick<Membership, 'votes'>, voter: ProcessId): number => votes?.[voter] ?? 1;
 
-/** Of all `voters` together. */
+/** The total votes of `voters`. */
 export function votesOfAll(membership: Pick<Membership, 'votes'>, voters: readonly ProcessId[]): number {
   if (membership.votes === undefined) return voters.length;
   let sum = 0;
@@ -28,7 +28,7 @@ export function votesOfAll(membership: Pick<Membership, 'votes'>, voters: readon
   return sum;
 }
 
-/** `2 1 1`: a whole number for each of the first voters, once `brokenNumbers` has nothing against it. */
+/** Parses `2 1 1`, one integer for each initial voter. `brokenNumbers` must have accepted the text. */
 export const readNumbers = (text: string): readonly number[] => textsOf(text).map(Number);
 
 const textsOf = (text: string): readonly string[] => text.split(/[\s,]+/).filter((part) => part !== '');
@@ -46,8 +46,8 @@ export function firstMembership(
 const MOST = 1000;
 
 /**
- * What is wrong with an option that gives each voter a whole number, `least` or more; undefined for nothing. Asked when a
- * scenario is read; 0 `voters`: it is not known how many there are.
+ * Validates an option that gives each voter an integer of at least `least`, when a scenario is read. Returns undefined
+ * if it is valid. `voters` is 0 if their number is unknown.
  */
 export function brokenNumbers(
   option: string,
@@ -73,7 +73,7 @@ export function disjointQuorums(
   second: number,
 ): readonly [readonly number[], readonly number[]] | undefined {
   const all = votes.reduce((sum, count) => sum + count, 0);
-  /** By their votes together: some voters that have so many. */
+  /** Maps a total of votes to one set of voters that has it. */
   const sets = new Map<number, readonly number[]>([[0, []]]);
   for (const [voter, count] of votes.entries()) {
     for (const [sum, members] of [...sets]) if (!sets.has(sum + count)) sets.set(sum + count, [...members, voter]);

@@ -1,6 +1,6 @@
 /**
- * The plainest detector, and the one in most systems: who has not been heard for so long has failed. One number decides about
- * both speed and false alarms, for every network and every load alike.
+ * The simplest and most common detector: a member that has been silent for the timeout is marked failed. That one
+ * number sets both the detection speed and the false alarms, for every network and load.
  *
  * Source: replica sets of MongoDB, whose defaults it has. Like them it acts on its own silence too: a member that was paused
  * for longer than the timeout accuses all others.

@@ -1,6 +1,6 @@
 /**
- * SWIM with all three parts of Lifeguard, as Consul, Serf and Nomad run it. A member that is slow itself hears answers too
- * late and takes healthy ones for dead; Lifeguard has members doubt themselves first.
+ * SWIM with all three parts of Lifeguard, as Consul, Serf and Nomad run it. A slow member processes responses too late
+ * and marks healthy peers as failed. Lifeguard makes a member doubt its own health first.
  *
  * Source: A. Dadgar, J. Phillips and J. Currey, "Lifeguard: Local health awareness for more accurate failure detection" (DSN
  * 2018).

@@ -18,6 +18,9 @@ export const registerDetection = (algorithm: DetectionAlgorithm): void =>
     needs: ['options', 'create(environment, options)'],
   });
 
-/** Calls `act` while `algorithm` is known by its name, in place of one that may have it. What `act` leaves to later does not count. */
+/**
+ * Calls `act` with `algorithm` registered, replacing any detector of that name. The registration ends when `act`
+ * returns.
+ */
 export const withDetection = <T>(algorithm: DetectionAlgorithm, act: () => T): T =>
   whileInRegistry(algorithms, algorithm, act);

@@ -1,7 +1,8 @@
 /**
- * Chubby's locks: whoever holds the lock leads. Its session is renewed; when the lease has run out on the worker's own clock
- * the session is in *jeopardy*, and the worker stops until it knows more or the grace period is over. A lock whose holder
- * vanished stays taken for the lock-delay, in which writes that were under way arrive: that protects storage without a fence.
+ * Chubby's locks: the worker that holds the lock leads. Its session is renewed; when the lease has run out on the
+ * worker's own clock the session is in *jeopardy*, and the worker stops until it knows more or the grace period is
+ * over. A lock whose holder vanished stays taken for the lock-delay, which lets its in-flight writes arrive and so
+ * protects storage that has no fencing.
  *
  * Source: M. Burrows, "The Chubby lock service for loosely-coupled distributed systems" (OSDI 2006), §2.4 and §2.8. The fencing
  * token is the number with which the lock was taken, its sequencer. Others wait for the lock by a watch. A lock that is
@@ -42,7 +43,7 @@ const options = {
 
 type Options = Readonly<Record<keyof typeof options, number>>;
 
-/** Of a lease: a renewal may be lost without harm. */
+/** Renewals per lease, so that one may be lost without harm. */
 const RENEWALS = 3;
 
 const ACQUIRE = 1;
@@ -79,7 +80,7 @@ function createCandidate(environment: CandidateEnvironment, { lease, grace, lock
     },
   );
 
-  /** `holder`: `<number> <session>`; null for nobody. */
+  /** `holder` is `<number> <session>`, or null if the lock is free. */
   function take(holder: string | null): void {
     if (holder === null) acquire();
     else if (!holder.endsWith(` ${own}`)) environment.watch(lock);
@@ -93,7 +94,7 @@ function createCandidate(environment: CandidateEnvironment, { lease, grace, lock
     start: session.open,
     answered(call, answer) {
       if (session.answered(call, answer) || own === undefined) return;
-      // Whether it has the lock, the lock tells.
+      // Read the lock to find out whether it was acquired.
       if (call === ACQUIRE) look();
       else if (answer.status === 'ok') take(answer.value as string | null);
       else environment.setTimer(AGAIN, SECOND);

@@ -1,10 +1,11 @@
 /**
- * The lease of Kubernetes' client-go: a record in the store says who leads, and its holder renews it. Whoever has not seen
- * the record change for its lease duration, on his own clock, takes it over by compare-and-set.
+ * The lease of Kubernetes' client-go: a record in the store says who leads, and its holder renews it. A candidate that
+ * has not seen the record change for the lease duration, on its own clock, takes it over by compare-and-set.
  *
- * No timestamp of the record is ever compared with a clock, so clocks may be wrong by any amount; they may not run at very
- * different rates. A leader gives up when a round of renewals has failed for the renew deadline, and not when it reads that
- * somebody else holds the lease: after a long pause two lead for as long as that, which only a fence makes harmless.
+ * No timestamp of the record is ever compared with a clock, so clocks may be wrong by any amount; they may not run at
+ * very different rates. A leader gives up when a round of renewals has failed for the renew deadline, and not when it
+ * reads that another candidate holds the lease: after a long pause there are two leaders for that long, which only
+ * fencing makes harmless.
  *
  * Source: kubernetes/kubernetes, staging/src/k8s.io/client-go/tools/leaderelection/leaderelection.go (2026); the names are
  * its own. The fencing token is the record's count of transitions. A candidate that has lost the lease starts over at once;
@@ -81,14 +82,14 @@ function createCandidate(environment: CandidateEnvironment, options: Options): C
   const { leaseDuration, renewDeadline, retryPeriod, jitter } = options;
   const { identity, lock } = environment;
   const requestTimeout = requestTimeoutOf(options);
-  /** As it stands in the store, as far as is known; null for none. */
+  /** The record as last seen in the store; null if there is none. */
   let observedRawRecord: Scalar = null;
   let observedRecord: LeaderElectionRecord | undefined;
   let observedTime: Micros = 0;
   let leads = false;
-  /** A round of renewals is under way. */
+  /** A round of renewals is in progress. */
   let renewing = false;
-  /** What the attempt under way waits for. Answers to other calls are late. */
+  /** The step that the current attempt waits for. Responses to other calls are stale. */
   let step: 'optimistic update' | 'get' | 'update' = 'get';
   let call = 0;
   let now: Micros = 0;

@@ -14,5 +14,7 @@ export const electionRecipes: ReadonlyMap<string, ElectionRecipe> = recipes;
 export const registerElection = (recipe: ElectionRecipe): void =>
   addToRegistry(recipes, recipe, { called: 'an election recipe', needs: ['options', 'create(environment, options)'] });
 
-/** Calls `act` while `recipe` is known by its name, in place of one that may have it. What `act` leaves to later does not count. */
+/**
+ * Calls `act` with `recipe` registered, replacing any recipe of that name. The registration ends when `act` returns.
+ */
 export const withElection = <T>(recipe: ElectionRecipe, act: () => T): T => whileInRegistry(recipes, recipe, act);

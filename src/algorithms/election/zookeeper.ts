@@ -1,6 +1,6 @@
 /**
- * ZooKeeper's recipe: every worker puts a node into a line, which vanishes with its session. The first in the line leads;
- * every other one watches whoever stands before it, so that a leader that goes wakes one worker and not all.
+ * ZooKeeper's recipe: every worker adds a node to a queue, which vanishes with its session. The first in the queue
+ * leads. Every other worker watches its predecessor, so that a leader that goes wakes one worker and not all.
  *
  * Source: the recipe "Leader Election" of ZooKeeper's documentation; Hunt et al., "ZooKeeper" (USENIX ATC 2010), §2.4. As in its
  * client, a session is renewed after a third of its timeout and doubted after two. The leader stops while it is in doubt, as
@@ -72,7 +72,7 @@ function createCandidate(environment: CandidateEnvironment, sessionTimeout: numb
     start: session.open,
     answered(call, answer) {
       if (session.answered(call, answer) || own === undefined) return;
-      // Whether it has joined, the line tells.
+      // Read the queue to find out whether this worker has joined it.
       if (call === JOIN) look();
       else if (answer.status === 'ok') take((answer.value ?? []) as readonly string[]);
       else environment.setTimer(AGAIN, SECOND);

@@ -1,4 +1,4 @@
-/** What a replica's updates have made of its state machine so far. */
+/** A replica's state machine, with the updates applied so far. */
 import type { LogPosition } from '../consensus/consensus.ts';
 import type { KeyValueResponse } from '../state-machine/key-value-command.ts';
 import type { Cell } from '../state-machine/state-machine.ts';
@@ -7,13 +7,13 @@ import type { ReplicationConfig } from './replication.ts';
 import type { Copy, Update } from './update-log.ts';
 
 export interface AppliedState {
-  /** The last update in it. */
+  /** The last applied update. */
   readonly position: LogPosition;
-  /** The next one. Answers what its client is to be told. */
+  /** Applies the next update, and returns the response for its client. */
   apply(update: Update): StoreAnswer;
   read(key: string): Cell | undefined;
   copy(): Copy;
-  /** Goes on from `copy`. */
+  /** Replaces the state with `copy`. */
   restore(copy: Copy): void;
 }
 

@@ -14,7 +14,9 @@ export interface LogReceiver {
   readonly state: { matched: number };
   /** The index up to which the log is on disk and known to match the sender's. */
   durable(): number;
-  /** Answers whether the updates fitted and are in the log now. If not, the sender was told what is wanted. */
+  /**
+   * Returns whether the updates fitted and are now in the log. If not, the sender has been told which update is needed.
+   */
   append(from: ProcessId, message: Extract<LogMessage, { kind: 'log/append' }>): boolean;
   copy(from: ProcessId, message: Extract<LogMessage, { kind: 'log/copy' }>): void;
   /** Says how far this replica has come. `wants`: the next update to send, if the last did not fit. */
@@ -47,7 +49,7 @@ export function createLogReceiver(
     while (applied.position.index < index) applied.apply(log.at(applied.position.index + 1));
   }
 
-  /** Its copy holds what the sender does not have. */
+  /** This replica's snapshot has updates that the sender lacks. */
   function startAnew(): void {
     const nothing = { position: { index: 0, term: 0 }, data: undefined, bytes: 0 };
     environment.observe({ type: 'truncated', from: 1, term: term() });
@@ -108,14 +110,14 @@ export function createLogReceiver(
     },
     copy(from, { position, offset, copy }) {
       if (copy === undefined) {
-        // Only this much: that all of it has arrived says the last one, once it is on disk.
+        // Acknowledge only this offset. The last chunk is acknowledged once the copy is on disk.
         send(from, { kind: 'log/copied', stamp: stamp(), position, offset });
         return;
       }
       if (installing === copy) return;
       installing = copy;
       if (state.matched >= position.index || log.termAt(position.index) === position.term) {
-        // It arrives late: the log goes further.
+        // The copy is stale: the log already goes further.
         state.matched = Math.max(state.matched, position.index);
         tellInstalled(from);
         return;

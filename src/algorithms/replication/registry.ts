@@ -19,5 +19,7 @@ export const registerReplication = (scheme: ReplicationScheme): void =>
     needs: ['options', 'guarantees(options)', 'entryPoints(options)', 'create(environment, clients, config)'],
   });
 
-/** Calls `act` while `scheme` is known by its name, in place of one that may have it. What `act` leaves to later does not count. */
+/**
+ * Calls `act` with `scheme` registered, replacing any scheme of that name. The registration ends when `act` returns.
+ */
 export const withReplication = <T>(scheme: ReplicationScheme, act: () => T): T => whileInRegistry(schemes, scheme, act);

@@ -18,14 +18,14 @@ export type LogMessage =
       readonly before: LogPosition;
       readonly updates: readonly Update[];
       readonly committed: number;
-      /** Of the last update that the sender has. */
+      /** The index of the sender's last update. */
       readonly end: number;
       /** See `Shipment.pass`. */
       readonly pass: number;
     }
   /**
-   * `durable`: up to here the sender, and whoever it answers for, has the log on disk. `wants`: the next update to send, if the
-   * last did not fit.
+   * `durable`: up to here the sender and the replicas that it answers for have the log on disk. `wants`: the next
+   * update to send, if the last did not fit.
    */
   | {
       readonly kind: 'log/appended';
@@ -58,7 +58,7 @@ export interface Rejection {
 }
 
 export interface Shipment {
-  /** It has said what it has; until then it is asked. */
+  /** Whether the receiver has reported its log position. Until then it is probed. */
   known: boolean;
   /** As it said last, see `log/appended`. */
   durable: number;
@@ -83,7 +83,7 @@ export interface Shipment {
   /** Since when, and how many bytes of data have been sent. */
   readonly begunAt: Micros;
   bytes: number;
-  /** Of a replica that is not a member yet: it is to reach this update, and since when. */
+  /** For a joining replica: the update that it must reach in this catch-up round, and when the round began. */
   round: { readonly target: number; readonly since: Micros } | undefined;
 }
 
@@ -92,7 +92,7 @@ export interface ShipOptions {
 }
 
 export const HEADER_BYTES = 48;
-/** Of updates in one message. */
+/** The size limit of the updates in one message. */
 const BATCH_BYTES = 1024 * 1024;
 
 export interface Shipping {
@@ -100,7 +100,7 @@ export interface Shipping {
   readonly options: ShipOptions;
   readonly stamp: () => number;
   readonly committed: () => number;
-  /** The last update that may leave. */
+  /** The last update that may be sent. */
   readonly ready: () => number;
   readonly now: () => Micros;
   readonly send: (to: ProcessId, message: LogMessage, bytes: number) => void;
@@ -304,7 +304,7 @@ export function resend(shipping: Shipping, to: ProcessId, shipment: Shipment, ti
   }
 }
 
-/** Tells observers of those who belong to the store now and did not before, and what it took to bring them up to date. */
+/** Reports the members that have just joined the store to observers, with the cost of their catch-up. */
 export function tellCaughtUp(
   environment: Pick<Environment, 'now' | 'observe'>,
   shipments: ReadonlyMap<ProcessId, Shipment>,

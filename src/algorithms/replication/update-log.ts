@@ -1,9 +1,10 @@
 /**
- * The updates that a replica holds, in order, and their records on its disk. Later records supersede earlier ones: updates
- * replace those from their first index on. At most one sync is under way; what is written meanwhile shares the next one.
+ * The updates that a replica holds, in order, and their records on its disk. Later records supersede earlier ones:
+ * updates replace those from their first index on. At most one sync is in flight; writes made meanwhile share the next
+ * one.
  *
- * A *copy* stands for all updates up to its position: the state that they have made. The log may begin earlier, for those
- * who lag a little.
+ * A *copy* is a snapshot: the state after all updates up to its position. The log may begin earlier, for replicas that
+ * lag a little.
  */
 
 import type { LogObserver, LogPosition } from '../consensus/consensus.ts';
@@ -12,21 +13,21 @@ import type { ClientRequest } from './client-request.ts';
 
 export interface Update {
   readonly index: number;
-  /** Of whoever took it up, see `Configuration.term`. */
+  /** The term of the leader that accepted it, see `Configuration.term`. */
   readonly term: number;
   readonly request: ClientRequest;
 }
 
 export interface Copy {
-  /** Of the last update in it. */
+  /** The position of the last update in the copy. */
   readonly position: LogPosition;
-  /** Of the state machine; undefined: as it is before the first command. */
+  /** The state machine's snapshot. Undefined for the initial state. */
   readonly data: unknown;
   readonly bytes: number;
 }
 
 type LogRecord =
-  /** The first one on every disk: whoever finds none has lost what was there. */
+  /** The first record on every disk. A replica that finds none has lost its data. */
   | { readonly kind: 'beginning' }
   /** `base`: after it the updates that follow begin. */
   | { readonly kind: 'copy'; readonly copy: Copy; readonly base: LogPosition }
@@ -34,12 +35,12 @@ type LogRecord =
 
 export interface LogState {
   copy: Copy;
-  /** Of the last update before those that are held. */
+  /** The position of the update before the first one in `updates`. */
   base: LogPosition;
   updates: Update[];
   /** Up to here it is on disk. */
   durable: number;
-  /** The sync under way, and up to where it reaches. */
+  /** The sync in flight, and the last index that it covers. */
   syncing: { readonly token: number; reaches: number } | undefined;
   dirty: boolean;
   tokens: number;
@@ -63,11 +64,11 @@ export interface UpdateLog {
   cut(index: number): void;
   /** Begins anew from `copy`. */
   install(copy: Copy): void;
-  /** Lets a copy stand for the updates up to its own, and keeps the last `kept` of them for who lags. */
+  /** Replaces the updates up to the copy's position with the copy, but keeps the last `kept` for lagging replicas. */
   compact(copy: Copy, kept: number): void;
-  /** Answers whether `token` was its own: more may be durable then. */
+  /** Returns whether `token` belongs to this log, in which case more updates may be durable. */
   synced(token: number): boolean;
-  /** Syncs what is written, unless a sync is under way. */
+  /** Syncs the written updates, unless a sync is in flight. */
   flush(): void;
 }
 
@@ -225,5 +226,5 @@ class LogEnd {
   }
 }
 
-/** What a process does whose disk fails: it cannot keep what it promised. */
+/** The reason with which a process halts when its disk fails: it can no longer keep its promises. */
 export const storageFailure = (error: StorageError): string => `its disk failed: ${error}`;

@@ -2,7 +2,7 @@
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { RetryBudgetSpec, RetrySpec } from './call-policy.ts';
 
-/** What a budget has that is only a share: Finagle's defaults. */
+/** Finagle's defaults, for a budget that is given as a share alone. */
 export const STANDARD_BUDGET = { minimum: 10, ttl: 10 * SECOND } as const satisfies Partial<RetryBudgetSpec>;
 
 const SLICES = 10;
@@ -11,7 +11,7 @@ const ROUNDING = 1e-9;
 
 export interface RetryBudget {
   readonly share: number;
-  /** Retries that there are in each `ttl` whatever was sent. */
+  /** The retries that are allowed in each `ttl` regardless of the requests. */
   readonly reserve: number;
   readonly sliceLength: Micros;
   /** By slice, in a circle; with their sums. */
@@ -26,7 +26,7 @@ export interface RetryBudget {
 
 const inFull = (budget: RetrySpec['budget']): RetryBudgetSpec => {
   if (typeof budget === 'object') return budget;
-  // No retries at all are meant, not those few.
+  // A share of 0 means no retries at all, not even the minimum.
   return { share: budget, ...STANDARD_BUDGET, ...(budget === 0 ? { minimum: 0 } : {}) };
 };
 
@@ -37,12 +37,12 @@ export function budgetWindow({ attempts, budget }: RetrySpec): Micros {
 }
 
 /**
- * A retry budget, so that retries cannot multiply an overload: of the requests of the last `ttl` a share may be made again,
- * and on top of that `minimum` retries a second, for callers that have just begun or call rarely.
+ * A retry budget, so that retries cannot multiply an overload. It allows retries for a share of the requests of the
+ * last `ttl`, plus `minimum` retries a second for callers that have just started or call rarely.
  *
- * Source: Finagle's RetryBudget (percentCanRetry, minRetriesPerSec, ttl), which Linkerd took over. Time is cut into tenths
- * of `ttl`, and the oldest is forgotten whole. The law, over the ten that count at any time: retries ≤ share · requests +
- * minimum · ttl.
+ * Source: Finagle's RetryBudget (percentCanRetry, minRetriesPerSec, ttl), which Linkerd adopted. Time is cut into
+ * tenths of `ttl`, and the oldest is dropped as a whole. The invariant, over the ten current slices:
+ * retries ≤ share · requests + minimum · ttl.
  */
 export function createRetryBudget(budget: RetrySpec['budget']): RetryBudget {
   const { share, minimum, ttl } = inFull(budget);
@@ -104,9 +104,9 @@ export const HEDGE_BURST = 10;
  * A hedge budget: a token bucket that requests fill and hedges empty, so that hedging stays the few per cent of extra load
  * that it is meant to be, also when everything takes long (Dean & Barroso, "The tail at scale", CACM 56, 2013).
  *
- * The law: hedges ≤ share · requests + burst, at any time; and since the bucket is full at `burst`, what was saved up in
- * quiet times is worth no more than that. A share of 0 allows none at all, not even the burst. `share`: hedges allowed per
- * request.
+ * The invariant: hedges ≤ share · requests + burst, at any time; and since the bucket is full at `burst`, what was
+ * saved up in quiet times is worth no more than that. A share of 0 allows none at all, not even the burst. `share`:
+ * hedges allowed per request.
  */
 export const createHedgeBudget = (share: number): HedgeBudget => ({ tokens: share === 0 ? 0 : HEDGE_BURST, share });
 

@@ -1,7 +1,7 @@
 /**
- * Max–min fairness over dominant shares: the next task is always one of the user whose largest share of any resource is the
- * smallest. Nobody wants to change places with another, everybody has at least an n-th of the cluster, and nobody gains by
- * asking for more than is needed; with whole tasks, up to one task of each user.
+ * Max–min fairness over dominant shares: the next task belongs to the user whose largest share of any resource is the
+ * smallest. The allocation is envy-free, gives each of n users at least an n-th of the cluster, and does not reward
+ * inflated demands. With indivisible tasks, that holds to within one task per user.
  */
 import type { Parameters } from '../../core/parameters.ts';
 import { composeScheduler } from './compose-scheduler.ts';

@@ -1,4 +1,4 @@
-/** Each task goes to any machine with room: what the others are to be held against. */
+/** Each task goes to a random machine with room. It is the baseline for the other schedulers. */
 import { byScore, randomScore } from './placement-scores.ts';
 
 export const random = byScore(

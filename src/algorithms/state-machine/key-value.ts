@@ -24,7 +24,7 @@ export interface KeyValueState {
   contentBytes: number;
   /** How many commands this state has carried out since it was created or restored: an observer's, in no snapshot. */
   carriedOut: number;
-  /** Whether `cells` and `sessions` are also somebody else's, so that they must be copied before a change. */
+  /** Whether `cells` and `sessions` are shared with a snapshot, and must be copied before a change. */
   shared: boolean;
 }
 
@@ -57,7 +57,7 @@ export function applyKeyValue(state: KeyValueState, command: KeyValueCommand): K
 /** What `key` holds; null for nothing. */
 export const readKeyValue = (state: KeyValueState, key: string): Value => state.cells.get(key)?.value ?? null;
 
-/** The state as it is now; later commands do not change it. O(1), see above for who pays. */
+/** The current state, which later commands do not change. O(1): the next change pays for the copy. */
 export function snapshotKeyValue(state: KeyValueState): { readonly data: KeyValueSnapshot; readonly bytes: number } {
   state.shared = true;
   const { cells, sessions, contentBytes } = state;

@@ -1,13 +1,13 @@
 /**
- * A key-value store with sessions, as lock services have them. A session lasts as long as it is renewed, and what names it
- * ends with it: the entries of a list that stand for who waits for a lock, or the one value that stands for its holder.
+ * A key-value store with sessions, as lock services have them. A session lasts as long as it is renewed, and values
+ * that name it end with it: the list entries of a lock's waiters, or the single value of its holder.
  *
  * - `session/<name>` is a session. `cas` from nothing opens it, `write` renews it and does not open it, `delete` ends it. Its
  *   value is its lease in microseconds, or `lease/lock-delay`.
  * - `session/<name>`, written as a value to another key, is taken only while that session lasts, and once in a list. It is
  *   numbered: `17 session/<name>`. The numbers grow, whatever ends, and so serve as fencing tokens.
- * - The host deletes a session that was not renewed for its lease (`ReplicatedStateMachine.leases`). With a lock-delay, what it
- *   held is then held for so long by a session that nobody renews.
+ * - The host deletes a session that was not renewed for its lease (`ReplicatedStateMachine.leases`). With a lock-delay,
+ *   what it held is then held for so long by a session that is never renewed.
  *
  * Source: ephemeral and sequential nodes as in Hunt et al., "ZooKeeper" (USENIX ATC 2010), §2.2; sessions and lock-delay as in
  * Burrows, "The Chubby lock service" (OSDI 2006), §2.4 and §2.8. Renewals are commands here, which both keep in memory.
@@ -24,7 +24,7 @@ const NEVER = '\u0000';
 
 const isSession = (text: unknown): text is string => typeof text === 'string' && text.startsWith(SESSION);
 const nextNumber = (state: KeyValueState): number => Number(readKeyValue(state, LAST_NUMBER) ?? 0) + 1;
-/** Of `17 session/<name>`. */
+/** Extracts the session from `17 session/<name>`. */
 const sessionIn = (element: Scalar): string => String(element).replace(/^\d+ /, '');
 const elementsOf = (value: Value): readonly Scalar[] => (typeof value === 'object' && value !== null ? value : [value]);
 
@@ -62,7 +62,7 @@ export function applyLockService(state: KeyValueState, command: KeyValueCommand)
   return response;
 }
 
-/** What named the session ends, or waits for the lock-delay. O(keys). */
+/** Removes the values that name the session, or keeps them for the lock-delay. O(keys). */
 function end(state: KeyValueState, session: string, lockDelay: number): void {
   const heir = `${session}/lock-delay`;
   let inherits = false;
@@ -81,7 +81,7 @@ function end(state: KeyValueState, session: string, lockDelay: number): void {
   if (inherits) applyKeyValue(state, { op: 'write', key: heir, value: `0 ${lockDelay}` });
 }
 
-/** Of the value of a session. */
+/** Parses the value of a session. */
 function leaseOf(value: Value): { readonly duration: number; readonly lockDelay: number } {
   const [duration, lockDelay = '0'] = sessionIn(value as Scalar).split('/');
   return { duration: Number(duration), lockDelay: Number(lockDelay) };

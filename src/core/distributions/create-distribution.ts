@@ -1,4 +1,4 @@
-/** The distribution that a spec describes. */
+/** Creates the distribution that a spec describes. */
 import { constant } from './constant.ts';
 import type { Distribution, DistributionSpec } from './distribution.ts';
 import { empirical } from './empirical.ts';
@@ -11,7 +11,7 @@ import { pareto } from './pareto.ts';
 import { uniform } from './uniform.ts';
 import { weibull } from './weibull.ts';
 
-/** Throws a RangeError with a sentence on impossible parameters. */
+/** Throws a RangeError if the parameters are invalid. */
 export function createDistribution(spec: DistributionSpec): Distribution {
   switch (spec.kind) {
     case 'constant':

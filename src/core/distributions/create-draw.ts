@@ -1,10 +1,12 @@
-/** Distributions as machines use them: shared, and tied to streams. */
+/** Samplers: shared distributions, each bound to a named random stream. */
 
 import { type RandomStream, randomStream } from '../random/random-stream.ts';
 import { createDistribution } from './create-distribution.ts';
 import type { Distribution, DistributionSpec } from './distribution.ts';
 
-/** One `Distribution` per spec object: ten thousand machines of one kind share theirs. Distributions hold no state. */
+/**
+ * Caches one `Distribution` per spec object, so that all machines of one kind share it. Distributions hold no state.
+ */
 export function createDistributionCache(): (spec: DistributionSpec) => Distribution {
   const bySpec = new Map<DistributionSpec, Distribution>();
   return (spec) => {
@@ -17,7 +19,7 @@ export function createDistributionCache(): (spec: DistributionSpec) => Distribut
   };
 }
 
-/** A distribution tied to its named stream, which is made at the first draw. Constants draw nothing. */
+/** A distribution bound to a named stream, which is created at the first draw. A constant draws nothing. */
 export type Sampler = () => number;
 
 export function createDraw(distribution: Distribution, seed: number, name: string): Sampler {

@@ -7,15 +7,19 @@ import type { DistributionSpec } from './distribution.ts';
 
 export interface DistributionKind {
   readonly name: DistributionSpec['kind'];
-  /** One line: what it is for. */
+  /** One line that says what the distribution is used for. */
   readonly summary: string;
   /**
-   * How the parameters are written: `bare` the one value alone, `value` the one value behind the name, `mapping` by
-   * name behind it, `points` a mapping from percentiles (`p0`, `p99.9`, …) to values, `parts` a list of mappings.
+   * How a scenario file writes the parameters:
+   * - `bare`: a single value without the distribution's name
+   * - `value`: a single value after the name
+   * - `mapping`: a mapping of named parameters
+   * - `points`: a mapping from percentiles (`p0`, `p99.9`, …) to values
+   * - `parts`: a list of mappings
    */
   readonly syntax: 'bare' | 'value' | 'mapping' | 'points' | 'parts';
   readonly parameters: Parameters;
-  /** As a scenario file has it. */
+  /** An example in the syntax of scenario files. */
   readonly example: string;
 }
 

@@ -13,7 +13,7 @@ export interface Distribution {
   readonly standardDeviation: number;
   /** The x with P(X ≤ x) = p, for p in [0, 1]. */
   quantile(p: number): number;
-  /** P(X > x). What proofs that a timeout cannot fire are summed from. */
+  /** P(X > x). Idle skipping sums these to bound the probability that a timeout fires. */
   survival(x: number): number;
 }
 

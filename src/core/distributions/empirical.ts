@@ -27,12 +27,12 @@ export function empirical(points: readonly QuantilePoint[]): Distribution {
     if (x < values[0]) return 1;
     if (x >= values[last]) return 0;
     const i = segmentOf(values, x);
-    // From the upper end, so that a small tail keeps its digits.
+    // Computed from the upper end, so that a small tail keeps its precision.
     return 1 - ps[i + 1] + ((values[i + 1] - x) / (values[i + 1] - values[i])) * (ps[i + 1] - ps[i]);
   };
 
   const mean = integrate(ps, (i) => (values[i] + values[i + 1]) / 2);
-  // Around the mean, so that nothing cancels: ∫ (v − mean)² over a linear piece is (a² + ab + b²)/3.
+  // Centred on the mean to avoid cancellation: ∫ (v − mean)² over a linear piece is (a² + ab + b²)/3.
   const variance = integrate(ps, (i) => {
     const a = values[i] - mean;
     const b = values[i + 1] - mean;

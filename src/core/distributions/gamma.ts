@@ -1,7 +1,8 @@
 /**
- * Gamma: mean shape · scale, standard deviation √shape · scale. A sum of `shape` exponential stages when whole
- * (Erlang). One draw a sample, by numerical inversion (maths/gamma-quantile.ts): about a microsecond a draw, which is
- * the price for streams that stay aligned; the rejection method of Marsaglia and Tsang (2000) would be faster.
+ * Gamma: mean shape · scale, standard deviation √shape · scale. For an integer `shape`, it is the sum of that many
+ * exponential stages (Erlang).
+ * Each sample takes one draw, by numerical inversion (maths/gamma-quantile.ts), and costs about a microsecond. The
+ * rejection method of Marsaglia and Tsang (2000) would be faster, but streams would not stay aligned.
  */
 import { gammaQuantile } from '../maths/gamma-quantile.ts';
 import { regularizedGamma } from '../maths/regularized-gamma.ts';

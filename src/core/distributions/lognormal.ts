@@ -1,6 +1,6 @@
 /**
- * Lognormal, by its median and its 99th percentile: ln X is normal with mean ln(median) and standard deviation
- * σ = ln(p99 / median) / z₀.₉₉. What latencies usually look like. One draw a sample.
+ * Lognormal, by its median and its 99th percentile: ln X is normal with mean ln(median) and standard deviation σ =
+ * ln(p99 / median) / z₀.₉₉. The usual model of latencies. One draw a sample.
  */
 import { exp } from '../maths/exp.ts';
 import { ln } from '../maths/ln.ts';
@@ -11,7 +11,7 @@ import { constant } from './constant.ts';
 import type { Distribution } from './distribution.ts';
 import { requireParameter } from './require-parameter.ts';
 
-/** Of the standard normal. */
+/** The 99th percentile of the standard normal distribution. */
 const Z_99 = 2.3263478740408408;
 
 /** 0 < `median` ≤ `p99`; equal values give a constant. */

@@ -1,19 +1,19 @@
 /**
- * A mixture: with probability `weight`, a draw of that part. Each sample takes one draw to choose the part, then what
- * the part itself takes.
+ * A mixture: each part is sampled with probability `weight`. A sample takes one draw to choose the part, plus the
+ * part's own draws.
  */
 import type { Distribution } from './distribution.ts';
 import { requireParameter } from './require-parameter.ts';
 
 export interface MixturePart {
-  /** 0 < weight ≤ 1; together 1. */
+  /** 0 < weight ≤ 1. The weights of all parts add up to 1. */
   readonly weight: number;
   readonly of: Distribution;
 }
 
-/** Of weights written as decimals. */
+/** Allows for rounding in the sum of weights that are written as decimals. */
 const WEIGHT_TOLERANCE = 1e-9;
-/** Halvings of a bracket until neighbouring doubles. */
+/** Enough bisection steps to narrow a bracket to neighbouring doubles. */
 const MAX_STEPS = 200;
 
 /** At least one part; weights are positive and add up to 1. */

@@ -1,11 +1,10 @@
 /**
- * Normal, truncated at zero: the law of a normal draw repeated until it is not negative. `mean` and
- * `standardDeviation` of the parameters are those of the untruncated normal; those of the result are of the truncated
- * law and thus larger and smaller.
+ * Normal, truncated at zero: the distribution of a normal draw that is repeated until it is not negative. The
+ * parameters `mean` and `standardDeviation` describe the untruncated normal. The result reports the moments of the
+ * truncated distribution, which has a larger mean and a smaller standard deviation.
  *
- * One draw a sample: instead of resampling, the inverse transform of the truncated upper tail
- * P(X > x) = Q((x − μ)/σ) / Q(−μ/σ), which has the same law. Moments: Johnson, Kotz, Balakrishnan, "Continuous
- * Univariate Distributions" vol. 1, §10.1.
+ * Each sample takes one draw: instead of resampling, it inverts the truncated upper tail P(X > x) = Q((x − μ)/σ) /
+ * Q(−μ/σ). Moments: Johnson, Kotz, Balakrishnan, "Continuous Univariate Distributions" vol. 1, §10.1.
  */
 import { exp } from '../maths/exp.ts';
 import { normalQuantile } from '../maths/normal-quantile.ts';

@@ -1,4 +1,4 @@
-/** What `createDistribution` says about impossible parameters. The scenario floor says it earlier and with a position. */
+/** Parameter checks for `createDistribution`. The scenario layer reports the same errors earlier, with a position. */
 
 /** Throws a RangeError naming the distribution and the value unless `possible`. */
 export function requireParameter(possible: boolean, kind: string, requirement: string, value: unknown): void {

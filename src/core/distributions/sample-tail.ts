@@ -1,6 +1,6 @@
 /**
- * One draw, given that it exceeds `limit`. By bisection on the survival function, which has all its digits where those of a
- * quantile near 1 are used up. One draw of the stream.
+ * Samples a value conditional on exceeding `limit`, with one draw from the stream. It bisects the survival function,
+ * which keeps full precision where a quantile near 1 does not.
  */
 import { openUniform } from '../random/open-uniform.ts';
 import type { RandomStream } from '../random/random-stream.ts';
@@ -8,7 +8,7 @@ import type { Distribution } from './distribution.ts';
 
 const HALVINGS = 50;
 
-/** `limit` is positive, and exceeded with a chance above 0. */
+/** `limit` must be positive, and P(X > limit) must be above 0. */
 export function sampleTail({ survival }: Distribution, limit: number, random: RandomStream): number {
   const chance = survival(limit) * openUniform(random);
   let low = limit;

@@ -1,6 +1,6 @@
 /**
- * Weibull: P(X > x) = e^(−(x/scale)^shape). Lifetimes: shape < 1 fails young, 1 is exponential, > 1 wears out.
- * One draw a sample.
+ * Weibull: P(X > x) = e^(−(x/scale)^shape). Lifetimes: shape < 1 models infant mortality, 1 is exponential, and > 1
+ * models wear-out. One draw a sample.
  */
 import { exp } from '../maths/exp.ts';
 import { ln } from '../maths/ln.ts';

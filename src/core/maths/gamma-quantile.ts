@@ -1,8 +1,8 @@
 /**
- * Quantile of the gamma law of shape a and scale 1: the x with P(a, x) = p. Relative error about 10⁻¹² where the law
- * has density to speak of.
- * Source: starting points of Wilson and Hilferty (a cube of a normal) and of the leading power for small p; then
- * Halley's method on P(a, x) − p, as in Numerical Recipes §6.2.1 (`invgammp`), kept inside a bracket by bisection.
+ * Quantile of the gamma distribution of shape a and scale 1: the x with P(a, x) = p. Relative error about 10⁻¹² where
+ * the density is not negligible. Source: starting points of Wilson and Hilferty (a cube of a normal) and of the leading
+ * power for small p; then Halley's method on P(a, x) − p, as in Numerical Recipes §6.2.1 (`invgammp`), kept inside a
+ * bracket by bisection.
  */
 import { exp } from './exp.ts';
 import { ln } from './ln.ts';
@@ -21,7 +21,7 @@ export function gammaQuantile(a: number, p: number): number {
   let high = Infinity;
   for (let step = 0; step < MAX_STEPS; step++) {
     const { lower, upper } = regularizedGamma(a, x);
-    // Whichever side is small carries the digits.
+    // Use the smaller tail, which has more significant digits.
     const error = p < 0.5 ? lower - p : 1 - p - upper;
     if (error === 0) return x;
     if (error > 0) high = x;

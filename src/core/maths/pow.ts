@@ -17,14 +17,14 @@ const TWO_TO_MINUS_1000 = 9.332636185032189e-302;
 /** log2(1.5) in two parts. */
 const LOG2_THREE_HALVES_HIGH = 0.5849624872207642;
 const LOG2_THREE_HALVES_LOW = 1.350039202129749e-8;
-/** Of (3/2) (ln x − 2s − 2/3 s³). */
+/** Polynomial coefficients for (3/2) (ln x − 2s − 2/3 s³). */
 const L1 = 0.5999999999999946;
 const L2 = 0.4285714285785502;
 const L3 = 0.33333332981837743;
 const L4 = 0.272728123808534;
 const L5 = 0.23066074577556175;
 const L6 = 0.20697501780033842;
-/** Of e^z, as in exp.ts. */
+/** Polynomial coefficients for e^z, as in exp.ts. */
 const P1 = 0.16666666666666602;
 const P2 = -0.0027777777777015593;
 const P3 = 6.613756321437934e-5;

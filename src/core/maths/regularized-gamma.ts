@@ -1,7 +1,7 @@
 /**
  * The regularized incomplete gamma functions P(a, x) = γ(a, x)/Γ(a) and Q = 1 − P: distribution function and survival
- * of the gamma law of shape a and scale 1. Relative error below 10⁻¹³ for a up to 100, growing with a (10⁻¹¹ at 10⁴);
- * work grows with √a.
+ * of the gamma distribution of shape a and scale 1. Relative error below 10⁻¹³ for a up to 100, growing with a (10⁻¹¹
+ * at 10⁴); work grows with √a.
  * Source: the power series for x < a + 1 (DLMF 8.7.1) and the continued fraction beyond (DLMF 8.9.2, even part,
  * evaluated by the method of Lentz, Applied Optics 15 (1976)).
  */
@@ -10,7 +10,7 @@ import { ln } from './ln.ts';
 import { lnGamma } from './ln-gamma.ts';
 
 const EPSILON = 1.1102230246251565e-16;
-/** Enough for a = 10⁸; the series then stops by its own smallness, never by this bound, for every smaller a. */
+/** Enough for a ≤ 10⁸: the series converges before it reaches this bound. */
 const MAX_TERMS = 200_000;
 
 export interface RegularizedGamma {

@@ -6,10 +6,10 @@
 import { normalQuantile } from './normal-quantile.ts';
 import { regularizedBeta } from './regularized-beta.ts';
 
-/** Of the bracket: halvings until neighbouring doubles. */
+/** Enough bisection steps to narrow the bracket to neighbouring doubles. */
 const MAX_STEPS = 200;
 
-/** The t with P(T ≤ t) = p for ν = `degreesOfFreedom` > 0 (Infinity: the normal law). NaN outside [0, 1]. */
+/** The t with P(T ≤ t) = p for ν = `degreesOfFreedom` > 0 (Infinity: the normal distribution). NaN outside [0, 1]. */
 export function studentTQuantile(p: number, degreesOfFreedom: number): number {
   if (!(p >= 0 && p <= 1) || !(degreesOfFreedom > 0)) return Number.NaN;
   if (degreesOfFreedom === Infinity || p === 0 || p === 1) return normalQuantile(p);

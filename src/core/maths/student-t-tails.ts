@@ -5,12 +5,12 @@
 import { normalSurvival } from './normal-survival.ts';
 import { regularizedBeta } from './regularized-beta.ts';
 
-/** For ν = `degreesOfFreedom` > 0 (Infinity: the normal law). NaN where t is. */
+/** P(|T| > |t|) for ν = `degreesOfFreedom` > 0 (Infinity: the normal distribution). NaN if `t` is NaN. */
 export function studentTTails(t: number, degreesOfFreedom: number): number {
   if (Number.isNaN(t) || !(degreesOfFreedom > 0)) return Number.NaN;
   if (degreesOfFreedom === Infinity) return 2 * normalSurvival(Math.abs(t));
   if (Math.abs(t) === Infinity) return 0;
-  // Near zero the argument would round to one, and the tails to all there is.
+  // Near zero, the argument would round to 1, and so would the result.
   if (Math.abs(t) < 1) return 1 - regularizedBeta((t * t) / (degreesOfFreedom + t * t), 0.5, degreesOfFreedom / 2);
   return regularizedBeta(degreesOfFreedom / (degreesOfFreedom + t * t), degreesOfFreedom / 2, 0.5);
 }

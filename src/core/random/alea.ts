@@ -1,12 +1,12 @@
 /**
  * Alea, a generator of uniform numbers on three lagged fractions and a carry. All four are 32-bit integers here, the
- * fractions times 2³², and lie in an array of the caller's: a hundred thousand streams stand side by side, four to a cache
- * line, instead of being closures of their own. A test checks that the numbers equal those of the package seedrandom.
+ * fractions times 2³², and are stored in the caller's array. That packs four streams into a cache line, and needs no
+ * closure per stream. A test checks that the numbers equal those of the package seedrandom.
  *
  * Source: J. Baagøe, "Better random numbers for JavaScript" (2010).
  */
 
-/** Numbers of a stream's state. */
+/** The number of array elements in a stream's state. */
 export const ALEA_STATE = 4;
 
 const TWO_TO_32 = 4294967296;
@@ -32,7 +32,7 @@ function mash(start: number, text: string): number {
 /** Every seeding begins by hashing three blanks. */
 const BLANKS = [' ', '  ', '   '].map((text) => mash(MASH_START, text));
 
-/** Writes the state of the stream `seed` to `states[at]` and the places behind it. */
+/** Writes the initial state of the stream `seed` to `states[at]` and the following elements. */
 export function seedAlea(states: Uint32Array, at: number, seed: string): void {
   let state = BLANKS[2];
   for (let i = 0; i < BLANKS.length; i++) {
@@ -50,7 +50,7 @@ export function drawAlea(states: Uint32Array, at: number): number {
   states[at] = states[at + 1];
   states[at + 1] = states[at + 2];
   states[at + 2] = next;
-  // Below 2⁵³, so exact; what is below 1 is cut off.
+  // The sum is below 2⁵³ and therefore exact. Storing it drops the fraction.
   states[at + 3] = (2091639 * first + carry) * TWO_TO_MINUS_32;
   return next * TWO_TO_MINUS_32;
 }

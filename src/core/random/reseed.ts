@@ -20,7 +20,7 @@ export function startReseeded(states: Uint32Array, at: number, name: string): vo
   for (let i = 0; i < DISCARDED_DRAWS; i++) drawAlea(states, at);
 }
 
-/** Enough for a loop to pay, few enough for the nearest cache. */
+/** Large enough to amortize the loop, and small enough for the L1 cache. */
 const AHEAD = 128;
 
 /** How many numbers may be drawn ahead. Numbers drawn before they are needed would miss a reseed. */

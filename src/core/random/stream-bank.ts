@@ -1,6 +1,6 @@
 /**
- * Very many named streams, of which one is drawn from at a time. Each is a number and a quarter of a cache line; as functions,
- * a hundred thousand of them would be two objects more to fetch from memory at every draw.
+ * Holds many named streams, which are used one at a time. Each is an index and a quarter of a cache line. As closures,
+ * they would need two more objects from memory at every draw.
  */
 import { ALEA_STATE, drawAlea } from './alea.ts';
 import { type RandomStream, startStream } from './random-stream.ts';
@@ -35,7 +35,7 @@ export class StreamBank {
     return this.states[number * ALEA_STATE] | 0;
   }
 
-  /** A stream by its number, good until the next call. */
+  /** Returns the stream with this number. The result is valid until the next call. */
   stream(number: number): RandomStream {
     this.at = number * ALEA_STATE;
     return this.draw;

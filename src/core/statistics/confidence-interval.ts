@@ -13,7 +13,7 @@ export interface MeanEstimate {
   readonly ci95: readonly [low: number, high: number];
 }
 
-/** By degrees of freedom: tables of intervals have few different ones, and each takes a bisection. */
+/** Cached by degrees of freedom: a table of intervals needs few distinct quantiles, and each costs a bisection. */
 const quantiles = new Map<number, number>();
 
 /** One value a run; runs must be independent (distinct seeds). */

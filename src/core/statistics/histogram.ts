@@ -26,19 +26,19 @@ export type HistogramBucket = readonly [count: number, least: number, greatest: 
 const LOWEST_EXPONENT = -24;
 const HIGHEST_EXPONENT = 43;
 const BUCKETS_PER_OCTAVE = 64;
-/** Of the high word: 20 bits of mantissa are there, six are kept. */
+/** Applied to the high word, it keeps six of that word's 20 mantissa bits. */
 const SHIFT = 14;
 const SMALLEST = POWERS_OF_TWO[1074 + LOWEST_EXPONENT];
 const FIRST = ((LOWEST_EXPONENT + 1023) << 6) - 1;
 const LAST = (HIGHEST_EXPONENT - LOWEST_EXPONENT + 1) * BUCKETS_PER_OCTAVE;
 
-/** From 1; 0 is for values below `SMALLEST`. */
+/** Buckets are numbered from 1. Bucket 0 holds the values below `SMALLEST`. */
 function bucketOf(value: number): number {
   if (value < SMALLEST) return 0;
   return Math.min((highWord(value) >>> SHIFT) - FIRST, LAST);
 }
 
-/** A bucket in the array: count, least and greatest value, side by side. */
+/** Array elements per bucket: count, minimum and maximum. */
 const CELL = 3;
 
 export interface Scaling {
@@ -66,7 +66,7 @@ export class Histogram {
   /** 0 when empty. */
   max = 0;
   private zeros = 0;
-  /** Of buckets offset, offset + 1, …, `CELL` numbers each. */
+  /** The buckets offset, offset + 1, …, with `CELL` numbers each. */
   private cells = new Float64Array(0);
   private offset = 1;
 
@@ -83,7 +83,7 @@ export class Histogram {
     if (value > this.max) this.max = value;
     const { cells } = this;
     const at = CELL * (bucketOf(value) - this.offset);
-    // Mostly there have been values like it.
+    // Fast path: the bucket already holds values.
     if (at >= 0 && at < cells.length && cells[at] > 0) {
       cells[at]++;
       if (value < cells[at + 1]) cells[at + 1] = value;
@@ -197,7 +197,7 @@ export class Histogram {
     }
     let at = CELL * (bucket - this.offset);
     if (at < 0 || at >= this.cells.length) {
-      // And half an octave around it: others will follow.
+      // Also cover half an octave on each side, because similar values will follow.
       this.cover(bucket - BUCKETS_PER_OCTAVE / 2, bucket + BUCKETS_PER_OCTAVE / 2);
       at = CELL * (bucket - this.offset);
     }

@@ -6,11 +6,11 @@
  */
 export interface HolmAdjusted {
   readonly p: number;
-  /** By how much this value was multiplied: the hypotheses not yet rejected when its turn comes. */
+  /** The multiplier of this p-value: the number of hypotheses that are not yet rejected at its step. */
   readonly factor: number;
 }
 
-/** In the order given; values in 0..1. */
+/** Adjusts p-values in 0..1. The results are in the order of the input. */
 export function holm(values: readonly number[]): HolmAdjusted[] {
   const order = values.map((_, i) => i).sort((a, b) => values[a] - values[b] || a - b);
   const adjusted: HolmAdjusted[] = new Array(values.length);

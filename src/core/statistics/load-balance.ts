@@ -6,7 +6,7 @@
 
 export interface LoadBalance {
   readonly mean: number;
-  /** Of the nodes themselves (divided by n), not an estimate. */
+  /** The population standard deviation (divided by n), not a sample estimate. */
   readonly stddev: number;
   /** stddev / mean. 0 is even. */
   readonly cv: number;
@@ -18,7 +18,7 @@ export interface LoadBalance {
   readonly gini: number;
 }
 
-/** One non-negative load a node. No nodes, or no load at all, count as perfectly even. */
+/** Takes one non-negative load per node. No nodes, or no load at all, count as perfectly even. */
 export function loadBalance(loads: readonly number[]): LoadBalance {
   const n = loads.length;
   const total = loads.reduce((sum, load) => sum + load, 0);

@@ -2,15 +2,12 @@
 import { log10 } from '../maths/log10.ts';
 import { toSeconds, YEAR } from '../time.ts';
 
-/** What the subtraction 1 − availability loses shows from the seventh decimal on, for up to nine nines. */
+/** Results have six decimals. For up to nine nines, the rounding error of 1 − availability starts at the seventh. */
 const RESOLUTION = 1_000_000;
 
-/** Of an availability in 0..1, rounded to six decimals; Infinity at 1. */
+/** The nines of an availability in 0..1, rounded to six decimals. Infinity at 1. */
 export const nines = (availability: number): number =>
   Math.round((0 - log10(1 - availability)) * RESOLUTION) / RESOLUTION;
 
-/**
- * What an availability allows: five nines are 315.36 s, five minutes and a quarter. Seconds down in a year of 365 days, for
- * an availability in 0..1.
- */
+/** The seconds of downtime in a year of 365 days, for an availability in 0..1. Five nines allow 315.36 s. */
 export const downtimeSecondsPerYear = (availability: number): number => (1 - availability) * toSeconds(YEAR);

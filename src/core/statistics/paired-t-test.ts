@@ -15,7 +15,7 @@ import { createRunningMoments } from './running-moments.ts';
 export interface PairedTest {
   /** 0 or ±Infinity where the differences have no spread; NaN with fewer than two. */
   readonly t: number;
-  /** Chance of a mean as far from zero if there is no difference; 1 with fewer than two. */
+  /** The two-sided p-value; 1 with fewer than two pairs. */
   readonly p: number;
 }
 

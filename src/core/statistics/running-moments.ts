@@ -5,7 +5,7 @@
  */
 export interface RunningMoments {
   record(value: number): void;
-  /** Takes in what `other` has seen, as if recorded here. */
+  /** Adds the values that `other` has recorded. */
   merge(other: RunningMoments): void;
   readonly count: number;
   /** NaN without values. */

@@ -1,6 +1,6 @@
 /**
- * How many pairs it takes to tell a mean difference from zero by a two-sided t-test: the least n with
- * n ≥ ((t(1 − α/2, n − 1) + t(power, n − 1)) σ/δ)².
+ * The number of pairs that a two-sided t-test needs to detect a mean difference: the least n with n ≥ ((t(1 − α/2, n −
+ * 1) + t(power, n − 1)) σ/δ)².
  * Source: NIST/SEMATECH e-Handbook of Statistical Methods, §7.2.2.2. The quantile of the central t stands for that of
  * the noncentral one, which is right to about one pair.
  */
@@ -8,15 +8,15 @@ import { normalQuantile } from '../maths/normal-quantile.ts';
 import { studentTQuantile } from '../maths/student-t-quantile.ts';
 
 export interface SampleSizeQuestion {
-  /** Of single differences. */
+  /** The standard deviation of the individual differences. */
   readonly standardDeviation: number;
-  /** The mean difference to be told, of either sign. */
+  /** The mean difference to detect, positive or negative. */
   readonly difference: number;
-  /** Chance of a false alarm, both sides together. */
+  /** The two-sided significance level. */
   readonly alpha: number;
-  /** Chance of telling the difference if it is there. */
+  /** The probability of detecting the difference if it exists. */
   readonly power: number;
-  /** More than this is not looked for. */
+  /** The largest sample size to consider. */
   readonly most: number;
 }
 
@@ -26,7 +26,7 @@ export function sampleSize(question: SampleSizeQuestion): number | undefined {
   if (difference === 0) return undefined;
   const ratio = standardDeviation / difference;
   const least = (normalQuantile(1 - alpha / 2) + normalQuantile(power)) * ratio;
-  // Student's quantiles are above the normal ones and near them soon: few steps are left.
+  // Student's quantiles exceed the normal ones and approach them quickly, so this takes few steps.
   for (let pairs = Math.max(2, Math.ceil(least * least)); pairs <= most; pairs++) {
     const needed = quantiles(alpha, power, pairs) * ratio;
     if (pairs >= needed * needed) return pairs;
@@ -34,7 +34,7 @@ export function sampleSize(question: SampleSizeQuestion): number | undefined {
   return undefined;
 }
 
-/** The other way round: the least difference that so many pairs (2 or more) tell. */
+/** The inverse of `sampleSize`: the smallest difference that a number of pairs (2 or more) can detect. */
 export const detectableDifference = ({
   standardDeviation,
   pairs,

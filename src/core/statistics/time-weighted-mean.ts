@@ -9,7 +9,7 @@ export interface TimeWeightedMean {
   integral(time: number): number;
   /** The mean from the start to `time`; the current value if no time has passed. */
   mean(time: number): number;
-  /** Starts over at `time` with the value that holds: the end of a warm-up. */
+  /** Restarts the mean at `time` and keeps the current value, for example at the end of the warm-up. */
   restart(time: number): void;
   readonly value: number;
 }

@@ -1,16 +1,16 @@
 /**
- * An order statistic without sorting everything, in O(n): non-negative doubles are ordered as the integers that their bits
- * are, so counting them by their leading bits says among which few the one wanted is.
+ * Finds an order statistic in O(n), without a full sort. Non-negative doubles have the same order as their bit
+ * patterns, so a count by leading bits narrows the search to one bucket.
  */
 import { highWord } from '../maths/float-bits.ts';
 
-/** Of the high word: the exponent and six bits of the mantissa are kept. */
+/** Applied to the high word, it keeps the exponent and six mantissa bits. */
 const SHIFT = 14;
 const BUCKETS = 1 << (31 - SHIFT);
-/** Fewer are sorted sooner than counted. */
+/** Below this many values, sorting is faster than counting. */
 const FEW = 1 << 14;
 
-/** The value of `rank` (from 1) among `values`, which are not negative, and there is one of that rank. They may change places. */
+/** The value of `rank` (from 1 to the length) among non-negative `values`. May reorder `values`. */
 export function valueOfRank(values: Float64Array, rank: number): number {
   if (values.length < FEW) return values.sort()[rank - 1];
   const counts = new Int32Array(BUCKETS);

@@ -1,4 +1,4 @@
-/** Quantities for people, as the parsers here read them back. */
+/** Formats quantities for display, in a form that the parsers of this folder accept. */
 import { DAY, HOUR, MILLISECOND, MINUTE, type Micros, SECOND, YEAR } from '../time.ts';
 
 /** Larger unit, what it is called, the unit after it, the next larger one. */
@@ -22,7 +22,7 @@ export function formatDuration(micros: Micros): string {
 
 /** Undefined if the rounded value is a minute or more. */
 function belowMinute(micros: Micros): string | undefined {
-  // A thousand of a unit after rounding is one of the next.
+  // A value that would round to 1000 moves to the next unit.
   if (micros < 999.5) return `${formatDecimal(micros, micros < 10 ? 3 : 0)} µs`;
   if (micros < 999.9995 * MILLISECOND) return `${formatDecimal(micros / MILLISECOND, 3)} ms`;
   if (micros < 59.9995 * SECOND) return `${formatDecimal(micros / SECOND, 3)} s`;
@@ -38,13 +38,13 @@ function fromMinute(micros: Micros): string {
   return rest === 0 ? `${whole} ${pair.name}` : `${whole} ${pair.name} ${rest} ${pair.restName}`;
 }
 
-/** What `toFixed` takes; beyond, digits are of the double and not of anything measured. */
+/** The most decimals to ask of `toFixed`. Further digits would only show the rounding of the double. */
 const MOST_DECIMALS = 20;
 
 /**
- * Shares as per cent: `12.3 %`, `99.999 %`, `0.001 %`. As many digits as it takes to show three of the share, or above one
- * half of what is missing to 100 %: so nothing below 1 is ever shown as 100 %, and nothing above 0 as 0 %. A share in 0..1;
- * other numbers are shown as they are, NaN as `n/a`.
+ * Formats a share as a percentage: `12.3 %`, `99.999 %`, `0.001 %`. It shows three significant digits of the share or,
+ * above one half, of its distance from 100 %. So a share below 1 never appears as 100 %, and one above 0 never as 0 %.
+ * Numbers outside 0..1 are shown as they are, and NaN as `n/a`.
  */
 export function formatShare(share: number): string {
   if (!Number.isFinite(share)) return Number.isNaN(share) ? 'n/a' : `${share < 0 ? '-' : ''}∞ %`;
@@ -76,7 +76,7 @@ export function formatBytes(bytes: number): string {
   if (!Number.isFinite(bytes)) return Number.isNaN(bytes) ? 'n/a' : '∞';
   let value = bytes;
   let unit = 0;
-  // What would round to 1024 of a unit is one of the next.
+  // A value that would round to 1024 moves to the next unit.
   while (value >= (unit === 0 ? 1023.5 : 1023.995) && unit < UNITS.length - 1) {
     value /= 1024;
     unit += 1;
@@ -84,7 +84,7 @@ export function formatBytes(bytes: number): string {
   return `${formatDecimal(value, unit === 0 ? 0 : 2)} ${UNITS[unit]}`;
 }
 
-/** Counts with thousands set apart: `1,234,567`. Fractions are rounded. */
+/** Formats a count with thousands separators: `1,234,567`. Fractions are rounded. */
 export function formatCount(count: number): string {
   if (!Number.isFinite(count)) return Number.isNaN(count) ? 'n/a' : `${count < 0 ? '-' : ''}∞`;
   const rounded = Math.round(count);

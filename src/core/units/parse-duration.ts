@@ -53,7 +53,7 @@ export function parseDuration(text: string): Parsed<Micros> {
   const { number, decimal, unit } = first.value;
   if (unit === '') {
     if (decimal.digits === 0n) return { ok: true, value: 0 };
-    // Nobody counts in fractions of a millisecond without saying so.
+    // A bare number below 1 is unlikely to mean milliseconds, so suggest only seconds.
     const units = scaleToNumber(decimal) < 1 ? ['s'] : ['ms', 's'];
     return { ok: false, message: messages.missingUnit(KIND.what, units.map((unit) => number + unit).join(' or ')) };
   }

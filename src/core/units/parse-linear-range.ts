@@ -8,7 +8,7 @@ import { messages, type Parsed } from './messages.ts';
 const FORM = /^(.+?)\s*\.\.\s*(.+)\s*:\s*(\d+)$/s;
 const END = new RegExp(`^\\s*([+-]?${DECIMAL_PATTERN})(\\s*[^\\d\\s]*)\\s*$`);
 const SPACED_MAX = 1000;
-/** 0.1 + 0.2 is 0.3 to people: digits beyond these are rounding. */
+/** Significant digits to keep, so that 0.1 + 0.2 prints as 0.3. */
 const DIGITS = 12;
 
 /** undefined where `text` has another form, such as the plain range `1s..2s`. */

@@ -21,7 +21,7 @@ export function parseNumber(text: string): Parsed<number> {
 }
 
 /**
- * Whole numbers: `3`, `-2`, `10_000`, `1e6`. Of either sign, at most 2⁵³ − 1 in size: those that a double holds exactly.
+ * Parses an integer: `3`, `-2`, `10_000`, `1e6`. Its magnitude is at most 2⁵³ − 1, so that a double holds it exactly.
  */
 function parseInteger(text: string): Parsed<number> {
   const parsed = parseNumber(text);

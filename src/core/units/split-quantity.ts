@@ -39,7 +39,7 @@ export function splitQuantity(text: string, { what, example, signed }: QuantityD
   return { ok: true, value: { negative, decimal, number, unit } };
 }
 
-/** The last mark is the decimal one, unless there are several of its kind: all others part thousands. */
+/** The last mark is the decimal point, unless it occurs several times. All other marks are thousands separators. */
 function withPoint(text: string): string {
   const marks = text.match(/[.,]/g) ?? [];
   const last = marks[marks.length - 1];
@@ -53,7 +53,7 @@ export interface UnitTable<Factor> {
   readonly units: ReadonlyMap<string, Factor>;
   /** Other spellings that are accepted but not advertised → the unit. */
   readonly synonyms?: ReadonlyMap<string, string>;
-  /** What people write instead, in lower case → the unit to suggest. */
+  /** Common wrong spellings, in lower case → the unit to suggest. */
   readonly mistaken: ReadonlyMap<string, string>;
 }
 

@@ -11,7 +11,7 @@ import type { ScalarNode } from '../yaml/tree.ts';
 import { peakTime, rateAt } from './peak-rate.ts';
 import type { TopologyIndex } from './topology-index.ts';
 
-/** Callers of a closed loop wait for their answers: they cannot offer too much for long. */
+/** Closed-loop clients wait for their responses, so they cannot sustain an overload. */
 const offeredBy = (client: ClientSpec, time: Micros): number => {
   if (client.kind === 'probe') return (client.zones.length * SECOND) / client.every;
   return client.kind === 'open' ? rateAt(client.arrivals, time) : 0;

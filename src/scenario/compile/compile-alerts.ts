@@ -1,4 +1,4 @@
-/** Alerts with their sets written out, and the monitoring system that evaluates them. */
+/** Compiles alerts, with their presets expanded, and the monitoring system that evaluates them. */
 import { alertPresets } from '../../algorithms/alerting/presets.ts';
 import type { AlertSpec, MonitoringSpec } from '../../services/monitoring/monitoring.ts';
 import type { Named } from '../decode/collections.ts';
@@ -30,7 +30,7 @@ const specOf = (name: string, { rule, options, common }: AlertDraft): AlertSpec 
   ...(common as unknown as Omit<AlertSpec, 'name' | 'rule' | 'options'>),
 });
 
-/** Those of a set, their names behind `prefix`. */
+/** The alerts of a preset, with `prefix` before their names. */
 const alertsOfSet = (set: string, prefix: string): AlertSpec[] => {
   const written = alertPresets.get(set)?.example ?? '{}';
   return decodeDefault(alertsByName, written)().value.flatMap(({ name, value }) =>
@@ -40,7 +40,7 @@ const alertsOfSet = (set: string, prefix: string): AlertSpec[] => {
 
 type AlertsDraft = Decoded<typeof alertsShape>;
 
-/** A set brings names of its own. */
+/** The names that a preset adds must be unique too. */
 const checkNames = (alerts: readonly AlertSpec[], { key }: Named<unknown>, taken: Set<string>, reporter: Reporter) => {
   const twice = alerts.find(({ name }) => taken.has(name));
   if (twice !== undefined) reporter.report(key, messages.nameTaken('alert', twice.name));
@@ -60,7 +60,7 @@ const compileOne = (
   return known ? [spec] : [];
 };
 
-/** Undefined without alerts: then nobody watches. */
+/** Returns undefined if the scenario has no alerts. */
 export const compileAlerts = (
   draft: AlertsDraft | undefined,
   monitoring: Decoded<typeof monitoringShape> | undefined,

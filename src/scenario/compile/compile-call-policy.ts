@@ -1,4 +1,4 @@
-/** How a caller makes its attempts, from what a client or a call says and what holds otherwise. */
+/** Compiles the call policy of a client or a service's call, with defaults filled in. */
 
 import type { CallPolicy, HedgeSpec, RetrySpec } from '../../algorithms/retry/call-policy.ts';
 import type { Micros } from '../../core/time.ts';
@@ -13,7 +13,7 @@ import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';
 
-/** Who makes the attempts: they differ in what they do unless told otherwise. */
+/** The kinds of caller. Their defaults differ. */
 type Caller = 'client' | 'probe' | 'call';
 
 const duration = quantity('duration');
@@ -49,7 +49,7 @@ const retryOf = (draft: RetryDraft | undefined, fallback: RetryDraft): RetrySpec
 const isCalledViaLeader = (kind: string | null | undefined): boolean =>
   serviceKinds.get(kind ?? '')?.callable?.viaLeader === true;
 
-/** `target`: the kind that is called, null where that is not known. `at` stands for the caller as a whole. */
+/** `target` is the kind of the called service, or null if it is unknown. `at` is the caller's position in the file. */
 export const compileCallPolicy = (
   draft: PolicyDraft,
   caller: Caller,
@@ -72,13 +72,13 @@ export const compileCallPolicy = (
   return { timeout, attemptTimeout, retry, ...(hedge === undefined ? {} : { hedge: hedge.value }) };
 };
 
-/** So many replicas are asked within the timeout at least, that a lost leader does not cost the whole of it. */
+/** A client can try at least this many replicas within its timeout, so that a lost leader does not use all of it. */
 const REPLICAS_WITHIN_TIMEOUT = 3;
 
 /**
- * What one attempt is given unless the file says it: all the time that is left, as with Envoy, gRPC and Finagle; a server that
- * is slow and not dead may need it. Clients of a store ask the next replica earlier, since whom they asked may have lost its
- * lead; nothing is given up by that, the first answer counts.
+ * The default timeout of one attempt. It is all the remaining time, as in Envoy, gRPC and Finagle, because a slow
+ * server may need it. A store's client tries the next replica earlier, because the first may no longer be the leader.
+ * That loses nothing: the first response counts.
  */
 export const standardAttemptTimeout = (timeout: Micros, attempts: number, target: string | null | undefined): Micros =>
   isCalledViaLeader(target) ? Math.ceil(timeout / Math.min(attempts, REPLICAS_WITHIN_TIMEOUT)) : timeout;

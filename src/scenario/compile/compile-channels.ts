@@ -38,7 +38,7 @@ export function compileChannels(
   const { rareEvents } = draft;
   if (rareEvents !== undefined && isSecured)
     reporter.report(rareEvents.node.key ?? rareEvents.node, securityMessages.rareEvents());
-  // Also the entries that say none: a comparison asks each variant for the same metrics.
+  // Include entries that are set to none, because a comparison needs the same metrics from every variant.
   const entries = [...(draft.security?.traffic ?? []), ...(draft.security?.access ?? [])].map(({ name }) => name);
   const secured = hasMessageAttacks({ faults }) ? [...services.keys()] : [...new Set(entries)];
   return {

@@ -39,7 +39,7 @@ const standard = {
   users: decodeDefault(quantity('integer'), DEFAULTS.users.text),
 } as const;
 
-/** Which kind each of these keys belongs to. */
+/** The kind of client that each of these keys implies. */
 const KIND_KEYS: Readonly<Record<string, Kind>> = {
   every: 'probe',
   path: 'probe',
@@ -48,7 +48,7 @@ const KIND_KEYS: Readonly<Record<string, Kind>> = {
   think: 'closed',
   operations: 'scripted',
 };
-/** What a probe does not choose, since it writes a key of its own per zone, nor a script, which says it call by call. */
+/** Keys that do not apply to a probe, which writes its own key per zone, or to a script, which specifies each call. */
 const DRAWN_KEYS = ['mix', 'keys', 'users'];
 const ONE_KEY = { kind: 'uniform', count: 1 } as const;
 
@@ -80,7 +80,7 @@ const checkKeys = (kind: Kind, node: TreeNode, reporter: Reporter) => {
 const takesWritesAt = (service: ServiceSpec | null): boolean =>
   service !== null && kindOf(service).callable?.takesWrites?.(service) === true;
 
-/** What it does must be something that the service understands. */
+/** Checks that the target service supports the client's operations. */
 const checkTarget = (
   kind: Kind,
   draft: ClientDraft,
@@ -218,7 +218,7 @@ const compileClient = (client: Named<ClientDraft>, context: ClientContext): Clie
   return { ...drawn, kind, users: draft.users ?? concurrency, concurrency, think };
 };
 
-/** Those that decoded; what is wrong with the others has been reported. */
+/** Compiles the clients that decoded. Errors in the others have already been reported. */
 export const compileClients = (drafts: readonly Named<ClientDraft>[], context: ClientContext): ClientSpec[] =>
   drafts.flatMap((draft) => {
     const client = compileClient(draft, context);

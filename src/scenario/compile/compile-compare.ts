@@ -1,6 +1,6 @@
 /**
- * What a comparison varies: every value is put in its place and read there, by itself, so that what is wrong with it is
- * reported where it stands. Combinations of values are for whoever makes the variants.
+ * Compiles the axes of a comparison. Each value is substituted and compiled alone, so that its errors are reported at
+ * its own position. Combinations of values are checked later, when the variants are built.
  */
 import { nearestName } from '../../core/nearest-name.ts';
 import {
@@ -23,7 +23,7 @@ import { changeMessages, compileChange, reportChangeProblems } from './compile-c
 import { reportUnknownMetric } from './compile-expectations.ts';
 import { type MetricUnit, readMetricValue } from './known-metrics.ts';
 
-/** The scenario with other values in place, and what is wrong with it. */
+/** The result of compiling the scenario with substituted values. */
 export interface TriedVariant {
   readonly problems: readonly Problem[];
   readonly metrics: ReadonlyMap<string, MetricUnit>;
@@ -39,9 +39,9 @@ export interface CompareContext {
   readonly reporter: Reporter;
 }
 
-/** Sections whose names the user chooses: a path to a stranger would make a new one. */
+/** Sections with user-chosen names. A path to an unknown name would create a new entry. */
 const NAMED: Readonly<Record<string, string>> = { services: 'service', clients: 'client', jobs: 'class of jobs' };
-/** Values that are tried at most, and the work that may take: the rest is left to whoever makes the variants. */
+/** Limits on the number of values tried and on the work for them. The rest are checked when the variants are built. */
 const TRIED_MAX = 200;
 const TRIED_NODES_MAX = 5e5;
 const TRIED_TREE_MAX = 1e5;
@@ -78,7 +78,7 @@ const checkChange = ({ key: name, settings }: ChangeDraft, { tree, reporter }: C
   return sound.length === settings.length;
 };
 
-/** One path within another: which of the two values holds would depend on their order. */
+/** Rejects a path inside another path, because the result would depend on the order of the axes. */
 const checkOverlap = (axes: readonly AxisDraft[], reporter: Reporter) => {
   const normal = axes.map(({ path }) => path.replace(/\[(\d+)\]/g, '.$1'));
   for (const [index, { key }] of axes.entries()) {
@@ -126,7 +126,7 @@ const compileUntil = (
   return undefined;
 };
 
-/** Values in a tree, itself included. */
+/** The number of nodes in a tree, including its root. */
 const sizeOf = (node: TreeNode): number => {
   const below = node.type === 'map' ? node.entries.map(({ value }) => value) : node.type === 'list' ? node.items : [];
   return below.reduce((sum, each) => sum + sizeOf(each), 1);

@@ -1,6 +1,6 @@
 /**
- * Whether there is a control plane, and whether it has to be simulated: it costs a message from every machine every few seconds,
- * and makes no difference where nothing can silence a machine.
+ * Decides whether the control plane must be simulated. It costs a message from every machine every few seconds, and has
+ * no effect if no machine can become unresponsive.
  */
 
 import type { FaultSpec } from '../../faults/fault.ts';
@@ -10,7 +10,10 @@ import { isMovable } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 
-/** Undefined where it is off or would have nothing to do. `repaired`: somebody asks it which machines are broken, whatever runs there. */
+/**
+ * Returns undefined if the control plane is off or has nothing to do. `repaired` means that repair rules ask it which
+ * machines have failed, whatever runs on them.
+ */
 export const compileControlPlane = (
   written: ControlPlaneSpec | 'off' | undefined,
   services: readonly ServiceSpec[],

@@ -12,7 +12,7 @@ const FORM = /^(\s*)([^\s<>=!]+)(\s*)([<>=!]+)(\s*)(.*?)\s*$/s;
 const OPERATORS: readonly string[] = ['<', '<=', '==', '!=', '>=', '>'] satisfies Expectation['operator'][];
 const isOperator = (text: string): text is Expectation['operator'] => OPERATORS.includes(text);
 
-/** Says what could have stood there instead. */
+/** Reports an unknown metric, with suggestions. */
 export const reportUnknownMetric = (
   metric: string,
   at: Span,
@@ -57,7 +57,7 @@ const compileOne = (
   return comparison && { expression: written.text.trim(), metric, operator: comparison, value: read.value };
 };
 
-/** Those that can be read; what is wrong with the others is reported. */
+/** Returns the valid expectations and reports the others. */
 export const compileExpectations = (
   written: readonly Located<string>[],
   metrics: ReadonlyMap<string, MetricUnit>,

@@ -1,4 +1,4 @@
-/** Fault records from what was decoded: targets parsed, schedules made of their keys, `heal` checked against the names. */
+/** Compiles decoded faults: parses their targets, builds their schedules, and checks the names in `heal`. */
 
 import { nearestName } from '../../core/nearest-name.ts';
 import { checkTargets } from '../../faults/check-targets.ts';
@@ -20,7 +20,7 @@ import { type RunPeriod, warnIfOutside } from './run-period.ts';
 /** `heal: all` ends every fault. */
 const ALL = 'all';
 
-/** A fault with the place in the list by which it is named if it has no name. */
+/** A fault and its position in the list, which names it if it has no `name`. */
 export interface PlacedFault {
   readonly draft: FaultDraft;
   /** From 1. */
@@ -32,7 +32,7 @@ const LEVELS = ['zone', 'rack', 'region'] as const;
 /** As given, or its kind and position. */
 export const nameOfFault = ({ draft, position }: PlacedFault): string => draft.name ?? `${draft.kind.name}#${position}`;
 
-/** A service whose leader, followers or majority is meant though it has none. */
+/** The service whose leader, followers or majority the target names, if that service has no such roles. */
 const roleOfNoStore = (target: Target, services: readonly ServiceSpec[]): string | undefined => {
   switch (target.type) {
     case 'leader':
@@ -46,7 +46,7 @@ const roleOfNoStore = (target: Target, services: readonly ServiceSpec[]): string
   }
 };
 
-/** A service whose nodes are meant though it has none. */
+/** The service whose nodes the target names, if that service has no nodes. */
 const serviceWithoutNodes = (target: Target, services: readonly ServiceSpec[]): ServiceSpec | undefined => {
   if (target.type === 'union') return target.parts.map((part) => serviceWithoutNodes(part, services)).find(Boolean);
   const scope = 'scope' in target ? target.scope : target;
@@ -150,7 +150,7 @@ const checkHeal = ({ kind, key, targets }: FaultDraft, names: ReadonlySet<string
 export interface FaultContext {
   /** Undefined where the topology is not known: targets are not checked then. */
   readonly names: TargetVocabulary | undefined;
-  /** Those that decoded. */
+  /** The services that decoded. */
   readonly services: readonly ServiceSpec[];
   /** The client machines that can crash. */
   readonly crashable: readonly string[];
@@ -159,7 +159,7 @@ export interface FaultContext {
   /** Names that some fault heals. */
   readonly healed: ReadonlySet<string>;
   readonly calendar: RunPeriod;
-  /** Somebody ends what has no end. */
+  /** The scenario has repair rules, which can end faults that have no duration. */
   readonly repaired: boolean;
   readonly reporter: Reporter;
 }
@@ -202,7 +202,7 @@ const compileFault = (
   };
 };
 
-/** Those that decoded; what is wrong with the others has been reported. */
+/** Compiles the faults that decoded. Errors in the others have already been reported. */
 export const compileFaults = (faults: readonly PlacedFault[], rest: Omit<FaultContext, 'healed'>): FaultSpec[] => {
   const healers = faults.filter(({ draft }) => draft.kind.subject !== undefined);
   const healed = new Set(healers.map(({ draft }) => draft.targets[0]?.text ?? ALL));

@@ -26,7 +26,7 @@ export function compileGated(draft: ScenarioDraft, faults: Scenario['faults'], c
     context.reporter.report(rareEvents.node.key ?? rareEvents.node, rareEventMessages.rareEventsWithRecovery());
   }
   const services = [...context.services.values()].flatMap((spec) => spec ?? []);
-  // Also the entries that say none: a comparison asks each variant for the same metrics.
+  // Include entries that are set to none, because a comparison needs the same metrics from every variant.
   const stores = new Set([
     ...recoverableStores({ services, faults }),
     ...(draft.backups ?? []).map(({ name }) => name),

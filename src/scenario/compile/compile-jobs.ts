@@ -37,7 +37,7 @@ const checkFit = ({ cores, memory }: JobDraft, cluster: BatchSpec, places: Topol
   } else reporter.report(cores.node, batchMessages.taskTooLarge(cluster.name, 'both'));
 };
 
-/** All of its tasks must find room at once. */
+/** Checks that all tasks of a gang can fit at once. */
 const checkGang = (
   key: ScalarNode,
   { gang, tasks, cores, memory }: JobDraft,
@@ -53,7 +53,7 @@ const checkGang = (
     reporter.report(key, batchMessages.gangTooLarge(cluster.name, tasks.max, room));
 };
 
-/** What a trace says of its jobs cannot be said of the class as well. */
+/** A class of jobs must not set a key that its recorded trace already supplies. */
 const checkRecorded = (node: TreeNode, recorded: RecordedJobs | undefined, reporter: Reporter) => {
   const keys = { runtime: recorded?.runtimes, tasks: recorded?.tasks };
   for (const [key, values] of Object.entries(keys)) {
@@ -63,7 +63,7 @@ const checkRecorded = (node: TreeNode, recorded: RecordedJobs | undefined, repor
   }
 };
 
-/** What estimates of the load take for the runtime of recorded jobs. */
+/** The runtime that load estimates assume for recorded jobs. */
 const meanRuntime = (recorded: RecordedJobs | undefined): DistributionSpec | undefined => {
   const runtimes = recorded?.runtimes;
   if (runtimes === undefined) return undefined;
@@ -122,6 +122,6 @@ const compileJob = (
   };
 };
 
-/** Those that decoded; what is wrong with the others has been reported. */
+/** Compiles the job classes that decoded. Errors in the others have already been reported. */
 export const compileJobs = (drafts: readonly Named<JobDraft>[], context: JobContext): JobClassSpec[] =>
   drafts.flatMap((draft) => compileJob(draft, context) ?? []);

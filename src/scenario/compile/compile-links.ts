@@ -26,7 +26,10 @@ const link = (name: LinkClass, draft: LinkDraft | undefined): LinkSpec => ({
   bandwidth: draft?.bandwidth ?? Number.POSITIVE_INFINITY,
 });
 
-/** One way of a round trip: half of it; with jitter a lognormal whose 99th percentile lies so far above. */
+/**
+ * The one-way latency: half the round trip. With jitter it is lognormal, and `jitter` sets how far its 99th percentile
+ * lies above the median.
+ */
 const oneWay = (roundTrip: number, jitter: number): DistributionSpec =>
   jitter === 0
     ? { kind: 'constant', value: roundTrip / 2 }

@@ -48,7 +48,10 @@ const clientMachine = (): MachineSpec => ({
   clock: { offset: { kind: 'constant', value: 0 }, drift: 0 },
 });
 
-/** Where the control plane runs: apart from everything, as one that is spread over zones. Numbered after all others. */
+/**
+ * The control plane's machine. It is outside every fault domain, like a control plane that spans zones, and is numbered
+ * last.
+ */
 export const controlPlaneMachine = (id: number, places: TopologyIndex): NodePlan => {
   const regions = new Set(places.zones.map(({ region }) => region));
   return {
@@ -62,9 +65,9 @@ export const controlPlaneMachine = (id: number, places: TopologyIndex): NodePlan
   };
 };
 
-/** Client machines stand in racks of their own: what a rack's servers lose does not touch them. */
+/** Client machines have their own racks, so a fault in a rack of servers does not affect them. */
 const CLIENT_RACK = '@clients';
-/** Where nothing ever happens. */
+/** A location that no fault affects. */
 export const APART = '@apart';
 
 export const machineOfClient = (client: string, zone: string): string => `${client}@${zone}`;

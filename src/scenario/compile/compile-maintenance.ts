@@ -1,4 +1,4 @@
-/** Planned work with its machines placed. */
+/** Compiles planned maintenance and resolves its machines. */
 
 import { versionsOf } from '../../algorithms/consensus/versions/lineage.ts';
 import type { NodeId } from '../../kernel/observation.ts';
@@ -20,7 +20,7 @@ const ROLLBACK_OF_SERIES = say('conflict', 'recurring maintenance cannot be roll
 type MaintenanceContext = Omit<ServiceContext, 'formats'>;
 type PlanDraft = NonNullable<MaintenanceDraft[number]['value']>;
 
-/** What it brings the stores on its machines, and takes back from them. */
+/** The protocol version that a plan rolls out to the stores on its machines, and its rollback. */
 const compileVersion = (
   { at, every, version, rollback }: PlanDraft,
   nodes: readonly NodeId[],

@@ -1,6 +1,6 @@
 /**
- * Whether rare events can be looked for: cycles must be alike, so nothing may depend on the time of day or on what lies
- * further back than what is broken now; and somebody has to measure.
+ * Checks that a scenario allows rare-event sampling. Its cycles must be statistically identical, so nothing may depend
+ * on the time of day or on history other than the active faults. A client must also measure the availability.
  */
 
 import type { FaultSpec } from '../../faults/fault.ts';
@@ -69,7 +69,7 @@ export const compileRareEvents = (
 export type Memory = 'fixed-time' | 'gap' | 'bounds' | 'burst' | 'endless' | 'heal';
 
 /**
- * Why a fault cannot be biased: its future must depend on nothing but what is broken now. That leaves failures at
+ * Why a fault cannot be biased: its behaviour must depend only on the currently active faults. That leaves failures at
  * exponential gaps, without bounds in time or number, each of which ends by itself. undefined if it has no memory.
  */
 function memoryOfFault({ kind, schedule, length, parameters, burst, ...bounds }: FaultSpec): Memory | undefined {

@@ -1,4 +1,4 @@
-/** Rules of repair with the machines that they are about. */
+/** Compiles repair rules and resolves their machines. */
 
 import { nearestName } from '../../core/nearest-name.ts';
 import type { NodeId } from '../../kernel/observation.ts';
@@ -15,7 +15,7 @@ import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 
 export interface RepairContext {
-  /** Those that decoded. */
+  /** The services that decoded. */
   readonly services: readonly ServiceSpec[];
   readonly serviceNames: readonly string[];
   /** By name. */
@@ -56,7 +56,7 @@ const compileRule = (
   ];
 };
 
-/** Undefined where nobody repairs anything. */
+/** Returns undefined if the scenario has no repair rules. */
 export const compileRepair = (
   draft: Decoded<typeof repairShape> | undefined,
   context: RepairContext,

@@ -1,4 +1,7 @@
-/** From what decoded to the scenario: names resolved, defaults filled in, sizes judged. Carries on past every problem. */
+/**
+ * Compiles a decoded draft into a scenario: resolves names, fills in defaults and checks sizes. It continues after
+ * errors, to report them all.
+ */
 
 import { formatCount } from '../../core/units/format-quantity.ts';
 import { regionFamily } from '../../measure/caches/region-metrics.ts';
@@ -48,7 +51,7 @@ import { warnOfIneffectiveSettings } from './ineffective-settings.ts';
 import { knownMetrics, type MeasuredClient, type MeasuredService, type MetricUnit } from './known-metrics.ts';
 import { rareEventMessages } from './rare-event-messages.ts';
 
-/** Times a file may ask for a walk over all nodes: hostile files multiply. */
+/** Limits the work of walking over all nodes, which a malicious file could request many times. */
 const NODE_WALKS_MAX = 5e7;
 const OPERATIONS = ['read', 'write', 'cas', 'append', 'delete'] as const;
 
@@ -64,7 +67,7 @@ export interface CompileContext {
 export interface CompiledScenario {
   /** Undefined unless everything it needs is there. */
   readonly scenario: Scenario | undefined;
-  /** That its results have. */
+  /** The metrics that the scenario's results will have. */
   readonly metrics: ReadonlyMap<string, MetricUnit>;
 }
 
@@ -250,7 +253,7 @@ export const compileScenario = (
     measuredClients(draft, clients ?? [], known),
     measuredServices(known, jobs ?? [], draft.controlPlane),
     alerts,
-    // Also where it says none: a comparison asks each variant for the same figures.
+    // Even if it is set to none, because a comparison needs the same metrics from every variant.
     repairKey === undefined ? [] : [...repairActions.keys()],
     plannedChanges(services ?? [], maintenance),
     vocabulary,
@@ -336,7 +339,7 @@ export const compileScenario = (
   };
   if (!force) checkCost(scenario, draft, reporter);
   const compared = compare(scenario);
-  // What is idle in the file itself may be there for the sake of a variant.
+  // A setting without effect in the base scenario may matter in a variant.
   if (compared === undefined) warnOfIneffectiveSettings(scenario, tree, reporter);
   return { scenario: compared === undefined ? scenario : { ...scenario, compare: compared }, metrics };
 };

@@ -7,7 +7,7 @@ import type { ServiceDraft } from '../kinds/service-format.ts';
 import type { ServiceContext } from './service-context.ts';
 import { scopeOf } from './topology-index.ts';
 
-/** Those that decoded; what is wrong with the others has been reported. */
+/** Compiles the services that decoded. Errors in the others have already been reported. */
 export const compileServices = (
   drafts: readonly Named<ServiceDraft>[],
   context: Omit<ServiceContext, 'formats'>,

@@ -17,7 +17,7 @@ import { hasPlacement, type NodeRequest, racksFor, requestNodes, zonesNamedBy } 
 import { placementMessages } from './placement-messages.ts';
 import { indexTopology, type TopologyIndex } from './topology-index.ts';
 
-/** More cannot be expanded, whatever the user's patience. */
+/** The hard limit on the number of nodes. */
 export const NODES_MAX = 1_000_000;
 
 export interface CompiledTopology extends Omit<Topology, 'nodes'> {
@@ -65,7 +65,7 @@ const applyOverrides = (
   }
 };
 
-/** Undefined where there is nothing to stand on; that has been reported. `tree` is the whole file. */
+/** Returns undefined if the topology is unusable, which has been reported. `tree` is the whole file. */
 export const compileTopology = (
   { topology, services = [] }: ScenarioDraft,
   tree: TreeNode,

@@ -1,4 +1,4 @@
-/** What runs are checked for; liveness against the calendar and the clients: it needs time, and somebody who writes. */
+/** Compiles the checks of a run. A liveness check needs enough simulated time, and a client that writes. */
 import type { Micros } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { VerifySpec } from '../../verify/verify-spec.ts';

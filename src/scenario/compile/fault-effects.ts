@@ -42,8 +42,8 @@ export const isTargetEmpty = (target: Target, names: TargetVocabulary, services:
 };
 
 /**
- * Strikes that come again and again and that nothing ends take one machine after the other, until none is left. Whether the file
- * ends them by name is for the caller to say.
+ * Warns of a recurring fault that never ends: it takes down one machine after another until none is left. `endedByName`
+ * says whether another entry heals it.
  */
 export const warnOfInjections = (draft: FaultDraft, endedByName: boolean, reporter: Reporter) => {
   const { kind, every, until, limit, burst } = draft;

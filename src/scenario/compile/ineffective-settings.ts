@@ -93,7 +93,7 @@ const idleInPolicy = (
   return idle;
 };
 
-/** How callers retry and hedge, where nothing is left of it: of clients, and of the calls that a pool makes. */
+/** Retry and hedging settings that have no effect, in clients and in the calls of a pool. */
 const idleInCalls = ({ services, clients }: Scenario): readonly Ineffective[] => {
   const named = new Map(services.map((service) => [service.name, service]));
   return [

@@ -73,8 +73,8 @@ const metricNamesOf = (
   (family === undefined ? [] : prefixed(`${family.section}.${service.name}`, Object.keys(family.metrics)));
 
 /**
- * In the order in which lists show them. `repairs`: actions of whoever repairs, by name; none where nobody does. `changes`:
- * see `plannedChanges`.
+ * The metrics in listing order. `repairs` has the names of the repair actions, and is empty without repair rules. For
+ * `changes`, see `plannedChanges`.
  */
 export const knownMetrics = (
   clients: readonly MeasuredClient[],
@@ -139,7 +139,7 @@ export const knownMetrics = (
   return new Map(names.map((name) => [name, UNITS[metricInfo(name).unit]]));
 };
 
-/** A value for a metric as people write it, in result units. */
+/** Parses a value for a metric and converts it to result units. */
 export const readMetricValue = (
   unit: MetricUnit,
   text: string,

@@ -1,4 +1,4 @@
-/** What the checks of offered load share. */
+/** Helpers for the checks of offered load. */
 
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { formatCount } from '../../core/units/format-quantity.ts';
@@ -11,7 +11,7 @@ export const rounded = (value: number): string => {
   return number < 1000 ? String(number) : formatCount(number);
 };
 
-/** In the long run; recorded arrivals are what they are and count nothing. */
+/** The long-run rate. Recorded arrivals count as 0. */
 export const meanRate = (arrivals: ArrivalSpec): number => {
   switch (arrivals.kind) {
     case 'on-off': {

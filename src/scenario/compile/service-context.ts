@@ -31,8 +31,8 @@ export interface DraftOf<D> {
 }
 
 /**
- * The nodes that a service runs on: all in its scope unless it says which. None is reported, unless what is written is wrong and
- * has been.
+ * The nodes that a service runs on; by default, all in its scope. An empty selection is reported, unless its expression
+ * already caused an error.
  */
 export const serviceNodes = (
   name: string,
@@ -86,8 +86,7 @@ export const valuesForNodes = <T>(
 };
 
 /**
- * The service that a client, a call or a class of jobs names. The one that is written; reported at its place when there is
- * none.
+ * Looks up the service that a client, a call or a class of jobs names. Reports an error at the name if there is none.
  */
 export const findService = (
   [written, another]: readonly ScalarNode[],
@@ -101,6 +100,6 @@ export const findService = (
   return undefined;
 };
 
-/** Of the largest machine among these; 1 where there is none. */
+/** The number of cores of the largest of these machines, or 1 if there is none. */
 export const mostCores = (ids: readonly NodeId[], places: Pick<TopologyIndex, 'nodes'>): number =>
   ids.reduce((most, id) => Math.max(most, places.nodes[id].machine.cores), 1);

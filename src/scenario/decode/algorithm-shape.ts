@@ -22,7 +22,7 @@ import { type JsonSchema, type JsonValue, reportWrongType, type Shape } from './
 /** The shape of one option's value, from the descriptor with which an algorithm or a fault declares it (`core/parameters.ts`). */
 const parameterShape = (parameter: Parameter): Shape<ParameterValue> => {
   const { type } = parameter;
-  // Absent bounds are the kind's own, so only those that are there may override them.
+  // Pass only the declared bounds, so that the others keep the defaults of the quantity's kind.
   const bounds = {
     ...(parameter.min === undefined ? {} : { min: parameter.min }),
     ...(parameter.max === undefined ? {} : { max: parameter.max }),
@@ -99,16 +99,16 @@ interface Described {
   readonly name: string;
   readonly summary: string;
   readonly options: Parameters;
-  /** What is wrong with options that are each well by themselves. */
+  /** Finds a conflict between options that are valid on their own. */
   check?(options: ParameterValues): OptionConflict | undefined;
 }
 
-/** What a hunt writes on top of a finding, where the protocol came from a plug-in. */
+/** Matches the header that a hunt writes on a finding if the protocol came from a plug-in. */
 const REPLAY = /^(?:#.*\n)*# Replay: (.* --plugin .*)/;
 
 const replayWithPlugins = (file: string): string | undefined => REPLAY.exec(file)?.[1];
 
-/** The name alone of an algorithm whose options stand elsewhere. */
+/** The shape of an algorithm's name, where its options are under another key. */
 export const algorithmName = (what: string, names: readonly string[]): Shape<string> => {
   const known = choice(what, names);
   return {
@@ -139,7 +139,7 @@ export const algorithmShape = (
   const decode = (written: ScalarNode, options: TreeNode | undefined, reporter: Reporter) => {
     const algorithm = algorithms.get(written.text);
     if (algorithm === undefined) {
-      // Plug-ins may have come since.
+      // Plug-ins may have registered more since the shape was built.
       const names = [...algorithms.keys()];
       reporter.report(
         written,
@@ -157,7 +157,7 @@ export const algorithmShape = (
     const values = optionsOf(algorithm).decode(options ?? absent, reporter);
     if (values === undefined) return undefined;
     const chosen = { name: algorithm.name, options: definedValues(values) };
-    // An option that is wrong by itself was replaced by its default, which says nothing about the others.
+    // An invalid option was replaced by its default, so a conflict with the others would be spurious.
     const conflict = reporter.problems.length === before ? algorithm.check?.(chosen.options) : undefined;
     if (conflict !== undefined) {
       const entry = options?.type === 'map' ? entryOf(options, conflict.option) : undefined;

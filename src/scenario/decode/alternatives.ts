@@ -56,7 +56,7 @@ export const oneKey = <T>(what: string, variants: Readonly<Record<string, Shape<
   };
 };
 
-/** A mapping whose `kind` says which other keys it has. The key `kind` of a variant. */
+/** The `kind` field of one variant of a `byKind` mapping. */
 export const kindField = <const K extends string>(kind: K, kinds: readonly string[], doc: string): Field<K> => ({
   what: `one of ${kinds.join(', ')}`,
   required: true,
@@ -65,8 +65,8 @@ export const kindField = <const K extends string>(kind: K, kinds: readonly strin
 });
 
 /**
- * `variants` by the value of `kind`, each with a `kindField` of its own. `guess` says from the keys which is meant where
- * `kind` is missing: so that the rest is checked.
+ * A mapping whose `kind` selects one of `variants`, each of which has a `kindField`. If `kind` is missing, `guess`
+ * infers it from the keys, so that the rest can still be checked.
  */
 export const byKind = <T, K extends string>(
   what: string,
@@ -98,8 +98,8 @@ export const byKind = <T, K extends string>(
 };
 
 /**
- * A part of a scenario, or the word `none` for no such part: what a comparison needs that has it in one variant and not in
- * another, since every variant puts some value in the same place.
+ * A part of a scenario, or the word `none`. A comparison needs `none` to leave the part out of one variant, because
+ * every variant sets a value at the same path.
  */
 export const orNone = <T>(shape: Shape<T>): Shape<T | 'none'> => ({
   what: `${shape.what}, or none`,

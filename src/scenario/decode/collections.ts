@@ -95,7 +95,7 @@ export const forNodes = <T>(shape: Shape<T>, example: string): Shape<ForNodes<T>
       }
       if (node.type === 'list') {
         const decoded = list.decode(node, reporter);
-        // What did not decode has been reported, and would only look like a list of the wrong length.
+        // Invalid items have been reported. Without them, the list would also seem to have the wrong length.
         return decoded?.length === node.items.length ? { list: decoded } : undefined;
       }
       const decoded = shape.decode(node, reporter);

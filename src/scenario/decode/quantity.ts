@@ -21,7 +21,7 @@ export interface QuantityKindInfo {
   readonly rangeExample: string;
   readonly parse: (text: string) => Parsed<number>;
   readonly format: (value: number) => string;
-  /** Inclusive bounds where nothing narrower is asked for. */
+  /** The default bounds, inclusive. */
   readonly min: number;
   readonly max: number;
   readonly schema: JsonSchema;
@@ -32,7 +32,7 @@ const LONGEST = 200 * YEAR;
 
 const withUnit = (...examples: string[]): JsonSchema => ({ type: ['string', 'number'], pattern: '\\d', examples });
 
-/** Takes the spellings of people as well. */
+/** Also accepts informal spellings of numbers. */
 const written =
   (whole: boolean, parse: QuantityKindInfo['parse']): QuantityKindInfo['parse'] =>
   (text) => {
@@ -201,7 +201,7 @@ export const quantityRange = (kind: FileQuantityKind, bounds: Bounds = {}): Shap
   };
 };
 
-/** A share, told by its %, or a quantity of another kind: `95%` or `50ms`, `25%` or `2`. */
+/** A share, recognised by its %, or a quantity of another kind: `95%` or `50ms`, `25%` or `2`. */
 export type ShareOr = { readonly share: number } | { readonly value: number };
 
 export const shareOr = (shareBounds: Bounds, kind: FileQuantityKind, bounds: Bounds): Shape<ShareOr> => {

@@ -1,4 +1,7 @@
-/** A random quantity: a bare quantity is constant, as is `{constant: 5ms}`; otherwise `{lognormal: {median: 1ms, p99: 8ms}}` and kin. */
+/**
+ * A random quantity: a distribution such as `{lognormal: {median: 1ms, p99: 8ms}}`, or a constant, written bare or as
+ * `{constant: 5ms}`.
+ */
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import { MILLISECOND, YEAR } from '../../core/time.ts';
@@ -16,9 +19,9 @@ import { definition, expectMap, refine, type Shape } from './shape.ts';
 const SHAPE_PARAMETER = quantity('number', { above: 0, max: 1_000 });
 /** Below it, draws of a Weibull or gamma distribution leave the range of floating-point numbers. */
 const SPREAD_PARAMETER = quantity('number', { min: 0.01, max: 1_000 });
-/** Standard deviations below zero where a normal distribution is still drawn from. */
+/** The mean of a normal distribution may be at most this many standard deviations below zero. */
 const TRUNCATED_MAX = 8;
-/** What the weights of a mixture or a mix may add up to besides 1, for rounding. */
+/** How far the sum of the weights of a mixture or a mix may differ from 1, to allow for rounding. */
 const SUM_TOLERANCE = 1e-9;
 
 const MEAN_TOO_SMALL: Sentence = {

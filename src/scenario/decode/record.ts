@@ -30,7 +30,7 @@ const schemaOf = (fields: Fields, definitions: Definitions): JsonSchema => {
   return required.length > 0 ? { ...base, required } : base;
 };
 
-/** What decoded, by key; `complete` unless a required key is missing or wrong. */
+/** Returns the decoded values by key. `complete` is false if a required key is missing or invalid. */
 const decodeFields = (map: MapNode, fields: Fields, reporter: Reporter, topic: string | undefined) => {
   const names = Object.keys(fields);
   const meant = new Set<string>();
@@ -60,7 +60,7 @@ const decodeFields = (map: MapNode, fields: Fields, reporter: Reporter, topic: s
 export const record = <F extends Fields>(what: string, fields: F): Shape<RecordOf<F>> =>
   longRecord(undefined, what, fields);
 
-/** As `record`, with more keys than messages have room for: `fivenines list <topic>` shows them. */
+/** Like `record`, for too many keys to list in a message. Messages refer to `fivenines list <topic>` instead. */
 export const longRecord = <F extends Fields>(
   topic: string | undefined,
   what: string,
@@ -76,7 +76,7 @@ export const longRecord = <F extends Fields>(
   },
 });
 
-/** As `longRecord`, but what is there is kept even where a required key is missing or wrong: for checks of the rest. */
+/** Like `longRecord`, but keeps the valid keys if a required one is missing or invalid, so that they can be checked. */
 export const partialRecord = <F extends Fields>(
   topic: string,
   what: string,
@@ -99,8 +99,8 @@ const toJson = (node: TreeNode): JsonValue => {
 };
 
 /**
- * The value of `text`, decoded at the first call: defaults are written as a user would write them, so that documentation and
- * behaviour are one. Throws an Error when the default itself is wrong: a bug of ours.
+ * Decodes `text` at the first call. Defaults are written as a user would write them, so documentation and behaviour
+ * cannot differ. Throws an Error if the default is invalid, which is a bug in fivenines.
  */
 export const decodeDefault = <T>(
   shape: Shape<T>,
@@ -133,7 +133,7 @@ const describe = (schema: JsonSchema, doc: string): JsonSchema =>
   // Siblings of $ref are ignored in draft 7.
   '$ref' in schema ? { description: doc, allOf: [schema] } : { ...schema, description: doc };
 
-/** The key has to be there. */
+/** A required key. */
 export const required = <T>(shape: Shape<T>, doc: string): Field<T> => ({
   what: shape.what,
   required: true,
@@ -158,7 +158,7 @@ export interface WrittenDefault {
   readonly source: string;
 }
 
-/** `fallback` holds where the key is absent. */
+/** A key whose value defaults to `fallback`. */
 export const withDefault = <T>(shape: Shape<T>, fallback: WrittenDefault, doc: string): Field<T> => {
   const decoded = decodeDefault(shape, fallback.text);
   return {

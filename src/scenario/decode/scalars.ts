@@ -1,4 +1,4 @@
-/** Words, texts, names, and yes or no. */
+/** Shapes of scalars: keywords, strings, names and booleans. */
 import type { Scalar } from '../../algorithms/state-machine/key-value-command.ts';
 import { nearestName } from '../../core/nearest-name.ts';
 import { parseNumber } from '../../core/units/parse-quantity.ts';
@@ -88,7 +88,7 @@ export const scalarValue: Shape<number | string> = {
   },
 };
 
-/** The same, or `null` for a key that holds nothing; boxed, since undefined means that it did not decode. */
+/** Like `scalarValue`, or `null` for an empty key. The value is boxed, because undefined means a decoding error. */
 export const scalarOrNothing: Shape<{ readonly value: Scalar }> = {
   what: 'a number, a text or null',
   schema: () => ({ type: ['number', 'string', 'null'] }),

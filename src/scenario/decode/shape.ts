@@ -32,7 +32,7 @@ const describe = (node: TreeNode): string => {
   return `"${node.text.length > 40 ? `${node.text.slice(0, 40)}…` : node.text}"`;
 };
 
-/** Reports that something else than `what` stands at `node`. */
+/** Reports that `node` is not the expected `what`. */
 export const reportWrongType = (node: TreeNode, what: string, reporter: Reporter): undefined => {
   const span = node.end > node.start ? node : (node.key ?? node);
   reporter.report(span, messages.wrongType(describe(node), node.path, what));
@@ -104,8 +104,8 @@ export const definition = <T>(name: string, what: string, shape: () => Shape<T>)
 };
 
 /**
- * Whether a mapping tries to give one of some keys, misspelt ones included: what was tried is not missing. `others`
- * are the keys that the mapping may have besides: they are what they are, however near.
+ * Whether a mapping has one of `keys`, perhaps misspelt, so that the key is not also reported as missing. `others` are
+ * the mapping's other valid keys, which never count as misspellings.
  */
 export const attempted = (node: TreeNode, keys: readonly string[], others: readonly string[] = []): boolean =>
   node.type === 'map' &&

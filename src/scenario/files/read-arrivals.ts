@@ -24,7 +24,7 @@ export interface ArrivalsContext {
 
 type LoadContext = Pick<ArrivalsContext, 'calendar' | 'reporter'>;
 
-/** Where the draft has `where.status` or `time`; its file where it has not. */
+/** The position of a key such as `where.status` or `time` in the draft, or else the position of its file name. */
 const placeIn = ({ file, node }: RecordingDraft, key: string): Span => {
   const [first, ...rest] = key.split('.');
   const value = node.type === 'map' ? entryOf(node, first)?.value : undefined;
@@ -82,7 +82,10 @@ const warnIfBeyondEnd = (
   );
 };
 
-/** The load of a file in a run that ends with the calendar; undefined after reporting what is wrong with it, or that there is none. */
+/**
+ * Reads the load of a file for a run of the scenario's duration. Returns undefined after reporting that the file is
+ * invalid or gives no load.
+ */
 export const readLoad = (
   draft: RecordingDraft,
   request: ReadingRequest,
@@ -105,7 +108,7 @@ export const readLoad = (
 
 const known = new WeakMap<ScenarioSource, Map<string, Recording>>();
 
-/** What has been read from the files of a scenario: variants of a comparison have their recordings in common. */
+/** The cache of recordings for a scenario's source. The variants of a comparison share it. */
 export const recordingsOf = (source: ScenarioSource): Map<string, Recording> => {
   const recordings = known.get(source) ?? new Map<string, Recording>();
   known.set(source, recordings);
@@ -138,7 +141,7 @@ export const readArrivals = (draft: RecordingDraft, context: ArrivalsContext): A
   }
   const recording = readOnce(draft, text, context);
   if (recording === undefined) return undefined;
-  // Whoever says where in the recording the run begins knows that it is a part of it.
+  // A user who sets `start` knows that the run uses only a part of the recording.
   if (reading.start === undefined) warnIfBeyondEnd(recording, draft, text, context);
   const { times, rates, jobs, keys } = recording;
   const common = { source: path, ...(Object.keys(reading).length === 0 ? {} : { reading }) };

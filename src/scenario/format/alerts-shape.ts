@@ -1,4 +1,4 @@
-/** `alerts`: what makes somebody look, by name; and `monitoring`: who looks for it, and what is promised. */
+/** `alerts`: the alerting rules by name. `monitoring`: the system that evaluates them, and its objective. */
 import { ALERT_OPTIONS, type AlertingRule } from '../../algorithms/alerting/alerting.ts';
 import { alertPresets } from '../../algorithms/alerting/presets.ts';
 import { alertingRules } from '../../algorithms/alerting/registry.ts';
@@ -18,7 +18,7 @@ import type { Reporter } from '../problems/reporter.ts';
 import { entryOf, type MapNode } from '../yaml/tree.ts';
 
 const positive = quantity('duration', { above: 0 });
-/** More often would be monitoring and nothing else. */
+/** With a shorter interval, monitoring would dominate the run. */
 const interval = quantity('duration', { min: 100 * MILLISECOND });
 
 export const monitoringShape = record('monitoring such as {scrapeInterval: 15s, objective: 99.9%}', {
@@ -48,7 +48,7 @@ export const monitoringShape = record('monitoring such as {scrapeInterval: 15s, 
 
 export interface AlertDraft {
   readonly rule: AlertingRule;
-  /** Those of the rule, and those that every alert has. */
+  /** The rule's own options, and those common to all alerts. */
   readonly options: ParameterValues;
   readonly common: ParameterValues;
 }
@@ -56,7 +56,7 @@ export interface AlertDraft {
 const recordOf = (rule: AlertingRule) =>
   record(`an alert such as ${rule.example}`, { ...parameterFields(rule.options), ...parameterFields(ALERT_OPTIONS) });
 
-/** The rule that the keys of an entry are of: the one that knows most of them, misspelt ones included. */
+/** Finds the rule that knows the most keys of an entry, including misspelt ones. */
 const findRule = (map: MapNode, reporter: Reporter): AlertingRule | undefined => {
   const common = Object.keys(ALERT_OPTIONS);
   const names = [...alertingRules.keys()];
@@ -91,7 +91,7 @@ const alertShape = (): Shape<AlertDraft> => {
       const common = Object.fromEntries(defined.filter(([name]) => name in ALERT_OPTIONS));
       const conflict = rule.check?.(options);
       if (conflict === undefined) return { rule, options, common };
-      // An option that is wrong by itself was replaced by its default, which says nothing about the others.
+      // An invalid option was replaced by its default, so a conflict with the others would be spurious.
       if (reporter.problems.length === before || conflict.option === rule.name) {
         const at = entryOf(map, conflict.option)?.value;
         const unwritten = at === undefined ? conflict.option : undefined;
@@ -104,7 +104,7 @@ const alertShape = (): Shape<AlertDraft> => {
 
 const preset = choice('set of alerts', [...alertPresets.keys()]);
 
-/** Alerts by name; a name may also stand for all of a set. */
+/** Alerts by name. A name may also stand for a whole preset. */
 export const alertsByName = mapOf(
   'alerts such as {failing: {expr: errors > 5%, for: 10min}}',
   either(preset, alertShape()),

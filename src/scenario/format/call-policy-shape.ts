@@ -1,4 +1,4 @@
-/** How a caller deals with attempts that fail or take long: of clients, and of the calls that a pool makes. */
+/** The policy for failed or slow attempts, for clients and for the calls that a pool makes. */
 
 import type { HedgeSpec, RetrySpec } from '../../algorithms/retry/call-policy.ts';
 import { SECOND } from '../../core/time.ts';

@@ -1,4 +1,6 @@
-/** `clients.<name>`: who calls a service. One record for all kinds; `compile-clients.ts` checks what fits the kind. */
+/**
+ * `clients.<name>`: a client of a service. One record for all kinds; `compile-clients.ts` checks what fits the kind.
+ */
 import type { OperationName } from '../../algorithms/client-library/client-library.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import { optionalPart } from '../decode/alternatives.ts';

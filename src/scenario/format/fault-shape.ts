@@ -67,7 +67,7 @@ const COMMON = {
 
 const common = record('', COMMON);
 
-/** When a fault strikes and for how long: what every kind takes. */
+/** The keys that every kind of fault takes: when it is injected, and for how long. */
 export const faultTimingShape: Shape<unknown> = common;
 
 export interface FaultDraft extends Decoded<typeof common> {
@@ -98,7 +98,7 @@ const kindRecord = (kind: FaultKind) => {
   } as Readonly<Record<string, Field<unknown>>>);
 };
 
-/** Which kind an entry is of, or undefined after reporting why that is not clear. */
+/** Finds the fault kind of an entry. Returns undefined after reporting why it is unclear. */
 const findKind = (
   entry: TreeNode,
   kinds: ReadonlyMap<string, FaultKind>,

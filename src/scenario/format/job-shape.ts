@@ -1,4 +1,4 @@
-/** `jobs.<name>`: who submits jobs to batch clusters. */
+/** `jobs.<name>`: the workload of batch clusters. */
 import type { Range } from '../../core/parameters.ts';
 import { quantity, quantityRange, unlimitedOr } from '../decode/quantity.ts';
 import { randomDuration } from '../decode/random-quantity.ts';
@@ -84,7 +84,7 @@ const hasRuntimes = (node: TreeNode): boolean => {
   return (within(trace, 'runtime') ?? within(trace, 'end')) !== undefined;
 };
 
-/** `jobs.<name>`: a class of jobs that somebody submits to a batch cluster. */
+/** `jobs.<name>`: a class of jobs that is submitted to a batch cluster. */
 export const jobShape: Shape<Decoded<typeof recorded>> = {
   ...recorded,
   decode: (node, reporter) => (hasRuntimes(node) ? recorded : drawn).decode(node, reporter),

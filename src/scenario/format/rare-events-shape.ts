@@ -1,11 +1,11 @@
-/** `rareEvents`: what else is simulated to see what plain runs are too short for. */
+/** `rareEvents`: extra simulation that estimates outages too rare for plain runs. */
 
 import { quantity } from '../decode/quantity.ts';
 import { record, withDefault } from '../decode/record.ts';
 import { type Decoded, located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 
-/** As for runs: nobody waits for more. */
+/** The same limit as for runs: more would take too long. */
 export const CYCLES_MAX = 1_000_000;
 
 export const rareEventsShape = located(

@@ -21,7 +21,7 @@ export interface RecordingDraft {
   readonly kind: RecordingKind;
   readonly file: ScalarNode;
   readonly reading: RecordingOptions;
-  /** Of the whole. */
+  /** The node of the whole entry. */
   readonly node: TreeNode;
 }
 
@@ -63,7 +63,7 @@ const fieldsOf = (kind: RecordingKind, what: string) => {
   };
 };
 
-/** Keys that mean nothing beside others. */
+/** Reports keys that have no meaning in combination with others. */
 const checkKeys = (reading: RecordingOptions, node: TreeNode, reporter: Reporter) => {
   const keyOf = (key: string) => (node.type === 'map' ? entryOf(node, key)?.key : undefined) ?? node;
   if (reading.counts !== undefined) {
@@ -80,7 +80,7 @@ const checkKeys = (reading: RecordingOptions, node: TreeNode, reporter: Reporter
     reporter.report(keyOf('end'), messages.endAndRuntime());
 };
 
-/** What of a reading was written, without what is absent. */
+/** The keys of a reading that the file sets. */
 const readingOf = (values: Readonly<Record<string, unknown>>): RecordingOptions => {
   const { file: _, ...reading } = values;
   return Object.fromEntries(Object.entries(reading).filter(([, value]) => value !== undefined));

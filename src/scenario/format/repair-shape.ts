@@ -1,4 +1,4 @@
-/** `repair`: who repairs machines that are broken, by rules that have names, or by the word for some of them. */
+/** `repair`: the rules for repairing failed machines, given by name or as the name of a preset. */
 import type { AlgorithmChoice } from '../../core/parameters.ts';
 import { SECOND } from '../../core/time.ts';
 import { repairActions } from '../../services/repair/actions.ts';
@@ -24,7 +24,7 @@ const actions: Shape<readonly AlgorithmChoice[]> = {
       if (node.items.length === 0)
         reporter.report(node, messages.oneOfNeeded('repair action', [...repairActions.keys()]));
       const decoded = several.decode(node, reporter);
-      // What did not decode has been reported, and a rule without it would be another one.
+      // Invalid items have been reported. Dropping them would change the meaning of the rule.
       return decoded?.length === node.items.length && decoded.length > 0 ? decoded : undefined;
     }
     const only = action.decode(node, reporter);

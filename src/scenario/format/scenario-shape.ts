@@ -135,7 +135,7 @@ type ScenarioShape = ReturnType<typeof scenarioShape>;
 
 interface Cached {
   readonly shape: ScenarioShape;
-  /** All that was registered then: plug-ins add to it, and tests put one in the place of another. */
+  /** The registry entries when the shape was built. Plug-ins add entries, and tests replace them. */
   readonly entries: readonly unknown[];
 }
 

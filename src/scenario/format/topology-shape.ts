@@ -64,7 +64,7 @@ const linkShape = (name: keyof typeof LATENCY_DEFAULTS) =>
     ),
   });
 
-/** `topology.links`: how messages fare between two places. */
+/** `topology.links`: the properties of the link between two locations. */
 export type LinkDraft = Decoded<ReturnType<typeof linkShape>>;
 
 const roundTrip = quantity('duration', { above: 0 });
@@ -91,7 +91,7 @@ const linksShape = record('links: same-zone, cross-zone, …', {
 
 export type LinksDraft = Decoded<typeof linksShape>;
 
-/** How many nodes stand there. Not expanded before `compile-topology.ts` has seen how many there are. */
+/** The number of nodes in a location. `compile-topology.ts` checks the total before expanding it. */
 const count = located(quantity('integer', { min: 1 }));
 
 const rack = record('a rack such as {nodes: 2}', { nodes: optional(count, 'the number of nodes in the rack') });

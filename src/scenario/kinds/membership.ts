@@ -16,7 +16,7 @@ import { EVENTS_PER_MESSAGE, prefixed, QUANTILE_NAMES } from './service-format.t
 /** What a member knows of another. */
 const BYTES_PER_PEER = 150;
 
-/** Heartbeats go to everybody, probes to one and back. */
+/** Heartbeats go to every member. A probe goes to one member and back. */
 export const watchRate = ({
   nodes,
   detector,

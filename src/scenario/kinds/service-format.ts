@@ -109,7 +109,7 @@ export interface PrintContext {
   readonly scope: readonly NodePlan[];
   readonly kinds: ServiceKinds;
   readonly vocabulary: Vocabulary;
-  /** The paths that `compare.vary` sets. Of two keys that exclude each other, the one that is varied must be printed. */
+  /** The paths that `compare.vary` sets. If two keys exclude each other, the one that is varied must be printed. */
   readonly varied?: readonly string[];
 }
 

@@ -7,8 +7,7 @@ import { parseScenario } from '../parse-scenario.ts';
 import type { Scenario } from '../scenario.ts';
 
 /**
- * What holds where a file says nothing: read from a file that says as little as possible, so that what is left out when a
- * scenario is printed comes back when it is read.
+ * A minimal scenario file. The defaults are read from it, so the values that the printer omits are restored on parsing.
  */
 const minimalFile = (): string => `
 name: Defaults
@@ -36,10 +35,10 @@ export const defaultScenario = (): Scenario => {
   return cached;
 };
 
-/** A client of that kind of which nothing is said. */
+/** A client of this kind with all defaults. */
 export const defaultClient = <K extends ClientSpec['kind']>(kind: K): Extract<ClientSpec, { kind: K }> =>
   defaultScenario().clients.find((client) => client.kind === kind) as Extract<ClientSpec, { kind: K }>;
 
-/** A service of that kind of which nothing is said but that it has everything that it may have. */
+/** A service of this kind with all optional parts enabled, and otherwise defaults. */
 export const defaultService = <Spec extends BaseSpec>({ name }: Pick<ServiceKind<Spec>, 'name'>): Spec =>
   defaultScenario().services.find(({ kind }) => kind === name) as BaseSpec as Spec;

@@ -1,4 +1,4 @@
-/** Nodes of a service, and values for each of them, in as few words as say it. */
+/** Prints the nodes of a service, and per-node values, in their shortest form. */
 import type { NodePlan } from '../../cluster/topology.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { mapping, oneOrMore, type Written, type WrittenField } from './yaml-layout.ts';

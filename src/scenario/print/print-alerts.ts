@@ -12,7 +12,7 @@ const standard = decodeDefault(monitoringShape, '{}');
 const duration = (value: number): string => printQuantity('duration', value);
 const share = (value: number): string => printQuantity('share', value);
 
-/** Empty where all is as it is unless said otherwise. */
+/** Empty if all settings have their defaults. */
 export const printMonitoring = (spec: MonitoringSpec, objective?: number): Mapping => {
   const usual = standard().value;
   return mapping(

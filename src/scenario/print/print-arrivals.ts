@@ -14,10 +14,7 @@ import { printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
 import { inBrackets, layOut, type Mapping, mapping, oneOrMore, type WrittenField } from './yaml-layout.ts';
 
-/**
- * How a recorded file is read: what was written of it, by the descriptors that the format has it from. What is in
- * which column comes first, then which rows, then how they are written.
- */
+/** The keys of a recording in print order: the columns first, then the row filters, then the notation. */
 const { time, unit, dates, ...others } = RECORDING_PARAMETERS;
 const PARAMETERS: Parameters = {
   time,

@@ -1,4 +1,4 @@
-/** Who calls a service. */
+/** Prints clients. */
 
 import type { Scalar } from '../../algorithms/state-machine/key-value-command.ts';
 import type { NodePlan } from '../../cluster/topology.ts';
@@ -52,7 +52,7 @@ const printKeys = (keys: KeySpec): Mapping | undefined => {
 const printMix = (mix: ClientSpec['mix']): Mapping =>
   mapping(...Object.entries(mix).map(([operation, weight]): WrittenField => [operation, share(weight)]));
 
-/** What only this kind of client has. */
+/** The keys that are specific to the client's kind. */
 const printKind = (client: ClientSpec): [string, Written | undefined][] => {
   switch (client.kind) {
     case 'probe':
@@ -72,7 +72,7 @@ const printKind = (client: ClientSpec): [string, Written | undefined][] => {
   }
 };
 
-/** What probes and scripts do not choose. */
+/** The keys that do not apply to probes and scripts. */
 const printDrawn = (client: ClientSpec): [string, Written | undefined][] => {
   if (client.kind === 'probe' || client.kind === 'scripted') return [];
   const standard = defaultClient(client.kind);

@@ -1,4 +1,4 @@
-/** What breaks, where, when and for how long. */
+/** Prints a fault: its kind, targets, timing and duration. */
 import type { FaultSchedule, FaultSpec } from '../../faults/fault.ts';
 import { DEFAULTS } from '../defaults.ts';
 import type { Vocabulary } from '../vocabulary.ts';
@@ -35,7 +35,9 @@ const printBurst = ({ share, within, spread }: NonNullable<FaultSpec['burst']>):
   );
 };
 
-/** `position` in the list, from 1: it names a fault that has no name. RangeError on a kind that nobody knows. */
+/**
+ * `position` is the fault's place in the list, from 1, which names an unnamed fault. RangeError for an unknown kind.
+ */
 export const printFault = (fault: FaultSpec, position: number, { faults }: Vocabulary): Mapping => {
   const kind = faults.get(fault.kind);
   if (kind === undefined) throw new RangeError(`there is no kind of fault ${fault.kind}`);

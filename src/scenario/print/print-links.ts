@@ -1,11 +1,11 @@
-/** How messages fare between two places, as far as it differs from the defaults. */
+/** Prints the link settings that differ from the defaults. */
 import type { LinkPlan, LinkSpec } from '../../cluster/topology.ts';
 import { defaultScenario } from './default-values.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';
 import { differing, type Mapping, mapping, same, unlessEmpty, type WrittenField } from './yaml-layout.ts';
 
-/** The table of round trips between regions, told from the links that it made, and the jitter that all of them share. */
+/** The table of round trips between regions, and their common jitter, are reconstructed from the links. */
 const wrong = (pair: string): RangeError => new RangeError(`no table of round trips makes the link ${pair}`);
 
 /** Microseconds there and back. */
@@ -77,7 +77,7 @@ const printLink = (link: LinkSpec, standard: LinkSpec): Mapping =>
     ['bandwidth', differing(link.bandwidth, standard.bandwidth, (rate) => printLimit('bandwidth', rate))],
   );
 
-/** What links within a rack are if only those within its zone are given: what is said of the latter holds there too. */
+/** The links within a rack if only those within a zone are given: they inherit the zone's settings. */
 const taken = (zone: LinkSpec, standardZone: LinkSpec, standardRack: LinkSpec): LinkSpec => ({
   latency: same(zone.latency, standardZone.latency) ? standardRack.latency : zone.latency,
   loss: zone.loss,
@@ -88,7 +88,7 @@ const taken = (zone: LinkSpec, standardZone: LinkSpec, standardRack: LinkSpec): 
 
 const printSameRack = ({ sameRack, sameZone }: LinkPlan, standard: LinkPlan): Mapping | undefined => {
   if (same(sameRack, taken(sameZone, standard.sameZone, standard.sameRack))) return undefined;
-  // It takes after the zone unless something is said of it.
+  // Rack links inherit from the zone unless they have a setting of their own.
   return (
     unlessEmpty(printLink(sameRack, standard.sameRack)) ?? mapping(['latency', printDistribution(sameRack.latency)])
   );

@@ -1,6 +1,6 @@
 /**
- * Quantities with the unit in which they are roundest: the fewest digits, then the unit that comes first. Exact: every
- * candidate is read back by the parser of the format, and only what gives the same number counts.
+ * Prints a quantity in its roundest unit: the one with the fewest digits, and among those the first. The result is
+ * exact, because a candidate counts only if it parses back to the same number.
  */
 import { BYTE_UNITS, parseQuantity, type QuantityKind } from '../../core/units/parse-quantity.ts';
 
@@ -55,7 +55,7 @@ const UNITS: Readonly<Record<QuantityKind, readonly Unit[]>> = {
   number: [unit('', 1, 0)],
 };
 
-/** Nothing, in the unit that people would use. */
+/** Zero, in the customary unit. */
 const ZERO: Readonly<Record<QuantityKind, string>> = {
   duration: '0s',
   share: '0%',
@@ -67,7 +67,7 @@ const ZERO: Readonly<Record<QuantityKind, string>> = {
   number: '0',
 };
 
-/** What `value / size` is without the rounding of the division: fifteen digits are exact in any double. */
+/** Candidates for `value / size` without the rounding error of the division. Any double holds fifteen exact digits. */
 const numbersIn = (value: number, { size }: Unit): number[] => {
   const exact = value / size;
   return [Number(exact.toPrecision(15)), exact];
@@ -79,7 +79,7 @@ const significant = (text: string): number =>
     .replace('.', '')
     .replace(/^0+|0+$/g, '').length;
 
-/** Of either sign. RangeError if the format cannot express it: a fraction of a microsecond, say. */
+/** `value` may be negative. RangeError if the format cannot express it, such as a fraction of a microsecond. */
 export const printQuantity = (kind: QuantityKind, value: number): string => {
   if (value < 0) return `-${printQuantity(kind, -value)}`;
   if (value === 0) return ZERO[kind];

@@ -1,4 +1,4 @@
-/** Who repairs what. The words for some rules are written out. */
+/** Prints repair rules, with presets expanded. */
 import { repairActions } from '../../services/repair/actions.ts';
 import type { RepairRule } from '../../services/repair/repair.ts';
 import { decodeDefault } from '../decode/record.ts';

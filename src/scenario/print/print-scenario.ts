@@ -1,6 +1,6 @@
 /**
- * From a validated scenario back to a file that reads as one would write it: without what is default, quantities in their
- * roundest units, a fault or a call to a line. Exact: read again, it is the same scenario but for the hash of its bytes.
+ * Prints a validated scenario as a user would write it: without defaults, with quantities in their roundest units, and
+ * with one fault or call per line. The text parses back to the same scenario, apart from the hash of its bytes.
  */
 
 import type { Topology } from '../../cluster/topology.ts';
@@ -41,7 +41,7 @@ import {
   type WrittenField,
 } from './yaml-layout.ts';
 
-/** What is compared. */
+/** Prints one axis of a comparison. */
 const printAxis = ({ label, values, names }: CompareAxis): Written =>
   label === undefined && names === undefined
     ? values
@@ -75,11 +75,13 @@ const printCompare = ({ vary, changes, metrics, text, until }: CompareSpec): Map
     ['text', text === '' ? undefined : printProse(text, '    ')],
   );
 
-/** How rare events are looked for: both values, since a figure rests on them. Empty where they are not. */
+/**
+ * Prints both rare-event settings, even at their defaults, because the estimate depends on them. Empty if it is off.
+ */
 const printRareEvents = (spec: RareEventsSpec | undefined): Mapping =>
   mapping(['cycles', spec && String(spec.cycles)], ['bias', spec && printQuantity('share', spec.bias)]);
 
-/** What the cluster runs. RangeError if the vocabulary does not know an algorithm. */
+/** Prints a service. RangeError if the vocabulary does not know one of its algorithms. */
 const printService = (service: ServiceSpec, topology: Topology, context: Omit<PrintContext, 'scope'>): Mapping => {
   const format = formatOf(service);
   const scope = scopeOf(service.name, context.servers);
@@ -90,7 +92,6 @@ const printService = (service: ServiceSpec, topology: Topology, context: Omit<Pr
   return mapping(kind, ['instances', instances], ...printPlacement(scope, topology).fields, ...others);
 };
 
-/** What runs are checked for. */
 const duration = (value: number): string => printQuantity('duration', value);
 
 /** Empty where nothing is asked for. */
@@ -106,7 +107,7 @@ const printVerify = ({ logs, linearizability, liveness, steadyLeader, oneLeader,
   );
 };
 
-/** Empty where it is the default one, or would have nothing to watch over. */
+/** Prints the control plane. Empty if it is the default one, or has nothing to monitor. */
 const whoWatches = ({ controlPlane, services, repair }: Scenario, vocabulary: Vocabulary): Mapping =>
   mapping([
     'controlPlane',
@@ -124,7 +125,7 @@ export interface PrintOptions {
   readonly vocabulary?: Vocabulary;
 }
 
-/** What would end the line or garble a terminal is taken out. */
+/** Removes characters that would end the line or garble a terminal. */
 const commentLines = (comment: string): string[] =>
   comment.split('\n').map((line) => `# ${line.replace(/[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}\ufeff]/gu, ' ')}`.trimEnd());
 
@@ -146,8 +147,8 @@ const head = (scenario: Scenario): string[] => {
 };
 
 /**
- * Arrivals that were recorded in a file refer to that file. RangeError on plain data that no file describes: what
- * `parseScenario` returned can always be printed, as can what agrees with it in its defaults.
+ * Prints a scenario as YAML. Recorded arrivals refer to their file. Throws a RangeError for data that no file can
+ * describe; a result of `parseScenario` can always be printed, and so can data that has the same defaults.
  */
 export const printScenario = (scenario: Scenario, options: PrintOptions = {}): string => {
   const { vocabulary = builtInVocabulary, comment } = options;

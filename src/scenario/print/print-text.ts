@@ -3,7 +3,7 @@ import { isNothing, type TreeNode } from '../yaml/tree.ts';
 
 /** Words of harmless characters with single spaces between them. */
 const PLAIN = /^[\p{L}\p{N}_.][\p{L}\p{N}_./@%+<>=!#'()-]*(?: [\p{L}\p{N}_./@%+<>=!'()-]+)*$/u;
-/** What YAML, or the readers of it, take for something else than a text. */
+/** Plain scalars that YAML readers would not take as strings. */
 const OTHERWISE_READ = /^(?:null|true|false|[-+]?\.?\d[\d_.]*(?:e[-+]?\d+)?|[-+]?\.(?:inf|nan)|\.+|-+)$/i;
 const PRINTABLE = /^[ -~]*$/;
 

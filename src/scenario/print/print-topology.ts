@@ -1,4 +1,4 @@
-/** Where machines stand and what they are made of, told from the list of servers. */
+/** Prints the topology, reconstructed from the list of servers. */
 
 import type { MachineSpec, NodePlan, Place, Topology } from '../../cluster/topology.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
@@ -12,7 +12,6 @@ import { printLimit, printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
 import { differing, type Mapping, mapping, same, unlessEmpty, type Written, type WrittenField } from './yaml-layout.ts';
 
-/** What machines are made of, as far as it differs from what they would be anyway. */
 const number = (value: number): string => printQuantity('number', value);
 
 /** Empty if there is no difference. */
@@ -66,7 +65,7 @@ const isShared = ({ role, owner }: NodePlan): boolean => role === 'server' && ow
 const shortName = (zone: string): string => zone.slice(zone.indexOf('/') + 1);
 const standing = ({ count }: Stand): Mapping => mapping(['nodes', count === 0 ? undefined : String(count)]);
 
-/** Only the names if nothing else is said of any of them. */
+/** Prints only the names if none of the locations has settings. */
 const namedPlaces = (fields: readonly (readonly [string, Mapping])[]): Written =>
   fields.every(([, place]) => place.fields.length === 0) ? fields.map(([name]) => printText(name)) : mapping(...fields);
 
@@ -82,7 +81,7 @@ const unnamed = (): { readonly region: string; readonly zone: string; readonly r
   return { region, zone, rack: rack.slice(zone.length + 1) };
 };
 
-/** As shortly as it can be said: a number of nodes, zones or regions. `overrides`: a number alone is not enough. */
+/** Prints the shortest form: a number of nodes, zones or regions. With `overrides`, a number alone is not enough. */
 const printPlaces = (stands: readonly Stand[], overrides: boolean): WrittenField => {
   const only = unnamed();
   const regions = groupBy(stands, 'region');
@@ -100,7 +99,7 @@ const printPlaces = (stands: readonly Stand[], overrides: boolean): WrittenField
   return nameless && !overrides && count > 0 ? ['nodes', String(count)] : ['zones', printZones(stands)];
 };
 
-/** The machine that most servers are. */
+/** The most common machine specification among the servers. */
 const commonMachine = (servers: readonly NodePlan[]): NodePlan['machine'] => {
   const kinds: { machine: NodePlan['machine']; count: number }[] = [];
   for (const { machine } of servers) {

@@ -35,6 +35,6 @@ export const oneOf = (
 ): Pick<Problem, 'expected' | 'suggestion'> =>
   nearest === undefined ? { expected: anyOf(names, topic) } : { suggestion: quote(nearest) };
 
-/** Large counts with thousands set apart, and beyond reading as powers of ten. */
+/** Formats a count with thousands separators, or as a power of ten if it is very large. */
 export const count = (value: number): string =>
   value < 1e12 ? formatCount(value) : value.toExponential().replace('e+', 'e');

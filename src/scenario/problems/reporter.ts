@@ -42,7 +42,7 @@ export const createReporter = (): Reporter => {
       if (to === problems) throw tooManyProblems;
       return;
     }
-    // An alias is decoded at each of its uses and would repeat what is wrong at its anchor.
+    // An alias is decoded at each use, and would repeat the problems of its anchor.
     if (!isRepeat(to, problem)) to.push(problem);
   };
   return {

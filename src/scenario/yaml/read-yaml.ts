@@ -16,7 +16,7 @@ export const YAML_LIMITS = {
   values: 100_000,
   /** Aliases in one file. */
   aliases: 1_000,
-  /** Syntax errors reported: what follows the first few is mostly their echo. */
+  /** The number of syntax errors to report. Later ones mostly follow from the first few. */
   syntaxErrors: 5,
 } as const;
 
@@ -54,7 +54,10 @@ interface Place extends Named {
 
 const spanOf = (source: SourceText, node: ParsedNode) => ({ source, start: node.range[0], end: node.range[1] });
 
-/** Spelt out: in Node 20 an object that begins with a spread and goes on has a shape of its own, which slows down all who read it. */
+/**
+ * No spread: in Node 20, an object that begins with a spread and adds fields gets its own hidden class, which slows
+ * down all code that reads it.
+ */
 const scalar = ({ source, start, end }: Span, text: string, plain: boolean, { path, key }: Named): ScalarNode => ({
   source,
   start,
@@ -134,7 +137,7 @@ const readNode = (node: ParsedNode | null, place: Place, reading: Reading): Tree
   return scalar(span, String(node.value), node.type === 'PLAIN', place);
 };
 
-/** An unclosed quote runs to the end of the file, and the error stands there: what helps is where it begins. */
+/** An unclosed quote is reported at the end of the file. The start of the scalar is the more useful position. */
 const lastScalarStart = (node: ParsedNode | null): number | undefined => {
   if (node === null || isAlias(node)) return undefined;
   if (isScalar(node)) return node.range[0];

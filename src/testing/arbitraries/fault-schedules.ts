@@ -50,7 +50,7 @@ export const inOrderOfTime = <T extends { readonly at: number }>(
 ): fc.Arbitrary<readonly T[]> =>
   fc.array(element, { maxLength, size: 'max' }).map(
     (items) => [...items].sort((a, b) => a.at - b.at),
-    // Lists that were drawn elsewhere shrink as well.
+    // Also shrink lists that another arbitrary generated.
     (value) => {
       if (!Array.isArray(value)) throw new TypeError('not a list');
       return value as T[];

@@ -54,9 +54,9 @@ export interface HuntedPlanOptions {
 
 const SEEDS = 0xffff_ffff;
 const ANY_SIZE: Range = { min: 1, max: 7 };
-/** Parts per million, as much as the fault can do: what is asked for should show. */
+/** In parts per million: the fault's maximum, so that requested drift has a visible effect. */
 const ASKED_DRIFT = 100_000;
-/** Plans of the wanted size are looked for among so many. */
+/** The number of plans to draw in search of one with the requested size. */
 const ATTEMPTS = 2000;
 
 /**
@@ -92,7 +92,7 @@ export function huntedPlans(protocol: StoreAlgorithm, options: HuntedPlanOptions
   return whileKnown(protocol, shrinking);
 }
 
-/** What the protocol sends is learned when the first plan is drawn. */
+/** The protocol's message kinds are discovered when the first plan is drawn. */
 function spaceOf(protocol: StoreAlgorithm, options: HuntedPlanOptions): () => HuntSpace {
   const { budget = 'within', configuration = {}, faults = [] } = options;
   const drifting = faults.some((kind) => faultKinds.get(kind)?.strains?.what === 'clock')
@@ -119,17 +119,17 @@ function upgradeTo(version: string | undefined, { name }: StoreAlgorithm): Pick<
   return { upgrade: [name, version] };
 }
 
-/** Leaving something out asks no more of a protocol. The healing that stands among the faults stays. */
+/** Removes what the options exclude, which cannot make a plan harder for the protocol. The healing is kept. */
 function restricted(plan: Plan, { orders = true, faults }: HuntedPlanOptions): Plan {
   const kept =
     faults === undefined ? plan.faults : plan.faults.filter(({ kind }) => [...faults, 'heal'].includes(kind));
   return { ...plan, faults: kept, orders: orders ? plan.orders : [] };
 }
 
-/** Faults that drawing and shrinking put in place of chance and of many. */
+/** Fault kinds that every plan may contain, whatever the options allow. */
 const ALWAYS = ['heal'];
 
-/** Whether a plan is one that the options of a check ask for: shrinking must not leave them. */
+/** Whether a plan fits the options of a check. Shrinking must stay within them. */
 export function admittedBy(options: HuntedPlanOptions): (plan: Plan) => boolean {
   const { voters, spares = Number.POSITIVE_INFINITY, faults, configuration = {}, orders = true } = options;
   const kinds = faults === undefined ? undefined : new Set([...ALWAYS, ...faults]);

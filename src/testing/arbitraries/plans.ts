@@ -37,7 +37,7 @@ export const configurations = (protocol: StoreAlgorithm): fc.Arbitrary<Parameter
 /** The bounds of `plans`. Each has a default that suits any protocol. */
 export type PlanBounds = Partial<Omit<PlanLimits, 'protocol' | 'parameters'>>;
 
-/** The bounds of drawn plans as one protocol has them: its options, and the defaults for everything else. */
+/** The limits of generated plans for a protocol: its options, and defaults for everything else. */
 export const limitsOf = (
   { name, options }: Pick<StoreAlgorithm, 'name' | 'options'>,
   bounds: PlanBounds,

@@ -62,7 +62,7 @@ const within = ({ min, max }: Range): fc.Arbitrary<Range> =>
     .tuple(fc.integer({ min, max }), fc.integer({ min, max }))
     .map(([a, b]) => ({ min: Math.min(a, b), max: Math.max(a, b) }));
 
-/** Constants first; of a constant, rounder ones. */
+/** Yields constant ranges first. A constant shrinks to rounder constants. */
 function* simplerRanges({ min, max }: Range, least: number): Generator<Range> {
   if (min < max) {
     yield { min, max: min };

@@ -26,8 +26,8 @@ export interface Counterexample {
 }
 
 /**
- * A counterexample as the message of a failed test: what broke, how it came about, how to see it again. `file`: where the
- * scenario was written; undefined if it was not.
+ * Formats a counterexample as the message of a failed test: the violation, its annotated trace, and how to replay it.
+ * `file` is where the scenario was written, or undefined if it was not.
  */
 export function describeCounterexample(
   found: Counterexample,
@@ -57,8 +57,8 @@ function again(options: ClusterCheckOptions, seed: number, path: string): string
 }
 
 /**
- * Puts a counterexample into a folder: `<protocol>-<property>.yaml`, and its story beside it as `.txt`. Overwrites what an
- * earlier check wrote there. Answers the scenario's file. Throws the system's error.
+ * Writes a counterexample to a folder as `<protocol>-<property>.yaml`, with its annotated trace beside it as `.txt`.
+ * Overwrites the files of an earlier check. Returns the scenario's path, and throws on a file system error.
  */
 export function writeCounterexample(found: Counterexample, folder: string, options: ClusterCheckOptions): string {
   const name = `${found.protocol}-${found.property}`.replaceAll(/[^\w.-]+/g, '-');
@@ -68,5 +68,5 @@ export function writeCounterexample(found: Counterexample, folder: string, optio
   return `${base}.yaml`;
 }
 
-/** How much happens in a plan: its faults, orders and operations. */
+/** The size of a plan: its faults, admin operations and client operations. */
 const decisionsIn = ({ faults, orders, operations }: Plan): number => faults.length + orders.length + operations.length;

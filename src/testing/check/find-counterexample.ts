@@ -23,12 +23,14 @@ import { type ClusterCheckOptions, countsIn } from './cluster-check-options.ts';
 import type { Counterexample } from './counterexample.ts';
 
 const RUNS = 500;
-/** A plan with more decisions than that after so many runs is put aside: another one may tell the same in less. */
+/**
+ * A plan that still has more decisions than this after some shrinking is set aside: another may give a smaller case.
+ */
 const LONG = 12;
 const TRIES_FOR_LONG_PLANS = 250;
 const OTHERS = 3;
 
-/** A plan that breaks a property, and how fast-check comes to it. */
+/** A plan that violates a property, with the seed and path that reproduce it. */
 interface Found extends Pick<Counterexample, 'seed' | 'path' | 'runs'> {
   readonly original: Plan;
 }
@@ -45,7 +47,7 @@ export function findCounterexample(
   if (!Number.isInteger(numRuns) || numRuns < 1)
     throw new RangeError(`numRuns must be a whole number from 1 on, not ${numRuns}`);
   const counts = countsIn(options);
-  /** The first that breaks a property, after so many runs that are only drawn. */
+  /** Finds the first plan that violates a property, skipping the first `known` runs. */
   const findAfter = (known: number, isMeant: (property: string) => boolean): Found | undefined => {
     let drawn = 0;
     const holds = (plan: Plan): boolean => {
@@ -77,7 +79,7 @@ export function findCounterexample(
 
 type IsHopeless = (decisions: number, tried: number) => boolean;
 
-/** Answers the broken property alone where shrinking is hopeless. */
+/** Returns only the violated property if shrinking is unlikely to succeed. */
 function minimized(
   { original, ...found }: Found,
   options: ClusterCheckOptions,

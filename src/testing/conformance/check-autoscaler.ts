@@ -38,7 +38,7 @@ const looks = fc.array(
       requestsPerSecond: amount(1e4),
       queueLength: amount(1e3),
       latency: amount(10),
-      /** Where it is not what was asked for: people interfere. */
+      /** May differ from the requested count, because operators can scale by hand. */
       replicas: fc.integer({ min: 0, max: 30 }),
     },
     { requiredKeys: ['after', 'instances'] },
@@ -86,7 +86,7 @@ export function checkAutoscaler(algorithm: AutoscalingAlgorithm, options: Confor
   runConformanceTests(algorithm.name, laws, options);
 }
 
-/** It runs, and no metric of it has arrived. */
+/** A running instance whose metrics have not arrived. */
 const UNSEEN: ObservedInstance = {
   name: 'i0',
   phase: 'running',

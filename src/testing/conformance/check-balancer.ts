@@ -80,7 +80,7 @@ export function checkBalancer(algorithm: BalancingAlgorithm, options: Conformanc
   runConformanceTests(algorithm.name, laws, options);
 }
 
-/** Does what `script` says, and answers what was picked. */
+/** Runs `script` and returns the picks. */
 function play(proxy: FakeProxy, first: readonly Backend[], script: readonly Step[]): number[] {
   const { balancer, unavailable } = proxy;
   const picked: number[] = [];
@@ -126,7 +126,7 @@ function demandAvailable(backend: number, count: number, unavailable: ReadonlySe
   }
 }
 
-/** Of a hundred backends the one that is left, whichever it is; one of two, where two are. */
+/** The balancer must find the last available backend among a hundred, whichever it is, and one of the last two. */
 function findLast(proxy: FakeProxy): void {
   const { unavailable } = proxy;
   const leave = (...left: readonly number[]): void => {
@@ -145,7 +145,7 @@ function findLast(proxy: FakeProxy): void {
   demandAvailable(proxy.pick(), 100, unavailable);
 }
 
-/** Of twelve that are alike. */
+/** The balancer must pick each of twelve equal backends at some time. */
 function leaveNobodyOut(proxy: FakeProxy): void {
   const backends = backendsOf(12);
   proxy.balancer.update(backends);

@@ -26,10 +26,10 @@ const REPLICAS = [0, 1, 2];
 const CLIENT = 9;
 const TIMEOUT = SECOND;
 const ATTEMPT = 100 * MILLISECOND;
-/** So few that some are dropped while they are in use. */
+/** Small enough that some sessions are evicted while in use. */
 const SESSIONS = 4;
 
-/** What becomes of a request. `late`, `unanswered` and `deposed` have their effect all the same. */
+/** The possible outcomes of a request. With `late`, `unanswered` and `deposed`, it still takes effect. */
 const FATES = [
   ...(['answered', 'answered', 'answered', 'elsewhere', 'nowhere', 'overload'] as const),
   ...(['lost', 'late', 'unanswered', 'deposed', 'broken'] as const),
@@ -50,16 +50,16 @@ const calls = fc.array(
   }),
   { minLength: 1, maxLength: 12, size: 'max' },
 );
-/** Of one request after the other; then all is well. */
+/** The outcomes of successive requests. Later requests succeed. */
 const fates = fc.array(fc.constantFrom(...FATES), { maxLength: 40, size: 'max' });
 
-/** What became of a call. */
+/** The record of one call. */
 interface Told {
   readonly operation: StoreOperation;
   readonly begun: Micros;
-  /** How often the store carried it out. */
+  /** How often the store executed it. */
   effects: number;
-  /** What reads of it were answered. */
+  /** The values that the store returned to its reads. */
   readonly found: unknown[];
   ended?: { readonly at: Micros; readonly outcome: OperationOutcome };
 }
@@ -121,7 +121,10 @@ export function checkClientLibrary(library: ClientLibrary, options: ConformanceO
 
 const nameOf = ({ f, key, id }: StoreOperation): string => `${f} of ${key}, operation ${id},`;
 
-/** The library against a store of three replicas, whose leader is whoever is asked where nothing else is said. */
+/**
+ * Runs the library against a fake store of three replicas. The replica that is asked acts as the leader, unless the
+ * request's scripted outcome says otherwise.
+ */
 function play(library: ClientLibrary, options: ParameterValues, script: readonly Call[], callFates: readonly Fate[]) {
   let now: Micros = 0;
   let asked = 0;
@@ -222,7 +225,7 @@ function play(library: ClientLibrary, options: ParameterValues, script: readonly
       demand(told.size === before + 1, `${f} of ${key} does not begin when it is called`);
     });
   }
-  // What is late has come by then; a library may have timers without end.
+  // Late requests have arrived by then. The run needs an end, because a library may rearm its timers forever.
   const end = begin + 2 * TIMEOUT;
   for (let next = queue.shift(); next !== undefined && next.at <= end; next = queue.shift()) {
     now = next.at;

@@ -18,7 +18,7 @@ import { type ConformanceOptions, demand, runConformanceTests } from './run-conf
 /** Each case is a whole run, or two. */
 const RUNS = 20;
 const NODES = 5;
-/** Faults are over by then, but for those that stay. */
+/** All faults except permanent ones have ended by then. */
 const FAULT_PERIOD = 60;
 const SECONDS = 300;
 
@@ -64,7 +64,7 @@ export function checkDetector(algorithm: DetectionAlgorithm, options: Conformanc
   const scenario = plainScenario();
   const values = optionValues(algorithm.options, options.options);
   const run = (chosen: ParameterValues, faults: readonly DrawnFault[], seed = 1): RunResult =>
-    // Nothing stops it.
+    // Nothing cancels the run, so it always has a result.
     runScenario(scenarioWith(scenario, algorithm.name, chosen, faults), seed, { timeline: true }) as RunResult;
   withDetection(algorithm, () =>
     runConformanceTests(
@@ -121,7 +121,7 @@ const scenarioWith = (
       targets: [`n${affected}`],
       schedule: { type: 'at', times: [at * SECOND] },
       length: constantSpec(seconds * SECOND),
-      // Messages stay away as long as it lasts; timers do not.
+      // The fault holds back messages while it lasts, but not timers.
       parameters: kind === 'slow-cpu' ? { factor: 1_000_000 } : {},
     }),
   ),

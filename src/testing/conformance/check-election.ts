@@ -17,7 +17,7 @@ import { type ConformanceOptions, demand, runConformanceTests } from './run-conf
 
 /** Each case is a whole run, or two. */
 const RUNS = 20;
-/** Faults are over by then; a leader is owed at the end. */
+/** Faults have ended by then. A leader is required at the end of the run. */
 const FAULT_PERIOD = 100;
 const SECONDS = 200;
 
@@ -71,7 +71,7 @@ export function checkElection(recipe: ElectionRecipe, options: ConformanceOption
   const scenario = plainScenario();
   const values = optionValues(recipe.options, options.options);
   const run = (chosen: ParameterValues, faults: readonly DrawnFault[]): RunResult =>
-    // Nothing stops it.
+    // Nothing cancels the run, so it always has a result.
     runScenario(scenarioWith(scenario, recipe.name, chosen, faults), 1, { timeline: true }) as RunResult;
   const any = drawnFaults('crash', 'isolate', 'pause');
   withElection(recipe, () =>

@@ -42,7 +42,7 @@ const RUNS = 20;
 export const checkFault = (kind: FaultKind, options: Omit<ConformanceOptions, 'options'> = {}): void =>
   withFault(kind, () => runConformanceTests(kind.name, lawsOf(kind), { numRuns: RUNS, ...options }));
 
-/** `kind` is known while they are made, and while they are tried. */
+/** `kind` is registered while the tests are built and while they run. */
 function lawsOf(kind: FaultKind): ConformanceTests {
   const { name } = kind;
   const limits: PlanLimits = {
@@ -65,7 +65,7 @@ function lawsOf(kind: FaultKind): ConformanceTests {
       const schedule = { type: 'at', times: [10 * SECOND] } as const;
       const given = withDefaults(name, kind.parameters, parameters);
       const length = constantSpec(20 * SECOND);
-      // Whoever it strikes, somebody else might do instead.
+      // Target every node. Otherwise an unaffected node could take over, and there would be no downtime to attribute.
       const targets = kind.targets === 'nodes' ? ['all nodes'] : groups;
       const fault = { name, kind: name, targets, schedule, length, parameters: given };
       const { downtime } = summarize([runScenario({ ...scenarioWith(''), faults: [fault] }, 1)]);

@@ -33,7 +33,7 @@ export function checkInvariant(invariant: Invariant, options: Omit<ConformanceOp
       demand(violation === undefined, `${run[0]} breaks it after ${violation?.atSeconds} s: ${violation?.detail}`);
     }),
     restraint: fc.property(runs, (run) => {
-      // Where it is broken the run ends early, which is no influence.
+      // Ignore violations: they would end the run early, which does not count as influencing it.
       const ignored = { counts: () => false };
       const watched = withInvariant(invariant, () => runPlan(planned(run), ignored).fingerprint);
       demand(watched === runPlan(planned(run), ignored).fingerprint, 'observing a run changed it');

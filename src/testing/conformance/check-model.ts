@@ -20,7 +20,7 @@ interface Call {
   /** Ticks before its effect at which it is called, and after it at which it returns. */
   readonly before: number;
   readonly after: number;
-  /** Whether anybody hears of its outcome. */
+  /** Whether the caller learns the outcome. */
   readonly heard: boolean;
 }
 
@@ -71,7 +71,7 @@ export function checkModel<State extends HistoryValue>(
   runConformanceTests(name, laws, options);
 }
 
-/** One after the other, as an object does it; calls and returns lie around the effects. */
+/** Applies the operations sequentially, and places each call and return around its effect. */
 function perform<State extends HistoryValue>(
   { initial, operations, queries = {} }: SequentialSpecification<State>,
   script: readonly Call[],
@@ -82,7 +82,7 @@ function perform<State extends HistoryValue>(
       ? { state, answer: queries[f](state, value) }
       : operations[f](state, value);
     state = effect?.state ?? state;
-    // What cannot happen never returns.
+    // An operation that is impossible in this state never returns.
     const told = heard && effect !== undefined;
     return {
       ...{ process: i, f, key: undefined, value, outcome: told ? 'ok' : 'info' },

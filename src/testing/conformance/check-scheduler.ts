@@ -104,7 +104,7 @@ function play(
   return host;
 }
 
-/** All machines are there, and nothing new comes, until nothing runs. */
+/** Makes all machines available and runs the remaining tasks to their end, with no new submissions. */
 function runOut(host: FakeHost): void {
   MACHINES.forEach((_, machine) => {
     if (!host.isUp(machine)) host.machine(machine, true);
@@ -121,7 +121,7 @@ function demandNoneFits(host: FakeHost): void {
     demand(!couldStart(host, each), `task ${each.id} waits, though it would fit`);
 }
 
-/** Whether it would fit if it were placed with room for its gang, tasks alike: machine by machine. */
+/** Whether the task's whole gang would fit, counted machine by machine. The tasks of a gang are identical. */
 function couldStart(host: FakeHost, { gang, demand: wanted, avoid }: WaitingTask): boolean {
   const count = gang < 0 ? 1 : [...host.waiting.values()].filter((other) => other.gang === gang).length;
   let places = 0;

@@ -12,7 +12,7 @@ const CLIENTS = 3;
 
 interface Call extends Omit<KeyValueCommand, 'session'> {
   readonly client: number;
-  /** The last command of the client once more, in place of this one. */
+  /** Retry the client's last command instead of sending this one. */
   readonly again: boolean;
 }
 
@@ -97,7 +97,8 @@ export function checkStateMachine<State extends MachineState, Snapshot>(
       demand(Number.isFinite(bytes) && bytes >= 0, `a snapshot has ${bytes} bytes`);
       const later = commands.slice(at);
       const original = later.map((command) => machine.apply(state, command));
-      // The second one finds what the first left, and the third what goes over a network.
+      // The second restore detects changes that the first made to the snapshot. The third uses a copy, as a network
+      // would.
       for (const copy of [data, data, structuredClone(data)]) {
         const restored = machine.restore(copy);
         for (const [i, command] of later.entries()) demandSame(command, machine.apply(restored, command), original[i]);
@@ -113,7 +114,7 @@ export function checkStateMachine<State extends MachineState, Snapshot>(
   runConformanceTests(machine.name, laws, options);
 }
 
-/** As one session of each client numbers them. Repeated ones are the same object. */
+/** Numbers the commands with one session per client. A retry is the same object as its original. */
 function commandsOf(script: readonly Call[]): readonly KeyValueCommand[] {
   const last = new Map<number, KeyValueCommand>();
   return script.map(({ client, again, ...call }) => {

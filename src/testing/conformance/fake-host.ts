@@ -1,4 +1,4 @@
-/** A host that carries out what a scheduler says, keeps books of its own, and holds every step against the laws. */
+/** A host that executes a scheduler's decisions, tracks the cluster's state independently, and checks every step. */
 import type {
   Resources,
   RunningTask,
@@ -34,7 +34,7 @@ export interface FakeHost {
   /** Ends a running task, and asks for what can start now. */
   end(task: number, runtime?: number): void;
   withdraw(task: number): void;
-  /** A machine that leaves stops what runs on it, gangs as a whole, which waits anew. */
+  /** Removing a machine stops its tasks and the rest of their gangs, which return to the queue. */
   machine(id: number, available: boolean): void;
   /** Asks until nothing more can start. */
   settle(): void;

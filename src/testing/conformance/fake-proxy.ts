@@ -1,4 +1,4 @@
-/** A world for one balancer: a clock, loads and availability that a test sets. */
+/** The environment of one balancer: a clock, loads and availability that a test sets. */
 import type {
   Backend,
   BalancedRequest,

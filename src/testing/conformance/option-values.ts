@@ -1,4 +1,4 @@
-/** Draws the options of an algorithm, each at one of the values that are worth a try. */
+/** Generates the options of an algorithm, each from its list of values to try. */
 import * as fc from 'fast-check';
 import {
   defaultValues,

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import type { ParameterValue } from '../../core/parameters.ts';
 
 /** Tests by name: a fast-check property or a single case. A test fails by throwing an error that says what is wrong. */
-// biome-ignore lint/suspicious/noExplicitAny: each law draws other cases.
+// biome-ignore lint/suspicious/noExplicitAny: each test generates cases of a different type.
 export type ConformanceTests = Readonly<Record<string, fc.IProperty<any> | (() => void)>>;
 
 const RUNS = 100;
@@ -31,7 +31,7 @@ export function runConformanceTests(
   }
 }
 
-/** Steps one a line. */
+/** Formats the steps, one per line. */
 const linesOf = (parts: readonly unknown[]): readonly string[] =>
   parts.flatMap((part) =>
     Array.isArray(part) && part.length > 0

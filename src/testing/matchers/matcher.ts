@@ -1,4 +1,4 @@
-/** What the matchers share: their results, and what they are handed. */
+/** The result type and argument helpers that the matchers share. */
 
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
@@ -15,7 +15,7 @@ export interface MatcherResult {
 const has = (value: unknown, ...names: readonly string[]): boolean =>
   typeof value === 'object' && value !== null && names.every((name) => name in value);
 
-/** Plans, scenarios and results are told apart by what they have. */
+/** Plans, scenarios and results are recognised by their fields. */
 export const isPlan = (value: unknown): value is Plan => has(value, 'protocol', 'voters', 'faults', 'operations');
 
 export const isScenario = (value: unknown): value is Scenario => has(value, 'topology', 'services', 'faults');

@@ -15,7 +15,7 @@ import { isPlan, isScenario, type MatcherResult, protocolOf } from './matcher.ts
 
 type Watch = NonNullable<Parameters<typeof runPlan>[1]>['watch'];
 
-/** Runs it, watched if need be; answers its fingerprint. */
+/** Makes a run, optionally watched, and returns its fingerprint. */
 type Run = (watch?: Watch) => string;
 
 /** Events of a run that are compared; a protocol that is not deterministic shows it early. */

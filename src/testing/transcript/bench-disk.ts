@@ -1,4 +1,4 @@
-/** A disk whose syncs are answered when somebody says so. */
+/** A disk whose syncs complete when the script says so. */
 import type { Micros } from '../../core/time.ts';
 
 interface Operation {
@@ -8,9 +8,9 @@ interface Operation {
 
 export interface BenchSync {
   readonly token: number;
-  /** Operations that it covers, of all that were ever written. */
+  /** The number of operations that the sync covers, counted from the first ever written. */
   readonly upTo: number;
-  /** When it is answered by itself; undefined: by hand. */
+  /** When the sync completes automatically. Undefined: the script completes it. */
   readonly due: Micros | undefined;
   readonly order: number;
 }
@@ -18,16 +18,16 @@ export interface BenchSync {
 export interface BenchDisk {
   readonly syncs: readonly BenchSync[];
   readonly records: readonly unknown[];
-  /** Operations that a crash would take. */
+  /** The number of operations that a crash would lose. */
   readonly unsynced: number;
   append(record: unknown): void;
   rewrite(records: readonly unknown[]): void;
   sync(token: number, due: Micros | undefined, order: number): void;
-  /** The oldest sync is done; its token. undefined if there is none. */
+  /** Completes the oldest sync and returns its token, or undefined if there is none. */
   complete(): number | undefined;
   /** The oldest sync fails, and what it covers is not written. */
   fail(): number | undefined;
-  /** Loses what was not synced, but for the first `kept` operations. */
+  /** Loses the unsynced operations, except for the first `kept`. */
   crash(kept: number): void;
 }
 

@@ -1,4 +1,4 @@
-/** Messages on their way between replicas, in the order in which they were sent. */
+/** The messages in flight between replicas, in send order. */
 import type { Message, ProcessId } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
 
@@ -6,7 +6,7 @@ export interface MessageInFlight {
   readonly from: ProcessId;
   readonly to: ProcessId;
   readonly message: Message;
-  /** When it arrives by itself; undefined: by hand. */
+  /** When the message arrives automatically. Undefined: the script delivers it. */
   readonly due: Micros | undefined;
   readonly order: number;
 }
@@ -18,7 +18,7 @@ export interface BenchNetwork {
   /** Puts a second copy behind the last message. */
   repeat(flight: MessageInFlight, order: number): void;
   isCut(from: ProcessId, to: ProcessId): boolean;
-  /** Messages pass only within a group from now on; whoever is in none is alone. */
+  /** From now on, messages pass only within a group. A replica in no group is isolated. */
   partition(groups: readonly (readonly ProcessId[])[]): void;
   heal(): void;
 }

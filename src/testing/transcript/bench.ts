@@ -1,7 +1,7 @@
 /**
- * A cluster on a work bench: replicas of one protocol, and every message, timer and sync in the hands of a script. Nothing
- * happens by itself but what a script has given a duration. A small world of its own, so that it shows a protocol without
- * the simulator around it.
+ * A test bench: replicas of one protocol, with every message, timer and sync under the control of a script. Only steps
+ * that the script has given a duration happen automatically. It does not use the simulator, so it shows the protocol in
+ * isolation.
  */
 import type { Consensus, ConsensusProtocol } from '../../algorithms/consensus/consensus.ts';
 import type { Message, ProcessId, Recovered, StorageError, TimerId } from '../../algorithms/environment.ts';
@@ -13,7 +13,7 @@ import { type BootContext, bootReplica, report } from './boot-replica.ts';
 import { describeEvent, describeMessage, replicaName } from './describe.ts';
 import type { TranscriptOptions } from './transcript-options.ts';
 
-/** `hand`: it waits for the script. A number: it takes so many microseconds. */
+/** `hand`: the step waits for the script. A number: it takes that many microseconds. */
 export type BenchDelay = 'hand' | number;
 
 export interface BenchSetup {
@@ -40,7 +40,7 @@ export interface BenchReplica {
   readonly timers: Map<TimerId, { readonly due: Micros; readonly order: number }>;
   /** The key-value state machine. */
   cells: Map<string, string>;
-  /** What the protocol told of its log, by index. */
+  /** The log as the protocol has reported it, by index. */
   readonly log: Map<number, BenchEntry>;
   committed: number;
   readonly reads: Map<number, string>;
@@ -55,9 +55,9 @@ export interface Bench {
   fsync: BenchDelay;
   /** A line of output. */
   say(text: string): void;
-  /** Lines so far. */
+  /** The number of lines printed so far. */
   readonly said: number;
-  /** Calls into a replica, and carries out what follows at once. */
+  /** Calls into a replica, then runs the steps that follow immediately. */
   act(replica: BenchReplica, handler: (consensus: Consensus) => void): void;
   deliver(flight: MessageInFlight): void;
   drop(flight: MessageInFlight, reason: string): void;
@@ -66,7 +66,7 @@ export interface Bench {
   failSync(replica: BenchReplica, error: StorageError): void;
   /** Fires a timer now, or when it is due if that is later. */
   fire(replica: BenchReplica, timer: TimerId): void;
-  /** Lets time pass; what is due happens, in order of time. `until` ends it early. */
+  /** Advances time and runs the steps that fall due, in time order. `until` ends it early. */
   advance(duration: Micros, until?: () => boolean): void;
   crash(replica: BenchReplica, kept: number): void;
   restart(replica: BenchReplica, integrity: Recovered['integrity']): void;
@@ -80,7 +80,7 @@ interface Due {
   readonly happen: () => void;
 }
 
-/** Boots every replica. Lines are told to `print`. */
+/** Boots every replica. Output lines go to `print`. */
 export function createBench(
   protocol: ConsensusProtocol,
   setup: BenchSetup,

@@ -1,4 +1,4 @@
-/** Messages, events and entries as a line of a transcript shows them, for protocols that say nothing better themselves. */
+/** The default formatting of messages, events and entries in a transcript. */
 import type { Message, ProcessId } from '../../algorithms/environment.ts';
 import type { ProtocolEvent } from '../../algorithms/protocol-event.ts';
 

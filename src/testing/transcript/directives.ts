@@ -1,4 +1,4 @@
-/** Everything that a line of a transcript can say. */
+/** The directives of a transcript script. */
 import type { MembershipChange, Proposal } from '../../algorithms/consensus/consensus.ts';
 import type { Recovered, TimerId } from '../../algorithms/environment.ts';
 import { SECOND } from '../../core/time.ts';
@@ -22,7 +22,7 @@ export interface DirectiveKind {
   readonly run: (script: Script, words: DirectiveArguments) => void;
 }
 
-/** Messages and syncs until nothing is left, or what looks like it never will be. */
+/** Limits the messages and syncs that are run to reach quiescence, in case the protocol never does. */
 const STEPS_MAX = 10_000;
 /** How often a timer fires early. */
 const EARLY_MAX = 10;

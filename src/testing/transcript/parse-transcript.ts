@@ -1,6 +1,6 @@
 /**
- * The form of a transcript, after the data-driven tests of etcd's rafttest: blocks of directives, one to a line, each block
- * followed by a line of dashes and what came of it, up to an empty line. Lines that begin with # are the author's.
+ * Parses a transcript. The format follows the data-driven tests of etcd's rafttest: a block of directives, one per
+ * line, then a line of dashes, then the block's output up to an empty line. Lines that begin with # are comments.
  */
 
 /** What stands between two outputs. */
@@ -28,7 +28,7 @@ export function parseTranscript(text: string): readonly TranscriptPart[] {
   for (const [i, line] of text.split(/\r?\n/).entries()) {
     const trimmed = line.trim();
     if (trimmed === '') {
-      // An empty line of the author's stays; the one that ends an output belongs to it.
+      // Keep the author's empty lines. The one that ends an output belongs to that output.
       if (parts.at(-1)?.type === 'prose' && block.length === 0 && !inOutput) parts.push({ type: 'prose', text: '' });
       endBlock();
       inOutput = false;

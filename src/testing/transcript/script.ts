@@ -1,4 +1,6 @@
-/** What the directives of one transcript work on: the cluster, once it is booted, and what was said before that. */
+/**
+ * The state that a transcript's directives work on: the cluster once it is booted, and the settings made before that.
+ */
 import type { ConsensusProtocol } from '../../algorithms/consensus/consensus.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
 import { type Bench, type BenchDelay, createBench } from './bench.ts';

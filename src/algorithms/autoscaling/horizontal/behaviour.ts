@@ -1,10 +1,12 @@
 /**
- * What keeps Kubernetes' autoscaler from thrashing, as of 1.37 (pkg/controller/podautoscaler/horizontal.go).
+ * The stabilization rules that keep Kubernetes' autoscaler from thrashing, as of 1.37
+ * (pkg/controller/podautoscaler/horizontal.go).
  *
- * Without `behavior` in the autoscaler (normalizeDesiredReplicas) it goes for the highest recommendation of the last five
- * minutes, in steps to twice as many or to 4. With any part of it (normalizeDesiredReplicasWithBehaviors) it scales up no
- * higher than the lowest recommendation of the last `upWindow` and down no lower than the highest one of the last
- * `downWindow`, and no faster than the scaling policies allow; the API server fills in the parts that are not given.
+ * Without `behavior` in the autoscaler (normalizeDesiredReplicas) it takes the highest recommendation of the last five
+ * minutes, and one step at most doubles the count or raises it to 4. With any part of it
+ * (normalizeDesiredReplicasWithBehaviors) it scales up no higher than the lowest recommendation of the last `upWindow`
+ * and down no lower than the highest one of the last `downWindow`, and no faster than the scaling policies allow; the
+ * API server fills in the parts that are not given.
  */
 import type { OptionConflict, Parameters, ParameterValues } from '../../../core/parameters.ts';
 import { MINUTE, type Micros } from '../../../core/time.ts';
@@ -103,7 +105,9 @@ export function checkBehaviour(options: ParameterValues): OptionConflict | undef
 }
 
 export interface Behaviour {
-  /** `current` instances, `wanted` by the metrics: how many it shall be, and what held it back if something did. */
+  /**
+   * Limits a change from `current` instances to the `wanted` number. Returns the result, and the rule that limited it.
+   */
   restrain(now: Micros, current: number, wanted: number): { readonly replicas: number; readonly because: string };
   /** The number is changed from `current` to `replicas`. */
   scaled(now: Micros, current: number, replicas: number): void;
@@ -146,7 +150,7 @@ function createGivenBehaviour(options: ParameterValues): Behaviour {
   let events: ScaleEvent[] = [];
 
   const stabilize = (now: Micros, current: number, wanted: number): number => {
-    // The number at first sight counts as recommended, so that a new controller does not scale down at once.
+    // The first observed count is treated as a recommendation, so that a new controller does not scale down at once.
     if (recommended.length === 0) recommended.push({ time: now, replicas: current });
     recommended = recommended.filter(({ time }) => time >= now - Math.max(upWindow, downWindow));
     let lowest = wanted;

@@ -22,7 +22,7 @@ import {
   thousandths,
 } from './replica-calculator.ts';
 
-/** One target: what it proposes, and how that is put into words. */
+/** One scaling target: its proposal, and how to format it. */
 interface MetricTarget {
   propose(observation: ScalingObservation): ReplicaProposal;
   readonly name: string;
@@ -85,7 +85,7 @@ function targetsOf(options: ParameterValues): MetricTarget[] {
     targets.push({
       propose(observation) {
         if (observation.latency === undefined) return NO_METRIC;
-        // Of milliseconds: services that answer within one have targets, too.
+        // Use thousandths of a millisecond, so that targets below one millisecond work too.
         return replicasByTotal(observation, thousandths(observation.latency * 1000), latency, tolerance);
       },
       name: 'latency (p99)',

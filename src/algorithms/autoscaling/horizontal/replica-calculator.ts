@@ -9,7 +9,7 @@ export type ReplicaProposal =
   | {
       readonly ok: true;
       readonly replicas: number;
-      /** Of the metric over the instances that count: per cent of the request, or thousandths. */
+      /** The metric's value over the instances that count: in per cent of the request, or in thousandths. */
       readonly value: number;
     }
   | { readonly ok: false; readonly message: string };
@@ -150,10 +150,10 @@ function isUnready(
 }
 
 /**
- * Replicas from a metric of the service as a whole (replica_calculator.go): against a target for the whole
- * (GetObjectMetricReplicas, GetExternalMetricReplicas with a value) or for each instance (…PerPodMetricReplicas). The two
- * kinds, object and external metric, differ in where the figure comes from and not in what is done with it. ⌈value / target
- * × ready instances⌉. Both in thousandths.
+ * Replicas from a metric of the whole service (replica_calculator.go). The target is for the whole
+ * (GetObjectMetricReplicas, GetExternalMetricReplicas with a value) or for each instance (…PerPodMetricReplicas).
+ * Object and external metrics differ only in their source. This function returns ⌈value / target × ready instances⌉,
+ * with both values in thousandths.
  */
 export function replicasByTotal(
   { replicas, instances }: ScalingObservation,
@@ -181,7 +181,7 @@ export function replicasByShare(
   return { ok: true, replicas: near ? replicas : wanted, value: Math.ceil(value / replicas) };
 }
 
-/** As Kubernetes counts (`Quantity.MilliValue`): whole, and what is not nothing is at least one of them. */
+/** Converts to whole thousandths, like Kubernetes' `Quantity.MilliValue`. A positive value gives at least 1. */
 export const thousandths = (value: number): number => (value > 0 ? Math.max(1, Math.round(value * 1000)) : 0);
 
 /** The ratio of metric and target is so near to 1 that nothing changes. */

@@ -47,11 +47,11 @@ export function parsePolicies(text: string): Parsed<readonly ScalingPolicy[]> {
   return { ok: true, value: policies };
 }
 
-/** Where the number was when the period began. */
+/** The number of instances when the period began. */
 const atPeriodStart = (current: number, events: readonly ScaleEvent[], since: Micros): number =>
   events.reduce((replicas, { time, change }) => (time > since ? replicas - change : replicas), current);
 
-/** The most there may be now; not below `current`. */
+/** The highest number of instances allowed now; at least `current`. */
 export function scaleUpLimit(
   current: number,
   policies: readonly ScalingPolicy[],
@@ -67,7 +67,7 @@ export function scaleUpLimit(
   return Math.max(current, selection === 'max' ? Math.max(...limits) : Math.min(...limits));
 }
 
-/** The fewest there may be now; not above `current`. */
+/** The lowest number of instances allowed now; at most `current`. */
 export function scaleDownLimit(
   current: number,
   policies: readonly ScalingPolicy[],

@@ -1,8 +1,11 @@
-/** A condition that counts only after it has held at every look for a while: an alarm of CloudWatch. */
+/** A condition that counts only after it has held at every evaluation for some time, like a CloudWatch alarm. */
 import type { Micros } from '../../../core/time.ts';
 
 export interface Alarm {
-  /** Whether `breached` has held from some look at least `after` ago until now. Unknown (undefined) interrupts. */
+  /**
+   * Whether `breached` has been true at every evaluation for at least `after`. An unknown value (undefined) resets
+   * that.
+   */
   look(now: Micros, breached: boolean | undefined): boolean;
 }
 

@@ -1,7 +1,7 @@
 /**
  * A histogram in which samples lose half of their weight with each half-life, with buckets that grow by 5 %: from 0.01
- * cores up to 1000. Source: kubernetes/autoscaler, vertical-pod-autoscaler, pkg/recommender/util/decaying_histogram.go and
- * histogram_options.go; figures of model/aggregations_config.go.
+ * cores up to 1000. Source: kubernetes/autoscaler, vertical-pod-autoscaler, pkg/recommender/util/decaying_histogram.go
+ * and histogram_options.go; the constants are from model/aggregations_config.go.
  */
 import { pow } from '../../../core/maths/pow.ts';
 import type { Micros } from '../../../core/time.ts';

@@ -1,4 +1,4 @@
-/** A decision within the bounds, with its reason as a sentence that ends in what becomes of the replicas. */
+/** Clamps a decision to the bounds, and appends the resulting change of replicas to its reason. */
 import type { Micros } from '../../../core/time.ts';
 import { formatDecimal, formatDuration } from '../../../core/units/format-quantity.ts';
 import type { ReplicaBounds, ScalingDecision, ScalingObservation } from '../autoscaler.ts';
@@ -19,7 +19,7 @@ export function decide(
 /** Three significant digits: 1234, 56.7, 0.123. */
 const short = (value: number): string => formatDecimal(value, value >= 100 ? 0 : value >= 10 ? 1 : value >= 1 ? 2 : 3);
 
-/** Figures as reasons write them: short, since they are read in a list of hundreds. */
+/** Formats the values in a reason. They are short, because reasons are read in lists of hundreds. */
 export const say = {
   percent: (share: number) => `${Math.round(share * 100)} %`,
   cores: (cores: number) => `${short(cores)} ${cores === 1 ? 'core' : 'cores'}`,

@@ -20,7 +20,7 @@ export interface SmoothingWeights {
 export interface HoltWinters {
   /** The next value, one step after the last. */
   add(value: number): void;
-  /** What is to be expected `steps` ≥ 1 after the last value. Undefined before two seasons are over. */
+  /** The forecast for `steps` ≥ 1 after the last value. Undefined until two seasons have passed. */
   forecast(steps: number): number | undefined;
 }
 

@@ -1,7 +1,4 @@
-/**
- * The metrics that rules of thumb are written for. Each is per instance, so that it falls when instances are added,
- * except for latency.
- */
+/** The metrics that scaling rules use. Each except latency is per instance, so it falls when instances are added. */
 import { toSeconds } from '../../../core/time.ts';
 import type { Parsed } from '../../../core/units/messages.ts';
 import { parseDuration } from '../../../core/units/parse-duration.ts';
@@ -12,7 +9,7 @@ import { say } from './decide.ts';
 export const METRICS = ['cpu', 'requests', 'queue', 'latency'] as const;
 export type Metric = (typeof METRICS)[number];
 
-/** What reasons and messages of errors call it, and how its values are written. */
+/** The name of each metric in reasons and error messages, and the format of its values. */
 export const METRIC_WORDS: Record<Metric, { readonly name: string; readonly format: (value: number) => string }> = {
   cpu: { name: 'cpu', format: say.percent },
   requests: { name: 'requests per instance', format: say.rate },
@@ -20,14 +17,14 @@ export const METRIC_WORDS: Record<Metric, { readonly name: string; readonly form
   latency: { name: 'latency (p99)', format: say.seconds },
 };
 
-/** Runs, is ready and is not on its way out. */
+/** Whether the instance is running, ready and not terminating. */
 export const inService = ({ phase, ready, terminating }: ObservedInstance): boolean =>
   phase === 'running' && ready && !terminating;
 
 /**
- * `cpu`: cores in use over cores requested (1 = all); `requests`: per second and instance; `queue`: requests per instance;
- * `latency`: seconds. `counted`: the instances that the average is taken over. Undefined if nothing has arrived or
- * nobody counts.
+ * `cpu`: cores in use over cores requested (1 = all); `requests`: per second and instance; `queue`: requests per
+ * instance; `latency`: seconds. `counted`: the instances that the average is taken over. Undefined if no value has
+ * arrived or no instance counts.
  */
 export function readMetric(
   metric: Metric,
@@ -48,7 +45,7 @@ function utilization(instances: readonly ObservedInstance[]): number | undefined
     used += usage.cores;
     requested += request;
   }
-  // Sums of averages miss round figures by the last bits, and levels are round figures.
+  // Round away floating-point error, because the result is compared with levels that are round numbers.
   return requested > 0 ? Math.round((used / requested) * 1e9) / 1e9 : undefined;
 }
 

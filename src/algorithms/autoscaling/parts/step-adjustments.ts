@@ -7,7 +7,7 @@ import type { Parsed } from '../../../core/units/messages.ts';
 import { LEVEL_EXAMPLES, type Metric, parseLevel } from './metric.ts';
 
 export interface StepAdjustment {
-  /** Of the metric, as `readMetric` gives it. */
+  /** The level of the metric, in the unit of `readMetric`. */
   readonly level: number;
   readonly kind: 'change' | 'percent' | 'exact';
   /** Negative: fewer. */
@@ -42,7 +42,7 @@ export function parseSteps(metric: Metric, text: string): Parsed<readonly StepAd
 export const stepUpFor = (steps: readonly StepAdjustment[], value: number): StepAdjustment | undefined =>
   steps.findLast(({ level }) => value >= level);
 
-/** When it is low: the lowest level that it has not left behind. */
+/** The step for a low metric: the one with the lowest level that `value` does not exceed. */
 export const stepDownFor = (steps: readonly StepAdjustment[], value: number): StepAdjustment | undefined =>
   steps.find(({ level }) => value <= level);
 

@@ -1,11 +1,10 @@
-/** What balancers keep of backends, in arrays by position. */
+/** Per-backend state of balancers, in arrays by position. */
 import type { Parameter } from '../../../core/parameters.ts';
 import type { Backend, BalancerEnvironment } from '../balancer.ts';
 
 /**
- * What is known of backends, held in arrays by position, on its way to a new list: it stays with the name. Of a backend
- * that was away nothing is known when it comes back. For each backend of `next`, its position in `previous`; −1 if it is
- * new.
+ * Per-backend state is kept in arrays by position, and follows the backend's name into a new list. A backend that left
+ * and returned counts as new. Returns the position in `previous` of each backend of `next`, or −1 if it is new.
  */
 export function previousPositions(previous: readonly Backend[], next: readonly Backend[]): Int32Array {
   const positions = new Map(previous.map(({ name }, position) => [name, position]));
@@ -30,8 +29,8 @@ export interface InFlight {
 }
 
 /**
- * Requests that this instance has sent and not seen end, by backend. Never negative: the end of a request that was sent
- * before its backend left and came back counts for nothing when no other is under way.
+ * Counts this instance's in-flight requests by backend. A count is never negative: the end of a request that was sent
+ * before its backend left and returned is ignored if no other request is in flight.
  */
 export function createInFlight(): InFlight {
   const flight: InFlight = {
@@ -52,8 +51,8 @@ export function createInFlight(): InFlight {
 const LOADS = ['in-flight', 'reported'] as const;
 
 /**
- * Which load of a backend a balancer goes by: what it knows itself, or what it is told. The descriptor, with the default
- * that the algorithm's source has.
+ * The option that selects a balancer's load signal: its own count, or the backend's report. The default is that of the
+ * algorithm's source.
  */
 export const loadOption = (loadDefault: (typeof LOADS)[number], source: string): Parameter => ({
   type: { oneOf: LOADS },
@@ -72,8 +71,8 @@ export const loadBy = (option: unknown, environment: BalancerEnvironment, flight
     : (backend: number): number => flight.counts[backend];
 
 /**
- * The load of a backend that has been sent a request and has never answered one, before its requests under way are
- * added: above that of any that has answered, so that a newcomer is tried once and not flooded (Finagle,
- * PeakEwma.scala, `Penalty`). 2⁵²: requests still count beside it.
+ * The load of a backend that has in-flight requests and has never responded, before those requests are added. It
+ * exceeds the load of any backend that has responded, so a new backend is tried once and not flooded (Finagle,
+ * PeakEwma.scala, `Penalty`). At 2⁵², adding a request count is still exact.
  */
 export const LATENCY_PENALTY = 4_503_599_627_370_496;

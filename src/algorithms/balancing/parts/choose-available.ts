@@ -1,13 +1,15 @@
-/** Choices among the backends that may get requests, each in one way. */
+/** Ways to choose among the available backends. */
 import type { BalancerEnvironment } from '../balancer.ts';
 import { type AliasTable, aliasDraw } from './alias-table.ts';
 
-/** Draws before the available ones are counted. Both ways are uniform, so this decides about speed alone. */
+/**
+ * The number of draws before the available backends are counted. Both methods are uniform, so this affects only speed.
+ */
 const DRAWS_MAX = 8;
 
 /**
- * A uniform choice among those that may get requests. Drawn again while it hits another; O(1) unless most are away. The
- * position of an available backend; −1 if there is none.
+ * Returns the position of a uniformly chosen available backend, or −1 if there is none. It redraws after hitting an
+ * unavailable one, so it is O(1) unless most are unavailable.
  */
 export function randomAvailable(environment: BalancerEnvironment, count: number): number {
   if (count === 0) return -1;
@@ -23,12 +25,15 @@ export function randomAvailable(environment: BalancerEnvironment, count: number)
   for (; ; backend++) if (environment.available(backend) && skip-- === 0) return backend;
 }
 
-/** Draws before the available weight is summed. Both ways follow the same law, so this decides about speed alone. */
+/**
+ * The number of draws before the available weights are summed. Both methods have the same distribution, so this affects
+ * only speed.
+ */
 const WEIGHTED_DRAWS_MAX = 16;
 
 /**
- * A choice by weight among those that may get requests. Drawn again while it hits another; O(1) unless most are away. The
- * position of an available backend; −1 if there is none. `table` is that of `weights`.
+ * Returns the position of an available backend chosen by weight, or −1 if there is none. It redraws after hitting an
+ * unavailable one, so it is O(1) unless most are unavailable. `table` is the alias table of `weights`.
  */
 export function weightedAvailable(environment: BalancerEnvironment, weights: Float64Array, table: AliasTable): number {
   const count = weights.length;

@@ -1,8 +1,8 @@
 /**
- * A ring of 2³² places on which each backend has points of its own, its virtual nodes; a key belongs to the owner of the
- * next point at or after it (Karger et al., STOC 1997; Stoica et al., "Chord", SIGCOMM 2001; R. Jones' ketama, 2007).
- * The number of points is that of a weight of 1 times the weight, whoever else is there: whoever leaves or joins moves
- * no key between others.
+ * A ring of 2³² places on which each backend has points of its own, its virtual nodes; a key belongs to the owner of
+ * the next point at or after it (Karger et al., STOC 1997; Stoica et al., "Chord", SIGCOMM 2001; R. Jones' ketama,
+ * 2007). A backend's number of points depends only on its own weight, so a backend that leaves or joins moves no key
+ * between the others.
  */
 import { mix32 } from '../../../core/hash.ts';
 import type { Parameter } from '../../../core/parameters.ts';

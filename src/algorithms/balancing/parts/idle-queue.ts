@@ -3,19 +3,20 @@ import type { Backend } from '../balancer.ts';
 import { previousPositions } from './backend-records.ts';
 
 export interface IdleQueue {
-  /** Those that stay keep their places; new ones are not in it. */
+  /** Remaining backends keep their places in the queue. New backends are not queued. */
   update(previous: readonly Backend[], next: readonly Backend[]): void;
   /** The one at the head; −1 if there is none. */
   first(): number;
   /** The one behind; −1 at the end. */
   after(backend: number): number;
-  /** To the end; where it is if it is in it. */
+  /** Appends the backend, unless it is already queued. */
   add(backend: number): void;
   remove(backend: number): void;
 }
 
 export function createIdleQueue(): IdleQueue {
-  // The last element stands for both ends: its successor is the head, its predecessor the tail. Alone it is its own.
+  // The last element is a sentinel: its successor is the head, and its predecessor the tail. In an empty queue it links
+  // to itself.
   let successors = new Int32Array(1);
   let predecessors = new Int32Array(1);
   let ends = 0;

@@ -1,7 +1,7 @@
 /**
  * Maglev's lookup table (Eisenbud et al., "Maglev", NSDI 2016, §3.4): every backend has a permutation of the table's
  * places, by an offset and a step that its name hashes to; backends take turns, and each takes the first free place in
- * its permutation until the table is full. Nobody has more than one place more than another.
+ * its permutation until the table is full. The backends' numbers of places differ by at most one.
  *
  * Weights as in Envoy (maglev_lb.cc): the heaviest takes its turn in every round, one of 1/k of its weight in every k-th.
  */

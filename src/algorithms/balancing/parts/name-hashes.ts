@@ -1,6 +1,6 @@
 /**
- * Names as 64 bits, in two halves, and what consistent hashing makes of them: hashes of a name together with a number.
- * 64, since with 32 two of a thousand backends would share all of their points once in ten thousand lists.
+ * 64-bit hashes of backend names, in two halves, and hashes of a name with a number for consistent hashing. With 32
+ * bits, two of a thousand backends would share all their points in one of ten thousand lists.
  */
 import { mix32, murmur3 } from '../../../core/hash.ts';
 import type { Backend } from '../balancer.ts';

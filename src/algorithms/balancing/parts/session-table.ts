@@ -1,6 +1,6 @@
 /**
- * Which backend each session is bound to: as many as fit, the one that was used the longest ago makes room, and none
- * that has not been used for `expiry`. Looking up a session that is known allocates nothing.
+ * The backend to which each session is bound. A full table evicts the least recently used session, and a session
+ * expires when it has been unused for `expiry`. Looking up a known session allocates nothing.
  */
 import type { Micros } from '../../../core/time.ts';
 

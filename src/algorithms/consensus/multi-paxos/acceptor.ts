@@ -12,7 +12,7 @@ import { becomeFollower } from './roles.ts';
 import { ballotAt, endOfRun, lastSlot, type SlotValue, sizeOf, storeValue, valueAt } from './slots.ts';
 import type { Paxos } from './state.ts';
 
-/** A message of the proposer that leads in the current ballot. */
+/** Records a message from the leader of the current ballot. */
 export function hearLeader(paxos: Paxos): void {
   const { state, environment } = paxos;
   const leader = proposerOf(state.ballot);
@@ -34,8 +34,9 @@ export function hearsLeader(paxos: Paxos): boolean {
 }
 
 /**
- * Whether a prepare request is to be ignored, ballot and all: another leader is heard, and may count on it (see `reads.ts`).
- * One that asked for this ballot does not. The ballot may have been heard of before, from somebody who has promised it.
+ * Whether to ignore a prepare request, including its ballot, because the current leader was heard recently and may rely
+ * on that (see `reads.ts`). A leader that requested this ballot by a transfer does not rely on it. The ballot may
+ * already be known from another acceptor that has promised it.
  */
 export const ignoresPrepare = (paxos: Paxos, from: ProcessId, { term, transfer }: Prepare): boolean => {
   const { state, options } = paxos;
@@ -43,7 +44,7 @@ export const ignoresPrepare = (paxos: Paxos, from: ProcessId, { term, transfer }
   return (options.checkQuorum || options.readMode === 'lease') && hearsLeader(paxos);
 };
 
-/** Promises nothing and changes nothing: a refusal carries the ballot to go above. */
+/** Promises nothing and changes nothing. A refusal carries the ballot that the sender must exceed. */
 export function handlePrePrepare(paxos: Paxos, from: ProcessId, { next }: PrePrepare): void {
   const { state, environment } = paxos;
   const granted = next > state.ballot && !hearsLeader(paxos);
@@ -76,7 +77,7 @@ export function promiseFor({ state, options }: Paxos, proposerCommit: number): P
 /** Phase 2 (b). */
 export function handleAccept(paxos: Paxos, from: ProcessId, { values, commit }: Accept): void {
   hearLeader(paxos);
-  // Before, so that what is written carries it along; and after, for what had been said of these slots already.
+  // Note the commit index before accepting, so that the record includes it, and again after, for the new slots.
   noteCommit(paxos, commit);
   acceptAll(paxos, values);
   noteCommit(paxos, commit);

@@ -15,7 +15,7 @@ import { handOver } from './transfer.ts';
 export function applyAndSync(paxos: Paxos): void {
   const { state } = paxos;
   do {
-    // What a leader does next may at once be chosen, where it decides alone.
+    // A leader that is a quorum on its own may get its next proposal chosen immediately.
     while (state.appliedIndex < state.commitIndex && !state.halted) onCommit(paxos);
     if (state.halted) return;
     if (state.phase1 !== undefined) tryToLead(paxos, state.phase1);
@@ -50,9 +50,9 @@ function apply(paxos: Paxos): void {
 }
 
 /**
- * What a leader does about more being chosen. Acceptors of a configuration that is now known are asked for their promise.
- * Once it is in force, those that it leaves out are told so and no longer served, and a leader that has no vote in it
- * steps down.
+ * The leader's reaction to newly chosen slots. It asks the acceptors of a newly known configuration for their promise.
+ * Once that configuration is in force, it notifies and drops the removed replicas, and steps down if it is no longer a
+ * voter.
  */
 function lead(paxos: Paxos, leadership: Leadership, retired: boolean): void {
   const { state, environment } = paxos;

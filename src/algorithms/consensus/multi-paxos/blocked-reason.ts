@@ -6,7 +6,7 @@ import { lastAssigned } from './phase2.ts';
 import { isPhase1Quorum, phase1Size, phase2Size, votesWith } from './quorum.ts';
 import type { Leadership, Paxos } from './state.ts';
 
-/** What processes are called. */
+/** Gives the name of a process. */
 type Name = (process: ProcessId) => string;
 
 export function blockedReason(paxos: Paxos, name: Name = String): string | undefined {

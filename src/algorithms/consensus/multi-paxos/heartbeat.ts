@@ -30,7 +30,7 @@ export function broadcastHeartbeat(paxos: Paxos, leadership: Leadership): void {
     environment.send(peer.id, { kind: 'multi-paxos/prepare', term, commit, transfer: undefined }, HEADER_BYTES);
   }
 
-  /** Its promise is, for a configuration that is to come. */
+  /** A peer's promise is needed for an upcoming configuration. */
   function isNeeded(id: ProcessId): boolean {
     return isChanging(state) && lastConfiguration(state).membership.voters.includes(id);
   }
@@ -47,7 +47,7 @@ export const armHeartbeat = (paxos: Paxos): void =>
 export const armCheckQuorum = (paxos: Paxos): void =>
   paxos.environment.setTimer(TIMER.checkQuorum, delayOf(paxos, paxos.options.electionTimeout.min));
 
-/** Answered at once: it promises nothing, and says how far what is durable reaches. */
+/** Responds at once, because the response promises nothing. It reports how far the log is durable. */
 export function handleHeartbeat(paxos: Paxos, from: ProcessId, { commit, round, sentAt }: Heartbeat): void {
   const { state, environment } = paxos;
   hearLeader(paxos);
@@ -61,7 +61,7 @@ export function handleHeartbeat(paxos: Paxos, from: ProcessId, { commit, round, 
   );
 }
 
-/** A peer is there. An accept request that was sent before this heartbeat and has not arrived is taken to be lost. */
+/** The peer is alive. An accept request that was sent before this heartbeat and has not arrived is considered lost. */
 export function handleHeartbeatResponse(
   paxos: Paxos,
   leadership: Leadership,
@@ -85,7 +85,9 @@ export function handleHeartbeatResponse(
   propose(paxos, leadership);
 }
 
-/** A leader steps down if an election timeout passes without word of a quorum of phase 2: it could have nothing chosen. */
+/**
+ * A leader steps down if it has not heard from a phase 2 quorum for an election timeout: it could get nothing chosen.
+ */
 export function onCheckQuorumTimer(paxos: Paxos, leadership: Leadership): void {
   const { state, environment, options } = paxos;
   const { membership } = configurationInForce(state);

@@ -39,7 +39,7 @@ export function commitTo(paxos: Paxos, index: number): void {
   log?.committed(index);
 }
 
-/** One request at a time; it is repeated if nothing came of it for an election timeout. */
+/** Sends one learn request at a time, and repeats it after an election timeout without a response. */
 export function askToLearn(paxos: Paxos, teacher: ProcessId): void {
   const { state, environment, options } = paxos;
   const now = environment.now();
@@ -52,7 +52,7 @@ export function askToLearn(paxos: Paxos, teacher: ProcessId): void {
   environment.send(teacher, { kind: 'multi-paxos/learn', term, commit, snapshot, offset }, HEADER_BYTES);
 }
 
-/** Any replica teaches what it knows. */
+/** Any replica responds with the chosen values that it knows. */
 export function handleLearn(paxos: Paxos, from: ProcessId, request: Learn): void {
   const { state, environment, options } = paxos;
   const { slots, commitIndex: commit, ballot: term } = state;
@@ -67,8 +67,8 @@ export function handleLearn(paxos: Paxos, from: ProcessId, request: Learn): void
 }
 
 /**
- * Goes on asking until it knows as much as it heard of. An answer that comes twice teaches nothing the second time, and must
- * not lead to another request: where messages are doubled, requests would beget more and more of each other.
+ * Keeps asking until this replica has caught up. A duplicate response adds nothing and must not cause another request;
+ * otherwise duplicated messages would multiply the requests without bound.
  */
 export function handleDecided(paxos: Paxos, from: ProcessId, { values, commit }: Decided): void {
   const { state } = paxos;
@@ -87,11 +87,11 @@ export function learnChosen(paxos: Paxos, values: readonly SlotValue[]): void {
   commitTo(paxos, values[values.length - 1].slot);
 }
 
-/** An answer to what it asked: of its leader, or, while it is a candidate, of an acceptor. */
+/** Records a response to a learn request: from the leader or, for a candidate, from an acceptor. */
 export function hearTeacher(paxos: Paxos, from: ProcessId): void {
   const { state, environment } = paxos;
   state.askedAt = undefined;
   if (proposerOf(state.ballot) === from) hearLeader(paxos);
-  // A candidate that is being taught gets on.
+  // A candidate that is catching up is making progress.
   else if (proposerOf(state.ballot) === environment.self) restartElectionTimeout(paxos);
 }

@@ -1,10 +1,10 @@
 /**
  * Reconfiguration in the log ("Paxos Made Simple" §3; Lamport, Malkhi and Zhou, "Reconfiguring a State Machine", 2010,
  * §2): the acceptors of slot i are those of the last configuration chosen at slot i − α or before. So nothing may be
- * proposed for slot i before slot i − α is chosen, and whoever proposes for a slot knows who decides on it.
+ * proposed for slot i before slot i − α is chosen, and a proposer always knows the acceptors of its slot.
  *
  * A configuration is *known* once its slot is chosen, and *in force* from α slots later on. Between the two the old
- * voters still decide; in `Membership` that is told as `outgoing`. One change at a time is under way.
+ * voters still decide; `Membership` lists them as `outgoing`. Only one change is in progress at a time.
  */
 import type { ProcessId } from '../../environment.ts';
 import type { Membership } from '../../protocol-event.ts';
@@ -16,11 +16,11 @@ export interface Configuration {
   readonly index: number;
   /** The first slot that its voters decide on. */
   readonly from: number;
-  /** Nobody is `outgoing`. */
+  /** Its `outgoing` is empty. */
   readonly membership: Membership;
 }
 
-/** Whose voters decide on `slot`, which is at most α after the last that is known to be chosen. */
+/** The configuration whose voters decide `slot`, which is at most α after the last slot known to be chosen. */
 export function configurationAt({ configurations }: PaxosState, slot: number): Configuration {
   let at = configurations.length - 1;
   while (at > 0 && configurations[at].from > slot) at--;
@@ -36,7 +36,9 @@ export const lastConfiguration = (state: PaxosState): Configuration =>
 /** A configuration is known that is not in force yet. */
 export const isChanging = ({ configurations }: PaxosState): boolean => configurations.length > 1;
 
-/** What people are told: the last configuration, with the old voters as long as a slot of theirs may be undecided. */
+/**
+ * The membership as reported: the last configuration, with the old voters while one of their slots may be undecided.
+ */
 export function currentMembership(state: PaxosState): Membership {
   const { membership } = lastConfiguration(state);
   return isChanging(state) ? withOutgoing(state.configurations[0].membership, membership) : membership;
@@ -52,7 +54,7 @@ export const membersOf = ({ voters, learners }: Membership): readonly ProcessId[
   ...new Set([...voters, ...learners]),
 ];
 
-/** Whoever has a part in a slot that is not known to be chosen. */
+/** The members of all configurations that cover a slot not yet known to be chosen. */
 export const allMembers = (state: PaxosState): readonly ProcessId[] => [
   ...new Set(state.configurations.flatMap(({ membership }) => membersOf(membership))),
 ];
@@ -61,7 +63,10 @@ export const allMembers = (state: PaxosState): readonly ProcessId[] => [
 export const mayCampaign = ({ state, environment }: Paxos): boolean =>
   state.configurations.some(({ membership }) => membership.voters.includes(environment.self));
 
-/** The membership that `change` leads to from `current`, which has nobody outgoing; undefined if it would leave no voters. Any change is made in one step. */
+/**
+ * Applies `change` to `current`, which has no outgoing voters. Undefined if no voter would be left. Every change takes
+ * one step.
+ */
 export function changedMembership(current: Membership, change: MembershipChange): Membership | undefined {
   const without = (list: readonly ProcessId[], process: ProcessId) => list.filter((member) => member !== process);
   if (change.type === 'replace') {
@@ -100,7 +105,7 @@ export function learnConfiguration({ state, options, environment }: Paxos, slot:
   });
 }
 
-/** Forgets the configurations whose last slot is chosen. Answers whether there were any. */
+/** Forgets the configurations whose last slot is chosen. Returns whether there were any. */
 export function retireConfigurations({ state, environment }: Paxos): boolean {
   const { configurations, commitIndex } = state;
   let retired = 0;

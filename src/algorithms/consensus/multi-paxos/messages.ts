@@ -31,8 +31,8 @@ export interface Prepare {
   /** The proposer knows all up to this slot. */
   readonly commit: number;
   /**
-   * The leader of that ballot asked for this one: who hears it promises all the same. Not who hears another, since an order
-   * may arrive long after it was given.
+   * The ballot whose leader requested this one. An acceptor that hears that leader promises anyway. One that hears
+   * another leader does not, because a transfer request may arrive very late.
    */
   readonly transfer: Ballot | undefined;
 }
@@ -45,7 +45,7 @@ export interface Promised {
   readonly commit: number;
   /** From the proposer's commit index on; or from the acceptor's own, if what lies between must be learned apart. */
   readonly after: number;
-  /** Of each value, the ballot in which it was accepted. */
+  /** For each value, the ballot in which it was accepted. */
   readonly ballots: readonly Ballot[];
   readonly values: readonly SlotValue[];
 }
@@ -125,7 +125,7 @@ export interface SnapshotChunk {
   readonly offset: number;
   readonly length: number;
   readonly total: number;
-  /** The state, with the last chunk: worlds pass it by reference, the chunks before it are its transmission. */
+  /** The state, sent by reference with the last chunk. The earlier chunks only model the transmission. */
   readonly data: unknown;
 }
 

@@ -132,14 +132,14 @@ function receive(paxos: Paxos, message: PaxosMessage, from: ProcessId): void {
 }
 
 /**
- * Whoever hears of a higher ballot promises it, and gives up its own; a request with a lower one is refused. Answers
- * whether the message is to be handled.
+ * A replica that sees a higher ballot promises it and abandons its own. A request with a lower ballot is refused.
+ * Returns whether the message should be handled.
  */
 function admit(paxos: Paxos, message: PaxosMessage, from: ProcessId): boolean {
   const { state, environment } = paxos;
   const { ballot: term } = state;
   if (message.kind === 'multi-paxos/pre-prepare') return true;
-  // Who would promise stays in the ballot it is in; the ballot that was asked for is compared later.
+  // A replica that grants a pre-promise stays in its own ballot. The requested ballot is compared later.
   if (message.kind === 'multi-paxos/pre-promise' && message.granted) return true;
   if (message.kind === 'multi-paxos/prepare' && message.term >= term && ignoresPrepare(paxos, from, message))
     return false;
@@ -206,7 +206,7 @@ function dispatch(paxos: Paxos, message: PaxosMessage, from: ProcessId): void {
   }
 }
 
-/** What only a leader wants to know, of a replica that it serves, or of its own acceptor. */
+/** Handles the responses that only a leader needs, from its peers or from its own acceptor. */
 function receiveAnswer(
   paxos: Paxos,
   message: Extract<PaxosMessage, { kind: 'multi-paxos/accepted' | 'multi-paxos/heartbeat-response' }>,
@@ -260,7 +260,7 @@ function synced(paxos: Paxos, token: number): void {
   releaseDeferred(paxos);
 }
 
-/** Sends what waited for the disk. What a proposer's own acceptor says is among it. */
+/** Sends the messages that waited for the disk, including those from the proposer's own acceptor. */
 function releaseDeferred(paxos: Paxos): void {
   const { state, environment } = paxos;
   for (let next = takeDeferred(state); next !== undefined; next = takeDeferred(state)) {
@@ -269,7 +269,9 @@ function releaseDeferred(paxos: Paxos): void {
   }
 }
 
-/** A write that failed may or may not be on the disk: only a new life can find out. A rewrite leaves the old content. */
+/**
+ * A failed write may or may not be on disk, and only a restart can find out. A failed rewrite leaves the old content.
+ */
 function storageFailed(paxos: Paxos, token: number, error: StorageError): void {
   const { state } = paxos;
   const failed = takeSync(state, token);
@@ -327,7 +329,7 @@ function transferLeadership(paxos: Paxos, to: ProcessId): void {
 
 function statusOf({ state }: Paxos): ConsensusStatus {
   const { role, ballot: term, leader, commitIndex, appliedIndex, leadership } = state;
-  // Beyond what the current leader proposed, what was accepted in lower ballots counts only while nobody leads.
+  // Values from lower ballots beyond the current leader's proposals count only while there is no leader.
   const accepted = leader === undefined ? lastSlot(state.slots) : state.lastInBallot;
   const lastIndex = leadership === undefined ? Math.max(commitIndex, accepted) : lastAssigned(leadership);
   return { role, term, leader, commitIndex, appliedIndex, lastIndex, membership: currentMembership(state) };

@@ -1,4 +1,4 @@
-/** What a leader knows about one other replica, and what of its proposals is under way there. */
+/** A leader's state for one other replica, including the proposals in flight to it. */
 import type { Micros } from '../../../core/time.ts';
 import type { ProcessId } from '../../environment.ts';
 
@@ -10,7 +10,7 @@ export interface Peer {
   readonly inflight: { readonly last: number; readonly sentAt: Micros }[];
   /** The connection broke: nothing is sent until it answers again. */
   silent: boolean;
-  /** What it said last of itself, see `Accepted`. Never goes back. */
+  /** The peer's last report, see `Accepted`. These values never decrease. */
   commit: number;
   durable: number;
   /** The commit index that it was last told. */
@@ -36,7 +36,7 @@ export const createPeer = (id: ProcessId, next: number): Peer => ({
   ackedRoundAt: Number.NEGATIVE_INFINITY,
 });
 
-/** It answered: what it says is heard, unless it is an old message that says less. */
+/** Records a response from the peer. A stale message does not lower its indexes. */
 export function hearPeer(peer: Peer, commit: number, durable: number): void {
   peer.recentlyActive = true;
   peer.silent = false;

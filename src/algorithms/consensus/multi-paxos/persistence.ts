@@ -2,9 +2,9 @@
  * What goes to disk and when. "The acceptor records its intended response in stable storage before actually sending the
  * response" ("Paxos Made Simple" §2.5): messages that promise anything wait in `deferred` until it is durable.
  *
- * Storage is one append-only log of records in which later ones supersede. What is accepted carries the commit index along,
- * which need not be durable at any time but spares a restarting replica asking for what it has. At most one sync of the
- * log is under way; what is written meanwhile shares the next one.
+ * Storage is one append-only log of records in which later ones supersede. Records of accepted values include the
+ * commit index. It need not be durable, but saves a restarted replica from relearning values that it has. At most one
+ * sync of the log is in flight; writes made meanwhile share the next one.
  */
 import type { ProcessId } from '../../environment.ts';
 import { type Ballot, NO_BALLOT, proposerOf } from '../ballot.ts';
@@ -35,7 +35,7 @@ export type PaxosRecord =
   /** First of a rewritten content. What follows was accepted after the base, which may lie before the snapshot. */
   | { readonly kind: 'snapshot'; readonly snapshot: Snapshot; readonly base: number; readonly baseOrigin: Ballot };
 
-/** For people. */
+/** Describes a record for users. */
 export function describeRecord(record: PaxosRecord): string {
   if (record.kind === 'snapshot') return `the snapshot up to slot ${record.snapshot.index}`;
   if (record.kind === 'promised') return `its promise of ballot ${record.ballot}`;
@@ -75,14 +75,14 @@ export function sendWhenDurable(paxos: Paxos, to: ProcessId, message: PaxosMessa
 }
 
 /**
- * Takes out what need not wait any longer. Neighbouring acknowledgements for the same leader are made one, and say what
- * is known by now.
+ * Takes the deferred messages that are now durable. Adjacent acknowledgements to one leader are merged and brought up
+ * to date.
  */
 export function takeDeferred(state: PaxosState): { to: ProcessId; message: PaxosMessage; bytes: number } | undefined {
   const { deferred, durableOperations, ballot } = state;
   while (deferred.length > 0 && deferred[0].operations <= durableOperations) {
     const { to, message, bytes } = deferred.shift()!;
-    // What was promised in an earlier ballot is nobody's concern any more.
+    // Promises of an earlier ballot are obsolete.
     if (message.term !== ballot) continue;
     if (message.kind !== 'multi-paxos/accepted') return { to, message, bytes };
     let { last } = message;
@@ -97,13 +97,13 @@ export function takeDeferred(state: PaxosState): { to: ProcessId; message: Paxos
   return undefined;
 }
 
-/** How far this replica has come, as it may tell a leader. */
+/** The durable progress that this replica may report to a leader. */
 export const durableExtent = ({ commitIndex, durable }: PaxosState): { commit: number; durable: number } => ({
   commit: Math.min(commitIndex, durable),
   durable,
 });
 
-/** Asks for a sync if something is written and none is under way. Answers whether it did. */
+/** Requests a sync if there are unsynced writes and no sync is in flight. Returns whether it did. */
 export function requestSync(paxos: Paxos): boolean {
   const { state } = paxos;
   if (state.syncs.length > 0 || state.operations === state.durableOperations) return false;
@@ -161,7 +161,7 @@ function acceptedAfter({ slots, commitIndex: commit }: PaxosState, base: number)
   return records;
 }
 
-/** The oldest pending sync is answered. Undefined for a token of nobody's. */
+/** Removes and returns the oldest pending sync. Undefined if `token` is not its token. */
 export function takeSync(state: PaxosState, token: number): PendingSync | undefined {
   return state.syncs.length > 0 && state.syncs[0].token === token ? state.syncs.shift() : undefined;
 }
@@ -180,9 +180,9 @@ export function noteAllDurable(state: PaxosState): void {
   if (state.durableOperations === state.operations) state.durable = state.received;
 }
 
-/** What the records of a log amount to. */
+/** The state that results from replaying a log's records. */
 interface Recorded extends Pick<PaxosState, 'ballot' | 'slots' | 'snapshot' | 'commitIndex'> {
-  /** What is wrong with them: nothing counts from there on. */
+  /** The first inconsistency in the records. Later records are ignored. */
   damage: string | undefined;
 }
 
@@ -211,7 +211,7 @@ function takeRecord(state: Recorded, record: PaxosRecord): string | undefined {
   return undefined;
 }
 
-/** Rebuilds the persistent state from records, in order. Answers what is wrong with them, if anything is. */
+/** Rebuilds the persistent state from records, in order. Returns their inconsistency, if they have one. */
 export function recover(state: PaxosState, records: readonly PaxosRecord[]): string | undefined {
   const { ballot, slots, snapshot, commitIndex, damage } = foldRecords(records);
   state.ballot = ballot;

@@ -65,8 +65,8 @@ export function countPrePromise(paxos: Paxos, from: ProcessId, { next, granted }
 }
 
 /**
- * Phase 1 (a). The requests leave once the ballot is durable, so that no later life uses it again. `transfer`: the ballot
- * whose leader asked for it, if one did.
+ * Phase 1 (a). The requests are sent once the ballot is durable, so that no later incarnation reuses it. `transfer` is
+ * the ballot whose leader requested this one, if any.
  */
 export function startPhase1(paxos: Paxos, transfer: Ballot | undefined): void {
   const { state, environment } = paxos;
@@ -86,7 +86,7 @@ export function startPhase1(paxos: Paxos, transfer: Ballot | undefined): void {
   prepare(paxos, phase1, transfer);
 }
 
-/** Asks whoever has not been asked. What it accepted itself counts as any acceptor's does. */
+/** Sends a prepare request to each acceptor that has not had one. The proposer's own acceptor counts like any other. */
 export function prepare(paxos: Paxos, phase1: Phase1, transfer?: Ballot): void {
   const { state, environment } = paxos;
   const { ballot: term, commitIndex: commit } = state;
@@ -99,7 +99,7 @@ export function prepare(paxos: Paxos, phase1: Phase1, transfer?: Ballot): void {
   }
 }
 
-/** The voters of every configuration that counts; of one, nearly always. */
+/** The voters of all active configurations. There is nearly always just one. */
 const acceptorsToAsk = ({ state: { configurations } }: Paxos): readonly ProcessId[] =>
   configurations.length === 1
     ? configurations[0].membership.voters
@@ -115,7 +115,8 @@ export function handlePromise(paxos: Paxos, from: ProcessId, message: Promised):
   const phase1 = state.phase1 ?? state.leadership?.phase1;
   if (phase1 === undefined || phase1.promises.has(from)) return;
   if (state.leadership !== undefined && message.after > state.commitIndex) {
-    // What it knows to be chosen it does not tell. Proposed here already, it will be known in time; else others must lead.
+    // A promise omits the values that the acceptor knows to be chosen. If this leader has already proposed for those
+    // slots, it will learn them. Otherwise it must step down.
     if (message.commit >= state.leadership.nextSlot) becomeFollower(paxos, state.ballot, undefined);
     return;
   }

@@ -24,7 +24,7 @@ import type { Leadership, Paxos, Phase1 } from './state.ts';
 import { armPreference } from './transfer.ts';
 
 /** Phase 1 is complete for the next slot. */
-/** What its acceptors had accepted of slots that it does not know to be chosen. */
+/** The values that the acceptors reported for slots not known to be chosen. */
 const reported = ({ reports }: Phase1): LogPosition[] =>
   [...reports].map(([index, { ballot }]) => ({ index, term: ballot }));
 
@@ -213,7 +213,9 @@ export function countAccepted(
   commitTo(paxos, commit);
 }
 
-/** Fills the slots that a known configuration waits for, so that it comes into force though nobody has a command. */
+/**
+ * Fills the slots before a known configuration with no-ops, so that it comes into force even without client commands.
+ */
 function fillWindow(paxos: Paxos, leadership: Leadership): void {
   const { from } = lastConfiguration(paxos.state);
   if (!isChanging(paxos.state)) return;
@@ -227,7 +229,7 @@ export function afterCommit(paxos: Paxos, leadership: Leadership): void {
   fillWindow(paxos, leadership);
   propose(paxos, leadership);
   if (commit < leadership.nextSlot - 1) return;
-  // The next slot waits to hear who has learned what is before it.
+  // The next slot must wait until the new voters report that they have learned the earlier ones.
   if (commit === lastConfiguration(state).from - 1) broadcastHeartbeat(paxos, leadership);
   for (const peer of leadership.peers.values()) {
     if (peer.sentCommit === commit) continue;

@@ -1,6 +1,6 @@
 /**
- * Rest: nothing happens but heartbeats and their answers, and nothing else will while those arrive in time. What a world
- * may rely on to let time pass without looking.
+ * Quiescence: only heartbeats and their responses are exchanged, and that stays so while they arrive in time. The
+ * simulator relies on this to skip idle time.
  */
 import { leastCommonMultiple } from '../../../core/least-common-multiple.ts';
 import type { ProcessId } from '../../environment.ts';
@@ -20,7 +20,7 @@ export function quiescenceOf(paxos: Paxos, alive: (process: ProcessId) => boolea
   if (leadership !== undefined && !isLeaderIdle(paxos, leadership, alive)) return undefined;
   const timers = [options.heartbeatInterval];
   if (options.checkQuorum) timers.push(options.electionTimeout.min);
-  // When a better leader is back, the next looks find it.
+  // The preference timer keeps running, to detect the return of a preferred leader.
   if (state.role === 'leader' && betterLeaders(paxos).length > 0) timers.push(options.leaderPreferenceDelay);
   return {
     period: timers.reduce(leastCommonMultiple),
@@ -31,7 +31,7 @@ export function quiescenceOf(paxos: Paxos, alive: (process: ProcessId) => boolea
   };
 }
 
-/** Its disk has work, or it is being taught. */
+/** Whether the replica has disk work pending or is catching up. */
 const isBusy = ({ state }: Paxos): boolean =>
   state.syncs.length + state.deferred.length > 0 ||
   state.operations !== state.durableOperations ||
@@ -40,7 +40,7 @@ const isBusy = ({ state }: Paxos): boolean =>
   state.receiving !== undefined ||
   state.askedAt !== undefined;
 
-/** In no configuration that counts: it hears nothing and says nothing. */
+/** Whether the replica is in no active configuration, and so neither receives nor sends. */
 const isOutsider = ({ state, environment }: Paxos): boolean =>
   state.role === 'follower' && !state.halted && !allMembers(state).includes(environment.self);
 

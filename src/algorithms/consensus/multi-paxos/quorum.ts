@@ -21,21 +21,23 @@ export type Acceptors = Pick<Membership, 'voters' | 'votes'>;
 
 export const majority = (votes: number): number => Math.floor(votes / 2) + 1;
 
-/** Of `votes` in all, those that must accept a value for it to be chosen, and that a leader must hear to know that it still leads. */
+/**
+ * The votes, out of `votes`, that must accept a value to choose it. A leader needs as many to confirm its leadership.
+ */
 export const phase2Size = (votes: number, { phase2Quorum }: QuorumSizes): number =>
   phase2Quorum === 0 ? majority(votes) : Math.min(phase2Quorum, votes);
 
-/** Of `votes` in all, those that must promise before anything may be proposed. */
+/** The votes, out of `votes`, that must promise before anything may be proposed. */
 export function phase1Size(votes: number, sizes: QuorumSizes): number {
   const wanted = sizes.phase1Quorum === 0 ? majority(votes) : Math.min(sizes.phase1Quorum, votes);
   return Math.max(wanted, votes - phase2Size(votes, sizes) + 1);
 }
 
-/** Whether those who have it are a quorum of phase 1. */
+/** Whether the voters that satisfy `has` are a phase 1 quorum. */
 export const isPhase1Quorum = (acceptors: Acceptors, sizes: QuorumSizes, has: (voter: ProcessId) => boolean): boolean =>
   votesWith(acceptors, has) >= phase1Size(votesOfAll(acceptors, acceptors.voters), sizes);
 
-/** Whether those who have it are a quorum of phase 2. */
+/** Whether the voters that satisfy `has` are a phase 2 quorum. */
 export const isPhase2Quorum = (acceptors: Acceptors, sizes: QuorumSizes, has: (voter: ProcessId) => boolean): boolean =>
   votesWith(acceptors, has) >= phase2Size(votesOfAll(acceptors, acceptors.voters), sizes);
 

@@ -3,10 +3,10 @@
  * Live", §5.2), and the other read modes.
  *
  * Read-index: (1) all that phase 1 reported is chosen, and the acceptors of the next slot have promised, so the commit
- * index is at least that of any earlier leader; (2) it is noted; (3) a round of heartbeats begun after that is answered,
- * in the same ballot, by a quorum of phase 2 of those acceptors: it meets every quorum of phase 1, so nobody with a higher
- * ballot can have had anything chosen by then; (4) the state machine has reached the index. Reads that arrive while a
- * round is under way share the next one.
+ * index is at least that of any earlier leader; (2) it is noted; (3) a round of heartbeats begun after that is
+ * answered, in the same ballot, by a quorum of phase 2 of those acceptors: it meets every quorum of phase 1, so no
+ * proposer with a higher ballot can have had anything chosen by then; (4) the state machine has reached the index.
+ * Reads that arrive while a round is in flight share the next one.
  */
 import type { ProcessId } from '../../environment.ts';
 import { broadcastHeartbeat, lastHeard } from './heartbeat.ts';
@@ -93,11 +93,11 @@ export function serveReads(paxos: Paxos, leadership: Leadership): void {
   answerReads(paxos, leadership);
 }
 
-/** Who has answered that round of heartbeats, or a later one; nobody where there was none. */
+/** The peers that have responded to this heartbeat round or a later one. Empty for round 0. */
 const sinceRound = ({ peers }: Leadership, round: number): ProcessId[] =>
   [...peers].flatMap(([id, { ackedRound }]) => (round > 0 && ackedRound >= round ? [id] : []));
 
-/** Whose part of the lease still runs. */
+/** The peers whose grant of the lease has not expired. */
 const lessors = (paxos: Paxos, leadership: Leadership): ProcessId[] =>
   [...leadership.peers.keys()].filter(
     (id) => paxos.environment.now() < lastHeard(paxos, leadership, id) + paxos.options.leaseDuration,

@@ -1,4 +1,4 @@
-/** The beginning of a life: from nothing at the first boot, from what the disk kept after a restart. */
+/** Starts an incarnation: from empty state at the first boot, or from the disk's records after a restart. */
 import type { Recovered } from '../../environment.ts';
 import { drawElectionTimeout, restartElectionTimeout } from '../timers.ts';
 import { currentMembership, learnConfiguration, retireConfigurations } from './membership.ts';
@@ -12,11 +12,11 @@ export function recoverReplica(paxos: Paxos, recovered: Recovered<PaxosRecord>):
   const { records, integrity } = recovered;
   state.startedAt = environment.now();
   const damage = recover(state, records);
-  // What was read up to the damage is not what there was.
+  // With damaged records, the state read so far is incomplete and is not reported.
   if (damage === undefined && (records.length > 0 || integrity !== 'clean')) {
     environment.observe({ type: 'recovered', integrity, term: state.ballot, lastIndex: lastSlot(state.slots) });
   }
-  // A torn tail was never acknowledged; anything before it was, so nobody may go on without it.
+  // A torn tail was never acknowledged. Earlier records were, so the replica must not continue without them.
   if (integrity === 'corrupt') halt(paxos, 'the log on disk is corrupt before its end');
   else if (damage !== undefined) halt(paxos, `the log on disk is inconsistent: ${damage}`);
   else beginIncarnation(paxos);
@@ -40,10 +40,10 @@ function beginIncarnation(paxos: Paxos): void {
   state.durable = state.received;
   state.lastInBallot = Math.max(state.commitIndex, lastAcceptedIn(state.slots, state.ballot));
   state.heardCommit = state.commitIndex;
-  // It was told in an earlier life, or nobody heard of it.
+  // An earlier incarnation has either reported this promise to observers or never sent it.
   state.toldPromise = state.ballot;
-  // A leader that this replica promised not to abandon in a former life may hold a lease. An empty disk proves no first
-  // life: heartbeats are answered before anything is durable.
+  // A leader may hold a lease that an earlier incarnation of this replica granted. An empty disk does not prove a first
+  // boot, because heartbeats are answered before anything is durable.
   if (options.readMode === 'lease') state.lastContact = environment.now();
 
   state.role = followerRole(environment.self, currentMembership(state));
@@ -52,7 +52,7 @@ function beginIncarnation(paxos: Paxos): void {
   restartElectionTimeout(paxos);
 }
 
-/** What is on the disk, to whoever watches the log. */
+/** Reports the recovered slots to the log observer. */
 function reportLog({ state, log }: Paxos): void {
   if (log === undefined) return;
   const { slots, commitIndex } = state;

@@ -7,7 +7,7 @@ import { currentMembership } from './membership.ts';
 import { forgetReceived, savePromise } from './persistence.ts';
 import type { Paxos } from './state.ts';
 
-/** Promises a higher ballot. Whether anybody is told is the caller's affair: a promise that nobody asked for does no harm. */
+/** Promises a higher ballot. The caller decides whether to send the promise; an unrequested one does no harm. */
 export function enterBallot(paxos: Paxos, ballot: Ballot): void {
   const { state } = paxos;
   state.ballot = ballot;
@@ -35,7 +35,7 @@ export function setRole(paxos: Paxos, role: Role, leader: ProcessId | undefined,
 }
 
 /**
- * Follows `leader` (unknown: whoever comes next) in `ballot` ≥ the current one. The election timeout runs on: only a
+ * Follows `leader` (undefined: not known yet) in `ballot` ≥ the current one. The election timeout runs on: only a
  * leader's message or a promise restarts it, so the candidacies of a stale replica cannot hold up others.
  */
 export function becomeFollower(paxos: Paxos, ballot: Ballot, leader: ProcessId | undefined): void {

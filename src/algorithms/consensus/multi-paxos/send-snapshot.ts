@@ -10,7 +10,7 @@ export function lendSnapshot({ state, environment, options }: Paxos, to: Process
   const { lent, ballot: term } = state;
   let snapshot = lent.get(to) ?? state.snapshot!;
   let { offset } = request;
-  // Of one that it began to receive elsewhere, which is the same for the same slot, it gets the rest.
+  // A receiver that began the snapshot of the same slot with another sender gets only the rest, because both are equal.
   if (snapshot.index !== request.snapshot) {
     snapshot = state.snapshot!;
     offset = 0;

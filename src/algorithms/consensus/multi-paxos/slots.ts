@@ -34,7 +34,7 @@ export const VALUE_OVERHEAD = 32;
 
 export const createSlots = (): Slots => ({ base: 0, baseOrigin: NO_BALLOT, ballots: [], values: [] });
 
-/** One that changes independently. */
+/** An independent copy. */
 export const copySlots = ({ base, baseOrigin, ballots, values }: Slots): Slots => ({
   base,
   baseOrigin,

@@ -45,7 +45,7 @@ export function finishSnapshot(paxos: Paxos): void {
   const { state, environment, options } = paxos;
   const snapshot = state.saving!;
   state.saving = undefined;
-  // One that was installed meanwhile goes further.
+  // A snapshot that was installed meanwhile is newer.
   if (state.snapshot !== undefined && state.snapshot.index >= snapshot.index) return;
   state.snapshot = snapshot;
   const base = snapshot.index - options.snapshotKeep;
@@ -54,7 +54,7 @@ export function finishSnapshot(paxos: Paxos): void {
   environment.observe({ type: 'compacted', index: base });
 }
 
-/** It could not be saved: the slots stay, and the next attempt waits for as many again. */
+/** The snapshot could not be saved. The slots stay, and the next attempt comes after another `snapshotEvery` slots. */
 export function abandonSnapshot({ state, options }: Paxos): void {
   state.nextSnapshotIndex = state.saving!.index + options.snapshotEvery;
   state.saving = undefined;
@@ -112,7 +112,10 @@ export function finishInstall(paxos: Paxos): void {
   refreshRole(paxos);
 }
 
-/** The disk refused it: the old content goes on, and the replica asks anew when it hears of what it lacks. */
+/**
+ * The snapshot could not be written. The old content stays in use, and the replica asks again when it learns that it
+ * lags.
+ */
 export function abandonInstall(paxos: Paxos): void {
   paxos.state.installing = undefined;
 }

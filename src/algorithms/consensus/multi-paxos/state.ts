@@ -51,7 +51,7 @@ export interface Phase1 {
   readonly reports: Map<number, Report>;
   /** The highest slot that was reported. */
   recovered: number;
-  /** Who promised and knows most, and up to where. */
+  /** The promising acceptor with the highest commit index, and that index. */
   source: ProcessId | undefined;
   sourceCommit: number;
 }
@@ -68,7 +68,7 @@ export interface PendingRead {
 /** Phase 2 of one slot ("Paxos Made Moderately Complex": a commander). */
 export interface Commander {
   readonly acceptors: ProcessId[];
-  /** Of all of them. */
+  /** The total votes of those acceptors. */
   votes: number;
   chosen: boolean;
 }
@@ -95,11 +95,13 @@ export interface Leadership {
   /** Reads whose no-op is not applied, oldest first. */
   readonly logReads: PendingRead[];
   transfer: { readonly to: ProcessId; sent: boolean } | undefined;
-  /** Somebody was told to begin a ballot: promises may ignore the lease from now on. */
+  /** A replica was told to start a ballot, so promises may ignore the lease from now on. */
   leaseForfeited: boolean;
-  /** The preferred replica that was caught up at the last look. */
+  /** The preferred replica that was caught up at the last check. */
   preferred: ProcessId | undefined;
-  /** What was committed at the last look. Whoever has it by the next one keeps up, however far away it is. */
+  /**
+   * The commit index at the last check. A replica that has reached it by the next check is keeping up, however distant.
+   */
   committedAtLook: number;
   flushArmed: boolean;
 }
@@ -117,7 +119,7 @@ export interface PaxosState {
   leader: ProcessId | undefined;
   appliedIndex: number;
   halted: boolean;
-  /** When this life began, on the local clock: ticks are counted from here. */
+  /** When this incarnation began, on the local clock. Ticks are counted from here. */
   startedAt: Micros;
   /** The one in force at the commit index and those that are known and come after it. */
   readonly configurations: Configuration[];
@@ -136,7 +138,7 @@ export interface PaxosState {
   /** The storage operation that wrote `ballot`, and the last ballot that observers were told of. */
   promiseOperation: number;
   toldPromise: Ballot;
-  /** The snapshot whose rewrite is under way, taken here or received. */
+  /** The snapshot that is being written to disk: `saving` if it was taken here, `installing` if it was received. */
   saving: Snapshot | undefined;
   installing: Snapshot | undefined;
   /** Snapshots are not retried before this slot, once one could not be saved. */
@@ -150,7 +152,7 @@ export interface PaxosState {
   receiving: { readonly index: number; readonly origin: Ballot; offset: number } | undefined;
   /** Snapshots that are being sent, by receiver. */
   readonly lent: Map<ProcessId, Snapshot>;
-  /** When a leader was last heard; undefined if not in this life. */
+  /** When a leader was last heard. Undefined if none was in this incarnation. */
   lastContact: Micros | undefined;
 
   electionTimeout: Micros;
@@ -158,7 +160,7 @@ export interface PaxosState {
   /** When the armed election timer fires; undefined if none is. It may fire early and is then armed again. */
   electionTimerAt: Micros | undefined;
 
-  /** As a pre-candidate: who would promise. */
+  /** As a pre-candidate: the acceptors that would promise. */
   readonly prePromises: Set<ProcessId>;
   /** As a candidate. */
   phase1: Phase1 | undefined;

@@ -24,7 +24,7 @@ export function startTransfer(paxos: Paxos, leadership: Leadership, to: ProcessI
   environment.setTimer(TIMER.transfer, delayOf(paxos, options.transferTimeout));
   const peer = leadership.peers.get(to)!;
   continueTransfer(paxos, leadership, peer);
-  // It may have everything, and this leader not know.
+  // The target may already be caught up without this leader knowing.
   if (leadership.transfer?.sent === false) broadcastHeartbeat(paxos, leadership);
 }
 
@@ -39,8 +39,8 @@ export function continueTransfer(paxos: Paxos, leadership: Leadership, peer: Pee
 }
 
 /**
- * The ballot that follows is promised even by those who hear this leader, on which leases stand, and the message may
- * arrive long after the transfer was given up: there is no lease any more.
+ * Even acceptors that hear this leader promise the new ballot, and leases rely on their not doing so. The message may
+ * also arrive long after the transfer was abandoned. So the lease is forfeited.
  */
 function sendLead({ state, environment }: Paxos, leadership: Leadership, to: ProcessId): void {
   leadership.leaseForfeited = true;
@@ -65,12 +65,15 @@ export function abortTransfer({ environment }: Paxos, leadership: Leadership): v
 export function armPreference(paxos: Paxos): void {
   const { environment, options } = paxos;
   if (options.leaderPreference === 'none') return;
-  // Who is caught up is known from heartbeats.
+  // Heartbeats show which replicas are caught up.
   const delay = Math.max(options.leaderPreferenceDelay, options.heartbeatInterval);
   environment.setTimer(TIMER.preference, delayOf(paxos, delay));
 }
 
-/** Hands over to the best of the better leaders that has been caught up at two looks in a row, so for a whole `leaderPreferenceDelay`. */
+/**
+ * Transfers leadership to the best preferred replica that was caught up at two successive checks, that is, for a whole
+ * `leaderPreferenceDelay`.
+ */
 export function onPreferenceTimer(paxos: Paxos, leadership: Leadership): void {
   const { state, environment, options } = paxos;
   const { voters, outgoing } = currentMembership(state);

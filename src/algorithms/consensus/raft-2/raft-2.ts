@@ -1,10 +1,10 @@
 /**
- * Raft as in `../raft/`, written down in another way: the configuration lies beside a snapshot and no longer in it, so that
- * a snapshot is the state of the machine and nothing else. etcd has moved its members from its v2 store to its v3 store like
- * that, in 3.4 to 3.6.
+ * Raft as in `../raft/`, with another storage format: the configuration is stored beside a snapshot and not in it, so a
+ * snapshot holds only the state machine. etcd moved its members from the v2 store to the v3 store in the same way, in
+ * 3.4 to 3.6.
  *
- * Until the upgrade is finalized both places are written and snapshots are sent in the old form, so that everybody may go
- * back to the first version. A life of that leaves the new place as it was.
+ * Until the upgrade is finalized, both locations are written and snapshots are sent in the old form, so that every
+ * replica can roll back. An incarnation of the first version leaves the new location unchanged.
  */
 
 import type { Environment, Message } from '../../environment.ts';
@@ -114,7 +114,9 @@ function readMessage(message: Message2): RaftMessage {
   return { ...snapshot, kind: 'raft/install-snapshot', membership: members };
 }
 
-/** As Raft knows them. The new place counts, unless the first version has taken a later snapshot since it was written. */
+/**
+ * Converts records to Raft's form. The new location wins, unless the first version has since taken a later snapshot.
+ */
 function readRecords(records: readonly Record2[]): readonly RaftRecord[] {
   const members = records.find((record) => record.kind === 'members');
   return records.flatMap((record): readonly RaftRecord[] => {

@@ -6,7 +6,7 @@ import { lastIndex } from './log.ts';
 import { currentMembership, isVoter, mayCampaign } from './membership.ts';
 import type { Leadership, Raft } from './state.ts';
 
-/** What processes are called. */
+/** Gives the name of a process. */
 type Name = (process: ProcessId) => string;
 
 /** Returns undefined for a replica that is up to date or halted, and so waits only for its next message. */
@@ -46,7 +46,7 @@ function awaitedByLeader(raft: Raft, leadership: Leadership, name: Name): string
     return `acknowledgements of index ${index}: ${missing ?? 'has them'}`;
   }
   if (reads.length === 0) {
-    // Whoever answered a round of heartbeats once, but none for an election timeout, may have another leader by now.
+    // A voter that once answered heartbeats, but none for an election timeout, may have another leader by now.
     const since = environment.now() - options.electionTimeout.min;
     const heardAt = (voter: ProcessId): number => progress.get(voter)?.ackedRoundAt ?? Number.NEGATIVE_INFINITY;
     const isThere = (voter: ProcessId): boolean =>

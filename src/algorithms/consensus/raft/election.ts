@@ -74,7 +74,7 @@ export function startElection(raft: Raft, transfer: boolean): void {
   for (const voter of electors(raft)) sendWhenDurable(raft, voter, message, HEADER_BYTES);
 }
 
-/** Whoever may vote in the configuration in force, but for this replica. */
+/** The other voters of the configuration in force. */
 function electors(raft: Raft): readonly ProcessId[] {
   const membership = currentMembership(raft.state);
   return membersOf(membership).filter((id) => id !== raft.environment.self && isVoter(membership, id));
@@ -148,7 +148,7 @@ export function countPreVote(raft: Raft, from: ProcessId, granted: boolean): voi
 
 /**
  * A majority voted for this replica. It opens its term with a no-op, so that what earlier leaders left is committed
- * with an entry of its own (§5.4.2, §8), and says so to everybody.
+ * with an entry of its own (§5.4.2, §8), and sends it to all replicas.
  */
 function becomeLeader(raft: Raft): void {
   const { state, environment, options } = raft;

@@ -99,7 +99,7 @@ export function handleHeartbeat(raft: Raft, from: ProcessId, message: Heartbeat)
   const { state, environment } = raft;
   if (!hearLeader(raft, from)) return;
   const { round, sentAt, commit, commitTerm } = message;
-  // By log matching (§5.3), whoever has this entry has all before it as the leader has them.
+  // By log matching (§5.3), a log with this entry matches the leader's up to it.
   if (state.installing === undefined && termAt(state.log, commit) === commitTerm) commitUpTo(raft, commit);
   environment.send(from, { kind: 'raft/heartbeat-response', term: state.term, round, sentAt }, HEADER_BYTES);
 }

@@ -51,9 +51,9 @@ export const armCheckQuorum = (raft: Raft): void =>
   raft.environment.setTimer(TIMER.checkQuorum, delayOf(raft, raft.options.electionTimeout.min));
 
 /**
- * A follower is there. If it lacks entries although none are being probed for, messages may have been lost: an
- * AppendEntries at the end of what was sent finds out. So it does if the follower was away and nothing is known to be
- * missing: it may have come back without its disk.
+ * The follower is alive. If it lacks entries and is not being probed, messages may have been lost, and an AppendEntries
+ * at the end of what was sent finds out. One is also sent to a follower that was unreachable, because it may have come
+ * back without its disk.
  */
 export function handleHeartbeatResponse(raft: Raft, peer: Progress, answer: HeartbeatResponse): void {
   peer.recentlyActive = true;

@@ -98,7 +98,7 @@ export function mayCampaign(raft: Raft): boolean {
   return false;
 }
 
-/** Puts the configurations among `entries` in force. Answers whether there were any. */
+/** Puts the configurations among `entries` in force. Returns whether there were any. */
 export function noteAppended(raft: Raft, entries: readonly LogEntry[]): boolean {
   let found = false;
   for (let i = 0; i < entries.length; i++) {
@@ -121,7 +121,9 @@ export function rollBackMembership(raft: Raft, from: number): void {
   raft.environment.observe({ type: 'membership', index, membership, committed: index <= commitIndex });
 }
 
-/** The commit index moved: forgets what came before the last committed configuration. Answers whether one was committed. */
+/**
+ * The commit index moved: forgets what came before the last committed configuration. Returns whether one was committed.
+ */
 export function noteMembershipCommitted(raft: Raft): boolean {
   const { configurations, commitIndex } = raft.state;
   let committed = 0;

@@ -90,7 +90,7 @@ export interface InstallSnapshot {
   readonly offset: number;
   readonly length: number;
   readonly total: number;
-  /** The state, with the last chunk: worlds pass it by reference, the chunks before it are its transmission. */
+  /** The state, sent by reference with the last chunk. The earlier chunks only model the transmission. */
   readonly data: unknown;
 }
 

@@ -154,7 +154,7 @@ export const raftOptions = {
   ...leaderPreferenceOptions,
 } satisfies Parameters;
 
-/** The same, typed; durations in microseconds. */
+/** The options, typed, with durations in microseconds. */
 export interface RaftOptions extends PreferenceOptions {
   readonly electionTimeout: Range;
   readonly electionTick: Micros;
@@ -163,8 +163,8 @@ export interface RaftOptions extends PreferenceOptions {
   readonly checkQuorum: boolean;
   readonly readMode: ReadMode;
   /**
-   * Of the minimum election timeout, what a lease may use: (1 − ε) / (1 + ε). With ticks a follower's timeout may be up
-   * to a tick shorter, since the first tick may come at once.
+   * The part of the minimum election timeout that a lease may use: a share of (1 − ε) / (1 + ε). With ticks, a
+   * follower's timeout may be up to one tick shorter, because the first tick may come at once.
    */
   readonly leaseDuration: Micros;
   readonly maxEntriesPerMessage: number;
@@ -175,7 +175,7 @@ export interface RaftOptions extends PreferenceOptions {
   readonly snapshotKeep: number;
   readonly snapshotChunk: number;
   readonly maxUncommittedBytes: number;
-  /** Of the first voters, in their order; those beyond have one. */
+  /** The votes of the initial voters, in order. Any further voter has one vote. */
   readonly votes: readonly number[];
   readonly transferTimeout: Micros;
   readonly leaderPreferenceDelay: Micros;

@@ -1,10 +1,10 @@
 /**
  * What goes to disk and when (Figure 2 "updated on stable storage before responding"; dissertation §3.8, §10.2.1).
  *
- * Storage is one append-only log of records in which later ones supersede: entries replace those from their first
- * index on, so a truncation needs no record of its own; term and vote are one record, so they cannot part. At most
- * one sync of the log is under way; what is written meanwhile shares the next one. Messages that promise durability
- * wait in `deferred` or, for the acknowledgement of entries, for `stableIndex`.
+ * Storage is one append-only log of records in which later ones supersede: entries replace those from their first index
+ * on, so a truncation needs no record of its own; term and vote are one record, so they cannot part. At most one sync
+ * of the log is in flight; writes made meanwhile share the next one. Messages that promise durability wait in
+ * `deferred` or, for the acknowledgement of entries, for `stableIndex`.
  */
 import type { ProcessId } from '../../environment.ts';
 import type { Membership } from '../../protocol-event.ts';
@@ -28,7 +28,7 @@ export type RaftRecord =
       readonly membership: Membership;
     };
 
-/** For people. */
+/** Describes a record for users. */
 export function describeRecord(record: RaftRecord, name: (process: ProcessId) => string): string {
   if (record.kind === 'snapshot') return `the snapshot up to index ${record.snapshot.index}`;
   if (record.kind === 'hard-state') {
@@ -61,7 +61,7 @@ export function tellAppended(observer: LogObserver, entries: readonly LogEntry[]
   for (let i = 0; i < entries.length; i++) observer.appended(entries[i].index, entries[i].term, entries[i].command);
 }
 
-/** Tells the log anew, as it is found on disk or left by a snapshot. */
+/** Reports the whole log to the observer, after recovery or after a snapshot has replaced it. */
 export function tellLog({ observer, state }: Raft): void {
   observer?.truncated(state.log.baseIndex + 1);
   if (observer !== undefined) tellAppended(observer, state.log.entries);
@@ -89,7 +89,7 @@ export function notePromise(raft: Raft, to: ProcessId, message: RaftMessage): vo
   raft.environment.observe({ type: 'promise', term: message.term, proposer: to });
 }
 
-/** Asks for a sync if something is written and none is under way. Answers whether it did. */
+/** Requests a sync if there are unsynced writes and no sync is in flight. Returns whether it did. */
 export function requestSync(raft: Raft): boolean {
   const { state } = raft;
   if (state.syncs.length > 0 || state.operations === state.durableOperations) return false;
@@ -132,7 +132,7 @@ export function rewrite(
   sync(raft, purpose);
 }
 
-/** The oldest pending sync is answered. Undefined for a token of nobody's. */
+/** Removes and returns the oldest pending sync. Undefined if `token` is not its token. */
 export function takeSync(state: RaftState, token: number): PendingSync | undefined {
   return state.syncs.length > 0 && state.syncs[0].token === token ? state.syncs.shift() : undefined;
 }
@@ -144,7 +144,7 @@ export function noteDurable(state: RaftState, done: PendingSync): void {
   if (done.purpose !== 'install') state.stableIndex = Math.max(state.stableIndex, done.stableIndex);
 }
 
-/** What the records of a log amount to. */
+/** The state that results from replaying a log's records. */
 interface Recorded extends Pick<RaftState, 'term' | 'votedFor' | 'log' | 'snapshot'> {
   /** Entries of the log that carry a configuration. */
   readonly configurations: LogEntry[];
@@ -152,7 +152,7 @@ interface Recorded extends Pick<RaftState, 'term' | 'votedFor' | 'log' | 'snapsh
   baseIndex: number;
   length: number;
   last: LogEntry | undefined;
-  /** What is wrong with the records: nothing counts from there on. */
+  /** The first inconsistency in the records. Later records are ignored. */
   damage: string | undefined;
 }
 

@@ -13,7 +13,7 @@ export interface Progress {
   readonly id: ProcessId;
   readonly votes: number;
   mode: 'probe' | 'replicate' | 'snapshot';
-  /** Highest index known to be durable there. Goes back only if its disk was replaced. */
+  /** The highest index known to be durable on the follower. It decreases only if the follower's disk was replaced. */
   match: number;
   /** The next index to send. `next > match`. */
   next: number;

@@ -1,6 +1,6 @@
 /**
- * Rest: nothing happens but heartbeats and their answers, and nothing else will while those arrive in time. What a world
- * may rely on to let time pass without looking.
+ * Quiescence: only heartbeats and their responses are exchanged, and that stays so while they arrive in time. The
+ * simulator relies on this to skip idle time.
  */
 import { leastCommonMultiple } from '../../../core/least-common-multiple.ts';
 import type { ProcessId } from '../../environment.ts';
@@ -24,7 +24,7 @@ export function quiescenceOf(raft: Raft, alive: (process: ProcessId) => boolean)
   if (state.leadership !== undefined && !isLeaderIdle(state.leadership, last, raft, alive)) return undefined;
   const timers = [options.heartbeatInterval];
   if (options.checkQuorum) timers.push(options.electionTimeout.min);
-  // When a better leader is back, the next looks find it.
+  // The preference timer keeps running, to detect the return of a preferred leader.
   if (state.role === 'leader' && betterLeaders(raft).length > 0) timers.push(options.leaderPreferenceDelay);
   return {
     period: timers.reduce(leastCommonMultiple),
@@ -36,7 +36,7 @@ export function quiescenceOf(raft: Raft, alive: (process: ProcessId) => boolean)
   };
 }
 
-/** In no configuration that counts: it hears nothing and says nothing (§4.2.2). */
+/** Whether the replica is in no active configuration, and so neither receives nor sends (§4.2.2). */
 const isOutsider = ({ state, environment }: Raft): boolean =>
   state.role === 'follower' &&
   !state.halted &&

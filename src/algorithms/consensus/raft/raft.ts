@@ -125,7 +125,7 @@ function receive(raft: Raft, message: RaftMessage, from: ProcessId): void {
 
 /**
  * §5.1: "if one server's current term is smaller than the other's, then it updates its current term to the larger
- * value"; a request with a stale term is rejected. Answers whether the message is to be handled.
+ * value"; a request with a stale term is rejected. Returns whether the message is to be handled.
  */
 function admit(raft: Raft, message: RaftMessage, from: ProcessId): boolean {
   const { state, environment } = raft;
@@ -142,7 +142,8 @@ function admit(raft: Raft, message: RaftMessage, from: ProcessId): boolean {
     case 'raft/request-vote':
       return true;
     case 'raft/pre-vote-response':
-      // Who grants one stays in its own term, which may be behind; the term that was asked for is compared later.
+      // A replica that grants a pre-vote stays in its own term, which may be behind. The requested term is compared
+      // later.
       return message.granted;
     case 'raft/append':
     case 'raft/heartbeat':
@@ -194,7 +195,7 @@ function dispatch(raft: Raft, message: RaftMessage, from: ProcessId): void {
   }
 }
 
-/** What only a leader wants to know, of a replica that it serves. */
+/** Handles the responses that only a leader needs, from its followers. */
 function receiveAnswer(raft: Raft, message: FollowerAnswer, from: ProcessId): void {
   const { leadership } = raft.state;
   const peer = leadership?.progress.get(from);
@@ -245,12 +246,12 @@ function synced(raft: Raft, token: number): void {
   if (state.leadership !== undefined) acknowledgeOwn(raft, state.leadership);
 }
 
-/** Sends what waited for the disk. The own vote of a candidate is among it. */
+/** Sends the messages that waited for the disk, including a candidate's vote for itself. */
 function releaseDeferred(raft: Raft): void {
   const { state, environment } = raft;
   while (state.deferred.length > 0 && state.deferred[0].operations <= state.durableOperations) {
     const { to, message, bytes } = state.deferred.shift()!;
-    // What was promised in an earlier term is nobody's concern any more.
+    // Promises of an earlier term are obsolete.
     if (message.term !== state.term) continue;
     notePromise(raft, to, message);
     if (to === environment.self) dispatch(raft, message, to);
@@ -258,7 +259,9 @@ function releaseDeferred(raft: Raft): void {
   }
 }
 
-/** A write that failed may or may not be on the disk: only a new life can find out. A rewrite leaves the old content. */
+/**
+ * A failed write may or may not be on disk, and only a restart can find out. A failed rewrite leaves the old content.
+ */
 function storageFailed(raft: Raft, token: number, error: StorageError): void {
   const { state } = raft;
   const failed = takeSync(state, token);

@@ -3,8 +3,8 @@
  *
  * Read-index: (1) the leader has committed an entry of its term, so its commit index is at least that of any earlier
  * leader; (2) it notes the commit index; (3) a round of heartbeats begun after that is answered by a majority, so no
- * newer leader can have committed anything before; (4) the state machine has reached the index. Reads that arrive
- * while a round is under way share the next one.
+ * newer leader can have committed anything before; (4) the state machine has reached the index. Reads that arrive while
+ * a round is in flight share the next one.
  */
 import type { ProcessId } from '../../environment.ts';
 import { broadcastHeartbeat } from './heartbeat.ts';
@@ -48,8 +48,8 @@ function readThroughLog(raft: Raft, leadership: Leadership, token: number): void
 }
 
 /**
- * §6.4.1: a majority answered heartbeats that were *sent* less than a minimum election timeout ago, and votes for
- * nobody else before that has passed on its own clocks, however far they drift within the bound.
+ * §6.4.1: a majority answered heartbeats that were *sent* less than a minimum election timeout ago, and votes for no
+ * other candidate before that has passed on its own clocks, however far they drift within the bound.
  */
 function holdsLease(raft: Raft, leadership: Leadership): boolean {
   if (leadership.leaseForfeited || raft.state.appliedIndex < readIndex(raft, leadership)) return false;
@@ -63,18 +63,18 @@ export function serveReads(raft: Raft, leadership: Leadership): void {
   answerReads(raft, leadership);
   const { reads } = leadership;
   if (reads.length === 0 || reads[reads.length - 1].round !== 0) return;
-  // Nobody waits for a round that was answered, though new voters have not heard of it.
+  // No read waits for a round that was already confirmed, even if new voters have not seen it.
   if (reads[0].round !== 0 && leadership.readRound > confirmedRound(leadership)) return;
   broadcastHeartbeat(raft, leadership);
   // A majority of one has answered already.
   answerReads(raft, leadership);
 }
 
-/** Who has answered that round of heartbeats, or a later one; nobody where there was none. */
+/** The replicas that have responded to this heartbeat round or a later one. Empty for round 0. */
 const sinceRound = ({ progress }: Leadership, round: number): ProcessId[] =>
   [...progress].flatMap(([id, { ackedRound }]) => (round > 0 && ackedRound >= round ? [id] : []));
 
-/** Whose part of the lease still runs. */
+/** The replicas whose grant of the lease has not expired. */
 const lessors = ({ environment, options }: Raft, { progress }: Leadership): ProcessId[] =>
   [...progress].flatMap(([id, { ackedRoundAt }]) =>
     environment.now() < ackedRoundAt + options.leaseDuration ? [id] : [],

@@ -1,4 +1,4 @@
-/** The beginning of a life: from nothing at the first boot, from what the disk kept after a restart. */
+/** Starts an incarnation: from empty state at the first boot, or from the disk's records after a restart. */
 import type { Recovered } from '../../environment.ts';
 import { drawElectionTimeout, restartElectionTimeout } from '../timers.ts';
 import { type LogEntry, lastIndex } from './log.ts';
@@ -12,12 +12,13 @@ export function recoverReplica(raft: Raft, recovered: Recovered<RaftRecord>): vo
   const { records, integrity } = recovered;
   state.startedAt = environment.now();
   const { configurations, damage } = recover(state, records);
-  // What was read up to the damage is not what there was.
+  // With damaged records, the state read so far is incomplete and is not reported.
   if (damage === undefined && (records.length > 0 || integrity !== 'clean')) {
     const { term, log, votedFor = null } = state;
     environment.observe({ type: 'recovered', integrity, term, lastIndex: lastIndex(log), votedFor });
   }
-  // A torn tail was never acknowledged; anything before it was, so nobody may go on without it (as etcd with a bad CRC).
+  // A torn tail was never acknowledged. Earlier records were, so the replica must not continue without them (as in etcd
+  // after a bad CRC).
   if (integrity === 'corrupt') halt(raft, 'the log on disk is corrupt before its end');
   else if (damage !== undefined) halt(raft, `the log on disk is inconsistent: ${damage}`);
   else beginIncarnation(raft, configurations);
@@ -42,8 +43,8 @@ function beginIncarnation(raft: Raft, recorded: readonly LogEntry[]): void {
   }
   state.stableIndex = lastIndex(log);
   state.matchedIndex = state.commitIndex;
-  // A leader that this replica promised not to vote against in a former life may hold a lease (§6.4.1). An empty disk
-  // proves no first life: heartbeats are answered before anything is durable.
+  // A leader may hold a lease that an earlier incarnation of this replica granted (§6.4.1). An empty disk does not
+  // prove a first boot, because heartbeats are answered before anything is durable.
   if (options.readMode === 'lease') state.lastContact = environment.now();
 
   const membership = currentMembership(state);

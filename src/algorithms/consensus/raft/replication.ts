@@ -159,8 +159,9 @@ function acknowledge(raft: Raft, leadership: Leadership, peer: Progress, index: 
 
 /**
  * §5.3: "after a rejection, the leader decrements nextIndex and retries", a conflicting term at a time rather than an
- * entry. A refusal that does not answer what was sent last is late, or a duplicate. One of what the follower had already
- * comes from a disk that was replaced: to start over then costs little if it is late after all.
+ * entry. A refusal that does not answer what was sent last is late, or a duplicate. A refusal of entries that the
+ * follower had acknowledged means that its disk was replaced. Starting over costs little if that refusal turns out to
+ * be merely late.
  */
 function backOff(raft: Raft, peer: Progress, answer: AppendResponse): void {
   if (peer.mode === 'replicate') {

@@ -6,7 +6,7 @@ import { currentMembership, isVoter } from './membership.ts';
 import { saveHardState } from './persistence.ts';
 import type { Raft } from './state.ts';
 
-/** Moves to a later term, with the vote given to `votedFor` or to nobody yet. */
+/** Moves to a later term, with a vote for `votedFor`, or none if that is undefined. */
 export function enterTerm(raft: Raft, term: number, votedFor: ProcessId | undefined): void {
   const { state } = raft;
   state.term = term;
@@ -31,7 +31,7 @@ export function setRole(raft: Raft, role: Role, leader: ProcessId | undefined, n
 }
 
 /**
- * Follows `leader` (unknown: whoever wins next) in `term` ≥ the current one. The election timeout runs on: only a
+ * Follows `leader` (undefined: not known yet) in `term` ≥ the current one. The election timeout runs on: only a
  * leader's message or a granted vote restarts it (§5.2), so the candidacies of a stale replica cannot hold up others.
  */
 export function becomeFollower(raft: Raft, term: number, leader: ProcessId | undefined): void {

@@ -6,7 +6,7 @@ import { HEADER_BYTES, type InstallResponse } from './messages.ts';
 import { becomeSnapshot, type Progress } from './progress.ts';
 import type { Raft } from './state.ts';
 
-/** Begins to send the latest snapshot, to a follower that is known to be there. False if it is not. */
+/** Starts sending the latest snapshot. Returns false, without sending, if the follower is not known to be alive. */
 export function beginSnapshot(raft: Raft, peer: Progress): boolean {
   const { snapshot } = raft.state;
   if (!peer.recentlyActive || snapshot === undefined) return false;

@@ -44,7 +44,7 @@ export function finishSnapshot(raft: Raft): void {
   const { state, environment, options } = raft;
   const snapshot = state.saving!;
   state.saving = undefined;
-  // A snapshot of a leader, installed meanwhile, goes further.
+  // A newer snapshot from a leader was installed meanwhile.
   if (state.snapshot !== undefined && state.snapshot.index >= snapshot.index) return;
   state.snapshot = snapshot;
   const base = snapshot.index - options.snapshotKeep;
@@ -102,7 +102,7 @@ export function finishInstall(raft: Raft): void {
   state.installing = undefined;
   state.snapshot = snapshot;
   resetLog(state.log, index, term);
-  // No later sync is under way that could still report entries of the old log: none begins before the last is answered.
+  // No sync in flight can still report entries of the old log, because none starts before the previous one completes.
   state.stableIndex = index;
   state.commitIndex = index;
   state.appliedIndex = index;
@@ -116,7 +116,7 @@ export function finishInstall(raft: Raft): void {
   state.answerDue = true;
 }
 
-/** The disk refused it: the old log goes on, and the leader begins anew when it hears nothing. */
+/** The snapshot could not be written. The old log stays in use, and the leader starts over when it gets no response. */
 export function abandonInstall(raft: Raft): void {
   raft.state.installing = undefined;
 }

@@ -67,11 +67,13 @@ export interface Leadership {
   /** Reads whose entry is not applied, oldest first. */
   readonly logReads: PendingRead[];
   transfer: { readonly to: ProcessId; sent: boolean } | undefined;
-  /** A TimeoutNow is under way: a vote may ignore the lease, for the rest of the term (§6.4.1 with §3.10). */
+  /** A TimeoutNow was sent, so votes may ignore the lease for the rest of the term (§6.4.1 with §3.10). */
   leaseForfeited: boolean;
-  /** The preferred replica that was caught up at the last look. */
+  /** The preferred replica that was caught up at the last check. */
   preferred: ProcessId | undefined;
-  /** What was committed at the last look. Whoever has it by the next one keeps up, however far away it is. */
+  /**
+   * The commit index at the last check. A replica that has reached it by the next check is keeping up, however distant.
+   */
   committedAtLook: number;
   flushArmed: boolean;
 }
@@ -89,7 +91,7 @@ export interface RaftState {
   commitIndex: number;
   appliedIndex: number;
   halted: boolean;
-  /** When this life began, on the local clock: ticks are counted from here. */
+  /** When this incarnation began, on the local clock. Ticks are counted from here. */
   startedAt: Micros;
   /** The last committed configuration and those after it in the log; the last of all is in force. */
   readonly configurations: Configuration[];
@@ -102,7 +104,7 @@ export interface RaftState {
   lastToken: number;
   readonly syncs: PendingSync[];
   readonly deferred: DeferredMessage[];
-  /** The snapshot whose rewrite is under way, taken here or received from a leader. */
+  /** The snapshot that is being written to disk: `saving` if it was taken here, `installing` if a leader sent it. */
   saving: Snapshot | undefined;
   installing: Snapshot | undefined;
   /** Snapshots are not retried before this index, once one could not be saved. */
@@ -113,7 +115,7 @@ export interface RaftState {
   answerDue: boolean;
   /** Chunks of a snapshot that have arrived. */
   receiving: { readonly index: number; readonly indexTerm: number; offset: number } | undefined;
-  /** When a leader was last heard; undefined if not in this life. */
+  /** When a leader was last heard. Undefined if none was in this incarnation. */
   lastContact: Micros | undefined;
 
   electionTimeout: Micros;

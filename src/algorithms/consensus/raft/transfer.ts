@@ -64,12 +64,15 @@ export function abortTransfer(raft: Raft, leadership: Leadership): void {
 export function armPreference(raft: Raft): void {
   const { environment, options } = raft;
   if (options.leaderPreference === 'none') return;
-  // Who is caught up is known from heartbeats.
+  // Heartbeats show which replicas are caught up.
   const delay = Math.max(options.leaderPreferenceDelay, options.heartbeatInterval);
   environment.setTimer(TIMER.preference, delayOf(raft, delay));
 }
 
-/** Hands over to the best of the better leaders that has been caught up at two looks in a row, so for a whole `leaderPreferenceDelay`. */
+/**
+ * Transfers leadership to the best preferred replica that was caught up at two successive checks, that is, for a whole
+ * `leaderPreferenceDelay`.
+ */
 export function onPreferenceTimer(raft: Raft, leadership: Leadership): void {
   const { state, environment } = raft;
   const better = raft.betterLeaders(currentMembership(state).voters);

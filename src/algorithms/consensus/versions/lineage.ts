@@ -29,7 +29,7 @@ export function lineageOf(names: readonly string[], protocols: Protocols): Linea
 export const nextVersionsOf = (name: string, protocols: Protocols): readonly string[] =>
   [...protocols.values()].filter(({ succeeds }) => succeeds?.of === name).map((next) => next.name);
 
-/** Names of all versions that a replica which runs this one can be brought to, itself among them, the earliest first. */
+/** The names of all versions to which a replica of this version can move, including this one, earliest first. */
 export const versionsOf = (name: string, protocols: Protocols): readonly string[] =>
   [...protocols.keys()]
     .filter((other) => lineageOf([name, other], protocols) !== undefined)

@@ -54,7 +54,7 @@ export function withMixedVersions(own: ConsensusProtocol, lineage: Lineage, firs
   const placeOf = (version: string): number => lineage.findIndex(({ name }) => name === version);
   const place = placeOf(own.name);
 
-  /** What this version makes of it; undefined: nothing. */
+  /** Translates a message or record for this version. Undefined means that it is ignored. */
   function read<K extends keyof Translation>(kind: K, value: unknown, writtenBy: string): unknown {
     const writer = placeOf(writtenBy);
     const translations =
@@ -75,7 +75,7 @@ export function withMixedVersions(own: ConsensusProtocol, lineage: Lineage, firs
     create(environment, machine, config) {
       let finalized = placeOf(first);
       let hasGivenUp = false;
-      /** What it found on its disk and passed over. */
+      /** The records on disk that this version skipped. */
       let strange: readonly VersionedRecord[] = [];
 
       const giveUp = (reason: string): void => {

@@ -1,6 +1,6 @@
 /**
- * Heartbeats from everybody to everybody: whoever is silent for longer than he may be is held for failed, until he is heard
- * again. How long that is, is what the algorithms differ in. n members send n − 1 messages each in every interval.
+ * All-to-all heartbeats. A peer that is silent for longer than its timeout is marked failed until it is heard again.
+ * The algorithms differ in how they choose that timeout. Each of n members sends n − 1 messages per interval.
  */
 import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
 import type { Message, ProcessId } from '../../environment.ts';
@@ -10,8 +10,8 @@ export interface HeartbeatPlan {
   /** From one heartbeat to the next. */
   readonly interval: Micros;
   /**
-   * A heartbeat of that peer has come, `since` the one before; undefined at the start, and for the first after a failure, which
-   * tell nothing about its rhythm. Answers how long the next may take.
+   * Called with each heartbeat of `peer`; returns the timeout for the next one. `since` is the time since the previous
+   * heartbeat. It is undefined at the start and after a failure, when it says nothing about the peer's rhythm.
    */
   timeoutOf(peer: number, since: Micros | undefined): Micros;
   /** `timeoutOf` also gets the interval that ends a failure. A timeout that has become too short recovers only then. */
@@ -24,14 +24,16 @@ export const HEARTBEAT: Message = { kind: 'detector/heartbeat' };
 /** A datagram with its headers and the name of its sender. */
 export const HEARTBEAT_BYTES = 64;
 
-/** Patience that is learnt is told in such steps: whoever asks reckons with it, and that takes time. */
+/**
+ * Learned timeouts are reported in steps of this size, because each new value makes the caller recompute its estimates.
+ */
 const STEP = 100 * MILLISECOND;
 
 /** The shortest of these timeouts, for `Watchfulness`. */
 export const toleratedSilenceOf = (timeouts: readonly Micros[]): Micros =>
   Math.floor(Math.min(...timeouts) / STEP) * STEP;
 
-/** Timers: the next heartbeat, and behind it the end of patience with each peer. */
+/** Timer ids: the next heartbeat, followed by one timeout for each peer. */
 const BEAT = 0;
 const FIRST_PEER = 1;
 
@@ -58,7 +60,7 @@ export function createHeartbeats(environment: DetectorEnvironment, plan: Heartbe
 
   return {
     start() {
-      // In step, all would send at once for ever.
+      // Start at a random phase, or all members would always send at the same time.
       armBeat(Math.round(interval * environment.random()));
       for (let peer = 0; peer < peers.length; peer++) expect(peer, undefined);
     },

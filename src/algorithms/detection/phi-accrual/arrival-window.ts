@@ -8,7 +8,7 @@ export class ArrivalWindow {
   private sum = 0;
   private squares = 0;
 
-  /** `first`: what is taken for known before anything is. */
+  /** `first`: the intervals to assume before any has been measured. */
   constructor(size: number, first: readonly Micros[]) {
     this.size = size;
     for (const interval of first) this.add(interval);

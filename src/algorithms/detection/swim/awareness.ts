@@ -1,6 +1,6 @@
 /**
- * Lifeguard's Local Health Multiplier: how far a member trusts itself. Answers that it should have heard and did not, and
- * accusations against itself, speak against it; every probe that succeeds speaks for it.
+ * Lifeguard's Local Health Multiplier: a member's estimate of its own health. Missed responses and accusations against
+ * the member raise it, and each successful probe lowers it.
  *
  * Source: Dadgar et al. 2018; hashicorp/memberlist, awareness.go.
  */
@@ -13,12 +13,12 @@ export class Awareness {
     this.max = max;
   }
 
-  /** By so many times its periods are longer than those of a healthy member. */
+  /** The factor by which this member's periods are longer than a healthy member's. */
   get factor(): number {
     return this.score + 1;
   }
 
-  /** `by`: above 0 for the worse. */
+  /** A positive `by` means worse health. */
   change(by: number): void {
     this.score = Math.min(Math.max(this.score + by, 0), this.max - 1);
   }

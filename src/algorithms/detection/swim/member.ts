@@ -1,4 +1,4 @@
-/** A member of a SWIM group: hands what arrives to those whom it concerns, and spreads the news. */
+/** A member of a SWIM group: dispatches incoming messages and gossips updates. */
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { ProcessId } from '../../environment.ts';
 import type { Detector, DetectorEnvironment } from '../detector.ts';
@@ -29,7 +29,7 @@ import {
   UNANSWERED,
 } from './timers.ts';
 
-/** Up to this many members, everything is exchanged as often as the options say. */
+/** Up to this many members, full state exchanges happen at the configured interval. */
 const SMALL_GROUP = 32;
 
 /** memberlist's pushPullScale: one interval more whenever the group is twice as large. */
@@ -47,7 +47,7 @@ export function createMember(environment: DetectorEnvironment, options: SwimOpti
   /** When gossip was due first. The timer runs only while there is something to tell. */
   let gossipSince: Micros = 0;
   let gossips = false;
-  /** It has heard what others know since it started. */
+  /** Whether this incarnation has received another member's state. */
   let joined = false;
 
   const opinions = createPeerStates(environment, {
@@ -113,7 +113,7 @@ export function createMember(environment: DetectorEnvironment, options: SwimOpti
 
   function merge({ members, answers }: Exchange, from: ProcessId): void {
     if (!answers) exchange(from, true);
-    // Whom others hold for dead is only suspected: it may be they who are wrong.
+    // A member that the peer considers dead is only suspected here, because the peer may be wrong.
     for (const news of members) {
       opinions.hear({ ...news, state: news.state === 'alive' ? 'alive' : 'suspect', from: environment.self });
     }
@@ -127,7 +127,7 @@ export function createMember(environment: DetectorEnvironment, options: SwimOpti
     for (const { process } of opinions.choose(1, ({ state }) => state === 'alive')) exchange(process, false);
   }
 
-  /** Serf: on average each failed member is tried once in an interval, by whoever it is. */
+  /** As in Serf: on average, the whole group tries to reconnect to each failed member once per interval. */
   function reconnect(): void {
     environment.setTimer(RECONNECT, reconnectInterval);
     const failed = opinions.peers.filter(({ state }) => state === 'dead');
@@ -137,7 +137,7 @@ export function createMember(environment: DetectorEnvironment, options: SwimOpti
 
   return {
     start() {
-      // In step, all would probe at once for ever.
+      // Start at a random phase, or all members would always probe at the same time.
       const within = (interval: Micros): Micros => Math.round(interval * environment.random());
       gossipSince = environment.now() - within(gossipInterval);
       environment.setTimer(PERIOD, within(probeInterval));

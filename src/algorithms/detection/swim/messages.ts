@@ -1,12 +1,15 @@
-/** What members of a SWIM group say to each other, with what it takes on the wire. */
+/** The messages of SWIM, and their sizes on the wire. */
 import type { Message, ProcessId } from '../../environment.ts';
 
-/** Of a member: who is accused answers with a higher incarnation, which beats whatever was said of the lower one. */
+/**
+ * An update about a member. An accused member responds with a higher incarnation number, which overrides all updates
+ * with a lower one.
+ */
 export interface News {
   readonly state: 'alive' | 'suspect' | 'dead';
   readonly member: ProcessId;
   readonly incarnation: number;
-  /** Who says so: independent accusers count. */
+  /** The member that made the claim. Suspicion counts independent accusers. */
   readonly from: ProcessId;
 }
 
@@ -15,12 +18,12 @@ interface Gossiping extends Message {
 }
 
 /**
- * `ping` asks for an `ack`. `nack` goes to who asked for a probe: the target has not answered so far, but he himself has been
- * heard. `gossip` has news and no purpose beside it.
+ * `ping` asks for an `ack`. `nack` tells the requester of an indirect probe that its request arrived, but the target
+ * has not responded yet. `gossip` only carries updates.
  */
 export interface Signal extends Gossiping {
   readonly kind: 'swim/ping' | 'swim/ack' | 'swim/nack' | 'swim/gossip';
-  /** Of the ping, or of the request for one, that it belongs to; of gossip 0. */
+  /** The sequence number of the ping or ping request that this belongs to; 0 for gossip. */
   readonly sequence: number;
 }
 
@@ -29,11 +32,11 @@ export interface PingRequest extends Gossiping {
   readonly kind: 'swim/ping-request';
   readonly sequence: number;
   readonly target: ProcessId;
-  /** Whoever asks wants to hear also that there was no answer. */
+  /** The requester wants a `nack` if the target does not respond. */
   readonly nack: boolean;
 }
 
-/** All that its sender knows. */
+/** The sender's full state. */
 export interface Exchange extends Message {
   readonly kind: 'swim/exchange';
   readonly members: readonly News[];
@@ -56,5 +59,5 @@ export const MEMBER_BYTES = 100;
 /** memberlist: UDPBufferSize. */
 export const PACKET_BYTES = 1400;
 
-/** Who says that he is alive says all about himself again: `tags` bytes more. */
+/** An `alive` update repeats the member's metadata, which adds `tags` bytes. */
 export const newsBytes = ({ state }: News, tags: number): number => NEWS_BYTES + (state === 'alive' ? tags : 0);

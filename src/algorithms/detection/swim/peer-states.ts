@@ -38,9 +38,9 @@ export interface PeerStatesParts {
   /** Arms the timer that calls `suspicionOver(peer)`. */
   setSuspicionTimer(peer: number, delay: Micros): void;
   cancelSuspicionTimer(peer: number): void;
-  /** To be passed on. */
+  /** Queues an update for gossip. */
   tell(news: News): void;
-  /** This member objects to what is said of it. */
+  /** Called when this member refutes an accusation against itself. */
   refuted(): void;
 }
 
@@ -99,7 +99,7 @@ export function createPeerStates(environment: DetectorEnvironment, parts: PeerSt
     const { lhaSuspicion, suspicionMultiplier, suspicionMaxMultiplier, probeInterval } = options;
     const wanted = Math.floor(suspicionMultiplier) - MISSING_ACCUSERS;
     const min = suspicionTime(suspicionMultiplier, size, probeInterval);
-    // Who is suspected and who suspects confirm nothing.
+    // The suspect and the first accuser cannot confirm the suspicion.
     const enough = lhaSuspicion && size - 2 >= wanted ? wanted : 0;
     peer.suspicion = { accusers: new Set([accuser]), min, max: suspicionMaxMultiplier * min, enough };
     parts.setSuspicionTimer(peer.number, remainingSuspicion(peer.suspicion, 0, 0));

@@ -1,9 +1,9 @@
 /**
- * Probes one member in each period: directly, and when it does not answer through some others, in case only the way between
- * the two is broken. Does the same for others that ask.
+ * Probes one member in each period. If it does not respond, other members are asked to probe it, in case only the link
+ * between the two is broken. It also serves such requests from others.
  *
- * Source: Das et al. 2002, §3.1; hashicorp/memberlist, state.go (probeNode). With Lifeguard's LHA-Probe whoever is asked also
- * says that he had no answer: who does not even hear that has reason to doubt himself.
+ * Source: Das et al. 2002, §3.1; hashicorp/memberlist, state.go (probeNode). With Lifeguard's LHA-Probe, a helper that
+ * gets no response sends a nack. A prober that does not even get the nacks has reason to doubt its own health.
  */
 import type { Micros } from '../../../core/time.ts';
 import type { ProcessId } from '../../environment.ts';
@@ -18,7 +18,7 @@ export interface ProberParts {
   readonly options: Pick<SwimOptions, 'probeTimeout' | 'probeInterval' | 'indirectProbes' | 'targets' | 'buddy'>;
   readonly opinions: PeerStates;
   readonly awareness: Awareness;
-  /** With what there is to tell, or with `only` that. */
+  /** Piggybacks the queued updates, or `only` that one. */
   send(to: ProcessId, kind: Signal['kind'], sequence: number, only?: News): void;
   ask(to: ProcessId, sequence: number, target: ProcessId): void;
   /** Timers that call `unanswered()`, `periodOver()` and `helpedInVain(peer)`. */
@@ -28,7 +28,7 @@ export interface ProberParts {
 }
 
 export interface Prober {
-  /** Whoever is probed has not answered in time. */
+  /** The probed member has not responded in time. */
   readonly isWorried: boolean;
   /** A period begins. */
   begin(): void;
@@ -43,7 +43,9 @@ export interface Prober {
 
 interface Probe {
   readonly target: PeerState;
-  /** When the probe began: an answer to an accusation since then beats this one. */
+  /**
+   * The target's incarnation number when the probe began. A refutation since then overrides this probe's accusation.
+   */
   readonly incarnation: number;
   readonly sequence: number;
   asked: number;
@@ -53,13 +55,16 @@ interface Probe {
 interface Help {
   readonly asker: ProcessId;
   readonly request: PingRequest;
-  /** Of the ping on its behalf. */
+  /** The sequence number of the ping sent for the requester. */
   readonly sequence: number;
   /** A later answer is not passed on. */
   readonly until: Micros;
 }
 
-/** Of the probe timeout: so that it arrives before the period is over. memberlist waits for all of it, and is late with its defaults. */
+/**
+ * A share of the probe timeout, so that the nack arrives before the period ends. memberlist waits for the whole
+ * timeout, which is too late with its defaults.
+ */
 const NACK_AFTER = 0.8;
 
 export function createProber(environment: DetectorEnvironment, parts: ProberParts): Prober {

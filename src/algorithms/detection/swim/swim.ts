@@ -3,9 +3,9 @@
  * the probes as gossip. A member sends the same few messages however large the group is.
  *
  * Source: A. Das, I. Gupta and A. Motivala, "SWIM: Scalable weakly-consistent infection-style process group membership
- * protocol" (DSN 2002), with the rules and defaults of hashicorp/memberlist on a local network. Lifeguard's three parts can
- * be switched on one by one; `lifeguard` has them all. Not here: that memberlist also probes over TCP, encryption, and
- * members that join or leave: the group is known. That who was away is looked for again is a rule of Serf.
+ * protocol" (DSN 2002), with the rules and defaults of hashicorp/memberlist on a local network. Lifeguard's three parts
+ * can be switched on one by one; `lifeguard` has them all. Not here: that memberlist also probes over TCP, encryption,
+ * and members that join or leave: the group is known. Reconnecting to failed members follows Serf.
  */
 import type { Parameters } from '../../../core/parameters.ts';
 import { MILLISECOND, SECOND } from '../../../core/time.ts';

@@ -1,4 +1,6 @@
-/** The timers of a member; behind them two for each peer: the end of its suspicion, and of a probe on its behalf. */
+/**
+ * The timer ids of a member. Two for each peer follow: the end of its suspicion, and the end of a probe on its behalf.
+ */
 export const PERIOD = 0;
 export const UNANSWERED = 1;
 export const PERIOD_OVER = 2;

@@ -10,22 +10,24 @@ import type { CandidateEnvironment, LockAnswer, LockRequest } from '../election.
 export interface SessionOptions {
   readonly lease: Micros;
   readonly renewEvery: Micros;
-  /** It is relied on for so long after the sending of the last renewal that succeeded. */
+  /** The worker relies on the session for this long after it sent the last successful renewal. */
   readonly reliance: Micros;
-  /** Given up when it has not been relied on for so long; absent: only when the store says that it is over. */
+  /**
+   * The worker abandons a session that has been in doubt for this long. Absent: only when the store reports its end.
+   */
   readonly grace?: Micros;
-  /** What a session that ran out has held stays held for so long. */
+  /** The locks of an expired session stay held for this long. */
   readonly lockDelay?: Micros;
 }
 
 export interface SessionEvents {
   /** `name`: as a value of a key, what ends with the session. */
   opened(name: string): void;
-  /** Nobody knows whether it still lasts. */
+  /** The session may have expired. */
   doubted(): void;
-  /** It does, after all. */
+  /** A session that was in doubt is still valid. */
   confirmed(): void;
-  /** It is over; the next is opened at once. */
+  /** The session has ended. The next one is opened at once. */
   ended(): void;
 }
 
@@ -33,7 +35,9 @@ export interface Session {
   open(): void;
   /** The request that closes the session. The store frees what it holds at once, without lock-delay. */
   close(): LockRequest;
-  /** Nobody may begin to lead while it is not: the doubt that would stop that leader is past. */
+  /**
+   * A worker must not start to lead while this is false: the `doubted` call that would stop it has already happened.
+   */
   isReliable(): boolean;
   /** Whether the call was one of the session. */
   answered(call: number, answer: LockAnswer): boolean;
@@ -96,7 +100,7 @@ export function createSession(
       if (answered < OWN) return false;
       if (answered !== call) return true;
       if (status === 'ok') rely();
-      // One that was opened without an answer may last: it runs out unheeded.
+      // A session whose opening got no response may exist. It is left to expire.
       else if (status === 'mismatch') end();
       else environment.setTimer(RENEW, PAUSE);
       return true;

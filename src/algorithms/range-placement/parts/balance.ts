@@ -6,8 +6,8 @@ export const fewestReplicas = (candidates: readonly StorageNode[]): StorageNode 
   candidates.reduce((best, node) => (node.replicas < best.replicas ? node : best));
 
 /**
- * Moves replicas from the fullest nodes to the emptiest while their counts differ by two or more. Of the ranges that a node can give,
- * it gives the one with the highest `preference`.
+ * Moves replicas from the fullest nodes to the emptiest while their counts differ by two or more. A node gives up the
+ * movable range with the highest `preference`.
  */
 export function balanceReplicaCounts(
   layout: RangeLayout,

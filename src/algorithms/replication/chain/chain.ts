@@ -1,6 +1,6 @@
 /**
- * Chain replication as its paper has it: the tail answers reads, so that they see what was answered and nothing else. Source: see
- * `chain-replica.ts`. Its weak variant (§5) reads from any replica, what that one has.
+ * Chain replication as in its paper: the tail answers reads, so they see exactly the acknowledged writes. Source: see
+ * `chain-replica.ts`. The weak variant (§5) lets any replica answer from its own state.
  */
 import type { Parameters, ParameterValues } from '../../../core/parameters.ts';
 import { checkGroupOptions, groupOptions, logOptions } from '../common-options.ts';

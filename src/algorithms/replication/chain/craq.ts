@@ -5,8 +5,8 @@
  * update of it which is not committed: what it holds is what the tail holds. Otherwise it is *dirty*, and the tail is asked which
  * version it has committed.
  *
- * Versions are places in the common log here. Since all that the tail has committed is in the log of whoever asks, its answer
- * is as good as the acknowledgement on its way: the replica commits up to there, and reads.
+ * Here a version is a position in the shared log. The asking replica has every update that the tail has committed, so
+ * the tail's answer serves as an acknowledgement: the replica commits up to that position, and reads.
  */
 import type { Parameters } from '../../../core/parameters.ts';
 import type { Message, ProcessId } from '../../environment.ts';
@@ -83,7 +83,7 @@ function createApportionedReads(link: ChainLink, config: ReplicationConfig): Rea
   const { consistency, versionsAhead } = config.options as unknown as CraqOptions;
   const newest = createDirtyState(log, config);
   const dirtyVersions = createDirtyVersions(log, committed);
-  /** Reads that wait for the tail's word, by number. */
+  /** Reads that wait for the tail's response, by number. */
   const asking = new Map<number, ClientRequest>();
   let reads = firstId(environment);
 

@@ -20,7 +20,7 @@ export function createDirtyVersions(
     if (count === 0) counts.delete(key);
     else counts.set(key, count);
   };
-  /** The log was cut, or begins later by now. */
+  /** The log was truncated or compacted. */
   const beginAnew = (): void => {
     counts.clear();
     keys.clear();

@@ -1,24 +1,24 @@
 /**
- * Who belongs to a replicated store and in which order, as a configuration service keeps it. The first member is the primary,
- * or the head of a chain; the last may be its tail.
+ * The ordered members of a replicated store, as a configuration service stores them. The first member is the primary,
+ * or the head of a chain; the last is a chain's tail.
  *
- * Source: Lin, Yang, Zhang and Zhou, "PacificA: Replication in Log-Based Distributed Storage Systems" (2008), §2.3: a
- * configuration is replaced by whoever knows the present one, so that of two that are proposed at once one comes off.
+ * Source: Lin, Yang, Zhang and Zhou, "PacificA: Replication in Log-Based Distributed Storage Systems" (2008), §2.3. A
+ * proposer must know the current configuration, so only one of two concurrent proposals succeeds.
  */
 import type { Micros } from '../../../core/time.ts';
 import type { Environment, Process, ProcessId } from '../../environment.ts';
 
 export interface StoreConfiguration {
-  /** Grows by one with every configuration. 0: nobody belongs to it yet. */
+  /** Grows by one with every configuration. 0: the store has no members yet. */
   readonly epoch: number;
-  /** The epoch in which the first member came first, or began another life; what its updates are stamped with. */
+  /** The epoch in which the first member became first, or last restarted. Its updates carry this term. */
   readonly term: number;
   readonly members: readonly ProcessId[];
-  /** Who proposed it. The first member of the one before has stopped acting by then, if it was that one itself. */
+  /** The proposer. If that was the previous configuration's first member, it has already stopped acting. */
   readonly by: ProcessId;
 }
 
-/** For so long no configuration comes into force that others make without the holder. */
+/** While it lasts, no configuration that other replicas propose without the holder takes effect. */
 export interface MemberLease {
   /** When it was asked for, on the holder's clock. */
   readonly from: Micros;
@@ -54,13 +54,13 @@ const NEVER_ASKED = -1;
 
 interface ServiceState {
   configuration: StoreConfiguration;
-  /** Waits for the leases of whom it leaves out. Those are not renewed. */
+  /** A proposal that waits for the leases of the members that it removes. Those leases are not renewed. */
   proposal: StoreConfiguration | undefined;
   /** Until when, on the service's clock. */
   readonly leases: Map<ProcessId, Micros>;
 }
 
-/** Keeps the configuration in memory, for worlds in which the machine that it stands on does not fail. */
+/** Keeps the configuration in memory, for simulations in which its machine does not fail. */
 export function createConfigurationService(
   environment: Pick<Environment<ConfigurationMessage>, 'send' | 'now' | 'setTimer'>,
   replicas: readonly ProcessId[],

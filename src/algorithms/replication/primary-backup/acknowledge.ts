@@ -1,4 +1,6 @@
-/** What an acknowledgement rests on, and so who may follow a primary without losing what was acknowledged. */
+/**
+ * The acknowledgement rules, and the backups that can therefore succeed a primary without losing acknowledged writes.
+ */
 import type { LogPosition } from '../../consensus/consensus.ts';
 import type { ProcessId } from '../../environment.ts';
 import type { PrimaryBackupOptions } from './options.ts';
@@ -19,8 +21,8 @@ export function committedOf(
 }
 
 /**
- * What may be acknowledged if these backups are to go on without the others: as many of them as an acknowledgement waits for have
- * it. `staying`: up to where they have the log on disk.
+ * The last update that may be acknowledged if only the `staying` backups remain: as many of them have it as an
+ * acknowledgement requires. `staying` has their durable indexes.
  */
 export function keptBy(staying: readonly number[], { acknowledge, replicas }: Rule): number {
   if (acknowledge !== 'semi-synchronous' || staying.length === 0) return Number.POSITIVE_INFINITY;
@@ -28,9 +30,9 @@ export function keptBy(staying: readonly number[], { acknowledge, replicas }: Ru
 }
 
 /**
- * Who goes on, the one that has come furthest first. Of `backups`, so many must have answered that one of those which an
- * acknowledgement waited for is among them. Who lacks something then is left out until it has that: the next to take over could be
- * one of these.
+ * The members after a failover, most advanced first. Enough of the `backups` must have replied to include one that each
+ * acknowledgement waited for. A backup that lags is left out until it has caught up, because it could be the next to
+ * take over.
  */
 export function latestOf(
   answers: ReadonlyMap<ProcessId, LogPosition>,

@@ -16,7 +16,7 @@ export interface AntiEntropy {
   receive(from: ProcessId, message: QuorumMessage): void;
 }
 
-/** Of the keys in one message. */
+/** The size limit of the keys in one message. */
 const BATCH_BYTES = 512 * 1024;
 const NOTHING: Versions = [];
 

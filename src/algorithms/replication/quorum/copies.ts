@@ -1,7 +1,7 @@
 /**
- * What a replica holds, by key, and its records on disk. A record has all that was held of a key after a change, so later ones
- * supersede earlier ones; now and then the log begins anew. At most one sync is under way; what is written meanwhile shares
- * the next one.
+ * A replica's data by key, and its records on disk. A record has all that was held of a key after a change, so later
+ * ones supersede earlier ones; the log is compacted periodically. At most one sync is in flight; writes made meanwhile
+ * share the next one.
  *
  * A *hint* says that a key is kept for one of its homes, which is away. Dynamo §4.6.
  */
@@ -14,7 +14,7 @@ import type { QuorumOptions } from './options.ts';
 import { LEAVES, type Ring } from './ring.ts';
 import { reconcile, type Version, type Versions } from './versions.ts';
 
-/** `home` has to get the key, which was written at `since` on the wall clock of whoever keeps it. */
+/** `home` still needs the key, which was written at `since` on the wall clock of the hint's holder. */
 export interface Hint {
   readonly home: ProcessId;
   readonly key: string;
@@ -28,7 +28,7 @@ type CopyRecord =
   /** These are not needed any more. */
   | { readonly kind: 'handed'; readonly hints: readonly Hint[] };
 
-/** Who is told, once what was written before is on disk. */
+/** A reply to send once the earlier writes are on disk. */
 export interface Confirmation {
   readonly to: ProcessId;
   readonly token: number;
@@ -36,8 +36,8 @@ export interface Confirmation {
 
 export interface CopiesState {
   /**
-   * Signs what is written here. A version replaces all earlier ones of its writer, so who may have forgotten one of its own, in a
-   * crash or by handing a key on, is another writer from then on.
+   * The writer id for versions written here. A version replaces all earlier ones of its writer. So a replica that may
+   * have forgotten one of its own versions, in a crash or by handing off a key, takes a new id.
    */
   writer: number;
   readonly held: Map<string, Versions>;
@@ -58,7 +58,7 @@ export interface Copies {
   get(key: string): Versions;
   /** The digests of one part of the ring, by leaf. */
   tree(part: number): readonly number[];
-  /** Takes in what others have. Answers what is held then. */
+  /** Merges versions from another replica, and returns the result. */
   take(key: string, versions: Versions): Versions;
   /** Keeps `key` for `home`. */
   keepFor(home: ProcessId, key: string): void;
@@ -68,9 +68,9 @@ export interface Copies {
   drop(hints: readonly Hint[]): void;
   /** Drops keys whose deletion was marked so long ago. */
   collectTombstones(): void;
-  /** Has `confirmation` come back from `synced`, unless all is on disk: then answers true. */
+  /** Returns true if everything is on disk. Otherwise `synced` returns `confirmation` later. */
   confirm(confirmation: Confirmation): boolean;
-  /** Those whose turn has come. */
+  /** Returns the confirmations whose writes are now durable. */
   synced(token: number): readonly Confirmation[];
 }
 
@@ -161,7 +161,7 @@ export function createCopies(
     take(key, versions) {
       const before = copies.get(key);
       const after = reconcile(before, versions);
-      // What has been collected here comes back from nobody who is later with it.
+      // A collected tombstone must not come back from a replica that collects it later.
       if (after === before || (before.length === 0 && after.every(isCollectable))) return before;
       set(key, after);
       write({ kind: 'held', entries: [[key, after]] }, entryBytes(key, after));
@@ -235,7 +235,7 @@ function deleteHint(hints: CopiesState['hints'], { home, key, since }: Hint): vo
 
 const hintBytes = (hints: readonly Hint[]): number => hints.reduce((sum, { key }) => sum + 2 * 8 + key.length, 0);
 
-/** Tells apart what may be held of a key; 0 for nothing. Below 2³². */
+/** A digest of a key's versions, below 2³². 0 if there are none. */
 export function digestOf(versions: Versions): number {
   let digest = 0;
   for (const { writer, time } of versions) {

@@ -1,6 +1,6 @@
 /**
- * Who is away, as far as this replica can tell, and what it keeps for them. Dynamo §4.6 and §4.8.3: whoever does not answer
- * is away until it is heard again, and is asked once a second; nobody tells others.
+ * Tracks which peers this replica considers down, and the hints that it keeps for them (Dynamo §4.6 and §4.8.3). A peer
+ * that does not respond is down until it is heard again, and is pinged once a second. Replicas do not share this view.
  */
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { Environment, ProcessId } from '../../environment.ts';
@@ -13,9 +13,9 @@ export interface HintedHandoff {
   awayCount(): number;
   /** False once `home` has been away for longer than `hintWindow`: no more hints are stored for it. */
   takesHints(home: ProcessId): boolean;
-  /** It has left something unanswered. */
+  /** The peer has failed to respond. */
   missed(peer: ProcessId): void;
-  /** It has said something, and so can take what is kept for it. */
+  /** The peer has sent a message, so its hints can be delivered. */
   heard(peer: ProcessId): void;
   /** Keeps `key` for `home`. */
   keepFor(home: ProcessId, key: string): void;
@@ -33,7 +33,7 @@ export interface HintedHandoff {
 
 /** Cassandra's gossip. */
 export const PING_INTERVAL = SECOND;
-/** Of what is handed over in one message. */
+/** The size limit of the hinted data in one message. */
 const BATCH_BYTES = 512 * 1024;
 
 interface Delivery {
@@ -66,7 +66,8 @@ export function createHintedHandoff(
   };
 
   const handOver = (home: ProcessId, before?: Delivery): void => {
-    // By now others may have collected the mark of a later deletion: what is older than that would come back for good.
+    // Other replicas may have collected the tombstone of a later deletion by now, so an older write would resurrect the
+    // key.
     const isExpired = ({ since }: Hint): boolean => environment.wallClock() - since >= tombstoneGrace;
     const expired = [...(hints.get(home)?.values() ?? [])].filter(isExpired);
     if (expired.length > 0) copies.drop(expired);

@@ -1,4 +1,4 @@
-/** What replicas of a quorum store say to each other, and its size on the wire. */
+/** The messages between the replicas of a quorum store, and their sizes on the wire. */
 import type { ProcessId } from '../../environment.ts';
 import type { ClientRequest } from '../client-request.ts';
 import { bytesOf, type Versions } from './versions.ts';
@@ -7,7 +7,10 @@ import { bytesOf, type Versions } from './versions.ts';
 export type KeyEntry = readonly [key: string, versions: Versions];
 
 export type QuorumMessage =
-  /** To be kept. `token`: of the answer that is wanted once it is on disk. `home`: for whom it is to be kept. */
+  /**
+   * A write to store. `token` identifies the reply to send once it is on disk. `home` is the replica to keep a hint
+   * for.
+   */
   | {
       readonly kind: 'quorum/write';
       readonly entries: readonly KeyEntry[];
@@ -17,7 +20,7 @@ export type QuorumMessage =
   | { readonly kind: 'quorum/written'; readonly token: number }
   | { readonly kind: 'quorum/read'; readonly token: number; readonly key: string }
   | { readonly kind: 'quorum/found'; readonly token: number; readonly versions: Versions }
-  /** A client's, which another replica has to take up. */
+  /** A client's request that another replica must coordinate. */
   | { readonly kind: 'quorum/request'; readonly request: ClientRequest }
   | { readonly kind: 'quorum/ping' }
   | { readonly kind: 'quorum/pong' }
@@ -35,12 +38,12 @@ export interface Tree {
 }
 
 const HEADER_BYTES = 48;
-/** Its name. */
+/** The size of a version's writer and timestamp. */
 const VERSION_BYTES = 16;
-/** Of a number or a digest. */
+/** The size of a number or a digest. */
 const WORD_BYTES = 8;
 
-/** Of a key and what is held of it, on disk as on the wire. */
+/** The size of a key and its versions, on disk and on the wire. */
 export function entryBytes(key: string, versions: Versions): number {
   let vectors = 0;
   for (const { vector } of versions) vectors += vector?.size ?? 0;

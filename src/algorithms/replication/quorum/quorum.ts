@@ -1,10 +1,10 @@
 /**
- * Quorum replication: no replica leads. Each takes up what clients ask of it, and a few others have to agree.
+ * Quorum replication: there is no leader. Any replica coordinates a client's request, and a quorum must respond.
  *
- * Source: G. DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store" (SOSP 2007), with Cassandra's last write wins.
- * `ring.ts` says where copies are, `coordinator.ts` reads and writes them, `versions.ts` tells which stand, `copies.ts` keeps
- * them on disk; `hinted-handoff.ts` and `anti-entropy.ts` bring up to date who has missed something. Who belongs to the ring does
- * not change.
+ * Source: G. DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store" (SOSP 2007), with Cassandra's last
+ * write wins. `ring.ts` says where copies are, `coordinator.ts` reads and writes them, `versions.ts` reconciles
+ * versions, `copies.ts` keeps them on disk; `hinted-handoff.ts` and `anti-entropy.ts` update replicas that missed
+ * writes. The ring's membership is fixed.
  */
 
 import type { ParameterValues } from '../../../core/parameters.ts';
@@ -129,7 +129,7 @@ function createQuorumReplica(
   const parts = { ring, copies, handoff, newToken, send };
   const coordinator = new Coordinator(environment, clients, parts, options, TIMER.requests);
   const antiEntropy = createAntiEntropy(self, replicas, ring, copies, send);
-  /** Deletions are looked through ten times while they age. */
+  /** Tombstones are swept ten times per grace period. */
   const sweepInterval: Micros = Math.ceil(tombstoneGrace / 10);
 
   const idle: Quiescence = {

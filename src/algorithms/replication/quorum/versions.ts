@@ -1,5 +1,5 @@
 /**
- * Versions of what a key holds, and which of them stand. Dynamo §4.4.
+ * The versions of a key, and their reconciliation. Dynamo §4.4.
  *
  * A version is named by its writer and the time on the writer's wall clock. Where the last write wins, the later time does,
  * however wrong the clock. Siblings carry a *version vector*: a version replaces those that its writer knew, and no others.
@@ -15,7 +15,7 @@ export interface Version {
   readonly value: Value;
   readonly deleted: boolean;
   readonly bytes: number;
-  /** Of siblings: the last time of each writer that is in it or was replaced, its own included. */
+  /** For siblings: the latest time of each writer that this version includes or replaces, including its own. */
   readonly vector?: ReadonlyMap<number, Micros>;
 }
 
@@ -31,7 +31,7 @@ function replaces(a: Version, b: Version): boolean {
   return a.vector === undefined ? isLater(a, b) : (a.vector.get(b.writer) ?? Number.NEGATIVE_INFINITY) >= b.time;
 }
 
-/** What stands of both. The same array as `held` if `others` add nothing. */
+/** The surviving versions of both. Returns `held` itself if `others` add nothing. */
 export function reconcile(held: Versions, others: Versions): Versions {
   // The usual case, which needs no new array.
   const isSingle = held.length === 1 && others.length === 1 && others[0].vector === undefined;
@@ -42,7 +42,7 @@ export function reconcile(held: Versions, others: Versions): Versions {
   return [...staying, ...news].sort((a, b) => (isLater(a, b) ? 1 : -1));
 }
 
-/** Whether readers find the same in both. Marks of deletions are collected here sooner and there later. */
+/** Whether readers see the same value in both. Replicas collect tombstones at different times. */
 export function standTheSame(a: Versions = [], b: Versions = []): boolean {
   const [ours, theirs] = [a, b].map((versions) => versions.filter(({ deleted }) => !deleted));
   return ours.length === theirs.length && ours.every((version) => theirs.some((other) => same(version, other)));
@@ -81,7 +81,7 @@ function elementsOf(value: Value): readonly Scalar[] {
   return typeof value === 'object' ? value : [value];
 }
 
-/** Of the values. */
+/** The total size of the values. */
 export function bytesOf(versions: Versions): number {
   let sum = 0;
   for (const { bytes } of versions) sum += bytes;

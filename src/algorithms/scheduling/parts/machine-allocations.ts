@@ -56,7 +56,7 @@ export function emptyPlan(unit: Unit, machines: readonly MachineAllocation[]): P
   return plan;
 }
 
-/** The share that is free of what is scarcest. */
+/** The free share of the machine's scarcest resource. */
 function spareShare({ capacity, free }: MachineAllocation): number {
   let least = 1;
   for (let kind = 0; kind < capacity.length; kind++) {

@@ -1,13 +1,14 @@
 /**
- * Whom to stop so that a task fits on a machine, as Kubernetes' default preemption does (kube-scheduler, DefaultPreemption:
- * `SelectVictimsOnNode`, `pickOneNodeForPreemption`; there are no disruption budgets here). On each machine everything of
- * lower priority is taken away; if the task fits then, as many as possible are put back, the most important first. Of the
- * machines where that works, the one whose most important victim is the least important; then the least sum of
- * priorities; then the fewest victims; then the one where the most important victims started last; then the first.
+ * Chooses the tasks to stop so that a task fits on a machine, as Kubernetes' default preemption does (kube-scheduler,
+ * DefaultPreemption: `SelectVictimsOnNode`, `pickOneNodeForPreemption`; there are no disruption budgets here). On each
+ * machine everything of lower priority is taken away; if the task fits then, as many as possible are put back, the most
+ * important first. Among the machines where that works, it picks the one whose most important victim is the least
+ * important; then the least sum of priorities; then the fewest victims; then the one where the most important victims
+ * started last; then the first.
  *
  * In large clusters the search ends, as there, when enough machines have been found where it works.
  *
- * Tasks of a gang are stopped together, wherever they run, and count as victims all.
+ * Tasks of a gang are stopped together, wherever they run, and all count as victims.
  */
 
 import { shareOf } from '../../../core/maths/share-of.ts';
@@ -31,14 +32,14 @@ export type GangOf = (task: RunningTask) => readonly RunningTask[];
 /** Kubernetes adds this to every priority, so that among equal sums of small ones fewer victims count as less. */
 const OFFSET = 2_147_483_648;
 
-/** Of all machines, and at least: `MinCandidateNodesPercentage`, `MinCandidateNodesAbsolute`. */
+/** The share of all machines, and the minimum: `MinCandidateNodesPercentage`, `MinCandidateNodesAbsolute`. */
 const ENOUGH_SHARE = 0.1;
 const ENOUGH_MIN = 100;
 
 /** How many machines are found before the best of them is taken. */
 export const enoughOf = (machines: number): number => Math.max(ENOUGH_MIN, Math.ceil(shareOf(ENOUGH_SHARE, machines)));
 
-/** undefined where nothing helps. `enough`: of machines where it works, to choose among. */
+/** Returns undefined if no preemption helps. `enough` is the number of candidate machines to choose among. */
 export function selectVictims(
   task: WaitingTask,
   machines: Iterable<MachineAllocation>,

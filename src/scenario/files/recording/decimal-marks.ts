@@ -1,7 +1,7 @@
 /**
- * Which of `.` and `,` stands before decimals. `1.250` is 1.25 in English and 1250 in German, and `1,250` the other way
- * round; `2.5`, `0.125` and `1.234.567` can be read in one way only and settle it for the whole file. Tables whose columns are
- * parted by commas come from where the point is the decimal mark.
+ * Decides whether `.` or `,` is the decimal mark. `1.250` is 1.25 in English and 1250 in German, and `1,250` is the
+ * reverse. `2.5`, `0.125` and `1.234.567` have only one reading, and settle the mark for the whole file. A
+ * comma-separated table uses the point.
  */
 import type { DecimalMark } from '../../../workload/arrivals/recording-options.ts';
 
@@ -11,22 +11,22 @@ const MARKS = { point: '.', comma: ',' } as const;
 
 export interface DecimalMarks {
   /**
-   * The text with a plain point and without marks between thousands; as it is where that cannot be. `open` is its mark if it
-   * may part thousands as well: then it has been taken for the decimal one.
+   * Returns the text with a decimal point and no thousands separators, or unchanged if that is impossible. `open` is
+   * set to its mark if that could also separate thousands; it has then been read as the decimal mark.
    */
   read(text: string): { readonly text: string; readonly open?: Mark; readonly contradicts?: boolean };
-  /** Known by now; undefined where nothing has settled it. */
+  /** The decimal mark, or undefined if no value has settled it yet. */
   known(): Mark | undefined;
 }
 
-/** Between groups of three digits, these part thousands in any language. */
+/** Between groups of three digits, these are thousands separators in any language. */
 const GROUPS = /(?<=\d)['\u2019 \u00a0\u2009\u202f](?=\d{3}(?!\d))/g;
 const NUMBER = /^([+-]?)(\d[\d.,]*|[.,]\d+)(.*)$/s;
 
 const grouped = (digits: string, mark: Mark): boolean =>
   (mark === '.' ? /^[1-9]\d{0,2}(\.\d{3})+$/ : /^[1-9]\d{0,2}(,\d{3})+$/).test(digits);
 
-/** `separator`: what parts the columns. */
+/** `separator` is the column separator. */
 export const createDecimalMarks = (separator: string, told?: DecimalMark): DecimalMarks => {
   let decimal: Mark | undefined = told === undefined ? (separator === ',' ? '.' : undefined) : MARKS[told];
 

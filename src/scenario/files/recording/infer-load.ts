@@ -20,7 +20,7 @@ export interface LoadEvidence {
   readonly wallClock: boolean;
   /** The table is the export of a chart. */
   readonly dashboard: boolean;
-  /** Of the sampled rows, in the order of the file. */
+  /** The times of the sampled rows, in file order. */
   readonly times?: readonly Micros[];
   /** The user has not ruled out that each row is a request. */
   readonly mayBeRequests?: boolean;

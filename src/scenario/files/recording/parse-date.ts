@@ -65,7 +65,7 @@ const pointIn = (
 
 const monthNamed = (name: string): number => MONTHS.indexOf(name.toLowerCase()) + 1;
 
-/** Without a year, a leap year: only differences matter. */
+/** A date without a year gets a leap year, so that 29 February is valid. Only differences matter. */
 const NO_YEAR = 2000;
 
 const yearLast = (match: RegExpExecArray, order: DateOrder | undefined): ParsedDate => {
@@ -118,7 +118,7 @@ export const daysFromDate = (year: number, month: number, day: number): number =
   );
 };
 
-/** The same the other way round. */
+/** The inverse of `daysFromDate`. */
 export const dateFromDays = (days: number): { readonly year: number; readonly month: number; readonly day: number } => {
   const shifted = days + 719_468;
   const era = Math.floor(shifted / 146_097);

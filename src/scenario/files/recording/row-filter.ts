@@ -46,7 +46,7 @@ export const isCondition = (written: string): boolean => {
 export const columnFilter = (column: string, at: number, values: readonly string[]): ColumnFilter => {
   const conditions = values.map(condition);
   const seen = new Set<string>();
-  // Columns repeat few values: what was said of one holds for the next.
+  // Columns repeat few values, so cache the result for the previous one.
   let last: string | undefined;
   let passed = false;
   return {

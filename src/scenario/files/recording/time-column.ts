@@ -32,7 +32,7 @@ const MICROS: Readonly<Record<TimeUnit, number>> = {
   d: 24 * HOUR,
 };
 
-/** Clocks of recorded loads stand between 1993, when there were web servers to be asked, and 2100. */
+/** Unix times in recordings are assumed to lie between 1993, when web servers appeared, and 2100. */
 const UNIX_FROM = 725_846_400 * SECOND;
 const UNIX_TO = 4_102_444_800 * SECOND;
 /** From here on, until 2036, seconds can look like 2015100100, the first hour of October 2015. */
@@ -79,7 +79,7 @@ const dateColumn = (order: DateOrder | undefined): TimeColumn => ({
       : messages.notSuchTime(text, 'a date that there is, such as 2026-03-02 09:30:00'),
 });
 
-/** Days since 30 December 1899, as spreadsheets count them, of this century; what they show as a date, they may save so. */
+/** Spreadsheets may save a date as the days since 30 December 1899. Only dates of this century are accepted. */
 const SERIAL_FROM = 36_526;
 const SERIAL_TO = 73_051;
 const SERIAL_OF_1970 = 25_569;
@@ -127,7 +127,7 @@ const startColumn = (unit: TimeUnit): TimeColumn => ({
   },
 });
 
-/** As the first time is written; `unit` and `order` where the scenario gives them. */
+/** Infers the time format from the first value. `unit` and `order` are set if the scenario gives them. */
 export const timeColumn = (first: string, unit: TimeUnit | undefined, order: DateOrder | undefined): TimeColumn => {
   if (PLAIN.test(first) || EXPONENT.test(first)) {
     if (unit === 'd' && isSerial(first)) return serialColumn;

@@ -1,15 +1,15 @@
 /**
- * Cuts a long text into blocks of whole records: a line break within quotes ends none. So that a parser of CSV can be given
- * a file bit by bit. Line breaks become LF; a byte order mark is left out.
+ * Cuts a long text into blocks of whole records, so that a CSV parser can process a file incrementally. A line break
+ * within quotes does not end a record. Line breaks become LF, and a byte order mark is dropped.
  */
 
 import { type TableRow, wholeLine } from './table.ts';
 
 export interface Block {
   readonly text: string;
-  /** Of its first line, from 1. */
+  /** The number of the block's first line, from 1. */
   readonly line: number;
-  /** It ends within quotes that the text never closes, or not for very long. */
+  /** The block ends within quotes that are never closed, or not within `RECORD_MAX`. */
   readonly unclosed: boolean;
 }
 
@@ -30,7 +30,7 @@ const endOfRecords = (text: string, quoted: boolean, separator: string): number 
   for (let at = 0, before = LF; at < text.length; at++) {
     const code = text.charCodeAt(at);
     if (code === QUOTE) {
-      // Elsewhere in a field, a quote is a character like others. Two of them within quotes stand for one.
+      // In the middle of a field, a quote is an ordinary character. Within quotes, two quotes stand for one.
       if (inside) inside = false;
       else inside = before === LF || before === mark || before === QUOTE || before === 32;
     } else if (code === LF && !inside) end = at + 1;
@@ -45,7 +45,7 @@ const countLines = (text: string): number => {
   return lines;
 };
 
-/** Of pieces as they come; `quoted`: line breaks may stand within quotes. */
+/** Regroups `pieces` into blocks. `quoted`: line breaks may occur within quotes. */
 export function* blocksOf(pieces: Iterable<string>, quoted: boolean, separator: string): Generator<Block> {
   let rest = '';
   let line = 1;

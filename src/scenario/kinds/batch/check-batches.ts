@@ -12,7 +12,7 @@ import type { Scenario } from '../../scenario.ts';
 import type { OfferedLoad } from '../service-format.ts';
 import { batchMessages } from './messages.ts';
 
-/** Tasks of a class that run at a time on machines of nominal speed if none of them waits. */
+/** The mean number of a class's tasks that run at once, on machines of nominal speed and without queueing. */
 const tasksAtATime = ({ arrivals, tasks, runtime, straggler }: JobClassSpec): number => {
   const rate = meanRate(arrivals);
   const slowed = 1 + straggler.chance * (straggler.factor - 1);
@@ -39,7 +39,7 @@ export const checkBatchLoad = (batch: BatchSpec, { jobs = [], key, places, repor
   }
 };
 
-/** What is about the tasks of a job among themselves, where each job has one. */
+/** Settings about the tasks within a job have no effect if every job has one task. */
 export const idleInBatches = ({ services, jobs = [] }: Scenario): readonly Ineffective[] => {
   const single = jobs.filter(({ tasks }) => tasks.max === 1);
   return [

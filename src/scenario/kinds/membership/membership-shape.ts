@@ -1,4 +1,4 @@
-/** A `services.<name>` of kind membership: members that watch over each other, by a failure detector. */
+/** A `services.<name>` of kind membership: members that monitor each other with a failure detector. */
 
 import { algorithmShape } from '../../decode/algorithm-shape.ts';
 import { randomDuration } from '../../decode/random-quantity.ts';

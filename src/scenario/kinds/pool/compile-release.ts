@@ -1,4 +1,4 @@
-/** Releases with every default filled in. Whoever says `batch` or `pause` wants servers restarted where they are. */
+/** Compiles releases and fills in their defaults. `batch` or `pause` implies that servers are restarted in place. */
 
 import { shareOf } from '../../../core/maths/share-of.ts';
 import type { Micros } from '../../../core/time.ts';
@@ -27,7 +27,7 @@ export const ROLLING: Extract<ReleaseSpec, { strategy: unknown }>['strategy'] = 
   surge: { share: USUAL_SHARE },
   unavailable: { share: USUAL_SHARE },
 };
-/** Callers have heard of it by then. */
+/** By then, callers have learned that the server is leaving. */
 export const preStopFor = (discovery: Micros): Micros => 2 * discovery;
 
 /** A recurring release would otherwise leave a bad version in place for a whole period. */

@@ -60,7 +60,7 @@ const checkBounds = ({ min, max }: ScalingDraft, highest: number, nodes: number,
   if (highest === 0) reporter.report(max?.node ?? min.node, poolMessages.noServers());
 };
 
-/** Undefined without an autoscaler. One that is said to be none leaves `scaling` without meaning, but not without sense. */
+/** Returns undefined without an autoscaler. With `autoscaler: none`, `scaling` is still valid but has no effect. */
 export const compileScaling = (
   draft: PoolDraft & { readonly price: number },
   key: ScalarNode,

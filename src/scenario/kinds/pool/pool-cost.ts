@@ -12,13 +12,13 @@ import type { CostContext, ServiceCost } from '../service-format.ts';
 /** Measured: the check and its answer. */
 const EVENTS_PER_HEALTH_CHECK = 2;
 
-/** What a balancer knows of a server. */
+/** The memory of a balancer's state for one server. */
 const BYTES_PER_VIEW = 100;
 
-/** A request that waits. */
+/** The memory of a queued request. */
 const BYTES_PER_REQUEST = 300;
 
-/** Balancers of a pool: so many on every machine of its clients, and one on every server that calls it. */
+/** The number of a pool's balancers: the configured number on every client machine, and one on every calling server. */
 const balancersOf = (pool: PoolSpec, services: readonly ServiceSpec[], clients: readonly ClientSpec[]): number => {
   const machines = clients
     .filter(({ target }) => target === pool.name)
@@ -28,8 +28,8 @@ const balancersOf = (pool: PoolSpec, services: readonly ServiceSpec[], clients: 
 };
 
 /**
- * What a pool costs to simulate, besides its machines. Events a second that happen whether or not there are requests.
- * `balancers`: all instances of all callers.
+ * A pool's events per second that occur with or without requests, apart from those of its machines. `balancers` counts
+ * the instances of all callers.
  */
 const poolBackground = ({ nodes, routing, scaling }: PoolSpec, balancers: number): number => {
   const { healthChecks, view } = routing;
@@ -40,10 +40,10 @@ const poolBackground = ({ nodes, routing, scaling }: PoolSpec, balancers: number
   return checks + polls + metrics;
 };
 
-/** What balancers know of its servers. */
+/** The memory of the balancers' state for the pool's servers. */
 const viewBytes = ({ nodes }: PoolSpec, balancers: number): number => balancers * nodes.length * BYTES_PER_VIEW;
 
-/** All queues full. `requests`: in a whole run, of which no more than all can wait. */
+/** The memory with all queues full. `requests`, the total of a run, bounds how many can wait. */
 const queueBytes = ({ nodes, queue }: PoolSpec, requests: number): number =>
   Math.min(nodes.length * queue.limit, requests) * BYTES_PER_REQUEST;
 

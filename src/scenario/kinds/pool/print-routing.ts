@@ -1,4 +1,4 @@
-/** What balancers of a pool know, and from which servers they keep away. */
+/** Prints a pool's routing: how its balancers get their view, and which servers they avoid. */
 import type { RoutingSpec } from '../../../services/pool/pool.ts';
 import { printLimit, printQuantity } from '../../print/print-quantity.ts';
 import { differing, type Mapping, mapping, unlessEmpty, type Written } from '../../print/yaml-layout.ts';
@@ -8,7 +8,7 @@ const duration = (value: number): string => printQuantity('duration', value);
 const count = (value: number): string => printQuantity('integer', value);
 const share = (value: number): string => printQuantity('share', value);
 
-/** Those figures that differ from the standard ones, each written as its writer does. */
+/** The values that differ from their defaults, each formatted by its writer. */
 const figures = <T extends object>(
   spec: T,
   standard: T | undefined,

@@ -108,7 +108,7 @@ const defect = record('a fault such as {errors: 5%}', {
   ),
 });
 
-/** Of keys that must not be there beside others, and so have no value of their own where they are absent. */
+/** Documents the default of a key that excludes other keys, and so cannot be filled in during decoding. */
 const byDefault = ({ text, source }: WrittenDefault): string => `default ${text}; source: ${source}`;
 
 const releaseRecord = record('a release such as {at: 1h, strategy: canary}', {

@@ -1,4 +1,4 @@
-/** How balancers of a pool see it, and from which servers they keep away. */
+/** The shapes of a pool's routing: how its balancers get their view, and which servers they avoid. */
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { HealthCheckSpec, MaxFailsSpec, OutlierEjectionSpec } from '../../../services/pool/pool.ts';
 import { quantity, unlimitedOr } from '../../decode/quantity.ts';
@@ -49,7 +49,7 @@ export const slowStartShape = record('a slow start such as {window: 30s}', {
 const standardCheckTimeout = decodeDefault(positive, DEFAULTS.healthCheckTimeout.text);
 const standardMaxTime = decodeDefault(positive, DEFAULTS.maxEjectionTime.text);
 
-/** What holds where the file does not say it: it depends on the other time, so that neither makes the other meaningless. */
+/** These defaults depend on a related duration, so that neither setting makes the other ineffective. */
 export const checkTimeoutFor = (every: Micros): Micros => Math.min(every, standardCheckTimeout().value);
 export const maxEjectionTimeFor = (baseTime: Micros): Micros => Math.max(baseTime, standardMaxTime().value);
 

@@ -17,7 +17,7 @@ import { childPath, entryOf, type MapNode, type ScalarNode, type TreeNode } from
 import { storeMessages } from './messages.ts';
 import type { OperationDraft, StoreDraft } from './store-shape.ts';
 
-/** More voters than anyone runs: legal, but worth a word. */
+/** More voters than this are valid, but unusual enough for a warning. */
 const VOTERS_MAX = 9;
 
 interface ReplicaNodes {
@@ -43,7 +43,7 @@ const compileOptions = (
   const values = shape.decode(draft.options ?? absent, reporter);
   if (values === undefined) return {};
   const options = definedValues(values);
-  // An option that is wrong by itself was replaced by its default, which says nothing about the others.
+  // An invalid option was replaced by its default, so a conflict with the others would be spurious.
   const conflict = reporter.problems.length === problems ? protocol.check?.(options, voters.length, nameOf) : undefined;
   if (conflict !== undefined) {
     const written = draft.options?.type === 'map' ? entryOf(draft.options, conflict.option) : undefined;
@@ -56,7 +56,7 @@ const compileOptions = (
 
 const FOR_ALL_STORES: ReadonlySet<string> = new Set(['transfer-leadership', 'restart', 'run-on']);
 
-/** Schemes have replicas that are all alike, and operators who order a fail-over. */
+/** Reports the roles, shards and admin operations that a replication scheme does not support. */
 const checkScheme = (draft: StoreDraft, configured: boolean, reporter: Reporter): void => {
   for (const role of ['learners', 'spares'] as const) {
     const [written] = draft[role] ?? [];
@@ -84,7 +84,7 @@ const checkScheme = (draft: StoreDraft, configured: boolean, reporter: Reporter)
 const entryPlace = (node: TreeNode, key: string): TreeNode =>
   (node.type === 'map' ? entryOf(node, key)?.value : undefined) ?? node;
 
-/** A node has one role at most; whoever is left votes. */
+/** A node has at most one role. Nodes without another role are voters. */
 const place = (draft: StoreDraft, key: ScalarNode, places: TopologyIndex, reporter: Reporter): ReplicaNodes => {
   const select = (written: readonly ScalarNode[] | undefined) => selectNodes(written ?? [], places, reporter);
   const learners = select(draft.learners);
@@ -113,7 +113,7 @@ const place = (draft: StoreDraft, key: ScalarNode, places: TopologyIndex, report
 };
 
 const MEMBERSHIP_KEYS = ['add-voter', 'add-learner', 'remove', 'transfer-leadership'] as const;
-/** Whose value is one node. */
+/** The admin operations whose value is one node. */
 const NODE_KEYS = [...MEMBERSHIP_KEYS, 'restart'] as const;
 const OPERATION_KEYS = [...NODE_KEYS, 'replace', 'run-on', 'finalize'] as const;
 
@@ -124,7 +124,7 @@ const checkVersion = (
   reporter: Reporter,
 ): void => {
   const known = versionsOf(protocol, consensus);
-  // Replication schemes have none, which has been said.
+  // Replication schemes have no versions, which has already been reported.
   if (version === undefined || known.length === 0 || known.includes(version.value)) return;
   reporter.report(version.node, storeMessages.notAVersion(version.value, protocol, known));
 };
