@@ -1,4 +1,4 @@
-/** Whether a kind of fault can take these targets; the scenario floor points at the group that is wrong. */
+/** Checks that a fault kind accepts these targets. The scenario layer reports the position of the invalid group. */
 import type { FaultKind } from './fault-kind.ts';
 import type { Target } from './target.ts';
 import { targetMessages } from './target-messages.ts';

@@ -7,7 +7,7 @@ import type { EventHandle } from '../kernel/event-queue.ts';
 import { type Kernel, PRIORITY } from '../kernel/kernel.ts';
 
 export interface FaultTimers {
-  /** `owner` numbers whose action it is; it goes into the run's fingerprint. */
+  /** `owner` identifies the action's fault, and goes into the run's fingerprint. */
   at(time: Micros, owner: number, action: () => void): EventHandle;
   cancel(handle: EventHandle): void;
 }

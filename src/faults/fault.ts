@@ -6,7 +6,10 @@ import type { DistributionSpec } from '../core/distributions/distribution.ts';
 import type { ParameterValues } from '../core/parameters.ts';
 import type { Micros } from '../core/time.ts';
 
-/** When it strikes and for how long, as keys of a scenario file: every kind takes them, and none may call a parameter so. */
+/**
+ * The scenario keys for when a fault is injected and for how long. Every kind takes them, so no parameter may have one
+ * of these names.
+ */
 export const TIMING_KEYS = [
   ...(['name', 'at', 'every', 'mtbf', 'repair', 'for', 'until', 'from', 'to', 'limit', 'burst'] as const),
 ];

@@ -1,4 +1,4 @@
-/** One fault of a scenario put on the calendar: its members' schedules, its limit, its bursts. */
+/** Schedules one fault of a scenario: the schedules of its members, its limit and its bursts. */
 import type { Topology } from '../cluster/topology.ts';
 import { createDistribution } from '../core/distributions/create-distribution.ts';
 import type { RandomStream } from '../core/random/random-stream.ts';

@@ -1,4 +1,4 @@
-/** The servers that share a rack, zone or region with a struck one: who a burst may take along. */
+/** The servers that share a rack, zone or region with a failed server, and that a burst may therefore affect. */
 import type { NodePlan, Topology } from '../cluster/topology.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { PlaceLevel } from './target.ts';

@@ -1,7 +1,7 @@
 /**
- * When a fault strikes one target, as a chain of calendar events: only the next one is ever pending. Draws come in a
- * fixed order (gap, length, gap, length, …) from the target's own stream, so neither the state of the cluster nor an
- * early heal nor another fault moves them.
+ * Schedules the injections of a fault on one target as a chain of events, of which only the next is pending. Draws come
+ * in a fixed order (gap, length, gap, length, …) from the target's own stream, so the cluster's state, an early heal
+ * and other faults do not shift them.
  */
 import { createDistribution } from '../core/distributions/create-distribution.ts';
 import type { DistributionSpec } from '../core/distributions/distribution.ts';
@@ -28,8 +28,8 @@ const sampler = (spec: DistributionSpec, min: Micros): ((random: RandomStream) =
 };
 
 /**
- * `at` schedules an action; `strike` is told the length and answers whether to go on. Of a fault whose end nobody knows it is also
- * told whom to call when that has come.
+ * `at` schedules an action. `strike` gets the fault's length and returns whether the schedule continues. If the fault's
+ * end is not known in advance, it also gets a callback to call at that end.
  */
 export function installOccurrences(
   { schedule, length, start, earliest, latest, random }: ScheduledFault,
@@ -45,7 +45,7 @@ export function installOccurrences(
     return;
   }
 
-  // At least a microsecond, or a gap of zero would hold the calendar at one instant for ever.
+  // At least a microsecond, or gaps of zero would keep simulated time from advancing.
   const drawGap = sampler(schedule.type === 'every' ? schedule.gap : schedule.mtbf, 1);
   const repair = schedule.type === 'mtbf' ? schedule.repair : undefined;
   const drawRepair = repair === undefined ? undefined : sampler(repair, 0);

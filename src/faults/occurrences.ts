@@ -51,8 +51,8 @@ export interface PlannedInjection {
 
 export interface Occurrences {
   /**
-   * The servers struck, or undefined if it misses: a target is nobody at the moment, or the fault has no end and still
-   * holds the same machines (it would pile up for nothing).
+   * Injects the fault and returns the affected servers. Returns undefined for a miss: a target currently selects no
+   * machine, or the fault has no end and still affects the same machines, so that repeating it would have no effect.
    */
   strike(attempt: PlannedInjection): { readonly servers: readonly NodeId[] } | undefined;
   active(): readonly ActiveFault[];
@@ -66,7 +66,7 @@ export interface Occurrences {
 }
 
 interface Entry extends ActiveFault {
-  /** Machines that it touches and that nobody has repaired since. */
+  /** The affected machines that have not been repaired since. */
   nodes: readonly NodeId[];
   readonly endedBy: FaultKind['endedBy'];
   readonly nodeUndo: PerNodeUndo;
@@ -108,7 +108,7 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
     }
   };
 
-  /** Lets go of one machine; the last one ends it. */
+  /** Ends the fault on one machine. The occurrence ends with its last machine. */
   const letGo = (entry: Entry, node: NodeId): void => {
     if (entry.nodes.length === 1) end(entry);
     else {
@@ -128,7 +128,7 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
       if (by === 'people') end(entry);
       else letGo(entry, node);
     }
-    // What gave up by itself starts anew with its machine, or by hand.
+    // An operator also restarts the processes that halted by themselves.
     if (by === 'people') holds.revive(node);
     return cured.map(({ id }) => id);
   };

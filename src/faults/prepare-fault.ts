@@ -1,4 +1,4 @@
-/** A fault record made ready to strike: its kind looked up, its targets parsed, its members told apart. */
+/** Prepares a fault record for injection: looks up its kind, parses its targets and expands its members. */
 import type { ParameterValues } from '../core/parameters.ts';
 import { checkTargets } from './check-targets.ts';
 import type { FaultSpec } from './fault.ts';
@@ -11,7 +11,7 @@ import { expandEach, type Surroundings } from './resolve-target.ts';
 import type { Target } from './target.ts';
 import { targetVocabularyOf } from './target-vocabulary.ts';
 
-/** What has a schedule of its own: the whole fault, or one node, zone, … of `each …`. */
+/** A part with its own schedule: the whole fault, or one node, zone, … of `each …`. */
 export interface FaultMember {
   /** Names its random streams. */
   readonly name: string;

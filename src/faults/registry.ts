@@ -78,8 +78,8 @@ export function registerFault(kind: FaultKind): void {
   addToRegistry(kinds, kind, { called, needs });
 }
 
-/** Calls `act` while `kind` is known by its name, in place of one that may have it. What `act` leaves to later does not count. */
+/** Calls `act` with `kind` registered, replacing any kind of that name. The registration ends when `act` returns. */
 export const withFault = <T>(kind: FaultKind, act: () => T): T => whileInRegistry(kinds, kind, act);
 
-/** Those that came from elsewhere. */
+/** The kinds that plug-ins have added. */
 export const addedFaults = (): readonly FaultKind[] => [...kinds.values()].slice(builtIn.length);

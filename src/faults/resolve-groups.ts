@@ -1,6 +1,6 @@
 /**
- * The groups of a fault as machines, disjoint: a machine that two groups name belongs to the first, and `rest` takes
- * whoever is left.
+ * Resolves a fault's groups to disjoint sets of machines. A machine that two groups name belongs to the first, and
+ * `rest` gets the remaining ones.
  */
 import type { RandomStream } from '../core/random/random-stream.ts';
 import type { NodeId } from '../kernel/observation.ts';

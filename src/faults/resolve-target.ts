@@ -1,6 +1,6 @@
 /**
- * Who a target means right now. Random choices take a fixed number of draws, whatever the state of the cluster, so that
- * a stream stays aligned between runs that differ in what they run.
+ * Resolves a target to the machines that it selects at this moment. Random choices take a fixed number of draws,
+ * whatever the state of the cluster, so that a stream stays aligned between runs that differ in what they run.
  */
 import type { NodePlan, Place, Topology } from '../cluster/topology.ts';
 import { type RandomStream, randomInteger } from '../core/random/random-stream.ts';

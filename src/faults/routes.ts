@@ -34,7 +34,10 @@ export const betweenGroups = (a: readonly NodeId[], b: readonly NodeId[]): Route
 export const betweenAll = (groups: readonly (readonly NodeId[])[]): Route[] =>
   groups.flatMap((a, index) => groups.slice(index + 1).flatMap((b) => betweenGroups(a, b)));
 
-/** What the machines of the first group send: to the second, or to everybody, their own group included. */
+/**
+ * The routes from the machines of the first group to the second group or, without one, to all other machines, including
+ * those in the first group.
+ */
 export const sentBy = (cluster: ClusterControl, [first, second]: FaultInjection['groups']): Route[] =>
   second === undefined
     ? first.map((node) => ({ from: [node], to: othersThan(cluster, [node]) }))

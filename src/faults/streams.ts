@@ -1,4 +1,7 @@
-/** Random streams by name, begun at their first draw: most faults never draw, and to begin a stream takes longer than to strike. */
+/**
+ * Named random streams that are created at their first draw. Most faults never draw, and creating a stream costs more
+ * than an injection.
+ */
 import { getOrCreate } from '../core/get-or-create.ts';
 import { type RandomStream, randomStream } from '../core/random/random-stream.ts';
 

@@ -1,5 +1,5 @@
 /**
- * What a fault strikes, parsed from an expression such as `2 random nodes in zone a` and resolved when it fires.
+ * The target of a fault, parsed from an expression such as `2 random nodes in zone a` and resolved when it fires.
  *
  *     group   = part {("and" | ",") part} | "rest" | each
  *     part    = NODE | PLACE | "all nodes" | "nodes of" SERVICE | random
@@ -13,8 +13,8 @@
  *
  * Where client machines belong: they follow their zone. A place (zone, rack, region) includes the client machines that
  * stand in it, and `rest` every machine that no other group of the fault has. Everything else means servers only, so a
- * list of nodes leaves the clients beside them in `rest`; and if no group is `rest`, machines that no group names see
- * everybody.
+ * list of nodes leaves the clients beside them in `rest`; and if no group is `rest`, machines that no group names can
+ * reach all others.
  *
  * `control-plane` is a NODE, which only its name and `rest` mean: it stands in a place of its own. So is the machine of a client
  * in a zone, `web@a`, for faults of the network. A scripted client of a replicated store can also be crashed by that name.

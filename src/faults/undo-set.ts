@@ -1,8 +1,8 @@
-/** The undos of a strike that are still due, so that a heal in the middle of it undoes exactly what is in force. */
+/** The pending undo actions of an injection, so that healing it midway undoes exactly the effects that are active. */
 import type { Heal } from './fault-kind.ts';
 
 export interface UndoSet {
-  /** Remembers `undo`; the answer performs and forgets it, once. */
+  /** Stores `undo`, and returns a function that runs and removes it, at most once. */
   add(undo: () => void): () => void;
   /** Performs what is left, in the order in which it was added. */
   undoAll: Heal;

@@ -1,13 +1,13 @@
 /**
- * A campaign: what to try next, given what was found so far. Pure and steppable; what it proposes depends on (space, seed)
- * and on the outcomes fed to it, in the order of the runs, and not on how many threads ran them: runs are proposed in
- * batches, and a batch takes account only of those that lie a fixed number of batches before it.
+ * A campaign chooses the next run from the outcomes so far. It is pure and steppable. Its proposals depend on (space,
+ * seed) and on the outcomes in run order, not on the number of threads: runs are proposed in batches, and a batch uses
+ * only the outcomes from a fixed number of batches before it.
  *
- * Plans that reach new states are kept and varied (coverage guidance); a share of the runs is always drawn anew. Plans that
- * break a property are not varied: one bug must not keep the campaign from finding others.
+ * Plans that reach new states are kept and mutated (coverage guidance), and a share of the runs is always newly drawn.
+ * Plans that violate a property are not mutated, so that one bug does not keep the campaign from finding others.
  *
- * Every `STAGE` runs the plans kept are forgotten and others are drawn: what runs depend on stays bounded, and whoever goes on
- * from where an earlier call ended needs no more than what the runs of the last stage met.
+ * Every `STAGE` runs, the corpus is discarded. That bounds the history on which a run depends, so resuming a campaign
+ * needs only the states reached in its last stage.
  */
 import { randomStream } from '../core/random/random-stream.ts';
 import { createCorpus, nameOf, timeOfMark } from './coverage/corpus.ts';
@@ -23,13 +23,16 @@ export interface CampaignOptions {
   readonly seed: number;
   /** Where a stage begins, with all runs before it made. Default 0. */
   readonly firstRun?: number;
-  /** What the runs from there on met that an earlier call has made: its `stage.met`. The campaign goes on behind them. */
+  /**
+   * The `stage.met` of an earlier call: the states that its runs from `firstRun` on reached. The campaign resumes after
+   * them.
+   */
   readonly past?: readonly MetStates[];
   /** Whether to vary plans that reached something new (default), or to draw all of them. */
   readonly guided?: boolean;
 }
 
-/** What a run met, as far as later ones depend on it. */
+/** The part of a run's outcome on which later runs depend. */
 export interface MetStates {
   readonly states: readonly number[];
   /** Whether it broke a property. */
@@ -45,17 +48,17 @@ export interface Campaign {
   /** The next run; undefined until outcomes that it depends on have been fed. */
   next(): Trial | undefined;
   /**
-   * What became of a run. In any order. Answers what has become certain by it, in the order of the runs. `plan`: its plan,
-   * where somebody has it already; most are needed again.
+   * Records a run's outcome; runs may finish in any order. Returns the findings that are now final, in run order. Pass
+   * `plan` if it is already built, because most plans are needed again.
    */
   feed(trial: Trial, outcome: PlanOutcome, plan?: Plan): readonly Finding[];
-  /** What was fed out of order and waits for runs before it that nobody makes any more. */
+  /** Returns the findings that were fed out of order and still wait for earlier runs that will not be made. */
   flush(): readonly Finding[];
-  /** Runs of which everything before them is known too. */
+  /** The number of runs that are finished with no unfinished run before them. */
   readonly completed: number;
   /** Distinct states among them. */
   readonly states: number;
-  /** Of the last of them: where it began, and what its runs met that are completed. */
+  /** The last stage: its first run, and the states that its completed runs reached. */
   readonly stage: { readonly firstRun: number; readonly met: readonly MetStates[] };
 }
 
@@ -68,17 +71,20 @@ interface Known {
 const SEEDS = 2 ** 32;
 const BATCH = 64;
 const STAGE = 512 * BATCH;
-/** A batch is proposed when all those more than so many before it are known. */
+/** A batch is proposed once all batches more than this many before it have finished. */
 const AHEAD = 3;
-/** The others vary what reached new states, and find a bug half as often: they are for what no fault pattern has thought of. */
+/**
+ * The share of newly drawn plans. The others are mutations, which find a bug half as often but reach cases that no
+ * fault pattern covers.
+ */
 const FRESH = 0.8;
 
-/** Of a run of the past: which one it was, an earlier call has told. */
+/** A placeholder for the violation of a past run, which an earlier call has already reported. */
 const KNOWN_VIOLATION = { property: '', seed: 0, atSeconds: 0, detail: '' };
 
 export function createCampaign(space: HuntSpace, options: CampaignOptions): Campaign {
   const { seed, firstRun = 0, past = [], guided = true } = options;
-  /** Of the runs that are proposed. */
+  /** The first run of the stage that is being proposed. */
   let stage = firstRun;
   let corpus = createCorpus();
   let draw = createDraw(randomStream(seed, `hunt/campaign/${firstRun}`));
@@ -127,12 +133,12 @@ export function createCampaign(space: HuntSpace, options: CampaignOptions): Camp
     const batch = Math.floor((proposed - stage) / BATCH);
     const needed = stage + (batch - AHEAD + 1) * BATCH;
     if (completed < needed) return undefined;
-    // Not of more, though more may be known by now: that would depend on who was faster.
+    // Use no later outcomes, even if they are known, or the result would depend on thread timing.
     learnUpTo(needed);
     return { run: proposed++, ...nextSource() };
   };
 
-  /** What has become certain by it, in the order of the runs. */
+  /** Records an outcome, and returns those that are now final, in run order. */
   const complete = (entry: Known): Known[] => {
     known.set(entry.trial.run, entry);
     const certain: Known[] = [];
@@ -141,7 +147,7 @@ export function createCampaign(space: HuntSpace, options: CampaignOptions): Camp
       if (completed === completedStage.firstRun + STAGE) completedStage = { firstRun: completed, met: [] };
       completedStage.met.push({ states: outcome.states, broken: outcome.violations.length > 0 });
       for (const mark of outcome.states) states.add(nameOf(mark));
-      // Of an earlier stage than those that are proposed now.
+      // The run belongs to an earlier stage than the one being proposed.
       if (completed < learned) known.delete(completed);
       completed++;
       certain.push(each);

@@ -1,7 +1,7 @@
 /**
- * A protocol with a mistake that every hunt has to find, as miners had a bird that had to sing: a campaign that finds nothing has
- * looked only if it finds this. Raft, but whoever is asked for its vote gives it, however often it has voted in that term (§5.2
- * allows one). Known to hunts alone.
+ * The canary: a protocol with a planted bug that every hunt must find. A campaign without findings counts only if it
+ * finds this one. It is Raft, except that a replica grants every vote request, however often it has voted in that term
+ * (§5.2 allows one vote). Only hunts know it.
  */
 
 import type { ConsensusProtocol } from '../algorithms/consensus/consensus.ts';

@@ -8,7 +8,10 @@ import { buildPlan } from './plan-source.ts';
 import { runPlan } from './run-plan.ts';
 
 const RUNS = 24;
-/** What clients and the store say to each other is no business of the protocol, and all the business of an election recipe. */
+/**
+ * The prefix of messages between clients and the store. They do not concern a protocol, but are all that an election
+ * recipe sends.
+ */
 const OF_CLIENTS = 'store/';
 
 export type DiscoveredMessages = Required<Pick<HuntSpace, 'messageKinds' | 'carriers'>>;

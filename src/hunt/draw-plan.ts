@@ -21,13 +21,19 @@ import { huntedAlgorithm, isDetector, isElection, takesMembershipOrders } from '
 import type { Plan, PlannedOperation } from './plan.ts';
 import { machineName, partsOf } from './shrink/machine-names.ts';
 
-/** Of the fault patterns, and of the kinds of messages, how many are on in a run. */
+/** The share of the fault patterns, and of the message kinds, that is enabled in a run. */
 const ON = 0.25;
-/** How often the fault pattern that sets the scene has its hints, has the run to itself, is played where another could be. */
+/**
+ * The probabilities that the run's main fault pattern gets its hints, is the only pattern, and is chosen where another
+ * could be.
+ */
 const GRANTED = 0.7;
 const ALONE = 0.35;
 const ON_THEME = 0.5;
-/** In a run. Few, as a rule: what one leaves stuck, the next is likely to clear away. For that reason the theme comes last. */
+/**
+ * The number of patterns in a run. It is usually small, because one pattern tends to clear the stuck state that another
+ * left. For the same reason the main pattern comes last.
+ */
 const PATTERN_COUNTS = { small: [1, 1, 1, 2, 2, 3], large: [1, 1, 1, 2, 2, 3, 4, 6] };
 /**
  * The share of small runs: at most three voters unless the pattern asks for more, few heartbeats per timeout, few patterns and
@@ -36,15 +42,15 @@ const PATTERN_COUNTS = { small: [1, 1, 1, 2, 2, 3], large: [1, 1, 1, 2, 2, 3, 4,
 const SMALL = 0.75;
 /** Background load fills a small run up to this number of calls. */
 const SMALL_OPERATIONS = 12;
-/** Of the runs that are about an upgrade, how many have it set the scene. */
+/** The share of upgrade runs whose main pattern is the rolling upgrade. */
 const UPGRADING = 0.8;
-/** How many runs strike a second time while a fault pattern is being played. */
+/** The share of runs that inject a secondary fault during a fault pattern. */
 const PAIRED = 0.3;
-/** How many have an aftermath. */
+/** The share of runs that have a recovery probe. */
 const FOLLOWED_UP = 0.4;
-/** How often those who stay cut off in the end are still heard by the others. */
+/** The probability that the machines that stay cut off can still send to the others. */
 const DEAF = 0.5;
-/** What is called first once all is well again. */
+/** The first call after the healing. */
 const FIRST_CALLS = [
   { call: 'write', weight: 55 },
   { call: 'read', weight: 35 },
@@ -74,7 +80,7 @@ export function drawPlan(space: HuntSpace, seed: number): Plan {
   const draw = createDraw(randomStream(seed, 'hunt/plan'));
   const known = faultPatternsFor(space);
   const isStore = !isDetector(protocol.name) && !isElection(protocol.name);
-  // One of them sets the scene: where there is an upgrade, as a rule that.
+  // Choose the main pattern. With an upgrade, it is usually the rolling upgrade.
   const theme =
     space.upgrade !== undefined && draw.chance(UPGRADING) ? rollingUpgrade : draw.weighted(known, evenlySpread(seed));
   const isSmall = draw.chance(SMALL);
@@ -97,7 +103,7 @@ export function drawPlan(space: HuntSpace, seed: number): Plan {
   const patterns = fitting(on).length > 0 ? fitting(on) : draw.some(fitting(known), ON);
   const count = draw.pick(PATTERN_COUNTS[isSmall ? 'small' : 'large']);
   const longest = Math.max(LONGEST, 8 * timeout.max);
-  // Most runs wait for a leader; some begin with trouble.
+  // Most runs wait for a leader before the first fault, and some do not.
   const latest = (isSmall ? 2 : 3) * timeout.max;
   const begin = draw.chance(0.8) ? draw.between(1.2 * timeout.max, latest) : draw.between(1, timeout.max);
   const paired = draw.chance(PAIRED);
@@ -173,8 +179,8 @@ function steadyLoad(builder: PlanBuilder, end: Micros, most: number): void {
 }
 
 /**
- * Who stays cut off in the end, the contract keeps a minority of them: anybody, or those first that have had the least
- * trouble, so that the others have to do.
+ * The machines that stay cut off after the healing; the fault model later trims them to a minority. They are random, or
+ * those with the fewest faults come first, so that progress depends on the others.
  */
 function leftOut({ draw, voters, decisions }: PlanBuilder): readonly number[] {
   const first = draw.integer(voters);

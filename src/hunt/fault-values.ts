@@ -21,7 +21,7 @@ const USUAL: Readonly<Record<Extract<ParameterType, string>, readonly ParameterV
   rate: [1, 10, 100],
   bandwidth: [10_000, 1_000_000],
   ppm: [-200, 200],
-  // Nobody knows what it may say.
+  // The valid values of a text parameter are unknown.
   text: [],
   target: ['n1', 'n2', 'n3'],
 };

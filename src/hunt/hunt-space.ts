@@ -9,21 +9,20 @@ export interface HuntSpace {
   readonly protocol: string;
   /** Options that every run has; the others are drawn. */
   readonly options: ParameterValues;
-  /** Of the store; absent: the usual one. */
+  /** The store's state machine. Absent: the default. */
   readonly stateMachine?: AlgorithmChoice;
-  /** Of whoever calls; absent: the usual one. */
+  /** The clients' library. Absent: the default. */
   readonly clientLibrary?: AlgorithmChoice;
   /** Present if the store is sharded: the placement policies to draw from. */
   readonly rangePlacements?: readonly AlgorithmChoice[];
   /** The protocol, and its next version, which machines are brought to and back from. Absent: there is no upgrade. */
   readonly upgrade?: Upgrade;
-  /** Kinds of messages that single ones may be lost, held up or doubled of, see `discoverMessageKinds`. */
+  /** The message kinds that may be dropped, delayed or duplicated individually; see `discoverMessageKinds`. */
   readonly messageKinds: readonly string[];
   /** Those among them that carry commands; absent: not known. */
   readonly carriers?: readonly string[];
   /**
-   * Draw as well what no consensus protocol bears: disks that lie, rot or are replaced by empty ones. Violations are to be
-   * expected then.
+   * Also inject lost fsyncs, bit rot and disk wipes. No consensus protocol tolerates them, so violations are expected.
    */
   readonly beyond: boolean;
   /** How far clocks may run fast or slow where no option of the protocol says it, in parts per million. Default 0. */

@@ -14,7 +14,10 @@ export type HuntedAlgorithm = Pick<ConsensusProtocol, 'name' | 'options' | 'chec
 /** A consensus protocol or replication scheme, which need not be registered. */
 export type StoreAlgorithm = ConsensusProtocol | ReplicationScheme;
 
-/** Calls `act` while it is known by its name, in place of one that may have it. What `act` leaves to later does not count. */
+/**
+ * Calls `act` with `algorithm` registered, replacing any algorithm of that name. The registration ends when `act`
+ * returns.
+ */
 export const withAlgorithm = <T>(algorithm: StoreAlgorithm, act: () => T): T =>
   'guarantees' in algorithm ? withReplication(algorithm, act) : withConsensus(algorithm, act);
 
@@ -32,7 +35,7 @@ export const findHunted = (name: string): HuntedAlgorithm | undefined =>
   electionRecipes.get(name) ??
   (isCacheHunt(name) ? cacheProtocol : undefined);
 
-/** Whether it has members that watch over each other, and nothing that anybody could call. */
+/** Whether the name is that of a failure detector, whose members monitor each other and serve no calls. */
 export const isDetector = (name: string): boolean =>
   !consensusProtocols.has(name) && !replicationSchemes.has(name) && detectionAlgorithms.has(name);
 
@@ -50,6 +53,9 @@ export function huntedAlgorithm(name: string): HuntedAlgorithm {
   return found;
 }
 
-/** Orders of the operator that it takes: all replicas of a scheme are alike, and belong to the store by themselves. */
+/**
+ * Whether the algorithm takes admin operations that change its membership. The replicas of a scheme all have the same
+ * role, and join the store by themselves.
+ */
 export const takesMembershipOrders = (name: string): boolean =>
   !replicationSchemes.has(name) && !isDetector(name) && !isElection(name);

@@ -1,4 +1,7 @@
-/** Who has a vote in the course of a plan, as far as its orders tell, and who may therefore be missing. */
+/**
+ * The voters over the course of a plan, as far as its admin operations show, and the machines that may therefore be
+ * unavailable.
+ */
 import { readNumbers } from '../algorithms/consensus/votes.ts';
 import type { ParameterValues } from '../core/parameters.ts';
 import { changesVoters } from './draw/protocol-timing.ts';
@@ -23,7 +26,7 @@ const distinct = (all: readonly Voters[]): Voters[] => [
   ...new Map(all.map((voters) => [[...voters].sort().join(), voters])).values(),
 ];
 
-/** An order that the operator gives up on may be carried out or not, so that all that may come of those before it counts. */
+/** An admin operation that the operator abandons may or may not take effect, so both outcomes count. */
 export function leavingSomebody(
   orders: readonly PlannedAdminOperation[],
   { voters }: Pick<Plan, 'voters'>,

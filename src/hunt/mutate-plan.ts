@@ -1,8 +1,7 @@
 /**
- * A plan near another one: what the hunter tries around runs that reached something new. Either such a run is repeated up to
- * there and goes on in another way, or a few small steps are taken, each one a thing that a person would try: once more with
- * other luck, without this, that again, a little later, somewhere else, and then more trouble. A pure function of its
- * arguments.
+ * Mutates a plan whose run reached a new state. Either the run is repeated up to that point and continues differently,
+ * or a few small steps are applied: reseed, drop or repeat a decision, move it in time, retarget it, or add faults. A
+ * pure function of its arguments.
  */
 import { randomStream } from '../core/random/random-stream.ts';
 import { createDraw } from './draw/draw.ts';
@@ -14,10 +13,10 @@ import { MUTATIONS } from './mutate/mutations.ts';
 import type { Plan } from './plan.ts';
 import type { MutationBase } from './plan-source.ts';
 
-/** How often the run is the same up to where it met something rare. */
+/** The probability that the run is repeated up to the point where it reached a rare state. */
 const CONTINUED = 0.5;
 const STEPS_MAX = 4;
-/** How often a mutant has random streams of its own. */
+/** The probability that a mutant gets a new seed. */
 const RESEEDED = 0.5;
 
 /** RangeError if the registry does not know the protocol of the space. */

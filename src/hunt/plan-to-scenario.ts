@@ -52,7 +52,7 @@ const ZONE = 'a';
 const HEALED_KEY = 'healed';
 const HEALED_CALLS = 5;
 const VALUE_BYTES = 50;
-/** Never the reason to give up: an attempt takes longer than the shortest pause. */
+/** High enough that a client times out first: an attempt takes longer than the shortest pause. */
 const ATTEMPTS = 10_000;
 const BACKOFF: Range = { min: 10 * MILLISECOND, max: 200 * MILLISECOND };
 const SHORTEST_ATTEMPT = 200 * MILLISECOND;
@@ -271,7 +271,7 @@ function toOperation({ type, nodes, version, ...when }: PlannedAdminOperation): 
   return type === 'replace' ? { type, ...when, voters: nodes, learners: [] } : { type, ...when, node: nodes[0] };
 }
 
-/** In the order of their numbers; who calls nothing is left out. */
+/** The clients in order of their numbers, without those that make no calls. */
 function clientsOf(plan: Plan): ClientSpec[] {
   const callers = [...new Set(plan.operations.map(({ client }) => client))].sort((a, b) => a - b);
   const attempt = Math.max(SHORTEST_ATTEMPT, TRIPS_PER_ATTEMPT * plan.latency.max);
@@ -343,7 +343,7 @@ function faultsOfHealing({ healing, voters, spares }: Plan): PlannedFault[] {
   const heal: PlannedFault = { kind: 'heal', groups: [], at, parameters: { fault: 'all' } };
   if (without.length === 0) return [heal];
   const others = Array.from({ length: voters + spares }, (_, machine) => machine).filter((id) => !without.includes(id));
-  // Where everybody is left out, nobody hears them.
+  // If all machines are cut off, no machine is left to receive from them.
   const cut =
     deaf && others.length > 0
       ? { kind: 'one-way-partition', groups: [machineNames(others), machineNames(without)] }

@@ -53,18 +53,24 @@ export interface RunPlanOptions {
 
 /** The property that is broken when a protocol throws. */
 export const EXCEPTION = 'exception';
-/** What is said of a run that was cut off, whatever counts: nobody knows what it would have broken. */
+/** The property reported for an aborted run. It is never ignored, because the run might have violated any property. */
 export const UNFINISHED = 'unfinished';
 
 /** The interval at which a run is tested for its end, once the faults are over. */
 const SLICE = 50 * MILLISECOND;
-/** Looks at an operation: some 20 ms. A history that takes more is left undecided: the next run is a better use of the time. */
+/**
+ * The step limit of a history check, about 20 ms. A longer check is left undecided, because the next run is a better
+ * use of the time.
+ */
 const HISTORY_STEPS = 100_000;
-/** Thrown through the protocol: the run is over and nobody looks at its state any more. */
+/** Thrown through the protocol's code. That is safe, because the run is over and its state is not used again. */
 const VIOLATED = new Error('a property was broken');
-/** Drawn runs of a protocol that gets on have some 2000 events, few more than 20 000. */
+/** Generated runs of a protocol that makes progress have about 2000 events, and few have more than 20 000. */
 const STORM = 300_000;
-/** Unless somebody has fixed signs of life that are far quicker than the patience with them: five replicas make some 100 events of each. */
+/**
+ * Raises the limit if the user has fixed heartbeats that are far shorter than the timeout. Five replicas cause about
+ * 100 events per heartbeat.
+ */
 const EVENTS_A_BEAT = 300;
 
 /** A pure function of the plan. RangeError for a plan that is no run: an unknown protocol, fault or target. */
@@ -119,7 +125,7 @@ function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
   };
   let broken = false;
   let advancing = false;
-  // A process may give up over a full disk when there is room again, and nobody starts it then.
+  // A process may halt over a full disk after that fault has ended, and nothing restarts it then.
   const givenUp = new Set<NodeId>();
   const counts = (property: string): boolean =>
     options.counts?.(property) !== false && (property !== 'liveness' || givenUp.size === 0);
@@ -200,7 +206,10 @@ function advance(prepared: Run, plan: Plan, storm: number): Violation | undefine
   }
 }
 
-/** Who sends without end where liveness is owed gets nowhere: the run is over before the bound is. */
+/**
+ * The violation for an aborted run. If liveness is required, endless sending counts as no progress, although the run
+ * ends before the bound.
+ */
 function cutOff(
   { healing, seed, duration }: Plan,
   { events, now }: Kernel,

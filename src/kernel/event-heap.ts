@@ -1,6 +1,6 @@
 /**
- * A binary heap of (time, order, slot) on a typed array: the crowd that `event-queue.ts` has where very many events are due
- * at one instant and others come in between.
+ * A binary heap of (time, order, slot) on a typed array. It is the `crowd` of `event-queue.ts`, used when very many
+ * events are due at one instant and others are inserted among them.
  */
 import type { Micros } from '../core/time.ts';
 

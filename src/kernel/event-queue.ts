@@ -41,7 +41,7 @@ const SLOTS_MAX = 67_108_864;
 const PER_SLOTS_MAX = 1 / SLOTS_MAX;
 const MIN_COMPACTION = 64;
 const INITIAL = 64;
-/** From so many near entries on, some are given away; and an entry passes no more than that on the way to its place. */
+/** With this many near entries, some move to `far`. An insertion passes at most this many entries. */
 const NEAR_MAX = 24;
 
 /** A near entry: time and slot. */
@@ -58,7 +58,7 @@ const RECORD_ORDER = 1;
 /** and, behind them, in 32-bit integers: */
 const WORDS = 2 * RECORD;
 const WORD_HANDLER = 4;
-const WORD_A = 5; // Of a free slot: the next free one.
+const WORD_A = 5; // In a free slot, this word holds the next free slot.
 const WORD_B = 6;
 /** How often the slot was used, and what is special about it: */
 const WORD_STATE = 7;
@@ -77,7 +77,10 @@ const STAND_IN = 0x40000000;
 const RESTING = 0x80000000 | 0;
 const NOT_NOW = MOVED | DEAD | REPLACED | RESTING;
 
-/** Of a moved event: where it belongs, time and order. Of one that is replaced or stands in: the other slot. */
+/**
+ * Per-slot targets. A moved event has its new time and order here. A replaced slot and its stand-in each have the
+ * other's number.
+ */
 const TARGET = 3;
 const TARGET_ORDER = 1;
 const TARGET_OTHER = 2;
@@ -87,7 +90,7 @@ export interface Sequence {
   next: number;
 }
 
-/** From so many slots on, what events are about is in no cache. */
+/** From this many slots on, the data that events refer to is unlikely to be in the CPU cache. */
 const MANY = 1024;
 /** So many events are prefetched at a time. */
 export const PREFETCH_BATCH = 64;
@@ -106,7 +109,7 @@ export class EventQueue {
   /** By handler: first integers of events that are about to be prefetched, and how many. */
   private readonly firsts: Int32Array[] = [];
   private readonly counts: number[] = [];
-  /** Of the events that `far` has yet to hand over, so many were prefetched. */
+  /** How many of the events still in `far` have been prefetched. */
   private ahead = 0;
   /** The first entry is on top, at the end; below the last one is `NONE`. */
   private near: Float64Array = new Float64Array(2 * NEAR_MAX * ENTRY).fill(NONE);
@@ -140,7 +143,7 @@ export class EventQueue {
   poppedA = 0;
   poppedB = 0;
   poppedPayload: unknown = undefined;
-  /** Keeps what was prefetched from being of no use. */
+  /** Stores the prefetch results, so that the compiler does not remove the reads. */
   prefetched = 0;
 
   /** What `prefetches` has for a handler is called shortly before its event is due, if there are many events. */
@@ -165,7 +168,7 @@ export class EventQueue {
     return (this.words[slot * WORDS + WORD_STATE] & GENERATION_MASK) * SLOTS_MAX + slot + 1;
   }
 
-  /** As `push`, for an event that nobody will want to cancel or move. Returns where it stands. */
+  /** Like `push`, for an event that will not be cancelled or moved. Returns its slot. */
   place(time: Micros, priority: number, handler: number, a: number, b: number, payload: unknown): number {
     const order = priority * ORDERS_PER_PRIORITY + this.sequence.next++;
     if (this.frontHandler !== NO_HANDLER && time <= this.frontTime) this.leaveFront();
@@ -217,8 +220,8 @@ export class EventQueue {
   }
 
   /**
-   * Moves an event that is pending or at rest; it goes behind the events already pending for that time. False if it is
-   * neither.
+   * Moves an event that is pending or was cancelled by `rest`. It goes behind the events already pending for that time.
+   * Returns false if it is neither.
    */
   rearm(handle: EventHandle, time: Micros): boolean {
     const slot = this.slotOf(handle);
@@ -360,7 +363,7 @@ export class EventQueue {
     const { words, records, targets } = this;
     const state = words[slot * WORDS + WORD_STATE];
     if ((state & (DEAD | RESTING)) !== 0) {
-      // The handle of one at rest is stale from now on; that of a dead one has been.
+      // Invalidate the handle of an event cancelled by `rest`. The handle of a dead event is already stale.
       words[slot * WORDS + WORD_STATE] = ((state & DEAD) === 0 ? state + 1 : state) & GENERATION_MASK;
       words[slot * WORDS + WORD_A] = this.free;
       this.free = slot;
@@ -527,8 +530,8 @@ export class EventQueue {
   }
 
   /**
-   * Where there are many events, what they are about is in no cache, and each would wait for one object after the other.
-   * The events of a batch do not depend on each other, so the processor waits for theirs at the same time.
+   * With many events, each would wait for its data to be loaded from memory. The events of a batch are independent, so
+   * the processor can overlap their cache misses.
    */
   private prefetch(): void {
     const { words, prefetches, payloads, firsts, counts } = this;

@@ -5,8 +5,7 @@
  * A *rung* divides a stretch of time into buckets of equal width, without order inside. Time moves on bucket by bucket:
  * `advance` hands over the next one, or, if it is too full, divides it among the buckets of a further rung. What lies
  * behind the first rung waits in a single bucket until that rung is used up. So an event is moved two or three times in
- * its life, whatever the number of events, where a heap moves it at every one of its levels, each in another part of
- * memory.
+ * all, whatever the number of events, where a heap moves it at every one of its levels, each in another part of memory.
  *
  * A bucket is a list linked through the slots of its events: to move one is to write two integers. Widths are powers of two
  * and times whole numbers, so bucket numbers and bounds are exact and no tie is ever torn apart. Hot path: plain loops on purpose.
@@ -20,7 +19,7 @@ import type { Micros } from '../core/time.ts';
 const BUCKET = 1;
 const BUCKET_MAX = 16;
 const BUCKETS_MAX = 131_072;
-/** Times above are not told apart from never. */
+/** Later times are treated as never. */
 const NEVER = Number.MAX_SAFE_INTEGER;
 /** The first rung covers so many times the mean distance; the tail of the distribution waits. */
 const MEANS = 4;
@@ -48,7 +47,7 @@ interface Rung {
 export class FarEvents {
   /** Events held. */
   count = 0;
-  /** What was handed over last. Of simultaneous events the last added comes first. */
+  /** The number of entries handed over last. Among simultaneous events, the last added comes first. */
   taken = 0;
   takenEntries = new Float64Array(0);
   /** All events are due after this instant. */

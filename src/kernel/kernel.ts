@@ -17,7 +17,7 @@ export type Handler = (a: number, b: number, payload: unknown) => void;
 /** A registered handler; numbers instead of closures keep events in typed arrays. */
 export type HandlerId = number;
 
-/** Priorities at one instant: machines move first, then faults strike, then measurements are taken. */
+/** Priorities at one instant: machine events first, then the workload, then faults, then measurements. */
 export const PRIORITY = { machine: 0, workload: 1, fault: 2, measure: 3 } as const;
 
 const UNNAMED: EventKind = { name: 'event' };
@@ -40,9 +40,11 @@ export class Kernel {
   private readonly planned = new PlannedEvents(this.calendar);
   private watcher: EventWatcher | undefined;
   private readonly start: Micros;
-  /** Calendar less machine time. */
+  /** Simulated time minus machine time. */
   private offset: Micros;
-  /** No calendar event is due before this: spares the run loop a look at the calendar per machine event. */
+  /**
+   * No event in simulated time is due before this. It saves the run loop a look at that queue for each machine event.
+   */
   private appointment: Micros = Number.POSITIVE_INFINITY;
   private stopped = false;
 

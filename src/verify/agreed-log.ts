@@ -1,32 +1,33 @@
 /**
- * What the replicas of one service have agreed on so far, in bounded memory: the first replica to apply an index fixes
- * it, and everybody else is held against that.
+ * The entries on which the replicas of one service have agreed so far, in bounded memory. The first replica to apply an
+ * index fixes its entry, and all others are checked against it.
  *
- * The last `window` indices are kept entry by entry. Older ones cannot simply be forgotten, since a replica may replay
- * or catch up from far behind after a crash; of those a 32-bit hash per block of `block` entries is kept. A replica
- * that applies a whole old block without a gap is held against its hash, so a difference names the block and no longer
- * the entry. Sound: two replicas that agree are never reported. Incomplete in two corners: a difference in an old block
- * that a replica entered in the middle (it started from a snapshot) is not seen, and a hash hides one in 2³².
+ * The last `window` indices are kept entry by entry. Older ones cannot be dropped, because a replica may replay or
+ * catch up from far behind after a crash, so a 32-bit hash is kept for each block of `block` entries. A replica that
+ * applies a whole old block without a gap is checked against its hash; a difference then names the block and not the
+ * entry. The check is sound: two replicas that agree are never reported. It is incomplete in two cases: it misses a
+ * difference in an old block that a replica entered in the middle (from a snapshot), and a hash collision hides one
+ * difference in 2³².
  */
 import type { ProcessId } from '../algorithms/environment.ts';
 import { getOrCreate } from '../core/get-or-create.ts';
 import { enlarged, initialSize, sizeFor } from './window.ts';
 
-/** Who fixed what at an index, where a replica now differs. */
+/** Where a replica differs from the agreed log, and which replica fixed the entry. */
 export interface Disagreement {
   /** First and last index of the stretch known to differ: one entry, or a block. */
   readonly from: number;
   readonly to: number;
   readonly firstBy: ProcessId;
-  /** Of the entry first applied; undefined for a block. */
+  /** The term and digest of the entry that was applied first. Undefined for a block. */
   readonly term?: number;
   readonly digest?: number;
 }
 
 export interface AgreedLog {
-  /** Holds one application against the log; answers where it differs. */
+  /** Checks an applied entry against the log, and returns the disagreement if there is one. */
   apply(process: ProcessId, index: number, term: number, digest: number): Disagreement | undefined;
-  /** Highest index applied by anybody. */
+  /** The highest index that any replica has applied. */
   readonly last: number;
 }
 

@@ -1,7 +1,7 @@
 /**
- * Records what the clients of a service did and holds it against the model of a key-value store, key by key, at the end
- * of the run: linearizability, Herlihy & Wing (1990). NP-complete, so the answer may be that nobody knows: no violation,
- * and no proof.
+ * Records the operations of a service's clients, and at the end of the run checks them key by key against the model of
+ * a key-value store (linearizability: Herlihy & Wing, 1990). The problem is NP-complete, so the verdict may be unknown:
+ * neither a violation nor a proof.
  */
 import type { Micros } from '../core/time.ts';
 import type { Trace } from '../kernel/trace.ts';
@@ -14,7 +14,7 @@ import type { Model } from './linearizability/model.ts';
 import { kv } from './linearizability/models/kv.ts';
 import type { Refutation } from './linearizability/verdict.ts';
 
-/** Looks at an operation, unless told otherwise: seconds, not minutes, and the same number on every machine. */
+/** The default step limit of the search. It takes seconds, not minutes, and is the same on every machine. */
 const STEPS = 20_000_000;
 /** Configurations remembered for each key. */
 const ENTRIES = 1_000_000;

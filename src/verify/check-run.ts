@@ -1,9 +1,9 @@
 /**
- * Holds a run against invariants while it goes on, and against what its scenario asks for beyond them (`verify-spec.ts`).
- * Faulty disks are no excuse: what they break is reported.
+ * Checks a run against the invariants while it proceeds, and against the further checks that its scenario asks for
+ * (`verify-spec.ts`). Violations caused by faulty disks are reported too.
  *
- * To be called before the cluster boots: what replicas tell of themselves at the start counts. It observes, and leaves it
- * to others to stop a run at a violation.
+ * Call it before the cluster boots, because the replicas' first reports count. It only observes: the caller decides
+ * whether to stop a run at a violation.
  */
 
 import { getOrCreate } from '../core/get-or-create.ts';
@@ -31,7 +31,7 @@ export interface RunCheckOptions {
   readonly seed: number;
   /** Names of the nodes, by id. */
   readonly nodes: readonly string[];
-  /** Default: only what every run is held against. */
+  /** Default: only the invariants that are always on. */
   readonly verify?: VerifySpec;
   /** Default: one or more, each with a contiguous log. */
   readonly services?: readonly CheckedService[];
@@ -44,15 +44,15 @@ export interface RunCheckOptions {
   readonly replicas?: ReplicaView;
   /** For bounded response; default: nothing is known of the delays, and calls may take as long as they like. */
   readonly pace?: Pace;
-  /** The books of the servers of all pools, as they are when asked for; default: there are none. */
+  /** Returns the current counters of all pool servers. Default: there are none. */
   readonly flows?: () => readonly ServerFlow[];
   /** These, in place of what `verify` says; liveness, a steady leader and bounded response are added all the same. */
   readonly invariants?: readonly Invariant[];
   /** Invariants that are made for this scenario. */
   readonly further?: readonly Invariant[];
-  /** How many looks at an operation the search of a history may take; default: seconds. */
+  /** The step limit of a history's search. The default takes seconds. */
   readonly historySteps?: number;
-  /** Called at each violation that is told in full, as soon as it is known. */
+  /** Called at each violation that is reported in full, as soon as it is known. */
   readonly onViolation?: (violation: Violation) => void;
 }
 
@@ -62,17 +62,17 @@ export interface RunCheck {
   /** Whether a property that must hold in the end does not hold yet, so that the run should not be cut short. */
   isPending(): boolean;
   /**
-   * Violations in order of time; of one instant, in the order in which they were found. To be called once; searches the
-   * histories, which takes a while. `end`: where the run stands, on the calendar; default: where nothing more is to come.
+   * Returns the violations in time order, and those of one instant in the order found. Call it once; it searches the
+   * histories, which takes a while. `end` is the simulated time at which the run stopped. Default: the run is complete.
    */
   finish(end?: Micros): Violation[];
-  /** What the run is held against, beside its histories. */
+  /** The invariants that the run is checked against, besides its histories. */
   readonly invariants: readonly Invariant[];
   /** Filled by `finish`: what became of the histories, where they are checked. */
   readonly histories: readonly HistoryVerdict[];
 }
 
-/** Violations told in full per property; the rest is counted in one more entry. */
+/** The number of violations reported in full per property. One more entry counts the rest. */
 const TOLD_PER_PROPERTY = 10;
 const UNKNOWN: ReplicaView = { describe: () => [], behind: () => [] };
 
@@ -194,7 +194,7 @@ function invariantsOf({
   ];
 }
 
-/** undefined for all of them. */
+/** The services that must satisfy the invariant; undefined for all of them. */
 function servicesOwing({ of }: Invariant, { services }: RunCheckOptions): readonly string[] | undefined {
   if (of === undefined) return undefined;
   if (services === undefined) return of === 'slots' ? [] : undefined;

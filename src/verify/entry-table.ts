@@ -7,7 +7,7 @@ const WINDOW = 65_536;
 export interface KnownEntry {
   readonly term: number;
   readonly digest: number;
-  /** Term of the entry before it; undefined until somebody says. */
+  /** The term of the preceding entry. Undefined until a replica reports it. */
   previousTerm: number | undefined;
 }
 
@@ -21,8 +21,8 @@ export interface EntryTable {
 export const createEntryTable = (): EntryTable => ({ first: 1, entries: [] });
 
 /**
- * The entry of that index and term as it was first told; undefined if this is the first time (it is then remembered), or
- * if it is forgotten.
+ * Returns the entry with this index and term as first reported. Undefined if this is the first report, which is then
+ * stored, or if it has been forgotten.
  */
 export function firstTold(table: EntryTable, index: number, entry: KnownEntry): KnownEntry | undefined {
   if (index - table.first >= 2 * WINDOW) forget(table, index - WINDOW);

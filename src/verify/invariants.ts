@@ -1,4 +1,7 @@
-/** Every invariant that runs are held against, the cheap ones first. Plug-ins add theirs before a scenario is read. */
+/**
+ * The registry of the invariants that runs are checked against, cheapest first. Plug-ins add theirs before a scenario
+ * is read.
+ */
 
 import { checkMembers } from '../core/add-to-registry.ts';
 import type { Invariant } from './invariant.ts';
@@ -61,7 +64,7 @@ const invariants: Invariant[] = [
 
 export const INVARIANTS: readonly Invariant[] = invariants;
 
-/** Holds every run against `invariant`. Throws if its name is taken, or if something is missing in it. */
+/** Checks every run against `invariant`. Throws if its name is taken or a required member is missing. */
 export function registerInvariant(invariant: Invariant): void {
   checkMembers(invariant, { called: 'an invariant', needs: ['watch(trace, context)'] });
   const { name, statement, cost } = invariant;
@@ -74,7 +77,7 @@ export function registerInvariant(invariant: Invariant): void {
   invariants.push(invariant);
 }
 
-/** Calls `act` while runs are held against `invariant` as well. What `act` leaves to later does not count. */
+/** Calls `act` with `invariant` registered. The registration ends when `act` returns. */
 export function withInvariant<T>(invariant: Invariant, act: () => T): T {
   invariants.push(invariant);
   try {

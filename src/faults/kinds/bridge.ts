@@ -1,7 +1,7 @@
 /**
- * Two halves that see each other only through the nodes in the middle, so that views of who is alive disagree
- * (Jepsen's `bridge` nemesis). The first group is the middle; the halves may be named, else the other servers are split
- * at random. Machines that are in no group see everybody.
+ * Two halves that see each other only through the nodes in the middle, so that views of who is alive disagree (Jepsen's
+ * `bridge` nemesis). The first group is the middle; the halves may be named, else the other servers are split at
+ * random. Machines that are in no group can reach all others.
  */
 import type { NodeId } from '../../kernel/observation.ts';
 import type { FaultKind } from '../fault-kind.ts';

@@ -1,4 +1,6 @@
-/** Ends what is active of another fault; its schedule goes on. What ends a fault that has no length. */
+/**
+ * Ends the active occurrences of another fault, whose schedule continues. Use it to end a fault that has no duration.
+ */
 import type { FaultKind } from '../fault-kind.ts';
 import { read } from '../parameter-values.ts';
 

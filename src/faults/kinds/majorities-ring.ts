@@ -1,7 +1,7 @@
 /**
  * A partial mesh in which every server sees a majority, but no two see the same one: the servers stand on a ring in
  * random order and each sees only its nearest neighbours (Jepsen's `majorities-ring` nemesis). With three servers or
- * fewer a ring of majorities is the full mesh, and nothing changes. Client machines see everybody.
+ * fewer a ring of majorities is the full mesh, and nothing changes. Client machines can reach all servers.
  */
 import type { FaultKind } from '../fault-kind.ts';
 import { impairRoutes, type Route } from '../routes.ts';

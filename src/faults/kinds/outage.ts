@@ -1,6 +1,6 @@
 /**
  * A correlated outage: the servers of a rack, a zone or a region lose power together, or within `spread` of each other.
- * With `network`, its switches go too: client machines that stand there are cut off from everybody else.
+ * With `network`, its switches go too: client machines in that location are cut off from all other machines.
  */
 import type { FaultKind } from '../fault-kind.ts';
 import { read } from '../parameter-values.ts';

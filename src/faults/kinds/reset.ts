@@ -1,6 +1,7 @@
 /**
- * Connections break while both ends live, as when a firewall forgets them or a proxy restarts: what was under way on them is
- * lost, both sides are told at once, and the next message opens another. Datagrams notice nothing.
+ * Resets connections while both ends stay up, as when a firewall drops its state or a proxy restarts. In-flight
+ * messages are lost, both sides are notified at once, and the next message opens a new connection. Datagrams are not
+ * affected.
  */
 import type { FaultKind } from '../fault-kind.ts';
 import { othersThan } from '../routes.ts';

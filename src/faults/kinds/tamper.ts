@@ -1,7 +1,7 @@
 /**
- * Meddles with single messages: what a network may do to any of them, done to the very ones that matter. Messages are
- * counted on each link (ordered pair of machines) as they are sent, from the strike on; a kind that no process sends
- * is never struck. The kinds are those that traces show.
+ * Tampers with individual messages: it does what a network may do to any message, but to chosen ones. Messages are
+ * counted on each link (ordered pair of machines) as they are sent, from the injection on. Message kinds are named as
+ * in traces, and a kind that no process sends never matches.
  */
 import type { MessageTampering } from '../../cluster/control.ts';
 import { MILLISECOND } from '../../core/time.ts';

@@ -1,4 +1,7 @@
-/** Faults at random times; shrinks towards plain kinds that strike one machine by name, for good, at round times. */
+/**
+ * Generates faults at random times. They shrink towards simple kinds that affect one named machine permanently, at
+ * round times.
+ */
 import * as fc from 'fast-check';
 import type { ParameterValues } from '../../core/parameters.ts';
 import { MILLISECOND } from '../../core/time.ts';

@@ -1,6 +1,7 @@
 /**
- * Whole plans: sizes, options, delays, faults, orders and operations. Shrinks as the hunter's counterexamples do, towards
- * fewer decisions, fewer machines, defaults and round numbers; a plan from elsewhere shrinks as well.
+ * Whole plans: sizes, options, delays, faults, admin operations and client operations. Shrinks as the hunter's
+ * counterexamples do, towards fewer decisions, fewer machines, defaults and round numbers; a plan from elsewhere
+ * shrinks as well.
  */
 import * as fc from 'fast-check';
 import type { Plan } from '../plan.ts';

@@ -8,24 +8,24 @@ import type { Draw } from '../draw/draw.ts';
 import type { Plan } from '../plan.ts';
 
 /**
- * What a run met, and when, in 32 bits: some 4 million names, and the time in parts of that in which there is trouble. Names
- * are hashes: two of some thousands that are known to a campaign seldom fall together.
+ * A mark packs a state and the time at which a run reached it into 32 bits: one of about 4 million names, and the time
+ * as a fraction of the fault period. Names are hashes, and rarely collide among the few thousand of a campaign.
  */
 const TIME_BITS = 10;
 const LAST = (1 << TIME_BITS) - 1;
 
-/** `end`: of the troubles. What comes later is marked as if it came then. */
+/** `end` is the end of the faults. Later times are marked as `end`. */
 export const markOf = (hash: number, time: Micros, end: Micros): number =>
   (hash << TIME_BITS) | Math.max(0, Math.min(LAST, Math.floor((LAST * time) / end)));
 
-/** The same whenever it was met. */
+/** The name of a mark's state, without its time. */
 export const nameOf = (mark: number): number => mark >> TIME_BITS;
 
 /** At most a thousandth of `end` before it was met. */
 export const timeOfMark = (mark: number, end: Micros): Micros => Math.floor(((mark & LAST) * end) / LAST);
 
 export interface Corpus {
-  /** Notes the marks of what a run met; the plan is kept if some of it was new, which is answered. */
+  /** Records the marks of a run. Keeps the plan and returns true if any of them is new. */
   add(plan: () => Plan, marks: readonly number[]): boolean;
   /** A plan to go on from; undefined while there is none. */
   choose(draw: Draw): Choice | undefined;
@@ -34,20 +34,20 @@ export interface Corpus {
 
 export interface Choice {
   readonly plan: Plan;
-  /** Mark of the rarest of what it was the first to meet. */
+  /** The mark of the rarest state that the plan discovered. */
   readonly mark: number;
 }
 
 interface Entry {
   readonly plan: Plan;
-  /** Marks of what it was the first to meet. */
+  /** The marks of the states that this plan reached first. */
   readonly discovered: readonly number[];
   chosen: number;
 }
 
 const SIZE_MAX = 4096;
 const TOURNAMENT = 6;
-/** States of an entry that its worth is told by. */
+/** The number of an entry's states that determine its score. */
 const LOOKED_AT = 8;
 
 export function createCorpus(): Corpus {

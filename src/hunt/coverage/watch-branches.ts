@@ -53,7 +53,7 @@ const REWRITE = 13;
 const HALT = 14;
 const COMPUTED = 15;
 
-/** Of a timer's delay, what is left of it when it is about to go off. */
+/** A timer counts as about to fire when this share of its delay is left. */
 const CLOSE = 0.1;
 
 /**
@@ -65,7 +65,7 @@ export function watchingBranches<T>(name: string, met: (branch: number) => void,
   const scheme = replicationSchemes.get(name);
   if (protocol !== undefined) return withConsensus(watchBranches(protocol, met), act);
   if (scheme !== undefined) return withReplication(watchScheme(scheme, met), act);
-  // What members of a group think of each other tells more than what they send.
+  // For a detector, the members' verdicts are a better coverage signal than their messages.
   if (isDetector(name) || isCacheHunt(name)) return act();
   const recipe = electionRecipes.get(name);
   if (recipe !== undefined) return withElection(watchCandidates(recipe, met), act);
@@ -332,7 +332,7 @@ class WatchedScheme extends WatchedReplica<SchemeReplica> implements SchemeRepli
   }
 }
 
-/** Its kind, and of its fields, which are true, absent or empty: what branches hang on. */
+/** Hashes a message's kind and which of its fields are true, absent or empty, because branches depend on that. */
 function shapeOf(message: Message): number {
   let shape = hashOf(message.kind);
   let place = 1;

@@ -2,13 +2,16 @@
 import type { Micros } from '../../core/time.ts';
 import type { PlanBuilder } from './plan-builder.ts';
 
-/** `count` writes, `gap` apart on average. Without `via` they go to whoever their client believes to lead. */
+/**
+ * `count` writes, `gap` apart on average. Without `via` they go to the replica that their client believes to be the
+ * leader.
+ */
 export function writes(builder: PlanBuilder, at: Micros, count: number, gap: Micros, client?: number): void {
   const { draw, clientProfile } = builder;
   for (let i = 0; i < count; i++) builder.call(at + i * gap, draw.pick(clientProfile.writes), { client });
 }
 
-/** One client goes from machine to machine until it finds somebody who takes its write. */
+/** One client tries machine after machine until one accepts its write. */
 export function writeElsewhere(builder: PlanBuilder, at: Micros, span: Micros): void {
   const { draw, clientProfile } = builder;
   const client = draw.integer(clientProfile.clients);

@@ -1,4 +1,4 @@
-/** What a run is made of before anything happens in it: sizes, options, network and disks, from fast to barely bearable. */
+/** Draws the configuration of a run: sizes, options, network and disks, from fast to barely tolerable. */
 import { defaultValues, type ParameterValues, type Range } from '../../core/parameters.ts';
 import { MILLISECOND } from '../../core/time.ts';
 import type { HuntSpace } from '../hunt-space.ts';
@@ -43,10 +43,10 @@ const SPARES = [
   { spares: 2, weight: 20 },
 ];
 
-/** In parts of the shortest patience, where not in microseconds. */
+/** A range of delays, in microseconds or as a share of the shortest timeout. */
 interface Span {
   readonly weight: number;
-  /** Even the shortest patience is long beside it. */
+  /** The delay is small compared with even the shortest timeout. */
   readonly quick?: boolean;
   readonly of: 'time' | 'timeout';
   readonly min: number;
@@ -109,7 +109,7 @@ export function drawConfiguration(
     filled = defaultValues(protocol.options, options);
   }
   const timeout = timeoutOf(filled);
-  // A detector owes no truth about members whose answers are late.
+  // A detector is not required to judge members correctly if their responses are late.
   const quick = hints.quick === true || isDetector(protocol.name);
   const drawDelays = (): Pick<Plan, 'latency' | 'fsync'> => ({
     latency: hints.steadyLinks ? drawSteady(draw) : drawLatency(timeout, draw, { quick }),

@@ -15,14 +15,19 @@ import {
 import type { HuntedAlgorithm } from '../hunted-algorithm.ts';
 import type { Draw } from './draw.ts';
 
-/** Of the options that may vary, how many do: in some runs few, in some most, since bugs may need several at once. */
+/**
+ * The share of the variable options that are varied: few in some runs and most in others, because a bug may need
+ * several at once.
+ */
 const VARIED = [0.15, 0.4, 0.8];
-/** The same where a fault pattern has chosen some: what others add would come in its way. */
+/** The same share if a fault pattern has chosen options, which further changes would disturb. */
 const VARIED_BESIDE = [0.05, 0.15, 0.4];
 /** A slow protocol goes through few terms in a run: durations seldom keep their defaults. */
 const VARIED_DURATIONS = 0.95;
 
-/** Of the options of a state machine: what they bring about gets in the way of most fault patterns. */
+/**
+ * The share of a state machine's options that are varied. It is low, because their effects disturb most fault patterns.
+ */
 const VARIED_IN_MACHINE = 0.15;
 
 export const USUAL_MACHINE: AlgorithmChoice = { name: keyValue.name, options: defaultValues(keyValue.options) };

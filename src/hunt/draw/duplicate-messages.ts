@@ -2,7 +2,7 @@
 import type { Micros } from '../../core/time.ts';
 import type { PlanBuilder } from './plan-builder.ts';
 
-/** Messages of a link: as many as it has in that time. */
+/** A `count` that covers every message of a link. */
 const ALL = 1000;
 
 export const duplicateMessages = (

@@ -4,7 +4,7 @@ import { machineName } from '../shrink/machine-names.ts';
 import type { PlanBuilder } from './plan-builder.ts';
 
 const ACTIONS = ['drop', 'hold', 'duplicate'];
-/** Messages of each link that pass first, and that are struck then. */
+/** The maximum numbers of messages per link that pass first, and that are then tampered with. */
 const SKIP_MAX = 6;
 const COUNT_MAX = 3;
 const EVERYBODY = 0.25;

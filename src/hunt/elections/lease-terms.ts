@@ -1,4 +1,4 @@
-/** What the recipe of a plan promises with its options, and how fast it lives. */
+/** The guarantees and time scales of a plan's election recipe, given its options. */
 import type { ElectionGuarantees } from '../../algorithms/election/election.ts';
 import { electionRecipes } from '../../algorithms/election/registry.ts';
 import { defaultValues } from '../../core/parameters.ts';

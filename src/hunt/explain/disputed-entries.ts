@@ -3,7 +3,7 @@ import { getOrCreate } from '../../core/get-or-create.ts';
 import { type Entry, type LogChange, sameEntry } from './log-history.ts';
 import { ofKind, type RecordedRun } from './recorded-run.ts';
 
-/** Ascending. Empty where nobody disagrees and the violation names no index. */
+/** The indexes in ascending order. Empty if no replicas disagree and the violation names no index. */
 export function disputedEntries(run: RecordedRun, history: readonly LogChange[]): number[] {
   const agreed = new Map<number, Entry>();
   const disputed = new Set<number>();

@@ -10,7 +10,7 @@ import type { TraceLine } from './trace-line.ts';
 
 /** Kinds of which a run has no more than this are drawn in full. */
 const RARE = 24;
-/** Arrows at most, of either sort: beyond it nobody sees anything. */
+/** The maximum number of arrows of either sort. More would be unreadable. */
 const ARROWS = 600;
 const LATE = 5;
 

@@ -41,11 +41,11 @@ export function narrate(run: RecordedRun): readonly TraceLine[] {
 
 export interface AnnotatedTraceOptions {
   readonly until?: Micros;
-  /** Who tell of what else was observed. */
+  /** Further sources of trace lines. */
   readonly others?: readonly ((run: RecordedRun) => TraceLine[])[];
 }
 
-/** All that there is to tell, in order of time. */
+/** The whole annotated trace, in time order. */
 export function annotatedTraceOf(
   run: RecordedRun,
   { until = Infinity, others = [] }: AnnotatedTraceOptions = {},
@@ -62,7 +62,7 @@ export function annotatedTraceOf(
   return together(ordered);
 }
 
-/** What happens again and again, with nothing between, is one line. */
+/** Merges consecutive repetitions into one line. */
 function together(lines: readonly TraceLine[]): TraceLine[] {
   const told: TraceLine[] = [];
   for (let i = 0; i < lines.length; ) {
@@ -80,7 +80,7 @@ function conclusion({ violation }: RecordedRun, time: number): TraceLine {
   return { time, node: undefined, subject: 'violation', text, routine: false };
 }
 
-/** What is routine goes first, then the middle. */
+/** Shortens a trace by dropping routine lines first, and then the middle. */
 function thinned(lines: readonly TraceLine[]): TraceLine[] {
   if (lines.length <= ENOUGH) return [...lines];
   const rest = lines.filter(({ routine }) => !routine);

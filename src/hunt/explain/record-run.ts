@@ -17,7 +17,7 @@ const OBSERVED: readonly ObservationKind[] = [
 /** Messages after so many observations are only counted, and other observations end at twice as many. Only storms get there. */
 const OBSERVATIONS_MAX = 60_000;
 
-/** Of the store that keeps the lock of workers, which have the first machines. */
+/** Whether this is a message within the lock store. The workers have the first machines. */
 const isAmongReplicas = (observation: Observation, { voters: workers }: Plan): boolean =>
   observation.kind === 'message' && observation.fromNode >= workers && observation.toNode >= workers;
 

@@ -11,7 +11,7 @@ export interface RecordedRun {
   readonly epoch: 'term' | 'ballot';
   /** What the protocol says of the records on its disks, if it does. */
   readonly describeRecord?: ConsensusProtocol['describeRecord'];
-  /** The group of workers that the story is about, and not about how its store agrees. */
+  /** The worker group that the trace is about. The trace then leaves out the consensus of its store. */
   readonly workers?: string;
   /** In the order of the run. */
   readonly observations: readonly Observation[];
@@ -25,7 +25,7 @@ export const ofKind = <K extends ObservationKind>(run: RecordedRun, kind: K): Ob
 
 export const nameOf = (run: RecordedRun, node: NodeId): string => run.machines[node] ?? `node ${node}`;
 
-/** Names by process, learned from whoever was seen to send or report. */
+/** The names of processes, learned from the messages and reports that were observed. */
 export function processNames(run: RecordedRun): (process: ProcessId) => string {
   const names = new Map<ProcessId, string>();
   for (const observation of run.observations) {

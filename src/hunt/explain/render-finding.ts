@@ -1,4 +1,7 @@
-/** A finding as files: the scenario that replays it, its story as text, and a page with its space–time diagram. */
+/**
+ * Renders a finding as files: the scenario that replays it, its annotated trace, and a page with its space–time
+ * diagram.
+ */
 
 import type { Violation } from '../../measure/result.ts';
 import { renderSpaceTime } from '../../report/space-time/render-space-time.ts';
@@ -16,9 +19,9 @@ export interface FindingToRender {
   readonly plan: Plan;
   /** What a reader types to replay it: `npx fivenines run reports/hunts/raft/election-safety-1.yaml`. */
   readonly command: string;
-  /** Of the program that found it. */
+  /** The version of the program that found it. */
   readonly version: string;
-  /** Of a page, seen from that of the finding, in which its run can be played. */
+  /** The address of a page that plays the run, relative to the finding's page. */
   readonly play?: string;
   /** How the plan was run when it was found. */
   readonly run?: RunPlanOptions;

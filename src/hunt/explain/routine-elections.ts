@@ -1,6 +1,6 @@
 /**
- * Leaves out the steps of elections that have no bearing on a violation. Their outcome stays: who became leader, and by whose
- * votes. Failed candidacies that follow each other become one line.
+ * Leaves out the steps of elections that are irrelevant to a violation. Their outcome stays: who became leader, and by
+ * whose votes. Failed candidacies that follow each other become one line.
  */
 import { nameOf, type RecordedRun } from './recorded-run.ts';
 import { formatInstant, listed, type TraceLine } from './trace-line.ts';

@@ -24,7 +24,7 @@ interface Known {
   readonly records: Map<NodeId, VoteRecord>;
   readonly roles: Map<NodeId, string>;
   readonly leaders: Map<number, { readonly node: NodeId; readonly time: Micros }[]>;
-  /** Candidacies that somebody voted for, as `term/process`. */
+  /** The candidacies that received a vote, as `term/process`. */
   readonly noticed: ReadonlySet<string>;
   /** What arrived last at each machine since it started. */
   readonly arrivals: Map<NodeId, MessageObservation>;
@@ -128,7 +128,7 @@ function grant(known: Known, { time, node }: ProtocolObservation, term: number, 
   return [text, again && history === ''];
 }
 
-/** The vote of this term that a replica has given to somebody else already. */
+/** Describes a vote that the replica has already granted to another candidate in this term. */
 function broken({ who }: Known, record: VoteRecord, term: number, to: ProcessId): string {
   const before = voteForAnother(record, term, to);
   return before === undefined ? '' : `, after having granted it to ${who(before.to)} ${sinceWhen(before, record)}`;

@@ -1,4 +1,4 @@
-/** The story of the entries that a violation is about, of snapshots and of the membership. */
+/** The trace lines of the entries that a violation is about, of snapshots and of the membership. */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { disputedEntries } from './disputed-entries.ts';
 import { type LogChange, logHistory, sameEntry } from './log-history.ts';
@@ -6,7 +6,7 @@ import { nameOf, ofKind, processNames, type RecordedRun } from './recorded-run.t
 import { describeCall } from './tell-operations.ts';
 import { listed, type TraceLine } from './trace-line.ts';
 
-/** Of many disputed entries the first tell what went wrong. */
+/** Only the first disputed entries are traced, because they show what went wrong. */
 const ENTRIES_TOLD = 2;
 
 export function tellLogs(run: RecordedRun): TraceLine[] {

@@ -1,11 +1,11 @@
-/** Single messages that somebody meddled with: lost, held up, doubled; and what comes long after it was sent. */
+/** The trace lines of messages that were dropped, delayed or duplicated, or that arrived long after they were sent. */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { MessageObservation } from '../../kernel/observation.ts';
 import { effectsOf, placeOf } from './effects.ts';
 import { nameOf, ofKind, type RecordedRun } from './recorded-run.ts';
 import { formatInstant, listed, type TraceLine } from './trace-line.ts';
 
-/** So many times as long on the way as the ninth decile of the messages: held up. */
+/** A message counts as delayed if it took this many times the 90th percentile of the latencies. */
 const HELD_UP = 5;
 
 export function tellMessages(run: RecordedRun): TraceLine[] {
@@ -74,7 +74,7 @@ function tellLate(run: RecordedRun, starts: readonly MessageObservation[]): stri
 export const describeMessage = (run: RecordedRun, about: MessageObservation): string =>
   `${unaddressed(run, about)} to ${nameOf(run, about.toNode)}`;
 
-/** Whoever it is for. */
+/** Describes a message without its receiver. */
 function unaddressed(run: RecordedRun, { message, fromNode }: MessageObservation): string {
   const short = message.kind.slice(message.kind.indexOf('/') + 1);
   const kind = short === 'is' ? message.kind : short;

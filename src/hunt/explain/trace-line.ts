@@ -26,7 +26,7 @@ export interface ElectionStep {
   readonly isIrregular: boolean;
 }
 
-/** `1.203 s`. Lines keep their order where that is not enough to tell them apart. */
+/** `1.203 s`. Lines within the same millisecond keep their order. */
 export const formatInstant = (time: Micros): string => `${(time / SECOND).toFixed(3)} s`;
 
 export const formatLine = ({ time, text }: TraceLine): string => `${formatInstant(time)}: ${text}`;

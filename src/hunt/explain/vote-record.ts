@@ -33,7 +33,7 @@ export function noteLoss(record: VoteRecord, { change, time, records }: DiskObse
   if (crash !== undefined) crash.lost = true;
 }
 
-/** A vote of that term for somebody else. */
+/** The replica's vote in `term` for a candidate other than `candidate`. */
 export const voteForAnother = ({ grants }: VoteRecord, term: number, candidate: ProcessId): Grant | undefined =>
   grants.find((grant) => grant.term === term && grant.to !== candidate);
 

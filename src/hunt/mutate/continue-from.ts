@@ -1,6 +1,6 @@
 /**
- * The first half is there: a run took a branch that is seldom taken, and nothing followed. It is repeated with the same luck
- * up to that moment, and then something else happens: whatever was going on goes on, and a second trouble strikes.
+ * Continues a run that took a rare branch without consequences. The run is repeated with the same seed up to that
+ * moment. Then, while the active faults continue, a secondary fault is injected.
  */
 import type { Micros } from '../../core/time.ts';
 import { injectSecondaryFault } from '../draw/secondary-faults.ts';
@@ -9,7 +9,7 @@ import { decisionsOf, timeOf, withDecisions } from '../shrink/decisions.ts';
 import { builderForPlan } from './builder-for-plan.ts';
 import type { MutationContext } from './mutation.ts';
 
-/** How often what came later does not come. */
+/** The probability that the plan's later decisions are dropped. */
 const FORGOTTEN = 0.5;
 const SECONDARY_FAULTS_MAX = 3;
 

@@ -1,4 +1,4 @@
-/** One step from a plan to a near one. What it leaves beyond the contract is put right afterwards. */
+/** A mutation: one step from a plan to a similar one. The result is adjusted to the fault model afterwards. */
 import type { Micros } from '../../core/time.ts';
 import type { Draw } from '../draw/draw.ts';
 import type { HuntSpace } from '../hunt-space.ts';

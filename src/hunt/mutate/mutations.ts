@@ -14,7 +14,7 @@ import { joinParts, machineName, machineOf, partsOf } from '../shrink/machine-na
 import { builderForPlan } from './builder-for-plan.ts';
 import { at, type Mutation } from './mutation.ts';
 
-/** More trouble: a fault pattern at the end of those that are there, or in the middle of them. */
+/** Adds a fault pattern after the existing faults, or among them. */
 export const addFaultPattern: Mutation = {
   name: 'add-motif',
   weight: 5,
@@ -34,7 +34,10 @@ export const addFaultPattern: Mutation = {
   },
 };
 
-/** The same trouble in another cluster: one option, the network, the disks, the transport, who is left out in the end. */
+/**
+ * Keeps the faults and changes the cluster: one option, the network, the disks, the transport, or the machines that
+ * stay cut off.
+ */
 export const changeConfiguration: Mutation = {
   name: 'change-configuration',
   weight: 4,

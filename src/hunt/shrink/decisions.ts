@@ -1,4 +1,4 @@
-/** What was decided in a plan besides its configuration: faults, orders and operations as one list. */
+/** The decisions of a plan besides its configuration: faults, admin operations and client operations as one list. */
 import type { Plan, PlannedAdminOperation, PlannedFault, PlannedOperation } from '../plan.ts';
 
 export type Decision =
@@ -9,7 +9,7 @@ export type Decision =
 export const timeOf = (decision: Decision): number =>
   decision.type === 'fault' ? decision.fault.at : decision.type === 'order' ? decision.order.at : decision.operation.at;
 
-/** In order of time; at the same time faults first, then orders. */
+/** In time order. At the same time, faults come first and then admin operations. */
 export function decisionsOf({ faults, orders, operations }: Plan): Decision[] {
   const all: Decision[] = [
     ...faults.map((fault): Decision => ({ type: 'fault', fault })),

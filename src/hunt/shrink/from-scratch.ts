@@ -1,7 +1,7 @@
 /**
- * Small plans that owe little to the one that was found. What is left of a long run when nothing can be left out any more
- * need not be the shortest way to its bug: where three faults made room for a fourth, one power failure at the right time
- * may do. Most bugs show in some small case: Jackson's small scope hypothesis.
+ * Generates small plans that are mostly independent of the one that was found. A plan from which nothing can be removed
+ * need not be the shortest way to its bug: where three faults prepared a fourth, one well-timed power failure may be
+ * enough. Most bugs show in some small case (Jackson's small scope hypothesis).
  */
 import type { Range } from '../../core/parameters.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
@@ -17,23 +17,26 @@ import { withoutMachine } from './rename-machines.ts';
 
 const SIZES = [1, 2, 3, 3];
 const VOTERS = 3;
-/** How often there are no more voters than that. */
+/** The probability of a small number of voters. */
 const FEW = 0.7;
-/** How often network and disks are those of the plan. */
+/** The probabilities that the network and the disks are those of the plan. */
 const SAME_NETWORK = 0.5;
 const SAME_DISKS = 0.2;
-/** How often calls and troubles take turns. */
+/** The probability that calls and faults alternate. */
 const TURNS = 0.8;
-/** How often a decision follows within the time of a message. */
+/** The probability that a decision follows the previous one within one message latency. */
 const CLOSE = 0.6;
-/** How often a trouble is one of the plan's own, and how often one of the others is a power failure that is over at once. */
+/**
+ * The probabilities that a fault is one of the plan's own, that another fault is a crash, and that the crash ends at
+ * once.
+ */
 const OWN = 0.3;
 const CRASH = 0.7;
 const AT_ONCE = 0.7;
 
 /**
- * A few decisions, fewer than the plan has: calls and troubles of its own at other times, and machines that crash or are cut
- * off. The plan must have two at least. A pure function of the plan and the number of the attempt.
+ * A plan with fewer decisions than `plan`, which must have at least two. It has the plan's calls and faults at other
+ * times, and machines that crash or are cut off. A pure function of the plan and the number of the attempt.
  */
 export function fromScratch(plan: Plan, attempt: number): Plan {
   const protocol = huntedAlgorithm(plan.protocol);

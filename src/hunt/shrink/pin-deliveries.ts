@@ -13,10 +13,13 @@ import { machineName } from './machine-names.ts';
 export interface PinnedDelivery {
   readonly from: number;
   readonly to: number;
-  /** Of the message: `raft/append`. */
+  /** The message's kind, such as `raft/append`. */
   readonly kind: string;
   readonly sent: Micros;
-  /** Of each copy, ascending; after the end of the run for one still under way. Empty for one that chance has lost. */
+  /**
+   * The arrival time of each copy, ascending. It is after the end of the run for a copy still in flight. Empty if the
+   * message was lost at random.
+   */
   readonly arrived: readonly Micros[];
 }
 
@@ -25,9 +28,9 @@ export const hasRandomDeliveries = ({ latency, faults }: Plan): boolean =>
   latency.min < latency.max || faults.some(({ kind }) => faultKinds.get(kind)?.byChance);
 
 export interface Pinned {
-  /** Without chance, and without what it did. */
+  /** The plan without random deliveries and without their effects. */
   readonly plan: Plan;
-  /** What it did, in order of time. */
+  /** The effects of the random deliveries as faults, in time order. */
   readonly tampering: readonly PlannedFault[];
 }
 

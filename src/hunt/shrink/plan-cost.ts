@@ -8,9 +8,9 @@ import type { Plan, PlannedFault } from '../plan.ts';
 import { machineOf, partsOf } from './machine-names.ts';
 import { significantDigits } from './round-numbers.ts';
 
-/** Of kinds of faults that do not say it. */
+/** The obscurity of fault kinds that declare none. */
 const OBSCURE = 9;
-/** From what everybody knows to what needs explaining. */
+/** From the most familiar to the least. */
 const OPERATIONS = ['write', 'read', 'append', 'cas', 'delete'];
 const ORDERS = ['remove', 'add-voter', 'add-learner', 'transfer-leadership', 'replace', 'restart', 'finalize'];
 

@@ -23,7 +23,7 @@ export function reseedOrJitter(plan: Plan, attempt: number): Plan {
   if (decisions.length === 0 || (reseeded && draw.chance(0.5))) return other;
   const roundTrip = Math.max(1000, 2 * plan.latency.max + plan.fsync.max);
   const by = draw.between(roundTrip / 20, TRIPS_MAX * roundTrip) * (draw.chance(0.5) ? 1 : -1);
-  // Calls are many and alike: when something strikes among them matters more.
+  // Calls are many and alike, so the timing of a fault among them matters more.
   const faults = decisions.filter(({ type }) => type !== 'operation');
   const first = draw.pick(faults.length > 0 && draw.chance(FAULTS) ? faults : decisions);
   const alone = draw.chance(ALONE);

@@ -43,7 +43,7 @@ export interface ShrinkOptions {
   readonly fromScratch?: boolean;
   /** The property is liveness: the healing stays, and its bound follows the timeouts and delays of each candidate. */
   readonly liveness?: boolean;
-  /** Whether a candidate is within what the protocol bears, beyond what the shrinker knows itself. Default: all are. */
+  /** Whether a candidate is within the protocol's fault model, beyond the shrinker's own rules. Default: all are. */
   readonly admits?: (candidate: Plan) => boolean;
   /** What became of the messages of a plan's run, see `pinDeliveries`. Absent: chance on the links stays chance. */
   readonly deliveriesOf?: (plan: Plan) => readonly PinnedDelivery[];
@@ -63,14 +63,17 @@ export interface Shrunk {
 
 /** Runs until nothing can be left out any more. */
 const BUDGET = 3000;
-/** Plans made from scratch for each decision beyond those that are few enough. Some bugs of the zoo show in one of 1500. */
+/**
+ * The number of plans made from scratch for each decision beyond `FEW`. Some bugs of the mutation benchmark show in one
+ * of 1500.
+ */
 const SCRATCH = 1500;
 const FEW = 2;
 const SCRATCH_MAX = 7500;
 
-/** Under which a decision is left out alone before it is believed to matter. */
+/** The number of seeds under which a decision is removed alone before it is considered necessary. */
 const SEEDS = 24;
-/** Sorts of luck that are tried in turn. */
+/** The number of reseeded variants that are tried in turn. */
 const ATTEMPTS = 48;
 /** Messages of a run beyond which pinning takes longer than it is worth. */
 const PINNED = 1500;
@@ -79,7 +82,7 @@ const ALONE = 150;
 
 /** Once, because they make every later run cheaper. */
 const OPENING: readonly Pass[] = [shorterRuns, withoutFeatures];
-/** What is there at all. */
+/** The passes that remove parts of a plan. */
 const STRUCTURE: readonly Pass[] = [
   ...[
     shorterRuns,
@@ -92,9 +95,9 @@ const STRUCTURE: readonly Pass[] = [
     simplerDecisions,
   ],
 ];
-/** How it looks, once nothing can be left out any more. */
+/** The passes that simplify names and numbers, once nothing more can be removed. */
 const POLISH: readonly Pass[] = [otherNames, roundTogether, closerTogether, roundOneByOne, lowerSeeds];
-/** Steps worth a try with so much other luck, once nothing else helps. */
+/** The passes to retry when nothing else helps, each with its number of reseeded attempts. */
 const RESEEDED_PASSES: readonly (readonly [pass: Pass, attempts: number])[] = [
   [steadyDelays, 30],
   [fewerMachines, 8],
@@ -233,7 +236,9 @@ function leaveOut(search: Search): void {
   ddmin(decisionsOf(plan), (subset) => search.take(withDecisions(plan, subset)));
 }
 
-/** The same with other luck, and in between with the same, which holds as long as little has changed. */
+/**
+ * Removes decisions under other seeds, and in between under the same seed, which works as long as little has changed.
+ */
 function leaveOutWithReseeding(search: Search): void {
   const { plan } = search;
   let tries = 0;

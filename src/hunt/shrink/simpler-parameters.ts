@@ -17,8 +17,8 @@ export function* simplerParameters(values: ParameterValues, known: Parameters): 
 }
 
 /**
- * The default must not be more than what was there: a clock that drifts further may be more than the protocol bears.
- * A text that may be absent narrows what is struck.
+ * A parameter may be dropped only if its default is no stronger: a clock that drifts further may exceed what the
+ * protocol tolerates. An optional text narrows what the fault affects.
  */
 function mayDrop({ default: standard, optional }: Parameter, value: ParameterValue): boolean {
   if (standard === undefined) return optional === true && typeof value !== 'string';

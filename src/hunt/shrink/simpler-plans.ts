@@ -1,6 +1,6 @@
 /**
- * Simpler plans in place of one, pass by pass: each yields candidates that differ from the plan in one respect, the
- * boldest first. Not every candidate is simpler by `comparePlans`; whoever uses them asks.
+ * The shrinker's passes. Each yields candidates that differ from the plan in one respect, the largest change first. Not
+ * every candidate is simpler by `comparePlans`, so the caller must check.
  */
 import type { Range } from '../../core/parameters.ts';
 import { MILLISECOND } from '../../core/time.ts';

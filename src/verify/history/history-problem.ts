@@ -4,7 +4,7 @@ export interface HistoryProblem {
   readonly line: number;
   /** From 1, in UTF-16 code units. */
   readonly column: number;
-  /** Of the marked stretch; at least 1. */
+  /** The length of the marked span; at least 1. */
   readonly length: number;
   /** One sentence without a full stop. */
   readonly message: string;

@@ -1,11 +1,11 @@
-/** What the readers of all formats answer. A history with problems is not to be checked. */
+/** The result of parsing a history in any format. A history with problems must not be checked. */
 import type { HistoryEvent } from './history-event.ts';
 import type { HistoryProblem } from './history-problem.ts';
 
 export interface ParsedHistory {
   readonly events: readonly HistoryEvent[];
   readonly problems: readonly HistoryProblem[];
-  /** Lines about somebody other than a client, such as Jepsen's nemesis. */
+  /** The number of lines about a process that is not a client, such as Jepsen's nemesis. */
   readonly ignored: number;
 }
 

@@ -18,7 +18,7 @@ export interface EventFault {
 export type ReadEvent =
   | { readonly event: HistoryEvent }
   | { readonly fault: EventFault }
-  /** Somebody other than a client: Jepsen's nemesis. */
+  /** The process is not a client, such as Jepsen's nemesis. */
   | { readonly ignored: true };
 
 const clipped = (value: HistoryValue | undefined): string => {

@@ -1,7 +1,7 @@
 /**
- * Records what the clients of a service did as a history. A process has one operation at a time, so that operations
- * under way at once are spread over processes: each takes the one that was free longest ago. After an unknown outcome a
- * process number is not used again. Events keep the order in which the run published them.
+ * Records the operations of a service's clients as a history. A process has one operation at a time, so concurrent
+ * operations are spread over processes: each takes the one that has been free longest. A process number is not reused
+ * after an unknown outcome. Events keep the order in which the run published them.
  */
 import type { OperationObservation } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';

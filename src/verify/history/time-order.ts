@@ -1,6 +1,6 @@
 /**
- * Clients' logs put one after another have their events in the wrong order, which makes verdicts wrong both ways. Their
- * times give them away.
+ * Concatenated client logs have their events in the wrong order, which can make either verdict wrong. Their timestamps
+ * reveal that.
  */
 import type { HistoryEvent } from './history-event.ts';
 import type { HistoryProblem } from './history-problem.ts';

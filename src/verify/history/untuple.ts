@@ -36,7 +36,7 @@ function withKey(event: HistoryEvent): HistoryEvent {
   return time === undefined ? { process, type, f, key, value, line } : { process, type, f, key, value, time, line };
 }
 
-/** Of a history in JSON. */
+/** Unpacks the keys of a JSON history, if its reads are invoked with pairs. */
 export const untupleJson = (events: readonly HistoryEvent[]): readonly HistoryEvent[] =>
   events.some(({ type, f, value }) => type === 'invoke' && f === 'read' && isPairFor(f, value))
     ? untuple(events)

@@ -1,9 +1,9 @@
 /**
- * The same as `acknowledged-writes-kept.ts`, where there is no log: what is left of a key, once all replicas have told each other
- * what they have, holds every acknowledged write that nothing can have replaced.
+ * Like `acknowledged-writes-kept.ts`, for stores without a log. Once all replicas have merged their data, a key holds
+ * every acknowledged write that nothing can have replaced.
  *
- * A request that replicas hear twice, since its client asked again or the network repeated it, may take effect at any time, and
- * so replace what was written after its answer. A deletion takes away what its replica knows: nobody promises more of it.
+ * A request that replicas receive twice, from a retry or a duplicated message, may take effect at any time, and so
+ * replace writes made after its response. A deletion is only guaranteed to remove what its replica knows.
  */
 import { isStoreRequest } from '../../algorithms/client-library/store-messages.ts';
 import type { KeyValueCommand } from '../../algorithms/state-machine/key-value-command.ts';
@@ -61,6 +61,6 @@ export const acknowledgedKeysKept: Invariant = {
   },
 };
 
-/** Of a client's request that a replica hands to another. */
+/** The command of a client's request that one replica forwards to another. */
 const commandPassedOn = (message: object): KeyValueCommand | undefined =>
   'request' in message ? (message.request as { readonly command?: KeyValueCommand }).command : undefined;

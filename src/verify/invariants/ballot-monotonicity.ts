@@ -1,9 +1,9 @@
 /**
- * Ballots only rise at an acceptor: those that it promises, restarts included, and within a life those in which it accepts a
- * given slot. A life begins with what is on the disk, told before its first role: a last acceptance may have been lost
- * with the crash, since nobody had been told.
+ * An acceptor's ballots never decrease. That holds for its promises across restarts, and for its acceptances of a given
+ * slot within one incarnation. An incarnation starts with the disk's content, reported before its first role. A last
+ * acceptance may be lost in the crash, since it was never sent.
  *
- * A replaced disk starts afresh. A disk that lies or rots owes everything. Memory: see `accepted-ballots.ts`.
+ * A wiped disk starts afresh. Lost fsyncs and bit rot are no excuse. Memory: see `accepted-ballots.ts`.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';

@@ -1,11 +1,10 @@
 /**
- * Bounded response: whoever has just answered a client goes on answering it, as soon as messages, disks and the calls before
- * its own allow, for as long as nothing befalls the cluster. A call that hangs until its timeout, or is saved by a second
- * attempt, breaks no other promise.
+ * Bounded response: while no fault affects the cluster, a replica that has just answered a client keeps answering it as
+ * soon as messages, disks and earlier calls allow. A call that hangs until its timeout, or succeeds only on a retry,
+ * violates no other property.
  *
- * There is no time that latencies without an end never exceed. So what is summed up is how likely chance alone would have
- * kept so many calls waiting for so long, and a protocol is blamed when that is out of the question. Where delays are
- * bounded, one call is enough.
+ * Unbounded latency distributions can exceed any limit. So the checker computes the probability that chance alone made
+ * so many calls wait so long, and reports a violation when that is negligible. With bounded delays, one call is enough.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
@@ -21,14 +20,14 @@ export interface Pace {
    * is known, or while something is wrong.
    */
   expected(service: string, client: NodeId, waited: Micros, load: CallLoad): number;
-  /** Calls without an answer so far, and how long they have waited for whoever answered last. */
+  /** The unanswered calls, and how long each has waited for the replica that answered last. */
   waiting(): readonly WaitingCall[];
 }
 
 /** Calls of a service so far. */
 export interface CallLoad {
   readonly made: number;
-  /** Under way at once. */
+  /** The most calls in flight at once. */
   readonly most: number;
 }
 
@@ -38,7 +37,7 @@ export type WaitingCall = Required<
 
 /** The chance of a false report that is accepted. */
 const RISK = 1e-9;
-/** Stalls in a row that are told apart. */
+/** The number of successive stalls that are tracked separately. */
 const STALLS_MAX = 64;
 
 interface Caller {

@@ -1,8 +1,9 @@
 /**
- * Once a value is chosen, every proposal in a higher ballot has that value: what leader completeness is for slots. It shows
- * as soon as anybody accepts another one, the proposer first of all, and not only when two state machines differ.
+ * Once a value is chosen, every proposal in a higher ballot has that value. This is leader completeness for slots. A
+ * violation shows as soon as any acceptor, usually the proposer's own, accepts another value, and not only when two
+ * state machines differ.
  *
- * Chosen is what a leader commits, in the ballot in which it leads. Memory: see `entry-table.ts`.
+ * A value counts as chosen when a leader commits it in its own ballot. Memory: see `entry-table.ts`.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';

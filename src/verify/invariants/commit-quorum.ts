@@ -1,7 +1,8 @@
 /**
- * What a leader tells to be committed was appended by a quorum of the configuration in force there, at that moment. Whether
- * the copies were durable cannot be seen then; a copy that was not is missing after a crash, and if a quorum had it only with
- * that one, it was committed too soon. It is enough to look for the last entry: who has it has those before.
+ * An entry that a leader reports as committed was appended by a quorum of the configuration in force there, at that
+ * moment. Whether the copies were durable cannot be seen then; a copy that was not is missing after a crash, and if a
+ * quorum had it only with that one, it was committed too soon. It is enough to look for the last entry: a replica that
+ * has it has all earlier ones.
  *
  * A replica whose disk was replaced counts for what it held before. Raft takes storage to be stable: a leader cannot know.
  */
@@ -33,7 +34,7 @@ export const commitQuorum: Invariant = {
     const committed = new Map<ProcessId, number>();
     const lastCommits = new Map<string, Commit>();
     const homes = new Map<ProcessId, NodeId>();
-    /** Began a life, and has not said what is left of its log. */
+    /** Restarted replicas that have not yet reported their recovered log. */
     const reborn = new Set<ProcessId>();
     const nameOf = (voter: ProcessId): string => nodeName(all.of(voter)?.node ?? voter);
     const holder =
@@ -68,7 +69,7 @@ export const commitQuorum: Invariant = {
       for (const [process, node] of homes) if (affectsProcess(observation, process, node)) reborn.add(process);
     });
     trace.subscribe('protocol', ({ time, service, process, node, event }) => {
-      // Told last when a life begins.
+      // The role is the last thing that a new incarnation reports.
       if (event.type !== 'role' || !reborn.delete(process)) return;
       const commit = lastCommits.get(service);
       if (commit === undefined || isQuorum(commit.membership, holder(commit))) return;

@@ -1,7 +1,8 @@
 /**
- * State machine safety for what the protocol keeps to itself: the configuration is the effect of the entries that change
- * it, so whoever knows an index to be committed has the same one there, from its log, its disk or a snapshot. One that
- * is not committed, in a snapshot or left over from a tail that was cut off, does no harm until two changes later.
+ * State machine safety for the protocol's own state. The configuration results from the entries that change it, so all
+ * replicas that know an index to be committed have the same configuration there, whether from the log, the disk or a
+ * snapshot. An uncommitted configuration in a snapshot, or one left over from a truncated tail, would otherwise do no
+ * visible harm until two changes later.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Membership } from '../../algorithms/protocol-event.ts';

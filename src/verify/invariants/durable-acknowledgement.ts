@@ -4,7 +4,7 @@
  * - a replica applies another term at that index;
  * - a replica applies an entry of a *later* term at a *smaller* index: terms never fall along a log, so the log that
  *   this replica follows cannot hold the acknowledged entry any more;
- * - at the end of the run, nobody ever applied that entry although entries beyond it were applied.
+ * - at the end of the run, no replica has applied that entry although entries beyond it were applied.
  *
  * Memory: the last `WINDOW` indices entry by entry; of older acknowledgements only the highest is remembered, for the
  * second rule. A replica that replays far behind the window is the business of `state-machine-agreement`.
@@ -16,7 +16,10 @@ import { enlarged, initialSize, sizeFor } from '../window.ts';
 
 const WINDOW = 65_536;
 
-/** Of one service. `applied` and `acknowledged` hold terms, 0 where nothing is known; `indexAt` says for which index. */
+/**
+ * The state for one service. `applied` and `acknowledged` hold terms, or 0 if unknown; `indexAt` has the index of each
+ * slot.
+ */
 interface Positions {
   indexAt: Float64Array;
   applied: Float64Array;

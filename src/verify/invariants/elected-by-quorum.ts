@@ -1,6 +1,7 @@
 /**
- * Whoever begins to lead has the votes of a quorum of its configuration, in that term. Told when it happens, and not only once a
- * second leader has come of it. Asked of protocols that tell their promises, which shows in the one that a leader gave itself.
+ * A new leader has the votes of a quorum of its configuration in its term. A violation is reported at once, and not
+ * only when it leads to a second leader. It applies to protocols that report their promises, as shown by the leader's
+ * promise to itself.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Invariant } from '../invariant.ts';

@@ -1,6 +1,6 @@
 /**
- * Requests in = requests out + requests that are there. What arrived is counted by whoever takes attempts in, what has ended
- * from the observations of their ends, and what is there by the server: three books that do not know of one another.
+ * Requests in = requests out + requests present. The three counts are independent: arrivals are counted where attempts
+ * are accepted, completions from their observations, and the requests present by the server.
  */
 import { OUTCOMES } from '../../kernel/observation-columns.ts';
 import type { Invariant } from '../invariant.ts';

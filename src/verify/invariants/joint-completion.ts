@@ -1,7 +1,7 @@
 /**
- * A joint configuration is a passage: its old voters are needed for every decision as long as it lasts, and are about to be
- * switched off. A leader that has committed it appends the new configuration alone, whoever began the change. It is given
- * a few commits to do so.
+ * A joint configuration must be temporary: while it lasts, every decision needs its old voters, which are about to be
+ * switched off. A leader that has committed it appends the new configuration alone, even if another leader began the
+ * change. It is allowed a few commits to do so.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Invariant } from '../invariant.ts';

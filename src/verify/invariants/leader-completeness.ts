@@ -2,8 +2,8 @@
  * Leader completeness: when a replica comes to lead in a term, its log holds the last entry known to be committed in an
  * earlier one. The entries before that follow from log matching, an invariant of its own. Memory: one entry per term.
  *
- * An entry counts as committed in the term of whoever knew it first. A wiped disk is no excuse: if what it lost was
- * needed, a committed entry is gone.
+ * An entry counts as committed in the term of the first replica that knew it. A wiped disk is no excuse: if what it
+ * lost was needed, a committed entry is gone.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { NodeId } from '../../kernel/observation.ts';

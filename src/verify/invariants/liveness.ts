@@ -1,13 +1,17 @@
 /**
- * Liveness: once the faults are over, somebody leads, calls of each kind are answered in time, and not only the majority that
- * a write took has it in the end. What nobody asked for is not owed: without any call a leader is enough. In the first half of
- * the time a call may come too early: a kind is owed an answer if it was called after the first answer of any, or if there
- * was none. Replicas owe what was acknowledged in that half, so that they have the other one to catch up. What was begun before
- * has all of the time: each call that a replica had taken up, though its client may have turned to others, and the operator's orders.
+ * Liveness: once the faults have ended, there is a leader, calls of each kind are answered in time, and a write
+ * eventually reaches more than just its majority.
  *
- * Not an invariant in the strict sense (FLP: no protocol can promise it in an asynchronous system): it holds of runs whose
- * faults have ended and whose delays are bounded, which the scenario sees to. Judged at the first observation after the
- * time is up, or at the end of the run if it lies after that.
+ * - Without any call, a leader is enough.
+ * - A call in the first half of the bound may come too early. A kind of call must be answered if it was made after the
+ *   first answer of any kind, or if there was no answer.
+ * - Replicas must have the writes acknowledged in the first half, which leaves them the second half to catch up.
+ * - Work begun earlier has the whole bound: admin operations, and each call that a replica had accepted, even if its
+ *   client has turned to another replica.
+ *
+ * This is not an invariant in the strict sense (FLP: no protocol can guarantee it in an asynchronous system). It holds
+ * for runs whose faults have ended and whose delays are bounded, which the scenario must ensure. It is judged at the
+ * first observation after the bound, or at the end of the run if that is after the bound.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
@@ -34,9 +38,11 @@ export interface ReplicaView {
   describe(): readonly string[];
   /** Names of those that could have everything up to `index` of the service's log and have not. */
   behind(service: string, index: number): readonly string[];
-  /** Notes what is under way now. The answer has a line for each thing that still is when it is called. */
+  /**
+   * Records the work that is in flight now. The returned function gives a line for each item that is still unfinished.
+   */
   underWay?(): () => readonly string[];
-  /** A line for each store whose copies should be equal, if nobody has written for `quiet`, and are not. */
+  /** A line for each store whose copies differ, although they should be equal after `quiet` without writes. */
   disputed?(quiet: Micros): readonly string[];
   /** A line for each call or operation of a sharded store that has made no progress for `quiet`. */
   stuck?(quiet: Micros): readonly string[];
@@ -61,16 +67,16 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
   watch(trace, { report }) {
     const deadline = after + within;
     const leaders = new Map<ProcessId, NodeId>();
-    /** Where nobody leads anyway, calls alone tell. */
+    /** A leaderless store is judged by its calls alone. */
     let led = leaderless;
     let judged = false;
     let stillInFlight: (() => readonly string[]) | undefined;
     /** When the first call was answered that was made after the faults. */
     let working: Micros | undefined;
     const kinds = new Map<OperationObservation['f'], Calls>();
-    /** By the number of their occurrence: not all need to end for liveness to be owed. */
+    /** Active faults by occurrence id. Liveness may be required although some of them have not ended. */
     const faults = new Map<number, string>();
-    /** Of each service, the first write that all its replicas have time to catch up with. */
+    /** For each service, the first write that all its replicas have time to catch up with. */
     const owed = new Map<string, { readonly index: number; readonly time: Micros }>();
 
     const stuck = (): string[] => {
@@ -93,7 +99,7 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
       if (judged || now <= deadline) return;
       judged = true;
       if (replicas.isStranded?.() === true) return;
-      // In the second half nobody needs to write: see above.
+      // There need not be any write in the second half: see above.
       const disputed = [...(replicas.disputed?.(within / 2) ?? []), ...(replicas.stuck?.(within / 2) ?? [])];
       const groups = [...(replicas.misjudged?.() ?? []), ...(replicas.misled?.() ?? [])];
       const broken = [...stuck(), ...lagging(), ...(stillInFlight?.() ?? []), ...disputed, ...groups];

@@ -1,6 +1,6 @@
 /**
- * Within one life a process applies entries in ascending order, each once. Only an installed snapshot may jump, and
- * only forward. A restart begins a new life: replaying from the last snapshot is then as it should be.
+ * Within one incarnation, a process applies entries in ascending order, each once. Only an installed snapshot may skip
+ * entries, and only forward. After a restart, it may replay from its last snapshot.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';

@@ -1,4 +1,4 @@
-/** Within one life the commit index only rises. It is volatile: a new life may begin further down. */
+/** Within one incarnation, the commit index never decreases. It is volatile, so a new incarnation may start lower. */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { affectsProcess } from '../../kernel/node-change-scope.ts';
 import type { NodeId } from '../../kernel/observation.ts';

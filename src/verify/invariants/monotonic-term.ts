@@ -1,13 +1,12 @@
 /**
  * A process never goes back to an older term.
  *
- * Within one life every announced role counts. Across a restart only what must have been durable counts: the terms it
- * recovered before, those in which it led or made a promise (a vote, its own for itself included), and those in which
- * somebody gave it a vote, since it had asked for that. A term that a candidate merely announced may be lost with the crash:
- * nobody had been told.
+ * Within one incarnation, every reported role counts. Across a restart, only terms that must have been durable count:
+ * those that it recovered before, those in which it led or made a promise (a vote, including one for itself), and those
+ * in which it received a vote, since it had requested that. A term that a candidate only reported to observers may be
+ * lost in the crash, because no peer had seen it.
  *
- * A wiped disk starts afresh: its process owes nothing. A disk that lies about fsync or rots owes everything: what such
- * faults break is a finding, and is reported.
+ * A wiped disk starts afresh. Lost fsyncs and bit rot are no excuse: the violations that they cause are reported.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
@@ -55,7 +54,7 @@ export const monotonicTerm: Invariant = {
         return;
       }
       if (event.type === 'recovered' && event.integrity === 'corrupt') {
-        // Who finds a corrupt log is not to go on; if it does, then in a term that is not older.
+        // A process that finds a corrupt log should halt. If it continues, its term must not be older.
         terms.announced = terms.durable;
         return;
       }

@@ -1,6 +1,7 @@
 /**
- * What a lease is worth without a fence. It holds only of runs in which no leader is paused and no write is held up, which the
- * scenario sees to that asks for it. That two lead at once breaks nothing by itself: a write of the former has to take effect.
+ * The guarantee of a lease without fencing. It holds only if no leader is paused and no write is delayed, which a
+ * scenario that enables it must ensure. Two simultaneous leaders are not a violation by themselves: a write of the
+ * former leader must take effect.
  */
 import type { Invariant } from '../invariant.ts';
 import { watchStaleWrites } from '../watch-stale-writes.ts';

@@ -12,7 +12,8 @@ export const halted: Invariant = {
   cost: 'always',
   watch(trace, { nodeName, report }) {
     const excused = new Set<NodeId>();
-    // For the rest of a life: a write that failed may be answered late, but what it left out never was on the disk.
+    // Excused for the rest of the incarnation. A failed write may be reported late, but its data never reached the
+    // disk.
     const full = new Set<NodeId>();
     trace.subscribe('fault', ({ losesData, nodes }) => {
       // From then on.

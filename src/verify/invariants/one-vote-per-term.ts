@@ -1,9 +1,9 @@
 /**
- * One vote per term. Within a life every vote counts that was granted, and every candidacy as a vote for oneself. Across
- * lives only what was promised counts: a vote that a crash overtook before it left may be given anew.
+ * One vote per term. Within an incarnation, every granted vote counts, and so does every candidacy, as a vote for
+ * oneself. Across restarts, only votes that were sent count: one that a crash prevented from leaving may be cast again.
  *
- * A replaced disk starts afresh. A disk that lies or rots owes everything. Memory: one vote per process and kind, since
- * terms only rise (monotonic-term); a vote in a term further back is not looked at.
+ * A wiped disk starts afresh. Lost fsyncs and bit rot are no excuse. Memory: one vote per process and kind, since terms
+ * only rise (monotonic-term); votes in earlier terms are not checked.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
@@ -62,7 +62,7 @@ export const oneVotePerTerm: Invariant = {
       if (event.type === 'recovered') {
         const { term, votedFor } = event;
         const { promised } = ballots;
-        // Who finds a corrupt log is not to go on.
+        // A process that finds a corrupt log should halt.
         if (event.integrity === 'corrupt' || votedFor === undefined) return;
         if (promised?.term !== term || promised.candidate === votedFor) return;
         const forgotten = `${name(promised.candidate)} and forgot it in a restart`;

@@ -1,8 +1,8 @@
 /**
- * An acceptor that promised a ballot accepts nothing below it, restarts included. What it tells between the start of a life
- * and its first role is what it finds on its disk, and no new acceptance.
+ * An acceptor that promised a ballot accepts nothing below it, even after a restart. The entries that it reports
+ * between the start of an incarnation and its first role come from its disk, and are not new acceptances.
  *
- * A replaced disk starts afresh. A disk that lies or rots owes everything. Memory: a number per acceptor.
+ * A wiped disk starts afresh. Lost fsyncs and bit rot are no excuse. Memory: one number per acceptor.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';

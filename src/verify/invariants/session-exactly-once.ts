@@ -1,9 +1,9 @@
 /**
- * A client's command takes effect at most once along the life of a replica, however often it stands in the log. What the
- * replica began with counts as well: the entries up to its snapshot, as some replica applied them.
+ * A client's command takes effect at most once in an incarnation of a replica, however often it appears in the log. The
+ * replica's initial state counts too: the entries up to its snapshot, as some replica applied them.
  *
- * Told by what the state machine really did (`ApplyObservation.effect`). Rests on state-machine-agreement: what a replica
- * applied at an index is what its snapshot holds of it. Memory: an entry per command and replica.
+ * It is judged by what the state machine really did (`ApplyObservation.effect`), and relies on state-machine-agreement:
+ * a snapshot holds at each index what other replicas applied there. Memory: one entry per command and replica.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
@@ -15,7 +15,7 @@ interface ReplicaIncarnation {
   readonly node: NodeId;
   /** The entries up to here came with a snapshot; undefined before the first entry. */
   base: number | undefined;
-  /** Where commands took effect in this life. */
+  /** The index at which each command took effect in this incarnation. */
   readonly effects: Map<string, number>;
 }
 

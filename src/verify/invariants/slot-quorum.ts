@@ -23,12 +23,12 @@ interface Memory {
 
 interface Acceptor {
   readonly node: NodeId;
-  /** In all its lives: what it said before a crash may arrive afterwards. */
+  /** Over all its incarnations, because a message sent before a crash may arrive afterwards. */
   readonly ever: Memory;
-  /** In its last life. */
+  /** In its latest incarnation. */
   kept: Memory;
   wiped: boolean;
-  /** Began a life, and has not said what is left. */
+  /** It has restarted, and has not yet reported what it recovered. */
   reborn: boolean;
 }
 
@@ -99,7 +99,7 @@ export const slotQuorum: Invariant = {
       }
     });
     trace.subscribe('protocol', ({ time, service, process, node, event }) => {
-      // Told last when a life begins.
+      // The role is the last thing that a new incarnation reports.
       const acceptor = event.type === 'role' ? acceptors.get(process) : undefined;
       if (!acceptor?.reborn) return;
       acceptor.reborn = false;

@@ -1,6 +1,6 @@
 /**
  * State machine safety: all replicas apply the same entry at the same index. For Paxos this is agreement: no two values
- * are chosen for a slot, as far as anybody acts upon it. Memory: see `agreed-log.ts`.
+ * are chosen for a slot, as far as any replica applies them. Memory: see `agreed-log.ts`.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';

@@ -1,11 +1,11 @@
 /**
- * A steady leader: as long as nothing has gone wrong, whoever follows a leader hears it in time, and whoever leads hears its
- * quorum. Heartbeats that stop, and timers that nobody restarts, cost a cluster its leader again and again; each new one
- * may still get a write through, so that liveness alone does not show it.
+ * A steady leader: without faults, every follower hears its leader in time, and the leader hears its quorum. Heartbeats
+ * that stop, and timers that are not restarted, make a cluster lose its leader again and again. Each new leader may
+ * still complete a write, so liveness alone does not show this.
  *
- * Like liveness it holds of runs with bounded delays, well below the timeouts. Judged up to the first fault, restart or change of
- * the membership: what these leave behind (streams that back off, servers that do not know that they are removed) may
- * make a correct replica lose patience.
+ * Like liveness, it holds for runs whose delays stay well below the timeouts. It is checked up to the first fault,
+ * restart or membership change, whose after-effects (streams that back off, servers that do not know of their removal)
+ * may make a correct replica time out.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { toSeconds } from '../../core/time.ts';

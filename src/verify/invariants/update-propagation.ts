@@ -1,10 +1,11 @@
 /**
- * What replication schemes with a log rest on: whoever belongs to a store has what was committed there, so that any of them may go
- * on without the others. In a chain and with synchronous acknowledgement all members have it, with semi-synchronous so many.
+ * The invariant on which replication schemes with a log rely: the members of a store have its committed updates, so
+ * that they can continue without the others. In a chain and with synchronous acknowledgement all members have them;
+ * with semi-synchronous acknowledgement, the configured number.
  *
- * Looked at when something is committed, when there is another configuration, and when a replica has lost some of its log: it
- * began another life without what was not on disk, or installed a copy of an older state. A replica whose disk was replaced counts
- * for what it held before.
+ * It is checked at each commit, at each new configuration, and when a replica has lost part of its log, by a restart
+ * without its unsynced updates or by installing a copy of an older state. A replica whose disk was wiped counts with
+ * what it held before.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
@@ -15,10 +16,10 @@ import type { Invariant } from '../invariant.ts';
 import { holds, termAt } from '../replica-log.ts';
 
 interface Store {
-  /** Of the latest configuration that anybody has told of. */
+  /** The epoch and members of the latest configuration that any replica has reported. */
   epoch: number;
   members: readonly ProcessId[];
-  /** The last update that anybody has committed. */
+  /** The last update that any replica has committed. */
   committed: { readonly index: number; readonly term: number };
 }
 
@@ -35,7 +36,7 @@ export const updatePropagation: Invariant = {
     const storeOf = (name: string): Store =>
       getOrCreate(stores, name, () => ({ epoch: 0, members: [], committed: { index: 0, term: 0 } }));
     const homes = new Map<ProcessId, NodeId>();
-    /** Began a life, and has not said yet where it belongs. */
+    /** Restarted replicas that have not yet reported their role. */
     const reborn = new Set<ProcessId>();
     /** Installs a copy, and says next what is left of its log. */
     const copied = new Set<ProcessId>();

@@ -1,4 +1,4 @@
-/** Validity: nothing is decided that nobody asked for. Memory: a number per command that was proposed. */
+/** Validity: only proposed commands are decided. Memory: one number per proposed command. */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Invariant } from '../invariant.ts';
 

@@ -17,7 +17,7 @@ export interface EntryList {
   readonly callsBefore: Int32Array;
 }
 
-/** Of `completed`, operations that returned, in the order of their calls. */
+/** `completed`: the operations that returned, in the order of their calls. */
 export function createEntryList(completed: Int32Array, { calls, returns }: Spans): EntryList {
   const count = completed.length;
   const byReturn = Int32Array.from(completed.keys()).sort((a, b) => returns[completed[a]] - returns[completed[b]]);

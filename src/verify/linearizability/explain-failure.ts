@@ -9,7 +9,7 @@ import { operationSpans } from './operation-spans.ts';
 import { type DeadEnd, type SearchControl, search } from './search.ts';
 import type { LinearizablePrefix, Refutation } from './verdict.ts';
 
-/** Looks at an operation: enough for most, and done in a second. */
+/** The step limit: enough for most histories, and done in a second. */
 const STEPS = 1e7;
 
 /** Starts that are tried for the longest beginning. */

@@ -41,7 +41,7 @@ export function judgeHistory(
   const assumed = { ...options, nil };
   const verdict = checkLinearizability(operations, model, assumed);
   const hinges = findHinges(operations, model, assumed, verdict);
-  // Who said what nil means knows it. Taken as Knossos takes it, it asks for less, so that it can but help.
+  // A user who has set the meaning of nil knows it. Knossos' meaning is the weaker requirement, so it can only help.
   const doubtful = nil === 'knossos' || (verdict.verdict === 'not-linearizable' && (isJepsens || model.isKnossos));
   const other = { nil: nil === 'knossos' ? 'absent' : 'knossos' } as const;
   const isHinge = () => operations.some(foundNil) && turns(other, operations, model, assumed, verdict);

@@ -86,9 +86,7 @@ function prepare<State extends HistoryValue>(
 const formOf = (value: HistoryValue): string =>
   value === null ? 'null' : isList(value) ? 'a list' : typeof value === 'object' ? 'an object' : `a ${typeof value}`;
 
-/**
- * Sees to it that a state stays as it is, and is one that can be told from others, which a Set could not. Answers it.
- */
+/** Freezes a state, checks that it can be compared by value (a Set cannot), and returns it. */
 function settle<Value>(model: string, value: Value): Value {
   const refuse = (what: string): never => {
     throw new TypeError(`a state of the model ${model} has ${what}: states are plain data, as JSON has it`);

@@ -10,7 +10,7 @@
  */
 export function predecessors(labels: Int32Array, returns: Float64Array): Int32Array {
   const found = new Int32Array(labels.length).fill(-1);
-  /** By label: candidates, with ascending returns. Of one that returned later than a newer one, the newer does the duty. */
+  /** The candidates by label, with ascending returns. A newer one replaces any that returned later than it. */
   const candidates = new Map<number, number[]>();
   for (let operation = 0; operation < labels.length; operation++) {
     let stack = candidates.get(labels[operation]);

@@ -13,7 +13,7 @@ export const badDisk: FaultPattern = {
     const span = builder.longDelay();
     if (draw.chance(0.4)) {
       builder.fault(at, 'disk-full', [target], span);
-      // Whoever went on as if nothing had failed finds out now.
+      // The crash exposes a replica that continued as if no write had failed.
       if (draw.chance(0.7))
         builder.fault(at + span + builder.mediumDelay(), 'crash', ['all nodes'], builder.shortDelay());
     } else

@@ -1,9 +1,9 @@
-/** Clocks that run fast or slow, as far as the protocol bears it, or whose time of day jumps; then the leader is cut off. */
+/** Clocks drift as far as the protocol tolerates, or their time of day jumps. Then the leader is cut off. */
 import { reads, writeElsewhere } from '../calls.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 import { LEADER } from '../plan-builder.ts';
 
-/** Parts per million that the fault can do. */
+/** The fault's maximum drift, in parts per million. */
 const MOST = 100_000;
 
 export const clocks: FaultPattern = {

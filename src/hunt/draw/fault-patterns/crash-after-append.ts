@@ -1,4 +1,4 @@
-/** The leader, or whoever has just acknowledged, loses its power right after a write. */
+/** The leader, or a replica that has just acknowledged, loses power right after a write. */
 import { writes } from '../calls.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 

@@ -7,7 +7,7 @@ import { machineName } from '../../shrink/machine-names.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 import { LEADER, type PlanBuilder } from '../plan-builder.ts';
 
-/** Messages of a link: all of them. */
+/** A `count` that covers every message of a link. */
 const ALL = 1000;
 
 export const delayedProposal: FaultPattern = {

@@ -8,7 +8,7 @@ import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 import type { PlanBuilder } from '../plan-builder.ts';
 
-/** Messages of a link: all of them, for as long as it takes. */
+/** A `count` that covers every message of a link. */
 const ALL = 1000;
 
 /** Makes `machine` send requests at `at`. Returns the number of round trips within which the first replies are sent. */

@@ -1,4 +1,7 @@
-/** The leader is cut off or stands still, others elect, clients that believe in it go on asking it, and it comes back. */
+/**
+ * The leader is cut off or paused, and the others elect a new one. Clients keep calling the old leader, which then
+ * returns.
+ */
 import { reads, writeElsewhere, writes } from '../calls.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 import { LEADER } from '../plan-builder.ts';
@@ -16,7 +19,7 @@ export const deposedLeader: FaultPattern = {
     else if (way === 3) builder.fault(at, 'pause', [LEADER], span);
     else if (way === 4) builder.fault(at, 'one-way-partition', [LEADER, 'nodes of store'], span);
     else builder.fault(at, 'partition', [`${LEADER} and ${builder.node()}`, 'nodes of store'], span);
-    // What nobody else will get: a tail that has to go again.
+    // Writes that reach no other replica form a log tail that must be truncated later.
     if (draw.chance(0.6)) writes(builder, at + builder.shortDelay(), 1 + draw.integer(8), builder.shortDelay());
     if (draw.chance(0.7)) writeElsewhere(builder, at + draw.between(timeout.min / 2, timeout.max), timeout.max);
     if (draw.chance(0.7)) reads(builder, at + draw.between(timeout.min / 2, 2 * timeout.max), timeout.max);

@@ -21,7 +21,7 @@ export const doubleVote: FaultPattern = {
     const [both, ...others] = Array.from({ length: voters }, (_, i) => (first + i) % voters);
     const before = others.slice(0, Math.floor(voters / 2));
     const after = others.slice(before.length);
-    // It stands itself, or is asked for its vote.
+    // The machine is either the candidate or a voter.
     const [leader, candidate] = draw.chance(0.5) ? [before[0], both] : [both, before[0]];
     builder.admin(at, 'transfer-leadership', [leader]);
 

@@ -1,19 +1,19 @@
 /**
- * Most voters are exchanged at once, with commands under way, and in the same moments the network parts some who leave from
- * some who stay: who decides on a command, and who confirms a read, must not depend on who has heard of the change yet.
- * Newcomers may see both sides.
+ * Most voters are replaced at once with commands in flight, while a partition separates some departing voters from some
+ * remaining ones. The quorum that decides a command or confirms a read must not depend on which replicas know of the
+ * change. New voters may reach both sides.
  */
 import { MILLISECOND } from '../../../core/time.ts';
 import { machineNames } from '../../shrink/machine-names.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 
-/** Trips within which some know of the change, or of what was decided before it, and others do not. */
+/** The number of message trips during which only some replicas know of the change, or of the decisions before it. */
 const TRIPS = 3;
-/** How often the leader stays, and is left alone with the newcomers: for the others, nothing has changed. */
+/** The probability that the leader stays and is isolated with the new voters, so that the others see no change. */
 const ALONE = 0.5;
-/** A client waits at least so long before it asks somebody else. */
+/** The minimum time that a client waits before it tries another replica. */
 const RETRY = 200 * MILLISECOND;
-/** How often the network parts before the change has begun. */
+/** The probability that the partition starts before the change. */
 const EARLY = 0.4;
 
 export const exchangedVoters: FaultPattern = {
@@ -23,7 +23,7 @@ export const exchangedVoters: FaultPattern = {
     voters: [3, 3, 5],
     spares: 2,
     quick: true,
-    // A leader that looks for its quorum is gone before the others have another one.
+    // A leader that checks its quorum steps down before the others have elected a new one.
     options: { alpha: [1, 2, 5], maxInflight: [1, 3], checkQuorum: [true, false] },
   },
   fits: ({ voters, spares }) => voters > 2 && spares > 0,
@@ -42,7 +42,7 @@ export const exchangedVoters: FaultPattern = {
     if (draw.chance(0.8)) builder.admin(at, 'transfer-leadership', [leader]);
 
     const change = at + 3 * roundTrip + builder.mediumDelay();
-    // Whoever leads the others next must not get the same order.
+    // The next leader of the others must not get the same admin operation.
     const insists = alone ? 6 * Math.max(1, roundTrip) : 2 * timeout.max;
     builder.admin(change, 'replace', [...staying, ...draw.some(newcomers, 0.7)], insists);
     const key = draw.pick(clientProfile.keys);

@@ -11,7 +11,7 @@ import type { PlanBuilder } from '../plan-builder.ts';
 const AFFECTED_SHARES = [0.5, 1];
 /** Messages of a kind that pass before. */
 const PASSING = [0, 1, 1, 2, 3, 4];
-/** How often none does, of any kind. */
+/** The probability that the very first message of every kind is affected. */
 const VERY_FIRST = 0.5;
 
 function failFirstAttempts(builder: PlanBuilder, at: Micros, length: Micros): void {

@@ -52,7 +52,7 @@ function followersRejoin(builder: PlanBuilder, at: Micros): Micros {
   return failPrimary(builder, back + 1 + draw.integer(joining));
 }
 
-/** Messages of a link: as many as it has in that time. */
+/** A `count` that covers every message of a link. */
 const ALL = 1000;
 
 /** The others have rejoined the store, but the replica that was alone continues as if they had not. */
@@ -70,7 +70,9 @@ function primaryMissesConfiguration(builder: PlanBuilder, back: Micros, joining:
   return back + span + builder.shortDelay();
 }
 
-/** What brought them up to date comes once more when they have gone on, and then they are needed. */
+/**
+ * Duplicates the catch-up messages after the replicas have moved on, and then makes the store depend on those replicas.
+ */
 function duplicateCatchUp(builder: PlanBuilder, back: Micros, joining: Micros): Micros {
   const { draw, timing } = builder;
   const late = joining + draw.between(8 * timing.roundTrip, timing.timeout.max);

@@ -1,6 +1,7 @@
 /**
- * Whoever takes up a write is the last to have it on disk: the others have it and it is answered, but its author restarts without
- * it, and takes up the next write of the same key as if that were the first. Or all of them lose their power.
+ * The coordinator of a write is the last to have it on disk. The others have it and it is acknowledged, but the
+ * coordinator restarts without it, and handles the next write of that key as if it were the first. Alternatively, all
+ * replicas lose power.
  */
 import { machineName } from '../../shrink/machine-names.ts';
 import type { FaultPattern } from '../fault-pattern.ts';

@@ -1,4 +1,7 @@
-/** Leadership is handed over on order, with calls before, during and after it, and sometimes to a replica that is not there. */
+/**
+ * An operator transfers leadership, with calls before, during and after the transfer. Sometimes the target is
+ * unavailable.
+ */
 import { reads, writeElsewhere, writes } from '../calls.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 

@@ -6,7 +6,7 @@
 import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 
-/** Messages of a link: all of them, for as long as it takes. */
+/** A `count` that covers every message of a link. */
 const ALL = 1000;
 
 export const interruptedLeader: FaultPattern = {
@@ -36,7 +36,7 @@ export const interruptedLeader: FaultPattern = {
     call(deaf - roundTrip, cut - deaf + roundTrip, 2 + draw.integer(8));
     if (draw.chance(0.2)) builder.admin(cut - roundTrip, 'transfer-leadership', [draw.pick(others)], roundTrip);
     else if (spares > 0 && draw.chance(0.4)) builder.admin(deaf, 'add-voter', [voters], cut - deaf);
-    // Who has stood still finds calls and the news of its successor side by side.
+    // A paused leader resumes to find client calls and news of its successor at the same time.
     if (draw.chance(0.4)) builder.fault(cut, 'pause', [name], back - cut);
     else builder.fault(cut, 'partition', [name, rest], back - cut);
     call(back - 2 * roundTrip, 3 * roundTrip, draw.integer(5));

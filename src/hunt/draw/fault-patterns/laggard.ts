@@ -6,7 +6,7 @@ import type { FaultPattern } from '../fault-pattern.ts';
 import { LEADER, type PlanBuilder } from '../plan-builder.ts';
 import { tamperWith } from '../tamper-with.ts';
 
-/** A client waits at least so long before it asks somebody else. */
+/** The minimum time that a client waits before it tries another replica. */
 const RETRY = 200 * MILLISECOND;
 
 export const laggard: FaultPattern = {
@@ -39,7 +39,7 @@ export const laggard: FaultPattern = {
       if (draw.chance(0.3))
         builder.fault(first, draw.pick(['crash', 'slow-disk']), ['all nodes'], builder.mediumDelay());
     }
-    // In the middle of catching up, as a rule in answer to a sign of life.
+    // In the middle of the catch-up, which a heartbeat usually starts.
     const catching = back + draw.between(timing.roundTrip / 2, timing.heartbeat + 12 * timing.roundTrip);
     if (draw.chance(0.3))
       builder.fault(
@@ -67,7 +67,7 @@ export const laggard: FaultPattern = {
 /** How long it takes to catch up, as a rule. */
 const catchingUp = ({ timing }: PlanBuilder): Micros => timing.heartbeat + 20 * timing.roundTrip;
 
-/** What everybody was told then, they are told again when they have gone on. */
+/** Delivers the messages of the catch-up period again, after all replicas have moved on. */
 function hearAgain(builder: PlanBuilder, back: Micros): Micros {
   const { draw, timing } = builder;
   const span = catchingUp(builder);

@@ -9,7 +9,7 @@ import type { FaultPattern } from '../fault-pattern.ts';
 const KEYS = 6;
 /** Replicas look once a second who is back. */
 const NOTICED = 1.2 * SECOND;
-/** Messages of a link: as many as it has in that time. */
+/** A `count` that covers every message of a link. */
 const ALL = 1000;
 
 export const lostHintedHandoff: FaultPattern = {
@@ -28,7 +28,7 @@ export const lostHintedHandoff: FaultPattern = {
     builder.fault(at, 'partition', [machineNames(pair), machineNames(others)], back - at);
     for (let i = 0; i < KEYS; i++) {
       const [via, key] = [draw.pick(pair), `kept-${Math.round(at)}-${i}`];
-      // Whoever asks in vain knows who is away.
+      // The failed read shows the coordinator which replicas are away.
       builder.call(at + 1, 'read', { via, key });
       builder.call(noticed + draw.integer(back - noticed), draw.pick(clientProfile.writes), { via, key });
     }

@@ -18,7 +18,7 @@ export const membershipChanges: FaultPattern = {
       // Now and then more than a window takes.
       if (draw.chance(0.3)) burst(builder, time);
       else if (draw.chance(0.5)) writes(builder, time, 1 + draw.integer(2), builder.shortDelay());
-      // Whoever confirms them may have no say any more when they are answered.
+      // The voters that confirm these reads may have been removed by the time of the response.
       if (draw.chance(0.4))
         for (let i = 1 + draw.integer(4); i > 0; i--) builder.call(time + builder.shortDelay(), 'read');
       if (draw.chance(0.2)) {
@@ -35,7 +35,7 @@ export const membershipChanges: FaultPattern = {
   },
 };
 
-/** The leader goes on with somebody, or with all newcomers, and so do those it leaves. */
+/** Partitions the leader, alone, with one other machine or with all new voters, from the remaining replicas. */
 function partWithFriends(builder: PlanBuilder, at: number): void {
   const { draw, voters, spares, timing } = builder;
   const newcomers = Array.from({ length: spares }, (_, i) => machineName(voters + i));

@@ -7,7 +7,7 @@ import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import { duplicateMessages } from '../duplicate-messages.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 
-/** Messages of a link: all of them. */
+/** A `count` that covers every message of a link. */
 const ALL = 1000;
 
 export const previousIncarnation: FaultPattern = {

@@ -1,6 +1,7 @@
 /**
- * A cluster moves: its voters are far away from those that take their place, and clients call all the while. Whatever waits for
- * answers of the old ones when they have no say any more waits for nothing. It moves once: whoever leads then goes on leading.
+ * A cluster relocates: its voters are far from their replacements, and clients call throughout. Anything that still
+ * waits for the old voters after their removal is stuck. There is only one move, so the leader at that time stays in
+ * office.
  */
 import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
@@ -33,7 +34,7 @@ export const relocation: FaultPattern = {
       const f = draw.chance(0.6) ? 'read' : draw.pick(clientProfile.writes);
       builder.call(change + draw.integer(span), f, draw.chance(0.7) ? { via: leader } : {});
     }
-    // Now and then it is the leader's last deed.
+    // Sometimes the leader is isolated during the change.
     if (draw.chance(0.2))
       builder.fault(change + draw.integer(span), 'isolate', [machineName(leader)], builder.longDelay());
     return change + span;

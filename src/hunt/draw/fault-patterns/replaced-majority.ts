@@ -18,7 +18,7 @@ export const replacedMajority: FaultPattern = {
     spares: 2,
     quick: true,
     steadyLinks: true,
-    // A leader that looks for its quorum is gone before the others have another one.
+    // A leader that checks its quorum steps down before the others have elected a new one.
     options: { alpha: [2, 5], readMode: ['read-index'], checkQuorum: [false, false, true] },
   },
   fits: ({ voters, spares }) => voters > 2 && spares > 0,

@@ -1,7 +1,7 @@
 /**
- * A leader is cut off with entries that nobody else gets, has them on its disk, and comes back to others that replace them
- * and need it for their majority: it loses its power before its disk has what is new. What was durable there is not what
- * stands there now. What replaces them may be a snapshot, of a log that is shorter.
+ * A leader is cut off with entries on its disk that no other replica gets. It returns to a majority that needs it and
+ * overwrites those entries, and loses power before the new ones are synced. So its durable entries differ from those
+ * that it last held. The replacement may be a snapshot of a shorter log.
  */
 import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import type { FaultPattern } from '../fault-pattern.ts';

@@ -59,14 +59,14 @@ function restart(builder: PlanBuilder, at: Micros, machine: number, version: str
   builder.admin(at, 'restart', [machine], undefined, version);
 }
 
-/** Something that both versions have to know of afterwards. Answers when the next step may come. */
+/** Adds an action that both versions must understand afterwards. Returns when the next step may start. */
 function meanwhile(builder: PlanBuilder, at: Micros): Micros {
   const { draw, voters, spares, timing } = builder;
   const gap = Math.max(builder.shortDelay(), timing.roundTrip / 2);
   const count = 2 + draw.integer(5);
   const way = draw.integer(10);
   if (way < 3) {
-    // Whoever misses them needs a snapshot of somebody else.
+    // A replica that misses these writes needs a snapshot from another replica.
     const behind = draw.chance(0.8) ? builder.node() : LEADER;
     const span = timing.timeout.max + count * gap;
     builder.fault(at, draw.pick(['isolate', 'crash']), [behind], span);

@@ -53,7 +53,7 @@ export const snapshotTransfer: FaultPattern = {
   },
 };
 
-/** Answers when it is over, if that is after `caught`. */
+/** Returns the time at which the mishap ends, if that is after `caught`. */
 type Mishap = (
   builder: PlanBuilder,
   back: Micros,
@@ -70,7 +70,10 @@ const lost: Mishap = (builder, back, caught, behind, leader) => {
   builder.fault(back, 'tamper', draw.chance(0.6) ? way : way.reverse(), caught - back, parameters);
 };
 
-/** No room, and then there is, and more comes: whoever went on as if all had been written finds out in a restart, and whoever still waits for it, without one. */
+/**
+ * The disk is full, then has room again, and more writes follow. A restart exposes a replica that continued as if
+ * everything had been written. A run without one exposes a replica that still waits for the write.
+ */
 const noRoom: Mishap = (builder, back, caught, behind, leader) => {
   const { draw, clientProfile, timing } = builder;
   builder.fault(back, 'disk-full', [machineName(behind)], caught - back);

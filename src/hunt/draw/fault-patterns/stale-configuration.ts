@@ -6,7 +6,7 @@
 import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 
-/** Messages of a link: as many as it has in that time. */
+/** A `count` that covers every message of a link. */
 const ALL = 1000;
 /** The replica learns that another wants to join, that the other has caught up, and that it is a member. */
 const ROUNDS = 6;
@@ -26,7 +26,7 @@ export const staleConfiguration: FaultPattern = {
     const alone = at + 2 * heartbeat + 6 * roundTrip + builder.mediumDelay();
     const back = alone + draw.between(timeout.max, 2 * timeout.max);
     builder.fault(alone, 'isolate', [machineNames(others)], back - alone);
-    // Signs of life have to come in time all the same.
+    // Heartbeats must still arrive in time.
     const late = draw.between(Math.max(3 * roundTrip, heartbeat / 4), timeout.min / 6);
     const span = heartbeat + ROUNDS * late;
     const held = { action: 'hold', by: Math.round(late), count: ALL };

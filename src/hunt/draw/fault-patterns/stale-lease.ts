@@ -11,7 +11,7 @@ import { lateAnswers } from '../stale-leader/late-answers.ts';
 import { partitionedLeader } from '../stale-leader/partitioned-leader.ts';
 import { readFromOldLeader } from '../stale-leader/read-from-old-leader.ts';
 
-/** How often it is a matter of moments whether the lease still runs, or was set aside. */
+/** The probability that the run is timed to within moments of the lease's expiry or revocation. */
 const NARROW = 0.55;
 
 export const staleLease: FaultPattern = {
@@ -24,7 +24,7 @@ export const staleLease: FaultPattern = {
       electionTick: [0, 0, 50 * MILLISECOND],
       preVote: [true, false],
       leaseDriftBound: [100_000, 100_000, 500],
-      // A leader that looks for its quorum gives up little later than its lease ends.
+      // A leader that checks its quorum steps down soon after its lease ends.
       checkQuorum: [true, false],
     },
   },

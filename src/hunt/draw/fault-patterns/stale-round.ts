@@ -1,4 +1,4 @@
-/** A leader takes for a confirmation that it leads what confirms nothing any more, and reads while another one writes. */
+/** A leader takes a stale response as confirmation of its leadership, and serves reads while another leader writes. */
 import type { FaultPattern } from '../fault-pattern.ts';
 import { handedOver } from '../stale-leader/handed-over.ts';
 import { lateAnswers } from '../stale-leader/late-answers.ts';

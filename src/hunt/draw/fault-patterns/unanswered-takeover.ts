@@ -5,7 +5,7 @@
 import type { FaultPattern } from '../fault-pattern.ts';
 import { HOLDER } from '../plan-builder.ts';
 
-/** Messages of a link: all of them. */
+/** A `count` that covers every message of a link. */
 const ALL = 1000;
 
 export const unansweredTakeover: FaultPattern = {

@@ -1,4 +1,4 @@
-/** Few are enough to elect and more are needed to decide, or the reverse, and somebody changes sides in between. */
+/** An election needs fewer votes than a decision, or the reverse, and a replica changes sides between the two. */
 import type { FaultPattern } from '../fault-pattern.ts';
 import { defectingFollowers } from '../stale-leader/defecting-followers.ts';
 import { readFromOldLeader } from '../stale-leader/read-from-old-leader.ts';
@@ -13,7 +13,7 @@ export const unequalQuorums: FaultPattern = {
       phase1Quorum: [2, 2, 3],
       phase2Quorum: [3, 3, 4, 4, 2],
       readMode: ['lease', 'lease', 'read-index'],
-      // A leader that looks for its quorum would be gone before anybody changes sides.
+      // A leader that checks its quorum would step down before any replica changes sides.
       checkQuorum: [false, false, true],
     },
   },

@@ -19,11 +19,11 @@ export const electionAtTimeout: LeaderIsolation = (builder, at, old, other) => {
   // Machines that have booted together tick together.
   const rest = machinesOf(builder).filter((machine) => machine !== old && machine !== other);
   if (tick > 0 && rest.length > 0) builder.fault(at, 'crash', [machineNames(rest)], 1 + draw.integer(tick));
-  // Patience counts from the last heartbeat: one is overdue, and leaves, right before the silence.
+  // The timeout counts from the last heartbeat, so make an overdue one leave right before the silence.
   if (2 * (heartbeat + roundTrip) < timeout.min)
     builder.fault(silent - roundTrip - heartbeat, 'pause', [machineName(old)], heartbeat);
   if (draw.chance(0.8)) builder.fault(silent, 'isolate', [machineName(old)], to - silent, { clients: false });
   else builder.fault(silent, 'one-way-partition', [othersThan(old, builder), machineName(old)], to - silent);
-  // The less it is too long, the sooner somebody has to call.
+  // The smaller the lease's excess, the sooner a client must call to observe it.
   return { from: stands + roundTrip, to: stands + draw.between(4 * roundTrip, to - stands) };
 };

@@ -1,6 +1,6 @@
 /**
- * A former leader asked `other` to take over, and nothing came of that before the next leader was there: what the one
- * permitted, the other has not.
+ * A former leader asked `other` to take over, but the next leader was elected first. The new leader has not authorized
+ * that transfer.
  */
 import type { Micros } from '../../../core/time.ts';
 import { machineName } from '../../shrink/machine-names.ts';
@@ -10,7 +10,7 @@ import { gradualIsolation } from './gradual-isolation.ts';
 import { partitionedLeader } from './partitioned-leader.ts';
 import { type LeaderIsolation, machinesOf, othersThan, uniform } from './read-from-old-leader.ts';
 
-/** Messages of a link: all of them, for as long as it takes. */
+/** A `count` that covers every message of a link. */
 const LOST = 100;
 
 /** The order arrives late, or the candidacy that follows from it. */
@@ -29,7 +29,7 @@ export const lateHandOver: LeaderIsolation = (builder, at, old, other) => {
   return { from: heard, to };
 };
 
-/** Nobody ever hears of the candidacy; the next one is of its own accord. */
+/** No replica hears the requested candidacy. The next candidacy is the replica's own. */
 export const lostHandOver: LeaderIsolation = (builder, at, old, other) => {
   if (builder.voters < 3) return gradualIsolation(builder, at, old, other);
   const { roundTrip } = builder.timing;
@@ -39,7 +39,7 @@ export const lostHandOver: LeaderIsolation = (builder, at, old, other) => {
   return gradualIsolation(builder, replaced + builder.mediumDelay(), old, other);
 };
 
-/** It was the same leader that asked, in its reign before this one. */
+/** The same leader requested the transfer, in its previous term. */
 export const outlivedHandOver: LeaderIsolation = (builder, at, old, other) => {
   if (builder.voters < 3) return partitionedLeader(builder, at, old, other);
   const { timeout, roundTrip } = builder.timing;
@@ -49,7 +49,7 @@ export const outlivedHandOver: LeaderIsolation = (builder, at, old, other) => {
   const [crashAt, heard] = [asked + 3 * roundTrip, asked + by];
   const to = heard + timeout.min;
   builder.suppressLoad(at - 2 * roundTrip, to);
-  // The heir lives in the past: it hears the old reign once more, and nothing of the new one.
+  // The transfer's target receives the old term's messages again, and none of the new term.
   duplicateMessages(builder, at, [leader, heir], by, by);
   builder.admin(asked + roundTrip, 'transfer-leadership', [other], roundTrip);
   builder.fault(asked, 'tamper', [leader, heir], crashAt - asked, { action: 'hold', by, count: LOST });

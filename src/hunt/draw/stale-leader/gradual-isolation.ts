@@ -6,7 +6,7 @@ export const gradualIsolation: LeaderIsolation = (builder, at, old, other) => {
   const { draw, timing } = builder;
   const { timeout } = timing;
   const [leader, follower] = [machineName(old), machineName(other)];
-  // Who has stood still for so long stands for election as soon as it goes on.
+  // A replica that was paused for this long starts an election as soon as it resumes.
   const wakes = draw.chance(0.7) ? at + Math.round(1.1 * timeout.max) : undefined;
   const alone =
     wakes === undefined
@@ -19,7 +19,7 @@ export const gradualIsolation: LeaderIsolation = (builder, at, old, other) => {
   builder.fault(at, 'partition', [leader, follower], to - at);
   if (wakes !== undefined) builder.fault(at, 'pause', [follower], wakes - at);
   builder.fault(alone, 'isolate', [leader], to - alone, { clients: false });
-  // Whoever is asked for a vote may have forgotten whom it heard.
+  // The remaining voters may have forgotten that they recently heard the leader.
   const rest = machinesOf(builder).filter((machine) => machine !== old && machine !== other);
   if (rest.length > 0 && draw.chance(0.5)) {
     if (builder.transport === 'stream' && draw.chance(0.6)) builder.fault(alone, 'reset', [machineNames(rest), leader]);

@@ -1,7 +1,9 @@
 import { machineName } from '../../shrink/machine-names.ts';
 import { type LeaderIsolation, othersThan, uniform } from './read-from-old-leader.ts';
 
-/** It hands over, perhaps long after it has given up on that, and does not hear what comes of it. */
+/**
+ * The leader transfers its leadership, perhaps long after it has abandoned the transfer, and does not learn the result.
+ */
 export const handedOver: LeaderIsolation = (builder, at, old, other) => {
   const { draw, timing } = builder;
   const { min } = timing.timeout;
@@ -15,7 +17,7 @@ export const handedOver: LeaderIsolation = (builder, at, old, other) => {
     const by = { kind: 'constant', value: Math.round(late) } as const;
     builder.fault(at - timing.roundTrip, 'delay', [leader, heir], to - at, { by, oneWay: true });
   }
-  // Whoever takes over asks everybody for a vote, a trip later.
+  // The transfer's target requests votes from all replicas one trip later.
   const deaf = from + (draw.chance(0.5) ? 0 : uniform(builder, -min / 4, timing.roundTrip));
   if (draw.chance(0.8)) {
     builder.fault(deaf, 'one-way-partition', [othersThan(old, builder), machineName(old)], to - deaf);

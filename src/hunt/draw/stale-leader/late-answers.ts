@@ -1,7 +1,7 @@
 import { machineName } from '../../shrink/machine-names.ts';
 import { type LeaderIsolation, othersThan, uniform } from './read-from-old-leader.ts';
 
-/** Messages of a link: all of them, for as long as it takes. */
+/** A `count` that covers every message of a link. */
 const LOST = 100;
 
 /**

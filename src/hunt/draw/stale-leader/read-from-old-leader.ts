@@ -16,7 +16,7 @@ export interface Window {
 /** Isolates the leader `old` from about `at` on. `other` is another voter. */
 export type LeaderIsolation = (builder: PlanBuilder, at: Micros, old: number, other: number) => Window;
 
-/** How often the other one has led before, or was asked to. */
+/** The probability that `other` has been the leader before, or was asked to be. */
 const HANDED = 0.25;
 /** The probabilities that clocks drift apart as far as allowed, and that they are set. */
 const APART = 0.7;

@@ -17,7 +17,7 @@ export interface PeerView {
   highest: number;
   /** When the member last received an update that justifies each verdict. */
   readonly justifiedAt: Partial<Record<Standing, Micros>>;
-  /** Of the current suspicion: every member that may count as an accuser, and the group size at its start. */
+  /** For the current suspicion: every member that may count as an accuser, and the group size at its start. */
   accusers: Set<NodeId>;
   groupSize: number;
   /** The last verdict has not been gossiped yet. */

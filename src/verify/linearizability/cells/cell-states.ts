@@ -1,7 +1,7 @@
 /**
- * The states of one key that anybody observes: values that some read found or some cas expected, and, as appends build
- * lists element by element, all beginnings of the lists among them. Everything else is one state, UNSEEN: no read and no
- * cas can succeed in it, and appending to it leaves it.
+ * The observed states of one key: the values that a read found or a cas expected and, because appends build lists
+ * element by element, all prefixes of those lists. All other values are one state, UNSEEN. No read and no cas can
+ * succeed in it, and an append does not change it.
  */
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { type HistoryValue, isList, valueText } from '../../history/history-value.ts';
@@ -11,7 +11,7 @@ export const ABSENT = 0;
 export const UNSEEN = 1;
 
 export interface CellStates {
-  /** Makes the value one that is told from others. */
+  /** Gives the value a state of its own. */
   observe(value: HistoryValue): number;
   /** The state after a write of `value`. */
   written(value: HistoryValue): number;
@@ -22,7 +22,7 @@ export interface CellStates {
   parent(state: number): number | undefined;
   /** States that `element` was seen to lead to. */
   withLast(element: HistoryValue): readonly number[];
-  /** Whether appending `element` may lead to a state that somebody saw. */
+  /** Whether appending `element` may lead to an observed state. */
   isLast(element: HistoryValue): boolean;
   /** Whether the state is a list of one element. */
   isFirst(state: number): boolean;
@@ -39,7 +39,7 @@ const elementOf = (value: HistoryValue): Element => (typeof value === 'number' ?
 export type Appends = 'lists' | 'texts' | 'none';
 
 export function createCellStates(appends: Appends): CellStates {
-  /** Of a list, its last element. */
+  /** The text of each state; for a list, the text of its last element. */
   const texts = ['nothing', 'a value that no client read'];
   const parents: (number | undefined)[] = [undefined, undefined];
   const scalars = new Map<string, number>();

@@ -16,7 +16,7 @@ import type { CellAction } from './prepare-cell.ts';
 
 interface Cluster {
   readonly state: number;
-  /** The operation that made the value; undefined for the initial one, and where nobody did. */
+  /** The operation that created the value. Undefined for the initial value, and if no operation did. */
   creator?: number;
   /** The state that the creator found, if it had to be a certain one. */
   parent?: number;
@@ -54,10 +54,10 @@ function clustersOf(
   initial: number,
 ): Map<number, Cluster> | boolean | undefined {
   const clusters = new Map<number, Cluster>();
-  // Of a value that nobody saw there is nothing to say.
+  // An initial value that was never observed needs no cluster.
   if (initial !== UNSEEN) clusters.set(initial, { state: initial, readers: [] });
   const creators = new Map<string, CellAction>();
-  /** Clusters of values that nobody saw have negative numbers. */
+  /** Clusters of unobserved values have negative numbers. */
   let unseen = 0;
   const cluster = (state: number): Cluster => {
     const known = clusters.get(state);
@@ -125,7 +125,7 @@ function listParent(
   return creator === undefined || creator.do === 'append' ? parent : (states.scalarOf(element) ?? parent);
 }
 
-/** Undefined: no order within the blocks is possible, or somebody saw what nobody wrote. */
+/** Undefined if no order within the blocks is possible, or if a value was observed but never written. */
 function zonesOf(
   clusters: ReadonlyMap<number, Cluster>,
   { calls, returns }: Spans,
@@ -182,7 +182,7 @@ function neededOf(
       needed.add(cluster);
       if (cluster.parent === undefined) break;
       cluster = clusters.get(cluster.parent);
-      // It found a value that nobody wrote and nobody read.
+      // The operation found a value that was neither written nor read.
       if (cluster === undefined) return undefined;
     }
   }

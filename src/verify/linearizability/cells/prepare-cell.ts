@@ -1,4 +1,4 @@
-/** One key of a register or a key-value store as transitions between the states that anybody observes. */
+/** Prepares one key of a register or a key-value store as transitions between its observed states. */
 import { MISMATCH } from '../../history/history-event.ts';
 import type { HistoryValue } from '../../history/history-value.ts';
 import type { Operation } from '../../history/operation.ts';
@@ -21,7 +21,7 @@ export function prepareCell(operations: readonly Operation[], appends: Appends, 
   const states = createCellStates(appends);
   const observed = operations.map((operation) => observe(states, operation));
   const actions = operations.map((operation, i) => actionOf(states, operation, observed[i]));
-  // Where a failed cas says what was not there, a value that nobody saw may have been what was there instead.
+  // A failed cas says which value was absent. An unobserved value may be the one that was there instead.
   const unseenMatters = actions.some((action) => action.do === 'differ');
   const appended = memoisedAppend(states);
   const initial = start === undefined ? ABSENT : typeof start === 'string' ? UNSEEN : states.written(start.value);

@@ -1,4 +1,7 @@
-/** What one key holds after operations in a legal order: for people, where the search told values apart only if it had to. */
+/**
+ * Computes a key's value after operations in a legal order, for display. The search distinguishes values only where it
+ * has to.
+ */
 import { type HistoryValue, isList, valueText } from '../../history/history-value.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Given } from '../model.ts';
@@ -6,7 +9,7 @@ import type { Appends } from './cell-states.ts';
 import { isWrite } from './classify-operations.ts';
 
 export function replayCell(order: readonly Operation[], appends: Appends, { start }: Given = {}): string {
-  /** Undefined where nobody knows. */
+  /** Undefined if the value is unknown. */
   let held: HistoryValue | undefined = start === undefined ? null : typeof start === 'string' ? undefined : start.value;
   for (const { f, value, outcome } of order) {
     if (outcome === 'fail') continue;

@@ -87,7 +87,7 @@ export const multiRegister: Model = {
   describe: describeCall,
 };
 
-/** Values that transactions found in registers before anybody can have written there. */
+/** The values that transactions read from registers before any write can have taken effect there. */
 function valuesReadFirst(operations: readonly Operation[]): readonly HistoryValue[] {
   const written = new Set<string>();
   const found = new Map<string, HistoryValue>();

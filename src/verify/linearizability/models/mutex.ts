@@ -1,6 +1,6 @@
 /**
- * A lock: `acquire` is legal when it is free, `release` when it is held, by whomever: owners are not told apart, so that
- * a process that died holding it may be relieved by another.
+ * A lock: `acquire` is legal when it is free, and `release` when it is held. Owners are not tracked, so any process may
+ * release the lock of one that died holding it.
  */
 
 import { ILLEGAL, type Model } from '../model.ts';

@@ -80,7 +80,7 @@ function prepareQueue(operations: readonly Operation[], { start }: Given = {}, n
     step: (state, operation) => states.step(state, labels[operation]),
     kinds: Uint8Array.from(operations, ({ f, value, result }) => {
       if (f === 'dequeue') return result === null && !named ? KIND.readOnly : 0;
-      // Nobody who returned took it away: had it been there, it would have stood behind everything that was taken.
+      // No completed dequeue returned the value. If it was enqueued, it was behind all the values that were taken.
       return dequeued.has(valueText(value)) ? 0 : KIND.idle;
     }),
     labels,

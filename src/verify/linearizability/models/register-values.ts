@@ -1,6 +1,6 @@
 /**
- * What registers of transactions hold, as whole numbers, equal for equal values. `append` makes lists. Of a register that
- * begins with anything, only what was appended is known, until the first read tells the rest.
+ * The values of transactional registers as integers, equal for equal values. `append` makes lists. If a register's
+ * initial value is unknown, only the appended elements are known until the first read.
  */
 import { type HistoryValue, isList, valueText } from '../../history/history-value.ts';
 import { createInterner } from '../interner.ts';

@@ -1,4 +1,4 @@
-/** A register: `read` and `write`. Many of them, told apart by key. Nothing (null) at first. */
+/** A register with `read` and `write`. There is one for each key, initially null. */
 
 import { isNilRead } from '../cells/classify-operations.ts';
 import { cellInitialValues } from '../cells/initial-values.ts';
