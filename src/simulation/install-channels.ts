@@ -24,8 +24,11 @@ export class Channels {
   readonly access = new Map<string, AccessControl>();
   /** Requests that wait for a first handshake are not typical of a steady state, so the run sets this to keep them out of its samples. */
   onFirstHandshake: ChannelPlan['firstHandshake'] = () => {};
-  /** By node: the core time of all its handshakes so far. */
-  readonly handshakeTimes = new Map<number, number>();
+  /**
+   * By node: what to add to its busy core time to get the work that its messages have caused so far, without handshakes. Work is
+   * collected into CPU jobs (`channel-work.ts`), so the busy time lags behind it.
+   */
+  readonly busyOffsets: Float64Array;
   private checkCertificate: ChannelPlan['checkCertificate'] | undefined;
   private now = (): Micros => 0;
   /** The time in which the clients were held back, and the reading of the connection clock if they are held back now. */
@@ -44,6 +47,7 @@ export class Channels {
   private constructor(scenario: Scenario) {
     const { services, compression = [], security, duration } = scenario;
     this.scenario = scenario;
+    this.busyOffsets = new Float64Array(scenario.topology.nodes.length);
     this.channels = new Map(
       services.map(({ name: service }) => {
         const compressed = compression.find((spec) => spec.service === service);
@@ -62,7 +66,12 @@ export class Channels {
           end: duration,
           connectionClock: () => this.connectionClock(),
           firstHandshake: (isAfterBreak) => this.onFirstHandshake(isAfterBreak),
-          handshakeComputed: (node, time) => this.handshakeTimes.set(node, (this.handshakeTimes.get(node) ?? 0) + time),
+          handshakeComputed: (node, time) => {
+            this.busyOffsets[node] -= time;
+          },
+          workDeferred: (node, time) => {
+            this.busyOffsets[node] += time;
+          },
           checkCertificate: (...asked) => this.checkCertificate?.(...asked),
         }
       : undefined;

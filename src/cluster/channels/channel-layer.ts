@@ -73,7 +73,7 @@ export class ChannelLayer implements HandshakeHost {
     this.kernel = kernel;
     this.parts = parts;
     this.below = below;
-    this.work = new ChannelWork(kernel, cpus);
+    this.work = new ChannelWork(kernel, cpus, parts.plan);
     this.random = randomStream(seed, 'channels');
     this.handshakes = new TlsHandshakes(this);
     this.injection = kernel.register((to, from, frame) => this.injectionArrives(to, from, frame as ChannelFrame), {

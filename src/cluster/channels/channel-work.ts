@@ -7,6 +7,7 @@ import type { Micros } from '../../core/time.ts';
 import type { HandlerId, Kernel } from '../../kernel/kernel.ts';
 import { type CpuBank, parallelLane } from '../cpu.ts';
 import type { ProcessIncarnation } from '../process-incarnation.ts';
+import type { ChannelPlan } from './channel.ts';
 
 /** Work is collected until it makes a job of this length, which saves events. */
 const JOB_MIN: Micros = 50;
@@ -29,14 +30,16 @@ interface CpuAccount {
 export class ChannelWork {
   private readonly kernel: Kernel;
   private readonly cpus: CpuBank;
+  private readonly plan: Pick<ChannelPlan, 'workDeferred'>;
   private readonly done: HandlerId;
   /** By node: the machine time at which each core that has had channel work is free of it. */
   private readonly cores: number[][] = [];
   private readonly accounts = new WeakMap<ProcessIncarnation, CpuAccount>();
 
-  constructor(kernel: Kernel, cpus: CpuBank) {
+  constructor(kernel: Kernel, cpus: CpuBank, plan: Pick<ChannelPlan, 'workDeferred'>) {
     this.kernel = kernel;
     this.cpus = cpus;
+    this.plan = plan;
     this.done = kernel.register((_node, _b, action) => (action as () => void)(), {
       name: 'channel work done',
       node: (node) => node,
@@ -87,9 +90,11 @@ export class ChannelWork {
       account = { pending: 0, jobs: 0 };
       this.accounts.set(life, account);
     }
+    const { node, plan } = life.host;
     account.pending += work;
-    if (account.pending < JOB_MIN || account.jobs >= life.host.plan.machine.cores) return;
-    const job = Math.floor(account.pending);
+    const job = account.pending < JOB_MIN || account.jobs >= plan.machine.cores ? 0 : Math.floor(account.pending);
+    this.plan.workDeferred(plan.id, (work - job) / (node.cpu?.speed || 1));
+    if (job === 0) return;
     account.pending -= job;
     account.jobs++;
     this.cpus.run(life.cpu, parallelLane(life.self), job, 0, CHANNEL_JOB);

@@ -84,6 +84,8 @@ export interface ChannelPlan {
   firstHandshake(isAfterBreak: boolean): void;
   /** Called with the core time of each step of a handshake. */
   handshakeComputed(node: NodeId, time: number): void;
+  /** The core time that a node has collected for its next CPU job has grown by `time`, or shrunk if that is negative. */
+  workDeferred(node: NodeId, time: number): void;
   /** Asked in every handshake. Undefined if `verifier` accepts the certificate of `holder` now. */
   checkCertificate(service: string, verifier: NodeId, holder: NodeId): CertificateProblem | undefined;
 }

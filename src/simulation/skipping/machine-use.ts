@@ -27,12 +27,12 @@ interface Use {
   readonly counters: Float64Array;
 }
 
-/** `nodes`: those whose use is reported. `handshakeTimes`: see `Channels`. */
+/** `nodes`: those whose use is reported. `busyOffsets`: see `Channels`. */
 export function createMachineUse(
   kernel: Kernel,
   cluster: Cluster,
   nodes: readonly NodeId[],
-  handshakeTimes: ReadonlyMap<NodeId, number> = new Map(),
+  busyOffsets?: ArrayLike<number>,
 ): MachineUse {
   const positions = new Map(nodes.map((node, position) => [node, position]));
   const newUse = (): Use => ({ time: 0, counters: new Float64Array(nodes.length * COUNTERS.length) });
@@ -53,12 +53,14 @@ export function createMachineUse(
     }
     return use;
   };
-  /** Connections age in an idle skip, and are replaced right after it. Those handshakes have happened, and must not be extrapolated too. */
-  const withoutHandshakes = (use: Use): Use => {
-    for (const [node, time] of handshakeTimes) {
-      const position = positions.get(node);
-      if (position !== undefined) use.counters[position * COUNTERS.length + COUNTERS.indexOf('busy')] -= time;
-    }
+  /**
+   * As `present`, for a sample of keep-alives. Connections age in an idle skip and are replaced right after it. Neither those
+   * handshakes nor the earlier work that their CPU jobs take along may be extrapolated.
+   */
+  const presentOfKeepAlives = (): Use => {
+    const use = present();
+    for (const [node, position] of positions)
+      use.counters[position * COUNTERS.length + COUNTERS.indexOf('busy')] += busyOffsets?.[node] ?? 0;
     return use;
   };
   /** What was done between two looks. */
@@ -86,9 +88,9 @@ export function createMachineUse(
     },
     idleSkipped(length, state, simulateQuiet) {
       const use = getOrCreate(quiet, state, newUse);
-      const before = withoutHandshakes(present());
+      const before = presentOfKeepAlives();
       simulateQuiet();
-      addBetween(use, before, withoutHandshakes(present()));
+      addBetween(use, before, presentOfKeepAlives());
       extrapolate(length, use);
     },
     fastForwarded(length, state) {

@@ -17,6 +17,7 @@ import type { Load } from '../../workload/load.ts';
 import type { Simulation } from '../build-simulation.ts';
 import { type AlertGuard, createAlertGuard } from './alert-guard.ts';
 import { createRequestDrain, type RequestDrain } from './drain-requests.ts';
+import { longestIdleSkip } from './handshake-margin.ts';
 import { findIdle, type IdleCluster } from './idle-check.ts';
 import { isPeriodic } from './is-periodic.ts';
 import { createMachineUse, type MachineUse } from './machine-use.ts';
@@ -55,6 +56,7 @@ export class TimeSkipper {
   private readonly periodic: boolean;
   /** The time that is simulated before a scheduled event: every client calls once and is answered. */
   private readonly lead: Micros;
+  private readonly idleSkipMax: Micros;
   private readonly risk: RiskBudget;
   private readonly sample: SampleSize | undefined;
   private readonly traffic: TrafficSample | undefined;
@@ -76,13 +78,14 @@ export class TimeSkipper {
     this.skippable = whyNeverIdle(scenario) === undefined;
     this.periodic = isPeriodic(scenario);
     this.lead = Math.max(LEAD_MIN, ...calls);
+    this.idleSkipMax = longestIdleSkip(scenario);
     this.risk = createRiskBudget(simulation, chanceMax);
     this.sample = steady && createSampleSize(simulation, steady);
     this.traffic = steady && createTrafficSample(kernel);
     this.recovery = createRecoveryGuard(simulation);
     this.alerts = createAlertGuard(simulation, steady);
     const loaded = scenario.services.filter((spec) => kindOf(spec).hasLoad).flatMap(nodesOf);
-    this.use = createMachineUse(kernel, cluster, [...new Set(loaded)], simulation.channels?.handshakeTimes);
+    this.use = createMachineUse(kernel, cluster, [...new Set(loaded)], simulation.channels?.busyOffsets);
     this.stalledState = watchStalls(simulation);
     this.periodOf = watchSkipPeriod(simulation, this.periodic);
     this.resume = createLoadResumer(simulation);
@@ -185,12 +188,12 @@ export class TimeSkipper {
     });
   }
 
-  /** Skips until `margin` before the next request. */
+  /** Skips until `margin` before the next request, and for `idleSkipMax` at most. */
   private skipToNextRequest(end: Micros, margin: Micros, state: string, offer: (wanted: Micros) => Offer): boolean {
     const { kernel, monitoring } = this.simulation;
     this.nextLook = kernel.now + Math.min(margin, LOOK_EVERY);
     if (monitoring?.readsCpu()) return false;
-    const next = Math.min(kernel.nextAppointment, end);
+    const next = Math.min(kernel.nextAppointment, end, kernel.now + this.idleSkipMax + margin);
     const { length: most, take } = offer(next - margin - kernel.now);
     const length = Math.floor(most);
     if (!(length >= IDLE_SKIP_MIN)) return false;

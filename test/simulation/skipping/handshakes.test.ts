@@ -13,16 +13,19 @@ security: {traffic: {db: {protocol: mutual-tls, version: "1.2"}}}`);
   expect(runScenario(scenario, 1).skippedSeconds).toBe(0);
 });
 
-it('counts the CPU time of the handshakes after an idle skip once', () => {
+it.each([
+  ['5s', '1min'],
+  // Several lifetimes pass between two requests.
+  ['1min', '10s'],
+])('gives the CPU time of a full simulation with a probe every %s and connections that last %s', (every, age) => {
   const scenario = scenarioOf(`
 duration: 10min
 topology: {nodes: 3}
 services: {db: {kind: replicated-store, consensus: raft, options: {heartbeatInterval: 300ms}}}
-clients: {probes: {kind: probe, target: db, every: 5s, timeout: 2s}}
-security: {traffic: {db: {protocol: mutual-tls, resumption: none, maxConnectionAge: 10s}}}`);
+clients: {probes: {kind: probe, target: db, every: ${every}, timeout: 2s}}
+security: {traffic: {db: {protocol: mutual-tls, resumption: none, maxConnectionAge: ${age}}}}`);
   const [skipped, simulated] = [true, false].map((skip) => runScenario(scenario, 1, { skip })!);
   const [a, b] = [skipped, simulated].map(({ load }) => load.db.reduce((sum, { busyShare }) => sum + busyShare, 0));
   expect(skipped.skippedSeconds).toBeGreaterThan(200);
-  // Extrapolating them too gives a factor of 7. A known bias of 11 % remains (docs/security.md, Limits).
-  expect(Math.abs(a / b - 1)).toBeLessThan(0.15);
+  expect(Math.abs(a / b - 1)).toBeLessThan(0.025);
 });
