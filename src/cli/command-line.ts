@@ -1,15 +1,18 @@
-/** This call, and this version of the program. */
+/** The current command line, and the version of the program. */
 import { readFileSync } from 'node:fs';
 import type { Build } from '../node/build.ts';
 import { commandText, wordsWithout } from '../node/command-text.ts';
 
-/** The call as one would type it to have the same again. Who makes it changes nothing, and passwords are nobody's business. */
+/**
+ * The command line that repeats this call. It omits `--queue`, which does not affect the result and may hold a
+ * password.
+ */
 export const commandLine = (): string => commandText(wordsWithout(process.argv.slice(2), { queue: true }));
 
-/** Of a file or folder of the package, by its path there. */
+/** The URL of a file or folder, given its path within the package. */
 export const packagePlace = (path: string): URL => new URL(`../../${path}`, import.meta.url);
 
-/** Of the package, as in package.json. */
+/** The version in package.json. */
 export function packageVersion(): string {
   const text = readFileSync(packagePlace('package.json'), 'utf8');
   return (JSON.parse(text) as { version: string }).version;

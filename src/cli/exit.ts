@@ -30,8 +30,8 @@ const SCENARIO_PATH = /^(duration|warmup|name|seed|runs|topology|services|client
 const MIB = 1 << 20;
 
 /**
- * What a command can do nothing about, and whoever called it can: said as wrong usage. Any other error as it is. `folder`:
- * where the command writes to, for errors that do not say which file it was; undefined if it writes nothing.
+ * Turns a failure that the user can fix into a usage error, and returns any other error unchanged. `folder` is the
+ * command's output folder, for errors that name no file; undefined if it writes nothing.
  */
 export function explainFailure(error: unknown, folder: string | undefined): unknown {
   if (error instanceof OutOfMemory) {
@@ -48,14 +48,14 @@ export function explainFailure(error: unknown, folder: string | undefined): unkn
   if (error instanceof QueueUnusable) return new UsageError(error.message);
   const { syscall, code, path } = error as NodeJS.ErrnoException;
   if (syscall === undefined) return error;
-  // Of a file system that is read-only, Node says that the folder to be made does not exist.
+  // On a read-only file system, Node reports that the folder to be created does not exist.
   const reason = syscall === 'mkdir' && code === 'ENOENT' ? 'the folder cannot be created' : explain(error);
   return new UsageError(`cannot write to ${path ?? folder ?? 'a file'}: ${reason}`);
 }
 
 /**
- * What yargs says about wrong usage, said better: the nearest known name, and what is missing. `parser` is asked for the
- * options that it knew when it failed.
+ * Improves a usage message of yargs with the nearest known name and with what is missing. `parser` supplies the options
+ * that it knew when it failed.
  */
 export function explainUsage(message: string, parser: unknown, commands: readonly string[]): string {
   if (message.startsWith('Not enough non-option arguments')) {
@@ -76,7 +76,7 @@ export function explainUsage(message: string, parser: unknown, commands: readonl
   const known = Object.keys((parser as { getOptions(): { key: Record<string, unknown> } }).getOptions().key);
   const option = nearestName(unknown, known);
   if (option !== undefined) return `unknown option --${unknown}: did you mean --${option}?`;
-  // A stray word and an unknown option arrive alike: only the command line tells them apart.
+  // yargs reports a stray word and an unknown option in the same way. Only the command line distinguishes them.
   if (process.argv.some((word) => word === `--${unknown}` || word.startsWith(`--${unknown}=`))) {
     const hint =
       known.includes('set') && SCENARIO_PATH.test(unknown)
@@ -94,9 +94,9 @@ export function explainUsage(message: string, parser: unknown, commands: readonl
 const SAME_MS = 500;
 
 /**
- * Ctrl-C and SIGTERM. The first aborts the signal returned, so that what is finished is kept and said (runs that do not
- * stop are given up: `node/threads/run-on-workers.ts`); a second ends the process at once. To be called before anything that
- * takes time: until then both kill without a word.
+ * Handles Ctrl-C and SIGTERM. The first aborts the returned signal, so that finished work is saved and reported (runs
+ * that do not stop are abandoned: `node/threads/run-on-workers.ts`). A second ends the process at once. Call this
+ * before any slow work: until then, both signals kill the process silently.
  */
 export function interruptSignal(): AbortSignal {
   const interrupt = new AbortController();

@@ -10,10 +10,10 @@ export interface ListEntry {
   /** Plug-ins in JavaScript may lack it, and the source. */
   readonly summary?: string;
   readonly source?: string;
-  /** Of an algorithm: what one decision costs. */
+  /** For an algorithm: the cost of one decision. */
   readonly complexity?: string;
   readonly example?: string;
-  /** Of a metric. */
+  /** For a metric. */
   readonly unit?: MetricMeaning['unit'];
   readonly better?: MetricMeaning['better'];
   readonly parameters?: readonly ({ readonly name: string } & Parameter)[];
@@ -46,7 +46,7 @@ function details({ example, source, complexity, parameters = [] }: ListEntry): s
 export const docWithChoices = ({ type, doc }: Parameter): string =>
   typeof type === 'object' ? `${type.oneOf.join(', ')}: ${doc}` : doc;
 
-/** What it may be, and what it is unless said: `share, default 80 %`. */
+/** A parameter's type and default: `share, default 80 %`. */
 export const describeValues = (parameter: Parameter): string => typeName(parameter) + defaultOf(parameter);
 
 const typeName = ({ type }: Parameter): string => (typeof type === 'string' ? type : type.oneOf.join(' | '));

@@ -1,7 +1,7 @@
 /**
- * The commands that a command line may mean. Each brings hundreds of modules of its own, which take longer to load than
- * most of them take to answer: only those are loaded whose names are among the words; all where there is none, to
- * list them or to tell the nearest.
+ * Loads the commands that a command line may mean. Each imports hundreds of modules, which take longer to load than
+ * most commands take to run, so only those named on the command line are loaded. If none is named, all are loaded, to
+ * list them or suggest the nearest.
  */
 import type { CommandModule } from 'yargs';
 

@@ -83,7 +83,8 @@ export const PLUGIN_OPTION = {
 } as const;
 
 /**
- * `--plugin`, the same for every command that takes it. Answers their absolute paths, for other threads to load them, too.
+ * Loads the `--plugin` modules, for every command that takes the option. Returns their absolute paths, so that other
+ * threads can load them too.
  */
 export async function loadNamedPlugins({ plugin }: PluginArguments): Promise<readonly string[]> {
   const files = plugin.map((file) => resolve(file));

@@ -1,4 +1,4 @@
-/** The folders that a command writes to: what they are called, and that nobody else writes there. */
+/** Names and locks the folders that a command writes to. */
 import { basename, dirname, extname, resolve, sep } from 'node:path';
 import { lockFolder } from '../node/folder-lock.ts';
 import { STANDARD_INPUT } from '../node/input.ts';
@@ -18,7 +18,7 @@ export function labelFiles(files: readonly string[]): string[] {
     const clashing = now.flatMap((label, i) => (now.indexOf(label) !== now.lastIndexOf(label) ? [i] : []));
     if (clashing.length === 0) return now;
     const deeper = clashing.filter((i) => depths[i] < parts[i].length);
-    // a.yaml and a.yml of one folder, or names with dashes that meet: their number tells them apart.
+    // For a.yaml and a.yml in one folder, or names with dashes that collide, append a number.
     if (deeper.length === 0) return now.map((label, i) => (clashing.includes(i) ? `${label}-${i + 1}` : label));
     for (const i of deeper) depths[i] += 1;
   }

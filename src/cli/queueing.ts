@@ -38,7 +38,7 @@ export function readQueue(
   return parsed.address;
 }
 
-/** Throws a UsageError if nobody answers there, or not as a queue needs it. */
+/** Throws a UsageError if no server answers there, or one that cannot hold a queue. */
 export async function openQueue(address: RedisAddress): Promise<QueueConnection> {
   try {
     return await connectToQueue(address, (text) => process.stderr.write(`${text}\n`));
@@ -70,7 +70,7 @@ export interface ToldCampaign extends QueuedCampaign {
   readonly page: CampaignPage;
 }
 
-/** A campaign that is told of on its page and, where somebody has to do something, on standard error. */
+/** Creates a campaign that reports on its page and, if the user has to act, on standard error. */
 export function tellCampaign(work: CampaignWork, call: CampaignCall): ToldCampaign {
   const { connection, label, folder, plugins, resume, twice, wanted, commandOf, line } = call;
   const build = currentBuild();
@@ -91,7 +91,7 @@ export function tellCampaign(work: CampaignWork, call: CampaignCall): ToldCampai
     line()?.end();
     process.stderr.write(`${label}: ${text}\n`);
   };
-  // Whoever reads it later finds it in the folder.
+  // Only on a terminal: a later reader of the log finds the page in the folder.
   if (process.stderr.isTTY) say(`${join(folder, 'campaign.html')} shows the progress`);
   const begin = performance.now();
   const repeats = { same: 0, differing: [] as string[] };
@@ -127,7 +127,7 @@ export function tellCampaign(work: CampaignWork, call: CampaignCall): ToldCampai
   };
 }
 
-/** Where the work fails, its page says that nobody goes on. */
+/** If the work fails, marks the campaign's page as interrupted. */
 export async function followed<T>(campaign: ToldCampaign, work: Promise<T>): Promise<T> {
   try {
     return await work;
@@ -157,5 +157,5 @@ export function tellGathered(
   return verdict === EXIT.ok && (canary === false || lost.length > 0) ? EXIT.undecided : verdict;
 }
 
-/** Whoever starts the workers next is not to be told. */
+/** No notice about missing workers comes sooner, because the user may be about to start them. */
 const LONELY_MS = 5000;

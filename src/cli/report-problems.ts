@@ -1,4 +1,4 @@
-/** What is wrong with a scenario, or odd about it, or takes long, in words. */
+/** Prints a scenario's errors and warnings, and the notices about slow runs. */
 import { formatDuration } from '../core/units/format-quantity.ts';
 import type { ReadSource } from '../node/load-scenario.ts';
 import type { SlowRunNotice } from '../node/slow-run-notices.ts';

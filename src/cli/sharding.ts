@@ -52,7 +52,7 @@ export function readShard(args: ShardArguments, refused: Readonly<Record<string,
 export const shardFolder = (whole: string, shard: Shard | undefined): string =>
   shard === undefined ? whole : `${whole}-${shard.index}-of-${shard.of}`;
 
-/** To be written before anything else: what is killed is a shard, too. */
+/** Call this before anything else is written, so that a killed shard is still recognised as one. */
 export function noteShard(
   folder: string,
   shard: Shard,
@@ -95,7 +95,7 @@ export interface ShardDone {
   /** How many it was to make, where that is known. */
   readonly of?: number;
   readonly interrupted: boolean;
-  /** Of a hunt: runs that broke a property, by property. */
+  /** For a hunt: the number of runs that violated each property. */
   readonly failures?: Readonly<Record<string, number>>;
 }
 

@@ -1,4 +1,7 @@
-/** Stands for string-width in the joined program, which takes longer to set up its tables of Unicode than to run a small scenario. */
+/**
+ * Replaces string-width in the bundled program. That package takes longer to set up its Unicode tables than a small
+ * scenario takes to run.
+ */
 
 /** Latin and Greek letters, and the signs of the program's own tables: a column each. */
 export const NARROW =

@@ -1,4 +1,4 @@
-/** What is written to standard output and standard error: for whom, how wide, and how far the work is. */
+/** Output to standard output and standard error: colour, width and progress lines. */
 import { performance } from 'node:perf_hooks';
 import { formatCount, formatDuration } from '../core/units/format-quantity.ts';
 import type { HuntProgress } from '../node/hunt/hunt-all.ts';
@@ -29,7 +29,7 @@ export async function printParts(parts: Iterable<string>): Promise<void> {
   await print(batch);
 }
 
-/** Whoever has read enough closes the pipe: no error. `main.ts` tells all others. */
+/** A reader that closes the pipe early is not an error. `main.ts` reports all other errors. */
 const print = (text: string): Promise<void> => new Promise((resolve) => process.stdout.write(text, () => resolve()));
 
 /** What stands on a terminal and is rewritten in place. */

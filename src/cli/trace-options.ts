@@ -76,7 +76,7 @@ export function checkWindow({ window = {} }: TraceRequest, { warmup, duration }:
 
 const sizeOf = ({ limit = BROWSER_LIMIT }: TraceRequest): string => formatBytes(limit);
 
-/** While the run goes on. `fullAt`: about, on the calendar. */
+/** The warning during the run. `fullAt` is the approximate simulated time at which the trace will be full. */
 export const sayFilling = (request: TraceRequest, fullAt: Micros): string =>
   `the trace will reach its limit of ${sizeOf(request)} at about ${formatDuration(fullAt)} of simulated time and end there; ` +
   'select a time range with --trace-from and --trace-to, or raise --trace-limit';

@@ -1,6 +1,6 @@
 /** Which fivenines made a run. Runs of different builds are never mixed: not in a journal, a merge or a campaign. */
 export interface Build {
-  /** Of the package. */
+  /** The package's version. */
   readonly version: string;
   /** Hash of the code that results depend on: see `src/engine-id.mjs`. */
   readonly engine: string;

@@ -41,7 +41,7 @@ interface Member {
   readonly end: number;
 }
 
-/** Of the list or record that the bytes are. */
+/** The members of the JSON array or object in `bytes`. */
 function* membersOf(bytes: Buffer): Generator<Member> {
   let depth = 0;
   let start = 1;

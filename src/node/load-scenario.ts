@@ -20,7 +20,7 @@ export type ReadSource =
   | { readonly ok: true; readonly source: ScenarioSource }
   | { readonly ok: false; readonly unreadable: string };
 
-/** For whoever parses it more than once: standard input can be read only once. */
+/** For callers that parse the source more than once, because standard input can be read only once. */
 export function readSource(file: string): ReadSource {
   let bytes: Buffer;
   try {

@@ -1,4 +1,7 @@
-/** Running out of memory, told from a fault of the program. Nothing can be said any more once the main thread has run out of it. */
+/**
+ * Detects running out of memory, and distinguishes it from a bug. Nothing can be reported once the main thread has run
+ * out.
+ */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
@@ -16,7 +19,7 @@ export const isOutOfMemory = (error: unknown): boolean =>
   (error as NodeJS.ErrnoException | undefined)?.code === 'ERR_WORKER_OUT_OF_MEMORY' ||
   (error instanceof RangeError && TOO_LARGE.test(error.message));
 
-/** Of what this thread may have. The rest is for putting results together. */
+/** The share of this thread's memory limit that counts as full. The rest is for assembling the results. */
 const FULL = 0.75;
 
 /** Throws `OutOfMemory` while there is still room to say so. `what`: fills it. */
@@ -27,8 +30,8 @@ export function ensureRoom(what: string): void {
 }
 
 /**
- * For threads that simulate. Queues and calls under way stand in typed arrays, which the engine does not hold to its limit: they
- * would grow until the whole process is ended.
+ * For simulating threads. Queues and in-flight calls are stored in typed arrays, which do not count towards the heap
+ * limit and would grow until the whole process is killed.
  */
 export function ensureRoomOffHeap(): void {
   const isFull = (): boolean => {
@@ -41,7 +44,7 @@ export function ensureRoomOffHeap(): void {
   if (isFull()) throw new RangeError('Too much off the heap');
 }
 
-/** Much may be garbage that nobody has needed to collect yet. */
+/** Much of the memory may be garbage that has not been collected yet. */
 function collectGarbage(): void {
   setFlagsFromString('--expose-gc');
   (runInNewContext('gc') as () => void)();

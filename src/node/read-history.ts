@@ -16,7 +16,7 @@ export type LoadedHistory =
       readonly ok: true;
       readonly format: HistoryFormat;
       readonly operations: readonly Operation[];
-      /** Lines about somebody other than a client. */
+      /** The number of lines about a process that is not a client. */
       readonly ignored: number;
     }
   | { readonly ok: false; readonly unreadable: string }

@@ -21,13 +21,13 @@ export interface SimulateOptions {
   readonly plugins: readonly string[];
   /** Start with the last seed. */
   readonly backwards?: boolean;
-  /** Skip calendar at rest (default). */
+  /** Whether to skip idle time. Default: true. */
   readonly skip?: boolean;
   /** The seed whose timeline is kept. */
   readonly timelineSeed: number;
   /** A run that is traced is simulated even if it is known. */
   readonly trace?: TraceRequest & { readonly seed: number };
-  /** The trace will be full at this time of the calendar, about, before its window ends. */
+  /** Called if the trace will be full before its window ends, with the approximate simulated time. */
   readonly onTraceFilling?: (fullAt: number) => void;
   readonly onTraced?: (outcome: TraceOutcome) => void;
   /** Runs that are known already, by seed: not simulated again. */
@@ -38,7 +38,7 @@ export interface SimulateOptions {
   readonly onProgress?: (share: number, finished: number) => void;
   /** Where a run has to simulate for long what is skipped elsewhere: once for each reason. */
   readonly onStandstill?: (standstill: SlowRunNotice) => void;
-  /** Aborting it ends the runs under way without a result and keeps the finished ones. */
+  /** Aborting it discards the runs in progress and keeps the finished ones. */
   readonly signal?: AbortSignal;
 }
 
@@ -47,7 +47,7 @@ export interface Simulated {
   readonly interrupted: boolean;
 }
 
-/** Of the threads: makes a `SimulateTask` a `SimulateAnswer`. */
+/** The module of the worker threads, which turns a `SimulateTask` into a `SimulateAnswer`. */
 export const simulateModule = new URL('./simulate-worker.js', import.meta.url);
 
 export const seedsOf = ({ seed, runs }: Scenario): number[] => Array.from({ length: runs }, (_, i) => seed + i);

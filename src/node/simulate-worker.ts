@@ -12,12 +12,15 @@ export interface SimulateTask {
   readonly scenario: Scenario;
   readonly seed: number;
   readonly timeline: boolean;
-  /** Skip calendar at rest. */
+  /** Whether to skip idle time. */
   readonly skip: boolean;
   readonly trace: TraceRequest | undefined;
-  /** Shared with the main thread: when the trace will be full, in microseconds of the calendar, if that is too early. */
+  /**
+   * Shared with the main thread: the simulated time, in microseconds, at which the trace will be full, if that is too
+   * early.
+   */
   readonly traceFullAt: Float64Array;
-  /** Name of the channel for `sendSlowRunNotices`, if somebody listens. */
+  /** The name of the channel for `sendSlowRunNotices`, if there is a listener. */
   readonly standstills: string | undefined;
 }
 

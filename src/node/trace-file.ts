@@ -30,7 +30,10 @@ export interface TraceRequest {
 
 /** What became of it. */
 export interface TraceOutcome {
-  /** Where on the calendar it ends because it was full: what follows begins exactly there. Absent: it has all of its window. */
+  /**
+   * The simulated time at which the trace ended because it was full. A following trace starts exactly there. Absent: it
+   * covers its whole window.
+   */
   readonly fullAt?: Micros;
   /** There is nothing in it but skipped time. */
   readonly isSkipped: boolean;
@@ -50,9 +53,9 @@ const KINDS = [
   ...(['suspicion', 'alert', 'repair', 'output', 'security', 'ca-rotation', 'audit'] as const),
 ];
 const BUFFER_LENGTH = 1 << 20;
-/** Of the limit: enough to tell from how far the rest will reach. */
+/** Once this share of the limit is written, the trace's end can be predicted. */
 const FORESEEABLE_SHARE = 1 / 64;
-/** Of the limit, for what ends the file. */
+/** The share of the limit that is reserved for the end of the file. */
 const RESERVED_SHARE = 1 / 64;
 
 /** `.jsonl` gives JSON Lines, anything else the Chrome trace-event format. `foresee`: told once when it will be full too early. */

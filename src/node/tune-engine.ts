@@ -3,7 +3,7 @@
  * calls or so. A simulation has a thousand such functions, and each thread compiles them for itself: that took half of the CPU
  * time of a short hunt. Later versions have a compiler in between, and not this flag.
  *
- * For programs of this project only: a library leaves the engine of whoever imports it alone.
+ * For programs of this project only: a library must not change the engine flags of the program that imports it.
  */
 import { setFlagsFromString } from 'node:v8';
 

@@ -103,8 +103,9 @@ function previewOf(scenario: Scenario): string {
 const WITHIN_REACH = 2_000_000;
 
 /**
- * Where the playground of a run opens: at its first violation, else at its first incident. At the beginning where there is
- * none, or where it is too far: a page simulates every second, also those in which a cluster is at rest.
+ * The time at which a run's playground opens: its first violation, or else its first incident. It opens at the
+ * beginning if there is none, or if that time is too late to reach, because a page simulates every second, including
+ * idle ones.
  */
 export function momentOfInterest({ runs, violations }: Result, seed: number): Micros | undefined {
   const run = runs.find((one) => one.seed === seed);

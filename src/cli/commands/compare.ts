@@ -93,7 +93,7 @@ async function report({ args, plan, label, folder }: CompareCall, ran: RanVarian
   return ran.workersDiffer ? EXIT.internal : conclude(comparison, ran);
 }
 
-/** What is odd about the outcome, on standard error, and the exit code. */
+/** Reports anomalies of the outcome on standard error, and returns the exit code. */
 function conclude(comparison: Comparison, { finished, needed }: RanComparison): ExitCode {
   const { metrics, variants, until, interrupted } = comparison;
   const say = (text: string) => process.stderr.write(`${text}\n`);

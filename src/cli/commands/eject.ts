@@ -1,4 +1,4 @@
-/** `fivenines eject ALGORITHM FOLDER`: its sources, to change a rule of it. */
+/** `fivenines eject ALGORITHM FOLDER`: copies an algorithm's sources, so that the user can modify it. */
 import { fileURLToPath } from 'node:url';
 import type { CommandModule } from 'yargs';
 import { eject } from '../../node/eject/eject.ts';
@@ -6,7 +6,7 @@ import { explain } from '../../node/input.ts';
 import { packagePlace } from '../command-line.ts';
 import { UsageError } from '../exit.ts';
 
-/** Folders of what `fivenines hunt` looks for bugs in. */
+/** The folders of the algorithms that `fivenines hunt` can test. */
 const HUNTED = ['consensus', 'replication', 'state-machine', 'client-library'];
 
 export const ejectCommand: CommandModule<object, { algorithm: string; folder: string }> = {

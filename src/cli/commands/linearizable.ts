@@ -123,7 +123,7 @@ function readValue(text: string): HistoryValue {
     try {
       return read(text);
     } catch {
-      // The other one may know it.
+      // Try the other syntax.
     }
   }
   return text;
@@ -168,7 +168,7 @@ async function writePage(file: string, checked: ExplainedHistory): Promise<void>
   }
 }
 
-/** Of a longer line, such as a whole array, what stands around the problem. */
+/** A longer line, such as a whole array, is cut to the part around the problem. */
 const SOURCE_LINE_MAX = 1000;
 
 function excerpt(problem: Problem): Problem {

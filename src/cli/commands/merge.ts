@@ -1,6 +1,6 @@
 /**
- * `fivenines merge FOLDER…`: what one machine would have reported, from the shards that several made. It is their call once more,
- * with all runs finished already.
+ * `fivenines merge FOLDER…`: combines the shards of several machines into the report that one machine would have
+ * written. It repeats their command with all runs already finished.
  */
 import type { CommandModule } from 'yargs';
 import { commandText } from '../../node/command-text.ts';

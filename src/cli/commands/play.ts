@@ -1,4 +1,7 @@
-/** `fivenines play [FILE]`: a page in which the run goes on, back, and otherwise. Without a file, scenes to choose from. */
+/**
+ * `fivenines play [FILE]`: a page in which a run can be played, rewound and branched. Without a file, it offers a
+ * choice of scenes.
+ */
 import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { CommandModule } from 'yargs';

@@ -69,7 +69,7 @@ async function runJob(job: Job, connection: QueueConnection | undefined): Promis
   }
 }
 
-/** Of two exit codes the one that matters more. */
+/** The more severe of two exit codes. */
 const worse = (a: ExitCode, b: ExitCode): ExitCode => (SEVERITY.indexOf(b) > SEVERITY.indexOf(a) ? b : a);
 
 const SEVERITY: readonly ExitCode[] = [

@@ -43,7 +43,7 @@ export const workerCommand: CommandModule<object, WorkerArguments> = {
     );
     const options = { connection, build, installedBuild, plugins, threads, idle, onEvent: tell, signal };
     await serveCampaigns(options).finally(connection.close);
-    // Where Redis is gone, BullMQ would look for it for ever.
+    // If Redis is gone, BullMQ would keep reconnecting forever.
     process.stdout.write('', () => process.exit(signal.aborted ? EXIT.interrupted : EXIT.ok));
   },
 };

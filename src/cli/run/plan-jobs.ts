@@ -26,7 +26,7 @@ export interface Job {
   readonly jobs: number;
   readonly plugins: readonly string[];
   readonly used: ReturnType<typeof usedPlugins>;
-  /** Of the command line; `values` as `path=value`, those that say which seeds included. */
+  /** From the command line. `values` has them as `path=value`, including those that select the seeds. */
   readonly overrides: readonly Override[];
   readonly values: readonly string[];
   readonly trace: TraceRequest | undefined;

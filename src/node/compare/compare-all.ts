@@ -10,7 +10,7 @@ import { isOwn, pieceOf, type Shard } from '../shards/shard.ts';
 import { runOnWorkers } from '../threads/run-on-workers.ts';
 import type { CompareAnswer, CompareTask } from './compare-worker.ts';
 
-/** Of the threads: makes a `CompareTask` a `CompareAnswer`. */
+/** The module of the worker threads, which turns a `CompareTask` into a `CompareAnswer`. */
 export const compareModule = new URL('./compare-worker.js', import.meta.url);
 
 export interface TimedComparedRun extends ComparedRun {
@@ -27,7 +27,7 @@ export interface CompareAllOptions {
   readonly jobs: number;
   /** Absolute paths of modules that register algorithms, loaded in every worker. */
   readonly plugins: readonly string[];
-  /** Skip calendar at rest. */
+  /** Whether to skip idle time. */
   readonly skip: boolean;
   /** A run that is known already is not simulated again. */
   readonly known: (deal: RunAssignment) => CompareAnswer | undefined;
@@ -35,7 +35,7 @@ export interface CompareAllOptions {
   readonly onRun?: (run: TimedComparedRun) => void;
   /** Now and then, with the share of the work of this call done in 0..1, and the number of finished runs. */
   readonly onProgress?: (share: number, finished: number) => void;
-  /** Aborting it ends the runs under way without a result and keeps the finished ones. */
+  /** Aborting it discards the runs in progress and keeps the finished ones. */
   readonly signal?: AbortSignal;
 }
 

@@ -1,4 +1,4 @@
-/** A thread of a comparison: one run a task, and only its figures back. */
+/** A worker thread of a comparison. Each task is one run, and returns only its metrics. */
 import { performance } from 'node:perf_hooks';
 import { runMetrics } from '../../compare/run-metrics.ts';
 import { type IncidentSizes, runLosses } from '../../measure/intervals/run-losses.ts';
@@ -10,12 +10,12 @@ import { serveTasks, type TaskWatch } from '../threads/serve-tasks.ts';
 export interface CompareTask {
   readonly scenario: Scenario;
   readonly seed: number;
-  /** Skip calendar at rest. */
+  /** Whether to skip idle time. */
   readonly skip: boolean;
 }
 
 export interface CompareAnswer {
-  /** Of `compare/run-metrics.ts`. */
+  /** See `compare/run-metrics.ts`. */
   readonly metrics: Readonly<Record<string, number>>;
   readonly incidents?: IncidentSizes;
   readonly wallSeconds: number;

@@ -18,7 +18,7 @@ export interface RunComparisonOptions
   /** By variant: what its runs are known by in the journal. */
   readonly keys: readonly string[];
   readonly journal: FinishedRuns<JournaledRun>;
-  /** Who makes the runs; default: threads of this process. */
+  /** Makes the runs. Default: threads of this process. */
   readonly all?: (options: CompareAllOptions) => Promise<ComparedAll>;
   /** Before each look, with the number of runs that it needs in all. */
   readonly onLook?: (runs: number) => void;

@@ -1,4 +1,4 @@
-/** Says where two runs of one seed part: the seed, the event, its time and node, and both payloads. */
+/** Describes where two runs of one seed diverge: the seed, the event, its time and node, and both payloads. */
 import { formatCount } from '../../core/units/format-quantity.ts';
 import { type RecordedEvent, toText } from './record-events.ts';
 import type { Determinism } from './verify-determinism.ts';

@@ -1,4 +1,4 @@
-/** Runs one seed in two threads at once, abreast, and finds the first event in which they differ. */
+/** Runs one seed in two threads in lockstep, and finds the first event in which they differ. */
 import { Worker } from 'node:worker_threads';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { abandon, createLockstep, type Side } from './lockstep.ts';
@@ -8,7 +8,7 @@ import { identityOf, type RecordedEvent } from './record-events.ts';
 export interface LocateOptions {
   /** Absolute paths. */
   readonly plugins: readonly string[];
-  /** Skip calendar at rest (default). */
+  /** Whether to skip idle time. Default: true. */
   readonly skip?: boolean;
   /** A seed that the second thread runs before. */
   readonly before?: number;

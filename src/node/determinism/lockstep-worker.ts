@@ -1,4 +1,4 @@
-/** A thread that runs one seed abreast of another thread, and posts the window in which the two part. */
+/** A thread that runs one seed in lockstep with another thread, and posts the window in which the two diverge. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { Fingerprint, hashText } from '../../kernel/fingerprint.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -11,7 +11,7 @@ export interface LockstepTask {
   readonly scenario: Scenario;
   readonly seed: number;
   readonly plugins: readonly string[];
-  /** Skip calendar at rest; as by default if undefined. */
+  /** Whether to skip idle time. Undefined: the default. */
   readonly skip: boolean | undefined;
   /** Run before, in the same thread, so that whatever it leaves behind is there. */
   readonly before: number | undefined;

@@ -84,11 +84,11 @@ export function recordEvents(onWindow: (events: readonly RecordedEvent[], last: 
   };
 }
 
-/** One event of a run, with all that anybody could see of it; plain data that crosses threads. */
+/** One event of a run, with everything observable about it, as plain data that can cross threads. */
 export interface RecordedEvent {
   /** Counted from 1; 0 is the boot, before the first event. */
   readonly number: number;
-  /** Calendar time in microseconds; negative in the warm-up. */
+  /** Simulated time in microseconds; negative in the warm-up. */
   readonly time: number;
   readonly name: string;
   /** The handler's number and the two integers that it was called with. */

@@ -17,7 +17,7 @@ export type Determinism =
       readonly seed: number;
       readonly differing: number;
       readonly runs: number;
-      /** Of the two results. */
+      /** The first difference between the two results. */
       readonly result: Difference;
       /** The first event that differs; undefined if further pairs of runs agreed event by event. */
       readonly events: EventPair | undefined;

@@ -1,6 +1,6 @@
 /**
- * Writes the sources of an algorithm into a folder of one's own, as a plug-in under a name of its own: who wants to change one
- * rule of Raft changes one line. With a scenario that runs it.
+ * Writes the sources of an algorithm into the user's folder as a plug-in with a new name, together with a scenario that
+ * runs it. Changing one rule of Raft then means changing one line.
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -78,7 +78,7 @@ function variantName(folder: string, { algorithms }: AlgorithmKind): string {
   return algorithms.has(name) ? `my-${name}` : name;
 }
 
-/** Those whose types are exported to everybody. */
+/** The modules whose types the package exports. */
 function publicModules(sources: string): ReadonlySet<string> {
   const index = join(sources, 'index.ts');
   const exported = readFileSync(index, 'utf8').matchAll(/^export type \* from '(.+)';/gm);

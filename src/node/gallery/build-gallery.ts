@@ -13,7 +13,7 @@ import { writeFileWhole } from '../write-file.ts';
 import { readScenes, writePlayground } from '../write-playground.ts';
 
 export interface GalleryOptions {
-  /** Of scenario files. */
+  /** The folder of the scenario files. */
   readonly scenarios: string;
   /** A folder of scenarios that become a playground; undefined: there is none. */
   readonly scenes?: string;
@@ -130,7 +130,7 @@ interface CompareEnd {
 }
 
 const MAIN = fileURLToPath(new URL('../../program/main.js', import.meta.url));
-/** Of what it says, the end is kept. */
+/** Only this much of the end of standard error is kept. */
 const SAID_MAX = 4_000;
 
 /**

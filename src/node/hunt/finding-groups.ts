@@ -34,7 +34,7 @@ export interface FindingGroups {
   readonly list: readonly FindingGroup[];
 }
 
-/** Of a property, the 1st, 2nd, 4th, 8th … are shrunk, up to this one. */
+/** The 1st, 2nd, 4th, 8th … failures of a property are shrunk, up to this number. */
 export const SHRUNK_UP_TO = 64;
 
 /** `wanted`: so many groups at most. */

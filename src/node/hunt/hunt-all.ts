@@ -42,7 +42,7 @@ export interface HuntOptions {
   readonly onGroup?: (group: FindingGroup) => Promise<void>;
   /** Now and then. */
   readonly onProgress?: (progress: HuntProgress) => void;
-  /** Aborting it ends the runs under way; what was found is kept. */
+  /** Aborting it ends the runs in progress. The findings so far are kept. */
   readonly signal?: AbortSignal;
 }
 

@@ -1,6 +1,7 @@
 /**
- * A hunt in chunks, for many machines: what a chunk finds depends on (space, seed, chunk) alone, so it is the same whoever
- * makes it and however often. Coverage guides within a chunk and is forgotten behind it, as `campaign.ts` does after a stage.
+ * A hunt in chunks, for many machines. A chunk's findings depend only on (space, seed, chunk), so they are the same on
+ * any worker and in any repetition. Coverage guides the runs within a chunk and is discarded after it, as `campaign.ts`
+ * does after a stage.
  */
 import { performance } from 'node:perf_hooks';
 import { createCampaign, type Trial } from '../../hunt/campaign.ts';

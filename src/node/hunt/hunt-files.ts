@@ -177,7 +177,9 @@ export async function findingPages(finding: HuntFinding, plugins: readonly strin
   };
 }
 
-/** A finding as it is before anybody has shrunk it, for whoever cannot wait. Answers the scenario that replays it. */
+/**
+ * Writes a finding before it is shrunk, so that users need not wait. Returns the path of the scenario that replays it.
+ */
 export function writeFound(
   folder: string,
   { plan, violation, run }: Finding,
@@ -223,7 +225,7 @@ export interface HuntFinding {
   readonly atSeconds: number;
   /** The run that found it first, from 0. */
   readonly run: number;
-  /** Faults, orders and operations of the shrunk run. */
+  /** The number of faults, admin operations and client operations in the shrunk run. */
   readonly decisions: number;
   /** Findings of this shape, of those that were shrunk. */
   readonly count: number;

@@ -15,7 +15,7 @@ import { shrinkFinding } from './shrink-finding.ts';
 export interface ChunksOptions {
   readonly space: HuntSpace;
   readonly seed: number;
-  /** Of the whole hunt; undefined for no limit. */
+  /** The runs of the whole hunt; undefined for no limit. */
   readonly runs?: number;
   /** After which no further chunk is begun; undefined for no limit. */
   readonly seconds?: number;
@@ -45,8 +45,8 @@ export function createTally() {
   return {
     sum: (): Sum => ({ runs, seconds, runsPerSecond: seconds > 0 ? runs / seconds : 0, states: states.size, failures }),
     /**
-     * Answers what is new in it: the states that none before it had, and findings that may be worth shrinking. That is all
-     * that anybody needs who has those before it, too, and weeks of hunting stay small.
+     * Adds a chunk, and returns what is new in it: the states that no earlier chunk had, and the findings that may be
+     * worth shrinking. A journal that has the earlier chunks needs no more, so weeks of hunting stay small.
      */
     add(chunk: HuntedChunk): HuntedChunk {
       runs += chunk.runs;
@@ -91,8 +91,9 @@ export async function huntShard(options: ChunksOptions & { readonly shard: Shard
 }
 
 /**
- * Of each property the first finding of a chunk may be shrunk, and of these the 1st, 2nd, 4th, 8th …: which they are depends on
- * the chunks alone, and so do the groups, whoever is done first.
+ * Shrinks and groups the findings of all chunks. Each chunk's first finding of a property is a candidate, and the 1st,
+ * 2nd, 4th, 8th … candidates are shrunk. So the groups depend on the chunks alone, and not on the order in which they
+ * finished.
  */
 export async function concludeChunks(
   chunks: readonly HuntedChunk[],

@@ -74,8 +74,8 @@ const LOOKS = 8;
 const LEARNING_MS = 20_000;
 
 /**
- * What `discoverMessageKinds` learns. Nothing, if it takes longer than anybody would wait: messages are meddled with whatever their
- * kind then.
+ * Runs `discoverMessageKinds` on a worker thread. If that takes too long, it returns no kinds, and the hunt tampers
+ * with messages of any kind.
  */
 export async function learnInThread(
   pool: HuntThreads,

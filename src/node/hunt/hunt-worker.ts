@@ -52,7 +52,7 @@ export interface ShrinkTask {
 export interface ShrinkAnswer {
   readonly plan: Plan;
   readonly shape: string;
-  /** Of the shrunk run. */
+  /** The violation in the shrunk run. */
   readonly detail: string;
   readonly atSeconds: number;
   /** Runs that shrinking took. */

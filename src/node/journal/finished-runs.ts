@@ -22,7 +22,7 @@ export interface Amount {
 export interface FinishedRunsOptions<Run> {
   readonly file: string;
   readonly about: JournalHeader & Build;
-  /** Of the scenarios that this call simulates. */
+  /** The keys of the scenarios that this call simulates. */
   readonly keys: readonly string[];
   /** Tells the runs of a scenario apart. */
   readonly nameOf: (run: Run) => string | number;
@@ -102,7 +102,7 @@ function* inTurns<T>(sources: Iterator<T>[]): Generator<T> {
 export interface Simulator extends Build {
   /** Absolute paths of modules that were loaded; what they and their own modules say counts, not where they lie. */
   readonly plugins: readonly string[];
-  /** Whether calendar at rest is skipped, which figures may depend on. */
+  /** Whether idle time is skipped, which may affect the metrics. */
   readonly skip: boolean;
 }
 

@@ -46,7 +46,7 @@ export interface HuntPast extends HuntTotals {
 }
 
 export interface HuntJournal {
-  /** Of earlier calls; taken up only if there is a `resume`. */
+  /** The progress of earlier calls. It is used only with `resume`. */
   readonly there: HuntPast;
   readonly past: HuntPast;
   /** Work of other builds. */
@@ -60,7 +60,7 @@ export interface HuntJournal {
   progress(totals: HuntTotals, stage: Campaign['stage']): void;
   finding(finding: Finding): void;
   shrunk(finding: Finding, answer: ShrinkAnswer): void;
-  /** Of a hunt in chunks: one that was there, or was added. */
+  /** For a hunt in chunks: a chunk that the journal already had, or that was added. */
   chunk(chunk: number, runs: number): HuntedChunk | undefined;
   addChunk(chunk: HuntedChunk): void;
   /** All of them, in their order. */

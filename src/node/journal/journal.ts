@@ -149,7 +149,10 @@ export interface HeadedRecord {
   readonly header: JournalHeader;
 }
 
-/** Of a journal that is only read; none where there is no file. Throws the system's error. */
+/**
+ * Reads the records of a journal without opening it for writing; none if the file is missing. Throws the system's
+ * error.
+ */
 export function* readRecords(file: string): Generator<HeadedRecord> {
   if (!existsSync(file)) return;
   let header: JournalHeader | undefined;

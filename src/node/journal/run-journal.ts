@@ -9,12 +9,12 @@ import { type FinishedRuns, openFinishedRuns, type Simulator, scenarioKeys } fro
 export interface RunJournalOptions extends Simulator {
   readonly folder: string;
   readonly scenario: Scenario;
-  /** Of the command line, without those that say which seeds. */
+  /** The overrides from the command line, except those that select the seeds. */
   readonly overrides: readonly Override[];
   readonly timelineSeed: number;
   /** Whether to take up what is there. */
   readonly resume: boolean;
-  /** Of this call; default: all of the scenario's. */
+  /** The seeds of this call. Default: all of the scenario's. */
   readonly seeds?: readonly number[];
   /** Journals of shards, to be taken up as well. */
   readonly shards?: readonly string[];
@@ -39,7 +39,7 @@ export function openRunJournal(options: RunJournalOptions): RunJournal {
     file,
     about: { fivenines: 'runs', version, engine, sha256, settings, timelineSeed },
     keys: [key],
-    // Whoever draws a run in detail needs its timeline, and would draw another one that has it.
+    // A run that is drawn in detail needs its timeline. Without this, the report would draw another run that has one.
     nameOf: ({ result }) => nameOf(result.seed, result.timeline !== undefined),
     ...{ resume, shards },
   });

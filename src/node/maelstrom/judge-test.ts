@@ -19,7 +19,7 @@ export interface OperationCounts {
   readonly ok: number;
   readonly fail: number;
   readonly info: number;
-  /** Of those that were answered. Absent if none was. */
+  /** The latency of the answered operations. Absent if there were none. */
   readonly latency?: LatencyQuantiles;
 }
 

@@ -50,8 +50,8 @@ function admitTypeScript(): void {
 }
 
 /**
- * Why a plug-in could not be loaded, for whoever wrote it: where in its files, what, and what instead. `file`: its absolute
- * path; `error`: whatever was thrown.
+ * Explains to a plug-in's author why it could not be loaded: the position in its files, the problem and the fix. `file`
+ * is its absolute path, and `error` is what was thrown.
  */
 export function explainPlugin(file: string, error: unknown): string {
   if (!(error instanceof Error) || 'syscall' in error) return `${short(file)}: ${explain(error)}`;

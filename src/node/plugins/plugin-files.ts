@@ -36,8 +36,8 @@ export function usedPlugins(files: readonly string[]): readonly UsedPlugin[] | u
 }
 
 /**
- * What plug-ins say, hashed, so that runs that were made by other code are told apart. `plugins`: absolute paths. 64 hex
- * digits for each module.
+ * Hashes the source of plug-ins, to distinguish runs made with different code. `plugins` are absolute paths. Returns 64
+ * hex digits for each module.
  */
 export const codeDigests = (plugins: readonly string[]): string[] =>
   plugins.flatMap((plugin) =>

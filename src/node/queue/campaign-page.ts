@@ -16,7 +16,7 @@ export interface CampaignPage {
 const LOOK_EVERY_MS = 5000;
 /** Drawing the page is most of what a coordinator computes, perhaps on a core that a worker needs. Findings are shown at once. */
 const DRAW_EVERY_MS = 30_000;
-/** Of the course: twice as far apart as soon as there are so many. */
+/** The most points in the progress history. At this number, their spacing doubles. */
 const MOMENTS_MAX = 240;
 
 export type CampaignAbout = Pick<CampaignStatus, 'version' | 'id' | 'of' | 'label' | 'command' | 'wanted'>;

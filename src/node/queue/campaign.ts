@@ -1,6 +1,6 @@
 /**
- * What several machines work on: a campaign. It consists of pieces, which are pure functions of what is simulated, so that it
- * does not matter who makes which, and how often.
+ * A campaign: work that several machines share. Its pieces are pure functions of their input, so it does not matter
+ * which worker executes a piece, or how often.
  */
 import { basename } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
@@ -18,7 +18,7 @@ export type CampaignWork =
 /** A run of a scenario. */
 export interface RunPiece {
   readonly seed: number;
-  /** Of a comparison. Default 0. */
+  /** For a comparison: the index of the variant. Default 0. */
   readonly variant?: number;
   /** Whether its timeline is kept. */
   readonly timeline?: true;
@@ -28,7 +28,7 @@ export interface RunPiece {
 export interface ChunkPiece {
   readonly chunk: number;
   readonly runs: number;
-  /** Of the protocol with the planted mistake, not of the hunted one. */
+  /** The chunk tests the protocol with the planted bug, and not the hunted one. */
   readonly canary?: true;
 }
 
@@ -45,7 +45,7 @@ export function nameOfPiece(piece: CampaignPiece): string {
 export interface CampaignNote {
   /** Format 1 names no engine. */
   readonly schema: 1 | 2;
-  /** Of fivenines. */
+  /** The version of fivenines. */
   readonly version: string;
   readonly engine?: string;
   readonly of: CampaignWork['of'];
@@ -55,7 +55,7 @@ export interface CampaignNote {
 }
 
 export interface CampaignPlugin {
-  /** Of the file, without its folder. */
+  /** The file's name, without its folder. */
   readonly name: string;
   /** What it and its own modules say, hashed. */
   readonly code: string;

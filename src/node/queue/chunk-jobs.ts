@@ -16,7 +16,7 @@ export interface ChunkJobs<P> {
   add(pieces: readonly P[], times: number): Promise<void>;
   /** All that are not finished. One that ends meanwhile may be missing. */
   list(): Promise<readonly ListedChunk<P>[]>;
-  /** Takes back those that nobody has begun. Answers what was in them. */
+  /** Removes the chunks that no worker has started, and returns their pieces. */
   takeBack(): Promise<readonly P[]>;
   /** Answers whether it was there to be removed: not while a worker has it. */
   remove(id: string): Promise<boolean>;

@@ -1,6 +1,6 @@
 /**
- * A connection to Redis, and the two packages that campaigns need for it. They are not installed with the program: only who
- * has several machines needs them.
+ * A connection to Redis, and the two packages that campaigns need for it. They are not installed with the program: only
+ * users with several machines need them.
  */
 import { isIP } from 'node:net';
 import type { Queue, Worker } from 'bullmq';
@@ -12,13 +12,13 @@ export interface QueueConnection {
   readonly address: string;
   readonly redis: Redis;
   readonly bullmq: typeof import('bullmq');
-  /** Ends it at once, whatever is under way. */
+  /** Closes the connection at once, even with commands in flight. */
   close(): void;
 }
 
 export type { Queue, Redis, Worker };
 
-/** What whoever called can do something about. */
+/** A problem with the queue that the user can fix. */
 export class QueueUnusable extends Error {
   override readonly name = 'QueueUnusable';
 }

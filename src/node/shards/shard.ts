@@ -11,13 +11,15 @@ export interface Shard {
 /** As `--shard` takes it. */
 export const printShard = ({ index, of }: Shard): string => `${index}/${of}`;
 
-/** Of a piece, counted from 0: the index of the shard that makes it. */
+/** The index of the shard that makes a piece. Pieces are counted from 0. */
 export const shardOf = (piece: number, of: number): number => 1 + (piece % of);
 
 /** Without a shard, all of it is one's own. */
 export const isOwn = (shard: Shard | undefined, piece: number): boolean =>
   shard === undefined || shardOf(piece, shard.of) === shard.index;
 
-/** The variants of a seed go round from seed to seed: with as many shards as variants, none has the dear ones only. */
+/**
+ * The variants rotate from seed to seed, so that with as many shards as variants no shard gets only the expensive ones.
+ */
 export const pieceOf = (seed: number, variant: number, variants: number): number =>
   seed * variants + ((variant + seed) % variants);

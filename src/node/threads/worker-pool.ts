@@ -1,7 +1,7 @@
 /**
- * Worker threads that take one task each at a time, in the order in which the tasks come. Threads die: a plug-in calls
- * `process.exit`, or throws where nobody catches it. The task goes to another thread then, once: it is a pure function, so
- * nothing is lost but time. If that one dies as well, the error says what had which task and how it ended.
+ * A pool of worker threads that take one task at a time, in order of submission. A thread can die if a plug-in calls
+ * `process.exit` or throws an uncaught error. Its task is then retried once on another thread; tasks are pure
+ * functions, so only time is lost. If that thread dies too, the error names the task and says how the threads ended.
  */
 import type { Worker } from 'node:worker_threads';
 import { isOutOfMemory, OutOfMemory } from '../memory.ts';

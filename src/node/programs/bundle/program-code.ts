@@ -22,7 +22,7 @@ export interface BundleParts {
   /** The entry file in the simulated file system. */
   readonly entry: string;
   readonly instrumented: Instrumented;
-  /** Of the code before it was instrumented. Sources are relative to the entry's folder. */
+  /** The source map of the code before it was instrumented. Sources are relative to the entry's folder. */
   readonly map: SourceMapPayload;
 }
 

@@ -8,7 +8,7 @@ import { operationTimeout, type ProgramSpace, programScenario } from './program-
 import { runProgramPlan } from './run-program-plan.ts';
 import type { FailedPlan } from './shrink-program-plan.ts';
 
-/** Of a longer trace, the beginning and the end are kept. */
+/** A longer trace is cut to its beginning and its end. */
 const LINES_MAX = 2000;
 const END_UNIT = 10 * MILLISECOND;
 const OUTCOMES = { invoke: 'starts', ok: 'succeeds:', fail: 'fails:', info: 'has an unknown outcome:' } as const;

@@ -18,7 +18,7 @@ export interface ProgramOutcome {
 }
 
 const SLICE = 50 * MILLISECOND;
-/** Of the linearizability check: about a tenth of a second. */
+/** The step limit of the linearizability check: about a tenth of a second. */
 const HISTORY_STEPS = 20_000_000;
 
 export interface PlanRunOptions {

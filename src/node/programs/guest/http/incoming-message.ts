@@ -4,7 +4,7 @@ import { HTTPParser } from 'http-parser-js';
 import type { Callback } from '../host.ts';
 import type { Socket } from '../net-socket.ts';
 
-/** Of these, a second one is dropped. Others are joined. */
+/** A repeat of one of these headers is dropped. Repeats of other headers are joined. */
 const SINGLE = new Set([
   ...['age', 'authorization', 'content-length', 'content-type', 'etag', 'expires', 'from', 'host', 'last-modified'],
   ...['location', 'referer', 'retry-after', 'server', 'user-agent'],
