@@ -122,7 +122,7 @@ button[disabled] { opacity: 0.4; cursor: default; text-decoration: none; }
 .odds .curve { fill: none; stroke: var(--bad); stroke-width: 2; vector-effect: non-scaling-stroke; }
 .odds figcaption { margin: 0.2rem 0 0.6rem 2.4rem; font-size: 0.8125rem; }
 .broken b { color: var(--bad); }
-.broken .deed { padding: 0.1rem 0.6rem; font-size: 0.8125rem; }
+.broken .action { padding: 0.1rem 0.6rem; font-size: 0.8125rem; }
 .futures { list-style: none; margin: 0.6rem 0 0; padding: 0; font-size: 0.8125rem; line-height: 1.5; }
 .futures button { text-align: left; padding: 0.1rem 0; }
 .futures code { font-size: 0.71875rem; color: var(--quiet); }
@@ -135,9 +135,9 @@ button[disabled] { opacity: 0.4; cursor: default; text-decoration: none; }
 .keys dd { margin: 0; color: var(--quiet); }
 .chosen { min-height: 6rem; }
 .chosen p { margin: 0 0 0.6rem; }
-.deeds { display: flex; flex-wrap: wrap; gap: 0.45rem; max-width: none; }
-.deed { border: 1px solid var(--line); border-radius: 7px; padding: 0.3rem 0.75rem; font-size: 0.875rem; background: var(--card); }
-.deed:hover { border-color: var(--accent); text-decoration: none; }
+.actions { display: flex; flex-wrap: wrap; gap: 0.45rem; max-width: none; }
+.action { border: 1px solid var(--line); border-radius: 7px; padding: 0.3rem 0.75rem; font-size: 0.875rem; background: var(--card); }
+.action:hover { border-color: var(--accent); text-decoration: none; }
 .chosen details, .rules { margin: 0.5rem 0; }
 .chosen summary, .rules summary { font-size: 0.8125rem; padding: 0; }
 .state { font-size: 0.75rem; line-height: 1.45; max-height: 18rem; overflow: auto; white-space: pre; margin: 0.4rem 0 0; }
@@ -218,7 +218,7 @@ textarea:focus-visible, input:focus-visible { outline: 2px solid var(--accent); 
 .lesson .explore { min-height: 2rem; }
 .lesson .question { font-weight: 600; }
 .choices { display: flex; flex-wrap: wrap; gap: 0.45rem; }
-.choices .deed { justify-content: center; min-width: 3.5rem; font-size: 0.9375rem; border-color: var(--accent); }
+.choices .action { justify-content: center; min-width: 3.5rem; font-size: 0.9375rem; border-color: var(--accent); }
 .pinned-below { position: sticky; bottom: 0; }
 .lesson .steps { display: flex; align-items: center; gap: 1rem; margin: 0; padding: 0.4rem 0 0.6rem; background: var(--card); font-size: 0.875rem; }
 .lesson .back, .lesson .replay { flex: none; }

@@ -97,7 +97,7 @@ describe.skipIf(!hasBrowser)(`the playground in a browser (${CHROMIUM})`, () => 
   /** Playwright's own click waits for several frames, which is too costly for every step. */
   const press = (selector: string): Promise<unknown> => page.evaluate(`document.querySelector('${selector}').click()`);
   const node = (name: string): string => `.machine[aria-label^="${name},"]`;
-  const actions = (): Promise<string[]> => page.locator('.chosen .deed').allTextContents();
+  const actions = (): Promise<string[]> => page.locator('.chosen .action').allTextContents();
 
   const ENDS = [
     ['n1, follower in term 2', 'n2, follower in term 2', 'n3, leader in term 2'],

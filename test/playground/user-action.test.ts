@@ -1,4 +1,4 @@
-/** Deeds are lines of the scenario: what came before stays as it was, and the command line makes the same run of them. */
+/** User actions are lines of the scenario. They do not change the past, and the command line replays the same run. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -47,7 +47,7 @@ const messagesBefore = ({ flights }: TraceSegment, time: number, scenario = text
 
 const AT = 2_684_722;
 
-describe('a deed', () => {
+describe('a user action', () => {
   const vote = written.flights.find(({ kind }) => kind === 'raft/vote-response')!;
   const machines = layoutOf(scenarioOf(text)).layout.machines.map(({ name }) => name);
   const meansOf = ({ from, to, kind, before, sent }: SentMessage) => ({

@@ -24,7 +24,7 @@ export function chosen(show: Show, frame: Frame): TemplateResult {
 }
 
 const action = (label: string, act: () => void, title?: string): TemplateResult =>
-  html`<button class="deed" title=${title ?? nothing} @click=${act}>${label}</button>`;
+  html`<button class="action" title=${title ?? nothing} @click=${act}>${label}</button>`;
 
 /** Nothing unless the scenario can take the action. */
 const actionButton = (show: Show, label: string, act: UserAction, title?: string): TemplateResult | typeof nothing =>
@@ -56,7 +56,7 @@ function nothingChosen(show: Show, frame: Frame): TemplateResult {
     ${
       store === undefined
         ? nothing
-        : html`<p class="deeds">${actionButton(show, 'Write x', { do: 'write', store, key: 'x', at })}${actionButton(show, 'Read x', { do: 'read', store, key: 'x', at })}
+        : html`<p class="actions">${actionButton(show, 'Write x', { do: 'write', store, key: 'x', at })}${actionButton(show, 'Read x', { do: 'read', store, key: 'x', at })}
       ${hasLeader(frame, store) && layout.unseen === 0 ? actionButton(show, 'Add a replica', { do: 'add-replica', store, machine: next, at }, `${next}, a new node`) : nothing}</p>`
     }
     ${show.playing ? nothing : inFlight(show, frame.flights)}</section>`;
@@ -94,7 +94,7 @@ function machine(show: Show, frame: Frame, place: number): TemplateResult {
   return html`<section class="chosen sheet">${selectionTitle(show, name)}
     <p class="quiet">${stateOf(view)}; zone ${zone}${left === undefined ? '' : `; election timeout in ${formatLeft(left)}`}${running?.waits === undefined ? '' : `; waits for ${running.waits}`}</p>
     ${timeNote(show)}
-    <p class="deeds">${undo(show, frame.faultState, place)}${faults(show, frame, place)}${running && timeOut(show, place, running)}
+    <p class="actions">${undo(show, frame.faultState, place)}${faults(show, frame, place)}${running && timeOut(show, place, running)}
       ${running && html`${calls(show, running.service, name)}${adminOperations(show, frame, name, running)}`}</p>
     ${part === undefined || view.power === 'down' ? nothing : everything(show, place)}</section>`;
 }
@@ -173,7 +173,7 @@ function message(show: Show, frame: Frame, id: number): TemplateResult {
   const fate = isInFlight ? '' : lost === undefined ? ' It has arrived.' : ` It was lost: ${lost}.`;
   return html`<section class="chosen sheet">${selectionTitle(show, html`${swatch(kindColour(kind), isAnswer(kind))}${shortKind(kind)}`)}
     <p class="quiet">${shortName(from.name)} → ${shortName(to.name)}: ${text}.${fate}</p>
-    ${timeNote(show)}<p class="deeds">${meddling(show, frame, flight, isInFlight)}
+    ${timeNote(show)}<p class="actions">${meddling(show, frame, flight, isInFlight)}
     ${endedBy === undefined || !isInFlight ? nothing : action(lost === undefined ? 'See it arrive' : 'See it end', () => show.seek({ event: endedBy }))}</p></section>`;
 }
 

@@ -42,7 +42,7 @@ function prediction(guide: Guide, { question, choices, answer, because }: Predic
   const given = guide.answers.get(guide.step);
   if (given === undefined)
     return html`<p class="question">${question}</p>
-      <p class="choices">${choices.map((choice) => html`<button class="deed" @click=${() => guide.answer(choice)}>${choice}</button>`)}</p>`;
+      <p class="choices">${choices.map((choice) => html`<button class="action" @click=${() => guide.answer(choice)}>${choice}</button>`)}</p>`;
   return html`<p class="question">${question}</p>
     <p class="feedback">${given === answer ? html`<b class="good">✓ Right: ${answer}.</b>` : html`<b class="bad">✗ The answer is: ${answer}.</b>`} ${withTerms(because)}</p>`;
 }
@@ -52,7 +52,7 @@ export function lessonLink(guide: Guide): TemplateResult {
   const { step, steps } = guide;
   const isMidway = step > 0 && step < steps.length - 1;
   const label = isMidway ? `Return to step ${step + 1} of the lesson` : 'Start the lesson';
-  return html`<p class="to-lesson"><button class="deed" @click=${() => (isMidway ? guide.jumpTo(step) : guide.restart())}>${label}</button></p>`;
+  return html`<p class="to-lesson"><button class="action" @click=${() => (isMidway ? guide.jumpTo(step) : guide.restart())}>${label}</button></p>`;
 }
 
 /** The arrow keys move between steps. True if the key was used. */

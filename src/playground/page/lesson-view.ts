@@ -57,9 +57,9 @@ function selected(
   const isAsked = task?.node === name && !guide.isMoving;
   return html`<section class="chosen sheet">${selectionTitle(show, shortName(name))}
     <p class="quiet">${isServer ? stateOf(views[selection.place]) : 'A client.'}</p>
-    <p class="deeds">${
+    <p class="actions">${
       isAsked
-        ? html`<button class="deed" @click=${() => guide.playTo(guide.step + 1)}>${task.label}</button>`
-        : html`<button class="deed" @click=${() => guide.explore()}>Leave the lesson to act on it</button>`
+        ? html`<button class="action" @click=${() => guide.playTo(guide.step + 1)}>${task.label}</button>`
+        : html`<button class="action" @click=${() => guide.explore()}>Leave the lesson to act on it</button>`
     }</p></section>`;
 }

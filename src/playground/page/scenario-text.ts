@@ -53,7 +53,7 @@ export function scenario(
     ${show.problems.map(({ line, message, expected }) => html`<p class="bad">line ${line}: ${message}${expected === undefined ? '' : `; expected ${expected}`}</p>`)}
     <div class="paper"><svg class="marks" aria-hidden="true" height=${text.split('\n').length * LINE}>${own.map((i) => svg`<rect width="100%" y=${i * LINE} height=${LINE}></rect>`)}</svg>
     <textarea spellcheck="false" aria-label="Scenario" rows="20" .value=${live(text)} @scroll=${scrollMarks} @input=${(event: Event) => edit((event.target as HTMLTextAreaElement).value)}></textarea></div>
-    <p class="deeds"><button class="deed" ?disabled=${!changed} @click=${run}>Run the changed text</button><button class="deed" @click=${save}>Save</button></p>
+    <p class="actions"><button class="action" ?disabled=${!changed} @click=${run}>Run the changed text</button><button class="action" @click=${save}>Save</button></p>
     <p class="quiet">This scenario includes all your actions. Save it to repeat the run on the command line: <code>fivenines run FILE --seed ${opened.seed} --runs 1 --no-skip</code></p></div>`;
 }
 

@@ -41,7 +41,7 @@ function violation(show: Show, rule: ViolatedInvariant): TemplateResult {
     show.current?.estimateProbability(rule);
   };
   return html`<p class="broken"><button @click=${() => show.seek({ event })}><b>${property} is violated</b> at ${formatTime(time)}</button>: ${detail}.
-    ${event > PROBABILITY_EVENTS_MAX ? nothing : html`<button class="deed" @click=${ask}>When did it become likely?</button>`}</p>`;
+    ${event > PROBABILITY_EVENTS_MAX ? nothing : html`<button class="action" @click=${ask}>When did it become likely?</button>`}</p>`;
 }
 
 /** The invariants, and whether each holds now. */
