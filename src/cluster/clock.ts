@@ -17,7 +17,7 @@ const ROUNDING = 1 / 64;
 export const CORRECTED_DRIFT_MAX = 20;
 const CORRECTED_AFTER: Micros = 60_000_000;
 
-/** Of a clock: what it showed at some machine time, and how fast it has run since. Half a cache line. */
+/** A clock's record, half a cache line: its reading at some machine time, and its rate since then. */
 const RATE = 0;
 const ANCHOR_MACHINE = 1;
 const ANCHOR_LOCAL = 2;
@@ -31,7 +31,7 @@ export class ClockBank {
     this.numbers = cacheAlignedArray(SIZE * count);
   }
 
-  /** What it shows at machine time `machine`. */
+  /** The clock's reading at machine time `machine`. */
   now(clock: number, machine: Micros): Micros {
     const { numbers } = this;
     const at = SIZE * clock;

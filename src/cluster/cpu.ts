@@ -20,7 +20,9 @@ export const parallelLane = (owner: number): Lane => 2 * owner + 1;
 const ownerOf = (lane: Lane): number => lane >> 1;
 const isSerial = (lane: Lane): boolean => (lane & 1) === 0;
 
-/** Records of a cache line each: that of a CPU, and behind it those of its cores. Of a CPU: the integrals over time */
+/**
+ * Records of one cache line each: a CPU's, followed by those of its cores. A CPU's record has the integrals over time
+ */
 const RECORD = 8;
 const ACCOUNTED_UNTIL = 0;
 const BUSY = 1;
@@ -31,7 +33,7 @@ const WAITING = 4;
 const SPEED = 5;
 const CORES = 6;
 const LAST_IDLE = 7;
-/** Of a core: the event of its job, the lane (`NONE` while idle), */
+/** A core's record has the event of its job, the lane (`NONE` while idle), */
 const EVENT = 0;
 const LANE = 1;
 /** what was submitted with it (while idle: the core that became idle before it, or `NONE`), */
@@ -175,11 +177,11 @@ export class CpuBank {
   }
 }
 
-/** What is done to a CPU but running jobs. */
+/** The operations on a CPU other than running jobs. */
 export class Cpu {
   private readonly bank: CpuBank;
   private readonly id: number;
-  /** Of its owners. */
+  /** One lane for each of its owners. */
   private readonly lanes: Lane[] = [];
   /** Cores get records when they are first needed: so many have one, and for so many is room. */
   private made = 0;

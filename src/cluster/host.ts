@@ -1,4 +1,4 @@
-/** The place of a process on its machine, over all of its lives. */
+/** Hosts a process on its machine, across all of its incarnations. */
 import type { ProcessId } from '../algorithms/environment.ts';
 import type { RandomStream } from '../core/random/random-stream.ts';
 import type { ProcessPlan } from './cluster.ts';
@@ -24,7 +24,7 @@ export class Host implements Endpoint {
   starts = 0;
   /** The stream goes on over restarts. */
   random: RandomStream | undefined;
-  /** Of all processes. */
+  /** The current incarnation of every process. */
   private readonly lives: (ProcessIncarnation | undefined)[];
 
   /** `lives`: of all processes, by id, where it keeps its own. */

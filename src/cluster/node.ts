@@ -13,8 +13,9 @@ import type { ProcessIncarnation } from './process-incarnation.ts';
 import type { ClockSpec, DiskSpec, NodePlan } from './topology.ts';
 
 /**
- * `down`: not started yet, switched off, or all of its processes gave up: the machine has power and refuses connections.
- * `stopped`: the same until it is restarted, whoever wants to switch a process on. `crashed`: no power, nothing answers.
+ * `down`: not started yet, switched off, or all of its processes gave up: the machine has power and refuses
+ * connections. `stopped`: the same, but no process can be switched on until the node is restarted. `crashed`: no power,
+ * nothing answers.
  */
 export type NodeState = 'down' | 'stopped' | 'crashed' | 'paused' | 'running';
 
@@ -39,7 +40,7 @@ export interface ClusterNode {
   open: boolean;
   readonly held: HeldEvent[];
   wipeAtRestart: boolean;
-  /** Of its cores, see `MachineSpec`. */
+  /** The speed of its cores, see `MachineSpec`. */
   speed: number;
   readonly slowdowns: { readonly factor: number }[];
 }
@@ -61,7 +62,7 @@ export interface NodeParts {
   readonly lives: readonly (ProcessIncarnation | undefined)[];
   readonly cpus: CpuBank;
   readonly clocks: ClockBank;
-  /** Completes the operation under way on node `a`'s disk. */
+  /** Completes the operation in progress on node `a`'s disk. */
   readonly diskDone: HandlerId;
 }
 

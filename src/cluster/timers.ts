@@ -1,7 +1,7 @@
 /**
- * The timers of all processes: event handles by process and timer id. The first few ids, which is all that most protocols
- * use, stand side by side in one array. Those behind them, for who numbers calls by slots, have an array a process; the
- * others a map, which forgets them when they have fired.
+ * The timers of all processes: event handles by process and timer id. The first few ids, which is all that most
+ * protocols use, stand side by side in one array. The next ids, for clients that number calls by slot, have one array
+ * per process. All others are in a map, which forgets them when they have fired.
  */
 import type { ProcessId, TimerId } from '../algorithms/environment.ts';
 import { cacheAlignedArray, enlarged } from '../core/cache-aligned-array.ts';

@@ -22,7 +22,7 @@ import { SEEDS_ALIKE } from './sequential.ts';
 export interface ComparedRun {
   readonly variant: number;
   readonly seed: number;
-  /** Of `run-metrics.ts`. */
+  /** See `run-metrics.ts`. */
   readonly metrics: Readonly<Record<string, number>>;
   /** Absent in the journals of earlier releases. */
   readonly incidents?: IncidentSizes;
@@ -38,7 +38,7 @@ export interface ComparisonContext {
   readonly changes?: readonly CompareChange[];
   /** Names of the metrics asked for; none: those of `run-metrics.ts`. */
   readonly metrics: readonly string[];
-  /** Of the file. */
+  /** The expectations of the scenario file. */
   readonly expect?: readonly Expectation[];
   /** By variant. The intervals of availability use their fault schedules. */
   readonly scenarios?: readonly Scenario[];

@@ -70,7 +70,9 @@ const WORLD = /^(clients|jobs|faults|topology\.links|duration|warmup)\b/;
 /** But how clients go about failures is a part of the design. */
 const OF_CLIENTS = /^clients\.[^.]+\.(retry|hedge|timeout|attemptTimeout)\b/;
 
-/** Which of the axes a comparison is about: what somebody chooses, rather than what happens to it. */
+/**
+ * Whether an axis is a design choice, which a comparison is about, and not a condition that the system is exposed to.
+ */
 export const isChosen = (path: string): boolean => !WORLD.test(path) || OF_CLIENTS.test(path);
 
 /** An index: chosen before given, names before quantities, the most values, the first. −1 where no axis has two values. */

@@ -27,15 +27,17 @@ export interface Comparison {
   readonly variants: readonly Variant[];
   /** Those asked for first, then the others that all variants have, then those that only some have. */
   readonly metrics: readonly MetricInfo[];
-  /** Everything measured: by variant, seed and metric. `null`: this run has no such figure. */
+  /** All measured values, by variant, seed and metric. `null`: the run does not have this metric. */
   readonly values: readonly (readonly (readonly (number | null)[])[])[];
-  /** Of the metrics asked for: one for each axis with several values and each setting of the others. */
+  /**
+   * The rankings by the requested metrics: one for each axis with several values and each setting of the other axes.
+   */
   readonly rankings: readonly Ranking[];
   /** Those of the file, and that no invariant is broken. */
   readonly expectations: readonly VariantExpectation[];
   /** Where seeds were added until the intervals were narrow enough. */
   readonly until?: UntilOutcome;
-  /** Of a comparison of named changes. Its variants are the baseline and then each change, on one axis. */
+  /** Present in a comparison of named changes, whose variants are the baseline and then each change, on one axis. */
   readonly changes?: ChangeRanking;
 }
 
@@ -119,7 +121,9 @@ export interface Variant {
  */
 export interface Interval extends Pick<AvailabilityEstimate, 'withheld' | 'unvisitedStates' | 'corrected'> {
   readonly mean: number;
-  /** Of this figure alone, not adjusted for others. Null with one run, or if it is withheld. */
+  /**
+   * The interval of this value alone, not adjusted for multiple comparisons. Null with one run, or if it is withheld.
+   */
   readonly ci95: readonly [number, number] | null;
   readonly runs: number;
 }
@@ -138,8 +142,8 @@ export interface Ranking {
   readonly axis: number;
   readonly at: readonly number[];
   /**
-   * Best first (where neither direction is better: smallest first), those without the figure last; indices of variants.
-   * By mean: whether that says anything is in the places.
+   * The variants by mean, best first (smallest first if neither direction is better), and those without the metric
+   * last. Their `places` show whether the order is significant.
    */
   readonly order: readonly RankedVariant[];
   /** Every two of them, the better one as `a`; without those that have no seed in common. */
@@ -148,12 +152,12 @@ export interface Ranking {
 
 export interface RankedVariant {
   readonly variant: number;
-  /** Those after it that it cannot be told from. */
+  /** The later variants from which it is not significantly different. */
   readonly tiedWith: readonly number[];
   /**
-   * From the first to the last place that it may have, counted from 1: behind all that are told to be better, ahead of all
-   * that are told to be worse. With a chance of 95 % that holds for all variants of all rankings by this metric. null
-   * without a figure.
+   * The first and last place that the variant may have, counted from 1: behind all that are significantly better, and
+   * ahead of all that are significantly worse. With 95 % confidence, that holds for all variants of all rankings by
+   * this metric. Null if the variant lacks the metric.
    */
   readonly places: readonly [first: number, last: number] | null;
 }
@@ -163,7 +167,7 @@ export interface PairedDifference {
   readonly a: number;
   readonly b: number;
   readonly difference: Interval;
-  /** Of the paired t-test (see `paired-t-test.ts` for differences that are all the same), 1 with a single seed. */
+  /** The p-value of the paired t-test (see `paired-t-test.ts` for identical differences); 1 with a single seed. */
   readonly p: number;
   /** For all pairs of all rankings by this metric (Holm 1979). */
   readonly adjusted: number;

@@ -17,7 +17,7 @@ export interface Conclusion {
   readonly rankings: readonly Ranking[];
   /** The values of the axis than which no other is significantly better in any setting. */
   readonly unbeaten: readonly number[];
-  /** The largest difference that is told; undefined if there is none. */
+  /** The largest significant difference; undefined if there is none. */
   readonly told: PairedDifference | undefined;
   /** The largest difference that has the same sign with every seed, but is not significant. Undefined if there is none. */
   readonly lead: PairedDifference | undefined;
@@ -28,7 +28,7 @@ export interface Conclusion {
    * which users cannot choose.
    */
   readonly ranked: boolean;
-  /** Whether one value is told to be better than every other in every setting: the only unbeaten one. */
+  /** Whether one value is significantly better than every other in every setting, and so the only unbeaten one. */
   readonly winner: boolean;
   /**
    * Whether all beaten values have worse means than the unbeaten ones, if there is a best. With too few seeds, small
@@ -103,7 +103,7 @@ const largest = (pairs: readonly PairedDifference[]): PairedDifference | undefin
     undefined,
   );
 
-/** `open`: pairs that are not told, which is what Holm's procedure divides the level by. */
+/** `open` is the number of pairs without a significant difference, by which Holm's procedure divides the level. */
 function moreSeeds(pair: PairedDifference | undefined, open: number): Conclusion['more'] {
   if (pair === undefined || pair.difference.ci95 === null) return undefined;
   const { mean, ci95, runs } = pair.difference;

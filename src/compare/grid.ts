@@ -39,7 +39,7 @@ export function linesOf(sizes: readonly number[]): GridLine[] {
   });
 }
 
-/** Held against each other for each metric asked for: some seconds. */
+/** The most pairs of variants to test for each requested metric. They take a few seconds. */
 const PAIRS_MAX = 50_000;
 
 export interface GridSize {
@@ -59,7 +59,7 @@ export function gridSize(sizes: readonly number[], seeds: number): GridSize {
   return { variants, runs: variants * seeds, pairs };
 }
 
-/** What is absurd about it; undefined if nothing is. */
+/** Why the comparison is too large; undefined if it is not. */
 export function tooLarge({ variants, runs, pairs }: GridSize): string | undefined {
   const { variants: variantsMax, runs: runsMax } = COMPARE_LIMITS;
   if (variants > variantsMax) return messages.tooManyVariants(variants, runs, variantsMax);

@@ -1,6 +1,6 @@
 /**
- * The file's expectations, held against each variant over all its seeds. As `fivenines run` has them, but for quantiles of
- * latencies and the like, which it takes of all runs together: here they are means over seeds, as everywhere in a comparison.
+ * Checks the file's expectations against each variant, over all its seeds. It works like `fivenines run`, except for
+ * latency quantiles and similar metrics: `run` pools all runs, whereas a comparison always uses means over seeds.
  */
 
 import type { Expectation } from '../scenario/scenario.ts';

@@ -10,7 +10,7 @@ import type { Interval } from './comparison.ts';
 export interface RawDifference {
   readonly difference: Interval;
   readonly p: number;
-  /** Of the differences; NaN with one. */
+  /** The standard deviation of the differences; NaN with only one. */
   readonly standardDeviation: number;
   readonly varianceReduction: number | null;
 }

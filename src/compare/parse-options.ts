@@ -89,8 +89,8 @@ const isWithin = (path: string, other: string): boolean =>
 const LISTED = 8;
 
 /**
- * Are the metrics that somebody asks for among those measured, and such as single runs have? `known`: what any variant may
- * measure. The first complaint; undefined if there is none.
+ * Checks that the requested metrics are measured, and exist for single runs. `known` has the metrics of all variants.
+ * Returns the first error, or undefined.
  */
 export function checkMetrics(asked: readonly string[], known: readonly string[]): string | undefined {
   const comparable = known.filter((name) => !isLeftOut(name));

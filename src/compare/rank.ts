@@ -114,7 +114,8 @@ export function judgeDifferences(raws: readonly RawDifference[]): Omit<PairedDif
     varianceReduction,
     seedsNeeded: null as number | null,
   }));
-  // Holm tells none before all smaller values are told: a pair needs what those ahead of it need.
+  // Holm's procedure rejects a hypothesis only after all with smaller p-values, so a pair needs what those ahead of it
+  // need.
   const order = raws.map((_, i) => i).sort((i, j) => raws[i].p - raws[j].p || i - j);
   let ahead = 0;
   for (const i of order) {

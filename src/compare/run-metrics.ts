@@ -1,7 +1,7 @@
 /**
- * The figures of one run that can be set against those of another, by the names of `measure/metrics.ts`. Left out is what
- * says nothing about a single run (its confidence intervals), what is there by another name (`availability.time.mean`),
- * and what is infinite when all is well (`nines`): its mean over seeds would be infinite, or a mean of the bad ones.
+ * The metrics of one run that can be compared with another run's, named as in `measure/metrics.ts`. It leaves out those
+ * that mean nothing for a single run (confidence intervals), aliases (`availability.time.mean`), and those that are
+ * infinite without downtime (`nines`), whose mean over seeds would be infinite or cover only the bad seeds.
  */
 import { metricsOf } from '../measure/metrics.ts';
 import type { RunResult } from '../measure/result.ts';
@@ -10,7 +10,7 @@ import { summarize } from '../measure/summarize.ts';
 const LEFT_OUT = /\.(ci95\.lo|ci95\.hi|nines|relativeError)$/;
 const LEFT_OUT_MEAN = /^availability\.\w+\.mean$/;
 
-/** Finite. What the run has no figure for is absent: quantiles of failovers that never were, say. */
+/** All values are finite. Metrics that the run lacks are absent, such as failover quantiles without a failover. */
 export function runMetrics(run: RunResult): Record<string, number> {
   const all = metricsOf(summarize([run]));
   const metrics: Record<string, number> = {};
@@ -38,10 +38,7 @@ const USUAL: readonly RegExp[] = [
 /** More would bury the question. */
 const MOST = 4;
 
-/**
- * What variants are ranked by where nobody says: availability, and the slowest hundredth of answers. Some of `names`; the
- * first of them where nothing usual is there.
- */
+/** The default metrics for ranking, chosen from `names`: availability and p99 latency. Falls back to the first name. */
 export function usualMetrics(names: readonly string[]): string[] {
   const usual = USUAL.flatMap((pattern) => names.filter((name) => pattern.test(name)));
   return (usual.length === 0 ? names.slice(0, 1) : usual).slice(0, MOST);

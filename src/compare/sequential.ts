@@ -2,10 +2,10 @@
  * How many seeds to run until intervals are narrow enough: batches that grow by half, looked at after each, up to a limit.
  * Source: the sequential procedure of Law, "Simulation Modeling and Analysis" (2015), §9.4.1, after Chow and Robbins (1965).
  *
- * Looking again and again has a price: one stops rather where the spread happens to look small, so intervals found this way
- * cover the truth in somewhat fewer than 95 % of cases. Few looks, each at half as many seeds again, keep that small:
- * measured for one normal figure, 93.6 % to 95 % (test/compare/sequential.test.ts). How many seeds there are depends on
- * nothing but the results.
+ * Repeated looks have a price: the procedure tends to stop when the spread happens to look small, so its intervals
+ * cover the true value in somewhat fewer than 95 % of cases. Few looks, each at half as many seeds again, keep that
+ * small: measured for one normally distributed metric, 93.6 % to 95 % (test/compare/sequential.test.ts). How many seeds
+ * there are depends on nothing but the results.
  */
 
 /** Fewer seeds say too little about the spread to stop at. */

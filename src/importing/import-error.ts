@@ -4,11 +4,11 @@ export class ImportError extends Error {
 }
 
 export const IMPORT_LIMITS = {
-  /** Of all files together. */
+  /** The total size of all files. */
   bytes: 8 * 1024 * 1024,
   files: 2000,
   workloads: 100,
-  /** Of one workload. */
+  /** Per workload. */
   replicas: 1000,
 } as const;
 

@@ -65,7 +65,7 @@ export class InputField {
     ]);
   }
 
-  /** Of a scalar. */
+  /** The text of a scalar; undefined for anything else. */
   text(): string | undefined {
     return this.exists && typeof this.raw !== 'object' ? String(this.raw) : undefined;
   }

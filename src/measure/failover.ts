@@ -1,7 +1,8 @@
 /**
  * Failovers: from the moment when no leader works (it crashed, stands still, is isolated or stepped down) to the moment
  * when a newly elected one does. An old leader that comes back by itself is no failover, nor is the first election
- * after boot. One that began before the measured period or did not end within it is left out. Times are calendar times.
+ * after boot. One that began before the measured period or did not end within it is left out. Times are in simulated
+ * time.
  */
 import { createHistogram } from '../core/statistics/histogram.ts';
 import { type Micros, toSeconds } from '../core/time.ts';

@@ -3,8 +3,9 @@
  * and operation, and quantiles over time in windows of equal length, by time of completion. Operations that failed or
  * ran out of time have no latency; availability counts them.
  *
- * Requests credited for skipped calendar have the latencies of the steady state that it was skipped in, see
- * `steady-state-latencies.ts`. They count in their windows too: what is simulated of a quiet week is the minute around a fault.
+ * Requests that are extrapolated for skipped time have the latencies of the steady state that it was skipped in, see
+ * `steady-state-latencies.ts`. They count in their windows too: what is simulated of a quiet week is the minute around
+ * a fault.
  */
 
 import { getOrCreate } from '../core/get-or-create.ts';
@@ -25,7 +26,7 @@ const WINDOWS = 120;
 export interface Latency {
   /** By `client.operation`. */
   readonly histograms: Readonly<Record<string, HistogramData>>;
-  /** How many of the latencies were simulated, where others are credited after their example. */
+  /** How many of the latencies were simulated, if the others are extrapolated from them. */
   readonly simulated: Readonly<Record<string, number>>;
   /** Ascending in time; windows without an answered operation are left out. */
   readonly overTime: readonly WindowLatency[];
@@ -33,7 +34,7 @@ export interface Latency {
 
 interface OperationLatency {
   readonly all: Histogram;
-  /** Of the present window: each latency is recorded once, and added up at the end of the window. */
+  /** The current window. Each latency is recorded once, and added to the totals at the end of the window. */
   readonly now: Histogram;
   /** The extrapolated latencies of the present window, none of which is above `limit`. */
   readonly extrapolated: HistogramMixture;
@@ -48,13 +49,13 @@ interface ClientLatency {
   /** The present one, and when it ends. */
   window: number;
   until: Micros;
-  /** By window, without what is credited. */
+  /** By window, without the extrapolated latencies. */
   readonly recorded: (HistogramData | undefined)[];
   /** By steady state, operation and zone. */
   readonly credits: Map<string, Credits>;
 }
 
-/** Requests of one kind that fell into skipped calendar while the cluster was in one steady state. */
+/** Requests of one kind that fell into skipped time while the cluster was in one steady state. */
 interface Credits {
   readonly state: string;
   readonly request: Pick<RequestCredit, 'client' | 'zone' | 'f'>;
@@ -62,7 +63,7 @@ interface Credits {
   readonly byWindow: Float64Array;
 }
 
-/** Without `steady`, credited requests are like all others. */
+/** Without `steady`, extrapolated requests have the same distribution as all others. */
 export function watchLatency(
   trace: Trace,
   period: Period,

@@ -5,7 +5,7 @@ import type { Trace } from '../kernel/trace.ts';
 import { isMeasured, type Period } from './measured-requests.ts';
 import { isUpkeep } from './steady-state-latencies.ts';
 
-/** Answers how many requests a node served for a service. */
+/** Returns how many requests a node served for a service. */
 export type RequestsServed = (service: string, node: NodeId) => number;
 
 type Counts = Map<NodeId, number>;

@@ -30,7 +30,7 @@ export const observeUntil = (trace: Trace, end: Micros): Trace => ({
     }),
 });
 
-/** An entry, one cache line at most: when a request was made, and who made it with what became of it. */
+/** An entry, at most one cache line: when a request was made, and its maker combined with its outcome. */
 const ENTRY = 2;
 const MARK = 1;
 /** A mark is the maker times this, plus an outcome. */
@@ -38,7 +38,7 @@ const OUTCOMES = 256;
 const IN_FLIGHT = OUTCOMES - 1;
 
 const SMALLEST = 64;
-/** So many are in a few cache lines. */
+/** This many entries fit into a few cache lines. */
 const FEW = 32;
 
 /**
@@ -48,7 +48,7 @@ const FEW = 32;
  */
 export class InOrder {
   private readonly handOn: (madeAt: Micros, who: number, outcome: number) => void;
-  /** Ascending by time, from `head`, which is under way, to `tail`. */
+  /** Ascending by time, from `head`, which is in flight, to `tail`. */
   private entries = new Float64Array(SMALLEST * ENTRY);
   private head = 0;
   private tail = 0;
@@ -77,7 +77,7 @@ export class InOrder {
     }
   }
 
-  /** All that are under way end so. */
+  /** Ends all in-flight requests with this outcome. */
   endAll(outcome: number): void {
     const { entries, tail } = this;
     for (let at = this.head; at < tail; at++) {

@@ -1,4 +1,4 @@
-/** What the figures of a summary are measured in and which way is better, by name: see `metrics.ts` for the names. */
+/** The unit of each metric of a summary and its better direction, by name. See `metrics.ts` for the names. */
 
 import { nearestName } from '../core/nearest-name.ts';
 import { ALERT_METRICS } from './alerts/alert-metrics.ts';
@@ -41,7 +41,7 @@ const MEANINGS: readonly (readonly [pattern: RegExp, meaning: MetricMeaning])[] 
 
 const figureOf = (name: string, known: Readonly<Record<string, MetricMeaning>>): MetricMeaning | undefined => {
   const segments = name.split('.');
-  // A service's name may hold dots: the longest figure that the name ends with is meant.
+  // A service's name may contain dots, so take the longest metric name that `name` ends with.
   for (let i = 1; i < segments.length; i++) {
     const figure = segments.slice(i).join('.');
     if (Object.hasOwn(known, figure)) return known[figure];
@@ -49,7 +49,7 @@ const figureOf = (name: string, known: Readonly<Record<string, MetricMeaning>>):
   return undefined;
 };
 
-/** Of an unknown name: a number that is neither better nor worse. */
+/** An unknown name is a plain number with no better direction. */
 export function metricInfo(name: string): MetricMeaning {
   const family = metricFamilies.get(name.split('.')[0]);
   if (family !== undefined) return family.meaning?.(name) ?? figureOf(name, family.metrics) ?? NUMBER;
@@ -69,9 +69,9 @@ export interface MetricSuggestion {
 }
 
 /**
- * What somebody meant who names a metric that is not there, for error messages. The nearest by its letters; or those that
- * have all parts of the name in order, since people leave out the middle (`latency.p99`, `goodput`); or those that go on
- * from the longest part that begins some; or what names begin with.
+ * Suggests metrics for an unknown name, for error messages. In order of preference: the nearest by spelling; those that
+ * have all parts of the name in order, since users leave out the middle (`latency.p99`, `goodput`); those that continue
+ * its longest valid prefix; or the first parts of all names.
  */
 export function suggestMetrics(metric: string, known: readonly string[]): MetricSuggestion {
   const parts = metric.split('.');

@@ -1,5 +1,5 @@
 /**
- * The figures of a summary by name, for expectations such as `availability.time >= 99.999%`. Units are those of
+ * The metrics of a summary by name, for expectations such as `availability.time >= 99.999%`. Units are those of
  * result.json: seconds, shares, counts. A name that stands for an estimate yields its mean.
  *
  * | name | what |
@@ -8,21 +8,21 @@
  * | `windowedUserUptime.<seconds>` | MCR of that window |
  * | `failover.<quantile>`, `failover.<store>.<quantile>`, `latency.<client>.<operation>.<quantile>` | `count`, `mean`, `p50`, `p90`, `p99`, `p999`, `max`; of latencies also `unanswered`, the requests that are missing from them |
  * | `load.<service>.<measure>` | `mean`, `stddev`, `cv`, `peakToMean`, `jain`, `gini` |
- * | `pools.<service>.<figure>` | see `pools/pool-metrics.ts`; means over runs |
- * | `batches.<service>.<figure>` | see `batches/batch-metrics.ts`; means over runs |
- * | `stores.<service>.<figure>` | see `replication/store-metrics.ts`; means over runs |
- * | `elections.<service>.<figure>` | see `elections/election-metrics.ts`; means over runs |
- * | `detection.<service>.<figure>` | see `detection/detection-metrics.ts`; means over runs |
+ * | `pools.<service>.<metric>` | see `pools/pool-metrics.ts`; means over runs |
+ * | `batches.<service>.<metric>` | see `batches/batch-metrics.ts`; means over runs |
+ * | `stores.<service>.<metric>` | see `replication/store-metrics.ts`; means over runs |
+ * | `elections.<service>.<metric>` | see `elections/election-metrics.ts`; means over runs |
+ * | `detection.<service>.<metric>` | see `detection/detection-metrics.ts`; means over runs |
  * | `<section>.<service>.<metric>` | of any other kind of service; see `metric-family.ts` |
- * | `alerts.<figure>`, `alerts.<alert>.<figure>` | see `alerts/alert-metrics.ts`; of all that page, and of each |
- * | `repair.<figure>`, `repair.<action>.<figure>` | see `repair/repair-metrics.ts`; downtime over all runs |
+ * | `alerts.<metric>`, `alerts.<alert>.<metric>` | see `alerts/alert-metrics.ts`; of all that page, and of each |
+ * | `repair.<metric>`, `repair.<action>.<metric>` | see `repair/repair-metrics.ts`; downtime over all runs |
  * | `objective.<metric>` | see `objective/objective.ts`; counts are means over runs |
- * | `changes.<change>.<figure>` | see `changes/change-metrics.ts`; means over runs; changes are named as in `services/planned-changes.ts` |
+ * | `changes.<change>.<metric>` | see `changes/change-metrics.ts`; means over runs; changes are named as in `services/planned-changes.ts` |
  * | `downtime.seconds`, `downtime.<cause>.seconds`, `.share`, `.incidents` | over all runs; causes with hyphens (`loss-of-quorum`) |
  * | `cost.perYear` | US dollars for all machines; see `simulation/system-cost.ts` |
  * | `downtime.service.…`, `downtime.source.…`, `lostRequests.…`, `services.…` | see `causes/cause-metrics.ts` |
  * | `incidents`, `violations`, `errors`, `errors.<reason>`, `virtualSeconds`, `skippedSeconds`, `extrapolatedSeconds` | over all runs |
- * | `rareEvents.<figure>`, `rareEvents.<cause>.<figure>` | `unavailability`, `unavailability.ci95.lo`, `.hi`, `.relativeError`, `nines`, `downtimeSecondsPerYear`, `incidentsPerYear`; a cause never seen has none |
+ * | `rareEvents.<metric>`, `rareEvents.<cause>.<metric>` | `unavailability`, `unavailability.ci95.lo`, `.hi`, `.relativeError`, `nines`, `downtimeSecondsPerYear`, `incidentsPerYear`; a cause never seen has none |
  *
  * What each is measured in and which way is better: `metricInfo`. Latency without a single answer has no quantile; a run without failovers has failovers of 0 s.
  */
@@ -47,7 +47,7 @@ const isRepairCount = ({ repair }: Summary, path: string): boolean =>
 
 export const metricNames = (summary: Summary): string[] => [...metricsOf(summary).keys()];
 
-/** All figures by name. */
+/** All metrics by name. */
 export function metricsOf(summary: Summary): ReadonlyMap<string, number> {
   const metrics = new Map<string, number>();
   const { time, requests, userUptime } = summary.availability;

@@ -5,7 +5,7 @@
  * - windowed user uptime: the mean over runs of each window's MCR, since the worst over all runs would fall with the
  *   number of runs. At the whole period it equals the mean user uptime.
  * - downtime: seconds by cause over all runs; an incident with several causes counts once, for the one that it began with.
- * - latency and failover: quantiles of all observations together. Without observations all figures are 0.
+ * - latency and failover: quantiles of all observations together. Without observations all values are 0.
  * - rare events: cycles of all runs together, see `rare-events/`.
  * - load: nodes and measures of imbalance averaged over runs; averaging nodes first would hide a hot spot that moves.
  *   Servers of a pool are compared by what they served per time that they were on.

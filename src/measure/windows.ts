@@ -11,7 +11,7 @@ export interface Windows {
   readonly count: number;
   /** Bounds of window i are `bound(i)` and `bound(i + 1)`. */
   bound(i: number): Micros;
-  /** Of a time in whole microseconds within the period; its end belongs to the last window. */
+  /** The window of a time in whole microseconds within the period. The period's end belongs to the last window. */
   at(time: Micros): number;
   /** Adds `weight` × length of overlap (microseconds) with [from, to) to each window's area. */
   addOver(areas: Float64Array, from: Micros, to: Micros, weight: number): void;

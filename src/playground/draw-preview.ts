@@ -13,7 +13,7 @@ const HEIGHT = 56;
 const LOAD_COLOUR = '#0b79bf';
 /** Servers that have a line of their own. */
 const ROWS_MAX = 9;
-/** Of a curve. */
+/** The most points of a curve. */
 const POINTS_MAX = 120;
 
 /** An SVG without anything from a scenario but numbers. */

@@ -44,7 +44,7 @@ export function frameAt(segment: TraceSegment, { event, time }: Moment, usual: M
     calls: segment.calls.flatMap((call) => {
       const { madeBy, endedBy = Infinity, endedAt = Infinity } = call;
       if (madeBy > event) return [];
-      // Nobody knows yet how it will end.
+      // At this point of the run, the call has no outcome yet.
       if (endedBy > event) return { id: call.id, from: call.from, text: call.text, madeBy };
       return time < endedAt + ANSWER_STAYS * usual ? call : [];
     }),

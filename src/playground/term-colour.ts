@@ -3,7 +3,7 @@ import { CATEGORY_COLOURS } from '../report/theme.ts';
 
 /** The second is the colour of faults. */
 export const QUIET_COLOURS = CATEGORY_COLOURS.filter((_, i) => i !== 1);
-/** Of whoever has no term. */
+/** The colour of a node without a term. */
 const NO_TERM = '#8a94a0';
 
 export const termColour = (term: number): string =>

@@ -52,7 +52,7 @@ export interface Channel {
   readonly records?: RecordCost;
   /** Absent: the keys are shared in advance. */
   readonly handshake?: HandshakePolicy;
-  /** Of the measured period. */
+  /** The counts of the measured period. */
   readonly counts: ChannelCounts;
 }
 

@@ -1,10 +1,11 @@
 /**
  * A machine's disk: one queue of operations, served in order, and a log per process.
  *
- * Appends go to the operating system's cache and are seen by whoever opens the file while the machine has power; they
- * take the disk's time but nobody waits for them. `sync` makes durable what its process had written by then. With group
- * commit all syncs that wait when one starts share one fsync. A rewrite is a new file, synced and renamed into place:
- * its own completion makes it durable, so that a power failure leaves the old content or the new, never a mixture.
+ * Appends go to the operating system's cache and are visible to any process that opens the file while the machine has
+ * power; they take the disk's time but do not block the process. `sync` makes durable what its process had written by
+ * then. With group commit all syncs that wait when one starts share one fsync. A rewrite is a new file, synced and
+ * renamed into place: its own completion makes it durable, so that a power failure leaves the old content or the new,
+ * never a mixture.
  *
  * A write that finds no room has no effect, nor have the later ones until a sync has answered `full`: no holes.
  * Reading at recovery takes no time; per-operation I/O errors are not modelled.
@@ -40,7 +41,7 @@ export interface DiskParts {
   readonly model: DiskModel;
   /** A handler that calls `complete()` on the disk of node `a`. */
   readonly completion: HandlerId;
-  /** Told when a sync is over; not for those of a former life. */
+  /** Called when a sync completes, unless a previous incarnation requested it. */
   readonly answer: (owner: number, token: number, error: StorageError | undefined) => void;
 }
 
@@ -63,7 +64,7 @@ export class Disk {
   private readonly logs: DiskLog[] = [];
   private readonly active: DiskFault[] = [];
   private faults: DiskFaults = NO_DISK_FAULTS;
-  /** Operations under way share an fsync. */
+  /** The operations in progress, which share an fsync. */
   private serving: DiskOperation[] = [];
   private waiting: DiskOperation[] = [];
   private event: EventHandle = 0;
@@ -147,8 +148,8 @@ export class Disk {
   }
 
   /**
-   * A new life of the process that owns the log: what it finds. Cuts off a damaged tail, as of a write that was not
-   * finished. What is corrupt before it stays so for every life, until the log is rewritten.
+   * Returns what a new incarnation of the log's process finds. A damaged tail is cut off, as after an unfinished write.
+   * Corruption before the tail persists in every incarnation, until the log is rewritten.
    */
   recover(log: DiskLog): Recovered {
     log.life++;
@@ -165,8 +166,8 @@ export class Disk {
     if (!corrupt) truncate(log.file, count);
     log.torn = false;
     log.durableCount = log.durable === log.file ? Math.min(log.durableCount, records.length) : log.durableCount;
-    // What a process left that ended while its machine ran on may not be on the medium yet. Whoever opens a log syncs it
-    // before anything is built on it; the time that takes is left out.
+    // A process that ended while its machine kept running may have left unsynced data. Real systems sync a log when
+    // they open it; the time for that is not modelled.
     if (!this.faults.lying) settle(log);
     return { records: records.slice(0, count), integrity };
   }

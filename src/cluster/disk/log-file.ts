@@ -8,7 +8,7 @@ export interface LogFile {
   bytes: number;
   /** Position of the first record that rotted; Infinity for none. */
   rotten: number;
-  /** Somebody found that out, and that it was not just the tail. */
+  /** A recovery has found the damage, and it was not just in the tail. */
   corrupt: boolean;
 }
 
@@ -19,9 +19,12 @@ export interface DiskLog {
   /** The version that a power failure would leave, and how many of its records. */
   durable: LogFile;
   durableCount: number;
-  /** Counts the lives of the process: operations of a former one have no effect and no answer. */
+  /** Counts the incarnations of the process. Operations of a previous one have no effect and get no response. */
   life: number;
-  /** Appends refused in this life, and how many of them a failed sync has answered for: until it has, more are refused. */
+  /**
+   * The appends refused in this incarnation, and how many of them a failed sync has reported. Until all are reported,
+   * further appends are refused.
+   */
   refused: number;
   toldRefused: number;
   /** A rewrite was refused, and no sync was asked for since. What is appended behind it continues the old content. */
@@ -58,7 +61,7 @@ export function truncate(file: LogFile, count: number): void {
   if (file.rotten >= count) file.rotten = Number.POSITIVE_INFINITY;
 }
 
-/** Bytes that it takes on the disk: both versions while a rewrite is under way. */
+/** The bytes that the log takes on the disk: both versions while a rewrite is in progress. */
 export const occupied = (log: DiskLog): number => log.file.bytes + (log.durable === log.file ? 0 : log.durable.bytes);
 
 /** Makes everything that was written durable. */

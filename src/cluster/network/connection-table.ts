@@ -147,7 +147,7 @@ export class ConnectionTable {
     this.numbers[flow * NUMBERS + WAITING_SINCE] = time;
   }
 
-  /** The pending retransmission or, while `unaware`, the pending search for the truth. 0 for none. */
+  /** The pending retransmission or, while `unaware`, the pending event that detects the break. 0 for none. */
   retry(flow: FlowNumber): EventHandle {
     return this.numbers[flow * NUMBERS + RETRY];
   }

@@ -1,6 +1,7 @@
 /**
- * Datagrams, as of UDP: each on its own, lost, doubled or overtaken as the link has it. They are sent to an address, not
- * to a life: one that arrives after the receiver has been restarted reaches the new process, as it would on a real port.
+ * Datagrams, as in UDP: each is lost, duplicated or reordered independently, according to its link. They are sent to an
+ * address and not to an incarnation, so one that arrives after the receiver's restart reaches the new process, as on a
+ * real port.
  */
 import type { Micros } from '../../core/time.ts';
 import type { HandlerId, Kernel } from '../../kernel/kernel.ts';
@@ -13,11 +14,11 @@ export interface DatagramTransport {
   send(flow: FlowNumber, payload: unknown, bytes: number): void;
   /** One that arrives `by` later than it would have, or `by` from now; no chance of the link befalls it. */
   sendApart(flow: FlowNumber, payload: unknown, bytes: number, by: Micros, from: 'arrival' | 'now'): void;
-  /** How many of the latter are under way. */
+  /** The number of delayed or duplicated datagrams in flight that a fault has tampered with. */
   late(): number;
 }
 
-/** Tells arrivals apart, beside 0 for what was sent and 1 for what the link doubled. */
+/** Marks the arrival of a tampered datagram. 0 marks an ordinary one, and 1 a duplicate made by the link. */
 const LATE = 2;
 
 export function createDatagramTransport(

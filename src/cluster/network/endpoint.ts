@@ -16,10 +16,10 @@ export interface Endpoint {
   readonly dead: boolean;
 }
 
-/** A living process: who sends and receives. */
+/** A running process that sends and receives. */
 export interface Correspondent {
   readonly self: ProcessId;
-  /** The way back to whom it heard from last: most messages are answers. */
+  /** The flow back to the sender of its last message, because most messages are responses. */
   answer: FlowNumber;
 }
 

@@ -33,7 +33,7 @@ const NEXT = 4;
 /** 1 if the sender uses datagrams. */
 const DATAGRAMS = 5;
 
-/** Who has so many peers, and so great a share of all processes among them, gets a directory. */
+/** A process gets a directory if it has this many peers, and they are at least this share of all processes. */
 const HUB_PEERS = 64;
 const HUB_SHARE = 1 / 16;
 
@@ -51,7 +51,7 @@ export class FlowTable {
   private readonly directories: (Int32Array | undefined)[] = [];
   /** Few: links of a kind share theirs. */
   private readonly latencies: Distribution[] = [];
-  /** Who did not take his peers in turn when last asked. */
+  /** The last process that did not address its peers in the predicted order. */
   private erratic: ProcessId = -1;
   private readonly impairments: Impairments;
   private readonly streams: StreamBank;
@@ -76,7 +76,7 @@ export class FlowTable {
     return this.records[reverseOf(flow) * WORDS + TO];
   }
 
-  /** The way back; the same one for who talks to itself. */
+  /** The reverse flow. A flow from a process to itself is its own reverse. */
   back(flow: FlowNumber): FlowNumber {
     return this.sender(flow) === this.receiver(flow) ? flow : reverseOf(flow);
   }
@@ -86,7 +86,7 @@ export class FlowTable {
     const { records, recent } = this;
     const last = from < recent.length ? recent[from] : NO_FLOW;
     if (last === NO_FLOW) return NO_FLOW;
-    // Who has just surprised us will do so again: a guess that fails is one more wait for memory.
+    // A process that has just broken the prediction will do so again, and a wrong guess costs a cache miss.
     let flow = from === this.erratic ? NO_FLOW : records[last * WORDS + NEXT];
     if (flow === NO_FLOW || records[flow * WORDS + TO] !== to) {
       flow = this.search(from, to);
@@ -109,7 +109,7 @@ export class FlowTable {
     return flow;
   }
 
-  /** What a process sends on, in the order in which it was made. */
+  /** The outgoing flows of a process, in order of creation. */
   of(from: ProcessId): FlowNumber[] {
     const flows: FlowNumber[] = [];
     const first = this.recent[from] ?? NO_FLOW;

@@ -1,4 +1,7 @@
-/** The messages from one process to another: between whom, and which way they take. Looked at when something befalls one. */
+/**
+ * The messages from one process to another: their endpoints and their link. It is read only when something happens to a
+ * message.
+ */
 import type { Endpoint } from './endpoint.ts';
 import type { Link } from './link.ts';
 

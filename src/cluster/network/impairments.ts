@@ -12,7 +12,7 @@ import type { Link } from './link.ts';
 /** One impairment that picks out single messages, and how many of them it has seen on each link. */
 export interface Tampering {
   readonly spec: MessageTampering;
-  /** Counts a message of this kind that is sent on the link; whether it is to be struck. */
+  /** Counts a message of this kind that is sent on the link, and returns whether to tamper with it. */
   strikes(link: Link, kind: string): boolean;
 }
 
@@ -86,8 +86,8 @@ export function createImpairments(distribution: (spec: DistributionSpec) => Dist
 }
 
 /**
- * What befalls the message that a flow is about to carry, if some impairment picks it out. To be asked once for each message that
- * is sent while there are any: all impairments count it.
+ * The tampering for the message that a flow is about to carry, if an impairment selects it. While there are
+ * impairments, call this exactly once for each sent message, because they all count it.
  */
 export function tamperingOf(
   { from, to, link }: Flow,

@@ -1,5 +1,5 @@
 /**
- * Publishes what happens to messages. While somebody watches, a message travels in an envelope that remembers its
+ * Publishes what happens to messages. While there is an observer, a message travels in an envelope that remembers its
  * number; otherwise it travels bare. The envelope never reaches a process, an event's key or the fingerprint.
  */
 import type { Message, ProcessId } from '../../algorithms/environment.ts';
@@ -25,7 +25,7 @@ class Envelope {
 export type DropReason =
   | 'loss'
   | 'partition'
-  /** Somebody meant this very message. */
+  /** A fault targeted this particular message. */
   | 'tampered'
   /** It was forged, replayed or altered, and its receiver has noticed. */
   | 'not authentic'
@@ -39,7 +39,7 @@ export class MessageObserver {
   private readonly kernel: Kernel;
   private readonly trace: Trace;
   private readonly nodeOf: (process: ProcessId) => NodeId;
-  /** While there is none, nobody's prototype chain need be searched for an envelope. */
+  /** Without observers, no message needs to be checked for an envelope. */
   private readonly watchers: readonly unknown[];
   private count = 0;
 

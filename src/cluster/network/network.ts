@@ -97,7 +97,7 @@ export class Network {
   /** See `ClusterControl.resetConnections`. */
   reset(one: ReadonlySet<NodeId>, other: ReadonlySet<NodeId>): void {
     const { flows } = this.table;
-    // Who is told may open further ones.
+    // A process that is notified may open further flows.
     const count = flows.length;
     for (let flow = 0; flow < count; flow += 2) {
       const [from, to] = [flows[flow].from.plan.id, flows[flow].to.plan.id];
@@ -125,7 +125,7 @@ export class Network {
     return rate;
   }
 
-  /** Messages under way that somebody held up, and copies that somebody made. */
+  /** The number of messages in flight that a fault has delayed or duplicated. */
   late(): number {
     return this.datagrams.late();
   }

@@ -1,9 +1,10 @@
 /**
- * Streams, as of TCP between two processes: in order, exactly once, until the connection breaks; then what was under
- * way is lost, both sides are told (each in its own time), and the next message opens a new connection.
+ * Streams, as in TCP between two processes: in order, exactly once, until the connection breaks; then the messages in
+ * flight are lost, both sides are notified (each at its own time), and the next message opens a new connection.
  *
  * Recovery is go-back-N: a message that is lost (by chance, by a partition, at a machine without power) holds up those
- * behind it; a retransmission, one packet's luck, carries all of them. Timeouts double from try to try (RFC 6298 §5).
+ * behind it; a retransmission carries all of them, with the loss probability of one packet. Timeouts double from try to
+ * try (RFC 6298 §5).
  *
  * How a side learns of a break:
  * - its own timeout: nothing got through for `userTimeout`;
@@ -97,7 +98,7 @@ export class StreamTransport {
       return;
     }
     if (ends.connection(flow) <= CLOSED) {
-      // Also rids the wire of what a former life of this process left there.
+      // This also drops the messages that a previous incarnation of this process left on the wire.
       this.forget(flow, 'connection broken');
       ends.setConnection(flow, OPEN);
     }
@@ -127,7 +128,7 @@ export class StreamTransport {
   private arriveAnyhow(flow: FlowNumber, generation: number): void {
     const { kernel, table, flows, ends } = this;
     if (generation !== ends.generation(flow)) return;
-    // Who lives has a machine with power.
+    // A running process implies a machine with power.
     let to = this.lives[table.receiver(flow)];
     if (
       (this.impairments.active.length > 0 && flows[flow].link.blocked()) ||
@@ -149,7 +150,7 @@ export class StreamTransport {
     if (!ends.orphan(flow)) {
       if (back !== flow && ends.unaware(back)) {
         this.tell(back);
-        // Being told may make the receiver give up, or its node's life end.
+        // The notification may make the receiver halt, or bring its node down.
         to = this.lives[table.receiver(flow)];
         if (generation !== ends.generation(flow) || to === undefined) return;
       }
@@ -200,7 +201,7 @@ export class StreamTransport {
     this.armRetry(flow);
   }
 
-  /** The peer's machine lives and lacks the process. */
+  /** The peer's machine is up, but the process is not running. */
   private refuse(flow: FlowNumber): void {
     this.breakBoth(flow, 'node down');
     if (this.flows[flow].from.alive) this.leaveUnaware(flow, true);
@@ -267,7 +268,7 @@ export class StreamTransport {
     }
   }
 
-  /** A dead process sends nothing again, but what is on the wire arrives if its peer lives. */
+  /** A dead process retransmits nothing, but its messages on the wire arrive if its peer is running. */
   private abandon(flow: FlowNumber): void {
     const { ends } = this;
     const { to } = this.flows[flow];
@@ -326,7 +327,7 @@ export class StreamTransport {
     ends.setConnection(flow, CLOSED);
     this.forget(flow, reason);
     const back = this.table.back(flow);
-    // A side that has yet to learn of an earlier break has nothing under way, and keeps its deadline.
+    // A side that has yet to learn of an earlier break has nothing in flight, and keeps its deadline.
     if (back !== flow && !ends.unaware(back)) this.forget(back, reason);
   }
 
@@ -351,7 +352,7 @@ export class StreamTransport {
   }
 }
 
-/** How streams recover from loss and give up: constants of TCP and of who uses it. Microseconds. */
+/** How streams recover from loss and when they give up: constants of TCP and of its users, in microseconds. */
 export interface StreamOptions {
   /** Shortest retransmission timeout. Linux: TCP_RTO_MIN = 200 ms (RFC 6298 §2.4 would have 1 s). */
   readonly retransmitMin: Micros;

@@ -62,7 +62,7 @@ function placementOf(pod: InputField): Workload['placement'] {
   return rules.some((rule) => isZone(rule.at('topologyKey'))) ? 'zones' : undefined;
 }
 
-/** Of `sleep: {seconds: N}`, or of a command that does nothing but sleep. */
+/** The delay of a preStop hook that is `sleep: {seconds: N}`, or a command that only sleeps. */
 function preStopSeconds(container: InputField): number | undefined {
   const hook = container.at('lifecycle.preStop');
   const [, slept] =

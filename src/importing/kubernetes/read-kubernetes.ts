@@ -19,7 +19,7 @@ const READ_KINDS = [
 ];
 const NAMES_LISTED = 5;
 
-/** One line for each kind. Of Secrets, not even the names are listed. */
+/** One line for each kind. Not even the names of Secrets are listed. */
 function unreadKinds(resources: readonly Resource[]): string[] {
   const names = new Map<string, string[]>();
   for (const { kind, name } of resources) {

@@ -1,4 +1,7 @@
-/** The figures of alerts by name, over runs: `alerts.<name>` of all that page together, `alerts.<alert>.<name>` of each. */
+/**
+ * The metrics of alerts over runs: `alerts.<name>` for all paging alerts together, and `alerts.<alert>.<name>` for
+ * each.
+ */
 import { createHistogram } from '../../core/statistics/histogram.ts';
 import { groupByName, meanOverRuns, quantilesOf } from '../aggregate-runs.ts';
 import { type MetricMeaning, means, QUANTILE_METRICS } from '../metric-meaning.ts';
@@ -16,7 +19,10 @@ export const ALERT_METRICS: Readonly<Record<string, MetricMeaning>> = {
   ),
 };
 
-/** Those that it has: without probes nothing to be precise about, without an alert no precision, without an incident no recall. */
+/**
+ * The metrics that the alert has. Precision and recall need probes; precision also needs a firing, and recall an
+ * incident.
+ */
 function metricsOfAlert(alert: AlertSummary): [string, number][] {
   const { perWeek, precision, recall } = alert;
   const quantiles = (name: string, of: Quantiles | undefined): [string, number][] => {
@@ -65,7 +71,7 @@ function summarizeAlert(runs: readonly RunAlert[], virtualSeconds: readonly numb
   };
 }
 
-/** Undefined where nobody watched. */
+/** Undefined if no run has alerts. */
 export function summarizeAlerts(runs: readonly RunResult[]): AlertsSummary | undefined {
   const watched = runs.flatMap(({ alerts, virtualSeconds }) =>
     alerts === undefined ? [] : [{ alerts, virtualSeconds }],

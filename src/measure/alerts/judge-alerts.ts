@@ -1,12 +1,12 @@
 /**
- * Holds alerts against the incidents that the simulator knows (Google, "The Site Reliability Workbook", 2018, chapter 5: precision,
- * recall, detection time, reset time).
+ * Checks alerts against the incidents that the simulator knows (Google, "The Site Reliability Workbook", 2018, chapter
+ * 5: precision, recall, detection time, reset time).
  *
- * Incidents less than `TOGETHER` apart are one here: nobody is woken anew for the next failure of the same trouble. One is
- * *significant* if it spends enough of the error budget; an alert that fires for less was not worth it. An alert belongs to an
- * incident if it fires during it, or begins so soon after it that late metrics and `for` explain the delay (`lateness`). Precision and
- * recall use this one rule. Probes retry and so can miss a partial failure; a firing is therefore also justified if failed requests
- * spent enough of the budget (`isCostly`).
+ * Incidents less than `TOGETHER` apart count as one, because a repeated failure of the same problem would not page
+ * again. One is *significant* if it spends enough of the error budget; an alert that fires for less was not worth it.
+ * An alert belongs to an incident if it fires during it, or begins so soon after it that late metrics and `for` explain
+ * the delay (`lateness`). Precision and recall use this one rule. Probes retry and so can miss a partial failure; a
+ * firing is therefore also justified if failed requests spent enough of the budget (`isCostly`).
  */
 import { firstIndex } from '../../core/first-index.ts';
 import type { HistogramData } from '../../core/statistics/histogram.ts';
@@ -16,7 +16,7 @@ import type { Incident, RunAlert } from '../result.ts';
 /** Seconds. Alertmanager 0.28: group_interval, within which what is new is added to a page that was sent. */
 const TOGETHER = 300;
 
-/** A stretch of calendar in which an alert fired; Infinity: up to the end of the run, and beyond. Times in seconds. */
+/** A period in which an alert fired, in simulated seconds. An end of Infinity means that it outlasted the run. */
 export interface Firing {
   readonly start: number;
   readonly end: number;

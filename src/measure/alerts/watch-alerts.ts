@@ -18,7 +18,7 @@ export interface ObservedAlerts {
   readonly significantSeconds: number;
 }
 
-/** What is drawn. */
+/** The most items that are drawn. */
 const LIMIT = 500;
 /** Seconds before a firing whose failed requests count for it: the long window of the SRE workbook's first alert. */
 const LOOK_BACK = 3600;
@@ -32,7 +32,7 @@ interface AlertLog extends ObservedAlert {
 export interface AlertObserver {
   /** `judged`: whether the incidents are all that there were. */
   finish(incidents: readonly Incident[], judged: boolean): RunAlerts;
-  /** The incidents, with when somebody was woken; where nothing pages, when an alert fired. */
+  /** Returns the incidents with the time of their first page or, if no alert pages, of their first alert. */
   tell(incidents: readonly Incident[]): readonly Incident[];
   drawn(endSeconds: number): NonNullable<Timeline['alerts']>;
 }

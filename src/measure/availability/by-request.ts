@@ -1,11 +1,11 @@
 /**
  * Availability by request: ok / (ok + failed + unknown). A request whose outcome is unknown was not answered, so it
- * lowers the share, and is counted apart. Which requests count, and what of those under way at the end, is said in
- * `measured-requests.ts`; probes only where there is no other client, see `countsProbes`. Requests credited for skipped
- * calendar count as answered.
+ * lowers the share, and is counted separately. `measured-requests.ts` says which requests count, and how those in
+ * flight at the end are handled. Probes count only if there is no other client, see `countsProbes`. Requests that are
+ * extrapolated for skipped time count as answered.
  *
- * Also why requests failed: the reasons by count, which add up to failed + unknown. And of each client's operations, probes
- * included, how many had no answer: they are missing from its latencies.
+ * It also counts the reasons for failures, which add up to failed + unknown. For each client's operations, probes
+ * included, it counts those without an answer, which are missing from its latencies.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { ANSWERED, type Caller, FAILED, INVOKED } from '../../kernel/observation-columns.ts';
@@ -28,11 +28,11 @@ export interface AvailabilityByRequest {
 export interface RequestWatch {
   /** Requests that count, or are probes, and are not over. */
   readonly underWay: number;
-  /** To be called once. What is under way then is of unknown outcome. */
+  /** Call once. Requests that are still in flight have an unknown outcome. */
   finish(): AvailabilityByRequest;
 }
 
-/** Of one operation of one client. */
+/** The counts for one operation of one client. */
 interface Outcomes {
   readonly service: string;
   readonly probe: boolean;

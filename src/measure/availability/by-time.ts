@@ -1,5 +1,5 @@
 /**
- * Availability by time: the share of the calendar in which a write probed from a zone succeeds within its timeout,
+ * Availability by time: the share of simulated time in which a write probed from a zone succeeds within its timeout,
  * averaged over the zones and the key space. What a tick covers is said in `probe-log.ts`.
  */
 import type { Micros } from '../../core/time.ts';

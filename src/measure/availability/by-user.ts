@@ -1,17 +1,18 @@
 /**
  * User uptime: Σ uptime(u) / Σ (uptime(u) + downtime(u)) over users u. After a success (failure) a user is up (down)
- * until evidence to the contrary. A user from whom nothing is heard for longer than the 99th percentile of
- * inter-arrival times is inactive, neither up nor down, until the next evidence.
+ * until evidence to the contrary. A user without a request for longer than the 99th percentile of inter-arrival times
+ * is inactive, neither up nor down, until the next evidence.
  *
  * Source: Hauer et al., "Meaningful Availability", NSDI 2020, §4.2–4.3.
  *
- * Evidence is a request, from when it was made and with the outcome that it had in the end (`measured-requests.ts`): who
- * waits in vain is down while waiting. The percentile is taken over all gaps between successive requests of one user, if
- * there are no more than `calibration` requests; in a longer run over the gaps among the first `calibration` of them, from
- * when on requests need not be kept. Beyond those, memory grows with changes of a user's state, not with requests.
+ * Evidence is a request, from when it was made and with the outcome that it had in the end (`measured-requests.ts`): a
+ * user whose request fails is down while waiting. The percentile is taken over all gaps between successive requests of
+ * one user, if there are no more than `calibration` requests; in a longer run over the gaps among the first
+ * `calibration` of them, from when on requests need not be kept. Beyond those, memory grows with changes of a user's
+ * state, not with requests.
  *
- * Calendar is skipped only where every request would have been answered. Who would have made one meanwhile, and when for the first
- * and the last time, follows from how many are credited (`extrapolated-requests.ts`).
+ * Time is skipped only where every request would have been answered. Which users would have made requests meanwhile,
+ * and their first and last times, follow from the extrapolated count (`extrapolated-requests.ts`).
  */
 import { valueOfRank } from '../../core/statistics/value-of-rank.ts';
 import type { Micros } from '../../core/time.ts';
@@ -43,7 +44,10 @@ interface Callers {
   readonly step: number;
 }
 
-/** Watches every operation that counts as a request, users being told apart by client; probes of different zones are different users. */
+/**
+ * Watches every operation that counts as a request. Each client has its own users, and the probes of different zones
+ * are different users.
+ */
 export function watchUsers(trace: Trace, clients: readonly ObservedClient[], period: Period): () => UptimeCurve {
   const probesToo = countsProbes(clients);
   const activity = new UserActivity(period);
@@ -99,7 +103,10 @@ export function watchUsers(trace: Trace, clients: readonly ObservedClient[], per
   };
 }
 
-/** Who was up when. A class, since it works once a request: what closures share is checked at every use. */
+/**
+ * Tracks when each user was up. It runs for every request, and is a class because shared closure variables are checked
+ * at every use.
+ */
 export class UserActivity {
   private readonly period: Period;
   private readonly calibration: number;
@@ -235,12 +242,12 @@ interface Change {
 
 /** A share of the gaps must not be more than there are. */
 const ROUNDING = 1 - 1e-12;
-/** What stands for the gaps between credited requests of a machine. */
+/** The number of samples that represent the gaps between a machine's extrapolated requests. */
 const EXTRAPOLATED_GAPS = 256;
 
 /**
- * Smallest gap that at least 99 % of the gaps do not exceed; Infinity if no user was heard of twice. Gaps that end in skipped
- * calendar are among the credited ones.
+ * The smallest gap that at least 99 % of the gaps do not exceed; Infinity if no user made two requests. Gaps that end
+ * in skipped time count among the extrapolated ones.
  */
 function gapPercentile({ times, marks, count }: Requests, credits: readonly KeptCredit[], users: number): Micros {
   const last = new Int32Array(users).fill(-1);

@@ -2,9 +2,9 @@
  * What the probes saw, place by place: runs of equal outcome, so memory grows with changes and not with ticks.
  *
  * The probe invoked at tick t speaks for [t, t + every), clipped to the measured period. It is `ok` if the write was
- * acknowledged within its timeout, else `fail` or `info` (unknown), both of which are downtime. What becomes of those
- * under way at the end is said in `measured-requests.ts`. Time that no tick covers is `ok`: it was skipped, which is done only
- * where nothing can fail, or extrapolated, in which case the failed ticks are published.
+ * acknowledged within its timeout, else `fail` or `info` (unknown), both of which are downtime. For probes in flight at
+ * the end, see `measured-requests.ts`. Time that no tick covers is `ok`: it was skipped, which is done only where
+ * nothing can fail, or extrapolated, in which case the failed ticks are published.
  */
 
 import { getOrCreate } from '../../core/get-or-create.ts';
@@ -116,7 +116,7 @@ function record(recorder: Recorder, tick: Micros, outcome: ProbeOutcome, { start
   else runs.push({ outcome, start: Math.max(from, last?.end ?? start), end: until });
 }
 
-/** Calendar that no tick covered is `ok`. */
+/** Time that no tick covered is `ok`. */
 function fillUpTo({ runs }: Recorder, start: Micros, time: Micros): void {
   const last = runs.at(-1);
   const covered = last?.end ?? start;

@@ -29,7 +29,7 @@ export function userUptime({ times, up, down }: UptimeCurve): number | undefined
 export function windowedUptime(curve: UptimeCurve): WindowedUptime[] {
   const length = curve.times[curve.times.length - 1] - curve.times[0];
   const whole = userUptime(curve);
-  // Where nobody is ever down, every window with a user in it has 1, and there is one of any length.
+  // If no user is ever down, every window with a user has an uptime of 1, and there is such a window of any length.
   const integrals = curve.down.some((users) => users > 0) ? integrate(curve) : undefined;
   const result: WindowedUptime[] = [];
   for (let window = SECOND; window < length; window *= 2) {

@@ -1,4 +1,4 @@
-/** The figures of a batch cluster by name (`batches.<service>.<name>`), over runs. */
+/** The metrics of a batch cluster by name (`batches.<service>.<name>`), over runs. */
 import type { MetricFamily } from '../metric-family.ts';
 import { quantileMeaning } from '../metric-family.ts';
 import { type MetricMeaning, means } from '../metric-meaning.ts';

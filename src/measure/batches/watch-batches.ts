@@ -21,7 +21,7 @@ export function watchBatches(
   trace: Trace,
   options: {
     readonly batches: readonly ObservedBatch[];
-    /** Of machines, by number. */
+    /** The names of the machines, by node id. */
     readonly names: readonly string[];
     readonly period: { readonly start: Micros; readonly end: Micros };
     /** Keep what heat maps show. */

@@ -12,7 +12,7 @@ import { means } from '../metric-meaning.ts';
 export interface RunRegion {
   readonly requests: number;
   readonly answered: number;
-  /** Of the answered requests, in seconds. */
+  /** The latency of the answered requests, in seconds. */
   readonly latency: HistogramData;
 }
 

@@ -1,4 +1,4 @@
-/** The figures of planned changes by name (`changes.<change>.<figure>`), over runs. */
+/** The metrics of planned changes by name (`changes.<change>.<metric>`), over runs. */
 
 import { groupByName, meanOverRuns } from '../aggregate-runs.ts';
 import { type MetricMeaning, means } from '../metric-meaning.ts';

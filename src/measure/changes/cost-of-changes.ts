@@ -25,7 +25,7 @@ interface Entry {
   readonly stretches: { readonly start: Micros; end: Micros }[];
   outcome: ChangeOutcome;
   waitsFor: string | undefined;
-  /** Of a store with shards, each goes for itself: those that are not over. */
+  /** The shards of a store change independently. These are the ones that have not finished. */
   readonly parts: Set<string>;
   /** Machines that it takes now, by part. */
   readonly machines: Map<string, number>;

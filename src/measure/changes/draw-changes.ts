@@ -10,7 +10,7 @@ import type { Trace } from '../../kernel/trace.ts';
 import type { Timeline } from '../result.ts';
 import { type SeriesRecord, watchSeries } from './series-log.ts';
 
-/** What is drawn. */
+/** The most items that are drawn. */
 const LIMIT = 500;
 
 type Change = NonNullable<Timeline['changes']>[number];

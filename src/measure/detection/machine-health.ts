@@ -1,7 +1,7 @@
 /**
- * Which machines are well, as nobody in the cluster can know: they run, are not paused, slow or cut off, and have not been so
- * lately. What began while a machine was ill may show only afterwards: accusations by one that was deaf, or news of its death
- * that is late.
+ * Tracks which machines are really healthy, which no member of the cluster can know. A healthy machine runs, is not
+ * paused, slow or cut off, and has not been so recently. The effects of an unhealthy period may show later, such as
+ * accusations by a machine that received nothing, or late news of its failure.
  */
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';

@@ -28,7 +28,7 @@ export function countTraffic(period: Period, members: number, skipped: () => Mic
   const sampleOf = (running: number): IdleSample =>
     getOrCreate(samples, running, () => ({ time: 0, messages: 0, bytes: 0, skipped: 0 }));
   let sample = sampleOf(members);
-  /** Of the previous message, not counting skipped time. */
+  /** The time of the previous message, not counting skipped time. */
   let lastSent: Micros = period.start;
   let booked: Micros = 0;
   let messages = 0;

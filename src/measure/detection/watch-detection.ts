@@ -1,8 +1,9 @@
 /**
- * Watches groups of members that watch over each other: how soon a crash is noticed, and who is accused wrongly.
+ * Observes groups whose members monitor each other: how soon a crash is detected, and which members are accused
+ * wrongly.
  *
- * A *false positive* is a member that holds another for failed which is well. It counts once for each who believes it. That a
- * paused, slow or isolated member is held for failed is neither right nor wrong, and is not counted.
+ * A *false positive* is a healthy member that another has marked failed. It counts once for each member that does so.
+ * Marking a paused, slow or isolated member as failed is neither right nor wrong, and is not counted.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { createHistogram } from '../../core/statistics/histogram.ts';
@@ -22,25 +23,25 @@ export interface ObservedMembership {
   readonly name: string;
   /** One member on each. */
   readonly nodes: readonly NodeId[];
-  /** Who watches over them, and acts on a mere suspicion; absent: they do so themselves. */
+  /** The node that monitors the members, and acts on a mere suspicion. Absent: they monitor each other. */
   readonly watcher?: NodeId;
 }
 
 export interface DetectionOptions {
   readonly groups: readonly ObservedMembership[];
-  /** Of machines, by number. */
+  /** The names of the machines, by node id. */
   readonly names: readonly string[];
   readonly period: Period;
   readonly degradationOf: DegradationOf;
-  /** Has a watcher told of every message of a group. */
+  /** Registers a callback for every message of a group. */
   readonly watchTraffic: (group: string, sent: (time: Micros, bytes: number) => void) => void;
-  /** How much calendar was skipped so far. */
+  /** The simulated time that has been skipped so far. */
   readonly skipped: () => Micros;
-  /** Keep who was held for what. */
+  /** Whether to keep a timeline of the verdicts. */
   readonly timeline: boolean;
 }
 
-/** Of each kind; what is drawn. */
+/** The most items of each kind that are drawn. */
 const LIMIT = 500;
 
 /** The answer is to be called once, at the end of the period: by name. */
@@ -64,13 +65,13 @@ interface DetectionLog {
   finish(): RunDetection;
 }
 
-/** What is known of a member, and what the others take it for. */
+/** A member's real state, and the other members' verdicts on it. */
 interface Accused {
   /** By accuser; those that take it to be well are absent. */
   readonly opinions: Map<NodeId, 'suspected' | 'failed'>;
   /** Since when it is down; undefined while it is up. */
   crashedAt: Micros | undefined;
-  /** Of the present crash. */
+  /** Whether the current crash has been suspected by some member, and is known to all. */
   isSuspected: boolean;
   isKnown: boolean;
   /** It was down at some time since the first of those who hold it for failed has done so. */
@@ -116,7 +117,7 @@ function createDetectionLog(
     return watcher !== undefined || 2 * count >= nodes.length - 1 ? 'failed for most' : 'failed for some';
   };
 
-  /** Whoever is held for failed and is well does nothing for anybody meanwhile. */
+  /** Tracks the time for which a healthy member is marked failed, and so serves no purpose. */
   function weigh(node: NodeId, accused: Accused, time: Micros): void {
     const { wrongedSince } = accused;
     const isWronged = holders(accused) > 0 && health.condition(node) === 'well';
@@ -126,7 +127,7 @@ function createDetectionLog(
     counts.wrongedSeconds += toSeconds(Math.max(0, Math.min(time, period.end) - Math.max(wrongedSince, period.start)));
   }
 
-  /** Looks again at a crash that is under way. */
+  /** Re-evaluates the detection of a crash that still lasts. */
   function notice(node: NodeId, accused: Accused, time: Micros): void {
     const { crashedAt, opinions } = accused;
     if (crashedAt === undefined || accused.isKnown) return;
@@ -135,7 +136,7 @@ function createDetectionLog(
       accused.isSuspected = true;
       if (measured) firstSuspicion.record(toSeconds(time - crashedAt));
     }
-    // Who is not well need not know; but somebody has to.
+    // Unhealthy members need not know of the crash, but at least one member must.
     const awaited = watchers.filter((other) => other !== node && health.isWell(other, time));
     if (holders(accused) === 0 || !awaited.every((other) => opinions.get(other) === 'failed')) return;
     accused.isKnown = true;
@@ -169,7 +170,7 @@ function createDetectionLog(
         if (before === 'down') endCrash(changed);
         if (condition === 'down') {
           Object.assign(changed, { crashedAt: time, isSuspected: false, isKnown: false, wasDown: true });
-          // Who is down holds nobody for anything.
+          // A member that is down has no verdicts.
           for (const [other, accused] of members) if (accused.opinions.has(node)) forget(node, other, accused, time);
         }
         weigh(node, changed, time);

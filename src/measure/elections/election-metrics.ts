@@ -1,4 +1,4 @@
-/** The figures of a group of workers by name (`elections.<service>.<name>`), over runs. */
+/** The metrics of a group of workers by name (`elections.<service>.<name>`), over runs. */
 
 import { createHistogram } from '../../core/statistics/histogram.ts';
 import { meanOverRuns, quantilesOf } from '../aggregate-runs.ts';

@@ -31,10 +31,10 @@ export interface ObservedGroup {
 
 export interface ElectionOptions {
   readonly groups: readonly ObservedGroup[];
-  /** Of machines, by number. */
+  /** The names of the machines, by node id. */
   readonly names: readonly string[];
   readonly period: Period;
-  /** Keep who led when. */
+  /** Whether to keep a timeline of the leaders. */
   readonly timeline: boolean;
   /** The simulated time that has been skipped so far. One worker leads throughout it. */
   skipped?(): Micros;
@@ -79,11 +79,14 @@ function createElectionLog(
   const twoLeaders = createTimeWeightedMean(start, 0);
   const takeover = createHistogram();
   const counts = { elections: 0, writes: 0, refusedWrites: 0, staleWrites: 0 };
-  /** When the machine of the last acting leader went down; undefined while somebody acts, or if that is not why nobody does. */
+  /**
+   * When the machine of the last acting leader went down. Undefined while a leader acts, or if none does for another
+   * reason.
+   */
   let crashedAt: Micros | undefined;
-  /** Of the last election. A leader that had only stopped for a while is not elected anew. */
+  /** The token of the last election. A leader that had only stopped for a while does not count as newly elected. */
   let elected: number | undefined;
-  /** Of writes that took effect: the greatest token, and whose it was. */
+  /** The greatest token among the writes that took effect, and its process. */
   let latest: { readonly token: number; readonly process: ProcessId } | undefined;
 
   /** The writes of skipped time end like the last simulated one. */

@@ -5,8 +5,8 @@
  * cut between the caller and the leader. Where neither did and probes failed all the same:
  * - within `grace` (the probe's timeout + its interval) after such a condition: to that condition, since callers are
  *   still finding the new leader;
- * - before the first condition of the outage, if that follows within `grace`: to that one, since the probe was under
- *   way when it struck;
+ * - before the first condition of the outage, if that follows within `grace`: to that one, since the probe was in
+ *   flight when the condition began;
  * - else to a degrading fault active then (ties: `causes.ts`);
  * - else to the condition before it in this outage, however long ago;
  * - else `overload` if requests were refused, or `slow response` if the probe's timeout is short, or `unknown`.
@@ -40,7 +40,7 @@ export interface BlamedPiece extends Piece, Blame {}
 
 export interface PlaceContext {
   readonly conditions: readonly Condition[];
-  /** Of the place's machine. */
+  /** The periods in which the place's machine was cut off. */
   readonly cuts: readonly Condition[];
   readonly faults: FaultLog;
   /** The voters and the place's machine: whose faults matter. */
@@ -50,7 +50,7 @@ export interface PlaceContext {
   readonly otherwise: Cause;
   /** Times at which a request to the service was refused as too much, ascending. */
   readonly refusals: readonly { readonly time: Micros }[];
-  /** What the machines of the service waited for meanwhile, where somebody repairs. */
+  /** With repair rules: the repair phases that the service's machines were in meanwhile. */
   readonly waited?: (piece: BlamedPiece) => RepairPhases;
   /** The failed probes whose evidence has been attributed, disjoint and in order. */
   readonly known: readonly BlamedStretch[];

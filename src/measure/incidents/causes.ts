@@ -50,7 +50,10 @@ export const CAUSES = {
 
 export type Cause = keyof typeof CAUSES;
 
-/** What a service gets over by itself, by choosing another leader or leaving somebody out: nobody waits for a repair then. */
+/**
+ * The causes that a service overcomes by itself, by electing another leader or dropping a member. It waits for no
+ * repair then.
+ */
 export const OVERCOME: ReadonlySet<Cause> = new Set<Cause>([
   ...(['leader crash', 'leader pause', 'leader isolated', 'split vote', 'leadership transfer'] as const),
   ...(['orderly stop', 'membership change', 'replica down', 'election'] as const),

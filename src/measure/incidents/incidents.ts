@@ -1,8 +1,8 @@
 /**
- * Incidents: maximal stretches of calendar in which probes failed from at least one zone, each cut into segments with
- * one cause. `downSeconds` weighs every moment by the share of places (zones, of all probing clients) that were down,
- * so that the segments of an incident add up to it, and those of all incidents to
- * (1 − availability by time) · measured seconds. Times are calendar times, the warm-up included.
+ * Incidents: maximal periods in which probes failed from at least one zone, each cut into segments with one cause.
+ * `downSeconds` weighs every moment by the share of places (zones, of all probing clients) that were down, so that the
+ * segments of an incident add up to it, and those of all incidents to (1 − availability by time) · measured seconds.
+ * Times are in simulated time, the warm-up included.
  *
  * While only a part of the key space is down, only some probes fail. Failures within one sweep of the keys (`ObservedProbe.sweep`)
  * are therefore one incident, unless a new fault begins between them.
@@ -74,7 +74,7 @@ interface Outage {
   /** For repairs, microseconds. */
   readonly waited: RepairPhases;
   readonly zone: string;
-  /** Of its place, see `weightOf`. */
+  /** The weight of its place, see `weightOf`. */
   readonly weight: number;
   readonly stretch: Stretch;
   /** See `reachOf`. */

@@ -35,7 +35,7 @@ export class LeaderReports {
     return true;
   }
 
-  /** Of the nodes that claim to lead and can do so, the one with the highest term. */
+  /** The node with the highest term among those that claim to lead and are able to. */
   workingLeader(voters: Voters): Leader | undefined {
     let best: Leader | undefined;
     for (const [node, term] of this.claims) {

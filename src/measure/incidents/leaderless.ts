@@ -1,9 +1,9 @@
 /**
- * What stands in the way of writes to a service without a leader: whoever is asked carries them out, if enough others can be
+ * What stands in the way of writes to a service without a leader: any replica executes them, if enough others can be
  * reached. In this order:
  * - `too few replicas`: no running replica is in contact with as many, itself included, as a write may need;
  * - `partition`: some are, and another one is cut off from them, which its callers find out when nothing comes;
- * - `replica down`: one does not run, so that those who ask it have to turn to another.
+ * - `replica down`: one does not run, so that callers that ask it have to turn to another.
  *
  * Changes at one instant are taken together, as in `leadership.ts`.
  */

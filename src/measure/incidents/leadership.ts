@@ -1,5 +1,6 @@
 /**
- * Who leads a service, when nobody does, and why: watched from roles, suspicions, membership and the life of nodes.
+ * Tracks a service's leader, the periods without one and their causes, from roles, suspicions, membership and node
+ * events.
  *
  * A leader *works* while its node runs and it is in contact, both ways, with a majority of the voters, or with as many as its
  * replication scheme needs. From the moment when no leader works until one does there is an *episode*, with one cause:
@@ -8,9 +9,9 @@
  * - `split vote` from the first round of voting without a winner on;
  * - else how the leader was lost: see `leader-loss.ts`.
  *
- * Changes at one instant are taken together: they are evaluated when an observation of a later time arrives.
- * Without `connected`, everybody is taken to be in contact; a leader that is deposed while it seems to work then opens
- * an episode after the fact, at the time when its successor began to suspect it.
+ * Changes at one instant are taken together: they are evaluated when an observation of a later time arrives. Without
+ * `connected`, all nodes are taken to be in contact; a leader that is deposed while it seems to work then opens an
+ * episode after the fact, at the time when its successor began to suspect it.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';

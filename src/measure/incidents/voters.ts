@@ -43,7 +43,7 @@ export interface Voters {
   canLead(node: NodeId): boolean;
   /** Some voter is in contact with enough others to become the leader and serve. */
   hasQuorum(): boolean;
-  /** A change is under way, or `node` was removed. */
+  /** Whether a change is in progress, or `node` was removed. */
   changing(node: NodeId): boolean;
   /** Incoming and outgoing ones whose node is known. */
   nodes(): ReadonlySet<NodeId>;
@@ -124,7 +124,7 @@ export function createVoters(options: VotersOptions): Voters {
     hasMajority,
     canLead,
     hasQuorum: () => known().some(canTakeOver),
-    // The membership at boot, at index 0, is nobody's change.
+    // The membership at boot, at index 0, is not a change.
     changing: (node) =>
       inForce !== undefined && ((!inForce.committed && inForce.index > 0) || !incoming().includes(node)),
     nodes: () => new Set(known()),

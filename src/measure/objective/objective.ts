@@ -7,7 +7,7 @@ import type { Micros } from '../../core/time.ts';
 import { type MetricMeaning, means } from '../metric-meaning.ts';
 
 export interface ObjectiveSpec {
-  /** Of the requests that must be good, in (0, 1). */
+  /** The share of the requests that must be good, in (0, 1). */
   readonly share: number;
   /** From the call to its answer, over all attempts. Absent: any answer is good. */
   readonly within?: Micros;

@@ -17,7 +17,7 @@ import { splitOver, type Windows } from '../windows.ts';
 import { countFailedAttempts } from './failed-attempts.ts';
 import type { PoolCounts } from './pool-result.ts';
 
-/** Of one window; times in seconds at the server. */
+/** The data of one window. Times are seconds at the server. */
 export interface AttemptWindow {
   readonly failed: number;
   readonly retries: number;
@@ -120,7 +120,7 @@ export class AttemptLog {
     });
   }
 
-  /** So many of the attempts that count are still at the server. */
+  /** Records that `count` of the measured attempts are still at the server. */
   unfinished(server: number, count: number): void {
     this.counts.arrived += count;
     this.counts.unfinished += count;

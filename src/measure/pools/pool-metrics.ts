@@ -1,4 +1,4 @@
-/** The figures of a pool by name (`pools.<service>.<name>`), over runs: means, quantiles of all runs together. */
+/** The metrics of a pool by name (`pools.<service>.<name>`), over runs: means, quantiles of all runs together. */
 import type { MetricFamily } from '../metric-family.ts';
 import { type MetricMeaning, means, QUANTILE_METRICS } from '../metric-meaning.ts';
 import type { MeanOverRuns, Quantiles } from '../result.ts';
@@ -69,7 +69,7 @@ export function poolMetrics(pool: PoolSummary): Map<string, number> {
   return metrics;
 }
 
-/** Of the responses that were in time. */
+/** The degraded share of the responses that were in time. */
 export const degradedShare = ({ degraded = 0, ok, late }: PoolCounts): number =>
   degraded === 0 ? 0 : degraded / Math.max(degraded, ok - late);
 

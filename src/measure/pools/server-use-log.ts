@@ -1,7 +1,7 @@
 /**
- * How busy the servers of one pool are and how long their queues, window by window, from what machines and servers count
- * themselves. It wants to be shown those figures when the period begins and at the end of each window; windows that were
- * passed over have the mean of what lies between two looks.
+ * The utilization and queue length of a pool's servers, window by window, from the counters of the machines and
+ * servers. It must be given those counters at the start of the period and at the end of each window. Windows that were
+ * passed over get the mean between two readings.
  */
 import { type Windows, windowLength } from '../windows.ts';
 
@@ -12,10 +12,10 @@ const FIGURES = 3;
 
 /** What has been counted so far, from any time on. */
 export interface ServerUse {
-  /** Of the machine, in microseconds × cores: in use, and there while it was on. */
+  /** The machine's core-microseconds: in use, and available while it was on. */
   readonly busy: number;
   readonly available: number;
-  /** Of the server, in microseconds × requests: waiting. */
+  /** The server's request-microseconds of waiting. */
   readonly waited: number;
 }
 
@@ -29,9 +29,9 @@ export interface ServerUseLog {
   readonly queued: readonly number[];
   /** By row of the heat map, then by window; `busy` −1 while all of its machines were off, `queued` a server. */
   readonly rows: { readonly busy: readonly (readonly number[])[]; readonly queued: readonly (readonly number[])[] };
-  /** Of a server, in the period so far. */
+  /** A server's waiting time in the period so far. */
   waited(server: number): number;
-  /** Of the period so far. */
+  /** The totals of the period so far. */
   total(): { readonly utilization: number; readonly waited: number };
 }
 

@@ -1,7 +1,7 @@
 /**
- * From a pool in independent runs to its summary: means over runs with their 95 % intervals, times of all runs together.
- * Shares of nothing are 0, but those of keys and sessions, which are left out: where no list ever changed or nobody came
- * back, nothing can be said.
+ * From a pool in independent runs to its summary: means over runs with their 95 % intervals, times of all runs
+ * together. Shares of nothing are 0, but those of keys and sessions, which are left out: where no list ever changed or
+ * no session returned, nothing can be said.
  */
 
 import { createHistogram, type HistogramData } from '../../core/statistics/histogram.ts';

@@ -35,9 +35,9 @@ export interface WatchPoolsOptions {
   readonly period: Period;
   /** Keep what heat maps show. */
   readonly heat: boolean;
-  /** Of a server, numbered as in `nodes` of its pool. */
+  /** The counters of a server, numbered as in its pool's `nodes`. */
   readonly use: (pool: string, server: number) => ServerUse;
-  /** Has a watcher told of the calls to a pool from now on. */
+  /** Registers a watcher for the calls to a pool from now on. */
   readonly watchCalls: (pool: string, watcher: CallWatcher) => void;
   /** When the requests that are at a server now have arrived. */
   readonly arrivals: (pool: string, server: number) => readonly Micros[];
@@ -61,7 +61,7 @@ interface PoolLogs {
   readonly attempts: AttemptLog;
   readonly instances: InstanceLog;
   readonly keys: KeyRemappingLog;
-  /** Of sessions, and not told when the list of servers changes: a session does not care why it has to move. */
+  /** For sessions. It is not notified when the list of servers changes, because a move counts whatever its reason. */
   readonly sessions: KeyRemappingLog;
   readonly calls: CallLog;
   readonly use: ServerUseLog;

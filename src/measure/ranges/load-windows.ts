@@ -5,7 +5,7 @@ import type { SeriesPoints } from './range-metrics.ts';
 const WINDOWS = 60;
 /** Shorter windows would mostly show random variation. */
 const WINDOW_MIN = 5 * SECOND;
-/** More lines than this cannot be told apart in a chart. */
+/** More lines than this cannot be distinguished in a chart. */
 const LINES_MAX = 8;
 
 export interface WindowEnd {

@@ -142,7 +142,7 @@ const addCauses = (a: CauseSums, b: CauseSums): CauseSums => ({
   incidents: addSums(a.incidents, b.incidents),
 });
 
-/** Of independent cycles of the same scenario. */
+/** Adds the moments of independent cycles of the same scenario. */
 export function addMoments(a: CycleMoments, b: CycleMoments): CycleMoments {
   const names = [...new Set([...Object.keys(a.causes), ...Object.keys(b.causes)])].sort();
   return {

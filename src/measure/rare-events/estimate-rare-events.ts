@@ -64,7 +64,7 @@ function ratioOf(sums: WeightedSums, moments: CycleMoments, cycleSeconds: number
   const perCycle = sums.sum / n;
   const ratio = perCycle / cycleSeconds;
   const meanBusy = busy.sum / n;
-  /** Of y − U b, from its second moments. */
+  /** The variance of y − U b, from its second moments. */
   const residual = (squares: number, withBusy: number, busySquares: number): number =>
     Math.max(
       0,

@@ -1,4 +1,4 @@
-/** The figures of repairs by name (`repair.<name>`), over runs. */
+/** The metrics of repairs by name (`repair.<name>`), over runs. */
 import { createHistogram } from '../../core/statistics/histogram.ts';
 import { groupByName, meanOverRuns, quantilesOf } from '../aggregate-runs.ts';
 import { type MetricMeaning, means, QUANTILE_METRICS } from '../metric-meaning.ts';
@@ -7,7 +7,7 @@ import { addPhases, NO_PHASES } from './watch-repairs.ts';
 
 const PHASES = ['noticing', 'deciding', 'doing'] as const satisfies readonly (keyof RepairPhases)[];
 
-/** Of every action, and of all together: those on machines that were broken, and on machines that were well. */
+/** Counted for each action and in total: the repairs of broken machines, and of healthy ones. */
 export const REPAIR_COUNTS = {
   needed: means('count', 'neither'),
   needless: means('count', 'lower'),
@@ -44,7 +44,7 @@ export function repairMetrics(summary: RepairSummary): Map<string, number> {
   ]);
 }
 
-/** Undefined where nobody repaired. Counts are those of a run, on average; times and downtime of all runs together. */
+/** Undefined if no run has repair rules. Counts are means per run; times and downtime cover all runs together. */
 export function summarizeRepairs(runs: readonly RunResult[]): RepairSummary | undefined {
   const repaired = runs.flatMap(({ repair }) => repair ?? []);
   if (repaired.length === 0) return undefined;

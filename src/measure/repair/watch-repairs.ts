@@ -1,10 +1,11 @@
 /**
  * How long machines were broken, and what they waited for meanwhile:
- * - *noticing*: nobody who could do something about it knows;
- * - *deciding*: somebody does, and waits, be it to be sure, for his budget or until he is at his desk;
- * - *doing*: something is being done, whether it helps or not.
+ * - *noticing*: no repair rule or operator knows of the problem;
+ * - *deciding*: one knows, and waits for confirmation, for its budget or for the operator to be available;
+ * - *doing*: an action is in progress, whether it helps or not.
  *
- * Every moment of a machine that is broken is one of them. A machine is broken while it does not run, or while a fault touches it.
+ * Every moment of a broken machine is in one of these phases. A machine is broken while it does not run, or while a
+ * fault affects it.
  */
 import { firstIndex } from '../../core/first-index.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
@@ -32,9 +33,9 @@ interface Breakage {
   end: Micros;
   /** In order, from `start` on. */
   readonly phases: { readonly time: Micros; readonly phase: RepairPhase }[];
-  /** Whoever repairs has broken it himself: he restarts what is well. */
+  /** A repair action caused it, by restarting a healthy machine. */
   readonly byRepair: boolean;
-  /** Somebody has begun to do something about it. */
+  /** A repair action has begun. */
   treated: boolean;
 }
 
@@ -46,7 +47,7 @@ interface Patient {
   readonly own: Set<number>;
   known: boolean;
   moved: boolean;
-  /** Actions under way. */
+  /** The number of actions in progress. */
   treatments: number;
   readonly breakages: Breakage[];
 }
@@ -54,7 +55,7 @@ interface Patient {
 export interface RepairWatch {
   /** What those machines waited for between two times, in microseconds; what is left, nothing that could be repaired. */
   waited(nodes: readonly NodeId[], start: Micros, end: Micros): RepairPhases;
-  /** `incidents`: undefined where nobody probes. */
+  /** `incidents` is undefined if the scenario has no probes. */
   finish(incidents: readonly Incident[] | undefined): RunRepairs;
 }
 
@@ -103,7 +104,7 @@ export function watchRepairs(
   }
 
   trace.subscribe('node', ({ node, time, change, processes }) => {
-    // Servers that are started and stopped on their machine are no affair of whoever repairs machines.
+    // Servers that start and stop on a running machine do not concern machine repair.
     if (change === 'wipe' || (processes !== undefined && change !== 'halt' && !patients.get(node)?.down)) return;
     const patient = patientOf(node);
     if (change === 'pause' || change === 'resume') patient.paused = change === 'pause';
@@ -133,7 +134,7 @@ export function watchRepairs(
     look(patient, time);
   });
 
-  /** Of the measured period, by action; and those under way, by rule and machines. */
+  /** The counts of the measured period, by action; and the actions in progress, by rule and machines. */
   const actions: Record<string, { needed: number; needless: number }> = {};
   const inFlight = new Map<string, { readonly action: string; needed: boolean }>();
   const count = ({ action, needed }: { readonly action: string; readonly needed: boolean }): void => {
@@ -160,7 +161,7 @@ export function watchRepairs(
       look(patient, time);
       const breakage = patient.breakages.at(-1);
       if (change === 'begun' && breakage?.end === Number.POSITIVE_INFINITY) breakage.treated ||= isCure(action);
-      // Whoever is well again has to be noticed anew.
+      // Once a machine is healthy, its next problem has to be noticed again.
       if (change === 'done' && phaseOf(patient) === undefined) patient.known = false;
     }
   });

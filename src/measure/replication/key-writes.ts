@@ -1,4 +1,4 @@
-/** What clients have written, key by key: what their reads, and what is left at the end, are held against. */
+/** The writes of clients, key by key. Their reads, and the values left at the end, are checked against these. */
 import type { SkippedKeyWrite } from '../../algorithms/replication/replication.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
@@ -11,11 +11,11 @@ export interface KeyWrite {
   readonly invokedAt: Micros;
   /** Infinity as long as its outcome is unknown: it may take effect at any time. */
   endedAt: Micros;
-  /** Of a write in skipped time: how many writes it stands for. */
+  /** For a write in skipped time: how many writes it stands for. */
   count?: number;
 }
 
-/** Of one key, in the order in which they were invoked. */
+/** The writes of one key, in the order in which they were invoked. */
 export type KeyWrites = readonly KeyWrite[];
 
 /** At least this many writes of a key stay objects. Older ones are rarely needed, and move to columns that take less memory. */

@@ -13,7 +13,7 @@ export function lostFrom(
   actsUntil: (write: KeyWrite) => Micros = ({ endedAt }) => endedAt,
 ): KeyWrite[] {
   const standing = new Set(writes.filter((write) => hasMade(write, left)));
-  // An element that is appended replaces nothing, and what was deleted is missed by nobody, whatever came after that.
+  // An append replaces nothing. A deleted value never counts as lost, whatever came after the deletion.
   const replacing = writes
     .filter((write) => write.f === 'delete' || (write.f !== 'append' && standing.has(write)))
     .sort((a, b) => actsUntil(b) - actsUntil(a));

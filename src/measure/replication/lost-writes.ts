@@ -1,6 +1,6 @@
 /**
- * Acknowledged writes that are lost, where a log says which writes there are. Whoever takes over goes on with the log that
- * it has: what had been acknowledged after the end of that log is gone, whether its client hears of the acknowledgement
+ * Counts the lost acknowledged writes of stores with a log. A replica that takes over continues with its own log, so
+ * writes that were acknowledged beyond the end of that log are lost, whether the acknowledgement reaches the client
  * before or after. A write whose client does not know its outcome does not count.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
@@ -54,7 +54,7 @@ export function watchLostWrites(
     const { term, index } = event;
     const store = getOrCreate(stores, service, newStore);
     const last = store.latest ?? store.settled.at(-1);
-    // Who hears late that it was to come first is overruled already.
+    // A takeover that is reported late has already been superseded by a later term.
     if (last === undefined || term > last.term) store.latest = { time, term, index };
   });
   trace.subscribe('operation', ({ service, type, position }) => {

@@ -1,6 +1,6 @@
 /**
- * How far a read is behind: a write that began after the one that it found had ended, and that was acknowledged before the read
- * began, is a *version* that it missed. Nothing is held against a read of what is being written, or may be.
+ * How far a read is behind: a write that began after the one that it found had ended, and that was acknowledged before
+ * the read began, is a *version* that it missed. Writes that are, or may be, concurrent with the read do not count.
  *
  * Source: k-staleness and t-visibility, Bailis et al., VLDB 2012.
  */

@@ -14,17 +14,20 @@ export interface WatchedStore {
   readonly left?: (key: string) => unknown;
   /** Nodes of its replicas. */
   readonly voters: readonly NodeId[];
-  /** So many of them keep a key; absent: all. */
+  /** The number of replicas that keep each key. Absent: all. */
   readonly copies?: number;
   /** The groups of nodes that keep the same keys. Absent: any `copies` of them may be such a group. */
   readonly replicaSets?: readonly (readonly NodeId[])[];
-  /** Calendar times between which figures are taken. */
+  /** The measured period, in simulated time. */
   readonly period: { readonly start: Micros; readonly end: Micros };
   /** Tells the steady state, where time is skipped. */
   readonly steady?: Pick<SteadyStateLatencies, 'present'>;
 }
 
-/** Subscribes; never drives. The answer is called once, at the end of the run; of two that have a figure, the later counts. */
+/**
+ * Subscribes to the trace and never influences the run. The returned function is called once, at the end. If two
+ * watchers report the same metric, the later one counts.
+ */
 export type StoreWatch = (trace: Pick<Trace, 'subscribe'>, store: WatchedStore) => () => StoreFigures;
 
 const WATCHES: readonly StoreWatch[] = [countLostWrites, watchKeys, watchRedundancy];

@@ -2,11 +2,14 @@
 import { isMap, isScalar, type ParsedNode, parseDocument } from 'yaml';
 import { addPair, replaceValue } from './add-to-text.ts';
 
-/** undefined: nobody can tell where it belongs. `machine`: what the new one is called, which follows from how many there are. */
+/**
+ * Returns undefined if it is unclear where the machine belongs. `machine` is its name, which follows from the number of
+ * machines.
+ */
 export function addSpare(text: string, store: string, machine: string): string | undefined {
   const document = parseDocument(text);
   const services: unknown = document.get('services', true);
-  // Others would take in a machine that nobody has spoken for.
+  // With other services in the file, they would also run on the new machine.
   if (!isMap(services) || services.items.length !== 1) return undefined;
   const count = lastCount(document.get('topology', true) as ParsedNode | undefined);
   const grown = count && replaceValue(text, count.range, String(count.value + 1));

@@ -1,4 +1,7 @@
-/** Puts something into a YAML text and leaves the rest of it as it stands, comments and all. undefined: nobody can tell where. */
+/**
+ * Inserts into a YAML text and leaves the rest unchanged, including comments. Returns undefined if the place is
+ * unclear.
+ */
 import { isMap, isSeq, type Pair, parseDocument, type YAMLMap, type YAMLSeq } from 'yaml';
 
 type Collection = YAMLMap | YAMLSeq;

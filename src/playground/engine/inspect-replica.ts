@@ -5,12 +5,12 @@ import { buildSimulation, type Simulation } from '../../simulation/build-simulat
 import { storesOf } from '../../simulation/groups.ts';
 import { layoutOf } from './run-layout.ts';
 
-/** Entries of a list, and levels, that are told. */
+/** The most list entries, and nesting levels, that are shown. */
 const LISTED = 8;
 const DEEPEST = 5;
 
 export interface ReplicaInspector {
-  /** `place`: in the layout. Empty for who has no replica there, or is down. */
+  /** `place` is a position in the layout. Empty if that machine has no replica or is down. */
   inspect(event: number, place: number): string;
 }
 

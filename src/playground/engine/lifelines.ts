@@ -15,7 +15,7 @@ type Standing = Pick<Lifespan, 'state' | 'term'>;
 
 const UP: Standing = { state: 'up', term: 0 };
 
-/** By the order of `nodes`. Of several services on a machine, the one that told of itself last counts. */
+/** In the order of `nodes`. If a machine has several services, the one that reported last counts. */
 export function lifelinesOf(
   observations: readonly Observation[],
   nodes: readonly NodeId[],

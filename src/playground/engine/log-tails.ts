@@ -20,7 +20,7 @@ export interface LogTails {
   note(observation: LogObservation): void;
   /** A process has ended. Its next incarnation reports its log again. */
   forget(process: ProcessId): void;
-  /** The same array as long as nothing changes; undefined for who never told of a log. */
+  /** Returns the same array as long as nothing changes. Undefined for a process that has never reported a log. */
   endOf(process: ProcessId): readonly LogCell[] | undefined;
 }
 

@@ -148,7 +148,7 @@ function faultStateOf(
   const active = faults.active();
   const servers = nodes.filter((node) => scenario.topology.nodes[node].role === 'server' && cluster.isRunning(node));
   const cut: [number, number][] = [];
-  // Nobody is cut off while nothing is wrong.
+  // Without active faults, no machine is cut off.
   if (active.length > 0) {
     for (const [i, a] of servers.entries()) {
       for (const b of servers.slice(i + 1)) {

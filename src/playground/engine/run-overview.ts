@@ -61,7 +61,7 @@ export interface RunOverview {
 }
 
 export interface OverviewBuilder {
-  /** Goes on for about so many events and tells all that is known so far. */
+  /** Runs about this many events, and returns everything that is known so far. */
   advance(events: number): RunOverview;
 }
 
@@ -98,7 +98,7 @@ export function createOverviewBuilder(scenario: Scenario, seed: number): Overvie
         counts.set(kind, count);
         if (count > most) return;
         if (count === most && (kind === 'operation' || kind === 'message')) {
-          // Half a story of them would mislead.
+          // An incomplete record of this kind would be misleading.
           observations = observations.filter((other) => other.kind !== kind);
           return;
         }

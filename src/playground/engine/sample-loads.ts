@@ -1,4 +1,4 @@
-/** How many requests were at each server over time, for whoever wants to see queues grow: a few hundred looks at a run. */
+/** Samples the number of requests at each server a few hundred times in a run, to show how queues grow. */
 
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';

@@ -1,6 +1,6 @@
 /**
- * What the story of a violation leaves out, and who watches a cluster wants to hear: entries that logs give up, servers of pools
- * that come and go, and what their callers and autoscalers decide.
+ * Trace lines that the annotated trace of a violation omits, but a viewer of the cluster wants: truncated log entries,
+ * pool servers that start and stop, and the decisions of their callers and autoscalers.
  */
 
 import { logHistory } from '../../hunt/explain/log-history.ts';
@@ -17,7 +17,7 @@ const ROUTING: Readonly<Record<string, string>> = {
   healthy: 'marks as healthy again:',
 };
 
-/** Where something is violated, the story tells of the entries that matter. */
+/** After a violation, the annotated trace already covers the relevant entries. */
 export function tellLostEntries(run: RecordedRun): TraceLine[] {
   if (run.violation.property !== '') return [];
   return logHistory(run).flatMap(({ about, index, type, entry, before }): TraceLine[] => {

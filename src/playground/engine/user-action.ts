@@ -121,7 +121,7 @@ function wordsOf(action: UserAction): string {
 /** What says which message is meant, before and behind what is done to it. */
 function aroundAction({ from, to, kind, before, at }: MessageAction): readonly [string, string] {
   const skip = before === 0 ? '' : `, skip: ${before}`;
-  // Faults strike after the machines of the same microsecond have moved, so this one is there for that very microsecond.
+  // Faults are injected after the machine events of the same microsecond, so start one microsecond earlier.
   const when = `at: ${duration(at - 1)}, for: ${duration(1)}`;
   return [`{tamper: [${printText(from)}, ${printText(to)}], messages: ${kind}, action: `, `${skip}, ${when}}`];
 }

@@ -1,4 +1,7 @@
-/** Where calls are load and no story, the story says when they begin to fail, and when they are answered again. */
+/**
+ * If calls are background load and not traced individually, the trace says when they begin to fail and when they
+ * recover.
+ */
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { OperationObservation } from '../../kernel/observation.ts';
 

@@ -18,10 +18,10 @@ import { addAction, type Edited, type UserAction } from './user-action.ts';
 
 /** A scenario as a page carries it. */
 export interface PlayedScenario {
-  /** Of its file, for messages. */
+  /** The file's name, for messages. */
   readonly name: string;
   readonly text: string;
-  /** What the files say that it names. */
+  /** The contents of the files that the scenario names. */
   readonly files: Readonly<Record<string, string>>;
 }
 

@@ -12,7 +12,7 @@ import { applyChange, changeBetween, type TextChange } from '../text-change.ts';
 
 const FORMAT = 1;
 export const BRANCHES_MAX = 200;
-/** Of the unpacked `branches`. */
+/** The size limit of the unpacked `branches`. */
 const BYTES_MAX = 1_000_000;
 /** A later event would take minutes to reach. */
 const EVENT_MAX = 100_000_000;

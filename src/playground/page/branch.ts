@@ -105,7 +105,7 @@ export class Branch {
     );
     const segment = this.segmentNumber(number);
     if (segment === undefined) return undefined;
-    // The run may go on where nobody has looked ahead yet.
+    // The run may continue beyond the part that has been simulated ahead.
     const isBeyond = segment.times[segment.times.length - 1] < time && !segment.isLast;
     if (isBeyond && this.overview?.end === undefined && number === openings.length - 1) return undefined;
     const event = eventAt(segment, time);
@@ -204,7 +204,7 @@ export class Branch {
   private keep(segment: TraceSegment): void {
     this.segments.set(segment.number, segment);
     if (segment.number === 0) this.latency = Math.max(medianLatency(segment), 1);
-    // What was under way at the end of a segment, the next one knows the end of.
+    // The next segment knows how the messages ended that were in flight at the end of a segment.
     for (const number of [segment.number, segment.number + 1]) {
       const [earlier, later] = [this.segments.get(number - 1), this.segments.get(number)];
       if (earlier === undefined || later === undefined) continue;
@@ -240,7 +240,7 @@ export class Branch {
     this.changed();
   }
 
-  /** A short run is over at once: who records it can look ahead, too. */
+  /** A short run finishes at once, so the engine that records it can also look ahead. */
   private async openOverviewEngine(): Promise<Engine> {
     if (this.segments.get(0)?.isLast === true) return this.openRecorder();
     const engine = startEngine(this.url);

@@ -15,11 +15,11 @@ import { kindColour } from './colours.ts';
 import { formatTime } from './format-time.ts';
 import type { Show } from './show.ts';
 
-/** Of the drawing, which is as wide as there is room. */
+/** The width of the drawing, which is scaled to the available room. */
 const WIDTH = 1000;
 const ROW = 17;
 const HEAD = 10;
-/** Lines of machines; of more only what was told is drawn. */
+/** The most rows of machines. With more, only the trace lines are drawn. */
 const ROWS_MAX = 9;
 const ARROWS_MAX = 300;
 
@@ -28,7 +28,7 @@ export interface TimeSpan {
   readonly to: Micros;
 }
 
-/** The part of the calendar that is shown: all that is known, or `zoom` times less, around the moment. */
+/** The range of simulated time that is shown: all that is known, or `zoom` times less, around the current moment. */
 export function windowOf(show: Show, zoom: number): TimeSpan {
   const { layout } = show.current!.opened;
   const known = Math.max(

@@ -143,7 +143,7 @@ function adminOperations(
   return html`${state === 'leader' ? nothing : operation('Transfer leadership to it', 'transfer-leadership')}${voters > 1 ? operation('Remove its vote', 'remove') : nothing}`;
 }
 
-/** Its whole state; asked for when somebody looks. */
+/** The machine's full state, which is fetched when the user opens it. */
 function everything(show: Show, place: number): TemplateResult {
   const toggle = (event: Event): void => {
     show.inspect((event.target as HTMLDetailsElement).open ? place : undefined);

@@ -8,7 +8,7 @@ import type { Show } from './show.ts';
 
 /** Machines of more would push everything else off the screen. */
 const LISTED = 12;
-/** Of the text of an entry, in characters. */
+/** The length limit of an entry's text, in characters. */
 const CELL_TEXT = 7;
 
 export function machineList(show: Show, { views }: Frame): TemplateResult {

@@ -53,7 +53,7 @@ let said = '';
 let address = '';
 /** Counts the addresses that were computed, so that only the latest is written. */
 let settled = 0;
-/** The line of the story that was scrolled to. */
+/** The trace line that was last scrolled to. */
 let inSight: HTMLElement | undefined;
 /** The text whose last action was scrolled to. */
 let inView: string | undefined;

@@ -5,7 +5,7 @@ import { type Spot, WIDTH } from './place-tiers.ts';
 export const CENTRE = { x: WIDTH / 2, y: 180 } as const;
 export const RING = 134;
 const RADIUS = 27;
-/** Of that many, and fewer, each is as large as it can be. */
+/** Up to this many machines are drawn at full size. */
 const LARGE = 7;
 /** From the centre of the lowest server to the row of the clients. */
 const CALLERS_BELOW = 84;

@@ -5,7 +5,7 @@ import type { Branch } from './branch.ts';
 const RATES: readonly number[] = [1, 10, 100, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9].flatMap((rate) => [rate, 3 * rate]);
 /** A message should be seen for about so many seconds. */
 const FLIGHT_SECONDS = 0.8;
-/** Where nobody follows single messages: queues grow and shrink within seconds. */
+/** The rate for scenes in which single messages do not matter, and queues grow and shrink within seconds. */
 const CROWD_RATE = 3e5;
 /** The least and the most that the way from one step of a lesson to the next takes. */
 const TRIP_SECONDS = { min: 0.8, max: 6 };

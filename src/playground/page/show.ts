@@ -13,7 +13,7 @@ import { initialRate, steppedRate, tripRate } from './playback-rate.ts';
 
 /** Time axes that there is room for. */
 const AXES = 3;
-/** Who wants no motion sees one step after the other. */
+/** With reduced motion, steps are shown one at a time, each for this long. */
 const STILL_SECONDS = 1.2;
 
 export type Selection =
@@ -36,7 +36,7 @@ export class Show {
   /** Lines that happen in every run are shown, too. */
   everything = false;
   notice = '';
-  /** Of the engine's script. */
+  /** The URL of the engine's script. */
   readonly url: string;
   readonly changed: () => void;
   private readonly still: boolean;

@@ -1,15 +1,15 @@
 /** How a campaign over several machines goes: plain data, campaign.json. Times are milliseconds since 1970. */
 export interface CampaignStatus {
   readonly schema: 1;
-  /** Of fivenines. */
+  /** The version of fivenines. */
   readonly version: string;
-  /** Of what is simulated: another one begins anew. */
+  /** Identifies the work. A campaign with another id starts over. */
   readonly id: string;
   readonly of: 'run' | 'compare' | 'hunt';
   readonly label: string;
   /** The call, without secrets. */
   readonly command: string;
-  /** Of the first call; those that went on from there included. */
+  /** When the first call began, also after later calls have resumed it. */
   readonly began: number;
   readonly now: number;
   readonly state: 'under way' | 'finished' | 'interrupted';
@@ -18,7 +18,7 @@ export interface CampaignStatus {
   readonly wanted?: number;
   /** Distinct states of the cluster, of hunts. */
   readonly states?: number;
-  /** Whether hunters found the mistake that was planted for them; absent as long as nobody has looked. */
+  /** Whether the hunt found the planted bug. Absent until that has been tested. */
   readonly canary?: boolean;
   readonly workers: readonly { readonly name: string; readonly threads: number }[];
   /** By worker, why it does not help. */

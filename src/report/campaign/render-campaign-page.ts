@@ -50,7 +50,7 @@ function verdict({ state, findings: found, began, now }: CampaignStatus): Html {
 <span>${what} in ${formatSeconds((now - began) / 1000)}</span></p>`;
 }
 
-/** What takes the worth from everything else. */
+/** Warnings about problems that invalidate the campaign's results. */
 function trouble({ of, canary, differing, workers: there, state }: CampaignStatus): Html[] {
   const sentences: string[] = [];
   if (canary === false) {

@@ -1,4 +1,4 @@
-/** A heat map: the cores of each machine of batch clusters that tasks hold, over the calendar of one run. */
+/** A heat map: the cores of each machine of batch clusters that tasks hold, over the simulated time of one run. */
 import type { ChartMaker } from '../chart.ts';
 import { heatMap } from './heat-map.ts';
 import { chosenRun } from './layout.ts';

@@ -1,4 +1,6 @@
-/** What the tasks of batch clusters hold, and how many jobs wait for a first task, over the calendar of one run. */
+/**
+ * What the tasks of batch clusters hold, and how many jobs wait for a first task, over the simulated time of one run.
+ */
 import { type ChartMaker, ROWS, type Row } from '../chart.ts';
 import { chosenRun, legendColumns, lineStyles, timeUnitFor, WIDTH } from './layout.ts';
 

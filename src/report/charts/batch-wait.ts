@@ -1,4 +1,4 @@
-/** How long jobs of each batch cluster wait for their first task, over the calendar of one run. */
+/** How long jobs of each batch cluster wait for their first task, over the simulated time of one run. */
 import type { ChartMaker } from '../chart.ts';
 import { chosenRun, LOG_SECONDS_LABEL, logSecondsAxis } from './layout.ts';
 import { panelsOf, serviceLines } from './service-lines.ts';

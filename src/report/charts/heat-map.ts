@@ -1,4 +1,4 @@
-/** A heat map over the calendar of one run: a row for each machine, a column for each window. */
+/** A heat map over the simulated time of one run: a row for each machine, a column for each window. */
 import type { RunResult } from '../../measure/result.ts';
 import { type Chart, ROWS, type Row } from '../chart.ts';
 import { type AxisUnit, NAME_LIMIT, onAxis, timeUnitFor, WIDTH } from './layout.ts';

@@ -1,4 +1,4 @@
-/** Every incident of every run over the calendar: when, how long, why. */
+/** Every incident of every run over simulated time: when, how long, why. */
 import { type ChartMaker, ROWS } from '../chart.ts';
 import { causeScale, LOG_SECONDS_LABEL, logSecondsAxis, timeUnitFor, WIDTH } from './layout.ts';
 

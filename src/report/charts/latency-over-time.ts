@@ -1,4 +1,4 @@
-/** Latency quantiles over the calendar of one run, a panel for each client. */
+/** Latency quantiles over the simulated time of one run, a panel for each client. */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { WindowLatency } from '../../measure/result.ts';
 import { type ChartMaker, ROWS, type Row } from '../chart.ts';

@@ -1,4 +1,4 @@
-/** Goodput, failures and retries of each pool over the calendar of one run. */
+/** Goodput, failures and retries of each pool over the simulated time of one run. */
 import type { ChartMaker } from '../chart.ts';
 import { chosenRun } from './layout.ts';
 import { panelsOf, serviceLines } from './service-lines.ts';

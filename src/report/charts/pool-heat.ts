@@ -1,4 +1,4 @@
-/** Heat maps: how busy each server is, and how long its queue, over the calendar of one run. */
+/** Heat maps: how busy each server is, and how long its queue, over the simulated time of one run. */
 
 import type { PoolHeat } from '../../measure/pools/pool-result.ts';
 import type { RunResult } from '../../measure/result.ts';

@@ -1,4 +1,4 @@
-/** Servers that are ready and wanted over the calendar of one run, with what the autoscaler decided and why. */
+/** Servers that are ready and wanted over the simulated time of one run, with what the autoscaler decided and why. */
 import type { RunPool } from '../../measure/pools/pool-result.ts';
 import type { ChartMaker } from '../chart.ts';
 import { INK } from '../theme.ts';

@@ -1,4 +1,4 @@
-/** Time at the servers of each pool over the calendar of one run. */
+/** Time at the servers of each pool over the simulated time of one run. */
 import type { ChartMaker } from '../chart.ts';
 import { chosenRun, LOG_SECONDS_LABEL, logSecondsAxis } from './layout.ts';
 import { panelsOf, serviceLines } from './service-lines.ts';

@@ -1,9 +1,11 @@
-/** A line of dots for each of several things: figures of a distribution, from the least to the largest, in seconds. */
+/**
+ * A row of dots for each of several items: statistics of a distribution, from the smallest to the largest, in seconds.
+ */
 import { type Chart, ROWS, type Row } from '../chart.ts';
 import { CATEGORY_COLOURS } from '../theme.ts';
 import { LOG_SECONDS_LABEL, logSecondsAxis, NAME_LIMIT, WIDTH } from './layout.ts';
 
-/** What a figure is drawn with. */
+/** How a statistic is drawn. */
 export interface Dot {
   readonly figure: string;
   readonly colour: number;
@@ -11,9 +13,9 @@ export interface Dot {
 }
 
 export interface QuantileDots extends Pick<Chart, 'name' | 'title' | 'caption'> {
-  /** Of the logarithmic axis. */
+  /** The title of the logarithmic axis. */
   readonly axis: string;
-  /** Columns that name the thing and the figure; the others are `seconds` and `count`. */
+  /** The columns that name the item and the statistic. The others are `seconds` and `count`. */
   readonly thing: string;
   readonly figure: string;
   readonly counted: string;

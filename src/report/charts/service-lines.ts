@@ -1,4 +1,7 @@
-/** What charts of pools and batch clusters over the calendar of one run share: a panel for each, a line for each measure. */
+/**
+ * The shared layout of the time charts of pools and batch clusters in one run: a panel per service, and a line per
+ * measure.
+ */
 import type { RunResult } from '../../measure/result.ts';
 import { type Chart, ROWS, type Row } from '../chart.ts';
 import { CATEGORY_COLOURS, FAULT_COLOUR } from '../theme.ts';
@@ -28,7 +31,7 @@ export interface ServiceLines<S extends Measured> {
   readonly dashes?: boolean;
   /** The title of the vertical axis, with its unit unless the ticks have it. */
   readonly yTitle: string;
-  /** Of the vertical axis. */
+  /** The settings of the vertical axis. */
   readonly axis: (values: readonly number[]) => Readonly<Record<string, unknown>>;
   /** More marks on each panel, over the same rows. */
   readonly layers?: readonly Readonly<Record<string, unknown>>[];

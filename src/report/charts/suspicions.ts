@@ -6,7 +6,7 @@ import { chooseLanes, timetableEncodings } from './timetable.ts';
 
 const MAX_LANES = 40;
 
-/** What it was is drawn broad and pale, what it was held for narrow and on top. */
+/** A member's real state is drawn broad and pale, and the verdict on it narrow and on top. */
 const TRUTH = [
   ['down', STATE_COLOURS.down],
   ['impaired', STATE_COLOURS.paused],

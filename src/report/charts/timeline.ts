@@ -9,7 +9,7 @@ import { timetableEncodings } from './timetable.ts';
 /** Each mark costs some 150 bytes of the page. */
 const MAX_SPANS = 900;
 const MAX_NODES = 60;
-/** A step of a change is wide enough to be told from the next from this share of the run on: 1 in so many. */
+/** A step of a change is wide enough to be seen if it takes at least 1/STEPS_SEEN of the run. */
 const STEPS_SEEN = 250;
 
 const STATE_ORDER = ['follower', 'learner', 'pre-candidate', 'candidate', 'leader', 'down', 'paused'] as const;
@@ -142,7 +142,7 @@ export const timelineChart: ChartMaker = (_result, runs) => {
         layer(['pre-candidate', 'candidate', 'unknown'], 9, true),
         layer(LOUD, 14, true),
         {
-          // Steps that follow each other are told apart, where there is room.
+          // Mark the boundary between successive steps, where there is room.
           transform: [
             { filter: { field: 'state', equal: 'change' } },
             {

@@ -7,11 +7,11 @@ export interface Timetable {
   readonly states: readonly (readonly [state: string, colour: string])[];
   readonly unit: AxisUnit;
   readonly virtualSeconds: number;
-  /** Of the legend, from the width of the chart: an expression. */
+  /** The number of legend columns, as an expression of the chart's width. */
   readonly columns: string;
 }
 
-/** Of rows with `lane`, `state`, `start` and `end`. */
+/** The encodings for rows with `lane`, `state`, `start` and `end`. */
 export function timetableEncodings({ lanes, states, unit, virtualSeconds, columns }: Timetable) {
   return {
     x: {

@@ -1,4 +1,4 @@
-/** The axes of a comparison in words, for figures. */
+/** The axes of a comparison in words, for printed charts. */
 import { axisQuantity } from '../../compare/axes.ts';
 import type { Axis } from '../../compare/comparison.ts';
 import { capitalized, inWords } from '../metric-title.ts';

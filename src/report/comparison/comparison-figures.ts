@@ -1,4 +1,4 @@
-/** The figures of a comparison for print. Unlike the charts of the page, they show every axis at once. */
+/** The charts of a comparison for print. Unlike those of the page, they show every axis at once. */
 import type { Comparison } from '../../compare/comparison.ts';
 import { type LoadSweep, loadSweep, SERVED_SHARE_MIN, serviceOfLatency } from '../../compare/saturation.ts';
 import type { Row } from '../chart.ts';

@@ -1,4 +1,4 @@
-/** Gives each axis of a comparison its place in a figure: along the lines, as the series, or as panels. */
+/** Gives each axis of a comparison its place in a printed chart: along the lines, as the series, or as panels. */
 import type { Comparison } from '../../compare/comparison.ts';
 import { gridOf } from '../../compare/grid.ts';
 import { quantityOfAxis, valueLabel } from './axis-words.ts';
@@ -21,7 +21,10 @@ export interface FigureLayout {
 export const variedAxes = ({ axes }: Comparison): number[] =>
   axes.flatMap(({ values }, i) => (values.length > 1 ? i : []));
 
-/** `along`: the axis that the figure shows by itself, or −1. Of the others, one with names and many values becomes the series. */
+/**
+ * `along` is the axis that the chart shows by itself, or −1. Among the others, one with names and many values becomes
+ * the series.
+ */
 export function figureLayout(comparison: Comparison, along: number, hasSeries = true): FigureLayout {
   const { axes, variants } = comparison;
   const others = variedAxes(comparison).filter((axis) => axis !== along);

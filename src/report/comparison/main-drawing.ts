@@ -78,7 +78,7 @@ export function mainDrawing(data: PageData, view: View): Drawing {
 
   if (view.heat && seriesAxis !== undefined) {
     const few = cells.length <= 150;
-    // Colours span the intervals, so that what luck may have done hardly shows.
+    // The colour scale spans the intervals, so that random noise hardly shows.
     const span = means.length === 0 ? [0, 1] : [least, most];
     signals.domain = span[0] < span[1] ? span : [span[0] - spare, span[1] + spare];
     signals.cell_labels = few;
@@ -126,7 +126,7 @@ export function mainDrawing(data: PageData, view: View): Drawing {
     const caption = captionOf(', with their 95 % intervals as bands');
     return { template: `lines${log ? '-log' : ''}${logX ? '-over-log' : ''}`, title, caption, signals, rows };
   }
-  // Ordered by what is told, and as the axis has them where nothing is.
+  // Ordered by significant differences, and otherwise in the order of the axis.
   const own = data.rankings.filter(
     (each) =>
       each.metric === metric &&

@@ -23,7 +23,7 @@ export function judgedSentence({ metrics, seeds }: Pick<Comparison, 'metrics' | 
   return `Values are means per run. Differences are paired by seed (same arrivals, same faults). A rank such as 1–2 covers the variants that are not significantly different. For each metric, the chance of even one false positive is at most 5 % (Holm, over all pairs)${together}. “+12 seeds” estimates how many more seeds would show a real difference of this size.`;
 }
 
-/** From this difference on, who answers least may look fastest. */
+/** From this difference on, the variant that answers the fewest requests may look fastest. */
 const DIFFERENCE_WORTH_SAYING = 0.01;
 
 /**

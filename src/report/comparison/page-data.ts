@@ -1,4 +1,6 @@
-/** What the page of a comparison carries for its charts: the comparison without names that repeat and figures of each seed. */
+/**
+ * The data that a comparison's page carries for its charts: the comparison without repeated names and per-seed values.
+ */
 import { questionAxis } from '../../compare/axes.ts';
 import type { Comparison, MetricInfo } from '../../compare/comparison.ts';
 import { withNines } from '../../compare/nines.ts';
@@ -10,7 +12,10 @@ import { CATEGORY_DASHES, CATEGORY_SHAPES } from '../theme.ts';
 /** Mean and its 95 % interval; ends are null where one seed says nothing about the spread. */
 export type PageFigure = readonly [mean: number, low: number | null, high: number | null];
 
-/** a − b with its interval; whether they are told apart (0 or 1), and if not, how many further seeds would tell. */
+/**
+ * a − b with its interval; whether the difference is significant (0 or 1); and if not, how many more seeds that would
+ * take.
+ */
 export type PagePair = readonly [
   a: number,
   b: number,
@@ -29,7 +34,7 @@ export interface PageRanking {
   readonly at: readonly number[];
   /** As it is shown: see `byPlace`. */
   readonly order: readonly number[];
-  /** By position in `order`: the places that a variant may have; null without a figure. */
+  /** By position in `order`: the places that a variant may have. Null if it lacks the metric. */
   readonly places: readonly (readonly [first: number, last: number] | null)[];
   readonly pairs: readonly PagePair[];
 }
