@@ -1,4 +1,4 @@
-/** Figures as people read them: in reports, summaries and on axes. */
+/** Formats numbers for reports, summaries and axes. */
 import type { Interval, MetricInfo } from '../compare/comparison.ts';
 import { log10 } from '../core/maths/log10.ts';
 import { formatBytes, formatShare } from '../core/units/format-quantity.ts';
@@ -91,7 +91,10 @@ function formatTime(seconds: number): string {
   return `${Number((seconds / size).toPrecision(3))} ${unit}`;
 }
 
-/** A figure of a comparison in its unit: `12.3 ms`, `99.987 %`, `$0.192`, `1 234`, `0.874`. Infinite and missing ones are `—`. */
+/**
+ * A value of a comparison in its unit: `12.3 ms`, `99.987 %`, `$0.192`, `1 234`, `0.874`. Infinite and missing ones are
+ * `—`.
+ */
 export function formatFigure(unit: MetricInfo['unit'], value: number): string {
   if (!Number.isFinite(value)) return '—';
   if (value < 0) return `−${formatFigure(unit, -value)}`;
@@ -144,7 +147,7 @@ export function formatInterval({ mean, ci95, withheld }: AvailabilityEstimate): 
   return `${formatAvailability(low, decimals).replace(' %', '')} … ${formatAvailability(high, decimals)}`;
 }
 
-/** Of rounding, relative to the mean. */
+/** The rounding noise, relative to the mean. */
 const NOISE = 1e-14;
 
 /** How sure a mean is: `± 12 ms`; where a bound of the quantity cuts the interval off, its ends: `[0 s, 475 ms]`. Empty for one seed. */
@@ -157,7 +160,9 @@ export function formatMargin(unit: MetricInfo['unit'], { mean, ci95 }: Interval)
   return `± ${formatFigure(unit, (high - low) / 2)}`;
 }
 
-/** A difference of two figures in their unit, with its sign: `+12.3 ms`, `−0.4 pp`. Shares differ by percentage points. */
+/**
+ * A difference of two values in their unit, with its sign: `+12.3 ms`, `−0.4 pp`. Shares differ by percentage points.
+ */
 export function formatDifference(unit: MetricInfo['unit'], value: number): string {
   return `${value > 0 ? '+' : value < 0 ? '−' : ''}${formatSpread(unit, Math.abs(value))}`;
 }
@@ -177,7 +182,7 @@ export const holdNumbers = (text: string): string => text.replace(WITHIN_NUMBERS
 /** With plain spaces again, as terminals and those who copy from them expect. */
 export const releaseNumbers = (text: string): string => text.replaceAll(NO_BREAK, ' ');
 
-/** One figure of a sample of times; a dash for an empty one. */
+/** One statistic of a sample of times; a dash for an empty sample. */
 export const timeText = (times: Quantiles, figure: 'mean' | 'p50' | 'p90' | 'p99' | 'max'): string =>
   times.count === 0 ? '—' : formatSeconds(times[figure]);
 
@@ -185,9 +190,9 @@ export const timeText = (times: Quantiles, figure: 'mean' | 'p50' | 'p90' | 'p99
 const SAMPLE_MIN = { p50: 1, p90: 10, p99: 100, p999: 1000 } as const;
 
 /**
- * Quantiles as far as their sample carries them: with less than one value beyond it, a quantile is but the greatest value,
- * which stands beside it. Where others are credited after those simulated, the greatest of these is a lower bound.
- * Answers the median, p90, p99, p99.9 and the greatest value; a dash for what the sample is too small for.
+ * Formats the median, p90, p99, p99.9 and maximum. A quantile with less than one sampled value beyond it would only
+ * repeat the maximum, so it is shown as a dash. If other values are extrapolated from the simulated ones, the simulated
+ * maximum is a lower bound.
  */
 export function quantileTexts(quantiles: Quantiles): string[] {
   const { count, simulated = count } = quantiles;

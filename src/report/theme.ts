@@ -3,7 +3,7 @@ import type { Config } from 'vega-lite';
 
 /**
  * Colours. Every one keeps a contrast of at least 3 : 1 both on the light page and on the dark one, so that one drawing
- * serves both; hues follow Okabe and Ito ("Color Universal Design", 2008), which colour-blind readers can tell apart.
+ * serves both; hues follow Okabe and Ito ("Color Universal Design", 2008), which colour-blind readers can distinguish.
  * Text and axes are `currentColor`: they take the page's ink.
  */
 export const INK = 'currentColor';
@@ -70,7 +70,7 @@ export const VEGA_CONFIG: Config = {
   background: 'transparent',
   font: FONT_STACK,
   padding: 4,
-  // One label for the whole figure instead of one for each mark: screen readers get the caption and the table.
+  // One label for the whole chart instead of one for each mark: screen readers get the caption and the table.
   aria: false,
   view: { stroke: null },
   axis: {

@@ -42,7 +42,7 @@ const WORDS: Readonly<Record<string, string>> = {
 export interface LostRequests {
   readonly reason: string;
   readonly requests: number;
-  /** Of all that were lost. */
+  /** The share of all lost requests. */
   readonly share: number;
 }
 

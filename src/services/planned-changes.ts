@@ -1,4 +1,4 @@
-/** What a scenario plans to change while it runs, each by the name that its figures have. */
+/** The planned changes of a scenario, each under the name that its metrics have. */
 
 import type { MaintenanceSpec } from './maintenance/maintenance.ts';
 import { kindOf } from './registry.ts';

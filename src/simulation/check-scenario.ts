@@ -126,7 +126,9 @@ function inFlightIn(store: ReplicatedStore, nodes: readonly string[], dueBy: Mic
   };
 }
 
-/** What was acknowledged may be gone where nobody has promised to keep it: then only what is left is owed. */
+/**
+ * A store that does not guarantee durability may lose acknowledged writes. Only the remaining ones are required then.
+ */
 function requiredIndexOf(store: ReplicatedStore, acknowledged: number): number {
   const { consensus, options } = store.spec;
   if (replicationSchemes.get(consensus)?.guarantees(options).durable !== false) return acknowledged;

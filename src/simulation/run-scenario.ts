@@ -45,7 +45,7 @@ export interface RunOptions {
 }
 
 const SLICES = 1000;
-/** Of the progress, where rare events are looked for after the run itself. */
+/** The plain run's share of the progress, if rare-event cycles follow it. */
 const PLAIN_SHARE = 0.5;
 
 /** Simulates the whole run. */
@@ -121,7 +121,7 @@ const NO_USE: NodeStatistics = { busy: 0, available: 0, queueIntegral: 0, observ
 
 /**
  * What machines have counted since the measured period began, by service. `before`: what they had counted by then;
- * `skipped`: what they would have counted in skipped calendar.
+ * `skipped`: what they would have counted in skipped time.
  */
 function loadOf(
   { scenario, cluster, services }: Simulation,

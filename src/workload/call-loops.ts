@@ -106,8 +106,8 @@ export function startUnbrokenLoop(kernel: Kernel, arrivals: Arrivals, call: () =
 }
 
 /**
- * Closed-loop load: callers that wait for their answer, think, and call again. Each begins by thinking, so that they
- * do not all start at once. Thinking happens on the calendar.
+ * Closed-loop load: callers that wait for their answer, think, and call again. Each begins by thinking, so that they do
+ * not all start at once. Think times are in simulated time.
  *
  * The slower the store, the fewer the calls: a closed loop hides overload (Schroeder et al., "Open Versus Closed: A
  * Cautionary Tale", NSDI'06).

@@ -16,7 +16,7 @@ import type { ClientLoadShare } from './client-load-share.ts';
 import { createKeyChooser } from './keys/create-key-chooser.ts';
 import type { KeyChooser } from './keys/key-chooser.ts';
 
-/** Of so many keys hashes are kept: most requests are about few keys. */
+/** The number of keys whose hashes are cached. Most requests are about few keys. */
 const KEPT_KEYS = 1 << 16;
 
 export const keyName = (number: number): string => `k${number}`;

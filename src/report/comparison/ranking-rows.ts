@@ -1,18 +1,18 @@
-/** A ranking in words and figures, row by row: the places that variants may have, and what stands between each and the first row. */
+/** A ranking as rows of text: the places that each variant may have, and its difference from the first row. */
 import type { Comparison, Interval, PairedDifference, RankedVariant, Ranking } from '../../compare/comparison.ts';
 import { byPlace } from '../../compare/rank.ts';
 import { formatCount, formatDifference, formatSpread } from '../format.ts';
 
 export interface RankingRow {
-  /** `1`, or `2–4` where it cannot be told from others. */
+  /** `1`, or `2–4` if it is not significantly different from others. */
   readonly place: string;
   readonly name: string;
   readonly figure: Interval | null;
-  /** What it has more than the first row; empty there, and without a seed in common. */
+  /** The difference from the first row. Empty in that row, and without a seed in common. */
   readonly difference: string;
   /** Half of its interval, with ±; empty where there is none. */
   readonly margin: string;
-  /** Whether it is told from the first row, and if not, how many further seeds would tell. */
+  /** Whether that difference is significant and, if not, how many more seeds that would take. */
   readonly told: string;
 }
 

@@ -104,7 +104,7 @@ ${missedSentences(comparison).map((sentence) => html`<p class="bad">${sentence}<
   }</p></header>`;
 }
 
-/** Behind the first chart: whoever is in a hurry has the answer by then. */
+/** It follows the first chart, so that a reader in a hurry gets the answer first. */
 export function textSection({ text, scenario }: Comparison): Html | undefined {
   const parts = paragraphs(text === '' ? scenario.description : text);
   return parts.length === 0

@@ -1,4 +1,4 @@
-/** The tables of a comparison's page: its rankings, and every variant with its figures. */
+/** The tables of a comparison's page: its rankings, and every variant with its metrics. */
 import type { Comparison, Interval, MetricInfo } from '../../compare/comparison.ts';
 import { formatFigure, formatMargin } from '../format.ts';
 import { type Html, html, renderTable } from '../html/html.ts';
@@ -56,7 +56,7 @@ const ROWS_OPEN = 20;
 const breakable = (name: string): Html =>
   html`${name.split('.').map((part, i) => html`${i > 0 && html`.<wbr>`}${part}`)}`;
 
-/** Every variant with its figures by the metrics asked for. */
+/** Every variant with its values of the requested metrics. */
 export function valuesTable({ axes, variants, metrics }: Comparison): Html {
   const live = axes.flatMap(({ values }, axis) => (values.length > 1 ? [axis] : []));
   const asked = metrics.flatMap((info, index) => (info.asked ? [{ ...info, index }] : [])).slice(0, COLUMNS_MAX);

@@ -1,6 +1,6 @@
 /**
- * Two figures of every variant, and the frontier: those that no other variant beats in both (Pareto). It runs here and, as
- * its own source text, in the page: so it refers to nothing outside itself.
+ * Two metrics of every variant, and the frontier: the variants that no other variant beats in both (Pareto). It runs
+ * here and, as its own source text, in the page: so it refers to nothing outside itself.
  */
 import type { Row } from '../chart.ts';
 import type { PageData } from './page-data.ts';
@@ -10,7 +10,7 @@ import type { Drawing } from './templates.ts';
 export function tradeOffDrawing(data: PageData, x: number, y: number, held: readonly number[], width: number): Drawing {
   const LABELS_MAX = 12;
   const HEIGHT = 340;
-  // Of labels and points, in pixels.
+  // The sizes of labels and points, in pixels.
   const [LETTER, LINE, LABEL_MAX, POINT] = [6, 14, 200, 5];
   /** Above this ratio the good ones, which one looks for, lie on top of each other in a corner. */
   const RATIO_FOR_LOG = 5;

@@ -93,7 +93,7 @@ export interface GalleryEntry {
   readonly label: string;
   /** undefined: the page could not be built. */
   readonly comparison: Comparison | undefined;
-  /** Of the page, seen from the gallery. */
+  /** The page's address, relative to the gallery. */
   readonly href: string;
   /** What is wrong with it, as the command said it; empty if nothing is. */
   readonly problem: string;
@@ -103,7 +103,7 @@ export interface GalleryEntry {
 const WIDTH = 250;
 const WIDTH_BESIDE_NAMES = 140;
 const HEIGHT = 170;
-/** Of a row, at least and at most; with more rows than fit, it is as high as it must be. */
+/** The minimum and maximum height of a row. With more rows than fit, the chart grows. */
 const STEPS = [13, 26] as const;
 /** Words within the drawing. */
 const LABELS = ['labels', 'cell_labels'];

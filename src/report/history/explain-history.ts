@@ -14,12 +14,12 @@ export interface ExplainedHistory {
   readonly file: string;
   readonly model: Model;
   readonly operations: readonly Operation[];
-  /** Lines about somebody other than a client, which no verdict covers. */
+  /** The number of lines about a process that is not a client. No verdict covers them. */
   readonly ignored?: number;
   readonly verdict: LinearizabilityVerdict;
   /** What every object was taken to hold at first, if anything was said about it. */
   readonly initial?: HistoryValue;
-  /** What would turn the verdict. */
+  /** The assumptions that would reverse the verdict. */
   readonly hinges?: readonly Assumptions[];
 }
 

@@ -1,4 +1,4 @@
-/** How good alerts were: undefined where nobody watched. */
+/** The table of alert quality; undefined without alerts. */
 import type { Result } from '../../measure/result.ts';
 import { alertRows, unjudgedSentence } from '../alert-table.ts';
 import { type Html, html, numbers, renderTable } from './html.ts';

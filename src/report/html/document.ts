@@ -72,7 +72,7 @@ export function jsonForScript(value: unknown): string {
   );
 }
 
-/** The libraries that the page carries, as their authors publish them. Whoever knows the file system reads them. */
+/** The libraries that the page carries, as their authors publish them. The caller reads them from the file system. */
 export interface PageAssets {
   /** `vega/build/vega.min.js`: a classic script that defines `vega`. */
   readonly vega: string;

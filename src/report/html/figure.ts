@@ -41,7 +41,7 @@ export const inlineSvg = async (chart: Chart): Promise<Html> => inline((await ch
 /** The width of a phone's column, in pixels. */
 const NARROW = 330;
 
-/** A figure without a script: one drawing for wide screens and one for narrow ones. */
+/** A chart without a script: one drawing for wide screens and one for narrow ones. */
 export async function renderStaticFigure(chart: Chart): Promise<Html> {
   const narrow = { ...(chart.atWidth?.(NARROW) ?? chart), name: `${chart.name}-narrow` };
   return html`<figure id="chart-${chart.name}"><h3>${chart.title}</h3><figcaption>${holdNumbers(chart.caption)}</figcaption>

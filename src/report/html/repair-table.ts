@@ -1,4 +1,4 @@
-/** What was waited for while something was broken, and what was done about it: undefined where nobody repairs. */
+/** The table of repair phases and actions; undefined without repair rules. */
 import type { Result } from '../../measure/result.ts';
 import { actionsSentence, REPAIR_COLUMNS, repairRows } from '../repair-table.ts';
 import { type Html, html, renderTable } from './html.ts';

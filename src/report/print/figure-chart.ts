@@ -1,4 +1,4 @@
-/** Draws a figure for print: panels in a grid with common scales, and one legend above them. */
+/** Draws a chart for print: panels in a grid with common scales, and one legend above them. */
 import type { TopLevelSpec } from 'vega-lite';
 import { type Chart, ROWS, type Row } from '../chart.ts';
 import { WIDTH } from '../charts/layout.ts';
@@ -13,7 +13,7 @@ const LEGEND_GAP = 12;
 /** Two moves that draw nothing give every symbol of the legend the same bounds, so that the labels line up. */
 const LEGEND_BOX = `M${-LEGEND_SYMBOL_WIDTH / 2},-6M${LEGEND_SYMBOL_WIDTH / 2},6`;
 
-/** `width`: of the whole figure in pixels, approximately. */
+/** `width` is the approximate width of the whole chart, in pixels. */
 export function figureChart(figure: PrintFigure, width = WIDTH + AXIS): Chart {
   const { name, title, caption, note, panels, points } = figure;
   const labels = figure.kind === 'dots' ? Math.min(150, LETTER * longest(figure.categories)) : AXIS;

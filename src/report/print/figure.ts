@@ -1,4 +1,4 @@
-/** A figure for print, as plain data: points in series and panels. `figure-chart.ts` draws it at any width. */
+/** A chart for print, as plain data: points in series and panels. `figure-chart.ts` draws it at any width. */
 import type { MetricMeaning } from '../../measure/metric-meaning.ts';
 import type { Row } from '../chart.ts';
 
@@ -19,10 +19,10 @@ export interface Measurement {
 }
 
 export interface FigurePoint {
-  /** Indices into the panels and the series of the figure. */
+  /** Indices into the panels and the series of the chart. */
   readonly panel: number;
   readonly series: number;
-  /** Null if it was not measured. `x` of a figure with categories is an index into them. */
+  /** Null if it was not measured. In a chart with categories, `x` is an index into them. */
   readonly x: Measurement | null;
   readonly y: Measurement | null;
   /** Its position along the line of its series. */
@@ -39,9 +39,9 @@ interface FigureBase {
   readonly name: string;
   readonly title: string;
   readonly caption: string;
-  /** Printed above the figure: what it leaves out. */
+  /** Printed above the chart: what it leaves out. */
   readonly note?: string;
-  /** One empty name if the figure has a single panel, or a single series. */
+  /** One empty name if the chart has a single panel, or a single series. */
   readonly panels: readonly string[];
   readonly series: readonly string[];
   readonly y: Quantity;

@@ -1,4 +1,7 @@
-/** The layers of one panel for each kind of figure. The fields that they read begin with `draw_`, and are not in the CSV file. */
+/**
+ * The layers of one panel for each kind of printed chart. The fields that they read begin with `draw_`, and are not in
+ * the CSV file.
+ */
 import type { Row } from '../chart.ts';
 import { INK } from '../theme.ts';
 import type { CategoryFigure, FigurePoint, Measurement, PrintFigure, XyFigure } from './figure.ts';

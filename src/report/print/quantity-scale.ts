@@ -1,4 +1,4 @@
-/** The scale of a quantity in a figure: its display unit, its domain and its ticks. */
+/** The scale of a quantity in a printed chart: its display unit, its domain and its ticks. */
 import type { Measurement, Quantity } from './figure.ts';
 
 type DisplayUnit = readonly [name: string, size: number];
@@ -88,7 +88,7 @@ export function quantityScale(quantity: Quantity, measured: readonly (Measuremen
   };
 }
 
-/** Of the finite values; [0, 0] without any. */
+/** The range of the finite values; [0, 0] without any. */
 function extent(values: readonly number[]): [least: number, most: number] {
   const finite = values.filter(Number.isFinite);
   return finite.length === 0 ? [0, 0] : [Math.min(...finite), Math.max(...finite)];

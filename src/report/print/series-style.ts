@@ -1,6 +1,6 @@
 /**
- * The styles of series. They differ in colour, marker and dash, so a figure can be read in greyscale. Markers are hollow and
- * dashes have different periods, so series with the same values do not hide each other.
+ * The styles of series. They differ in colour, marker and dash, so a chart can be read in greyscale. Markers are hollow
+ * and dashes have different periods, so series with the same values do not hide each other.
  */
 import { CATEGORY_COLOURS, CATEGORY_DASHES, STATE_COLOURS } from '../theme.ts';
 

@@ -1,4 +1,7 @@
-/** What `fivenines load` shows: the load over time, its figures, how the file was understood, and how a scenario says so. */
+/**
+ * What `fivenines load` shows: the load over time, its statistics, how the file was understood, and how a scenario says
+ * so.
+ */
 import { SECOND } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { Recording } from '../../scenario/files/recording/read-recording.ts';

@@ -1,4 +1,7 @@
-/** The load of a recording in figures, and over time in stretches of round lengths. Plain data, for people and programs. */
+/**
+ * The load of a recording as summary statistics, and over time in stretches of round lengths. Plain data, for people
+ * and programs.
+ */
 import { DAY, HOUR, MILLISECOND, MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import type { Recording } from '../../scenario/files/recording/read-recording.ts';
 
@@ -22,7 +25,7 @@ const ROUND: readonly Micros[] = [
   ...[1, 2, 3, 6, 12].map((n) => n * HOUR),
 ];
 
-/** In a load that takes longer than this, nobody looks at parts of a second. */
+/** For a load that is longer than this, fractions of a second do not matter. */
 const SHORT = 5 * SECOND;
 
 /** Short enough for `stretches` of them, and not shorter than the clock that wrote them could tell. */

@@ -29,7 +29,7 @@ export interface ComparisonStyle {
 
 /** All balancers that there are, and some of one's own. */
 const MAX_ROWS = 30;
-/** Of one metric; the first, the last and some between. */
+/** The most rankings shown for one metric: the first, the last and some in between. */
 const MAX_RANKINGS = 3;
 const ALIGNMENTS: readonly Alignment[] = ['right', 'left', 'right', 'left', 'right', 'left', 'left'];
 
@@ -106,7 +106,10 @@ function metricSections(comparison: Comparison, info: MetricInfo, metric: number
   ]);
 }
 
-/** Those between which one factor changes, the one with the most values: of two at once nobody could tell which it was. */
+/**
+ * The rankings that differ in only one axis, the one with the most values. If two changed at once, the cause of a
+ * difference would be unclear.
+ */
 function varyingOne(rankings: readonly Ranking[], axes: Comparison['axes']): Ranking[] {
   const held = rankings[0]?.at ?? [];
   const sizes = held.map((value, axis) => (value < 0 ? 0 : axes[axis].values.length));

@@ -39,7 +39,7 @@ export function poolsSection(result: Result, paint: Paint, width: number): Secti
   return [...lines, ...notes.map((line) => paint('dim', `  ${line}`))];
 }
 
-/** A line for each figure of the stores that are replicated by a scheme. */
+/** A line for each metric of the stores that are replicated by a scheme. */
 export function storesSection(result: Result, paint: Paint): Section {
   const figures = storeRows(result, ' ');
   if (figures.length === 0) return [];

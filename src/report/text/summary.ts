@@ -55,7 +55,7 @@ const MAX_LATENCIES = 6;
 const MAX_EXPECTATIONS = 6;
 const MAX_VIOLATIONS = 3;
 
-/** Beneath a table, what its figures do not say. */
+/** Notes beneath a table, for what its values do not say. */
 const notes = (sentence: string | undefined, paint: Paint, width: number): string[] =>
   sentence === undefined ? [] : wrap(plain(sentence, 400), width - 2).map((line) => paint('dim', `  ${line}`));
 

@@ -10,7 +10,7 @@ export interface TraceFormat {
   footer(cut?: string): string;
 }
 
-/** A part of the calendar, `from` included and `to` not. */
+/** A range of simulated time, including `from` and excluding `to`. */
 export interface TraceWindow {
   /** Absent: from the first observation, the warm-up included. */
   readonly from?: Micros;

@@ -27,7 +27,7 @@ export class BackupJob {
   private isSuspended = false;
   /** The start of the full backup that incremental ones build on. */
   private base: Micros = Number.NEGATIVE_INFINITY;
-  /** Of the measured period, which starts at 0. */
+  /** The totals of the measured period, which starts at 0. */
   private readonly totals = { completed: 0, skipped: 0, bytes: 0, busy: 0, ageIntegral: 0, ageMax: 0, storedMax: 0 };
 
   /** The schedule has been running at `rate` since long before `now`, so the repository is as full as it usually is. */

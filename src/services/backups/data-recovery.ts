@@ -1,8 +1,8 @@
 /**
  * From damage to the data of a store to its recovery: detecting, deciding, transferring and replaying. One restore runs at a time.
  *
- * A restore changes who is answered, and is measured. It does not rewind the replicas' logs and state machines, which are no
- * model of the store's contents; invariants and histories are thus unaffected by it.
+ * A restore changes which requests are answered, and is measured. It does not rewind the replicas' logs and state
+ * machines, which are no model of the store's contents; invariants and histories are thus unaffected by it.
  */
 
 import type { DataEffect, DataFault } from '../../cluster/data-damage.ts';
@@ -53,7 +53,7 @@ interface Restore {
   readonly reopen: () => void;
   /** Undefined while the backups are being transferred. */
   transferredAt?: Micros;
-  /** Of the present phase, as of `since`. */
+  /** The bytes left in the current phase, as of `since`. */
   bytesLeft: number;
   rate: number;
   since: Micros;

@@ -1,4 +1,4 @@
-/** What the manager of a batch cluster and the executors on its machines say to each other. */
+/** The messages between the manager of a batch cluster and the executors on its machines. */
 import type { Micros } from '../../core/time.ts';
 
 /** One run of a task on a machine. */
@@ -20,11 +20,11 @@ export type TaskStopReason = 'preempted' | 'superseded' | 'failed';
 export type BatchMessage =
   /** From an executor that has nothing to do: it has just started, or has dropped all that it had. */
   | { readonly kind: 'batch/hello'; readonly life: number }
-  /** For that life of the executor only. */
+  /** Applies only to that incarnation of the executor. */
   | { readonly kind: 'batch/start'; readonly life: number; readonly attempt: TaskAttempt }
   | { readonly kind: 'batch/stop'; readonly attempt: number; readonly reason: TaskStopReason }
   | { readonly kind: 'batch/finished'; readonly attempt: number; readonly job: number; readonly task: number }
-  /** That was heard. Only where a control plane decides who is gone, so that connections may break without harm. */
+  /** Acknowledges a finished attempt. Sent only with a control plane, so that connections may break without harm. */
   | { readonly kind: 'batch/noted'; readonly attempt: number }
   /** So that a connection that carries nothing else is seen to break. `has`: all of its attempts; where there is `batch/noted`. */
   | { readonly kind: 'batch/heartbeat'; readonly has?: { readonly life: number; readonly attempts: readonly number[] } }

@@ -1,6 +1,6 @@
 /**
- * What happens in a batch cluster, as whoever could see all machines at once would tell it: attempts start and end where
- * they run, before the manager hears of it. Drives nothing.
+ * Observes a batch cluster with a global view: attempts start and end where they run, before the manager learns of it.
+ * It never influences the run.
  */
 import type { Micros } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -62,7 +62,7 @@ export function createBatchObserver(kernel: Kernel, trace: Trace, service: strin
     publishTask(attempt, entry.node, change === 'finished' && !first ? 'superseded' : change);
   }
 
-  // A machine without power tells nobody what was lost with it.
+  // A machine without power cannot report the attempts that were lost with it.
   trace.subscribe('node', ({ node, change }) => {
     if (change !== 'crash' && change !== 'stop' && change !== 'halt') return;
     for (const entry of [...running.values()]) if (entry.node === node) ended(entry.attempt, 'failed');

@@ -1,10 +1,10 @@
 /**
- * What runs on each machine of a batch cluster: starts tasks on its cores when the manager says so, and reports their end. If
- * it loses its manager it drops everything and says hello, so that nothing runs of which the manager does not know for
- * longer than a broken connection takes to be noticed.
+ * The executor on each machine of a batch cluster. It starts tasks on its cores when the manager says so, and reports
+ * their end. If it loses its manager, it drops all tasks and registers again. So a task that the manager does not know
+ * of runs only until the broken connection is noticed.
  *
- * Where a control plane decides who is gone it goes on instead, as a kubelet does: it says again and again what it has, and
- * what has come to its end, until the manager has heard it.
+ * With a control plane that detects failed machines, it keeps running instead, as a kubelet does. It repeatedly reports
+ * its running and finished tasks until the manager has acknowledged them.
  */
 import type { Environment, Message, Process, ProcessId } from '../../algorithms/environment.ts';
 import { firstId } from '../../algorithms/incarnation.ts';
@@ -23,7 +23,7 @@ export interface ExecutorPlace {
   readonly manager: ProcessId;
   readonly cluster: Pick<Cluster, 'compute' | 'cancelCompute'>;
   readonly observer: BatchObserver;
-  /** Whether a control plane decides who is gone. */
+  /** Whether a control plane detects failed machines. */
   readonly hasControlPlane?: boolean;
 }
 
@@ -47,7 +47,7 @@ export function createExecutor(environment: Environment<Message, unknown>, place
     observer.ended(entry.attempt, reason);
   }
 
-  /** Whatever was meant for the life before is void. */
+  /** Starts a new incarnation. Messages for the previous one are void. */
   function startAnew(): void {
     for (const id of [...running.keys()]) stop(id, 'failed');
     unheard.clear();

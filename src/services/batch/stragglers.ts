@@ -35,7 +35,7 @@ export function stragglersOf(job: BatchJob, spec: SpeculationSpec, now: Micros):
   return { copy, next: following === undefined ? Number.POSITIVE_INFINITY : following.startedAt + timeout };
 }
 
-/** Of an ascending list with at least one entry. */
+/** `values` must be ascending and not empty. */
 function median(values: readonly number[]): number {
   const middle = values.length >> 1;
   return values.length % 2 === 1 ? values[middle] : (values[middle - 1] + values[middle]) / 2;

@@ -1,8 +1,8 @@
 /**
- * Submits the jobs of a class to a batch cluster when their arrival process says so. How many tasks a job has and how long
- * they take is drawn at its submission, from streams of the class (`jobs/<class>/…`): the n-th job is the same whatever
- * became of earlier ones, and whoever schedules it. How much longer an attempt takes is a function of the job, the task and
- * the number of the attempt. What a trace says of its jobs is taken from there.
+ * Submits the jobs of a class to a batch cluster when their arrival process says so. How many tasks a job has and how
+ * long they take is drawn at its submission, from streams of the class (`jobs/<class>/…`): the n-th job is the same
+ * whatever became of earlier ones, and under every scheduler. How much longer an attempt takes is a function of the
+ * job, the task and the number of the attempt. What a trace says of its jobs is taken from there.
  */
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { mix32, murmur3 } from '../../core/hash.ts';

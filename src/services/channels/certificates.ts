@@ -36,7 +36,7 @@ export function problemOf(
 }
 
 interface NodeKeys {
-  /** Of one of its certificates. Later ones follow with the period. */
+  /** When one of its certificates was issued. Later ones follow periodically. */
   issuedAt: Micros;
   ca: number;
   oldestCa: number;

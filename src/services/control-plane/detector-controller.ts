@@ -1,10 +1,11 @@
 /**
- * The part of a control plane that learns of deaths where a failure detector is chosen for it: it is a member of the group that its
- * machines make up, as a server of Consul is, and goes by what its own detector says. Whom that holds for failed is *silent*, and
- * *gone* some time later (`evictions.ts`).
+ * The part of a control plane that detects failed machines with a chosen failure detector. It is a member of the group
+ * of its machines, like a Consul server, and follows its own detector. A machine that the detector marks failed is
+ * *silent*, and *gone* some time later (`evictions.ts`).
  *
- * No detector knows that it is its own member who is cut off, and then it holds everybody for failed. So nothing is done until somebody
- * else has been heard; and who has heard nobody for long begins anew, with a detector that has seen nothing yet.
+ * A detector cannot tell that its own member is cut off, and then marks every peer failed. So the controller acts only
+ * after it has heard from another machine. If it has heard from none for a long time, it restarts with a fresh
+ * detector.
  */
 import type { Detector, DetectorEnvironment } from '../../algorithms/detection/detector.ts';
 import type { Environment, Message, Process, TimerId } from '../../algorithms/environment.ts';
@@ -13,12 +14,12 @@ import { createEvictions, EVICT } from './evictions.ts';
 import type { NodeControllerParts } from './node-controller.ts';
 
 export interface DetectorControllerParts extends Omit<NodeControllerParts, 'compute'> {
-  /** Its detector begins a life. */
+  /** Starts a new incarnation of its detector. */
   begin(
     host: Pick<DetectorEnvironment, 'self' | 'now' | 'random' | 'setTimer' | 'cancelTimer' | 'send'>,
     judge: DetectorEnvironment['judge'],
   ): Detector;
-  /** Somebody is heard at least this often. */
+  /** The controller hears from some machine at least this often. */
   readonly rhythm: Micros;
 }
 
@@ -37,7 +38,10 @@ export function createDetectorController(
   /** Timers of the detector have the numbers from here on. */
   const firstTimer = EVICT + agents.length;
   const armed = new Set<TimerId>();
-  /** Held for failed by the detector, and those of them about whom nothing was done, since nobody was heard afterwards. */
+  /**
+   * The machines that the detector has marked failed, and those among them that still await action because no machine
+   * has been heard since.
+   */
   const failed = new Set<number>();
   const accused = new Set<number>();
   let detector: Detector;
@@ -84,7 +88,7 @@ export function createDetectorController(
     decide(machine, 'well');
   }
 
-  /** Somebody was heard: it is not the way to here that is broken. */
+  /** A machine was heard, so the controller itself is not cut off. */
   function act(heard: number | undefined): void {
     for (const machine of accused) {
       if (machine === heard) continue;

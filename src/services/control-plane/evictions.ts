@@ -24,7 +24,7 @@ export interface Evictions {
   fellSilent(machine: number): void;
   /** It is heard again. */
   spare(machine: number): void;
-  /** Nobody's time runs until `advance`. */
+  /** Stops all eviction timers until `advance`. */
   spareAll(): void;
   /** Lets the time of as many run as may. */
   advance(now: Micros): void;

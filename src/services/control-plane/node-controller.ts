@@ -1,13 +1,13 @@
 /**
- * The part of a control plane that learns of deaths, after Kubernetes' node lifecycle controller (pkg/controller/nodelifecycle,
- * `monitorNodeHealth`). Machines report to it. Whoever is silent for longer than `grace` is *silent*, and *gone* some time later
- * (`evictions.ts`). Where nobody is heard, it is the controller that is cut off: it suspects nobody, and whoever was silent stays
- * where it is.
+ * The part of a control plane that detects failed machines, after Kubernetes' node lifecycle controller
+ * (pkg/controller/nodelifecycle, `monitorNodeHealth`). Machines report to it. One that has not reported for `grace` is
+ * *silent*, and *gone* some time later (`evictions.ts`). If no machine is heard, the controller assumes that it is cut
+ * off itself: it suspects no machine, and does not evict the silent ones.
  *
- * Unlike in Kubernetes that holds for service discovery as well. A single machine can therefore not be found dead: nobody else
- * tells that the controller still hears.
+ * Unlike in Kubernetes, that also holds for service discovery. So the only machine of a cluster cannot be found dead,
+ * because no other shows that the controller can still receive.
  *
- * Looks are made exactly every `look`, and cost CPU: a slow controller is late, and wrong about nobody.
+ * Checks run exactly every `look`, and cost CPU time. A slow controller is late, but never wrong.
  */
 import type { Environment, Message, Process, ProcessId } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
@@ -25,7 +25,7 @@ export interface NodeControllerParts extends EvictionParts {
 const LOOK = 0;
 /** Heartbeats: one that is later than this is missing. */
 const OVERDUE = 1.2;
-/** Of a core, for each machine that is looked at: own, the order of a read from a cache and a comparison. */
+/** The core time to check one machine. An own estimate: about a cache read and a comparison. */
 const WORK_PER_MACHINE: Micros = 10;
 
 export function createNodeController(environment: Environment<Message, unknown>, parts: NodeControllerParts): Process {
@@ -40,10 +40,10 @@ export function createNodeController(environment: Environment<Message, unknown>,
   const noticed = new Uint8Array(agents.length);
   const seen = new Float64Array(agents.length);
   let lastNews: Micros = 0;
-  /** When the look under way was due; undefined for none. */
+  /** When the check in progress was due; undefined if there is none. */
   let looking: Micros | undefined;
 
-  /** Nobody could be heard until now: all have their full time from here on. */
+  /** No machine could be heard until now, so all get their full grace period from here on. */
   function beginAnew(now: Micros): void {
     seen.fill(now);
     noticed.fill(1);
@@ -73,7 +73,7 @@ export function createNodeController(environment: Environment<Message, unknown>,
       return;
     }
     for (let machine = 0; machine < agents.length; machine++) {
-      // Somebody else was heard when it should have been.
+      // Another machine was heard after this one was overdue.
       const missed = lastNews > seen[machine] + overdue;
       if (!missed || now - seen[machine] <= rules.grace || status(machine) !== 'well') continue;
       evictions.fellSilent(machine);

@@ -22,7 +22,7 @@ export interface ExternalCall {
   readonly deadline: Micros;
   readonly done: (outcome: AttemptOutcome) => void;
   attempts: number;
-  /** Of the latest attempt. */
+  /** The outcome of the latest attempt. */
   outcome: AttemptOutcome;
   isBackingOff: boolean;
 }

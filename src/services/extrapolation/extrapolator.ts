@@ -18,7 +18,7 @@ export interface ExtrapolatorContext {
   readonly random: RandomStream;
   /** False if all requests arrive at fixed intervals, so that their number does not vary by chance. */
   readonly hasRandomArrivals: boolean;
-  /** Whether this service accounts for the CPU time of the node. Of the services that share a node, only one does. */
+  /** Whether this service accounts for the CPU time of the node. Only one of the services that share a node does. */
   ownsCpu(node: NodeId): boolean;
   /** Reports a disturbance that publishes no observation, such as the start or end of an outage of the service's own. */
   disturb(): void;

@@ -25,7 +25,10 @@ export interface DisruptionBudget {
   look(): void;
   /** The service that does not work there as it should; undefined for none. */
   ailing(node: NodeId): string | undefined;
-  /** What keeps a machine from being taken out of service; undefined for nothing. `isOut`: somebody works on it. */
+  /**
+   * The reason why a machine cannot be taken out of service; undefined if there is none. `isOut` tells whether a
+   * machine is under maintenance.
+   */
   obstacle(
     node: NodeId,
     isOut: (node: NodeId) => boolean,

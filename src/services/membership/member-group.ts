@@ -44,10 +44,10 @@ export const asProcess = (member: Detector): Process => ({
 });
 
 export interface MemberGroup extends MembershipGroup {
-  /** A member on that node begins a life, in place of the one that it may have. */
+  /** Starts a new incarnation of the member on that node, replacing any previous one. */
   begin(node: NodeId, host: Host, watches: Pick<DetectorEnvironment, 'peers' | 'hub' | 'judge'>): Detector;
   ended(node: NodeId): void;
-  /** Of messages to the process with that name. */
+  /** The cost of messages to the process with that name. */
   costOf(process: string): () => MessageCost;
 }
 
@@ -57,7 +57,7 @@ export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: Member
   if (algorithm === undefined) throw new RangeError(`unknown failure detector: ${spec.detector}`);
   let sent: (time: Micros, bytes: number) => void = () => {};
   const living = new Map<NodeId, Detector>();
-  /** By member: whom it holds for failed. */
+  /** By member: the peers that it has marked failed. */
   const failed = new Map<NodeId, Set<NodeId>>();
   /** Counted here and not by the host, because a control plane restarts its detector within one process. */
   const starts = new Map<NodeId, number>();

@@ -31,8 +31,8 @@ export interface AlertSpec extends AlertTiming {
 const LAST_FAILURES: Micros = 60_000_000;
 
 /**
- * How long after the end of an incident an alert may begin to fire for it: figures are late, and `for` goes on as long as
- * windows remember.
+ * How long after the end of an incident an alert may begin to fire for it. Metrics arrive late, and `for` keeps
+ * counting as long as the windows hold the failures.
  */
 export const latenessOf = ({ scrapeInterval, delay, evaluationInterval }: MonitoringSpec, alert: AlertSpec): Micros =>
   scrapeInterval + delay + evaluationInterval + alert.for + LAST_FAILURES;

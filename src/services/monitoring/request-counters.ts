@@ -1,6 +1,6 @@
 /**
- * Two counters of a service as a time series: requests that ended, and those of them that failed. Between two samples both
- * grow evenly: so a year of skipped calendar in which all is well takes two samples.
+ * Two counters of a service as a time series: requests that ended, and those of them that failed. Between two samples
+ * both grow evenly: so a year of skipped time in which all is well takes two samples.
  */
 import type { Micros } from '../../core/time.ts';
 

@@ -13,7 +13,7 @@ import type { PoolSpec } from './pool.ts';
 import type { PoolView } from './pool-view.ts';
 
 export interface CallerPlace {
-  /** Of the process: names its random streams, `balancer|retry|phase/<name>`. */
+  /** The name of the process, which also names its random streams: `balancer|retry|phase/<name>`. */
   readonly name: string;
   /** To which its process belongs. */
   readonly service: string;

@@ -30,7 +30,7 @@ const HOPELESS_AFTER: Micros = 10 * MINUTE;
  */
 function poolAsDisrupted(pool: Pool, now: () => Micros): readonly Disrupted[] {
   const nodes = pool.replicas();
-  /** Of those that do not work: since when. */
+  /** Since when each failing machine has not worked. */
   const failing = new Map<NodeId, Micros>();
   const isWell = (node: NodeId): boolean => {
     const machine = nodes.indexOf(node);

@@ -1,9 +1,9 @@
 /**
- * Keeps the books of the servers of a pool: what arrived, what ended and how, and the integrals over time of what waits and
- * of what is there. Publishes one `attempt` for every attempt that arrived. Times are calendar time.
+ * The counters of a pool's servers: arrivals, completions by outcome, and the integrals over time of the waiting and of
+ * the present attempts. It publishes one `attempt` for every attempt that arrived. Times are in simulated time.
  *
- * The integrals are taken from counts, sojourn times from the arrival of each attempt: Little's law has two sides that do
- * not know of one another.
+ * The integrals come from counts, and sojourn times from each attempt's arrival, so the two sides of Little's law are
+ * computed independently.
  */
 import { cacheAlignedArray } from '../../core/cache-aligned-array.ts';
 import type { Micros } from '../../core/time.ts';
@@ -21,10 +21,10 @@ export interface LedgerPlan {
   readonly service: string;
   readonly nodes: readonly NodeId[];
   readonly jobs: ServerJobs;
-  /** The calendar. */
+  /** The source of simulated time. */
   readonly kernel: { readonly now: Micros };
   readonly trace: Pick<Trace, 'publish' | 'attempts'>;
-  /** Of an attempt that was answered with `ok`: how long it was there. */
+  /** Records the sojourn time of an attempt that was answered with `ok`. */
   answered(sojourn: Micros): void;
 }
 

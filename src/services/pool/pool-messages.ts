@@ -54,8 +54,8 @@ export interface ServerFailure {
 }
 
 /**
- * The call has its answer from another attempt: what is still queued may be dropped. An attempt that has run out of time
- * is not cancelled; its server was told its patience.
+ * Another attempt has answered the call, so this one may be dropped if it is still queued. An attempt that has timed
+ * out is not cancelled, because its server knows its timeout.
  */
 export interface PoolCancel extends Message {
   readonly kind: 'pool/cancel';

@@ -4,7 +4,7 @@
  * answered. Requests in progress are not interrupted, also when their caller cancels them.
  *
  * Starting, it answers `not-ready` until it is ready; from then on it is slow and warms up. Draining, it answers
- * `not-ready` and finishes what it has. Whoever started it decides when it ends.
+ * `not-ready` and finishes what it has. The code that started it decides when it ends.
  *
  * A class, since there may be ten thousand of them: methods of their own would fill the caches.
  */
@@ -55,7 +55,7 @@ export interface ServerPlan {
   readonly calls?: (finish: CallsOver) => ServerCalls;
 }
 
-/** Told what becomes of servers, at once: whoever started them acts on it. */
+/** Notified at once of each change of a server, so that the code that started it can react. */
 export interface ServerObserver {
   state(server: number, state: ServerState): void;
   /** Draining, and nothing is left. */

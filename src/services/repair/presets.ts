@@ -1,4 +1,4 @@
-/** Who repairs, by a word. Written as a scenario would have it: it can be copied and changed. */
+/** Presets of repair rules, by name. They are written in scenario syntax, so users can copy and change them. */
 
 export interface RepairPreset {
   readonly name: string;

@@ -1,6 +1,7 @@
 /**
- * What is wrong, and who says so: the control plane, those who call a server, members of a group, alerts. All of them come down to "something is
- * wrong with this machine, or with a service, says X", which is all that whoever repairs goes by.
+ * The signals that something is wrong, from the control plane, a server's callers, the members of a group, and alerts.
+ * Each comes down to "X says that something is wrong with this machine, or with a service", which is all that repair
+ * rules use.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { NodeId } from '../../kernel/observation.ts';
@@ -40,7 +41,7 @@ export function watchSignals(
     changed(signal, node);
   }
 
-  /** A minority that is cut off, or a member that is ill itself, convicts nobody. */
+  /** The verdicts of a minority that is cut off, or of a member that is unhealthy itself, raise no signal. */
   const groups = new Map(
     witnesses.map(({ name, replicas }) => {
       const nodes = replicas();
@@ -73,7 +74,7 @@ export function watchSignals(
     say('unhealthy', server, by.size > 0);
   });
   trace.subscribe('node', ({ node: caller, change, processes }) => {
-    // Whoever begins anew holds nothing against anybody.
+    // A node that goes down withdraws its accusations.
     if ((change !== 'crash' && change !== 'stop') || processes !== undefined) return;
     for (const { nodes, judge } of groups.values()) for (const node of nodes) judge(caller, node, false);
     for (const [server, by] of accusers) if (by.delete(caller)) say('unhealthy', server, by.size > 0);

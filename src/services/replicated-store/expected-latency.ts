@@ -16,7 +16,10 @@ import type { ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { StoreReplica } from './store-replica.ts';
 
-/** Requests that say where the load is: the last so many, and up to as many before them. Counted, not timed: at rest time is skipped. */
+/**
+ * The load is estimated from the latest requests: this many, and up to as many before them. They are counted and not
+ * timed, because idle time is skipped.
+ */
 const REQUESTS = 500;
 
 export interface LoadOfLate {

@@ -1,7 +1,7 @@
 /**
- * Ends what nobody has renewed in time: the part of a lock service that needs a clock. The replica that leads looks twice a
- * second, as etcd's lessor does, and has what is overdue deleted through the log, unless it was renewed by then. Who begins to
- * lead gives everything its full time again.
+ * Ends the leases that were not renewed in time: the part of a lock service that needs a clock. The leader checks twice
+ * a second, as etcd's lessor does, and deletes overdue keys through the log, unless they are renewed first. A new
+ * leader gives every lease its full time again.
  */
 import type { Environment } from '../../algorithms/environment.ts';
 import type { KeyValueCommand, Scalar } from '../../algorithms/state-machine/key-value-command.ts';

@@ -2,8 +2,9 @@
  * What runs on the nodes of a replicated store: replicas of its consensus protocol with a state machine on top, or of its
  * replication scheme.
  *
- * They publish, in calendar time: `proposal` for every command that a protocol is handed, `log` for every change of a log,
- * `apply` for every entry that is applied, `grounds` for what decisions rest on, and `served` for every answered request.
+ * They publish, in simulated time: `proposal` for every command that a protocol is handed, `log` for every change of a
+ * log, `apply` for every entry that is applied, `grounds` for what decisions rest on, and `served` for every answered
+ * request.
  */
 import { isStoreRequest, responseBytes, type StoreResponse } from '../../algorithms/client-library/store-messages.ts';
 import type { ConsensusConfig, Grounds, LogObserver } from '../../algorithms/consensus/consensus.ts';
@@ -34,18 +35,18 @@ import type { StoreVersions } from './store-versions.ts';
 
 /** Who belongs to the store, known once all its processes are placed. */
 export interface StoreMembers extends Pick<ConsensusConfig, 'voters' | 'learners'> {
-  /** Of the voters, in their order. */
+  /** The failure domains of the voters, in their order. */
   readonly domains: readonly FailureDomains[];
   readonly skipped: SkippedUpdates;
-  /** Of the replica on that node. */
+  /** The configuration service of the replica on that node. */
   configurationService(node: NodeId): ProcessId | undefined;
   /** The median between two processes. */
   readonly roundTrip: (a: ProcessId, b: ProcessId) => Micros;
 }
 
 /**
- * Answers what creates the replica of a node, once for each of its lives. `versions`: absent where it always runs the same one.
- * RangeError for an unknown protocol, scheme or state machine.
+ * Returns the factory of a node's replica, which is called for each incarnation. `versions` is absent if it always runs
+ * the same version. RangeError for an unknown protocol, scheme or state machine.
  */
 export function hostReplicas(
   kernel: Kernel,
@@ -64,7 +65,7 @@ export function hostReplicas(
   if (machine === undefined) throw new RangeError(`unknown state machine: ${chosen}`);
   const { name: service, options, shard } = spec;
 
-  /** undefined where nobody looks. */
+  /** Undefined if no observer subscribes to logs. */
   const observeLog = (process: ProcessId, node: NodeId): LogObserver | undefined => {
     if (!trace.wants('log')) return undefined;
     const publish = (change: LogObservation['change'], index: number, term: number, digest: number): void =>

@@ -1,7 +1,7 @@
 /**
  * Puts a client onto its machines, one process per zone, and starts its load. Publishes an `operation` observation for
- * every invocation and completion. Arrivals, ticks and thinking are calendar events; time-outs and back-offs are
- * timers of the client's machine. While that machine is down, its calls are skipped.
+ * every invocation and completion. Arrivals, ticks and thinking are scheduled in simulated time; time-outs and
+ * back-offs are timers of the client's machine. While that machine is down, its calls are skipped.
  */
 
 import type {
@@ -36,7 +36,7 @@ import { StoreEvidence } from './store-evidence.ts';
 /** The service as a client needs to know it. */
 export interface CalledService {
   readonly name: string;
-  /** Whom to ask. */
+  /** The replicas to ask. */
   readonly processes: readonly ProcessId[];
   /** RangeError if that node hosts none. */
   processOn(node: NodeId): ProcessId;
@@ -152,7 +152,7 @@ const outcomeOfCrash = ({ f, value }: StoreOperation): OperationOutcome => ({
 const mixOf = (spec: ClientSpec): Load['mix'] => (spec.kind === 'probe' ? { write: 1 } : spec.mix);
 
 interface StartedLoad {
-  /** Whom to tell of completed operations, if anybody. */
+  /** Called for each completed operation. */
   readonly onCompleted?: (user: number) => void;
   /** Absent for a closed loop and for a script. */
   readonly rhythms?: readonly LoadRhythm[];

@@ -22,13 +22,13 @@ export type SingleOperation = Exclude<ServiceOperation, { readonly type: 'run-on
 export interface OperatedStore {
   /** For changes of the membership. */
   leader(): Consensus | undefined;
-  /** Asks for another leader. False if nobody is there who could take the order. */
+  /** Requests a leadership transfer. Returns false if no replica could take the request. */
   transferLeadership(to: ProcessId): boolean;
   /** RangeError if no replica is placed there. */
   processOn(node: NodeId): ProcessId;
   /** With that version of its protocol; one that is down starts with it when it comes back. */
   restart(node: NodeId, version: string | undefined): void;
-  /** Answers whether it is done; asks for it again where that is needed. */
+  /** Returns whether the version is finalized, and repeats the request if necessary. */
   finalize(version: string): boolean;
 }
 
@@ -83,7 +83,7 @@ export function scheduleOperations(
       hasAccepted = true;
       return false;
     }
-    // Who accepted it last may have been deposed, with a longer log.
+    // The leader that last accepted it may have been deposed, with a longer log.
     return status.commitIndex >= Math.min(acceptedAt, status.lastIndex);
   };
 

@@ -1,6 +1,6 @@
 /**
- * A store of several shards: groups that share its machines, each with a leader, a log and a part of the keys of its own. To
- * everybody but its clients each is a store, called `store/1`, `store/2` and so on.
+ * A store of several shards: groups that share its machines, each with a leader, a log and a part of the keys of its
+ * own. Except to its clients, each shard appears as a store, called `store/1`, `store/2` and so on.
  */
 import { murmur3 } from '../../core/hash.ts';
 import type { NodeId } from '../../kernel/observation.ts';

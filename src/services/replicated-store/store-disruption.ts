@@ -7,9 +7,10 @@ import type { Disrupted } from '../maintenance/disruption-budget.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
 
 /**
- * Whoever was down owes what was committed when it is seen again, until it has applied that. Those that are switched off
- * since an order has taken the store elsewhere are missed by nobody. A store without a leader has no common log, so its replica
- * counts as soon as it runs. A replica that a replication scheme has dropped counts once it is a member again.
+ * A replica that was down counts as disrupted until it has applied what was committed when it was seen again. Replicas
+ * that are off because an admin operation has moved the store do not count as missing. A store without a leader has no
+ * common log, so its replica counts as soon as it runs. A replica that a replication scheme has dropped counts once it
+ * is a member again.
  */
 export function storeAsDisrupted(cluster: Cluster, store: ReplicatedStore): Disrupted {
   const debts = new Map<NodeId, number>();

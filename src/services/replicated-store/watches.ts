@@ -1,4 +1,7 @@
-/** Who wants to hear that a key is gone: any replica tells, once, when it has applied that. A watch ends with the replica's life. */
+/**
+ * Watches that fire when a key is gone. Any replica notifies the watcher, once, when it has applied the deletion. A
+ * watch ends with the replica's incarnation.
+ */
 import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
 
 export interface WatchMessage extends Message {

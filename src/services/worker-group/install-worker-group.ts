@@ -153,15 +153,15 @@ export function installWorkerGroup(
 interface LockClientPlan extends Pick<WorkerGroupParts, 'store' | 'seed'> {
   readonly service: string;
   readonly node: NodeId;
-  /** Of the worker's process. */
+  /** The name of the worker's process. */
   readonly name: string;
-  /** Of the worker in its group. */
+  /** The worker's number in its group. */
   readonly number: number;
 }
 
 type Ask = (call: number, request: LockRequest, timeout: Micros) => void;
 
-/** The client library of the store in a process of its own. What a life has asked is answered in that life only. */
+/** Runs the store's client library in its own process. A request is answered only to the incarnation that made it. */
 function installLockClient(
   cluster: Cluster,
   { service, node, name, number, store, seed }: LockClientPlan,

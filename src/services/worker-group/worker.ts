@@ -1,6 +1,6 @@
 /**
- * A worker: it hosts a candidate, and while that leads it writes to the storage of its group. It does what programs do: it
- * asks nobody before a write whether it still leads.
+ * A worker hosts a candidate, and writes to its group's storage while the candidate leads. Like real programs, it does
+ * not check before a write whether it still leads.
  */
 import type { Candidate, CandidateEnvironment, LockAnswer, LockRequest } from '../../algorithms/election/election.ts';
 import type { Environment, Message, Process, ProcessId } from '../../algorithms/environment.ts';
@@ -9,7 +9,7 @@ import { isGone, WATCH_BYTES, type WatchMessage } from '../replicated-store/watc
 import { STORAGE_WRITE_BYTES, type StorageWrite } from './worker-group.ts';
 
 export interface Worker extends Process {
-  /** Of the store, to a call of the candidate. */
+  /** The store's answer to a call of the candidate. */
   answered(call: number, answer: LockAnswer): void;
   /** Its fencing token while it acts as the leader. */
   token(): number | undefined;
@@ -20,7 +20,7 @@ export interface Worker extends Process {
 export interface WorkerParts extends Pick<CandidateEnvironment, 'ask' | 'lock'> {
   readonly name: string;
   readonly storage: ProcessId;
-  /** Of the store: the watches are set at one of them, at first number `first`. */
+  /** The store's replicas. Watches are set at one of them, starting with number `first`. */
   readonly replicas: readonly ProcessId[];
   readonly first: number;
   create(environment: CandidateEnvironment): Candidate;
@@ -32,7 +32,7 @@ const WRITE = 0;
 const WATCH = 1;
 /** The candidate's timers come after them. */
 const OWN_TIMERS = 2;
-/** Watches are set again and again: otherwise nobody would notice that the connection is gone. */
+/** Watches are renewed periodically, or a broken connection would go unnoticed. */
 const WATCH_EVERY: Micros = 5 * SECOND;
 
 export function createWorker(environment: Environment<Message, unknown>, parts: WorkerParts): Worker {

@@ -20,7 +20,7 @@ import { mayTip } from './tipping-risk.ts';
 
 export interface ServiceMeter {
   readonly meter: Meter;
-  /** Of its tally in a sample. */
+  /** The index of its tally in a sample. */
   readonly index: number;
   /** The clients whose requests it counts. */
   readonly clients: readonly number[];

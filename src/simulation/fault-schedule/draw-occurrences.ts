@@ -1,7 +1,8 @@
 /**
- * Draws the fault occurrences of one run without simulating the cluster. With the streams of a seed they are the occurrences
- * of that seed's run: the draws have the order of `faults/occurrence-times.ts` and `faults/install-fault.ts`. Those two work
- * through calendar events, which is too slow for a million occurrences; a test checks that both ways agree.
+ * Draws the fault occurrences of one run without simulating the cluster. With the streams of a seed they are the
+ * occurrences of that seed's run: the draws have the order of `faults/occurrence-times.ts` and
+ * `faults/install-fault.ts`. Those two work through scheduled events, which is too slow for a million occurrences; a
+ * test checks that both ways agree.
  */
 import type { Topology } from '../../cluster/topology.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';

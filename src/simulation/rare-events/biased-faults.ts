@@ -1,9 +1,10 @@
 /**
- * The faults of a scenario under failure biasing: the same strikes, lengths and effects as `faults/schedule-faults.ts`,
- * at other times. Everything that can fail is a source without memory, so who fails next and when is drawn anew whenever
- * a failure comes or something is repaired. Every other choice (lengths, random targets, effects) follows its plain law.
+ * The faults of a scenario under failure biasing: the same injections, lengths and effects as
+ * `faults/schedule-faults.ts`, at other times. Every source of failures is memoryless, so the next failure and its time
+ * are redrawn at each failure and each repair. Every other choice (lengths, random targets, effects) follows its
+ * unbiased distribution.
  *
- * Nothing strikes before the first `beginCycle`.
+ * Nothing is injected before the first `beginCycle`.
  */
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import type { Distribution, DistributionSpec } from '../../core/distributions/distribution.ts';
@@ -27,11 +28,11 @@ import {
 } from './failure-biasing.ts';
 
 export interface BiasingPolicy {
-  /** In (0, 1); 0 for the plain law. */
+  /** In (0, 1); 0 for no bias. */
   readonly bias: number;
   /** Failures at most that are biased in a cycle. */
   readonly failuresMax: number;
-  /** Whether what is looked for has happened: then the rest of the cycle follows the plain law. */
+  /** Whether the rare event has happened. The rest of the cycle is then unbiased. */
   readonly reached: () => boolean;
   /**
    * How long a further failure would matter, if that is not the time until the next fault ends: 0 if it would not, Infinity until then.
@@ -47,24 +48,24 @@ export interface BiasedFaults extends FaultEngine {
   quiet(): boolean;
   /** Only while quiet: draws the first failure of a new cycle. */
   beginCycle(): void;
-  /** When the first failure of this cycle struck. */
+  /** When the first failure of this cycle was injected. */
   readonly firstInjection: Micros | undefined;
   /** The failures of this cycle. */
   readonly failures: number;
-  /** Of the plain law to the biased one, of what happened in this cycle; what is returned stays as it is. */
+  /** The likelihood of this cycle without bias, divided by that with bias. The result does not change afterwards. */
   likelihoodRatio(): LikelihoodRatio;
   /** Failures a microsecond while everything is up. */
   readonly restRate: number;
 }
 
-/** Up to a calendar time. */
+/** The likelihood ratio up to a simulated time. */
 export type LikelihoodRatio = (time: Micros) => number;
 
 interface Source {
   readonly fault: PreparedFault;
   readonly member: FaultMember;
   readonly path: string;
-  /** Strikes a microsecond. */
+  /** Injections per microsecond. */
   readonly rate: number;
   readonly length: Distribution | undefined;
   readonly meanLength: Micros;
@@ -85,7 +86,7 @@ interface PastStage {
   readonly stage: FailureStage | undefined;
 }
 
-/** Of the choice of who fails; the rest goes by rate. */
+/** The share of the choice of the next failure that is uniform. The rest goes by rate. */
 const EVEN_SHARE = 0.5;
 
 /** RangeError on a fault that has a memory (see `compile-rare-events.ts`). */
@@ -141,7 +142,7 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
     history.push({ since, before, stage });
     const wait = stage === undefined ? undefined : drawFailure(stage, stages);
     if (wait !== undefined && stage !== undefined) {
-      // At least a microsecond, or failures could hold the calendar at one instant.
+      // At least a microsecond, or failures could keep simulated time from advancing.
       const isAtOnce = policy.skipsIdleTime === true && firstInjection === undefined;
       pending = agenda.at(since + (isAtOnce ? 1 : Math.max(1, Math.round(wait))), owner, () => {
         ratio = before * ratioOfFailure(stage);

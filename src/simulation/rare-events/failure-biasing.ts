@@ -1,21 +1,21 @@
 /**
- * Balanced failure biasing for failures without memory and repairs of any law: how likely the next failure is made
- * while something is down, and by how much that is to be weighted.
+ * Balanced failure biasing for failures without memory and repairs of any distribution: how likely the next failure is
+ * made while something is down, and by how much that is to be weighted.
  *
  * A stage lasts until the next failure or, if none comes before, until the next repair, whose time is known (repairs
- * are drawn when the failure happens, from their own law). Plainly a failure comes within the horizon h with the chance
- * q = 1 − e^(−λh). Under biasing it comes with the chance p, at a time from the plain law given that it comes, so
- * the likelihood ratio is q/p if it comes, e^(−λh)/(1−p) if not, and before that is known, after a time t without one,
- * e^(−λt) / (1 − p(1 − e^(−λt))/q).
+ * are drawn when the failure happens, from their own distribution). Plainly a failure comes within the horizon h with
+ * the chance q = 1 − e^(−λh). Under biasing it comes with the chance p, at a time from the unbiased distribution given
+ * that it comes, so the likelihood ratio is q/p if it comes, e^(−λh)/(1−p) if not, and before that is known, after a
+ * time t without one, e^(−λt) / (1 − p(1 − e^(−λt))/q).
  *
- * p has odds proportional to h: long repairs are where rare events happen. Over an exponential repair that is a chance of
- * about `bias` again. Who fails is drawn half by rate and half evenly, so that no kind of failure is starved and its
- * ratio is at most 2.
+ * p has odds proportional to h: long repairs are where rare events happen. Over an exponential repair that is a chance
+ * of about `bias` again. The failing component is drawn half by rate and half evenly, so that no kind of failure is
+ * starved and its ratio is at most 2.
  *
  * Source: P. Shahabuddin, "Importance sampling for the simulation of highly reliable Markovian systems", Management
  * Science 40 (1994), section 4 (balanced failure biasing, bounded relative error); V. Nicola, M. Nakayama, P.
- * Heidelberger, A. Goyal, "Fast simulation of highly dependable systems with general failure and repair processes", IEEE
- * ToC 42 (1993) (repairs of any law); T. Hesterberg, "Weighted average importance sampling and defensive mixture
+ * Heidelberger, A. Goyal, "Fast simulation of highly dependable systems with general failure and repair processes",
+ * IEEE ToC 42 (1993) (general repair times); T. Hesterberg, "Weighted average importance sampling and defensive mixture
  * distributions", Technometrics 37 (1995) (the mixture).
  */
 import { complementOfExp } from '../../core/maths/complement-of-exp.ts';
@@ -34,7 +34,7 @@ export interface FailureStage {
   readonly plainChance: number;
 }
 
-/** The law as it is, without bias. */
+/** A stage without bias. */
 export function plainStage(rate: number, horizon: Micros): FailureStage {
   const chance = complementOfExp(rate * horizon);
   return { rate, horizon, chance, plainChance: chance };
@@ -66,8 +66,8 @@ export function ratioOfSurvival({ rate, horizon, chance, plainChance }: FailureS
 }
 
 /**
- * Whose failure it is, by position, and plain to biased of that: a share `even` of the choice treats all alike, the rest
- * goes by rate. One draw.
+ * Chooses the source that fails, and returns its position and the likelihood ratio of that choice. A share `even` of
+ * the choice is uniform, and the rest goes by rate. One draw.
  */
 export function drawVictim(
   rates: readonly number[],

@@ -1,7 +1,8 @@
 /**
- * Regenerative cycles of a scenario under failure biasing, on the whole simulation. A cycle begins when nothing is broken
- * and the cluster is at rest, waits for the first failure, and ends when nothing is broken and the cluster is at rest
- * again. Failures have no memory, so cycles are alike but for what rest does not show: who leads, how long the log is.
+ * Regenerative cycles of a scenario under failure biasing, on the whole simulation. A cycle begins when nothing is
+ * broken and the cluster is idle, waits for the first failure, and ends when nothing is broken and the cluster is idle
+ * again. Failures have no memory, so cycles are alike apart from state that idleness ignores, such as the leader and
+ * the length of the log.
  *
  * Many cycles share a simulation, which spares them the boot; a new one is built after a while, with a seed of its own.
  */
@@ -27,7 +28,7 @@ import { createTimeSkipper } from '../skipping/time-skipper.ts';
 import { type BiasedFaults, biasFaults, type LikelihoodRatio } from './biased-faults.ts';
 
 export interface CycleOptions {
-  /** Skip calendar at rest (default). */
+  /** Whether to skip idle time. Default: true. */
   readonly skip?: boolean;
   /** Called after every cycle with the share done; answering false stops. */
   readonly onProgress?: (share: number) => boolean;

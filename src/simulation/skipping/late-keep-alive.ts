@@ -20,7 +20,7 @@ import type { Work } from './waiting-time.ts';
 const MESSAGE_SHARE = 0.4;
 const CPU_SHARE = 0.1;
 
-/** Of one member: the probes that it gets, and the answers to its own. */
+/** The work of one member: the probes that it gets, and the answers to its own. */
 export const detectorWork = ({ signsPerSecond, messageCost }: IdleDetectors): Work => ({
   perSecond: 2 * signsPerSecond,
   time: createDistribution(messageCost),
@@ -40,7 +40,7 @@ export function createLateKeepAlives(
 
 class KeepAliveBounds {
   private readonly simulation: Simulation;
-  /** The chances of single messages, which are the same whoever leads. */
+  /** The probabilities for single messages, which do not depend on the leader. */
   private readonly known = new Map<LinkSpec, Map<string, number>>();
 
   constructor(simulation: Simulation) {

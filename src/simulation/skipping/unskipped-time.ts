@@ -23,7 +23,7 @@ export function watchUnskippedTime(
   tell: (standstill: UnskippedTime) => void,
 ): (skipped: boolean, undecidedAlert?: string) => void {
   const { kernel, faults, end } = simulation;
-  // Of such a scenario people were told before it began.
+  // The user was told before the run that this scenario cannot be skipped.
   if (whyNeverIdle(simulation.scenario) !== undefined) return () => {};
   let since = kernel.now;
   let told = since;

@@ -2,7 +2,7 @@
 import type { Micros } from '../../core/time.ts';
 
 export interface Arrivals {
-  /** Calendar time of the next arrival: ascending, fractions allowed; Infinity when there are no more. */
+  /** The simulated time of the next arrival: ascending, fractions allowed. Infinity when there are no more. */
   (): Micros;
   /** Present where the rate never changes. */
   readonly stationary?: StationaryArrivals;

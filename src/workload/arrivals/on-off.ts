@@ -1,6 +1,6 @@
 /**
  * Bursts: Poisson arrivals during on-phases and none during off-phases (an interrupted Poisson process, Kuczura 1973,
- * with phases of any law). Starts with an on-phase, at `from`.
+ * with phases of any distribution). Starts with an on-phase, at `from`.
  */
 import type { Distribution } from '../../core/distributions/distribution.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
@@ -28,7 +28,7 @@ export function onOff(
   let time = from;
   let left = on.sample(phaseRandom);
   return () => {
-    // Gaps are measured in on-time, which is as good as drawing anew at each phase: the law has no memory.
+    // Gaps are measured in on-time. The distribution is memoryless, so that equals a new draw in each phase.
     let gap = mean * exponentialGap(random);
     while (gap > left) {
       gap -= left;

@@ -5,7 +5,7 @@ import type { RandomStream } from '../../core/random/random-stream.ts';
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { Arrivals } from './arrivals.ts';
 
-/** One draw from the exponential law of mean 1: the gap between the events of a Poisson process of rate 1. */
+/** One draw from the exponential distribution of mean 1: the gap between the events of a Poisson process of rate 1. */
 export const exponentialGap = (random: RandomStream): number => -ln1p(-random());
 
 /** `rate` per second, after `from`; 0 for none. */

@@ -14,9 +14,9 @@ import { ln1p } from '../../core/maths/ln1p.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
 import type { KeyChooser } from './key-chooser.ts';
 
-/** Uniform numbers are told apart by their leading bits, so many stretches of them. */
+/** The number of intervals into which uniform numbers are divided by their leading bits. */
 const STRETCHES = 1 << 11;
-/** Of the chord over a stretch: where it begins (0: not known yet), by how much it rises, and how far it may be off. */
+/** The fields of the chord over an interval: its start (0: not known yet), its rise, and its largest error. */
 const CHORD = 3;
 const RISE = 1;
 const ERROR = 2;

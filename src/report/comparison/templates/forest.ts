@@ -2,7 +2,7 @@ import { NAME_LIMIT, WIDTH } from '../../charts/layout.ts';
 import { INK } from '../../theme.ts';
 import { COLOUR, differenceExpression, param, type Spec, TICK_COUNT, TITLES, ticksExpression } from './parts.ts';
 
-/** Differences to one variant, with their intervals: filled where they are told, hollow where they are not. */
+/** Differences from one variant, with their intervals: filled if they are significant, and hollow if not. */
 export function forest(): Spec {
   const x = {
     field: 'difference',

@@ -24,7 +24,7 @@ export const TOOLTIP = {
 };
 
 /**
- * Vega expressions that write a figure in its unit, as `formatFigure` does: `12.3 ms`, `99.987 %`, `1,234/s`. `value`,
+ * Vega expressions that format a value in its unit, as `formatFigure` does: `12.3 ms`, `99.987 %`, `1,234/s`. `value`,
  * `unit`: expressions. Three digits; of shares above one half, three of what is missing to 100 %.
  */
 export function valueExpression(value: string, unit: string): string {
@@ -56,14 +56,14 @@ export function valueExpression(value: string, unit: string): string {
   return `(${unit} == 'seconds' ? (${seconds}) : ${unit} == 'bytes' ? (${bytes}) : ${unit} == 'share' ? (${share}) : (${unit} == 'money' ? '$' : '') + ${number} + (${unit} == 'per second' ? '/s' : ''))`;
 }
 
-/** Of a difference, as `formatDifference` does: with its sign, and of shares in percentage points. */
+/** Formats a difference as `formatDifference` does: with its sign, and in percentage points for shares. */
 export function differenceExpression(value: string, unit: string): string {
   const size = `abs(${value})`;
   const text = `(${unit} == 'share' ? format(100 * ${size}, '.3~r') + ' pp' : ${valueExpression(size, unit)})`;
   return `((${value}) < 0 ? '−' : (${value}) > 0 ? '+' : '') + ${text}`;
 }
 
-/** Of ticks, which are round in tens: no digit is lost, and sizes have decimal units. */
+/** Formats axis ticks, which are round decimal numbers: no digit is lost, and sizes have decimal units. */
 export function tickExpression(unit: string): string {
   const text = valueExpression('datum.value', unit);
   const size = `replace(format(datum.value, '.3~s'), /([kMGTP]?)$/, ' $1B')`;

@@ -11,7 +11,7 @@ import {
   valueExpression,
 } from './parts.ts';
 
-/** Two figures of each variant against each other; the line joins those that none is better than in both. */
+/** Plots two metrics of each variant against each other. The line joins the variants that no other beats in both. */
 export function tradeOff(overLog: boolean, log: boolean): Spec {
   const axisOf = (title: string, unit: string, domain: string, inLog: boolean): Spec => ({
     title: { expr: title },

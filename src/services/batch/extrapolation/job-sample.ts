@@ -14,7 +14,7 @@ const RATIO = { divisor: 30, least: 3, most: 100 };
 export interface SampleLimits {
   readonly service: string;
   readonly duration: Micros;
-  /** Of the machines that run in this regime. */
+  /** The capacity of the machines that run in this regime. */
   readonly capacity: { readonly cores: number; readonly memory: number };
   /** The class with the fewest jobs or bursts of jobs, and the mean time between those. */
   readonly rarest: { readonly name: string; readonly every: Micros };

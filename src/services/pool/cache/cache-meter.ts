@@ -12,7 +12,7 @@ const TENTHS = 10;
 const INDEX = Object.fromEntries(CACHE_COUNTS.map((name, i) => [name, i])) as Record<CacheCount, number>;
 
 export class CacheMeter {
-  /** Of simulated requests since the start, in the order of `CACHE_COUNTS`. */
+  /** The counts of simulated requests since the start, in the order of `CACHE_COUNTS`. */
   readonly totals = new Float64Array(CACHE_COUNTS.length);
   private readonly clock: { readonly now: Micros };
   private readonly counts = CACHE_COUNTS.map(() => new Float64Array(WINDOWS));

@@ -13,7 +13,7 @@ export interface CacheSpec extends NodeRules, ClientRules {
    */
   readonly mode: 'read-through' | 'look-aside' | 'local';
   readonly origin: string;
-  /** Of one server. */
+  /** The capacity of one server. */
   readonly capacity: number;
   readonly unit: 'entries' | 'bytes';
   /** Bytes, drawn once for each key, unless a recording has its size. */

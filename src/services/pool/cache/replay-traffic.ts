@@ -46,7 +46,7 @@ export class TrafficReplay {
   private readonly hops = new Map<string, Hop>();
   private readonly clients: readonly { readonly spec: ClientSpec; readonly nextKey: () => number }[];
   private isWarming = false;
-  /** Of the present replay, in cache time. */
+  /** The period of the current replay, in cache time. */
   private period = { start: 0, length: 0 };
 
   constructor(world: CacheWorld, context: InstallContext) {

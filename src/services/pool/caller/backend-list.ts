@@ -1,6 +1,6 @@
 /**
- * The servers of a pool that one instance knows of: what service discovery lists, `delay` later. News is applied when
- * somebody asks, so that a burst of it costs the balancer one update.
+ * The servers of a pool that one balancer instance knows: those that service discovery listed `delay` ago. Updates are
+ * applied on demand, so that a burst of them costs the balancer one update.
  */
 import type { Micros } from '../../../core/time.ts';
 import type { PoolView, ServerPlace } from '../pool-view.ts';

@@ -55,7 +55,7 @@ export class BalancerInstance {
   private readonly ejector: Ejector | undefined;
   private readonly slowStart: SlowStart | undefined;
   private readonly balancer: Balancer;
-  /** A server that the pick under way passes over; −1 for none. */
+  /** A server that the current pick must skip; −1 for none. */
   private excepted = -1;
   private bornAt: Micros = 0;
   /** News of the list or reports of loads may be on their way. */
@@ -253,7 +253,7 @@ export class BalancerInstance {
     else this.scheduleReturn(now);
   }
 
-  /** Of the ejected to the list, and of the new to their full weight. */
+  /** Schedules the next return of an ejected server, or the next step of a new server towards its full weight. */
   private scheduleReturn(now: Micros): void {
     const next = Math.min(this.ejector?.nextReturn() ?? NEVER, this.slowStart?.next() ?? NEVER);
     if (next < NEVER) this.environment.setTimer(RETURN, Math.max(0, next - now));

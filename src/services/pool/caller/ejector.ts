@@ -1,4 +1,4 @@
-/** Who is left out for having failed: the rules of Envoy or those of nginx. */
+/** Ejects failing servers, by the rules of Envoy or those of nginx. */
 import type { Micros } from '../../../core/time.ts';
 import type { MaxFailsSpec, OutlierEjectionSpec } from '../pool.ts';
 import { createMaxFails } from './max-fails.ts';
@@ -12,7 +12,7 @@ export interface Ejector {
   judge(server: number, ok: boolean, listed: number, now: Micros): 'ejected' | 'returns' | undefined;
   /** A request goes there; whether that is the last one until it has ended. Absent: it never is. */
   sent?(server: number, now: Micros): boolean;
-  /** Infinity if nobody is ejected. */
+  /** Infinity if no server is ejected. */
   nextReturn(): Micros;
   takeReturning(now: Micros): number[];
   /** `server` has left the list. */

@@ -101,7 +101,7 @@ export class InFlightCalls {
   private doubles = cacheAlignedArray(SIZE);
   /** Others after `take`. */
   fields = new CallFields(integersOf(this.integers), this.doubles);
-  /** By slot: whom to tell of the end. */
+  /** By slot: the callback for the call's end. */
   readonly done: PoolCallEnd[] = [];
   private readonly free: CallHandle[] = [];
 

@@ -1,8 +1,8 @@
 /**
- * A quantile of the latencies that an instance has seen of late: exact over the last 512, brought up to date every 64.
+ * A quantile of the latencies that an instance has seen recently: exact over the last 512, and updated every 64.
  *
- * Whoever is given up counts with the time that it had been given. It would have taken longer, and what counts of it is
- * that it is above the quantile; leaving it out would make hedging lower its own threshold.
+ * An abandoned attempt counts with the time that it was given. It would have taken longer, but all that matters is that
+ * it lies above the quantile. Leaving it out would make hedging lower its own threshold.
  */
 import { shareOf } from '../../../core/maths/share-of.ts';
 import type { Micros } from '../../../core/time.ts';

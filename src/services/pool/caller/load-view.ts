@@ -1,7 +1,7 @@
 /**
- * What an instance is told of the servers' loads. Every `poll` it gets them as they were `propagation` ago: old loads
- * are what makes instances follow each other to the same server (Mitzenmacher, "How useful is old information?", IEEE
- * TPDS 11, 2000). A server that cannot be reached keeps its last figure; before the first one it has 0.
+ * An instance's view of the servers' loads. Every `poll` it gets them as they were `propagation` ago: old loads are
+ * what makes instances follow each other to the same server (Mitzenmacher, "How useful is old information?", IEEE TPDS
+ * 11, 2000). A server that cannot be reached keeps its last value; before the first one it has 0.
  */
 import type { Micros } from '../../../core/time.ts';
 import type { RoutingSpec } from '../pool.ts';
@@ -11,7 +11,7 @@ export interface LoadView {
   readonly pool: PoolView;
   readonly spec: RoutingSpec['view'];
   readonly reachable: (server: number) => boolean;
-  /** By server. Empty until somebody asks: most balancers never do. */
+  /** By server. Empty until the first request for a load, which most balancers never make. */
   loads: Int32Array;
   /** On their way, the oldest first. */
   readonly reports: { readonly due: Micros; readonly loads: Int32Array }[];
@@ -25,7 +25,7 @@ export const createLoadView = (
   reachable: (server: number) => boolean,
 ): LoadView => ({ pool, spec, reachable, loads: new Int32Array(0), reports: [] });
 
-/** Somebody has asked: loads are worth polling. */
+/** Called at the first request for a load. From then on, loads are polled. */
 export function awaken(view: LoadView): void {
   view.loads = new Int32Array(view.pool.servers.length);
 }

@@ -34,9 +34,9 @@ export const POOL_OUTCOMES = [
 export type PoolOutcome = (typeof POOL_OUTCOMES)[number];
 
 /**
- * Tells the end of a call, once, and never while `call` itself runs. `attempts`: requests sent, hedges included. `lost`:
- * an attempt had no answer and may have been carried out. The rest says which call it was: when it was made, on the
- * calendar, and what it was made with. `failure`: why it failed, for observers.
+ * Reports the end of a call, once, and never while `call` itself runs. `attempts` counts the requests sent, including
+ * hedges. `lost`: an attempt got no answer and may have been executed. `failure` says why the call failed, for
+ * observers. The other arguments identify the call: its simulated time and its parameters.
  */
 export type PoolCallEnd = (
   outcome: PoolOutcome,

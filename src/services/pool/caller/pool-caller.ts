@@ -1,6 +1,6 @@
 /**
  * A caller of a pool: one balancer instance with the client library around it, as a sidecar or a worker of a proxy has
- * them, and all the calls that it has under way.
+ * them, and all the calls that it has in flight.
  *
  * A call is a series of *attempts*. An attempt is a request to the server that the balancer picks, and possibly a hedge: a
  * second request, to another server, when the first takes long. The first good answer ends the call, and the other
@@ -10,8 +10,8 @@
  * policy allows.
  *
  * Servers are told how long the caller waits for an attempt (deadlines are passed on), so that giving up needs no
- * message; answers to what was given up are ignored. Who may get requests is a matter of service discovery, health
- * checks, ejection and panic; whether anything is sent at all, of the circuit breaker.
+ * message; answers to what was given up are ignored. Which servers may get requests is a matter of service discovery,
+ * health checks, ejection and panic; whether anything is sent at all, of the circuit breaker.
  */
 
 import type { BalancedRequest } from '../../../algorithms/balancing/balancer.ts';
@@ -137,7 +137,7 @@ export class PoolCaller implements Process {
     return this.failures.ofInFlight(flight, this.environment.now());
   }
 
-  /** Calls under way. */
+  /** The number of calls in flight. */
   pending(): number {
     return this.flights.underWay;
   }
@@ -158,7 +158,7 @@ export class PoolCaller implements Process {
     else this.callTimeout(callInSlot(timer - INSTANCE_TIMERS));
   }
 
-  /** What was under way on the connection is lost. */
+  /** The requests in flight on the connection are lost. */
   disconnected(peer: ProcessId): void {
     const server = this.instance.serverOf(peer);
     if (server < 0) return;
@@ -258,7 +258,7 @@ export class PoolCaller implements Process {
     this.arm(flight, now);
   }
 
-  /** Late answers, to what is not under way any more, are ignored. */
+  /** Late answers to requests that are no longer in flight are ignored. */
   private receiveResponse({ call, slot, attempt, status, failure, reply }: PoolResponse): void {
     const { fields, done } = this.flights;
     if (slot >= done.length) return;
@@ -301,7 +301,7 @@ export class PoolCaller implements Process {
     this.end(other, 'cancelled', now);
   }
 
-  /** A request of the attempt has failed; the attempt has when no other is under way. */
+  /** One request of the attempt has failed. The attempt fails if it has no other request in flight. */
   private fail(flight: CallHandle, failed: Attempt, failure: PoolOutcome, now: Micros, reply?: ServerFailure): void {
     const { failedServer, server } = this.flights.fields;
     this.failures.add(flight, failed, failure, now, reply);

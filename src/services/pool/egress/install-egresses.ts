@@ -23,7 +23,7 @@ export interface EgressPlace {
   readonly node: NodeId;
   /** Number of the server. */
   readonly server: number;
-  /** Of the server's process. */
+  /** The name of the server's process. */
   readonly name: string;
   readonly services: CalledServices;
 }

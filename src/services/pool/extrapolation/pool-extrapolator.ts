@@ -114,7 +114,7 @@ class PoolExtrapolation implements Extrapolation {
   private readonly rates: Float64Array;
   /** Attempts per second. */
   private readonly arrivals: number;
-  /** Of the time in queues. */
+  /** The dispersion of the time in queues. */
   private readonly dispersion: number;
   /** A vertical autoscaler reads each server by itself, so each needs noise of its own. Others read the sum. */
   private readonly readsEachServer: boolean;

@@ -1,6 +1,6 @@
 /**
- * A doubly linked list of jobs, through their own records: every operation is O(1) and allocates nothing. What `previous` is of
- * the first one means nothing: to set it would be to fetch a job that nobody needs yet.
+ * A doubly linked list of jobs, through their own records. Every operation is O(1) and allocates nothing. The first
+ * job's `previous` is meaningless: setting it would load a job that is not needed yet.
  */
 import { NO_JOB, type ServerJob, type ServerJobs } from '../server-job.ts';
 

@@ -30,7 +30,7 @@ export function createPriorityQueue(jobs: ServerJobs, limit: number): RequestQue
     return levelOf(jobs.priority(job)).remove(job);
   }
 
-  /** Of a queue in which somebody waits. */
+  /** The last job of the lowest priority. The queue must not be empty. */
   function lowest(): ServerJob {
     let at = levels.length - 1;
     while (levels[at].list.length === 0) at--;

@@ -1,7 +1,7 @@
 /**
- * Looks at the new servers of a release by the rules of alerts, and says when one of them fires. Errors, requests and latencies are
- * those of requests that reached new servers; how hard machines work and how many are ready is said of the whole pool.
- * New servers have no history: a window that is longer than their life covers their life.
+ * Checks the new servers of a release with alerting rules, and reports when one fires. Errors, requests and latencies
+ * are those of the requests that reached new servers. Utilization and the ready count are those of the whole pool. New
+ * servers have no history, so a window is cut to the time since they started.
  */
 
 import { type ElementState, trackAlertStates } from '../../../algorithms/alerting/alert-states.ts';

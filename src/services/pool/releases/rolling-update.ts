@@ -38,7 +38,7 @@ export function newServers(servers: number, { old, current }: { old: number; cur
 export function scaleInProportion(sizes: readonly number[], before: number, most: number): readonly number[] {
   const missing = most - sizes.reduce((sum, size) => sum + size, 0);
   if (missing === 0) return sizes;
-  // Of equals the newer one comes first where servers are added, the older one where some go.
+  // Among versions of equal size, the newer comes first when servers are added, and the older when they are removed.
   const order = sizes.map((_, version) => version).sort((a, b) => sizes[b] - sizes[a] || (missing > 0 ? a - b : b - a));
   const result = [...sizes];
   let added = 0;

@@ -25,7 +25,7 @@ export class ReleasesOfPool {
   private readonly history = [0];
   /** The releases that have their defect, by version. */
   private readonly bad = new Map<number, ReleaseSpec>();
-  /** Of the occurrences of series, by version. */
+  /** The position of each occurrence of a series, by version. */
   private readonly positions = new Map<number, number>();
   /** Bad versions whose `revertAfter` has passed. */
   private readonly condemned = new Set<number>();

@@ -17,7 +17,7 @@ export interface MetricReport {
   readonly window: Micros;
   /** By server; NaN for those that are not in it. */
   readonly cores: readonly number[];
-  /** Which life of the server the figure is of. */
+  /** The incarnation of the server that each value belongs to. */
   readonly lives: readonly number[];
   readonly requestsPerSecond: number;
   readonly queueLength: number;
@@ -25,7 +25,7 @@ export interface MetricReport {
   readonly latency?: number;
 }
 
-/** Of all servers, since the run began: requests that arrived, and request-microseconds that they were there. */
+/** The totals of all servers since the run began: the requests that arrived, and their request-microseconds. */
 interface FlowCounts {
   readonly arrived: number;
   readonly presentIntegral: number;
@@ -34,7 +34,7 @@ interface FlowCounts {
 export interface MetricSource {
   readonly service: string;
   readonly nodes: readonly NodeId[];
-  /** Numbers the lives of a server from 1; 0 while it is not there. */
+  /** The server's incarnation, from 1; 0 while it is not running. */
   life(server: number): number;
   /** Cores that it has, as a share of those of its machine. */
   quota(server: number): number;

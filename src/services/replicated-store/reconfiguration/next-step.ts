@@ -1,6 +1,6 @@
 /**
- * What to do next so that a store comes to run where it is to run. It follows from how things are and from nothing else, so
- * that an order goes on whatever crashes meanwhile, and whoever else changes the membership.
+ * Chooses the next step in moving a store to its target nodes. It depends only on the current state, so an admin
+ * operation continues after any crash and after other membership changes.
  *
  * Source: Ongaro, "Consensus: Bridging Theory and Practice" (2014), §4.2: a new server catches up without a vote first, and
  * a leader that is to leave hands over before. One server changes at a time (§4.1).
@@ -12,7 +12,7 @@ import type { ReconfigurationOrder } from './reconfiguration.ts';
 export interface StoreNow {
   readonly voters: readonly NodeId[];
   readonly learners: readonly NodeId[];
-  /** Undefined while nobody leads. */
+  /** Undefined while there is no leader. */
   readonly leader: NodeId | undefined;
   /** The last change of the membership has not taken effect yet. */
   readonly changing: boolean;
@@ -25,7 +25,7 @@ export interface StoreNow {
 }
 
 export interface Goal {
-  /** Who votes in the end. */
+  /** The final voters. */
   readonly nodes: readonly NodeId[];
   readonly order: ReconfigurationOrder;
   /** Learners that are there for the sake of this order, or of one that it has replaced. */
@@ -70,7 +70,7 @@ function learnerFirst(now: StoreNow, goal: Goal, { newcomers, leavers }: Change)
   const { voters, learners, leader } = now;
   const ready = newcomers.find((node) => learners.includes(node) && now.isWell(node));
   const dead = leavers.find((node) => !now.isRunning(node));
-  // Whoever is dead makes room as soon as somebody can take its place; until then it may come back.
+  // A dead voter is removed as soon as a replacement is ready. Until then it may come back.
   const makesRoom =
     voters.length > goal.nodes.length || newcomers.length === 0 || (dead !== undefined && ready !== undefined);
   if (makesRoom && leavers.length > 0) {
