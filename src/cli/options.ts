@@ -89,7 +89,7 @@ export const PLUGIN_OPTION = {
 export async function loadNamedPlugins({ plugin }: PluginArguments): Promise<readonly string[]> {
   const files = plugin.map((file) => resolve(file));
   if (files.length === 0) return files;
-  // It brings every registry.
+  // Loaded on demand, because it imports every registry.
   const { loadPlugins } = await import('../node/plugins/load-plugins.ts');
   try {
     await loadPlugins(files);

@@ -183,7 +183,7 @@ export class Cpu {
   private readonly id: number;
   /** One lane for each of its owners. */
   private readonly lanes: Lane[] = [];
-  /** Cores get records when they are first needed: so many have one, and for so many is room. */
+  /** Cores get records when they are first needed. `made` cores have one, and there is room for `room`. */
   private made = 0;
   private room = 1;
   private powered = true;

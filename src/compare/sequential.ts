@@ -10,7 +10,7 @@
 
 /** Fewer seeds say too little about the spread to stop at. */
 export const SEEDS_FIRST = 10;
-/** Where all values are the same, so many must be, to be 95 % sure that fewer than a tenth of all seeds would differ. */
+/** If all values are equal, this many seeds give 95 % confidence that fewer than a tenth of all seeds would differ. */
 export const SEEDS_ALIKE = 29;
 const GROWTH = 1.5;
 

@@ -38,7 +38,7 @@ export type Target =
   /** Nodes that run a replica. */
   | { readonly type: 'replicas'; readonly service: string }
   | { readonly type: 'leader'; readonly service: string }
-  /** So many replicas that do not lead, drawn at random. */
+  /** `count` followers, drawn at random. */
   | { readonly type: 'followers'; readonly service: string; readonly count: number | 'all' }
   /** Replicas drawn at random: the largest minority or the smallest majority. */
   | { readonly type: 'share'; readonly service: string; readonly size: 'minority' | 'majority' }

@@ -100,7 +100,7 @@ interface Run {
   readonly kernel: Kernel;
   /** Starts every replica. */
   readonly boot: () => void;
-  /** On to that time, or by so many events; throws `VIOLATED` at the first violation. */
+  /** Runs until that time, for at most `atMost` events. Throws `VIOLATED` at the first violation. */
   readonly run: (until: number, atMost: number) => void;
   readonly check: RunCheck;
   /** Marks of what was met first, by its hash. */

@@ -92,7 +92,7 @@ export interface Sequence {
 
 /** From this many slots on, the data that events refer to is unlikely to be in the CPU cache. */
 const MANY = 1024;
-/** So many events are prefetched at a time. */
+/** The number of events that are prefetched at a time. */
 export const PREFETCH_BATCH = 64;
 
 /**
@@ -119,7 +119,7 @@ export class EventQueue {
   private dead = 0;
   /** What is due up to this instant is near or in the crowd; all others are in `far`. */
   private horizon: Micros = Number.POSITIVE_INFINITY;
-  /** So many may be due up to the horizon. */
+  /** The most events that may be due up to the horizon. */
   private limit = NEAR_MAX;
 
   /** `frontHandler` is `NO_HANDLER` while nothing waits there. */

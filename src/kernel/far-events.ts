@@ -21,7 +21,7 @@ const BUCKET_MAX = 16;
 const BUCKETS_MAX = 131_072;
 /** Later times are treated as never. */
 const NEVER = Number.MAX_SAFE_INTEGER;
-/** The first rung covers so many times the mean distance; the tail of the distribution waits. */
+/** The first rung covers this multiple of the mean distance. The tail of the distribution waits. */
 const MEANS = 4;
 /** Buckets that are looked into for each event that is wanted ahead. */
 const SPARSE = 4;
@@ -124,8 +124,8 @@ export class FarEvents {
   }
 
   /**
-   * Writes the slots of up to `most` events that are due soon behind those that were handed over, and keeps them. Answers how
-   * many.
+   * Writes the slots of up to `most` events that are due soon behind those that were handed over, and keeps them.
+   * Returns their number.
    */
   lookAhead(most: number): number {
     const { takenEntries, links, taken } = this;

@@ -37,7 +37,7 @@ export interface SteadyStateLatencies {
 export function watchSteadyStateLatencies(trace: Trace): SteadyStateLatencies {
   /** By state, client and operation, then by zone. */
   const answers = new Map<string, Map<string, Histogram>>();
-  /** Since when each sender has known whom to ask. */
+  /** Since when each sender has known which replica to ask. */
   const aware = new Map<string, Micros>();
   let present: string | undefined;
 

@@ -77,7 +77,7 @@ function metricsToCsv({ summary }: Result): string {
   return chartToCsv({ columns: ['metric', 'value', 'unit'], rows });
 }
 
-/** Answers its name; undefined for a scenario that cannot be read a second time. */
+/** Returns the page's name; undefined for a scenario that cannot be read a second time. */
 async function writeRunToPlay(
   folder: string,
   result: Result,

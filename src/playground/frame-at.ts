@@ -31,7 +31,7 @@ export interface Frame {
 
 /** What is lost at once is seen to get as far as this. */
 const HALF_WAY = 0.55;
-/** An answer is shown for so many times as long as a message flies. */
+/** An answer is shown for this multiple of a message's flight time. */
 const ANSWER_STAYS = 3;
 
 /** `usual`: the typical message latency. A message that was lost at once is shown leaving for that long. */

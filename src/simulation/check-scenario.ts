@@ -107,7 +107,7 @@ function withVerdicts(check: RunCheck, services: () => Services, options: Scenar
   };
 }
 
-/** See `ReplicaView.underWay`. Orders count that were due by `dueBy`. */
+/** See `ReplicaView.underWay`. Admin operations count if they were due by `dueBy`. */
 function inFlightIn(store: ReplicatedStore, nodes: readonly string[], dueBy: Micros): () => string[] {
   const taken = new Set(store.unanswered().map(({ request }) => request));
   return () => {

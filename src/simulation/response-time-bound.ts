@@ -29,7 +29,7 @@ interface Step {
   exceeds(limit: Micros): number;
 }
 
-/** How often a step may exceed its budget; never, where delays have an end. */
+/** The probabilities with which a step may exceed its budget; 0 is for bounded delays. */
 const SHARES = [0, 1e-3, 1e-4, 1e-5, 1e-6];
 /** The message rounds among replicas: the one in flight, which a read may have missed, and its own. */
 const ROUNDS = 2;

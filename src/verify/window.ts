@@ -1,6 +1,6 @@
 /**
- * Memory for the last so many indices of a log, in typed arrays that grow with use: a ring once they have their full
- * size, before that a plain list, so that growing is copying.
+ * A window over the latest indices of a log, in typed arrays that grow with use. They are plain lists until they reach
+ * their full size, so that growing is a copy, and a ring from then on.
  */
 const INITIAL_SIZE = 64;
 

@@ -124,7 +124,8 @@ export function createLogReceiver(
       }
       const { index: own } = log.state.copy.position;
       if (position.index < own) {
-        // Older than what this log begins with, which cannot be compared. Whose updates go on from there can be.
+        // The copy is older than the start of this log, so it cannot be compared. The sender's updates from there on
+        // can.
         installing = undefined;
         tell(from, own + 1);
         return;

@@ -55,14 +55,14 @@ export interface UpdateLog {
   recover(records: readonly unknown[]): boolean;
   /** The term of the update at `index`; undefined where it is not known any more, or not yet. */
   termAt(index: number): number | undefined;
-  /** Those from `index` to `last`, up to about so many bytes, at least one. */
+  /** The updates from `index` to `last`, up to about `bytes` but at least one. */
   from(index: number, last: number, bytes: number): readonly Update[];
   at(index: number): Update;
   /** Puts updates at their indexes and drops what was there and after them. */
   write(updates: readonly Update[]): void;
   /** Drops the updates after `index`, which is not before the copy. On disk later: see `dropsAt`. */
   cut(index: number): void;
-  /** Begins anew from `copy`. */
+  /** Replaces the log with `copy`. */
   install(copy: Copy): void;
   /** Replaces the updates up to the copy's position with the copy, but keeps the last `kept` for lagging replicas. */
   compact(copy: Copy, kept: number): void;

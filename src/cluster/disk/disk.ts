@@ -236,7 +236,10 @@ export class Disk {
     }
   }
 
-  /** The next fsync is one of the few that take longer than `limit`. Answers whether it is over. */
+  /**
+   * Makes the next fsync one of the few that take longer than `limit`. The returned function tells whether it has
+   * finished.
+   */
   slowNextSync(limit: number): () => boolean {
     this.longerThan = limit;
     return () => this.longerThan === undefined;

@@ -162,7 +162,7 @@ export class ConnectionTable {
     return this.words[at + MARKS] === ESTABLISHED && this.words[at + LENGTH] === 0;
   }
 
-  /** `push` and `launch` on an idle one. Answers when the message arrives. */
+  /** `push` and `launch` on an idle connection. Returns the message's arrival time. */
   launchAlone(flow: FlowNumber, message: unknown, now: Micros, transit: Micros): Micros {
     const { words, numbers } = this;
     const at = flow * NUMBERS;

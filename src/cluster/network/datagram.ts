@@ -12,7 +12,10 @@ import type { MessageObserver } from './message-observer.ts';
 
 export interface DatagramTransport {
   send(flow: FlowNumber, payload: unknown, bytes: number): void;
-  /** One that arrives `by` later than it would have, or `by` from now; no chance of the link befalls it. */
+  /**
+   * Sends a datagram that arrives `by` later than it would have, or `by` from now. The link's random faults do not
+   * apply.
+   */
   sendApart(flow: FlowNumber, payload: unknown, bytes: number, by: Micros, from: 'arrival' | 'now'): void;
   /** The number of delayed or duplicated datagrams in flight that a fault has tampered with. */
   late(): number;

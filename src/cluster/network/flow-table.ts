@@ -1,8 +1,8 @@
 /**
  * All flows of a network, by number. Both directions are made at once and have numbers that differ in the last bit, the
- * first made being even. What every message needs of its flow is a record of a cache line, next to that of the way back,
- * which the answer takes. In a large cluster a `Flow`, its link and its ends are in no cache, and are looked at when
- * something befalls a packet.
+ * first made being even. What every message needs of its flow is a record of a cache line, next to that of the way
+ * back, which the answer takes. In a large cluster a `Flow`, its link and its ends are in no cache, and are read only
+ * when a packet is impaired.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { cacheAlignedArray, enlarged, integersOf } from '../../core/cache-aligned-array.ts';
@@ -24,7 +24,7 @@ export const reverseOf = (flow: FlowNumber): FlowNumber => flow ^ 1;
 
 /** The first integers of a record; the others are those of `ConnectionTable`. */
 const TO = 0;
-/** The version of the impairments for which nothing befalls a packet but this latency, drawn from this stream; */
+/** The version of the impairments at which packets have only this latency, drawn from this stream; */
 const CLEAR_AT = 1;
 const LATENCY = 2;
 const STREAM = 3;
@@ -81,7 +81,10 @@ export class FlowTable {
     return this.sender(flow) === this.receiver(flow) ? flow : reverseOf(flow);
   }
 
-  /** `NO_FLOW` if there is none. Who talks to several peers mostly takes them in turn: the next one is tried first. */
+  /**
+   * `NO_FLOW` if there is none. A process with several peers mostly addresses them in turn, so the next one is tried
+   * first.
+   */
   find(from: ProcessId, to: ProcessId): FlowNumber {
     const { records, recent } = this;
     const last = from < recent.length ? recent[from] : NO_FLOW;
@@ -122,7 +125,7 @@ export class FlowTable {
     return flows.sort((one, other) => one - other);
   }
 
-  /** One draw of the latency; -1 where more may befall a packet: then the link knows. */
+  /** One draw of the latency. -1 if a packet may be impaired in other ways, which the link then decides. */
   travel(flow: FlowNumber): Micros {
     const { records } = this;
     const { version } = this.impairments;
@@ -140,7 +143,7 @@ export class FlowTable {
     return sum;
   }
 
-  /** True if nothing befalls a packet but its latency, until some impairment comes or goes. */
+  /** True if packets have only their latency, until an impairment starts or ends. */
   private clear(flow: FlowNumber): boolean {
     const isClear = this.refresh(flow);
     // The way back as well, so that their streams are neighbours.

@@ -58,7 +58,7 @@ export class Link {
     return 2 * (mean < Number.POSITIVE_INFINITY ? mean : this.latency.quantile(0.5));
   }
 
-  /** Number of the stream that latencies draw from, if nothing befalls a packet but those; else -1. */
+  /** The number of the latency's random stream if packets are not otherwise impaired; else -1. */
   clearStream(): number {
     this.refresh();
     return this.clear && !this.disturbance?.addsLatency() ? this.openLatencies() : -1;

@@ -124,7 +124,7 @@ export class StreamTransport {
     kernel.postAt(arrives, this.arrival, flow, ends.generation(flow));
   }
 
-  /** In a large cluster every object is one to fetch: a `Flow` is looked at if something befalls the message. */
+  /** In a large cluster each object costs a cache miss, so a `Flow` is read only if the message is impaired. */
   private arriveAnyhow(flow: FlowNumber, generation: number): void {
     const { kernel, table, flows, ends } = this;
     if (generation !== ends.generation(flow)) return;

@@ -1,4 +1,4 @@
-/** What happened to every entry of every replica's log, from observations that tell a log anew at each start. */
+/** The history of every entry of every replica's log, from observations that report a log again at each start. */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
 import type { ApplyObservation, LogObservation, NodeId } from '../../kernel/observation.ts';
@@ -21,7 +21,7 @@ export interface LogChange {
 
 interface Log {
   readonly entries: Map<number, Entry>;
-  /** Taken away at `time`; put back where the log is only being told anew. */
+  /** Entries removed at `time`. They are restored if the log is only being reported again. */
   readonly gone: Map<number, Pick<LogChange, 'about' | 'entry'>>;
   time: Micros;
   readonly committed: Map<number, Entry>;

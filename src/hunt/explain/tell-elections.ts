@@ -54,7 +54,7 @@ export function tellElections(run: RecordedRun): TraceLine[] {
   });
 }
 
-/** What a new leader was told by those who promised: nothing, where a value is about to be lost. */
+/** What the promises reported to a new leader. They report nothing where a value is about to be lost. */
 function tellReports({ run, who, records }: Known, about: GroundsObservation): TraceLine[] {
   const { time, node, grounds } = about;
   if (grounds.of !== 'leadership') return [];

@@ -69,7 +69,7 @@ function neighbours({ observations }: RecordedRun, { time, node }: NodeObservati
   return [...near(place - 1, -1), ...near(place + 1, 1)].filter((other) => 'node' in other && other.node === node);
 }
 
-/** So many lost records are told one by one. */
+/** The most lost records that are listed individually. */
 const NAMED = 3;
 
 function lossOf(run: RecordedRun, around: readonly Observation[]): string {

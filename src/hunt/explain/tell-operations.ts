@@ -13,7 +13,7 @@ import type {
 import { nameOf, ofKind, processNames, type RecordedRun } from './recorded-run.ts';
 import { formatInstant, listed, type TraceLine } from './trace-line.ts';
 
-/** So many calls are all told; of more only those on the keys that the violation names. */
+/** Up to this many calls are all traced. With more, only those on the keys that the violation names are. */
 const ALL_TOLD = 12;
 
 const shown = (value: unknown): string => (value === null || value === undefined ? 'nothing' : JSON.stringify(value));
@@ -70,7 +70,7 @@ export function tellOperations(run: RecordedRun): TraceLine[] {
   return all ? [...told, ...tellRetries(run)] : told;
 }
 
-/** The machines whose answers ended operations: with whom a stale read, or a write that is lost, begins. */
+/** The machine whose answer ended each operation, which is where a stale read or a lost write begins. */
 function answerersOf(run: RecordedRun): ReadonlyMap<Observation, NodeId> {
   const answerers = new Map<Observation, NodeId>();
   /** By client machine. */
@@ -139,7 +139,7 @@ function outcomeOf(
     : `${call} gets no response; it may still take effect${why}`;
 }
 
-/** Who said that the replica which answered still led. */
+/** Names the replicas that confirmed the leadership of the one that answered. */
 function confirmed(run: RecordedRun, { node, grounds }: Partial<GroundsObservation> = {}): string {
   if (node === undefined || grounds?.of !== 'read') return '';
   const who = processNames(run);

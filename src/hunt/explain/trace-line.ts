@@ -6,7 +6,7 @@ export type Subject = 'fault' | 'machine' | 'election' | 'log' | 'message' | 'op
 
 export interface TraceLine {
   readonly time: Micros;
-  /** What it tells of: lines of the same instant stand in the order of the run. */
+  /** The observation that the line describes. Lines of the same instant keep the order of the run. */
   readonly about?: Observation;
   /** Where it happened; absent for what happened to several or to the network. */
   readonly node: NodeId | undefined;

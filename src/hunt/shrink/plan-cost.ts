@@ -14,7 +14,7 @@ const OBSCURE = 9;
 const OPERATIONS = ['write', 'read', 'append', 'cas', 'delete'];
 const ORDERS = ['remove', 'add-voter', 'add-learner', 'transfer-leadership', 'replace', 'restart', 'finalize'];
 
-/** A random delay decides about every message: worth so many decisions about single ones. */
+/** The cost of a random delay, which affects every message, in decisions about single messages. */
 const RANDOM_DELAY = 4;
 
 const rank = (list: readonly string[], name: string): number => {

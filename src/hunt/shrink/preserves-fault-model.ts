@@ -19,7 +19,7 @@ import type { Plan } from '../plan.ts';
 import { withoutDowngrades } from '../without-downgrades.ts';
 import { partsOf } from './machine-names.ts';
 
-/** Answers true where the plan keeps the rule. */
+/** Returns true if the plan satisfies the rule. */
 type Rule = (plan: Plan, protocol: HuntedAlgorithm) => boolean;
 
 const inTime: Rule = ({ faults, orders, operations, duration }) =>

@@ -270,7 +270,7 @@ function reseeded(pass: Pass, seeds: number): Pass {
   };
 }
 
-/** Each candidate so many times, the boldest first each time. */
+/** Yields each candidate `attempts` times, the largest change first in each round. */
 function withReseeding(pass: Pass, attempts: number): Pass {
   return function* (plan) {
     for (let attempt = 0; attempt < attempts; attempt++) {

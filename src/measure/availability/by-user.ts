@@ -37,7 +37,7 @@ export interface ExtrapolatedUserRequests extends ExtrapolatedRequests {
   readonly step: number;
 }
 
-/** Whose operations count, and as which users: `first + step × own`. A zone is the only user of its probe. */
+/** Which callers' operations count, and as which users: `first + step × own`. A zone is the only user of its probe. */
 interface Callers {
   readonly counts: boolean;
   readonly first: number;

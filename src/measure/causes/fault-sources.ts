@@ -40,7 +40,7 @@ export interface SourceQuery {
   readonly accepts?: (source: ActingSource) => boolean;
 }
 
-/** Of the sources that match, the one that began last. Sources that acted during the time go before those in their aftermath. */
+/** The matching source that began last. Sources that acted during the time go before those in their aftermath. */
 export type FindSource = ((query: SourceQuery) => ActingSource | undefined) & {
   /** As `releaseSource`, but all occurrences of a recurring release are one source. */
   readonly ofRelease?: typeof releaseSource;

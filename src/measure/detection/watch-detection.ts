@@ -74,7 +74,7 @@ interface Accused {
   /** Whether the current crash has been suspected by some member, and is known to all. */
   isSuspected: boolean;
   isKnown: boolean;
-  /** It was down at some time since the first of those who hold it for failed has done so. */
+  /** The member has been down at some time since the earliest of the current failure verdicts on it. */
   wasDown: boolean;
   /** Since when it is held for failed though it is well; undefined while it is not. */
   wrongedSince: Micros | undefined;

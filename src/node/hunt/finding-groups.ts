@@ -37,7 +37,7 @@ export interface FindingGroups {
 /** The 1st, 2nd, 4th, 8th … failures of a property are shrunk, up to this number. */
 export const SHRUNK_UP_TO = 64;
 
-/** `wanted`: so many groups at most. */
+/** `wanted` is the maximum number of groups. */
 export function createFindingGroups(wanted = Number.POSITIVE_INFINITY): FindingGroups {
   const failures: Record<string, number> = {};
   const list: FindingGroup[] = [];

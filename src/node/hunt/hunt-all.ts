@@ -26,11 +26,14 @@ export interface HuntOptions {
   /** Different bugs after which to stop. */
   readonly stopAfter?: number;
   readonly jobs: number;
-  /** So many as `jobs`, warm from learning, and whose they are closes them; default: new ones. */
+  /**
+   * A pool of `jobs` threads, already warmed up by the discovery of message kinds. Its owner closes it. Default: new
+   * threads.
+   */
   readonly threads?: HuntThreads;
   /**
-   * A run that takes so many milliseconds never ends: a handler of the protocol goes round in circles. Default: 10 000; most
-   * take a few. See `runWithHangLimit` for how they are counted.
+   * A run that takes this many milliseconds counts as a hang: a handler of the protocol is in an endless loop. Default:
+   * 10 000; most runs take a few. See `runWithHangLimit` for how they are counted.
    */
   readonly hangTimeoutMs?: number;
   /** Absolute paths of modules that register algorithms, loaded in every worker. */

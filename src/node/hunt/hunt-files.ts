@@ -97,7 +97,7 @@ export function openFindingFiles(folder: string, options: FindingFilesOptions): 
   };
 }
 
-/** With the text and the page beside it. Answers its new name. */
+/** Renames a finding's file, with its trace and page. Returns the new name. */
 function moveAside(file: string): string {
   const name = freeName(file);
   for (const ending of ['.yaml', '.txt', '.html', PLAY]) {

@@ -66,7 +66,7 @@ export function createTally() {
   };
 }
 
-/** Makes the chunks of a shard that the journal does not have. Answers what all that are finished come to. */
+/** Makes the chunks of a shard that the journal lacks. Returns the totals of all finished chunks. */
 export async function huntShard(options: ChunksOptions & { readonly shard: Shard }): Promise<Sum> {
   const { space, seed, runs, seconds = Number.POSITIVE_INFINITY, jobs, threads, journal, shard, signal } = options;
   const begin = performance.now();

@@ -28,7 +28,7 @@ export interface HuntKey extends Build {
   readonly code: string;
 }
 
-/** So many runs are done, and broke properties so often; in seconds of hunting. */
+/** The number of finished runs, their violations by property, and the seconds spent. */
 export interface HuntTotals {
   readonly runs: number;
   readonly seconds: number;
@@ -84,7 +84,7 @@ export function openHuntJournal(
   const written = new Set<string>();
   const chunks = new Map<string, HuntedChunk>();
   const reader = createReader();
-  /** Whose findings were written last, by property. */
+  /** By property: whether the findings that were written last belong to this hunt. */
   const own = new Map<string, boolean>();
   let hasOtherHunts = false;
   const journal = openJournal(file, { fivenines: 'hunt', ...key }, (record, header) => {

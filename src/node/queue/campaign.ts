@@ -34,7 +34,7 @@ export interface ChunkPiece {
 
 export type CampaignPiece = RunPiece | ChunkPiece;
 
-/** Tells the pieces of a campaign apart, also for people. */
+/** A readable name that is unique among the pieces of a campaign. */
 export function nameOfPiece(piece: CampaignPiece): string {
   if ('chunk' in piece) return `${piece.canary ? 'canary' : 'chunk'} ${piece.chunk} of ${piece.runs} runs`;
   const { seed, variant, timeline } = piece;
@@ -66,8 +66,8 @@ export const describePlugins = (files: readonly string[]): CampaignPlugin[] =>
   files.map((file) => ({ name: basename(file), code: codeDigests([file]).join(' ') }));
 
 /**
- * The same for the same pieces, and for no others: who comes to another one would make other runs. `plugins`: absolute
- * paths. 16 hex digits.
+ * Identifies a campaign's pieces: calls with different ids would make different runs. `plugins`: absolute paths. 16 hex
+ * digits.
  */
 export function campaignId(work: CampaignWork, { version, engine, plugins }: Maker): string {
   const what =

@@ -18,7 +18,7 @@ export interface ChunkJobs<P> {
   list(): Promise<readonly ListedChunk<P>[]>;
   /** Removes the chunks that no worker has started, and returns their pieces. */
   takeBack(): Promise<readonly P[]>;
-  /** Answers whether it was there to be removed: not while a worker has it. */
+  /** Returns whether the chunk was removed, which is impossible while a worker has it. */
   remove(id: string): Promise<boolean>;
   /** Whatever becomes of those that workers have. */
   clear(): Promise<void>;

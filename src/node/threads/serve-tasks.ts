@@ -3,7 +3,7 @@ import { parentPort } from 'node:worker_threads';
 import { forbidAsync } from '../plugins/forbid-async.ts';
 import { loadPlugins } from '../plugins/load-plugins.ts';
 
-/** What a task and those who wait for it tell each other meanwhile. */
+/** The communication between a running task and its caller. */
 export interface TaskWatch {
   /** How far the task is, in any measure. */
   report(progress: number): void;

@@ -1,4 +1,4 @@
-/** Where the machines of a layout stand: servers on a circle, side by side with those of their zone, and who calls them below. */
+/** The positions of a layout's machines: servers on a circle, grouped by zone, and their callers below. */
 import type { RunLayout } from '../engine/trace-segment.ts';
 import { type Spot, WIDTH } from './place-tiers.ts';
 
@@ -35,7 +35,8 @@ export function placeMachines({ machines }: Pick<RunLayout, 'machines'>): Machin
   const step = (2 * Math.PI) / (servers.length + zones.length * gap);
   const r = servers.length <= LARGE ? RADIUS : Math.max(6, Math.min(RADIUS, (RING * step) / 2 - 5));
   const ring = servers.length === 1 ? 0 : RING;
-  // One of an odd number stands on top. An even number stands on its side, so that none is close to who calls from below.
+  // With an odd number, one server is at the top. An even number is rotated, so that none is close to the callers
+  // below.
   const start = -Math.PI / 2 + (servers.length % 2 === 0 && zones.length === 1 ? step / 2 : 0);
   // The nodes of one service alternate between zones, so the layout's order is not that of the circle.
   const byZone = new Map(

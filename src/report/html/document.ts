@@ -16,7 +16,7 @@ export interface Document {
   readonly data?: { readonly id: string; readonly value: unknown };
   /** Its scripts may make a worker of what they have. */
   readonly worker?: boolean;
-  /** After which it loads itself anew: the file is being rewritten. Absent: never. */
+  /** The page reloads after this time, because its file is being rewritten. Absent: never. */
   readonly reloadSeconds?: number;
 }
 

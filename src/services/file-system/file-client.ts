@@ -50,7 +50,7 @@ interface Transfer {
 
 /** The size of a file's entry in the namespace. */
 export const ENTRY_BYTES = 100;
-/** So many silent servers can be tried within the timeout, whatever the retry policy. */
+/** The number of silent servers that can be tried within the timeout, whatever the retry policy. */
 const SERVERS_TRIED = 3;
 /** How often a writer asks for a lease that another writer holds. */
 const LEASE_POLL: Micros = 5 * MILLISECOND;

@@ -24,7 +24,7 @@ export interface MaintenanceProgress {
 export interface StoreDrain {
   /** The stores that the node must hand over. A store with a single voter has no other leader, so it simply goes down. */
   ledFrom(node: NodeId): readonly ReplicatedStore[];
-  /** Orders a leadership transfer for each store that the node leads, unless an order is still queued. */
+  /** Requests a leadership transfer for each store that the node leads, unless such a request is still queued. */
   handOver(node: NodeId): void;
   /** Takes the next step for a node that leads nothing. Returns true once the node may be switched off. */
   release(node: NodeId): boolean;

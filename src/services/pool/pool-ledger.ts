@@ -165,7 +165,7 @@ export class PoolLedger implements RequestObserver {
     };
   }
 
-  /** Brings the integrals of a server up to now. Answers where its books are. */
+  /** Brings the integrals of a server up to now. Returns the offset of its counters. */
   private account(server: number): number {
     const { books } = this;
     const at = SIZE * server;

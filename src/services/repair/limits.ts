@@ -9,7 +9,7 @@ export interface LimitKeeper {
   affordable(): Micros;
   /** Until when that machine is to be left alone. */
   restsUntil(node: NodeId): Micros;
-  /** Whether so many machines, of so many, are too many for an automaton. */
+  /** Whether `broken` machines out of `of` are too many for automatic repair. */
   tooMany(broken: number, of: number): boolean;
   began(now: Micros): void;
   ended(node: NodeId, now: Micros): void;

@@ -33,7 +33,7 @@ import { createStoreReplica, type StoreReplica } from './store-replica.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
 import type { StoreVersions } from './store-versions.ts';
 
-/** Who belongs to the store, known once all its processes are placed. */
+/** The members of the store, known once all its processes are placed. */
 export interface StoreMembers extends Pick<ConsensusConfig, 'voters' | 'learners'> {
   /** The failure domains of the voters, in their order. */
   readonly domains: readonly FailureDomains[];

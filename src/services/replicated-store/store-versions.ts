@@ -30,8 +30,9 @@ export interface StoreVersions {
 }
 
 /**
- * `brought`: versions that others than the operator of the store may install, of any protocol. Undefined where it never runs
- * another version than `spec.consensus`. RangeError for orders of versions that are none of that protocol.
+ * `brought`: versions of any protocol that are installed by other means than the store's admin operations. Returns
+ * undefined if the store never runs another version than `spec.consensus`. RangeError if an admin operation names a
+ * version of another protocol.
  */
 export function createStoreVersions(
   kernel: Kernel,

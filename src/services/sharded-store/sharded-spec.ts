@@ -62,7 +62,7 @@ export interface DriverSpec {
 export interface StoreScalingSpec {
   readonly autoscaler: AlgorithmChoice;
   readonly min: number;
-  /** The first so many of `nodes` are members at the start. The maximum is the number of `nodes`. */
+  /** How many of `nodes`, from the first on, are members at the start. The maximum is the number of `nodes`. */
   readonly initial: number;
   /** From the request for a node until it runs. */
   readonly startup: Micros;

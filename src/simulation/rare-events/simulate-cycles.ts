@@ -44,7 +44,7 @@ const LOOK_EVERY = 370_000;
 const CYCLES_PER_SIMULATION = 200;
 /** Virtual time is exact for 285 years. No cycle begins after the first of these. */
 const CALENDAR = { lastBeginning: 20 * YEAR, end: 280 * YEAR } as const;
-/** A cycle that goes on for so many mean times between failures is cut off. */
+/** A cycle that lasts this many mean times between failures is cut off. */
 const BUSY_MAX = 20;
 /** A cluster that does not come to rest within this after its warm-up has no cycles. */
 const FIRST_IDLE_MAX = 600_000_000;

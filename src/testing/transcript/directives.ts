@@ -24,7 +24,7 @@ export interface DirectiveKind {
 
 /** Limits the messages and syncs that are run to reach quiescence, in case the protocol never does. */
 const STEPS_MAX = 10_000;
-/** How often a timer fires early. */
+/** The most times that a timer may fire early. */
 const EARLY_MAX = 10;
 /** How long `advance until leader` waits. */
 const ELECTION_WAIT_MAX = 60 * SECOND;

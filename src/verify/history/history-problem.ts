@@ -14,5 +14,5 @@ export interface HistoryProblem {
   readonly suggestion?: string;
 }
 
-/** A file with so many problems is something else: reading ends here. */
+/** Reading stops at this many problems, because the file is probably not a history. */
 export const PROBLEMS_MAX = 20;

@@ -1,7 +1,7 @@
 /**
- * A leader proposes for a slot only after so many of those who decide on it have promised its ballot that every quorum
- * which could have chosen, or could still choose, a value in a lower one has a member among them. Told when it happens,
- * before any harm has come of it.
+ * A leader proposes for a slot only after enough of the slot's voters have promised its ballot: every quorum that has
+ * chosen, or could still choose, a value in a lower ballot must include one of them. A violation is reported at once,
+ * before it has done any harm.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Invariant } from '../invariant.ts';

@@ -1,9 +1,9 @@
 /**
- * What a leader takes to be chosen was accepted by a quorum of those who decide on the slot; the observer counts for
- * itself. Whether what was accepted was durable cannot be seen then; so the count is made again whenever an acceptor is back,
- * with what its disk has kept.
+ * A value that a leader considers chosen was accepted by a quorum of the slot's voters, by the observer's own count.
+ * Durability is not visible at that moment, so the count is repeated whenever an acceptor restarts, with what its disk
+ * has kept.
  *
- * An acceptor whose disk was replaced counts for what it held before. Memory: see `accepted-ballots.ts`.
+ * An acceptor whose disk was wiped counts with what it held before. Memory: see `accepted-ballots.ts`.
  */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
@@ -32,7 +32,7 @@ interface Acceptor {
   reborn: boolean;
 }
 
-/** A crash loses the last that was written: so many slots are counted again. */
+/** A crash loses the latest writes, so this many slots are counted again. */
 const RECOUNTED = 256;
 
 const createMemory = (): Memory => ({ accepted: createAcceptedBallots(), committed: 0 });

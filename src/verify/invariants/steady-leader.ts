@@ -19,7 +19,7 @@ export const steadyLeader: Invariant = {
   cost: 'always',
   watch(trace, { nodeName, report }) {
     let calm = true;
-    /** Where and in which terms some lead, and whom the others follow. */
+    /** The node and term of each leader, and the leader of each follower. */
     const leading = new Map<ProcessId, { readonly node: NodeId; readonly term: number }>();
     const followed = new Map<ProcessId, { readonly leader: ProcessId; readonly term: number }>();
     const disturbed = (): void => {

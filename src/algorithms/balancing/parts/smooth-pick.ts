@@ -1,8 +1,8 @@
 /**
  * nginx's smooth weighted round robin, one step (ngx_http_upstream_round_robin.c, `get_peer`; I. Dounin, 2012): each
  * candidate's current weight grows by its effective weight, the highest wins (the first of equals) and pays the total.
- * Over a cycle everyone gets its share, spread out rather than in bursts. An effective weight that failures have reduced
- * grows back by 1 a step.
+ * Over a cycle each backend gets its share, spread out rather than in bursts. An effective weight that failures have
+ * reduced grows back by 1 a step.
  */
 
 /** By position. `current` starts at 0, `effective` at `weight`. */

@@ -9,7 +9,7 @@ import type { Ballot } from '../ballot.ts';
 import type { Configuration } from './membership.ts';
 import type { SlotValue } from './slots.ts';
 
-/** Asks, before a ballot is raised, who would promise it (the analogue of Raft's pre-vote). */
+/** Asks the acceptors whether they would promise, before a ballot is raised (the analogue of Raft's pre-vote). */
 export interface PrePrepare {
   readonly kind: 'multi-paxos/pre-prepare';
   readonly term: Ballot;

@@ -15,7 +15,7 @@ export interface Peer {
   durable: number;
   /** The commit index that it was last told. */
   sentCommit: number;
-  /** It answered since the last quorum check. */
+  /** The peer has responded since the last quorum check. */
   recentlyActive: boolean;
   /** The latest heartbeat round that it answered, and when that round was sent on the leader's clock. */
   ackedRound: number;

@@ -59,7 +59,7 @@ function isLeaderIdle(paxos: Paxos, leadership: Leadership, alive: (process: Pro
   const { commitIndex } = paxos.state;
   if (reads.length + logReads.length > 0 || transfer !== undefined || flushArmed) return false;
   if (lastAssigned(leadership) > commitIndex || phase1.recovered > commitIndex) return false;
-  // It may be about to hand over its leadership.
+  // The leader may be about to transfer its leadership.
   if (leadership.preferred !== undefined || betterLeaders(paxos).some(alive)) return false;
   return [...peers.values()].every(
     (peer) =>

@@ -16,7 +16,7 @@ export interface QuorumSizes {
   readonly phase2Quorum: number;
 }
 
-/** Who votes, and with what weight. */
+/** The voters and their weights. */
 export type Acceptors = Pick<Membership, 'voters' | 'votes'>;
 
 export const majority = (votes: number): number => Math.floor(votes / 2) + 1;

@@ -77,7 +77,7 @@ export function joinReads(paxos: Paxos, leadership: Leadership): void {
   }
 }
 
-/** Other acceptors decide from now on: reads that wait for the former ones begin anew. */
+/** The acceptors have changed, so reads that wait for the former ones start over. */
 export function restartReads(leadership: Leadership): void {
   for (const read of leadership.reads) read.round = 0;
 }

@@ -128,8 +128,8 @@ export function handleVoteResponse(raft: Raft, from: ProcessId, granted: boolean
 }
 
 /**
- * §9.6: a pre-vote is granted to whom a vote would be, if no leader is heard. It changes nothing here, the term
- * neither; the refusal carries this replica's term, so that one that lags behind catches up with it.
+ * §9.6: a pre-vote is granted if a vote would be, and no leader is heard. It changes nothing here, not even the term. A
+ * refusal carries this replica's term, so that a sender that lags can catch up.
  */
 export function handlePreVote(raft: Raft, from: ProcessId, message: PreVote): void {
   const { state, environment } = raft;

@@ -22,11 +22,11 @@ export interface Progress {
   /** `replicate`: last index of each unanswered message, oldest first, from `inflightHead` on. */
   readonly inflight: number[];
   inflightHead: number;
-  /** `replicate`: so many may be unanswered, if the options allow as many. */
+  /** `replicate`: the most messages that may be unanswered, within the limit of the options. */
   window: number;
   /** The commit index that it was last told. */
   sentCommit: number;
-  /** It answered since the last quorum check (§6.2). */
+  /** The follower has responded since the last quorum check (§6.2). */
   recentlyActive: boolean;
   /** The latest heartbeat round that it answered, and when that round was sent on the leader's clock (§6.4). */
   ackedRound: number;

@@ -59,7 +59,7 @@ function isLeaderIdle(
 ): boolean {
   const { reads, logReads, transfer, flushArmed, noopIndex, peers } = leadership;
   if (reads.length + logReads.length > 0 || transfer !== undefined || flushArmed || noopIndex > last) return false;
-  // It may be about to hand over its leadership.
+  // The leader may be about to transfer its leadership.
   if (leadership.preferred !== undefined || betterLeaders(raft).some(alive)) return false;
   return peers.every(
     (peer) =>

@@ -20,7 +20,7 @@ export const suspicionTime = (multiplier: number, members: number, interval: Mic
 export interface SuspicionBounds {
   readonly min: Micros;
   readonly max: Micros;
-  /** So many accusers beside the first bring the time down to `min`. */
+  /** The number of accusers, besides the first, that brings the time down to `min`. */
   readonly enough: number;
 }
 

@@ -28,7 +28,7 @@ export interface MemberLease {
 export type ConfigurationMessage =
   /** `lease`: the sender wants one. `incarnation` is the sender's. */
   | { readonly kind: 'configuration/get'; readonly lease?: MemberLease; readonly incarnation?: number }
-  /** Comes into force if its epoch is the next one, once the leases of those whom it leaves out are over. */
+  /** Takes effect if its epoch is the next one, once the leases of the members that it removes have expired. */
   | { readonly kind: 'configuration/propose'; readonly configuration: StoreConfiguration }
   /**
    * The one in force: an answer, or news for every replica. `lease`: granted. `incarnation` is that of the receiver's last

@@ -67,7 +67,7 @@ export const exchangedVoters: FaultPattern = {
             [...others.slice(1), ...newcomers],
           ],
         ]);
-    // Some reads wait for those who leave; others are made when those may have another leader.
+    // Some reads wait for the departing voters. Others are made when those voters may have another leader.
     for (let i = draw.integer(6); i > 0; i--)
       builder.call(change + draw.integer(4 * Math.max(1, roundTrip)), 'read', { via: leader });
     // Until the others have another leader, and clients have found it.

@@ -6,7 +6,7 @@
 import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
 
-/** How often the others go on until their logs are compacted, where that is soon. */
+/** The probability that the others continue until their logs are compacted, if that is soon. */
 const COMPACTED = 0.5;
 
 export const replacedTail: FaultPattern = {

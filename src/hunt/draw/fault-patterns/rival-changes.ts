@@ -37,7 +37,7 @@ export const rivalChanges: FaultPattern = {
         builder.fault(cut, 'tamper', [machineNames(rest), machineName(deaf)], span, { messages, count: LOST });
       }
     }
-    // One makes it easier to agree for those who are with the old leader, the other for those who are not.
+    // One change makes a majority easier for the old leader's side, and the other for the opposite side.
     const first = cut + builder.shortDelay();
     if (spare.length > 0 && draw.chance(0.5)) builder.admin(first, 'add-voter', spare, builder.shortDelay());
     else if (draw.chance(0.5)) builder.admin(first, 'remove', [draw.pick(rest)], builder.shortDelay());

@@ -1,7 +1,7 @@
 /**
- * Active health checking (Envoy, "Health checking"; HAProxy `check`): every period each listed server is asked; one that
- * does not answer in time has failed the check. So many failures in a row make it unhealthy, so many successes in a row
- * healthy again. A server that joins the list counts as healthy.
+ * Active health checking (Envoy, "Health checking"; HAProxy `check`): every period each listed server is asked; one
+ * that does not answer in time has failed the check. A configured number of consecutive failures makes it unhealthy,
+ * and one of successes makes it healthy again. A server that joins the list counts as healthy.
  *
  * Answers carry no number: one that comes late, to the check before, counts for the present one.
  */

@@ -1,8 +1,8 @@
 /**
  * Passive health checking as in Envoy ("Outlier detection", consecutive 5xx; outlier_detection_impl.cc): a server that
- * fails so many times in a row is ejected for `baseTime` × its number of ejections, at most `maxTime`. While it stays
- * in, that number goes down by one every ten seconds (Envoy's `interval`). Where one more would exceed `maxShare` of
- * the listed servers, none is ejected, and the server's failures are counted from 0 again.
+ * fails a configured number of times in a row is ejected for `baseTime` × its number of ejections, at most `maxTime`.
+ * While it stays in, that number goes down by one every ten seconds (Envoy's `interval`). Where one more would exceed
+ * `maxShare` of the listed servers, none is ejected, and the server's failures are counted from 0 again.
  *
  * Unlike in Envoy, a server returns on time and not at the next interval, and without jitter.
  */

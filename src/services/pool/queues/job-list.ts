@@ -24,7 +24,7 @@ export class JobList {
     this.length++;
   }
 
-  /** `job` is in this list, or `NO_JOB`. Answers it. */
+  /** `job` must be in this list, or `NO_JOB`. Returns it. */
   remove(job: ServerJob): ServerJob {
     if (job === NO_JOB) return job;
     const { jobs } = this;

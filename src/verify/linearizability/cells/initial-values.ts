@@ -35,7 +35,7 @@ function candidateInitialValues(operations: readonly Operation[], appends: Appen
 const firstReturn = (operations: readonly Operation[]): number =>
   operations.reduce((first, operation) => Math.min(first, operation.return), Number.POSITIVE_INFINITY);
 
-/** What appends can have made `value` from, if it was seen by who called `at` that time. */
+/** The values from which appends can have built `value`, if an operation that was called at `at` observed it. */
 type Beginnings = (value: HistoryValue, at: number) => readonly HistoryValue[];
 
 /** By what was appended, as a text: when it was there for sure. */
