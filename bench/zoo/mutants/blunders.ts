@@ -170,7 +170,7 @@ export const blunders: readonly Mutant[] = [
     6,
     paxos.patch(
       'persistence.ts',
-      "    // What was promised in an earlier ballot is nobody's concern any more.\n    if (message.term !== ballot) continue;\n",
+      '    // Promises of an earlier ballot are obsolete.\n    if (message.term !== ballot) continue;\n',
       '',
     ),
     paxos.patch('persistence.ts', '{ deferred, durableOperations, ballot }', '{ deferred, durableOperations }'),
