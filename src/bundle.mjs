@@ -25,6 +25,8 @@ const THREADS = [
 ];
 const ENTRIES = {
   main: 'src/cli/main.ts',
+  // Under a fixed name, for tests that make many calls in one process.
+  program: 'src/cli/program.ts',
   ...Object.fromEntries(THREADS.map((file) => [basename(file, '.ts'), file])),
   // As package.json exports them.
   fivenines: 'src/index.ts',

@@ -85,6 +85,9 @@ function readersFolder(page: string): string {
   return cwd;
 }
 
+/** The first call of each command gets a new process, where it cannot rely on a module that another command has loaded. */
+const calledCommands = new Set<string>();
+
 describe.each(PAGES.filter((page) => commandsOf(page).length > 0))('%s', (page) => {
   const cwd = readersFolder(page);
   const commands = commandsOf(page);
@@ -93,7 +96,9 @@ describe.each(PAGES.filter((page) => commandsOf(page).length > 0))('%s', (page) 
   const hasPage = page === 'README.md';
   it.each(commands)('fivenines %s', (command) => {
     const words = fewer(command, hasPage, !shownFiles.includes(command.split(' ')[1]));
-    const { status, stdout, stderr } = fivenines(words, { cwd, page: hasPage });
+    const fresh = !calledCommands.has(words[0]);
+    calledCommands.add(words[0]);
+    const { status, stdout, stderr } = fivenines(words, { cwd, page: hasPage, fresh });
     const finds = /^hunt .*--stop-after|^maelstrom .*--test-count/.test(command);
     // A weekly release does not happen in a shortened run.
     const expected = /^.*: --resume reuses them\n|^.*warning: 7 d is after the end of the run.*\n.*\n.*\n+/gm;

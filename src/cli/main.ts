@@ -29,4 +29,5 @@ if (thread !== undefined && simulatesHere) prestartWorker(new URL(thread, import
 if (thread !== undefined && !process.argv.includes('--no-report'))
   prestartWorker(new URL('./lock-heartbeat.js', import.meta.url));
 
-await import('./program.ts');
+const { runProgram } = await import('./program.ts');
+await runProgram();

@@ -1,5 +1,5 @@
 /** The command line. Decisions are made here; everything below returns values. */
-import yargs from 'yargs';
+import yargs, { type Argv, type CommandModule } from 'yargs';
 import { hideBin } from 'yargs/helpers';
 import { explain, STANDARD_INPUT } from '../node/input.ts';
 import { hideSecrets } from '../node/queue/redis-address.ts';
@@ -16,51 +16,57 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 });
 process.stderr.on('error', () => {});
 
-// yargs drops a lone dash among positional words.
-const words = hideBin(process.argv).map((word) => (word === '-' ? STANDARD_INPUT : word));
+/** Runs the command in `process.argv`, and sets `process.exitCode`. */
+export async function runProgram(): Promise<void> {
+  // yargs drops a lone dash among positional words.
+  const words = hideBin(process.argv).map((word) => (word === '-' ? STANDARD_INPUT : word));
 
-const commands = await loadCommands(words);
-// Not before: under other flags, Node cannot use what it has compiled of its own modules.
-tuneEngine(words[0] === 'hunt' ? 'hunt' : 'simulation');
-const exitCodes = Object.entries(EXIT_MEANINGS).map(([code, meaning]) => `${code} ${meaning}`);
-const parser = yargs(words)
-  .scriptName('fivenines')
-  .usage(
-    '$0 <command>\n\nDeterministic simulation of distributed systems with fault injection. Runs real consensus, ' +
-      'replication and load-balancing code on a virtual clock, checks invariants and measures availability.',
-  )
-  .command(commands)
-  .demandCommand(1, 'missing command: `fivenines --help` lists the commands')
-  .strict()
-  .recommendCommands()
-  .parserConfiguration({ 'duplicate-arguments-array': true })
-  .version(packageVersion())
-  .help()
-  .alias('help', 'h')
-  .wrap(Math.min(100, process.stdout.columns ?? 100))
-  .example('$0 run scenarios/five-nines.yaml', 'Simulate a scenario and write a report')
-  .example('$0 list faults', 'List the fault kinds and their parameters')
-  .epilogue(`Exit codes: ${exitCodes.join(', ')}.`)
-  .exitProcess(false)
-  .fail((message, error) => {
-    throw error ?? new UsageError(message);
-  });
-
-try {
-  // yargs would ignore them.
-  const behind = words.includes('--') ? words.slice(words.indexOf('--') + 1) : [];
-  if (behind.length > 0)
-    throw new UsageError(`arguments after "--" are not supported: pass ${behind.join(' ')} without it`);
-  await parser.parseAsync();
-} catch (error) {
-  if (error instanceof UsageError || (error as Error)?.name === 'YError') {
-    const message = (error as Error).message;
-    process.stderr.write(`fivenines: ${hideSecrets(explainUsage(message, parser, COMMAND_NAMES))}\n`);
-    process.exitCode = EXIT.usage;
-  } else {
-    const plugins = words.some((word) => word.startsWith('--plugin'));
-    const whose = plugins ? 'error in a plug-in, or internal error' : 'internal error, please report it';
-    process.stderr.write(`fivenines: ${whose}:\n${hideSecrets((error as Error)?.stack ?? String(error))}\n`);
-    process.exitCode = EXIT.internal;
+  const commands = await loadCommands(words);
+  // Not before: under other flags, Node cannot use what it has compiled of its own modules.
+  tuneEngine(words[0] === 'hunt' ? 'hunt' : 'simulation');
+  const parser = createParser(words, commands);
+  try {
+    // yargs would ignore them.
+    const behind = words.includes('--') ? words.slice(words.indexOf('--') + 1) : [];
+    if (behind.length > 0)
+      throw new UsageError(`arguments after "--" are not supported: pass ${behind.join(' ')} without it`);
+    await parser.parseAsync();
+  } catch (error) {
+    if (error instanceof UsageError || (error as Error)?.name === 'YError') {
+      const message = (error as Error).message;
+      process.stderr.write(`fivenines: ${hideSecrets(explainUsage(message, parser, COMMAND_NAMES))}\n`);
+      process.exitCode = EXIT.usage;
+    } else {
+      const plugins = words.some((word) => word.startsWith('--plugin'));
+      const whose = plugins ? 'error in a plug-in, or internal error' : 'internal error, please report it';
+      process.stderr.write(`fivenines: ${whose}:\n${hideSecrets((error as Error)?.stack ?? String(error))}\n`);
+      process.exitCode = EXIT.internal;
+    }
   }
+}
+
+function createParser(words: string[], commands: CommandModule[]): Argv {
+  const exitCodes = Object.entries(EXIT_MEANINGS).map(([code, meaning]) => `${code} ${meaning}`);
+  return yargs(words)
+    .scriptName('fivenines')
+    .usage(
+      '$0 <command>\n\nDeterministic simulation of distributed systems with fault injection. Runs real consensus, ' +
+        'replication and load-balancing code on a virtual clock, checks invariants and measures availability.',
+    )
+    .command(commands)
+    .demandCommand(1, 'missing command: `fivenines --help` lists the commands')
+    .strict()
+    .recommendCommands()
+    .parserConfiguration({ 'duplicate-arguments-array': true })
+    .version(packageVersion())
+    .help()
+    .alias('help', 'h')
+    .wrap(Math.min(100, process.stdout.columns ?? 100))
+    .example('$0 run scenarios/five-nines.yaml', 'Simulate a scenario and write a report')
+    .example('$0 list faults', 'List the fault kinds and their parameters')
+    .epilogue(`Exit codes: ${exitCodes.join(', ')}.`)
+    .exitProcess(false)
+    .fail((message, error) => {
+      throw error ?? new UsageError(message);
+    });
 }

@@ -3,6 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { IS_FULL } from '../full.ts';
+import { startWarmProcess, type WarmProcess } from './warm-process.ts';
 
 export const PROJECT = resolve(import.meta.dirname, '../..');
 export const MAIN = join(PROJECT, 'dist/program/main.js');
@@ -33,19 +35,43 @@ export interface CallOptions {
   readonly input?: string;
   /** Whether `run` and `compare` draw their page. */
   readonly page?: boolean;
+  /** Starts a new process even if a warm one could make the call. */
+  readonly fresh?: boolean;
 }
 
-/** Throws, with all that is known, if the program was killed or never ran. */
-export function fivenines(args: readonly string[], options: CallOptions = {}): Finished {
-  const words = withOneJob(options.page ? args : withoutPage(args));
-  const { status, signal, error, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...words], {
-    cwd: options.cwd ?? temporaryFolder(),
-    input: options.input ?? '',
-    encoding: 'utf8',
-    maxBuffer: 1 << 28,
-  });
-  if (status === null) throw new Error(`fivenines ${args.join(' ')} ended by ${signal ?? error}\n${stdout}\n${stderr}`);
+/** Windows has no `mkfifo`. */
+const ALWAYS_FRESH = IS_FULL || process.platform === 'win32';
+
+/** Arguments of calls that load the user's code, connect to a server, read standard input or depend on new threads. */
+const NEEDS_OWN_PROCESS = /^(maelstrom|worker|-)$|^(--plugin|--queue|--verify-determinism|\/dev\/)/;
+
+/** Hunts have a process of their own, because they set other V8 flags. */
+const warmProcesses = new Map<'hunt' | 'other', WarmProcess>();
+
+function inWarmProcess(words: readonly string[], cwd: string): Finished {
+  const kind = words[0] === 'hunt' ? 'hunt' : 'other';
+  const call = warmProcesses.get(kind) ?? startWarmProcess(MAIN);
+  warmProcesses.delete(kind);
+  const { status, stdout, stderr } = call(words, cwd);
+  if (status === null) throw new Error(`fivenines ${words.join(' ')} ended its warm process\n${stdout}\n${stderr}`);
+  warmProcesses.set(kind, call);
   return { status, stdout, stderr };
+}
+
+function inNewProcess(words: readonly string[], cwd: string, input = ''): Finished {
+  const options = { cwd, input, encoding: 'utf8', maxBuffer: 1 << 28 } as const;
+  const { status, signal, error, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...words], options);
+  if (status === null)
+    throw new Error(`fivenines ${words.join(' ')} ended by ${signal ?? error}\n${stdout}\n${stderr}`);
+  return { status, stdout, stderr };
+}
+
+/** Throws, with all that is known, if the program was killed or never ran. `npm run test:full` starts a process for every call. */
+export function fivenines(args: readonly string[], options: CallOptions = {}): Finished {
+  const { cwd = temporaryFolder(), input, page, fresh } = options;
+  const words = withOneJob(page ? args : withoutPage(args));
+  const isOwn = ALWAYS_FRESH || fresh || input !== undefined || words.some((word) => NEEDS_OWN_PROCESS.test(word));
+  return isOwn ? inNewProcess(words, cwd, input) : inWarmProcess(words, cwd);
 }
 
 export const temporaryFolder = (): string => mkdtempSync(join(tmpdir(), 'fivenines-'));

@@ -1,0 +1,6 @@
+/** The switch between `npm test`, which CI runs, and `npm run test:full`. */
+
+export const IS_FULL: boolean = process.env.FULL_TESTS === '1';
+
+/** The breadth of a sweep: a number of seeds or a list of cases. Bounds and assertions must be the same for both. */
+export const breadth = <T>({ ci, full }: { readonly ci: T; readonly full: T }): T => (IS_FULL ? full : ci);
