@@ -54,6 +54,8 @@ export function renewSession(pool: SessionPool, slot: number): void {
 
 export interface Belief {
   replica: ProcessId;
+  /** The first replica, in turn from the one that answered last, at which no attempt has begun and failed since. */
+  inTurn: ProcessId;
   /** Any replica may serve the operation, so this belief is the operation's own. */
   readonly isFreeChoice: boolean;
 }
@@ -69,9 +71,10 @@ export interface Beliefs {
  * or one for writes and one for reads. If any replica will do, each operation gets its own from `choose`.
  */
 export function createBeliefs({ replicas, first, entryPoints = 'one' }: ClientPlan, choose: () => ProcessId): Beliefs {
-  const anyone = (): Belief => ({ replica: choose(), isFreeChoice: true });
+  const beliefIn = (replica: ProcessId, isFreeChoice: boolean): Belief => ({ replica, inTurn: replica, isFreeChoice });
+  const anyone = (): Belief => beliefIn(choose(), true);
   if (entryPoints === 'all') return { of: anyone, shared: [] };
-  const writing: Belief = { replica: replicas[first], isFreeChoice: false };
+  const writing = beliefIn(replicas[first], false);
   if (entryPoints === 'one') return { of: () => writing, shared: [writing] };
   if (entryPoints === 'any-read') {
     return { of: (operation) => (operation === 'read' ? anyone() : writing), shared: [writing] };

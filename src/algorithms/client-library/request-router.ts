@@ -14,6 +14,8 @@ export interface AttemptRoute {
   /** The replica that this attempt asked before it followed any hint. */
   origin: ProcessId;
   redirects: number;
+  /** The number of the operation's attempts that have timed out. */
+  timeouts: number;
 }
 
 export class RequestRouter {
@@ -41,7 +43,7 @@ export class RequestRouter {
     // A freely chosen replica may be completing its last requests after a shutdown notice.
     if (!belief.isFreeChoice) this.choice.markUp(from);
     // With several entry points, the replica that answers may not be the one to ask: a chain's tail answers writes.
-    if (this.hasOneEntryPoint) belief.replica = from;
+    if (this.hasOneEntryPoint) belief.replica = belief.inTurn = from;
     // Such an answer says nothing about the connection to that replica, which may still be backing off.
     this.lastResponder = this.hasOneEntryPoint || from === target ? from : undefined;
   }
@@ -57,10 +59,15 @@ export class RequestRouter {
   /**
    * Moves on to the replica after `origin`, unless another operation has moved on already. Counting from `target` could loop for
    * ever between a stale hint's target and the replica that gives the hint.
+   *
+   * An operation that began at a stale hint's target sets the search of concurrent operations back, so that the last replicas
+   * may never be asked. An operation that has timed out once per replica therefore continues where the search had got furthest.
    */
-  rotate({ belief, target, origin }: AttemptRoute): void {
+  rotate({ belief, target, origin, timeouts }: AttemptRoute): void {
     const { replicas } = this;
-    if (belief.replica === target) belief.replica = replicas[(replicas.indexOf(origin) + 1) % replicas.length];
+    const next = replicas[(replicas.indexOf(origin) + 1) % replicas.length];
+    if (origin === belief.inTurn) belief.inTurn = next;
+    if (belief.replica === target) belief.replica = timeouts < replicas.length ? next : belief.inTurn;
     if (!belief.isFreeChoice) return;
     this.choice.markDown(target);
     belief.replica = this.choice.after(origin);

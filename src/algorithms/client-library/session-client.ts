@@ -132,6 +132,7 @@ class SessionClient {
       target: belief.replica,
       origin: belief.replica,
       redirects: 0,
+      timeouts: 0,
       since: now,
       asksLastResponder: false,
       phase: 'waiting',
@@ -261,6 +262,7 @@ class SessionClient {
   private handleLoss(operation: InFlight, reason: FailureReason): void {
     operation.lost = true;
     this.observer.attemptLost?.(operation, reason, this.environment.now() - operation.since);
+    if (reason === 'timeout') operation.timeouts++;
     this.router.rotate(operation);
     this.retry(operation, reason);
   }

@@ -76,6 +76,27 @@ describe('a client operation', () => {
     `);
   });
 
+  it('reaches the leader behind many stale hints, although concurrent operations set the search back', () => {
+    const replicas = Array.from({ length: 12 }, (_, replica) => replica);
+    const world = createClientWorld(
+      (_, replica) => {
+        if (replica === 0) return undefined;
+        return { answer: replica === 11 ? OK : { status: 'not-leader', leader: 0 } };
+      },
+      {
+        ...{ replicas, timeout: 20_000_000 },
+        retry: { attempts: 1000, backoff: { min: 200_000, max: 200_000 }, budget: Number.POSITIVE_INFINITY },
+      },
+    );
+    for (let i = 0; i < 5; i++) {
+      world.client.invoke('read', 'k', i);
+      world.run(70);
+    }
+    // Two rounds of the replicas, at 200 ms for each attempt and 100 ms on average between attempts.
+    world.run(2 * replicas.length * 300);
+    expect(world.client.pending()).toBe(0);
+  });
+
   it('of unknown outcome is info, a read fails', () => {
     const world = createClientWorld(() => undefined, {
       retry: { attempts: 1, backoff: { min: 0, max: 0 }, budget: 0 },
