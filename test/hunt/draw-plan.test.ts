@@ -41,9 +41,10 @@ describe('drawPlan', () => {
   it('delays the requests of a client but never duplicates them, since a copy could apply a refused write', () => {
     const actions = Array.from({ length: 1000 }, (_, seed) => drawPlan(RAFT, seed).faults)
       .flat()
-      .filter(({ kind, groups }) => kind === 'tamper' && groups[0] === FIRST_CLIENT_MACHINE)
+      .filter(({ kind, groups }) => kind === 'tamper' && [FIRST_CLIENT_MACHINE, 'rest'].includes(groups[0]))
       .map(({ parameters }) => parameters.action);
-    expect(new Set(actions)).toEqual(new Set(['hold']));
+    expect(actions).toContain('hold');
+    expect(actions).not.toContain('duplicate');
   });
 
   it('draws mostly small clusters, and still large ones under heavy load', () => {

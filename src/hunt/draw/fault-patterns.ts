@@ -32,6 +32,7 @@ import { interruptedLeader } from './fault-patterns/interrupted-leader.ts';
 import { laggard } from './fault-patterns/laggard.ts';
 import { lateFsync } from './fault-patterns/late-fsync.ts';
 import { leaderChurn } from './fault-patterns/leader-churn.ts';
+import { logGaps } from './fault-patterns/log-gaps.ts';
 import { lostAnswers } from './fault-patterns/lost-answers.ts';
 import { lostHintedHandoff } from './fault-patterns/lost-hinted-handoff.ts';
 import { lostLease } from './fault-patterns/lost-lease.ts';
@@ -87,7 +88,7 @@ export const FAULT_PATTERNS: readonly FaultPattern[] = [
   ...[crashAfterAppend, powerFailure, laggard, snapshotTransfer, staleIncarnation, badDisk, lateFsync, replacedTail],
   ...[split, partialMesh, lostMessages, lostAnswers, flakyNetwork],
   ...[membershipChanges, rivalChanges, exchangedVoters, replacedMajority, relocation, clocks, faultFreePeriod],
-  ...[previousIncarnation, unflushedWrites, singleVoter, clientRestart],
+  ...[previousIncarnation, unflushedWrites, singleVoter, clientRestart, logGaps],
   ...withReplayedMessages([
     handover,
     disturbedElection,
