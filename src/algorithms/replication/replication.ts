@@ -87,6 +87,12 @@ export interface WriteQuorum {
   readonly count: number;
 }
 
+/** Quorums in which a replica still counts for the time `after` it was last reached, because another one stands in for it. */
+export interface LateWriteQuorums {
+  readonly after: Micros;
+  readonly quorums: readonly WriteQuorum[];
+}
+
 /** How many members must run and reach one another, the leader included. */
 export interface MembersNeeded {
   /** For a leader to acknowledge writes, once it has dropped the other members or given up waiting for them. */
@@ -182,6 +188,8 @@ export interface ReplicationScheme {
    * Default: any `writesNeed` replicas.
    */
   writeQuorums?(options: ParameterValues, domains: readonly FailureDomains[]): readonly WriteQuorum[];
+  /** What a write needs besides `writeQuorums` in a long outage. Causes of downtime follow it. Default: nothing more. */
+  lateWriteQuorums?(options: ParameterValues, domains: readonly FailureDomains[]): LateWriteQuorums | undefined;
   /**
    * For a scheme with a leader, given its current number of members. Causes of downtime and rare events follow it. Default: one member
    * if the scheme is `configured`, otherwise a majority.

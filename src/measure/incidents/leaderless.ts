@@ -5,33 +5,46 @@
  * - `partition`: some are, and another one is cut off from them, which its callers find out when nothing comes;
  * - `replica down`: one does not run, so that callers that ask it have to turn to another.
  *
+ * Where stand-ins count for a limited time, the health also changes when that time is over. If that is so for only some
+ * coordinators, the service is degraded by `too few replicas`.
+ *
  * Changes at one instant are taken together, as in `leadership.ts`.
  */
+import type { LateWriteQuorums, WriteQuorum } from '../../algorithms/replication/replication.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
+import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import { type Condition, deferChanges, degradedBy, type Health, type HealthLog, setCondition } from './health.ts';
+import { LostContacts } from './lost-contacts.ts';
 import { createVoters, type VotersOptions } from './voters.ts';
 
 export interface LeaderlessOptions extends VotersOptions {
   /** Replicas in contact with one another that every write finds what it needs among. */
   readonly needed: number;
   /** Replaces `needed` where it matters which replicas are reached: `count` of each of these groups. */
-  readonly writeQuorums?: readonly { readonly among: readonly NodeId[]; readonly count: number }[];
+  readonly writeQuorums?: readonly WriteQuorum[];
+  /** Needed as well; by node. */
+  readonly lateWriteQuorums?: LateWriteQuorums;
   /** Client machines whose contact with the replicas is to be followed. */
   readonly machines: ReadonlySet<NodeId>;
 }
 
+const areMet = (quorums: readonly WriteQuorum[], counts: (node: NodeId) => boolean): boolean =>
+  quorums.every(({ among, count }) => among.filter(counts).length >= count);
+
 export function watchLeaderless(trace: Trace, options: LeaderlessOptions): HealthLog {
-  const { service: name, voters: replicas, needed, writeQuorums, machines } = options;
+  const { service: name, voters: replicas, needed, writeQuorums, lateWriteQuorums: late, machines } = options;
   const voters = createVoters(options);
   const conditions: Condition[] = [];
   const cuts = new Map<NodeId, Condition[]>();
+  const lost = late && new LostContacts(replicas, late.after);
 
   const hasEnough = (node: NodeId, running: readonly NodeId[]): boolean => {
+    if (late !== undefined && !areMet(late.quorums, (other) => !lost?.isExpired(node, other))) return false;
     if (writeQuorums !== undefined) {
       const reached = new Set(running.filter((other) => voters.inContact(node, other)));
-      return writeQuorums.every(({ among, count }) => among.filter((other) => reached.has(other)).length >= count);
+      return areMet(writeQuorums, (other) => reached.has(other));
     }
     let missing = needed - 1;
     for (const other of running) {
@@ -45,11 +58,16 @@ export function watchLeaderless(trace: Trace, options: LeaderlessOptions): Healt
     const running = replicas.filter((node) => voters.standstill(node) === undefined);
     const served = running.filter((node) => hasEnough(node, running));
     if (served.length === 0) return { state: 'down', cause: 'too few replicas' };
-    if (served.length < running.length) return degradedBy('partition');
+    if (served.length < running.length) {
+      // Replicas that all reach one another differ only in how long they have missed the others.
+      const isSplit = running.some((node) => running.some((other) => !voters.inContact(node, other)));
+      return degradedBy(isSplit ? 'partition' : 'too few replicas');
+    }
     return degradedBy(running.length < replicas.length ? 'replica down' : undefined);
   };
 
-  const { settle, changeAt } = deferChanges((time) => {
+  const changes = deferChanges((time) => {
+    lost?.update(time, voters);
     setCondition(conditions, { time, ...healthNow() });
     for (const machine of machines) {
       const isCut = replicas.some((node) => voters.standstill(node) === undefined && !voters.inContact(machine, node));
@@ -58,8 +76,21 @@ export function watchLeaderless(trace: Trace, options: LeaderlessOptions): Healt
     }
   });
 
+  const settle = (now: Micros): void => {
+    changes.settle(now);
+    while (lost !== undefined && lost.nextExpiry < now) {
+      changes.changeAt(lost.nextExpiry);
+      changes.settle(now);
+    }
+  };
+  const changeAt = (time: Micros): void => {
+    settle(time);
+    changes.changeAt(time);
+  };
+
   trace.subscribe('node', (observation) => {
     changeAt(observation.time);
+    if (observation.change === 'restart') lost?.forget(observation.node);
     voters.node(observation);
   });
   trace.subscribe('fault', ({ time }) => changeAt(time));

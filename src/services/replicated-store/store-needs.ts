@@ -1,6 +1,11 @@
 /** What a store needs in order to serve, by node. Consensus needs a majority of the votes; each replication scheme has its own rule. */
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
-import type { FailureDomains, MembersNeeded } from '../../algorithms/replication/replication.ts';
+import type {
+  FailureDomains,
+  LateWriteQuorums,
+  MembersNeeded,
+  WriteQuorum,
+} from '../../algorithms/replication/replication.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { votesByNode } from './replicated-store.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
@@ -8,6 +13,8 @@ import type { ReplicatedStoreSpec } from './store-spec.ts';
 export interface ServingRule {
   /** A store without a leader: every key can be written if `count` nodes of each of these groups are reached. */
   readonly writeQuorums?: readonly { readonly among: readonly NodeId[]; readonly count: number }[];
+  /** See `ReplicationScheme.lateWriteQuorums`; by node. */
+  readonly lateWriteQuorums?: LateWriteQuorums;
   /** A store with a leader that needs no majority, by its current number of members. */
   readonly membersNeeded?: (members: number) => MembersNeeded;
   /** The groups of nodes that keep the same keys, where not every node keeps every key. */
@@ -29,9 +36,12 @@ export function needsOf(
   }
   const domains = voters.map((node) => places[node]);
   const nodesAt = (positions: readonly number[]): NodeId[] => positions.map((position) => voters[position]);
-  const quorums = scheme.writeQuorums?.(options, domains).map(({ among, count }) => ({ among: nodesAt(among), count }));
+  const byNode = ({ among, count }: WriteQuorum): WriteQuorum => ({ among: nodesAt(among), count });
+  const quorums = scheme.writeQuorums?.(options, domains).map(byNode);
+  const late = scheme.lateWriteQuorums?.(options, domains);
   return {
     writeQuorums: quorums ?? [{ among: voters, count: scheme.writesNeed(options, voters.length) }],
+    lateWriteQuorums: late && { after: late.after, quorums: late.quorums.map(byNode) },
     replicaSets: scheme.replicaSets?.(options, domains).map(nodesAt),
   };
 }

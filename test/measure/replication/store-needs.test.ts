@@ -52,6 +52,21 @@ describe('the cause of downtime', () => {
   });
 });
 
+describe('a sloppy quorum with a hint window', () => {
+  const store = 'replication: quorum, options: {hintWindow: 15s}';
+
+  it.each([
+    ['crash: n1 and n2, at: 5s, for: 1min', 20],
+    // The window of the second replica ends last.
+    ['crash: n1, at: 2s, for: 1min}, {crash: n2, at: 10s, for: 1min', 25],
+  ])('has too few replicas once the window has passed, after %s', (faults, from) => {
+    const result = run('{nodes: 5}', store, probed(`{${faults}}`));
+    const late = result.incidents.filter(({ endSeconds }) => endSeconds > from);
+    expect(late[0].startSeconds).toBeGreaterThanOrEqual(from);
+    expect(causesOf({ ...result, incidents: late })).toEqual(['too few replicas']);
+  });
+});
+
 describe('a quorum store in three zones', () => {
   const strict = 'replication: quorum, options: {handoff: strict}';
 

@@ -19,6 +19,7 @@ import type {
   ReplicationConfig,
   ReplicationScheme,
   SchemeReplica,
+  WriteQuorum,
 } from '../replication.ts';
 import { storageFailure } from '../update-log.ts';
 import { createAntiEntropy } from './anti-entropy.ts';
@@ -64,9 +65,13 @@ export const quorum: ReplicationScheme = {
     return handoff === 'sloppy' ? writeQuorum : replicas - copies + writeQuorum;
   },
   writeQuorums(values, domains) {
-    const { copies, writeQuorum: count, handoff } = readOptions(values);
+    const { writeQuorum: count, handoff } = readOptions(values);
     if (handoff === 'sloppy') return [{ among: [...domains.keys()], count }];
-    return placeCopies(domains, copies).homes.map((among) => ({ among, count }));
+    return homeQuorums(values, domains);
+  },
+  lateWriteQuorums(values, domains) {
+    const { handoff, hintWindow: after } = readOptions(values);
+    return handoff === 'sloppy' && after > 0 ? { after, quorums: homeQuorums(values, domains) } : undefined;
   },
   copies: (values) => readOptions(values).copies,
   replicaSets: (values, domains) => placeCopies(domains, readOptions(values).copies).homes,
@@ -91,6 +96,12 @@ export const quorum: ReplicationScheme = {
 
 interface QuorumState {
   readonly copies: CopiesState;
+}
+
+/** W of the home replicas of each key. */
+function homeQuorums(values: ParameterValues, domains: readonly FailureDomains[]): WriteQuorum[] {
+  const { copies, writeQuorum: count } = readOptions(values);
+  return placeCopies(domains, copies).homes.map((among) => ({ among, count }));
 }
 
 function disputed(
