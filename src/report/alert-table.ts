@@ -29,3 +29,20 @@ export function unjudgedSentence({ alerts, availability }: Summary): string | un
   if (alerts === undefined || availability.time !== undefined) return undefined;
   return 'The scenario has no probe, so there are no known incidents to check the alerts against.';
 }
+
+/** A longer list would be unreadable. */
+const NAMES_MAX = 5;
+
+/** A warning about the latency alerts whose firings depend on the error of the fast-forward's samples; undefined if there are none. */
+export function nearThresholdSentence({ fastForward, virtualSeconds }: Summary): string | undefined {
+  const all = Object.entries(fastForward?.alertsNearThreshold ?? {});
+  if (all.length === 0) return undefined;
+  const names = all
+    .slice(0, NAMES_MAX)
+    .map(([name, seconds]) => `${name} (${formatShare(seconds / virtualSeconds)} of the time)`);
+  if (all.length > NAMES_MAX) names.push(`${all.length - NAMES_MAX} more`);
+  return (
+    'Latency alerts near their thresholds can fire several times more or less often in extrapolated time than they would: ' +
+    `${names.join(', ')}. Use --no-fast-forward to count their firings.`
+  );
+}

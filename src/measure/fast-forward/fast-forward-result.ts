@@ -10,6 +10,11 @@ export interface RunFastForward {
   readonly regimes: number;
   /** The seconds that were simulated in full, by reason, longest first. */
   readonly simulatedBecause: Readonly<Record<string, number>>;
+  /**
+   * By latency alert: the extrapolated seconds in which it was so close to its threshold that its firings depend on the error of the
+   * sample. Longest first; absent if there are none.
+   */
+  readonly alertsNearThreshold?: Readonly<Record<string, number>>;
   /** By batch cluster; absent without any. The values above are those of the clients' requests, unless there are no clients. */
   readonly jobs?: Readonly<Record<string, JobFastForward>>;
 }

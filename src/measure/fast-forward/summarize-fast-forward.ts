@@ -27,22 +27,25 @@ export function summarizeFastForward(runs: readonly RunResult[]): FastForwardSum
   if (all.length === 0) return undefined;
   const total = (of: (run: RunFastForward) => number): number => all.reduce((sum, run) => sum + of(run), 0);
   const extrapolatedSeconds = total((run) => run.extrapolatedSeconds);
+  const nearThreshold = sumByName(all.map(({ alertsNearThreshold = {} }) => alertsNearThreshold));
   return {
     extrapolatedSeconds,
     sampledRequests: total((run) => run.sampledRequests),
     sampledFailures: total((run) => run.sampledFailures),
     regimes: total((run) => run.regimes),
-    simulatedBecause: sumReasons(all),
+    simulatedBecause: sumByName(all.map((run) => run.simulatedBecause)),
+    ...(Object.keys(nearThreshold).length > 0 && { alertsNearThreshold: nearThreshold }),
     ...(all[0].jobs && { jobs: sumJobs(all) }),
     backgroundBound: backgroundBound(runs.map(samplingOf)),
     omitted: extrapolatedSeconds > 0 ? omittedMetrics(runs[0]) : {},
   };
 }
 
-function sumReasons(runs: readonly Pick<RunFastForward, 'simulatedBecause'>[]): Record<string, number> {
+/** Longest first. */
+function sumByName(runs: readonly Readonly<Record<string, number>>[]): Record<string, number> {
   const sums = new Map<string, number>();
-  for (const [reason, seconds] of runs.flatMap(({ simulatedBecause }) => Object.entries(simulatedBecause)))
-    sums.set(reason, (sums.get(reason) ?? 0) + seconds);
+  for (const [name, seconds] of runs.flatMap((run) => Object.entries(run)))
+    sums.set(name, (sums.get(name) ?? 0) + seconds);
   return Object.fromEntries([...sums].sort(([, a], [, b]) => b - a));
 }
 
@@ -52,7 +55,7 @@ function sumJobs(runs: readonly RunFastForward[]): Record<string, JobFastForward
     return {
       extrapolatedSeconds: all.reduce((sum, run) => sum + run.extrapolatedSeconds, 0),
       sampledJobs: all.reduce((sum, run) => sum + run.sampledJobs, 0),
-      simulatedBecause: sumReasons(all),
+      simulatedBecause: sumByName(all.map((run) => run.simulatedBecause)),
     };
   };
   return Object.fromEntries(Object.keys(runs[0].jobs ?? {}).map((service) => [service, sumOf(service)]));

@@ -62,8 +62,25 @@ function variantNames(variants: Comparison['variants'], some: readonly number[])
   return [...names, ...(more > 0 ? [`${more} more`] : [])].join('; ');
 }
 
+/** What belongs next to the answer. */
+export const answerNotes = (comparison: Comparison): IntervalNote[] => [
+  ...withheldVariantNotes(comparison),
+  ...extrapolatedAlertNotes(comparison),
+];
+
+/** A comparison keeps only the metrics of its runs, so this cannot name the alerts. */
+function extrapolatedAlertNotes({ metrics, variants }: Comparison): IntervalNote[] {
+  const extrapolated = metrics.findIndex(({ name }) => name === 'extrapolatedSeconds');
+  const isAsked = metrics.some(({ name, asked }) => asked && name.startsWith('alerts.'));
+  if (!isAsked || !variants.some(({ means }) => (means[extrapolated]?.mean ?? 0) > 0)) return [];
+  const text =
+    'Time was extrapolated. A latency alert near its threshold can then fire several times more or less often than it would. ' +
+    'Use --no-fast-forward to compare such alerts.';
+  return [{ text, isWarning: false }];
+}
+
 /** Why variants have no interval for the first availability that was asked for: a note for each reason, with its worst case. */
-export function withheldVariantNotes({ metrics, variants, expectations }: Comparison): IntervalNote[] {
+function withheldVariantNotes({ metrics, variants, expectations }: Comparison): IntervalNote[] {
   const isOpen = (name: string): boolean =>
     expectations.some((each) => each.undecidedBy && each.expression.startsWith(name));
   const metric = metrics.findIndex(

@@ -20,11 +20,11 @@ import { defaultMetric, defaultRanking, defaultTradeOff, defaultView, type View 
 import { answerSentence } from './headline.ts';
 import {
   answeredSentence,
+  answerNotes,
   countVariants,
   judgedSentence,
   missedSentences,
   pairingSentence,
-  withheldVariantNotes,
 } from './messages.ts';
 import { type PageData, pageData } from './page-data.ts';
 import { rankingTable, valuesTable } from './tables.ts';
@@ -97,7 +97,7 @@ export function header(comparison: Comparison): Html {
   return html`<header><p class="eyebrow">fivenines ${version}, a comparison</p>
 <h1>${scenario.name}</h1>
 <p class="answer">${answerSentence(comparison)}</p>
-${missedSentences(comparison).map((sentence) => html`<p class="bad">${sentence}</p>`)}${withheldVariantNotes(comparison).map(({ text, isWarning }) => html`<p class="${isWarning ? 'warning' : 'quiet'}">${text}</p>`)}
+${missedSentences(comparison).map((sentence) => html`<p class="bad">${sentence}</p>`)}${answerNotes(comparison).map(({ text, isWarning }) => html`<p class="${isWarning ? 'warning' : 'quiet'}">${text}</p>`)}
 <p class="quiet">${countVariants(comparison)}, with the same arrivals and faults.${interrupted && html` <strong class="bad">Interrupted: some runs are missing.</strong>`}${
     until !== undefined &&
     html` ${until.reached ? 'Every' : 'Not every'} interval of ${until.metric} is at most ± ${formatFigure(unit, until.halfWidth)}.`

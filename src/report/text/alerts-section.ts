@@ -1,6 +1,6 @@
 /** Alerts in the summary: all that page together, then a line for each. */
 import type { Result } from '../../measure/result.ts';
-import { alertRows, unjudgedSentence } from '../alert-table.ts';
+import { alertRows, nearThresholdSentence, unjudgedSentence } from '../alert-table.ts';
 import { type Paint, plain, type Section, tableSection, wrap } from './typeset.ts';
 
 const MAX_ALERTS = 7;
@@ -15,6 +15,8 @@ export function alertsSection(result: Result, paint: Paint, width: number): Sect
     [...shown, ...(rows.length > shown.length ? [[`… ${rows.length - shown.length} more`]] : [])],
     ['left', 'right', 'right', 'right', 'right', 'right'],
   );
-  const note = unjudgedSentence(result.summary);
-  return note === undefined ? table : [...table, ...wrap(note, width - 2).map((line) => paint('dim', `  ${line}`))];
+  const note = (colour: Parameters<Paint>[0], text: string | undefined): string[] =>
+    text === undefined ? [] : wrap(plain(text, 800), width - 2).map((line) => paint(colour, `  ${line}`));
+  const { summary } = result;
+  return [...table, ...note('yellow', nearThresholdSentence(summary)), ...note('dim', unjudgedSentence(summary))];
 }

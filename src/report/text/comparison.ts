@@ -10,11 +10,11 @@ import { baselineSentence, changeTable, gainName, METHOD_NOTE } from '../changes
 import { answerSentence } from '../comparison/headline.ts';
 import {
   answeredSentence,
+  answerNotes,
   countVariants,
   judgedSentence,
   missedSentences,
   pairingSentence,
-  withheldVariantNotes,
 } from '../comparison/messages.ts';
 import { rankingRows } from '../comparison/ranking-rows.ts';
 import { formatFigure, formatMargin } from '../format.ts';
@@ -43,7 +43,7 @@ export function renderComparison(comparison: Comparison, { color, width }: Compa
       `${paint('bold', plain(scenario.name, width - 12))}${state}`,
       ...wrap(answerSentence(comparison), width),
       ...missedSentences(comparison).flatMap((sentence) => wrap(plain(sentence, 400), width)),
-      ...withheldVariantNotes(comparison).flatMap(({ text, isWarning }) =>
+      ...answerNotes(comparison).flatMap(({ text, isWarning }) =>
         wrap(plain(text, 800), width).map((line) => paint(isWarning ? 'yellow' : 'dim', line)),
       ),
       paint('dim', countVariants(comparison)),

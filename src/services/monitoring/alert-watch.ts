@@ -82,6 +82,11 @@ export class AlertWatch {
     return views.every((view) => this.expression.holds(view).length === 0);
   }
 
+  /** Whether the rule holds for some of these views of the service, but not for all. */
+  differsBetween(views: readonly MonitoredService[]): boolean {
+    return new Set(views.map((view) => this.expression.holds(view).length > 0)).size > 1;
+  }
+
   /** Whether the rule reads load and could change its result as its window fills with idle samples. */
   isLoadUnsettled(): boolean {
     const { reads, window, monitor, expression } = this;
@@ -90,14 +95,14 @@ export class AlertWatch {
 
   /** Whether the alert could fire or resolve by chance while the cluster is idle. */
   isUndecided(ranges: IdleRanges): boolean {
-    const { reads, window, monitor, expression } = this;
+    const { reads, window, monitor } = this;
     const scrapeInterval = this.schedule.scrapes.every;
     if (reads === 'machines' || window <= scrapeInterval) return false;
     const mayBeEmpty = ranges.requests(window)[0] < 1 || window < 2 * scrapeInterval;
     const views = idleViews(monitor, ranges, mayBeEmpty);
     // Counters are extrapolated through skipped time. Latencies and CPU use keep their present values, so these have to agree too.
     if (reads === 'load') views.push(monitor);
-    return new Set(views.map((view) => expression.holds(view).length > 0)).size > 1;
+    return this.differsBetween(views);
   }
 }
 

@@ -6,10 +6,10 @@
 import type { MonitoredService } from '../../algorithms/alerting/alerting.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
 import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
-import { dispersionOf } from '../extrapolation/burstiness.ts';
 import type { Meter } from '../extrapolation/extrapolator.ts';
 import { type Estimate, quantileOf } from '../extrapolation/tally.ts';
 import type { AlertWatch } from './alert-watch.ts';
+import { type ExcessByRank, excessByRank } from './latency-bursts.ts';
 import { MONITOR_COUNTS as COUNT, type ServiceMonitor } from './service-monitor.ts';
 
 export interface MonitoringPace {
@@ -17,6 +17,8 @@ export interface MonitoringPace {
   readonly meters: readonly (readonly [string, Meter])[];
   /** Call after the meters have begun a segment. Returns whether scrapes and evaluations run in it. */
   pace(mayDoze: boolean): boolean;
+  /** The names of the latency alerts that are so close to their thresholds in the latest segment that chance decides whether they fire. */
+  nearThreshold(): ReadonlySet<string>;
   /** Call when requests are simulated again. */
   wake(): void;
 }
@@ -29,6 +31,8 @@ export interface MonitoringTimers {
 
 /** Standard deviations that no window is expected to exceed. */
 const DEVIATIONS = 6;
+/** The same for a sample, of which a run has far fewer. */
+const SAMPLE_DEVIATIONS = 3;
 /** For the drift of the load within a segment, and the error of the estimate. */
 const MARGIN = 1.15;
 /** A queue varies far more than the work that causes it. */
@@ -51,7 +55,7 @@ export function extrapolateMonitoring(
     endWindow: () => monitor.endWindow(),
     extrapolate(estimate) {
       const { rates, distributions } = estimate;
-      const excess = excessVariance(rates);
+      const excess = excessOf(rates);
       estimates.set(monitor, estimate);
       return {
         advance(load) {
@@ -68,7 +72,13 @@ export function extrapolateMonitoring(
     const estimate = estimates.get(watch.monitor) as Estimate;
     return watch.staysQuiet([viewOf(watch.monitor, estimate, -1), viewOf(watch.monitor, estimate, 1)]);
   };
+  const isNearThreshold = (watch: AlertWatch): boolean => {
+    const estimate = estimates.get(watch.monitor) as Estimate;
+    const view = viewOf(watch.monitor, estimate, 1);
+    return watch.differsBetween(([-1, 1] as const).map((side) => ({ ...view, latency: latencyBound(estimate, side) })));
+  };
   return {
+    nearThreshold: () => new Set(isDozing ? [] : watches.filter(isNearThreshold).map(({ alert }) => alert.name)),
     meters: monitors.map((monitor) => [monitor.name, meterOf(monitor)]),
     wake,
     pace(mayDoze) {
@@ -82,12 +92,22 @@ export function extrapolateMonitoring(
   };
 }
 
-/** What bursts of queueing add to the variance of a mean latency, in units of its variance if latencies were independent. */
-function excessVariance(rates: Float64Array): number {
-  if (!(rates[COUNT.latency] > 0)) return 0;
-  const mean = rates[COUNT.latency] / rates[COUNT.answered];
-  const independent = rates[COUNT.squares] / rates[COUNT.answered] / (mean * mean) - 1;
-  return independent > 1e-6 ? Math.max(0, dispersionOf(rates, COUNT.bursts, mean) / independent - 1) : 0;
+const excessOf = (rates: Float64Array): ExcessByRank => excessByRank(rates.subarray(COUNT.bursts));
+
+/**
+ * The lowest (−1) or highest (1) latency quantile that a window may show, given the errors of the window and of the sample. The rank is
+ * an end of Wilson's score interval, which stays below 1 even if a window has few requests beyond the quantile.
+ */
+function latencyBound({ rates, distributions, sampledSeconds }: Estimate, side: -1 | 1): MonitoredService['latency'] {
+  return (quantile, window) => {
+    const perRequest = (1 + excessOf(rates)(quantile)) / rates[COUNT.answered];
+    const width =
+      perRequest *
+      ((DEVIATIONS * DEVIATIONS) / toSeconds(window) + (SAMPLE_DEVIATIONS * SAMPLE_DEVIATIONS) / sampledSeconds);
+    const spread = Math.sqrt(width * quantile * (1 - quantile) + (width * width) / 4);
+    const rank = (quantile + width / 2 + side * spread) / (1 + width);
+    return Number.isNaN(rank) ? rank : quantileOf(distributions[0] ?? [], rank) * SECOND;
+  };
 }
 
 /** The service with the lowest (−1) or highest (1) metrics that it may show in the segment, while its windows fill with the estimate. */
@@ -113,7 +133,7 @@ function viewOf(monitor: ServiceMonitor, { rates, distributions }: Estimate, sid
     },
     requests: (window) => extreme(monitor.requests(window), rate, byChance(window, 1)),
     latency(quantile, window) {
-      const independent = inWindow(window) / (1 + excessVariance(rates));
+      const independent = inWindow(window) / (1 + excessOf(rates)(quantile));
       const rank = quantile + side * DEVIATIONS * Math.sqrt((quantile * (1 - quantile)) / independent);
       const expected = quantileOf(distributions[0] ?? [], Math.max(0, Math.min(1, rank))) * SECOND;
       return extreme(monitor.latency(quantile, window), expected, MARGIN);

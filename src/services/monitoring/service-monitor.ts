@@ -20,9 +20,10 @@ import type { WeightedHistogram } from '../../core/statistics/histogram-mixture.
 import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { BURST_COUNTS, BurstMeter, clusteredCount } from '../extrapolation/burstiness.ts';
+import { clusteredCount } from '../extrapolation/burstiness.ts';
 import { noisyCount } from '../extrapolation/sampling-noise.ts';
 import type { Tally } from '../extrapolation/tally.ts';
+import { type ExcessByRank, LatencyBurstMeter } from './latency-bursts.ts';
 import { RequestCounters } from './request-counters.ts';
 import { type KnownHistory, RequestHistory } from './request-history.ts';
 
@@ -56,7 +57,7 @@ export interface ExpectedRequests {
   readonly failed: number;
 }
 
-/** The layout of a monitor's tally. If a rule reads load, it also has the latencies: a histogram, their sum, the sum of their squares, and the counts of a `BurstMeter`. */
+/** The layout of a monitor's tally. If a rule reads load, it also has the latencies: a histogram, and the counts of a `LatencyBurstMeter`. */
 export const MONITOR_COUNTS = {
   answered: 0,
   failed: 1,
@@ -64,9 +65,7 @@ export const MONITOR_COUNTS = {
   busy: 3,
   available: 4,
   waited: 5,
-  latency: 6,
-  squares: 7,
-  bursts: 8,
+  bursts: 6,
 } as const;
 
 /** Of the time since the sample before. */
@@ -97,6 +96,15 @@ interface MachineSample {
 
 const sameMachines = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
   a.length === b.length && a.every((node, i) => node === b[i]);
+
+/** Draws the counts of a histogram's buckets, in ascending order. Their expected values add up to `total`. */
+function drawBuckets(total: number, excess: ExcessByRank, random: RandomStream): (expected: number) => number {
+  let below = 0;
+  return (expected) => {
+    below += expected;
+    return clusteredCount(expected, excess((below - expected / 2) / total), random);
+  };
+}
 
 export class ServiceMonitor implements MonitoredService {
   readonly name: string;
@@ -129,7 +137,7 @@ export class ServiceMonitor implements MonitoredService {
   private calmOnly = false;
   /** The open window of a fast-forward. */
   private window: { readonly before: Float64Array; readonly latencies: Histogram; squares: number } | undefined;
-  private readonly bursts = new BurstMeter();
+  private readonly bursts = new LatencyBurstMeter();
   private seen:
     | { readonly last: LoadSample; readonly window: Micros; readonly calmOnly: boolean; readonly load: LoadSample }
     | undefined;
@@ -168,20 +176,22 @@ export class ServiceMonitor implements MonitoredService {
     }
   }
 
-  /** Counts extrapolated requests, whose latencies are in seconds. With `random` they have sampling noise. `excess`: see `clusteredCount`. */
+  /** Counts extrapolated requests, whose latencies are in seconds. With `random` they have sampling noise. */
   extrapolate(
     { answered, failed }: ExpectedRequests,
     latencies: readonly WeightedHistogram[],
     random?: RandomStream,
-    excess = 0,
+    excess: ExcessByRank = () => 0,
   ): void {
     const failures = random === undefined ? failed : noisyCount(failed, random);
     this.ended += failures + (random === undefined ? answered : noisyCount(answered, random));
     this.failed += failures;
     if (this.horizon.load === 0) return;
-    const draw = random && ((expected: number) => clusteredCount(expected, excess, random));
-    for (const { histogram, weight } of latencies)
-      this.latencies.addScaled(histogram, weight * answered, { draw, unit: SECOND });
+    for (const { histogram, weight } of latencies) {
+      const count = weight * answered;
+      const draw = random && drawBuckets(count, excess, random);
+      this.latencies.addScaled(histogram, count, { draw, unit: SECOND });
+    }
   }
 
   /** See `Meter`. */
@@ -193,11 +203,9 @@ export class ServiceMonitor implements MonitoredService {
   endWindow(): Tally {
     const { before, latencies, squares } = this.window as NonNullable<ServiceMonitor['window']>;
     this.window = undefined;
-    const counts = new Float64Array(MONITOR_COUNTS.bursts + BURST_COUNTS);
-    counts.set([...this.readCounts().map((count, i) => count - before[i]), latencies.sum, squares]);
-    this.bursts.end(this.kernel.now, latencies.sum, latencies.count, counts, MONITOR_COUNTS.bursts);
+    const counts = this.readCounts().map((count, i) => count - before[i]);
     return {
-      counts,
+      counts: Float64Array.of(...counts, ...this.bursts.end(this.kernel.now, latencies, squares)),
       histograms: this.horizon.load > 0 ? [latencies] : [],
     };
   }

@@ -37,6 +37,10 @@ interface Hold extends SystemState {
   idle: IdleTimers | undefined;
 }
 
+/** In seconds. */
+const longestFirst = (times: ReadonlyMap<string, Micros>): Record<string, number> =>
+  Object.fromEntries([...times].sort(([, a], [, b]) => b - a).map(([name, time]) => [name, toSeconds(time)]));
+
 export class FastForward {
   private readonly simulation: Simulation;
   private readonly parts: SegmentParts;
@@ -45,6 +49,7 @@ export class FastForward {
   private held: Hold | undefined;
   private extrapolated: Micros = 0;
   private readonly simulated = new Map<string, Micros>();
+  private readonly nearThreshold = new Map<string, Micros>();
   private reason: string = reasons.sampling;
   /** Since when every request has been simulated, and when the user was last told so. */
   private simulatedSince: Micros;
@@ -89,13 +94,13 @@ export class FastForward {
   }
 
   result(): RunFastForward {
-    const simulated = [...this.simulated].sort(([, a], [, b]) => b - a);
     const result: RunFastForward = {
       extrapolatedSeconds: toSeconds(this.extrapolated),
       sampledRequests: this.sampler.requests,
       sampledFailures: this.sampler.failures,
       regimes: this.parts.store.regimes,
-      simulatedBecause: Object.fromEntries(simulated.map(([reason, time]) => [reason, toSeconds(time)])),
+      simulatedBecause: longestFirst(this.simulated),
+      ...(this.nearThreshold.size > 0 && { alertsNearThreshold: longestFirst(this.nearThreshold) }),
     };
     const jobs = this.parts.participants.jobs();
     if (jobs.length === 0) return result;
@@ -155,6 +160,10 @@ export class FastForward {
     const from = kernel.now;
     held.segment = plan;
     held.idle = runSegment(this.parts, plan, isChanged ? undefined : held.idle);
-    this.extrapolated += kernel.now - from;
+    const length = kernel.now - from;
+    this.extrapolated += length;
+    if (length === 0) return;
+    for (const alert of participants.monitoring?.nearThreshold() ?? [])
+      this.nearThreshold.set(alert, (this.nearThreshold.get(alert) ?? 0) + length);
   }
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Comparison } from '../../../src/compare/comparison.ts';
-import { answeredSentence } from '../../../src/report/comparison/messages.ts';
+import { answeredSentence, answerNotes } from '../../../src/report/comparison/messages.ts';
 
 const sentence = (asked: string, ...shares: readonly number[]): string => {
   const metric = (name: string) => ({ name, unit: 'share', better: 'higher', asked: name === asked }) as const;
@@ -20,4 +20,18 @@ it('says that latencies leave out who was not answered, where that makes a diffe
   );
   expect(sentence('latency.web.call.p99', 0.995, 1)).toBe('');
   expect(sentence('availability.requests', 0.2, 1)).toBe('');
+});
+
+it('says when alerts are compared in extrapolated time', () => {
+  const notes = (asked: string, extrapolated: number): string => {
+    const metrics = ['alerts.perWeek', 'cost.perYear', 'extrapolatedSeconds'].map((name) => ({
+      name,
+      asked: name === asked,
+    }));
+    const variants = [{ means: [null, null, { mean: extrapolated }] }];
+    return answerNotes({ metrics, variants, expectations: [] } as unknown as Comparison)[0]?.text ?? '';
+  };
+  expect(notes('alerts.perWeek', 60)).toContain('--no-fast-forward');
+  expect(notes('alerts.perWeek', 0)).toBe('');
+  expect(notes('cost.perYear', 60)).toBe('');
 });

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { summarize } from '../../../src/measure/summarize.ts';
+import { nearThresholdSentence } from '../../../src/report/alert-table.ts';
 import { runText } from '../run-text.ts';
 import { extrapolatedShare, fastForwarded, pairedRuns } from './paired-runs.ts';
 
@@ -16,16 +18,30 @@ describe('bursts of queueing in extrapolated time', () => {
       queues(
         '12h',
         `clients: {users: {target: web, arrivals: {poisson: 10/s}}}
-alerts: {slow: {expr: p99 > 1200ms, window: 1min}, queued: {expr: queue > 1.4, window: 1min}}`,
+alerts:
+  slow: {expr: p99 > 1200ms, window: 1min}
+  median: {expr: p50 > 170ms, window: 1min}
+  queued: {expr: queue > 1.4, window: 1min}`,
       ),
     );
     expect(extrapolatedShare(fast)).toBeGreaterThan(0.6);
-    for (const name of ['slow', 'queued']) {
+    for (const name of ['slow', 'median', 'queued']) {
       const [estimated, exact] = [fast, full].map(({ alerts }) => alerts?.byName[name].firings ?? Number.NaN);
       expect(exact).toBeGreaterThan(40);
       // Three standard deviations of the difference of two counts.
       expect(Math.abs(estimated - exact), name).toBeLessThan(3 * Math.sqrt(estimated + exact));
     }
+  });
+
+  it('lead to a warning about the latency alerts that are near their thresholds, and about no others', () => {
+    const warning = (alerts: string): string | undefined => {
+      const clients = 'clients: {users: {target: web, arrivals: {poisson: 4/s}}}';
+      return nearThresholdSentence(summarize([fastForwarded(queues('3h', `${clients}\nalerts: {${alerts}}`))]));
+    };
+    // The p99 is 576 ms.
+    const others = 'never: {expr: p99 > 2s}, always: {expr: p99 > 100ms}, failing: {expr: errors > 1%}';
+    expect(warning(`near: {expr: p99 > 650ms}, ${others}`)).toMatch(/: near \([\d.]+.% of the time\)\. Use/);
+    expect(warning(others)).toBeUndefined();
   });
 
   it('are not extrapolated if a burst is likely to start a retry storm during the run', () => {
