@@ -4,21 +4,12 @@
  * writes have completed in between.
  */
 import { replicationSchemes } from '../../../algorithms/replication/registry.ts';
-import type { Micros } from '../../../core/time.ts';
-import type { PlannedOperation } from '../../plan.ts';
 import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import { duplicateMessages } from '../duplicate-messages.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
-import type { PlanBuilder } from '../plan-builder.ts';
 
 /** A `count` that covers every message of a link. */
 const ALL = 1000;
-
-interface Call {
-  /** The time since the machine's start. */
-  readonly after: Micros;
-  readonly f: PlannedOperation['f'];
-}
 
 export const previousIncarnation: FaultPattern = {
   name: 'previous-incarnation',
@@ -31,7 +22,10 @@ export const previousIncarnation: FaultPattern = {
     const machine = draw.integer(voters);
     const others = Array.from({ length: voters }, (_, other) => other).filter((other) => other !== machine);
     const [name, key] = [machineName(machine), draw.pick(clientProfile.keys)];
-    const calls = draw.chance(0.6) ? scatteredCalls(builder) : readsDuringWrite(builder);
+    const calls = Array.from({ length: 2 + draw.integer(4) }, () => ({
+      after: 2 * roundTrip + draw.between(1, 8 * roundTrip),
+      f: draw.chance(0.6) ? 'read' : draw.pick(clientProfile.writes),
+    }));
     const [down, active] = [draw.between(1, roundTrip), 14 * roundTrip];
     const period = down + active + 8 * roundTrip + (draw.chance(0.5) ? 0 : draw.integer(timeout.max));
     builder.suppressLoad(at, at + 2 * period);
@@ -53,19 +47,3 @@ export const previousIncarnation: FaultPattern = {
     return at + period + down + active + builder.shortDelay();
   },
 };
-
-const scatteredCalls = ({ draw, timing: { roundTrip }, clientProfile }: PlanBuilder): Call[] =>
-  Array.from({ length: 2 + draw.integer(4) }, () => ({
-    after: 2 * roundTrip + draw.between(1, 8 * roundTrip),
-    f: draw.chance(0.6) ? 'read' : draw.pick(clientProfile.writes),
-  }));
-
-/** Some messages are sent only for a read that meets an unfinished write. */
-function readsDuringWrite({ draw, timing: { roundTrip }, fsync, clientProfile }: PlanBuilder): Call[] {
-  const written = draw.between(2 * roundTrip, 6 * roundTrip);
-  const reads = Array.from({ length: 2 + draw.integer(2) }, () => draw.between(1, 2 * (roundTrip + fsync.max)));
-  return [
-    { after: written, f: draw.pick(clientProfile.writes) },
-    ...reads.map((after): Call => ({ after: written + after, f: 'read' })),
-  ];
-}
