@@ -88,8 +88,10 @@ export const checkedDetectors = (scenario: Scenario, built: Built): CheckedDetec
         ...guarantees,
         usesStreams: transport === 'stream',
         longestDelay: longestDelay(scenario, spec),
+        drift: Math.max(...nodes.map((node) => scenario.topology.nodes[node].machine.clock.drift)) / 1e6,
       },
       nodeOfMember: (process: number) => group()?.nodeOfMember(process),
+      memberOn: (node: number) => group()?.memberOn(node),
     };
   });
 

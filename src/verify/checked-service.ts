@@ -51,16 +51,30 @@ export interface CheckedKeys extends KeyGuarantees {
   wallClock(node: NodeId): Micros;
 }
 
+/** One incarnation of a member of a group. */
+export interface CheckedMember {
+  /** 0 at the first start. */
+  readonly incarnation: number;
+  /** The reading of `now` at its start. */
+  readonly startedAt: Micros;
+  /** Its monotonic clock, which drifts and does not count skipped time. */
+  now(): Micros;
+}
+
 /** A group of members with a failure detector. */
 export interface CheckedDetector extends DetectorGuarantees {
   readonly name: string;
   readonly nodes: readonly NodeId[];
   /** The node of a member; undefined for any other process. */
   nodeOfMember(process: ProcessId): NodeId | undefined;
+  /** The same object for as long as an incarnation runs. Undefined while the node is down, and may be during the first boot. */
+  memberOn(node: NodeId): CheckedMember | undefined;
   /** Messages travel over connections, which back off after a crash. */
   readonly usesStreams: boolean;
   /** The longest time that a message takes without faults; Infinity if it has no bound or may be lost. */
   readonly longestDelay: Micros;
+  /** The largest relative error of the rate of a clock. */
+  readonly drift: number;
 }
 
 /** A group of workers that elect a leader. */

@@ -14,6 +14,16 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { MembershipSpec } from './membership.ts';
 
+/** One incarnation of a member, as observers see it. */
+export interface RunningMember {
+  /** 0 at the first start. */
+  readonly incarnation: number;
+  /** The reading of `now` at its start. */
+  readonly startedAt: Micros;
+  /** Its monotonic clock, which drifts and does not count skipped time. */
+  now(): Micros;
+}
+
 /** A membership group as faults and observers see it. It is also a `ServiceView` (faults/world.ts). */
 export interface MembershipGroup {
   readonly name: string;
@@ -25,6 +35,8 @@ export interface MembershipGroup {
   quiescence(node: NodeId): Watchfulness | undefined;
   /** Whether the member on `by` has marked the member on `node` as failed. */
   convicts(by: NodeId, node: NodeId): boolean;
+  /** Undefined if no member runs on that node. */
+  memberOn(node: NodeId): RunningMember | undefined;
   /** The node of a member, once the group has started; undefined for any other process. */
   nodeOfMember(process: ProcessId): NodeId | undefined;
   /** Calls `sent` for every message that a member sends, with its size. The callback must not influence the run. */
@@ -57,6 +69,7 @@ export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: Member
   if (algorithm === undefined) throw new RangeError(`unknown failure detector: ${spec.detector}`);
   let sent: (time: Micros, bytes: number) => void = () => {};
   const living = new Map<NodeId, Detector>();
+  const running = new Map<NodeId, RunningMember>();
   /** By member: the peers that it has marked failed. */
   const failed = new Map<NodeId, Set<NodeId>>();
   /** Counted here and not by the host, because a control plane restarts its detector within one process. */
@@ -69,6 +82,7 @@ export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: Member
     leader: () => undefined,
     quiescence: (node) => living.get(node)?.quiescence?.((member) => cluster.connected(node, cluster.nodeOf(member))),
     convicts: (by, node) => failed.get(by)?.has(node) === true,
+    memberOn: (node) => running.get(node),
     nodeOfMember: (process) => nodes.get(process),
     watchTraffic(watcher) {
       sent = watcher;
@@ -79,6 +93,7 @@ export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: Member
       if (nodes.size === 0) for (const member of [host.self, ...peers]) nodes.set(member, cluster.nodeOf(member));
       const incarnation = starts.get(node) ?? 0;
       starts.set(node, incarnation + 1);
+      running.set(node, { incarnation, startedAt: host.now(), now: () => host.now() });
       const detector = algorithm.create(
         {
           self: host.self,
@@ -107,6 +122,7 @@ export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: Member
     },
     ended(node) {
       living.delete(node);
+      running.delete(node);
       failed.delete(node);
     },
     costOf(process) {
