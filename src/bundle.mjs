@@ -1,8 +1,8 @@
 /**
- * Joins the modules of the command line and of the library into a few files in dist/program/, after `tsc` has built dist/. The
- * program, and each of its threads anew, would otherwise load some seven hundred modules, which takes longer than most
- * answers. All files lie in one folder, so that a thread's file is found beside whoever starts it. Program and library share
- * their modules: what a plug-in registers by the library is known to the program.
+ * Bundles the modules of the command line and of the library into a few files in dist/program/, after `tsc` has built
+ * dist/. Otherwise the program, and each of its threads, would load about seven hundred modules, which takes longer
+ * than most commands. All files are in one folder, so a thread's file is found beside the module that starts it. The
+ * program and the library share their modules, so the program sees what a plug-in registers through the library.
  */
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

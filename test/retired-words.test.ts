@@ -1,17 +1,16 @@
-/** Text that users read uses the field's standard terms, and not the project's former private vocabulary. */
+/** Docs, messages and comments use the field's standard terms, and not the project's former private vocabulary. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseAst } from 'rolldown/parseAst';
-import { Visitor } from 'rolldown/utils';
-import { describe, expect, it } from 'vitest';
+import { type ParseResult, parseSync, Visitor } from 'rolldown/utils';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { PROJECT } from './cli/fivenines.ts';
 
 /** Each retired word, and what to write instead. */
 const RETIRED: readonly (readonly [RegExp, string])[] = [
   [/\bfigures?\b(?! \d)/i, 'metric, value, chart'],
-  [/\bcalendar\b/i, 'simulated time'],
+  [/(?<!Gregorian )\bcalendar\b/i, 'simulated time'],
   [/\bat rest\b|\bskipping rest\b/i, 'idle'],
-  [/\b(leaps?|leapt|hush(es|ed)?|lulls?)\b(?! second)/i, 'fast-forward, idle skip, drain'],
+  [/\b(leaps?|leapt|hush(es|ed)?|lulls?)\b(?! (second|day|year))/i, 'fast-forward, idle skip, drain'],
   [/\bcredited\b/i, 'extrapolated'],
   [/\b(motifs?|troubles?)\b/i, 'fault pattern, fault'],
   [/\b(strikes?|struck|striking)\b/i, 'inject'],
@@ -24,14 +23,14 @@ const RETIRED: readonly (readonly [RegExp, string])[] = [
   [/\bunder way\b/i, 'in flight, in progress'],
   [/\b(story|stories)\b/i, 'annotated trace'],
   [/\bluck\b/i, 'random numbers, reseed'],
-  [/(?<!['’]s |power |-)\blaws?\b/i, 'conformance test'],
+  [/(?<!['’]s |power |-)\blaws?\b(?!, "Simulation Modeling)/i, 'conformance test'],
   [/\b(truth|zoo)\b/i, 'validation, mutation benchmark'],
   [/\bdeeds?\b|\bfutures\b|\b(another|one|this|that|a) future\b(?! \w)/i, 'action, branch'],
   [/\b(reels?|camera)\b/i, 'trace segment, recorder'],
   [/\bfloors?\b/i, 'layer, minimum'],
   [/\bunspoken\b/i, 'default'],
   [/\b(told|tells?) (\w+ )?apart\b/i, 'significantly different'],
-  [/\b(somebody|nobody|whoever|everybody|anybody)\b/i, 'the subject: node, client, operator'],
+  [/\b(somebody|nobody|whoever|whomever|everybody|anybody)\b/i, 'the subject: node, client, operator'],
 ];
 
 /** Code spans, link targets, paths, tags and script names may keep a retired word, because programs depend on them. */
@@ -59,15 +58,42 @@ const read = (file: string): string => readFileSync(join(PROJECT, file), 'utf8')
 /** Style sheets, scripts, chart expressions, names of random streams, and a stored value of campaign.json. */
 const NOT_PROSE = /\{\s*[\w-]+: ?[^{}]*;|\) => |floor\(|' \+ |^\/|^under way$/;
 
+interface Module {
+  readonly source: string;
+  readonly parsed: ParseResult;
+}
+
+const parse = (file: string, source = read(file)): Module => ({ source, parsed: parseSync(file, source) });
+
+/** A cheap text search, because loading the syntax trees of all modules takes seconds. It also matches identifiers. */
+const mayHaveRetiredWords = ({ source }: Module): boolean =>
+  ANY_RETIRED.test(source.replace(/\\[nt]/g, ' ').replace(/\$\{[^{}'"`]*\}/g, 'X'));
+
 /** The string literals of a module that have several words. Single words are names. */
-function phrasesOf(file: string): string[] {
+function phrasesOf({ parsed }: Module): string[] {
   const phrases: string[] = [];
   new Visitor({
     Literal: ({ value }) => typeof value === 'string' && phrases.push(value),
     TemplateLiteral: ({ quasis }) => phrases.push(quasis.map(({ value }) => value.raw).join('X')),
-  }).visit(parseAst(read(file), { lang: 'ts' }));
+  }).visit(parsed.program);
   return phrases.filter((text) => /\S \S/.test(text) && !NOT_PROSE.test(text));
 }
+
+/** The comments of a module, without their markers. Consecutive `//` lines are one comment. */
+function commentsOf({ source, parsed }: Module): string[] {
+  const texts: string[] = [];
+  let lineEnd: number | undefined;
+  for (const { type, value, start, end } of parsed.comments) {
+    const continues = type === 'Line' && lineEnd !== undefined && /^\n *$/.test(source.slice(lineEnd, start));
+    if (continues) texts[texts.length - 1] += value;
+    else texts.push(value.replace(/^[ \t]*\*/gm, '').trim());
+    lineEnd = type === 'Line' ? end : undefined;
+  }
+  return texts;
+}
+
+/** A comment such as "Of the last entry." has dropped its subject. */
+const lacksSubject = (comment: string): boolean => comment.startsWith('Of ');
 
 const found = (files: readonly string[], textsOf: (file: string) => string[]): string[] =>
   files.flatMap((file) => textsOf(file).flatMap((text) => retiredIn(text).map((hit) => `${file}: ${hit}`)));
@@ -87,9 +113,36 @@ describe('retired words', () => {
     expect(found(files, (file) => [read(file)])).toEqual([]);
   });
 
-  it('are not in the messages and descriptions of the source', () => {
-    const phrases = new Map(filesIn('src', /\.ts$/).map((file) => [file, phrasesOf(file)]));
-    expect([...phrases.values()].flat().length).toBeGreaterThan(3000);
-    expect(found([...phrases.keys()], (file) => phrases.get(file) ?? [])).toEqual([]);
+  it('are recognised in strings, and in comments across lines', () => {
+    const example = parse(
+      'example.ts',
+      "/**\n * Of what is under\n * way.\n */\nsay('Stop.\\nNobody leads');\n// It is at\n// rest.",
+    );
+    expect(mayHaveRetiredWords(parse('example.ts', "say('Stop.\\nNobody leads');"))).toBe(true);
+    expect(phrasesOf(example).flatMap(retiredIn)).toHaveLength(1);
+    expect(commentsOf(example).map((comment) => retiredIn(comment).length)).toEqual([1, 1]);
+    expect(commentsOf(example).map(lacksSubject)).toEqual([true, false]);
+  });
+
+  describe('in the source', () => {
+    const files = filesIn('src', /\.(ts|mjs)$/);
+    const modules = new Map<string, Module>();
+    beforeAll(() => {
+      for (const file of files) modules.set(file, parse(file));
+    });
+
+    it('are not in messages and descriptions', () => {
+      const suspects = files.filter((file) => mayHaveRetiredWords(modules.get(file)!));
+      expect(files.length).toBeGreaterThan(1000);
+      expect(found(suspects, (file) => phrasesOf(modules.get(file)!))).toEqual([]);
+    });
+
+    it('are not in comments, which also name their subject', () => {
+      const comments = new Map(files.map((file) => [file, commentsOf(modules.get(file)!)]));
+      const all = [...comments.values()].flat();
+      expect(all.length).toBeGreaterThan(10_000);
+      expect(found(files, (file) => comments.get(file)!)).toEqual([]);
+      expect(all.filter(lacksSubject)).toEqual([]);
+    });
   });
 });

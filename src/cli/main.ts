@@ -4,7 +4,7 @@ import module from 'node:module';
 import { dirname } from 'node:path';
 import { prestartWorker } from '../node/threads/prestart-worker.ts';
 
-// Everybody on a machine may see how a program was called, but not with which password.
+// Every user of the machine can see a process's command line, so hide one that may hold a password.
 if (process.argv.some((word) => /rediss?:\/\//i.test(word))) process.title = 'fivenines';
 
 const { enableCompileCache, getCompileCacheDir } = module as {

@@ -39,7 +39,7 @@ export function openRunJournal(options: RunJournalOptions): RunJournal {
     file,
     about: { fivenines: 'runs', version, engine, sha256, settings, timelineSeed },
     keys: [key],
-    // A run that is drawn in detail needs its timeline. Without this, the report would draw another run that has one.
+    // A run with its timeline is stored separately from the same run without one, because the report needs the timeline.
     nameOf: ({ result }) => nameOf(result.seed, result.timeline !== undefined),
     ...{ resume, shards },
   });

@@ -154,7 +154,7 @@ export function createOverviewBuilder(scenario: Scenario, seed: number): Overvie
       const annotatedTrace = annotatedTraceOf(run, { others: [tellServices, tellLostEntries, tellSecurity] });
       const fewCalls = annotatedTrace.filter(({ subject }) => subject === 'operation').length <= EACH_TOLD;
       const lines = annotatedTrace.map(({ time, text, subject, node, about, ...line }): OverviewLine => {
-        // A stop that the service itself orders has its own line.
+        // A stop that a service ordered has a line of its own, so the node event is routine.
         const isService = about?.kind === 'node' && run.observations.some((other) => isStopOf(other, about));
         const routine = isService || (line.routine && !(fewCalls && subject === 'operation'));
         const at = node === undefined ? undefined : placeOf(node);

@@ -68,10 +68,10 @@ export const MONITOR_COUNTS = {
   bursts: 6,
 } as const;
 
-/** Of the time since the sample before. */
+/** The load since the previous sample. */
 interface LoadSample {
   readonly time: Micros;
-  /** Calendar that was not skipped, up to then and since the sample before. */
+  /** The simulated time that was not skipped: in total, and since the previous sample. */
   readonly simulated: Micros;
   readonly length: Micros;
   /** Nothing befell the cluster, then or shortly before. */
@@ -130,7 +130,7 @@ export class ServiceMonitor implements MonitoredService {
   private totals: Totals = { busy: 0, available: 0, waited: 0 };
   private readonly machines: MachineSample[] = [];
   private skipped: Micros = 0;
-  /** Of the newest sample that rules may see. */
+  /** The time of the newest sample that rules may see. */
   private newest: Micros;
   /** How long after that sample the windows end. */
   private age: Micros = 0;
@@ -228,7 +228,7 @@ export class ServiceMonitor implements MonitoredService {
     return this.machines[this.machines.length - 1];
   }
 
-  /** Calendar was skipped up to the present, in which so many requests were answered. */
+  /** Records skipped time from `from` to now, in which `requests` were answered. */
   credit(from: Micros, requests: number): void {
     const { now } = this.kernel;
     this.counters.add(from, this.ended, this.failed);
@@ -301,8 +301,8 @@ export class ServiceMonitor implements MonitoredService {
   }
 
   /**
-   * Whether `isTrue`, which asks for load over a window, will go on to be what it is while the cluster is at rest: that is so if it
-   * is the same in calm time alone, and enough of that is known.
+   * Whether `isTrue`, which reads the load over a window, will keep its value while the cluster is idle. It will if it
+   * has the same value over calm time alone, and enough calm time has been sampled.
    */
   staysIdle(window: Micros, isTrue: () => boolean): boolean {
     const now = isTrue();
