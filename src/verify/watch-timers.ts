@@ -10,11 +10,12 @@ export interface TimerBounds {
   isLate(node: NodeId, since: Micros, now: Micros, length: Micros): boolean;
 }
 
-/** Allows for ordinary clock drift, and for timeouts that are rounded to milliseconds. */
+/** Allows for timeouts that are rounded. */
 const MARGIN = 0.02;
 const ROUNDING: Micros = 1000;
 
-export function watchTimers(trace: Pick<Trace, 'subscribe'>): TimerBounds {
+/** `drift`: the largest relative error of the rate of a clock without faults. */
+export function watchTimers(trace: Pick<Trace, 'subscribe'>, drift: number): TimerBounds {
   let areClocksRight = true;
   let skippedUntil: Micros = -1;
   const pausedUntil = new Map<NodeId, Micros>();
@@ -29,10 +30,10 @@ export function watchTimers(trace: Pick<Trace, 'subscribe'>): TimerBounds {
     else if (pausedUntil.get(node) === Number.POSITIVE_INFINITY) pausedUntil.set(node, time);
   });
   return {
-    isEarly: (since, now, length) => areClocksRight && now - since < (1 - MARGIN) * length - ROUNDING,
+    isEarly: (since, now, length) => areClocksRight && now - since < ((1 - MARGIN) * length) / (1 + drift) - ROUNDING,
     isLate: (node, since, now, length) =>
       areClocksRight &&
       Math.max(skippedUntil, pausedUntil.get(node) ?? -1) < since &&
-      now - since > (1 + MARGIN) * length + ROUNDING,
+      now - since > ((1 + MARGIN) * length) / (1 - drift) + ROUNDING,
   };
 }

@@ -39,14 +39,18 @@ it('a mutated network stays fast enough for a probe to be answered within its pe
   expect(plan.latency.max).toBeGreaterThan(SECOND / 4);
 });
 
+/** Reports the first failure of each peer, and nothing after it. */
 const unforgiving: DetectionAlgorithm = {
   ...fixedTimeout,
   name: 'unforgiving',
-  create: (environment, options) =>
-    fixedTimeout.create(
-      { ...environment, judge: (peer, standing) => standing === 'failed' && environment.judge(peer, standing) },
-      options,
-    ),
+  create(environment, options) {
+    const failed = new Set<number>();
+    const judge = (peer: number): void => {
+      if (!failed.has(peer)) environment.judge(peer, 'failed');
+      failed.add(peer);
+    };
+    return fixedTimeout.create({ ...environment, judge }, options);
+  },
 };
 
 // Other tests share this process.

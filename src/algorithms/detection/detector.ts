@@ -55,6 +55,8 @@ export interface DetectorGuarantees {
   readonly toleratedDelay: Micros;
   /** For verdicts by heartbeats alone: a peer is marked failed after a silence within this range, and cleared when it is heard. */
   readonly silence?: Range;
+  /** With `silence`: a peer is marked failed when its φ reaches the threshold, as `phi-accrual` defines φ for these options. */
+  readonly phi?: ParameterValues;
   /** The detector sends the messages of `swim/messages.ts`, and follows the rules of SWIM with these options. */
   readonly swim?: ParameterValues;
 }

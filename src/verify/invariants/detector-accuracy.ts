@@ -1,17 +1,25 @@
 /**
  * Accuracy of a failure detector while the network is timely: only a member that has been down is suspected. It is checked up
  * to the first fault, and over datagrams up to the first fault that is not a crash or a stop.
+ *
+ * Under any faults, a verdict must also keep the contract of `DetectorEnvironment.judge`: it is about a peer, and it is a change.
  */
+import type { Standing } from '../../algorithms/detection/detector.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { Invariant } from '../invariant.ts';
+import type { Trace } from '../../kernel/trace.ts';
+import type { CheckedDetector } from '../checked-service.ts';
+import type { Invariant, InvariantContext } from '../invariant.ts';
 
 export const detectorAccuracy: Invariant = {
   name: 'detector-accuracy',
-  statement: 'While all messages arrive in time, no member is suspected that has never been down.',
+  statement:
+    'While all messages arrive in time, no member is suspected that has never been down. A member never judges itself or repeats a verdict.',
   source: 'Chandra & Toueg, Unreliable Failure Detectors for Reliable Distributed Systems (JACM 1996): strong accuracy',
   cost: 'always',
   appliesTo: ({ detectors, verify }) => verify.liveness !== undefined && detectors.length > 0,
-  watch(trace, { system, nodeName, report }) {
+  watch(trace, context) {
+    const { system, nodeName, report } = context;
+    for (const group of system.detectors) watchVerdicts(trace, group, context);
     const timely = new Set(
       system.detectors.filter(({ longestDelay, toleratedDelay }) => longestDelay < toleratedDelay),
     );
@@ -32,3 +40,25 @@ export const detectorAccuracy: Invariant = {
     return () => {};
   },
 };
+
+function watchVerdicts(
+  trace: Pick<Trace, 'subscribe'>,
+  { name, memberOn }: CheckedDetector,
+  { nodeName, report }: InvariantContext,
+): void {
+  const members = new Map<NodeId, { readonly incarnation: number; readonly verdicts: Map<NodeId, Standing> }>();
+  trace.subscribe('suspicion', ({ time, service, by, node, change }) => {
+    if (service !== name) return;
+    const incarnation = memberOn(by)?.incarnation ?? 0;
+    let member = members.get(by);
+    if (member?.incarnation !== incarnation) {
+      member = { incarnation, verdicts: new Map() };
+      members.set(by, member);
+    }
+    if (node === by) report(time, `${name}: ${nodeName(by)} marked itself as ${change}`);
+    else if (change === (member.verdicts.get(node) ?? 'cleared')) {
+      report(time, `${name}: ${nodeName(by)} marked ${nodeName(node)} as ${change}, which was its verdict already`);
+    }
+    member.verdicts.set(node, change);
+  });
+}

@@ -86,6 +86,8 @@ type Options = Readonly<Record<Exclude<keyof typeof options, 'estimate'>, number
   readonly estimate: 'normal' | 'exponential';
 };
 
+export type { Options as PhiOptions };
+
 /** What a peer's window holds before its first interval, in heartbeat intervals. */
 const FIRST_ESTIMATE = { normal: [0.75, 1.25], exponential: [2] } as const;
 /** Cassandra leaves longer intervals out of its window, in heartbeat intervals: they were failures. */
@@ -108,7 +110,7 @@ export const phiAccrual: DetectionAlgorithm = {
     const toleratedDelay = (shortest - heartbeatInterval) / 2;
     if (monitorsFew(values as Options, members - 1)) return { toleratedDelay };
     const min = estimate === 'normal' ? acceptablePause : 0;
-    return { toleratedDelay, silence: { min, max: Number.POSITIVE_INFINITY } };
+    return { toleratedDelay, silence: { min, max: Number.POSITIVE_INFINITY }, phi: values };
   },
   create(environment, values) {
     const {

@@ -20,6 +20,9 @@ export interface PeerView {
   /** For the current suspicion: every member that may count as an accuser, and the group size at its start. */
   accusers: Set<NodeId>;
   groupSize: number;
+  /** The accusers that the member must have counted since its last other verdict, and when the last of them came. */
+  readonly sureAccusers: Set<NodeId>;
+  confirmedAt: Micros;
   /** The last verdict has not been gossiped yet. */
   isUntold: boolean;
   /** The member's probes of other peers since it last probed this one. */
@@ -47,6 +50,8 @@ export interface MemberView {
   readonly node: NodeId;
   readonly peers: ReadonlyMap<NodeId, PeerView>;
   probe: ProbeView | undefined;
+  /** On the member's clock: the earliest time at which the period of its next probe can begin. */
+  nextPeriodAt: Micros;
   incarnation: number;
   /** Lifeguard's local health score. */
   score: Range;
@@ -62,6 +67,8 @@ export interface SwimGroup {
   readonly timers: TimerBounds;
   nodeOf(process: ProcessId): NodeId;
   nodeName(node: NodeId): string;
+  /** The member's monotonic clock. */
+  clockOf(member: MemberView): Micros | undefined;
   report(time: Micros, member: MemberView, problem: string): void;
   /** The handler that runs now must perform `action`, or else `problem` is reported. */
   expect(time: Micros, member: MemberView, action: string, problem: string): void;
@@ -73,12 +80,14 @@ export function createMemberView(node: NodeId, nodes: readonly NodeId[]): Member
   const peerOn = (other: NodeId): PeerView => ({
     ...{ node: other, standing: 'cleared', since: 0, alive: 0, highest: 0, justifiedAt: {} },
     ...{ accusers: new Set(), groupSize: nodes.length, isUntold: false, passedOver: 0 },
+    ...{ sureAccusers: new Set(), confirmedAt: 0 },
   });
   const peers = new Map(nodes.filter((other) => other !== node).map((other) => [other, peerOn(other)]));
   return {
     node,
     peers,
     probe: undefined,
+    nextPeriodAt: Number.NEGATIVE_INFINITY,
     incarnation: 0,
     score: { min: 0, max: 0 },
     helps: new Map(),

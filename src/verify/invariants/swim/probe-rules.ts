@@ -8,6 +8,8 @@ import type { MemberView, PeerView, ProbeView, SwimGroup } from './member-view.t
 
 /** Helpers are drawn at random, and the draw finds none in up to 5 % of the probes. This many in a row are not chance. */
 const UNHELPED_MAX = 8;
+/** A period counts as this share of `probeInterval`, which allows for rounded timers. */
+const PERIOD_SHARE = 0.99;
 
 export class ProbeRules {
   private readonly group: SwimGroup;
@@ -86,6 +88,7 @@ export class ProbeRules {
   private beginProbe(time: Micros, member: MemberView, peer: PeerView, sequence: number): void {
     const { group } = this;
     if (member.probe?.isAnswered === false) this.checkUnanswered(time, member, member.probe);
+    this.checkRate(time, member, peer);
     const period = nextPeriod(group, time, member);
     member.probe = { peer, sequence, sentAt: time, period, isAnswered: false, asked: 0, nacks: 0 };
     if (peer.standing === 'failed') group.report(time, member, `probed ${group.nodeName(peer.node)}, which has failed`);
@@ -95,6 +98,21 @@ export class ProbeRules {
       if (other.passedOver !== 2 * member.peers.size) continue;
       group.report(time, member, `has not probed ${group.nodeName(other.node)} for two rounds`);
     }
+  }
+
+  /**
+   * A probe that had to wait for the previous one may be followed closely by the next. But each probe needs a period of its own,
+   * which begins no earlier than the previous probe did.
+   */
+  private checkRate(time: Micros, member: MemberView, peer: PeerView): void {
+    const { group } = this;
+    const now = group.clockOf(member);
+    if (now === undefined) return;
+    if (now < member.nextPeriodAt) {
+      group.report(time, member, `probed ${group.nodeName(peer.node)}, which is more than one probe per period`);
+    }
+    const periodAt = Math.min(now, member.nextPeriodAt);
+    member.nextPeriodAt = Math.max(now, periodAt + PERIOD_SHARE * group.options.probeInterval);
   }
 
   private checkUnanswered(time: Micros, member: MemberView, { peer, sentAt, asked }: ProbeView): void {

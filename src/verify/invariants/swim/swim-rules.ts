@@ -9,6 +9,7 @@ import type { NodeId } from '../../../kernel/observation.ts';
 import type { Trace } from '../../../kernel/trace.ts';
 import type { CheckedDetector } from '../../checked-service.ts';
 import type { Invariant, InvariantContext } from '../../invariant.ts';
+import { isMemberMessage } from '../../is-member-message.ts';
 import { watchTimers } from '../../watch-timers.ts';
 import { noteHealth } from './awareness-rules.ts';
 import { createMemberView, type MemberView, type SwimGroup } from './member-view.ts';
@@ -18,7 +19,7 @@ import { checkVerdict, receiveUpdates, sendUpdates } from './verdict-rules.ts';
 export const swimRules: Invariant = {
   name: 'swim-rules',
   statement:
-    'A SWIM member answers and relays probes, and each verdict follows from a missed probe, a timeout or a newer update.',
+    'A SWIM member probes at most once per period, answers and relays probes, and each verdict follows from a missed probe, a timeout or a newer update.',
   source: 'Das, Gupta & Motivala, SWIM, DSN 2002, §3.1 and §4; Dadgar, Phillips & Currey, Lifeguard, DSN 2018',
   cost: 'always',
   appliesTo: ({ detectors, verify }) =>
@@ -31,7 +32,7 @@ export const swimRules: Invariant = {
 
 function watchGroup(
   trace: Pick<Trace, 'subscribe'>,
-  { name, nodes, swim, nodeOfMember }: CheckedDetector,
+  { name, nodes, swim, drift, nodeOfMember, memberOn }: CheckedDetector,
   { nodeName, report }: InvariantContext,
 ): void {
   if (swim === undefined) return;
@@ -40,9 +41,10 @@ function watchGroup(
   const expected = new Map<string, () => void>();
   const group: SwimGroup = {
     options: swim as SwimOptions,
-    timers: watchTimers(trace),
+    timers: watchTimers(trace, drift),
     nodeOf: (process) => nodeOfMember(process) ?? -1,
     nodeName,
+    clockOf: ({ node }) => memberOn(node)?.now(),
     report: (time, member, problem) => report(time, `${name}: ${nodeName(member.node)} ${problem}`),
     expect: (time, member, action, problem) => expected.set(action, () => group.report(time, member, problem)),
     perform: (action) => expected.delete(action),
@@ -53,9 +55,10 @@ function watchGroup(
     const isMember = processes?.some((process) => nodeOfMember(process) !== undefined) ?? nodes.includes(node);
     if (isMember && (change === 'start' || change === 'restart')) members.set(node, createMemberView(node, nodes));
   });
-  trace.subscribe('message', ({ time, type, from, fromNode, toNode, message }) => {
+  trace.subscribe('message', (observation) => {
+    const { time, type, fromNode, toNode, message } = observation;
     const member = members.get(type === 'send' ? fromNode : toNode);
-    if (type === 'drop' || member === undefined || nodeOfMember(from) === undefined) return;
+    if (type === 'drop' || member === undefined || !isMemberMessage({ nodeOfMember }, observation)) return;
     if (type === 'send') {
       probes.sent(time, member, toNode, message as SwimMessage);
       sendUpdates(group, time, member, message as SwimMessage);

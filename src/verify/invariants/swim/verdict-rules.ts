@@ -29,7 +29,11 @@ export function receiveUpdates(group: SwimGroup, time: Micros, member: MemberVie
       receiveUpdate(group, time, member, peer, verdict, news.incarnation);
       if (verdict !== 'suspected' || news.incarnation < peer.alive) continue;
       if (peer.standing === 'cleared') peer.accusers = new Set();
-      peer.accusers.add(isExchange ? member.node : group.nodeOf(news.from));
+      const accuser = isExchange ? member.node : group.nodeOf(news.from);
+      peer.accusers.add(accuser);
+      if (news.incarnation < peer.highest || peer.standing === 'failed' || peer.sureAccusers.has(accuser)) continue;
+      peer.sureAccusers.add(accuser);
+      peer.confirmedAt = time;
     } else if (verdict !== 'cleared' && news.incarnation > (member.accused?.incarnation ?? -1)) {
       member.accused = { incarnation: news.incarnation, at: time };
     }
@@ -111,7 +115,9 @@ export function checkVerdict(
     if (group.timers.isLate(member.node, probe.sentAt, time, probe.period.max))
       reportPeriod(group, time, member, probe);
   }
-  if (verdict === peer.standing || (verdict === 'suspected' && peer.standing === 'failed')) {
+  if (verdict !== 'suspected') peer.sureAccusers.clear();
+  else if (!isJustified) peer.sureAccusers.add(member.node);
+  if (verdict === 'suspected' && peer.standing === 'failed') {
     group.report(time, member, `${marked}, which it had marked as ${peer.standing}`);
   }
   if (verdict === 'failed' || peer.standing === 'failed') peer.passedOver = 0;
@@ -124,12 +130,17 @@ export function checkVerdict(
 /** Written apart from the detector's own formula, so that a mistake there shows. */
 function suspicionBounds(
   { options }: SwimGroup,
-  { groupSize, accusers }: PeerView,
+  { groupSize, accusers, sureAccusers, since, confirmedAt }: PeerView,
 ): { shortest: Micros; longest: Micros } {
   const min = options.suspicionMultiplier * Math.max(1, log10(groupSize)) * options.probeInterval;
   const wanted = Math.floor(options.suspicionMultiplier) - 2;
   if (!options.lhaSuspicion || wanted < 1 || groupSize - 2 < wanted) return { shortest: min, longest: min };
   const max = options.suspicionMaxMultiplier * min;
-  const confirmed = Math.min(1, ln(Math.max(1, accusers.size)) / ln(wanted + 1));
-  return { shortest: max - confirmed * (max - min), longest: max };
+  const timeoutWith = (count: number): Micros =>
+    max - Math.min(1, ln(Math.max(1, count)) / ln(wanted + 1)) * (max - min);
+  // A confirmation that comes after the timeout that it calls for ends the suspicion at once.
+  return {
+    shortest: timeoutWith(accusers.size),
+    longest: Math.max(timeoutWith(sureAccusers.size), confirmedAt - since),
+  };
 }
