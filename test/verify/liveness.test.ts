@@ -83,6 +83,10 @@ describe('liveness', () => {
     ).toEqual([`liveness 8: no replica led ${SPAN}`]);
   });
 
+  it('counts a leader from before the bound when nothing is observed during it, as in skipped time', () => {
+    expect(told((script) => script.role(1, 0, 'leader', 1))).toEqual([]);
+  });
+
   it('covers each kind of call that was made once the cluster worked again', () => {
     const answeredWrite = (script: Script) => {
       script.role(1, 0, 'leader', 1);

@@ -98,6 +98,7 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
       if (now > after && now <= after + within / 2) stillInFlight ??= replicas.underWay?.();
       if (judged || now <= deadline) return;
       judged = true;
+      noteLeader();
       if (replicas.isStranded?.() === true) return;
       // There need not be any write in the second half: see above.
       const disputed = [...(replicas.disputed?.(within / 2) ?? []), ...(replicas.stuck?.(within / 2) ?? [])];
