@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { ENGINE_FLAGS } from './src/node/tune-engine.ts';
+import { HUNT_FLAGS } from './src/node/tune-engine.ts';
 import { affectedTests } from './test/affected-tests.ts';
 
 /**
@@ -26,21 +26,26 @@ const UNIT = [
 /** They take longest, in this order, and begin first: a new machine knows no lengths, and one that began last would be waited for alone. */
 const LONGEST = [
   'docs',
+  'cli/queue',
+  'determinism/determinism',
+  'cli/hunt',
   'bench/truth/truth',
+  'node/programs/hunt',
+  'scenarios-compare',
+  'simulation/skipping/time-skipper',
+  'bench/combinations/combinations',
+  'report/page',
+  'playground/lessons-page',
+  'node/programs/published-package',
+  'examples/your-own-protocol',
   'cli/run',
   'cli/compare',
-  'cli/hunt',
-  'determinism/determinism',
-  'cli/queue',
-  'scenarios-compare',
-  'report/page',
-  'bench/combinations/combinations',
-  'simulation/skipping/time-skipper',
-  'hunt/shrink/broken-raft',
-  'playground/lessons-page',
-  'cli/precision',
-  'cli/merge',
   'simulation/skipping/every-metric',
+  'simulation/fast-forward/fast-forward',
+  'testing/check-cluster',
+  'node/gallery/gallery',
+  'cli/queue-servers',
+  'cli/merge',
 ].map((name) => `/test/${name}.test.ts`);
 
 class LongestFirst extends BaseSequencer {
@@ -82,7 +87,8 @@ const COLLECTOR_FLAGS = [
 
 const shared = {
   pool: 'forks',
-  execArgv: [...ENGINE_FLAGS, ...COLLECTOR_FLAGS],
+  // Like a hunt, a test process spreads its time over all functions of the simulator, and returns to them again and again.
+  execArgv: [...HUNT_FLAGS, '--no-flush-bytecode', ...COLLECTOR_FLAGS],
   testTimeout: 180_000,
   hookTimeout: 180_000,
   server: { deps: { external: [/\/dist\/.*\.js$/] } },

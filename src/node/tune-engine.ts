@@ -16,7 +16,7 @@ export const ENGINE_FLAGS: readonly string[] = isNode20 ? ['--interrupt-budget=1
  * A hunt has no hot loop: its time is spread over all functions of the simulator. It gains most from optimizing many of them
  * early and cheaply, with little inlining. Long runs of one scenario would be slower with these flags.
  */
-const HUNT_FLAGS: readonly string[] = isNode20
+export const HUNT_FLAGS: readonly string[] = isNode20
   ? [
       '--interrupt-budget=300000',
       '--ticks-before-optimization=1',

@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { bundleMutant } from '../../bench/zoo/bundle.ts';
 import { MUTANTS } from '../../bench/zoo/mutants.ts';
 import type { HuntResult } from '../../src/node/hunt/hunt-files.ts';
-import { fivenines, folderWith, MAIN, PROJECT, temporaryFolder } from './fivenines.ts';
+import { type Finished, fivenines, folderWith, MAIN, PROJECT, temporaryFolder } from './fivenines.ts';
 
 const HUNT = `name: hunted
 duration: 10s
@@ -104,29 +104,40 @@ describe('fivenines hunt', () => {
     expect(replayed).toMatchObject({ status: 1, stdout: expect.stringContaining('commit-quorum') });
   });
 
-  it('says why it wrote no playable page for a plug-in that needs Node', () => {
+  describe('with --stop-after 1 and a plug-in that needs Node', () => {
     const cwd = folderWith({ 'raft.yaml': HUNT });
-    const { status, stdout } = fivenines(['hunt', 'raft.yaml', ...FIRST_UNSHRUNK, ...broken('R9')], { cwd });
-    expect(status).toBe(1);
-    expect(stdout).toContain('no playable page was written: a plug-in imports node:os');
-    expect(readFileSync(join(cwd, /^ {2}page +(.*)$/m.exec(stdout)?.[1] ?? ''), 'utf8')).not.toContain('.play.html');
+    let finished: Finished;
+    beforeAll(() => {
+      finished = fivenines(['hunt', 'raft.yaml', ...FIRST_UNSHRUNK, ...broken('R9')], { cwd });
+    });
+
+    it('says why it wrote no playable page', () => {
+      const { status, stdout } = finished;
+      expect(status).toBe(1);
+      expect(stdout).toContain('no playable page was written: a plug-in imports node:os');
+      expect(readFileSync(join(cwd, /^ {2}page +(.*)$/m.exec(stdout)?.[1] ?? ''), 'utf8')).not.toContain('.play.html');
+    });
+
+    it('stops after the first finding', () => {
+      const result = JSON.parse(readFileSync(join(cwd, 'reports/hunts/raft/hunt.json'), 'utf8')) as HuntResult;
+      expect(result.runs).toBeLessThan(2000);
+      expect(result.findings.length).toBeGreaterThanOrEqual(1);
+    });
   });
 
   it('finds the same, however many threads look', () => {
-    // A handful of runs for each thread.
-    const [one, two] = ['1', '2'].map((jobs) => hunt(['--runs', '8', '--seed', '5', '--jobs', jobs, ...broken('E4')]));
+    // Every restart shows this bug, so most runs fail. The hunt grows until two have, whatever plans the seed gives.
+    const crashes = ['--faults', 'crash', '--voters', '3', '--spares', '0', '--no-admin-operations', ...broken('E4')];
+    const huntWith = (runs: number, jobs: number) =>
+      hunt(['--runs', `${runs}`, '--jobs', `${jobs}`, ...crashes]).result;
+    let one = huntWith(3, 1);
+    while ((one.failures['monotonic-term'] ?? 0) < 2 && one.runs < 64) one = huntWith(2 * one.runs, 1);
     const essence = ({ failures, findings, states }: HuntResult) => ({
       ...{ failures, states },
       findings: findings.map(({ property, shape, decisions }) => [property, shape, decisions].join()).sort(),
     });
-    expect(one.result.failures['monotonic-term']).toBeGreaterThan(1);
-    expect(essence(two.result)).toEqual(essence(one.result));
-  });
-
-  it('stops after the first finding if that is enough', () => {
-    const { result } = hunt([...FIRST_UNSHRUNK, ...broken('R9')]);
-    expect(result.runs).toBeLessThan(2000);
-    expect(result.findings.length).toBeGreaterThanOrEqual(1);
+    expect(one.failures['monotonic-term']).toBeGreaterThan(1);
+    expect(essence(huntWith(one.runs, 2))).toEqual(essence(one));
   });
 
   it('loses no finding when it is killed, and goes on from there', async () => {

@@ -19,13 +19,19 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import { CHROMIUM, hasBrowser, launchBrowser } from '../browser.ts';
 import { PROJECT, temporaryFolder } from '../cli/fivenines.ts';
+import { breadth } from '../full.ts';
 import { type Bundle, bundleWorld } from './bundle.ts';
 import { nodeBinary } from './node-binary.ts';
 import type { Found, runAll, Texts } from './world.ts';
 
 const SCENARIOS = join(import.meta.dirname, 'scenarios');
 /** The oldest that is supported, and the newest. */
-const NODE_VERSIONS = ['20.19.0', '24.21.0'];
+const SUPPORTED = ['20.19.0', '24.21.0'];
+/** CI leaves out a version of the running major release, which has the same V8. */
+const NODE_VERSIONS = breadth({
+  ci: SUPPORTED.filter((version) => version.split('.')[0] !== process.versions.node.split('.')[0]),
+  full: SUPPORTED,
+});
 const OUTPUT_MAX = 1 << 28;
 const SEEDS = 2;
 const TIMEOUT_MS = 300_000;
@@ -158,7 +164,7 @@ describe('the same seed gives the same run, bit for bit', { timeout: TIMEOUT_MS 
   });
 
   it.concurrent('on worker threads, with 1 and 2 jobs', async () => {
-    const names = ['lossy', 'membership'];
+    const names = breadth({ ci: ['membership'], full: ['lossy', 'membership'] });
     const one = await onThreads(names, { jobs: 1 });
     expect(one).toEqual(await onThisThread(names));
     expect(await onThreads(names, { jobs: 2 })).toEqual(one);

@@ -19,6 +19,7 @@ import { areSpared } from '../../src/hunt/memberships.ts';
 import { mutatePlan } from '../../src/hunt/mutate-plan.ts';
 import { FIRST_CLIENT_MACHINE, type Plan, type PlannedAdminOperation } from '../../src/hunt/plan.ts';
 import { runPlan } from '../../src/hunt/run-plan.ts';
+import { breadth } from '../full.ts';
 import { RAFT } from './raft-space.ts';
 
 const seeds = fc.integer({ min: 0, max: 2 ** 31 });
@@ -65,14 +66,14 @@ describe('drawPlan', () => {
 
   it('draws plans that ask no more of a protocol than it promises', () => {
     check(
-      400,
+      breadth({ ci: 150, full: 400 }),
       fc.property(seeds, (seed) => expectWellFormed(drawPlan(RAFT, seed))),
     );
   });
 
   it('draws runs, which a correct protocol survives', () => {
     check(
-      80,
+      breadth({ ci: 30, full: 80 }),
       fc.property(seeds, (seed) => {
         expect(runPlan(drawPlan(RAFT, seed)).violations).toEqual([]);
       }),
@@ -192,7 +193,7 @@ describe('drawPlan', () => {
 describe('mutatePlan', () => {
   it('makes plans that ask no more either, again and again', () => {
     check(
-      150,
+      breadth({ ci: 50, full: 150 }),
       fc.property(seeds, (seed) => {
         let plan = drawPlan(RAFT, seed);
         for (let step = 0; step < 6; step++) {
@@ -206,7 +207,7 @@ describe('mutatePlan', () => {
 
   it('makes runs, which a correct protocol survives', () => {
     check(
-      60,
+      breadth({ ci: 20, full: 60 }),
       fc.property(seeds, seeds, (seed, other) => {
         const near = { plan: drawPlan(RAFT, seed), other: drawPlan(RAFT, other) };
         const plan = mutatePlan(RAFT, { ...near, reached: endOfFaults(near.plan) / 2 }, seed);

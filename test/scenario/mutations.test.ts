@@ -1,5 +1,5 @@
 /**
- * Ten thousand damaged scenario files: the parser never throws, never hangs, points into the file, and says something
+ * Damaged scenario files: the parser never throws, never hangs, points into the file, and says something
  * whenever it refuses.
  */
 import { readdirSync, readFileSync } from 'node:fs';
@@ -8,6 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { randomStream } from '../../src/core/random/random-stream.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { formatProblem, type Problem } from '../../src/scenario/problems/problem.ts';
+import { breadth } from '../full.ts';
 import { scenarioSource } from './read-scenario.ts';
 
 const folders = ['./good/', '../../scenarios/'].map((folder) => fileURLToPath(new URL(folder, import.meta.url)));
@@ -95,7 +96,7 @@ const mutations: readonly ((text: string, random: Random) => string)[] = [
     text.replace(/\d+/g, (digits) => (random() < 0.02 ? pick(random, ['0', '-1', '1e9', '9999', '.nan']) : digits)),
 ];
 
-/** What is not as it must be about a problem. Plain code: ten thousand files have many. */
+/** What is not as it must be about a problem. Plain code, because there are many. */
 const wrongWith = (problem: Problem): string | undefined => {
   if (problem.line < 1 || problem.column < 1 || problem.length < 1) return 'a problem points nowhere';
   if (problem.column + problem.length > problem.sourceLine.length + 2) return 'a problem points beyond its line';
@@ -103,7 +104,7 @@ const wrongWith = (problem: Problem): string | undefined => {
   return formatProblem(problem, { color: false }).includes('\u202e') ? 'the output can be reordered' : undefined;
 };
 
-const TOTAL = 600;
+const TOTAL = breadth({ ci: 200, full: 600 });
 
 describe('mutated scenario files', () => {
   it(`${TOTAL} of them crash nothing`, () => {

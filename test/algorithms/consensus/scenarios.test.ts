@@ -10,6 +10,7 @@ import { SECOND } from '../../../src/core/time.ts';
 import type { RunResult } from '../../../src/measure/result.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
+import { breadth } from '../../full.ts';
 import { readScenario } from '../../scenario/read-scenario.ts';
 
 const folder = fileURLToPath(new URL('../../../scenarios/', import.meta.url));
@@ -37,7 +38,7 @@ function run(file: string, protocol: string): RunResult {
 /** Of several versions the first: the others differ in what they write down. */
 const protocols = [...consensusProtocols.values()].filter(({ succeeds }) => succeeds === undefined);
 
-describe.each(protocols.map(({ name }) => name))('%s', (protocol) => {
+describe.each(protocols.map(({ name }, place) => [name, place] as const))('%s', (protocol, place) => {
   it('does not flood a network whose messages overtake each other', () => {
     const text = `name: overtaking
 duration: 12s
@@ -61,7 +62,9 @@ faults:
     expect(events).toBeLessThan(60_000);
   });
 
-  it.each(files)('%s', (file) => {
+  // In CI the protocols take turns, so that each file runs once.
+  const ownTurn = files.filter((_, i) => i % protocols.length === place);
+  it.each(breadth({ ci: ownTurn, full: files }))('%s', (file) => {
     const { violations, availability, histories } = run(file, protocol);
     expect(violations).toEqual([]);
     expect(histories?.map(({ verdict }) => verdict)).toEqual(['linearizable']);

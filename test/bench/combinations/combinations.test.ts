@@ -4,16 +4,17 @@ import { describe, expect, it } from 'vitest';
 import { checkExperiment } from '../../../bench/combinations/check-experiment.ts';
 import { type ConditionsName, experiments } from '../../../bench/combinations/generate/experiments.ts';
 import { writeScenario } from '../../../bench/combinations/write-scenario.ts';
+import { breadth } from '../../full.ts';
 
 const SCENARIOS: Record<ConditionsName, number> = {
-  healthy: 8,
-  faults: 16,
-  'planned changes': 8,
+  healthy: breadth({ ci: 4, full: 8 }),
+  faults: breadth({ ci: 8, full: 16 }),
+  'planned changes': breadth({ ci: 4, full: 8 }),
   'bad release': 4,
-  anything: 12,
-  rewritten: 4,
+  anything: breadth({ ci: 8, full: 12 }),
+  rewritten: breadth({ ci: 2, full: 4 }),
   skipping: 4,
-  'fast-forward': 4,
+  'fast-forward': breadth({ ci: 2, full: 4 }),
 };
 
 describe('generated whole scenarios', () => {

@@ -5,10 +5,17 @@
 import { describe, expect, it } from 'vitest';
 import { allChecks } from '../../../bench/truth/checks/all-checks.ts';
 import { verdict } from '../../../bench/truth/verdict.ts';
+import { breadth } from '../../full.ts';
 
-/** The slowest check. It differs from `availability/rare-3-of-5-0.0002` only in the failure rate. */
-const ONLY_IN_FULL = 'availability/rare-3-of-5-0.001';
-const checks = allChecks.filter(({ name }) => name !== ONLY_IN_FULL);
+/** Slow checks that differ only in a parameter from one that CI runs. */
+const ONLY_IN_FULL = [
+  'availability/rare-2-of-3-0.0001',
+  'availability/rare-3-of-5-0.001',
+  'availability/three-of-five',
+  'quorums/freshness-disk',
+  'raft/wan-elections-0-dead',
+];
+const checks = breadth({ ci: allChecks.filter(({ name }) => !ONLY_IN_FULL.includes(name)), full: allChecks });
 
 describe('held against the truth', () => {
   it.each(checks.map((check) => [check.name, check] as const))('%s', (_, check) => {
@@ -28,5 +35,6 @@ describe('held against the truth', () => {
   it('names each check once', () => {
     const names = allChecks.map(({ name }) => name);
     expect(new Set(names).size).toBe(names.length);
+    expect(names).toEqual(expect.arrayContaining(ONLY_IN_FULL));
   });
 });

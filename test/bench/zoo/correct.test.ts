@@ -8,8 +8,10 @@ import { NO_MESSAGES } from '../../../src/hunt/discover-message-kinds.ts';
 import { createDraw } from '../../../src/hunt/draw/draw.ts';
 import { drawPlan } from '../../../src/hunt/draw-plan.ts';
 import { huntedAlgorithms, isElection } from '../../../src/hunt/hunted-algorithm.ts';
+import { breadth } from '../../full.ts';
 
-const CONFIGURATIONS = 4;
+const CONFIGURATIONS = breadth({ ci: 2, full: 4 });
+const DRAWN_PLANS = breadth({ ci: 100, full: 300 });
 const RUNS_EACH = 8;
 
 /** Later versions are hunted in `test/hunt/upgrades.test.ts`, recipes in `elections.test.ts` beside it. */
@@ -19,7 +21,7 @@ const hunted = huntedAlgorithms().filter(
 
 describe.each(hunted)('$name under options that a user has fixed', (protocol) => {
   it('is drawn in clusters that a file would be accepted for', () => {
-    for (let seed = 0; seed < 300; seed++) {
+    for (let seed = 0; seed < DRAWN_PLANS; seed++) {
       const options = drawFixedOptions(protocol, createDraw(randomStream(seed, 'fixed')));
       const plan = drawPlan({ protocol: protocol.name, options, beyond: false, ...NO_MESSAGES }, seed);
       expect(plan.options).toMatchObject(options);

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
+import { breadth } from '../../full.ts';
 import { scenarioSource } from '../read-scenario.ts';
 import { anyPools, anyScenario } from './any-scenario.ts';
 
@@ -22,14 +23,14 @@ const staysTheSame = (written: string) => {
 };
 
 // Such files shrink for minutes: the first that fails says enough.
-const ONCE = { seed: 1, endOnFailure: true } as const;
+const ONCE = { seed: 1, endOnFailure: true, numRuns: breadth({ ci: 20, full: 50 }) } as const;
 
 describe('any scenario', () => {
   it('is the same after printing and reading', () => {
-    fc.assert(fc.property(anyScenario, staysTheSame), { ...ONCE, numRuns: 50 });
+    fc.assert(fc.property(anyScenario, staysTheSame), ONCE);
   });
 
   it('with pools, batch clusters, jobs and a comparison as well', () => {
-    fc.assert(fc.property(anyPools, staysTheSame), { ...ONCE, numRuns: 50 });
+    fc.assert(fc.property(anyPools, staysTheSame), ONCE);
   });
 });

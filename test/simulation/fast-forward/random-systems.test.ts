@@ -2,8 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { compareRuns, extrapolatedShare, runPairs, scenarioOf } from '../../../bench/truth/fast-forward/agreement.ts';
 import { drawSystem } from '../../../bench/truth/fast-forward/draw-system.ts';
+import { breadth } from '../../full.ts';
 
-const SYSTEMS = [1, 5];
+const SYSTEMS = breadth({ ci: [5], full: [1, 5] });
 
 describe('a fast-forward of a random multi-tier system', () => {
   it.each(SYSTEMS)('agrees with the full simulation of system %i', (number) => {

@@ -6,6 +6,7 @@ import type { RunResult } from '../../../src/measure/result.ts';
 import { summarize } from '../../../src/measure/summarize.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
+import { breadth } from '../../full.ts';
 
 function run(text: string, seed: number, skip: boolean): RunResult {
   const parsed = parseScenario({ name: 'test', text, sha256: '' }, { force: true });
@@ -354,7 +355,7 @@ faults: [{flap: n5, at: 0s, period: 2s, down: 20%}]
           expect(story(run(scenario, seed, true))).toEqual(about(run(scenario, seed, false)));
         },
       ),
-      { seed: 5, numRuns: 8 },
+      { seed: 5, numRuns: breadth({ ci: 4, full: 8 }) },
     );
   });
 });

@@ -5,11 +5,12 @@ import type { Operation } from '../../../src/verify/history/operation.ts';
 import { checkLinearizability } from '../../../src/verify/linearizability/check-linearizability.ts';
 import type { Model } from '../../../src/verify/linearizability/model.ts';
 import { MODELS } from '../../../src/verify/linearizability/models.ts';
+import { breadth } from '../../full.ts';
 import { anyHistory } from './any-history.ts';
 import { bruteForce } from './brute-force.ts';
 import { SPECIFICATIONS } from './specifications.ts';
 
-const RUNS = { seed: 2, numRuns: 250 };
+const RUNS = { seed: 2, numRuns: breadth({ ci: 100, full: 250 }) };
 const isLinearizable = (operations: readonly Operation[], model: Model): boolean =>
   checkLinearizability(operations, model).verdict === 'linearizable';
 const forgotten = (operation: Operation): Operation => ({

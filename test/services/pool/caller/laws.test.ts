@@ -5,6 +5,7 @@ import { balancingAlgorithms, registerBalancing } from '../../../../src/algorith
 import type { CallPolicy, RetrySpec } from '../../../../src/algorithms/retry/call-policy.ts';
 import { SECOND } from '../../../../src/core/time.ts';
 import type { RoutingSpec } from '../../../../src/services/pool/pool.ts';
+import { breadth } from '../../../full.ts';
 import { type CallerWorld, createCallerWorld, type Script } from './caller-world.ts';
 import { type Supervision, spiedBalancer } from './spied-balancer.ts';
 
@@ -218,7 +219,7 @@ describe('with every balancer, whatever happens', () => {
         const world = play(name, drawn);
         for (const law of Object.values(LAWS)) law(world, drawn, name);
       }),
-      { seed: 1, numRuns: 60 },
+      { seed: 1, numRuns: breadth({ ci: 20, full: 60 }) },
     );
   });
 
