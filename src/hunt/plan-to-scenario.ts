@@ -26,7 +26,7 @@ import type { ClientSpec, ScriptedOperation } from '../workload/client.ts';
 import { isCacheHunt } from './caches/cache-protocol.ts';
 import { asCacheClient, cacheServices } from './caches/cache-services.ts';
 import { USUAL_MACHINE } from './draw/draw-options.ts';
-import { requiresSteadyLeader, upToTenth } from './draw/protocol-timing.ts';
+import { requiresSteadyLeader, requiresSteadyMembers, upToTenth } from './draw/protocol-timing.ts';
 import { lockServices } from './elections/lock-services.ts';
 import { huntedAlgorithm, isDetector, isElection } from './hunted-algorithm.ts';
 import { keeperServices } from './keeper-service.ts';
@@ -195,7 +195,7 @@ function storeOf(plan: Plan): Cast {
     verify: {
       logs: true,
       linearizability: true,
-      ...(requiresSteadyLeader(options, plan) ? { steadyLeader: true } : {}),
+      ...(requiresSteadyLeader(options, plan) || requiresSteadyMembers(options, plan) ? { steadyLeader: true } : {}),
       ...livenessOf(plan),
     },
   };

@@ -11,6 +11,7 @@ import { isStore } from '../services/replicated-store/store-spec.ts';
 import type { Services } from '../services/service.ts';
 import { isShardedStore } from '../services/sharded-store/sharded-spec.ts';
 import { checkRun, type RunCheck } from '../verify/check-run.ts';
+import { watchCalm } from '../verify/watch-calm.ts';
 import type { Simulation } from './build-simulation.ts';
 import { checkedDetectors, checkedElections, checkedStores } from './checked-groups.ts';
 import { electionLivenessProblems } from './election-liveness.ts';
@@ -35,6 +36,7 @@ export function checkScenario(scenario: Scenario, seed: number, trace: Trace, op
   const services = (): Services => options.simulation()?.services ?? new Map();
   const stores = (): readonly ReplicatedStore[] => storesOf(services());
   const stored = scenario.services.every(isStore);
+  const isSteady = scenario.verify.steadyLeader === true ? watchCalm(trace) : undefined;
   const check = checkRun(trace, {
     seed,
     nodes,
@@ -81,7 +83,10 @@ export function checkScenario(scenario: Scenario, seed: number, trace: Trace, op
     },
     // Beside pools nothing is known of queues, and records of all their calls would slow them down.
     // Nor does the bound know the time of handshakes, of compression and of access checks.
-    pace: stored && !scenario.compression && !scenario.security ? responseTimeBound(options.simulation) : undefined,
+    pace:
+      stored && !scenario.compression && !scenario.security
+        ? responseTimeBound(options.simulation, isSteady)
+        : undefined,
     flows: () => poolsOf(services()).flatMap((pool) => pool.flows()),
     further: accessInvariants(scenario, options.simulation),
     historySteps: options.historySteps,

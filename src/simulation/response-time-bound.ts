@@ -5,6 +5,7 @@
  * the best of several choices is used.
  */
 import { consensusProtocols } from '../algorithms/consensus/registry.ts';
+import { replicationSchemes } from '../algorithms/replication/registry.ts';
 import { linkBetween } from '../cluster/network/link.ts';
 import type { LinkSpec, Transport } from '../cluster/topology.ts';
 import { createDistribution } from '../core/distributions/create-distribution.ts';
@@ -47,8 +48,11 @@ const CALL_BYTES = 150;
 /** Messages that a slow one may hold up. */
 const MESSAGES_PER_SECOND = 1000;
 
-/** `simulation` returns the simulation once it is built. */
-export function responseTimeBound(simulation: () => Simulation | undefined): Pace {
+/**
+ * `simulation` returns the simulation once it is built. `isSteady`: the delays are well below the timeouts, and there has been no
+ * fault yet.
+ */
+export function responseTimeBound(simulation: () => Simulation | undefined, isSteady = (): boolean => false): Pace {
   let busy: boolean | undefined;
   let stores: readonly ReplicatedStore[] | undefined;
   const known = new Map<string, readonly Step[]>();
@@ -67,7 +71,10 @@ export function responseTimeBound(simulation: () => Simulation | undefined): Pac
       const unnoticed = overtakes ? numberOf(options.heartbeatInterval) : 0;
       const steps = getOrCreate(known, `${service}/${client}/${rounds}`, () => stepsOf(world, store, client, rounds));
       const turns = Math.ceil(most / windowOf(options));
-      return made * chanceOf(steps, (waited - pauseOf(consensus, options)) / turns - unnoticed);
+      const afterPause = waited - pauseOf(consensus, options);
+      // A call that waits for no timer may still take all its steps at one replica after another, as in a chain.
+      const perReplica = isSteady() && waitsForNoTimer(store.spec) ? waited / store.replicas().length : 0;
+      return made * chanceOf(steps, Math.max(afterPause, perReplica) / turns - unnoticed);
     },
     waiting: () => simulation()?.clients.flatMap((client) => client.waiting()) ?? [],
   };
@@ -150,6 +157,9 @@ function stepOf(specs: readonly DistributionSpec[], count: number): Step {
     exceeds: (limit) => Math.max(0, ...times.map((time) => time.survival(limit))),
   };
 }
+
+const waitsForNoTimer = ({ consensus, options, configuration }: ReplicatedStore['spec']): boolean =>
+  configuration === undefined && replicationSchemes.get(consensus)?.guarantees(options).waitsForNoTimer === true;
 
 /** One that does not say it may wait for some heartbeats, or for whatever its options name. */
 function pauseOf(consensus: string, options: ParameterValues): Micros {

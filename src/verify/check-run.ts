@@ -19,6 +19,7 @@ import { boundedResponse, type Pace } from './invariants/bounded-response.ts';
 import { liveness, type ReplicaView } from './invariants/liveness.ts';
 import { mutualExclusion } from './invariants/mutual-exclusion.ts';
 import { steadyLeader } from './invariants/steady-leader.ts';
+import { steadyMembers } from './invariants/steady-members.ts';
 import { INVARIANTS } from './invariants.ts';
 import { KeyHistory } from './key-history.ts';
 import { LogTree } from './log-tree.ts';
@@ -177,7 +178,7 @@ function invariantsOf({
   return [
     ...chosen,
     ...further,
-    ...(verify?.steadyLeader === true ? [steadyLeader] : []),
+    ...(verify?.steadyLeader === true ? [steadyLeader, steadyMembers] : []),
     ...(verify?.oneLeader === true ? [mutualExclusion] : []),
     ...(verify?.liveness === undefined
       ? []

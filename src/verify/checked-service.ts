@@ -11,7 +11,9 @@ import type { ParameterValues } from '../core/parameters.ts';
 import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 
-export interface CheckedService extends Pick<Guarantees, 'versionsAhead' | 'acknowledgement' | 'leasedReads'> {
+export interface CheckedService
+  extends Pick<Guarantees, 'versionsAhead' | 'acknowledgement' | 'commitsWithin' | 'leasedReads'>,
+    Pick<Guarantees, 'evictsAfter' | 'beaconInterval'> {
   readonly name: string;
   /** Absent if the service has no log for invariants to inspect. */
   readonly logs?: LogStructure;

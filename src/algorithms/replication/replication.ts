@@ -37,6 +37,22 @@ export interface Guarantees {
    * enough for the rest of a term once a write has waited for `timeout`.
    */
   readonly acknowledgement?: { readonly copies: number; readonly timeout: Micros };
+  /** With a log: a leader commits an update within this time of shipping it in a `log/append`, whether or not backups respond. */
+  readonly commitsWithin?: Micros;
+  /**
+   * The requests that a replica itself answers or refuses in the end, unless it restarts or stays cut off from the leader. Absent:
+   * a request may get no response.
+   */
+  readonly answers?: 'all' | 'reads';
+  /** Before the first fault, a call waits only for messages and disks, and never for a heartbeat or another timer. */
+  readonly waitsForNoTimer?: boolean;
+  /**
+   * With a configuration: a leader evicts a member only after this much silence, counted from when the member joined at the
+   * earliest. No member is removed before the first fault.
+   */
+  readonly evictsAfter?: Micros;
+  /** With `evictsAfter`: the longest time between two rounds of `group/beacon` from a running leader. */
+  readonly beaconInterval?: Micros;
   /** With a configuration: only the leader, or only the members, of the latest configuration answer reads. */
   readonly leasedReads?: 'leader' | 'members';
   /** Once faults and calls have ended, every connected replica belongs to the store and reports `quiescence`. */

@@ -4,6 +4,7 @@
  * longest duration range.
  */
 
+import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { ParameterValue, ParameterValues, Range } from '../../core/parameters.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
 import { leaseTerms } from '../elections/lease-terms.ts';
@@ -82,6 +83,17 @@ export const requiresSteadyLeader = (options: ParameterValues, delays: Pick<Plan
   isRange(options.electionTimeout) &&
   numberOf(options.heartbeatInterval) !== undefined &&
   keepsItsLeader(timingOf(options, delays));
+
+/** Whether the members of a scheme respond well before they would be evicted. False if another store keeps the configuration. */
+export function requiresSteadyMembers(
+  options: ParameterValues,
+  plan: Pick<Plan, 'protocol' | 'keepers' | 'latency' | 'fsync'>,
+): boolean {
+  const evictsAfter = replicationSchemes.get(plan.protocol)?.guarantees(options).evictsAfter;
+  if (evictsAfter === undefined || plan.keepers !== undefined) return false;
+  const { heartbeat, roundTrip } = timingOf(options, plan);
+  return heartbeat + roundTrip < 0.7 * evictsAfter;
+}
 
 /**
  * Whether a node that can send but not receive is unable to block progress: a leader notices that it has lost its

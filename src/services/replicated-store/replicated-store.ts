@@ -19,8 +19,10 @@ import { operatedStore } from './operated-store.ts';
 import { type ReconfigurationOperation, scheduleReconfigurations } from './reconfiguration/reconfigure.ts';
 import { ReplicaSet, type StoreContext } from './replica-set.ts';
 import { type SingleOperation, type StoreOperator, scheduleOperations } from './schedule-operations.ts';
+import type { HostedSchemeReplica } from './scheme-replica.ts';
 import type { SkippedUpdateLog } from './skipped-updates.ts';
 import { type StoreClients, storeClients } from './store-clients.ts';
+import type { StoreReplica } from './store-replica.ts';
 import type { ReplicatedStoreSpec, ServiceOperation } from './store-spec.ts';
 import { createStoreVersions, type StoreVersions } from './store-versions.ts';
 
@@ -51,8 +53,8 @@ export interface ReplicatedStore extends StoreClients {
   awaiting(node: NodeId, name: (process: ProcessId) => string): string | undefined;
   /** Client requests that running replicas have accepted and not answered. */
   pending(): number;
-  /** For a consensus protocol: those requests, at the leader and at the replicas that are connected to it. */
-  unanswered(): readonly { readonly node: NodeId; readonly request: StoreRequest }[];
+  /** Those requests, at the leader and at the replicas that are connected to it. For a scheme, see `Guarantees.answers`. */
+  unanswered(): readonly { readonly node: NodeId; readonly request: Pick<StoreRequest, 'command'> }[];
   /** See `StoreOperator.outstanding`. Also undefined while a replica is unreachable, since the change may need it. */
   readonly outstanding: StoreOperator['outstanding'];
   /** See `ReplicationScheme.left`; absent if the scheme lacks it. Replicas that are down count with their last state. `node`: only its replica. */
@@ -126,10 +128,8 @@ export function installReplicatedStore(
     pending: () => nodes.reduce((sum, _, i) => sum + (replicas.at(i)?.pending() ?? 0), 0),
     unanswered: () =>
       replicas.connectedToLeader().flatMap((node) => {
-        const replica = replicas.on(node);
-        return replica !== undefined && 'consensus' in replica
-          ? replica.unanswered().map((request) => ({ node, request }))
-          : [];
+        const replica = replicas.on(node) as StoreReplica | HostedSchemeReplica;
+        return replica.unanswered().map((request) => ({ node, request }));
       }),
     outstanding(dueBy) {
       const change = operator.outstanding(dueBy);

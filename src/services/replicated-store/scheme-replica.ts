@@ -8,6 +8,7 @@ import {
   type StoreResponse,
 } from '../../algorithms/client-library/store-messages.ts';
 import type { Environment, Message } from '../../algorithms/environment.ts';
+import type { ClientRequest } from '../../algorithms/replication/client-request.ts';
 import type {
   Clients,
   ReplicationConfig,
@@ -19,6 +20,8 @@ import { requireSynchronous } from '../../cluster/require-synchronous.ts';
 export interface HostedSchemeReplica extends SchemeReplica {
   /** Answers no more health checks. It still serves the requests that arrive. */
   beginShutdown(): void;
+  /** The requests that this replica has yet to answer, among those that `Guarantees.answers` covers. */
+  unanswered(): readonly ClientRequest[];
   /** As the scheme created it. */
   readonly replica: SchemeReplica;
 }
@@ -31,8 +34,14 @@ export function createSchemeReplica(
   served: () => void,
 ): HostedSchemeReplica {
   let isShuttingDown = false;
+  const { answers } = scheme.guarantees(config.options);
+  const mustAnswer = ({ command }: ClientRequest): boolean =>
+    answers === 'all' || (answers === 'reads' && command.op === 'read');
+  const unanswered = new Set<ClientRequest>();
   const clients: Clients = {
-    answer({ from, operation, attempt }, answer, valueBytes = 0) {
+    answer(request, answer, valueBytes = 0) {
+      const { from, operation, attempt } = request;
+      if (mustAnswer(request) && !unanswered.delete(request)) deleteOriginal(unanswered, request);
       if (operation === HEALTH_CHECK.operation) {
         if (isShuttingDown) return;
       } else if ('value' in answer) served();
@@ -42,23 +51,28 @@ export function createSchemeReplica(
   };
   const replica = scheme.create(environment, clients, config);
   requireSynchronous(replica, scheme.name);
+  const request = (received: ClientRequest): void => {
+    if (mustAnswer(received)) unanswered.add(received);
+    replica.request(received);
+  };
   return {
     start: (recovered) => replica.start(recovered),
     receive(from, message) {
       if (isStoreRequest(message)) {
         const { operation, attempt, command } = message;
-        replica.request({ from, operation, attempt, command, bytes: requestBytes(command) });
+        request({ from, operation, attempt, command, bytes: requestBytes(command) });
       } else {
         replica.receive(from, message);
       }
     },
-    request: (request) => replica.request(request),
+    request,
     timeout: (timer) => replica.timeout(timer),
     synced: (token) => replica.synced(token),
     storageFailed: (token, error) => replica.storageFailed(token, error),
     disconnected: (peer) => replica.disconnected?.(peer),
     computed: (token) => replica.computed?.(token),
     pending: () => replica.pending(),
+    unanswered: () => [...unanswered],
     takeOver: () => replica.takeOver?.(),
     leave: () => replica.leave?.(),
     beginShutdown() {
@@ -70,4 +84,11 @@ export function createSchemeReplica(
     state: replica.state,
     replica,
   };
+}
+
+/** A scheme may answer a copy of the request that it has received. */
+function deleteOriginal(requests: Set<ClientRequest>, { from, operation, attempt }: ClientRequest): void {
+  for (const each of requests) {
+    if (each.from === from && each.operation === operation && each.attempt === attempt) requests.delete(each);
+  }
 }

@@ -1,15 +1,17 @@
 /**
  * What an acknowledgement means in a scheme that may lose writes in a failover. Even an asynchronous primary keeps an
- * acknowledged write through its own restart, and a semi-synchronous one waits for its backups until its timeout.
+ * acknowledged write through its own restart, and a semi-synchronous one waits for its backups until its timeout, but no longer.
  */
 import { isStoreResponse } from '../../algorithms/client-library/store-messages.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
-import { toSeconds } from '../../core/time.ts';
+import type { LogMessage } from '../../algorithms/replication/ship-log.ts';
+import { type Micros, toSeconds } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { CheckedService } from '../checked-service.ts';
 import type { Invariant, InvariantContext } from '../invariant.ts';
 import { holds } from '../replica-log.ts';
+import { watchTimers } from '../watch-timers.ts';
 
 /** The timeout runs on the primary's clock, which may be fast. */
 const CLOCK_MARGIN = 0.9;
@@ -22,7 +24,10 @@ export const acknowledgedCopies: Invariant = {
   cost: 'logs',
   appliesTo: ({ services }) => services.some(({ acknowledgement }) => acknowledgement !== undefined),
   watch(trace, context) {
-    for (const service of context.system.services) watchStore(trace, service, context);
+    for (const service of context.system.services) {
+      watchStore(trace, service, context);
+      watchDeadlines(trace, service, context);
+    }
     return () => {};
   },
 };
@@ -71,5 +76,57 @@ function watchStore(
     const isLost = log !== undefined && !holds(log, position.index, position.term) && !badDisks.has(node);
     if (isLost) report(time, `${name}: ${nodeName(node)} has lost index ${position.index}, which it had acknowledged`);
     if (isLost || event.term !== position.term) latest.delete(process);
+  });
+}
+
+interface Primary {
+  /** The last index that it has shipped. */
+  shipped: number;
+  /** The batches that it has shipped and not committed, oldest first, with the last index of each. */
+  waiting: { readonly index: number; readonly since: Micros }[];
+}
+
+/** See `Guarantees.commitsWithin`. Counting from the shipment leaves out the time of the primary's own disk. */
+function watchDeadlines(
+  trace: Pick<Trace, 'subscribe'>,
+  { name, commitsWithin, nodeOfReplica }: CheckedService,
+  { nodeName, report }: InvariantContext,
+): void {
+  if (commitsWithin === undefined) return;
+  const timers = watchTimers(trace);
+  const primaries = new Map<ProcessId, Primary>();
+  const checkOldest = (primary: Primary, node: NodeId, time: Micros): void => {
+    const oldest = primary.waiting.at(0);
+    if (oldest === undefined || !timers.isLate(node, oldest.since, time, commitsWithin)) return;
+    primary.waiting = [];
+    const waited = `has waited ${toSeconds(time - oldest.since)} s for backups to acknowledge index ${oldest.index}`;
+    report(time, `${name}: ${nodeName(node)} ${waited}, with a timeout of ${toSeconds(commitsWithin)} s`);
+  };
+
+  trace.subscribe('protocol', ({ service, process, event }) => {
+    if (service !== name || event.type !== 'role') return;
+    if (event.role === 'leader') primaries.set(process, { shipped: 0, waiting: [] });
+    else primaries.delete(process);
+  });
+  trace.subscribe('node', ({ node, change }) => {
+    if (change === 'pause' || change === 'resume') return;
+    for (const process of primaries.keys()) if (nodeOfReplica?.(process) === node) primaries.delete(process);
+  });
+  trace.subscribe('message', ({ time, type, from, fromNode, message }) => {
+    const primary = type === 'send' ? primaries.get(from) : undefined;
+    if (primary === undefined) return;
+    checkOldest(primary, fromNode, time);
+    const sent = message as LogMessage;
+    if (sent.kind !== 'log/append') return;
+    const index = sent.updates.at(-1)?.index ?? 0;
+    if (index <= Math.max(primary.shipped, sent.committed)) return;
+    primary.shipped = index;
+    primary.waiting.push({ index, since: time });
+  });
+  trace.subscribe('log', ({ time, process, node, change, index }) => {
+    const primary = change === 'commit' ? primaries.get(process) : undefined;
+    if (primary === undefined) return;
+    checkOldest(primary, node, time);
+    while (primary.waiting.length > 0 && primary.waiting[0].index <= index) primary.waiting.shift();
   });
 }

@@ -13,6 +13,7 @@
  * failures among themselves (`../configuration/group.ts`). `downstream.ts` ships the log and extends the chain. Each scheme has its
  * own read protocol (`chain-reads.ts`).
  */
+import type { ParameterValues } from '../../../core/parameters.ts';
 import type { LogPosition, Quiescence } from '../../consensus/consensus.ts';
 import type { Environment, Message, ProcessId, Recovered } from '../../environment.ts';
 import type { ClientRequest } from '../client-request.ts';
@@ -20,10 +21,11 @@ import type { CommonOptions } from '../common-options.ts';
 import type { StoreConfiguration } from '../configuration/configuration.ts';
 import { ReplicaGroup } from '../configuration/group.ts';
 import type { Member } from '../configuration/group-contract.ts';
+import { groupGuarantees } from '../configuration/group-guarantees.ts';
 import { statusOf } from '../configuration/role-reporter.ts';
 import { LocalStore } from '../local-store.ts';
 import { createLogReceiver, type LogReceiver } from '../receive-log.ts';
-import type { Clients, ReplicationConfig, SchemeReplica } from '../replication.ts';
+import type { Clients, Guarantees, ReplicationConfig, SchemeReplica } from '../replication.ts';
 import type { LogMessage } from '../ship-log.ts';
 import type { UpdateLog } from '../update-log.ts';
 import { isTail, predecessorOf, successorOf, tailOf } from './chain-order.ts';
@@ -33,13 +35,17 @@ import { Downstream, type LogReply, type Stamped } from './downstream.ts';
 const TIMER = { group: 1 } as const;
 
 /** What a chain guarantees with any read protocol. */
-export const CHAIN_GUARANTEES = {
+export const chainGuarantees = (values: ParameterValues): Omit<Guarantees, 'linearizable'> => ({
   durable: true,
   convergent: true,
   copiesKept: Number.POSITIVE_INFINITY,
+  // The tail answers updates, and an update is lost if the tail restarts or the head is removed.
+  answers: 'reads',
+  waitsForNoTimer: true,
+  ...groupGuarantees(values),
   becomesIdle: true,
   survivesBlankDisk: true,
-} as const;
+});
 
 export function createChainReplica(
   environment: Environment<Message, unknown>,

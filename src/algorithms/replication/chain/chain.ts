@@ -5,7 +5,7 @@
 import type { Parameters, ParameterValues } from '../../../core/parameters.ts';
 import { checkGroupOptions, groupOptions, logOptions } from '../common-options.ts';
 import type { ReplicationScheme } from '../replication.ts';
-import { CHAIN_GUARANTEES, createChainReplica } from './chain-replica.ts';
+import { chainGuarantees, createChainReplica } from './chain-replica.ts';
 import { createDirtyState } from './dirty-state.ts';
 
 const options = {
@@ -32,7 +32,7 @@ export const chain: ReplicationScheme = {
     linearizable: !readsAnywhere(values),
     versionsAhead: readsAnywhere(values) ? Number.POSITIVE_INFINITY : 0,
     leasedReads: readsAnywhere(values) ? undefined : 'members',
-    ...CHAIN_GUARANTEES,
+    ...chainGuarantees(values),
   }),
   entryPoints: (values) => (readsAnywhere(values) ? 'any-read' : 'ends'),
   configured: true,

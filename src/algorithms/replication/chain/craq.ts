@@ -16,7 +16,7 @@ import { checkGroupOptions, groupOptions, logOptions } from '../common-options.t
 import type { ReplicationConfig, ReplicationScheme } from '../replication.ts';
 import { HEADER_BYTES } from '../ship-log.ts';
 import type { ChainLink, Reads } from './chain-reads.ts';
-import { CHAIN_GUARANTEES, createChainReplica } from './chain-replica.ts';
+import { chainGuarantees, createChainReplica } from './chain-replica.ts';
 import { createDirtyState } from './dirty-state.ts';
 import { createDirtyVersions } from './dirty-versions.ts';
 
@@ -69,7 +69,7 @@ export const craq: ReplicationScheme = {
       linearizable: consistency === 'strong',
       versionsAhead: { strong: 0, bounded: versionsAhead, eventual: Number.POSITIVE_INFINITY }[consistency],
       leasedReads: consistency === 'eventual' ? undefined : 'members',
-      ...CHAIN_GUARANTEES,
+      ...chainGuarantees(values),
     };
   },
   entryPoints: () => 'any-read',

@@ -13,6 +13,7 @@ import type { Environment, Message, ProcessId } from '../../environment.ts';
 import type { StoreConfiguration } from '../configuration/configuration.ts';
 import { ReplicaGroup } from '../configuration/group.ts';
 import type { Member } from '../configuration/group-contract.ts';
+import { groupGuarantees } from '../configuration/group-guarantees.ts';
 import { statusOf } from '../configuration/role-reporter.ts';
 import { LocalStore } from '../local-store.ts';
 import type { Clients, ReplicationConfig, ReplicationScheme, SchemeReplica } from '../replication.ts';
@@ -42,6 +43,10 @@ export const primaryBackup: ReplicationScheme = {
       versionsAhead: 0,
       leasedReads: reads === 'primary' ? ('leader' as const) : undefined,
       acknowledgement: { copies, timeout: timeout === 0 ? Number.POSITIVE_INFINITY : timeout },
+      commitsWithin: acknowledge === 'semi-synchronous' && timeout > 0 ? timeout : undefined,
+      answers: 'all' as const,
+      waitsForNoTimer: true,
+      ...groupGuarantees(values),
       becomesIdle: true,
       survivesBlankDisk: true,
     };
