@@ -35,7 +35,8 @@ export const verifyShape = record('checks such as {logs: true, linearizability: 
   ),
   steadyLeader: optional(
     truth,
-    'check that no replica suspects the leader before the first fault; use it when latencies are well below the timeouts',
+    'check that no replica suspects the leader or is evicted before the first fault; use it when latencies are well ' +
+      'below the timeouts',
   ),
   oneLeader: optional(
     truth,
