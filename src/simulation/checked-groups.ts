@@ -28,10 +28,6 @@ type Built = () => Simulation | undefined;
 /** A first message on a stream waits for the handshake, and a probe for its answer. */
 const TRIPS = 4;
 
-/** Timeouts of schemes are not checked on clocks that may drift more than this: see the margin of `watchTimers`. */
-const DRIFT_PPM_MAX = 10_000;
-const UNTIMED = { evictsAfter: undefined, commitsWithin: undefined };
-
 export const checkedStores = (scenario: Scenario, built: Built): CheckedService[] =>
   scenario.services
     .flatMap((spec) => (isStore(spec) ? shardsOf(spec) : (kindOf(spec).innerStore?.(spec) ?? [])))
@@ -70,7 +66,7 @@ function checkedScheme(
     ...scheme.guarantees(options),
     // Members learn of a configuration late while the store that keeps it has no leader.
     ...(spec.configuration === undefined ? {} : { evictsAfter: undefined }),
-    ...(domains.every(({ machine }) => machine.clock.drift <= DRIFT_PPM_MAX) ? {} : UNTIMED),
+    drift: Math.max(...domains.map(({ machine }) => machine.clock.drift)) / 1e6,
     leaderless: scheme.writesNeed !== undefined,
     left: scheme.left && ((key) => store()?.left?.(key) ?? null),
     keys: scheme.left && keys,

@@ -37,6 +37,8 @@ export interface CheckedService
   readonly appliedOn?: (node: NodeId) => number | undefined;
   /** For replication schemes: the state machine, with its options. */
   readonly machine?: { readonly type: ReplicatedStateMachine; readonly options: ParameterValues };
+  /** For replication schemes: the largest relative error of the rate of a replica's clock. */
+  readonly drift?: number;
   /** The voters of the initial membership. */
   readonly voters?: readonly NodeId[];
   /** The number of votes of the replica on a node. Default: one each. */

@@ -89,11 +89,11 @@ interface Primary {
 /** See `Guarantees.commitsWithin`. Counting from the shipment leaves out the time of the primary's own disk. */
 function watchDeadlines(
   trace: Pick<Trace, 'subscribe'>,
-  { name, commitsWithin, nodeOfReplica }: CheckedService,
+  { name, commitsWithin, nodeOfReplica, drift = 0 }: CheckedService,
   { nodeName, report }: InvariantContext,
 ): void {
   if (commitsWithin === undefined) return;
-  const timers = watchTimers(trace);
+  const timers = watchTimers(trace, drift);
   const primaries = new Map<ProcessId, Primary>();
   const checkOldest = (primary: Primary, node: NodeId, time: Micros): void => {
     const oldest = primary.waiting.at(0);

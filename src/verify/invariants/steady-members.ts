@@ -12,7 +12,7 @@ import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { Invariant, InvariantContext } from '../invariant.ts';
 import { watchCalm } from '../watch-calm.ts';
-import { watchTimers } from '../watch-timers.ts';
+import { type TimerBounds, watchTimers } from '../watch-timers.ts';
 
 /** The configuration that a replica has reported last. */
 interface View {
@@ -30,16 +30,16 @@ export const steadyMembers: Invariant = {
   cost: 'always',
   appliesTo: ({ services }) => services.some(({ evictsAfter }) => evictsAfter !== undefined),
   watch(trace, context) {
-    watchEvictions(trace, context);
+    const timers = watchTimers(trace, Math.max(...context.system.services.map(({ drift = 0 }) => drift)));
+    watchEvictions(trace, timers, context);
     // Observing every message slows a run down.
-    if (context.system.verify.logs === true) watchBeacons(trace, context);
+    if (context.system.verify.logs === true) watchBeacons(trace, timers, context);
     return () => {};
   },
 };
 
-function watchEvictions(trace: Pick<Trace, 'subscribe'>, context: InvariantContext): void {
+function watchEvictions(trace: Pick<Trace, 'subscribe'>, timers: TimerBounds, context: InvariantContext): void {
   const isCalm = watchCalm(trace);
-  const timers = watchTimers(trace);
   const views = new Map<ProcessId, View>();
   /** A member asks to leave when an operator drains it, or when it has lost its disk. */
   let mayLeave = false;
@@ -74,8 +74,11 @@ function watchEvictions(trace: Pick<Trace, 'subscribe'>, context: InvariantConte
   });
 }
 
-function watchBeacons(trace: Pick<Trace, 'subscribe'>, { service, nodeName, report }: InvariantContext): void {
-  const timers = watchTimers(trace);
+function watchBeacons(
+  trace: Pick<Trace, 'subscribe'>,
+  timers: TimerBounds,
+  { service, nodeName, report }: InvariantContext,
+): void {
   /** By replica. `sentAt`: its last beacon in its current configuration and incarnation. */
   const senders = new Map<ProcessId, { readonly node: NodeId; readonly interval: Micros; sentAt?: Micros }>();
   trace.subscribe('protocol', ({ service: name, process, node, event }) => {
