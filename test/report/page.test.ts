@@ -9,6 +9,7 @@ import { loadPageAssets } from '../../src/node/write-report.ts';
 import { allCharts } from '../../src/report/charts/all-charts.ts';
 import { renderPage } from '../../src/report/html/render-page.ts';
 import { CHROMIUM, hasBrowser, launchBrowser } from '../browser.ts';
+import { breadth } from '../full.ts';
 import { edgeCase } from './fixture.ts';
 
 /** A screen that shows all of the page at once. */
@@ -87,28 +88,37 @@ describe.skipIf(!hasBrowser)(`the page in a browser (${CHROMIUM})`, () => {
   const overflow = (page: Page): Promise<number> =>
     page.evaluate<number>('document.documentElement.scrollWidth - document.documentElement.clientWidth');
 
-  it.each([
-    ['ordinary', 390, false, 9],
+  type View = [name: string, width: number, dark: boolean, figures: number];
+  /** Each page once. Other tests below use the light scheme. */
+  const VIEWS: View[] = [
     ['ordinary', 1280, true, 9],
     ['pools-and-jobs', 390, true, 16],
-    ['pools-and-jobs', 1280, false, 16],
     ['hostile-names', 390, true, 19],
-  ])('%s at %d px: draws, stays within, asks for nothing', async (name, width, dark, figures) => {
-    const { page, trouble, close } = await visit(name, width, { dark, height: ALL });
-    expect(await page.$$eval('figure[data-drawn]', (drawn) => drawn.length)).toBe(figures);
-    for (const count of await marks(page)) expect(count).toBeGreaterThan(0);
-    expect(await overflow(page)).toBe(0);
-    const cut = await page.$$eval('.plot', (plots) => plots.map((plot) => plot.scrollWidth - plot.clientWidth));
-    for (const beyond of cut) expect(beyond).toBeLessThanOrEqual(4);
-    if (width < 600) {
-      const heights = await page.$$eval('button, summary', (all) =>
-        all.map((one) => one.getBoundingClientRect().height),
-      );
-      expect(Math.min(...heights), 'for fingers').toBeGreaterThanOrEqual(44);
-    }
-    expect(trouble).toEqual([]);
-    await close();
-  });
+  ];
+  const MORE_VIEWS: View[] = [
+    ['ordinary', 390, false, 9],
+    ['pools-and-jobs', 1280, false, 16],
+  ];
+
+  it.each(breadth({ ci: VIEWS, full: [...VIEWS, ...MORE_VIEWS] }))(
+    '%s at %d px: draws, stays within, asks for nothing',
+    async (name, width, dark, figures) => {
+      const { page, trouble, close } = await visit(name, width, { dark, height: ALL });
+      expect(await page.$$eval('figure[data-drawn]', (drawn) => drawn.length)).toBe(figures);
+      for (const count of await marks(page)) expect(count).toBeGreaterThan(0);
+      expect(await overflow(page)).toBe(0);
+      const cut = await page.$$eval('.plot', (plots) => plots.map((plot) => plot.scrollWidth - plot.clientWidth));
+      for (const beyond of cut) expect(beyond).toBeLessThanOrEqual(4);
+      if (width < 600) {
+        const heights = await page.$$eval('button, summary', (all) =>
+          all.map((one) => one.getBoundingClientRect().height),
+        );
+        expect(Math.min(...heights), 'for fingers').toBeGreaterThanOrEqual(44);
+      }
+      expect(trouble).toEqual([]);
+      await close();
+    },
+  );
 
   it('takes the ink and the paper of the scheme, charts included', async () => {
     const { page, close } = await visit('ordinary', 1280);
