@@ -8,7 +8,7 @@
  */
 
 import type { ParameterValues } from '../../../core/parameters.ts';
-import { type Micros, SECOND } from '../../../core/time.ts';
+import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
 import type { ConsensusStatus, Quiescence } from '../../consensus/consensus.ts';
 import type { Environment, Message, ProcessId } from '../../environment.ts';
 import { firstId } from '../../incarnation.ts';
@@ -36,6 +36,8 @@ import { contentOf, reconcile, standTheSame } from './versions.ts';
 
 /** Longer than it takes to notice that a replica is back, and to hand on what was kept for it. */
 const HANDED_ON = 3 * SECOND;
+/** A very short grace period must not keep a replica busy with sweeps. */
+const SWEEP_INTERVAL_MIN = 10 * MILLISECOND;
 const TIMER = { requests: 1, handoff: 2, antiEntropy: 3, tombstones: 4 } as const;
 
 export const quorum: ReplicationScheme = {
@@ -141,7 +143,7 @@ function createQuorumReplica(
   const coordinator = new Coordinator(environment, clients, parts, options, TIMER.requests);
   const antiEntropy = createAntiEntropy(self, replicas, ring, copies, send);
   /** Tombstones are swept ten times per grace period. */
-  const sweepInterval: Micros = Math.ceil(tombstoneGrace / 10);
+  const sweepInterval: Micros = Math.max(SWEEP_INTERVAL_MIN, Math.ceil(tombstoneGrace / 10));
 
   const idle: Quiescence = {
     period: PING_INTERVAL,
