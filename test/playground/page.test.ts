@@ -132,4 +132,27 @@ describe.skipIf(!hasBrowser)(`the playground in a browser (${CHROMIUM})`, () => 
     expect(trouble).toEqual([]);
     await page.close();
   });
+
+  it.each([
+    [2, 2],
+    [6, 0],
+  ])('gives %i clients %i captions, since more would overlap', async (clients, captions) => {
+    const client = (_: unknown, i: number) => `c${i}: {target: store, operations: [{at: 0s, write: k}]}`;
+    const text = `name: clients
+duration: 1s
+topology: {nodes: 3}
+services: {store: {kind: replicated-store, consensus: raft}}
+clients: {${Array.from({ length: clients }, client).join(', ')}}
+`;
+    const found = readScene({ name: 'clients.yaml', text, sha256: '' });
+    if (!found.ok) throw new Error(JSON.stringify(found));
+    const own = join(temporaryFolder(), 'index.html');
+    await writePlayground(own, { version: '0.1.0', scenes: [found.scene] });
+    const page = await browser.newPage();
+    page.setDefaultTimeout(0);
+    await page.goto(pathToFileURL(own).href);
+    await page.locator(`.caller[aria-label^="client c${clients - 1} write"]`).waitFor();
+    expect((await page.locator('.caller .said').allTextContents()).filter(Boolean)).toHaveLength(captions);
+    await page.close();
+  });
 });

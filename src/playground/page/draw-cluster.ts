@@ -16,6 +16,8 @@ import type { Selection } from './show.ts';
 
 /** Machines with names; more are dots. */
 const NAMED = 12;
+/** The captions of more clients than this would overlap, so only their tooltips name their calls. */
+const CAPTIONED = 3;
 /** Opposite ways do not cover each other. */
 const ASIDE = 5;
 /** Messages of a link that are seen to wait one behind the other; of the others there is a number. */
@@ -68,6 +70,7 @@ export function drawCluster({ layout, frame, label, hands, marked, highlighted =
   const { views = [], faultState, flights = [], calls = [], time = 0 } = frame ?? {};
   const servers = layout.machines.filter(({ isServer }) => isServer).length;
   const isTiered = boxes.length > 0;
+  const isCaptioned = !isTiered && layout.machines.length - servers <= CAPTIONED;
   const nameOf = ({ name, zone }: ShownMachine): string =>
     isTiered ? fitted(name) : servers > NAMED ? '' : arcs.length > 0 ? `${name} · ${zone}` : name;
   const machine = (shown: ShownMachine, place: number): SVGTemplateResult => {
@@ -85,6 +88,7 @@ export function drawCluster({ layout, frame, label, hands, marked, highlighted =
       : drawCaller(
           isTiered ? shortName(shown.name).replace(/^.*\//, '').slice(0, CALLER_NAME_MAX) : shortName(shown.name),
           isTiered ? [] : own,
+          isCaptioned ? saidBy(own) : '',
           spots[place],
         );
     const where = `translate(${spots[place].x} ${spots[place].y})`;
@@ -189,12 +193,12 @@ const saidBy = (calls: readonly ShownCall[]): string => {
   return latest === undefined ? '' : open > 1 ? ` ${open} calls wait` : ` ${latest.text}${answerOf(latest)}`;
 };
 
-function drawCaller(name: string, calls: readonly ShownCall[], { r }: Spot) {
+function drawCaller(name: string, calls: readonly ShownCall[], caption: string, { r }: Spot) {
   const latest = calls[calls.length - 1];
   const colour = latest?.outcome === undefined ? 'currentColor' : OUTCOME_COLOURS[latest.outcome];
   return svg`<circle class="halo" r=${r + 5}></circle>
     <rect class="body" x=${-r} y=${-r} width=${2 * r} height=${2 * r} rx="4" stroke=${latest === undefined ? 'var(--quiet)' : colour}></rect>
-    <text class="name" y=${r + 15}>${name}</text><text class="said" y=${r + 29} fill=${colour}>${saidBy(calls)}</text>`;
+    <text class="name" y=${r + 15}>${name}</text><text class="said" y=${r + 29} fill=${colour}>${caption}</text>`;
 }
 
 /** Those that are held up wait where they were sent, one behind the other. */
