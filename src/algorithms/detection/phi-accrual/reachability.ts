@@ -55,12 +55,17 @@ export class Reachability {
     return this.rows().filter(({ observer, version }) => version > (versions.get(observer) ?? 0));
   }
 
-  /** An observer is ignored if this member, or an observer that is not accused itself, finds it unreachable. */
+  /** An observer is ignored if this member, or an observer whom only ignored ones accuse, finds it unreachable. */
   unreachable(): ReadonlySet<ProcessId> {
     const rows = this.rows();
     const except = (ignored: ReadonlySet<ProcessId>): ReachabilityRow[] =>
       rows.filter((row) => row === this.own || !ignored.has(row.observer));
-    const ignored = subjectsOf(except(subjectsOf(rows)));
-    return subjectsOf(except(ignored));
+    // Ignoring an observer can clear another one, whose accusations then count. The set of ignored observers only grows.
+    for (let ignored = new Set<ProcessId>(); ; ) {
+      const accused = subjectsOf(except(ignored));
+      const convicted = subjectsOf(except(accused));
+      if (convicted.size === ignored.size) return accused;
+      ignored = convicted;
+    }
   }
 }
