@@ -71,6 +71,8 @@ export interface KeyGuarantees {
   readonly monotonicReads: boolean;
   /** The age at which tombstones and hints may be dropped. */
   readonly grace: Micros;
+  /** An acknowledged write may exist only in hints, and is lost if they are dropped. */
+  readonly reliesOnHints?: boolean;
   /** A write reaches all replicas of its key if its coordinator stays up for this long. Absent: it need not. */
   readonly hintedWithin?: Micros;
 }

@@ -3,7 +3,8 @@
  * every acknowledged write that nothing can have replaced.
  *
  * A request that replicas receive twice, from a retry or a duplicated message, may take effect at any time, and so
- * replace writes made after its response. A deletion is only guaranteed to remove what its replica knows.
+ * replace writes made after its response. A deletion is only guaranteed to remove what its replica knows. If a store
+ * relies on hints, it guarantees a write only until those may expire.
  */
 import { isStoreRequest } from '../../algorithms/client-library/store-messages.ts';
 import type { KeyValueCommand } from '../../algorithms/state-machine/key-value-command.ts';
@@ -50,9 +51,11 @@ export const acknowledgedKeysKept: Invariant = {
     };
     return (end) => {
       for (const [name, written] of stores) {
+        const { keys, left } = service(name) ?? {};
+        const keptFor = keys?.reliesOnHints === true ? keys.grace : Number.POSITIVE_INFINITY;
         for (const key of written.keys()) {
-          for (const { f, value, endedAt } of lostFrom(written.of(key), service(name)?.left?.(key), actsUntil)) {
-            if (f !== 'delete')
+          for (const { f, value, invokedAt, endedAt } of lostFrom(written.of(key), left?.(key), actsUntil)) {
+            if (f !== 'delete' && end - invokedAt < keptFor)
               report(Math.min(end, endedAt), `${name}: ${f} of ${value} to ${key} was acknowledged and is gone`);
           }
         }

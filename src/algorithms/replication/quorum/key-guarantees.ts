@@ -19,6 +19,7 @@ export function keyGuarantees(values: ParameterValues, replicas: number): KeyGua
     freshReads,
     monotonicReads: freshReads && options.blockingReadRepair && 2 * readQuorum > copies,
     grace: options.tombstoneGrace,
+    reliesOnHints: standIns > 0,
     ...(hintsAll ? { hintedWithin: triesStandInsFor + TIMEOUTS_TO_HINT * options.replicaTimeout } : {}),
   };
 }
