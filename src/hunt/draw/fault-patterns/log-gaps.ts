@@ -1,11 +1,12 @@
 /**
- * A leader is cut off with proposals that no other replica gets. Its successor proposes other values for the same slots, of which
- * the followers receive only a few in the middle, and fails. The old leader returns for the next election. A protocol that accepts
- * slots out of order must then recover each slot from logs with gaps and with values of different terms.
+ * A leader is cut off with proposals that no other replica gets. Its successor commits other values in the same slots, but one
+ * follower misses all but the last of them, and another misses the last. Then only these two and the old leader are left. A protocol that
+ * accepts slots out of order must recover each slot from logs with gaps and with values of different terms.
  */
-import { machineName } from '../../shrink/machine-names.ts';
+import type { Micros } from '../../../core/time.ts';
+import { FIRST_CLIENT_MACHINE } from '../../plan.ts';
+import { machineName, machineNames } from '../../shrink/machine-names.ts';
 import type { FaultPattern } from '../fault-pattern.ts';
-import { LEADER } from '../plan-builder.ts';
 
 /** A `count` that covers every message of a link. */
 const ALL = 1000;
@@ -13,30 +14,38 @@ const ALL = 1000;
 export const logGaps: FaultPattern = {
   name: 'log-gaps',
   weight: 4,
-  hints: { voters: [3], transport: 'datagram', quick: true, steadyLinks: true },
-  fits: ({ voters, carriers }) => voters > 2 && carriers.length > 0,
+  hints: { voters: [5], transport: 'datagram', quick: true, steadyLinks: true },
+  // With fewer voters, the successor needs the follower that has the gap, and cannot commit past it.
+  fits: ({ voters }) => voters >= 5,
   inject(builder, at) {
-    const { draw, voters, timing, fsync, carriers, clientProfile } = builder;
+    const { draw, voters, timing, clientProfile } = builder;
     const { timeout, roundTrip } = timing;
-    const old = draw.integer(voters);
-    const write = (time: number, via: number): void => builder.call(time, draw.pick(clientProfile.writes), { via });
-    const [lost, received] = [1 + draw.integer(2), 1 + draw.integer(2)];
+    const first = draw.integer(voters);
+    const [old, gapped, behind, successor, witness] = Array.from({ length: voters }, (_, i) => (first + i) % voters);
+    const write = (time: Micros, via: number, client: number): void =>
+      builder.call(time, draw.pick(clientProfile.writes), { via, client });
+    const drop = (to: number, from: Micros, until: Micros): void =>
+      builder.fault(from, 'tamper', [machineName(successor), machineName(to)], until - from, { count: ALL });
+    const gap = 1 + draw.integer(2);
     const cut = at + 3 * roundTrip + builder.mediumDelay();
     const elected = cut + draw.between(1.5 * timeout.max, 3 * timeout.max);
-    const step = roundTrip + fsync.max;
-    const failed = elected + (lost + received + 3) * step;
+    const writing = elected + 8 * roundTrip;
+    const last = writing + 2 * gap * roundTrip;
+    const failed = last + 4 * roundTrip;
     const span = draw.between(2 * timeout.max, 4 * timeout.max);
-    builder.suppressLoad(cut - roundTrip, failed);
+    builder.suppressLoad(at, failed);
     builder.admin(at, 'transfer-leadership', [old]);
     builder.fault(cut, 'isolate', [machineName(old)], failed - cut, { clients: false });
-    for (let i = 2 * (lost + received) + 2; i > 0; i--) write(cut + builder.shortDelay(), old);
+    for (let i = gap + 4; i > 0; i--) write(cut + draw.between(1, roundTrip), old, 0);
+    // Its retries would fill the contested slots.
+    builder.fault(cut + 2 * roundTrip, 'crash', [FIRST_CLIENT_MACHINE], roundTrip);
 
-    for (const messages of carriers) {
-      builder.fault(elected, 'tamper', [LEADER], failed - elected, { messages, count: lost });
-      builder.fault(elected, 'tamper', [LEADER], failed - elected, { messages, skip: lost + received, count: ALL });
-    }
-    for (let i = 0; i < lost + received; i++) write(elected + i * step, (old + 1) % voters);
-    builder.fault(failed, draw.pick(['crash', 'isolate']), [LEADER], span);
+    builder.admin(elected, 'transfer-leadership', [successor]);
+    for (let i = 0; i <= gap; i++) write(writing + 2 * i * roundTrip, successor, 1);
+    drop(gapped, writing, last);
+    drop(gapped, last + roundTrip, failed);
+    drop(behind, last, failed);
+    builder.fault(failed, draw.pick(['crash', 'isolate']), [machineNames([successor, witness])], span);
     return failed + span;
   },
 };
