@@ -8,6 +8,7 @@
  */
 import { isStoreRequest } from '../../algorithms/client-library/store-messages.ts';
 import type { KeyValueCommand } from '../../algorithms/state-machine/key-value-command.ts';
+import type { Micros } from '../../core/time.ts';
 import { createWrittenKeys, type KeyWrite, type WrittenKeys } from '../../measure/replication/key-writes.ts';
 import { lostFrom } from '../../measure/replication/lost-writes-by-key.ts';
 import type { Invariant } from '../invariant.ts';
@@ -52,10 +53,10 @@ export const acknowledgedKeysKept: Invariant = {
     return (end) => {
       for (const [name, written] of stores) {
         const { keys, left } = service(name) ?? {};
-        const keptFor = keys?.reliesOnHints === true ? keys.grace : Number.POSITIVE_INFINITY;
+        const mayHaveExpired = (since: Micros): boolean => keys?.reliesOnHints === true && end - since >= keys.grace;
         for (const key of written.keys()) {
           for (const { f, value, invokedAt, endedAt } of lostFrom(written.of(key), left?.(key), actsUntil)) {
-            if (f !== 'delete' && end - invokedAt < keptFor)
+            if (f !== 'delete' && !mayHaveExpired(invokedAt))
               report(Math.min(end, endedAt), `${name}: ${f} of ${value} to ${key} was acknowledged and is gone`);
           }
         }
