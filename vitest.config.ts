@@ -12,10 +12,10 @@ import { affectedTests } from './test/affected-tests.ts';
 const ALONE = [
   'test/cli/{exit,tell-journal}.test.ts',
   'test/hunt/run-plan.test.ts',
-  'test/node/{plugins,threads}/**/*.test.ts',
-  'test/node/programs/{hunt,service}.test.ts',
+  'test/{node/plugins,campaigns/threads}/**/*.test.ts',
+  'test/programs/{hunt,service}.test.ts',
   'test/services/{broken-algorithms,service-kind}.test.ts',
-  'test/services/pool/caller/{laws,in-a-pool}.test.ts',
+  'test/kinds/pool/caller/{laws,in-a-pool}.test.ts',
   'test/testing/conformance.test.ts',
 ];
 /** `--mode unit`: the folders that test one part at a time. The others run whole services, hunts, processes or browsers. */
@@ -30,13 +30,13 @@ const LONGEST = [
   'determinism/determinism',
   'cli/hunt',
   'bench/truth/truth',
-  'node/programs/hunt',
+  'programs/hunt',
   'scenarios-compare',
   'simulation/skipping/time-skipper',
   'bench/combinations/combinations',
   'report/page',
   'playground/lessons-page',
-  'node/programs/published-package',
+  'programs/published-package',
   'examples/your-own-protocol',
   'cli/run',
   'cli/compare',
@@ -89,6 +89,7 @@ const shared = {
   pool: 'forks',
   // Like a hunt, a test process spreads its time over all functions of the simulator, and returns to them again and again.
   execArgv: [...HUNT_FLAGS, '--no-flush-bytecode', ...COLLECTOR_FLAGS],
+  setupFiles: ['test/register-kinds.ts'],
   testTimeout: 180_000,
   hookTimeout: 180_000,
   server: { deps: { external: [/\/dist\/.*\.js$/] } },

@@ -1,10 +1,10 @@
 /**
- * Bundles the runtime of simulated programs (node/programs/guest/) into a script that is evaluated in each of their contexts. Its value
+ * Bundles the runtime of simulated programs (programs/guest/) into a script that is evaluated in each of their contexts. Its value
  * is a function of the host. Streams and events must live in the guest, because they schedule callbacks and create promises.
  */
 import { build } from 'rolldown';
 
-const GUEST = 'src/node/programs/guest';
+const GUEST = 'src/programs/guest';
 const INLINE = '\0inline:';
 /** What readable-stream imports. The guest's globals are installed before it loads. */
 const STAND_INS = {

@@ -14,12 +14,12 @@ import { engineId } from './engine-id.mjs';
 
 const OUTPUT = 'dist/program';
 const THREADS = [
-  'src/node/simulate-worker.ts',
-  'src/node/compare/compare-worker.ts',
-  'src/node/determinism/lockstep-worker.ts',
-  'src/node/hunt/hunt-worker.ts',
-  'src/node/programs/hunt/program-hunt-worker.ts',
-  'src/node/maelstrom/maelstrom-worker.ts',
+  'src/campaigns/run/simulate-worker.ts',
+  'src/campaigns/compare/compare-worker.ts',
+  'src/campaigns/determinism/lockstep-worker.ts',
+  'src/campaigns/hunt/hunt-worker.ts',
+  'src/programs/hunt/program-hunt-worker.ts',
+  'src/maelstrom/maelstrom-worker.ts',
   'src/node/lock-heartbeat.ts',
   'src/node/plugins/typescript-hooks.ts',
 ];

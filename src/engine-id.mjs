@@ -13,14 +13,14 @@ import { importsOf, reachable } from './import-graph.mjs';
 
 /** The engine is these modules and all that they import. */
 export const ENGINE_ROOTS = [
-  'src/node/simulate-worker.ts',
-  'src/node/compare/compare-worker.ts',
-  'src/node/hunt/hunt-worker.ts',
-  'src/node/programs/hunt/program-hunt-worker.ts',
-  'src/node/maelstrom/maelstrom-worker.ts',
+  'src/campaigns/run/simulate-worker.ts',
+  'src/campaigns/compare/compare-worker.ts',
+  'src/campaigns/hunt/hunt-worker.ts',
+  'src/programs/hunt/program-hunt-worker.ts',
+  'src/maelstrom/maelstrom-worker.ts',
   // The main thread of a hunt chooses the runs and the findings to shrink.
-  'src/node/hunt/hunt-all.ts',
-  'src/node/hunt/hunt-in-chunks.ts',
+  'src/campaigns/hunt/hunt-all.ts',
+  'src/campaigns/hunt/hunt-in-chunks.ts',
   // Plug-ins run code that they import from the library.
   'src/index.ts',
   'src/algorithms/index.ts',

@@ -1,4 +1,6 @@
 /** The library: `import { parseScenario, runScenario } from 'fivenines'`. */
+import './kinds/registry.ts';
+
 export type { FaultInjection, FaultKind, Strike } from './faults/fault-kind.ts';
 export type { Result, RunResult, Summary } from './measure/result.ts';
 export type { Plugin, PluginRegistries } from './node/plugins/plugin.ts';
@@ -10,7 +12,7 @@ export type {
   ProgramReport,
   ProgramRun,
   ProgramStart,
-} from './node/programs/adapter.ts';
+} from './programs/adapter.ts';
 export { parseScenario } from './scenario/parse-scenario.ts';
 export type { Scenario } from './scenario/scenario.ts';
 export type { RepairAction } from './services/repair/actions.ts';

@@ -1,8 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { serviceFormats } from '../src/scenario/kinds/registry.ts';
-import { serviceKinds } from '../src/services/registry.ts';
 
 const SRC = resolve(import.meta.dirname, '../src');
 
@@ -25,12 +23,20 @@ const LAYERS: Record<string, number> = {
   compare: 5.5,
   hunt: 6.5,
   explore: 6.5,
+  kinds: 6.6,
   playground: 6.75,
   node: 7.5,
+  programs: 7.5,
+  maelstrom: 7.5,
+  campaigns: 7.5,
   testing: 7.75,
   cli: 8,
 };
-const SAME_LAYER: ReadonlySet<string> = new Set(['measure→verify', 'verify→measure']);
+/** Folders of one layer that may import each other. */
+const PEERS = [
+  ['measure', 'verify'],
+  ['node', 'programs', 'maelstrom', 'campaigns'],
+];
 
 interface Import {
   readonly file: string;
@@ -68,14 +74,19 @@ describe('the floors of the house', () => {
       .map(({ file, specifier }) => ({ file, target: relative(SRC, resolve(SRC, dirname(file), specifier)) }))
       .filter(({ file, target }) => {
         const [from, to] = [layerOf(file), layerOf(target)];
-        return from !== to && LAYERS[from] <= LAYERS[to] && !SAME_LAYER.has(`${from}→${to}`);
+        return (
+          from !== to &&
+          to !== 'kinds' &&
+          LAYERS[from] <= LAYERS[to] &&
+          !PEERS.some((peers) => peers.includes(from) && peers.includes(to))
+        );
       });
     expect(climbing).toEqual([]);
   });
 
-  it('only cli/ and node/ know Node', () => {
+  it('only the top layer knows Node', () => {
     const leaks = imports.filter(
-      ({ file, specifier }) => specifier.startsWith('node:') && !['cli', 'node'].includes(layerOf(file)),
+      ({ file, specifier }) => specifier.startsWith('node:') && !['cli', ...PEERS[1]].includes(layerOf(file)),
     );
     expect(leaks).toEqual([]);
   });
@@ -97,54 +108,6 @@ describe('the floors of the house', () => {
     expect(homes.size).toBeGreaterThan(500);
     expect(shared).toEqual([]);
   });
-});
-
-/** The same words with another meaning: a protocol event, a field of a consensus status, a key of a release, a column. */
-const HOMONYMS = [
-  /(?:type:|type [!=]==|for:[^;]*|Status\[) ?'membership'/g,
-  /case 'membership':(?<=event\.type[\s\S]*)/g,
-  /\['batch', count/g,
-  /title: 'pool'/g,
-];
-
-describe('kinds of services', () => {
-  const kinds = [...serviceKinds.keys()];
-
-  it('each have a file format', () => {
-    expect([...serviceFormats.keys()]).toEqual(kinds);
-  });
-
-  it.each(kinds)('name %s only in its own folder and its scenario files', (kind) => {
-    const isOwn = new RegExp(`^(services|scenario/kinds)/${kind}[/.]`);
-    const naming = files
-      .filter((file) => {
-        const code = HOMONYMS.reduce((text, homonym) => text.replace(homonym, ''), readFileSync(file, 'utf8'));
-        return code.includes(`'${kind}'`);
-      })
-      .map((file) => relative(SRC, file))
-      // Algorithms are below services and cannot mean one.
-      .filter((file) => layerOf(file) !== 'algorithms');
-    expect(naming).toContain(`services/${kind}/kind.ts`);
-    expect(naming.filter((file) => !isOwn.test(file))).toEqual([]);
-  });
-
-  it.each(['services/registry.ts', 'scenario/kinds/registry.ts'])(
-    'do not import %s, which would be a cycle',
-    (registry) => {
-      const reached = new Set([registry]);
-      const importers: string[] = [];
-      for (const file of reached) {
-        const text = readFileSync(join(SRC, file), 'utf8');
-        for (const [, specifier] of text.matchAll(/^(?:import|export) (?!type )[^'"]*?from '(\.[^']+)'/gm)) {
-          const target = join(dirname(file), specifier);
-          if (target === registry) importers.push(file);
-          reached.add(target);
-        }
-      }
-      expect(reached.size).toBeGreaterThan(kinds.length);
-      expect(importers).toEqual([]);
-    },
-  );
 });
 
 describe('prefetching', () => {

@@ -5,9 +5,9 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { loadVariants } from '../src/campaigns/compare/load-variants.ts';
 import { runMetrics } from '../src/compare/run-metrics.ts';
 import { getOrCreate } from '../src/core/get-or-create.ts';
-import { loadVariants } from '../src/node/compare/load-variants.ts';
 import { builtInVocabulary } from '../src/scenario/vocabulary.ts';
 import { runScenario } from '../src/simulation/run-scenario.ts';
 import { readScenario, scenarioSource } from './scenario/read-scenario.ts';

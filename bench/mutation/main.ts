@@ -6,6 +6,7 @@
  * kill any other. Progress is saved in reports/, and the next call continues from there. `--retry` starts again, but only for
  * the survivors that are labelled as missed or have no label.
  */
+import '../../src/kinds/registry.ts';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';

@@ -1,4 +1,6 @@
 /** What the benchmark uses of the compiled simulator: one place to see that it is the whole of it. */
+import '../../dist/kinds/registry.js';
+
 export { raft } from '../../dist/algorithms/consensus/raft/raft.js';
 export { createCluster } from '../../dist/cluster/create-cluster.js';
 export { exponential } from '../../dist/core/distributions/exponential.js';

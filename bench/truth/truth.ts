@@ -5,6 +5,7 @@
  * Arguments select checks by a part of their name. Then nothing is written, except that `--write-docs` updates their rows.
  * `--recorded` simulates nothing: it judges the recorded values and writes the pages.
  */
+import '../../src/kinds/registry.ts';
 import { join } from 'node:path';
 import { writeFileWhole } from '../../src/node/write-file.ts';
 import type { Check } from './check.ts';

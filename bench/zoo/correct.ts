@@ -6,6 +6,7 @@
  * The algorithms take turns, one configuration of a few hundred runs at a time, so a partial result covers all of them. Each
  * finished configuration is a line of reports/correct.jsonl, with its first failing plan. `--resume` continues that file.
  */
+import '../../src/kinds/registry.ts';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -13,9 +14,9 @@ import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import { consensusProtocols } from '../../src/algorithms/consensus/registry.ts';
 import { detectionAlgorithms } from '../../src/algorithms/detection/registry.ts';
+import { runOnWorkers } from '../../src/campaigns/threads/run-on-workers.ts';
 import { discoverMessageKinds } from '../../src/hunt/discover-message-kinds.ts';
 import { huntedAlgorithms } from '../../src/hunt/hunted-algorithm.ts';
-import { runOnWorkers } from '../../src/node/threads/run-on-workers.ts';
 import { tuneEngine } from '../../src/node/tune-engine.ts';
 import { projectRoot } from '../truth/project-root.ts';
 import { BUNDLES, bundleMutant } from './bundle.ts';

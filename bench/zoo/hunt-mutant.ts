@@ -1,12 +1,13 @@
 /** Campaigns against one mutant: the hunter as it is, with the mutant in place of the algorithm. */
+import '../../src/kinds/registry.ts';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type { huntAll } from '../../src/campaigns/hunt/hunt-all.ts';
+import { allRangePlacements } from '../../src/campaigns/hunt/range-space.ts';
 import { discoverMessageKinds } from '../../src/hunt/discover-message-kinds.ts';
 import type { HuntSpace } from '../../src/hunt/hunt-space.ts';
 import { runPlan } from '../../src/hunt/run-plan.ts';
-import type { huntAll } from '../../src/node/hunt/hunt-all.ts';
-import { allRangePlacements } from '../../src/node/hunt/range-space.ts';
 import { projectRoot } from '../truth/project-root.ts';
 import { BUNDLES, bundleMutant } from './bundle.ts';
 import type { Mutant } from './mutant.ts';
@@ -39,7 +40,7 @@ export interface FirstFinding {
 /** Takes the place of the property if the plan fails without the patch too. */
 const FALSE_REPORT = 'also without the patch';
 
-const MODULES = ['hunt-all.ts', 'hunt-worker.ts'].map((name) => join(projectRoot(), 'src/node/hunt', name));
+const MODULES = ['hunt-all.ts', 'hunt-worker.ts'].map((name) => join(projectRoot(), 'src/campaigns/hunt', name));
 
 const spaces = new Map<string, HuntSpace>();
 

@@ -5,6 +5,7 @@
  * the others stand in the table as they were last measured with the same limits on the same machine. `--runs`: a campaign
  * is given up after so many, however busy the machine is.
  */
+import '../../src/kinds/registry.ts';
 import { existsSync, readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join } from 'node:path';

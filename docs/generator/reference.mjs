@@ -1,4 +1,5 @@
 /** The pages of docs/reference/: one per topic of `fivenines list`, one for the command line, and an index. */
+import '../../dist/kinds/registry.js';
 import { describeValues } from '../../dist/cli/format-list.js';
 import { TOPICS } from '../../dist/cli/list-topics.js';
 import { topicGroups } from '../../dist/cli/topic-index.js';

@@ -21,7 +21,7 @@ export const raidRebuild: FaultKind = {
       swarm: [20, 2, 200],
     },
   },
-  strike({ cluster, servers, parameters }) {
+  inject({ cluster, servers, parameters }) {
     const factor = Number(parameters.factor);
     const ends = servers.flatMap((node) => [
       cluster.faultDisk(node, { type: 'slow', factor, stall: 0 }),

@@ -1,18 +1,18 @@
 /** `fivenines hunt` for a service of kind `program`. It is loaded on demand, with the runtime of programs. */
 import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
+import type { HuntFinding, HuntResult } from '../campaigns/hunt/hunt-files.ts';
+import { openWorkerPool } from '../campaigns/threads/worker-pool.ts';
 import { formatCount } from '../core/units/format-quantity.ts';
 import type { UsedPlugin } from '../measure/result.ts';
 import { replayCommand } from '../node/command-text.ts';
-import type { HuntFinding, HuntResult } from '../node/hunt/hunt-files.ts';
-import { ProgramError } from '../node/programs/bundle/bundle-program.ts';
-import { findingScenario, shapeOf } from '../node/programs/hunt/explain-finding.ts';
-import { huntProgram, type ProgramFinding, type ProgramHuntOptions } from '../node/programs/hunt/hunt-program.ts';
-import type { ProgramSpace } from '../node/programs/hunt/program-plan.ts';
-import type { ProgramAnswer, ProgramTask } from '../node/programs/hunt/program-tasks.ts';
-import { openWorkerPool } from '../node/threads/worker-pool.ts';
 import { tuneEngine } from '../node/tune-engine.ts';
 import { freeName, writeFileWhole } from '../node/write-file.ts';
+import { ProgramError } from '../programs/bundle/bundle-program.ts';
+import { findingScenario, shapeOf } from '../programs/hunt/explain-finding.ts';
+import { huntProgram, type ProgramFinding, type ProgramHuntOptions } from '../programs/hunt/hunt-program.ts';
+import type { ProgramSpace } from '../programs/hunt/program-plan.ts';
+import type { ProgramAnswer, ProgramTask } from '../programs/hunt/program-tasks.ts';
 import { currentBuild } from './command-line.ts';
 import { EXIT, explainFailure, interruptSignal, UsageError } from './exit.ts';
 import { holdFolders, labelFiles } from './output-folders.ts';

@@ -1,4 +1,6 @@
 /** The options of `fivenines hunt` that narrow the search: faults, cluster sizes, transports and properties. */
+
+import { HANG } from '../campaigns/hunt/hunt-threads.ts';
 import { nearestName } from '../core/nearest-name.ts';
 import type { Range } from '../core/parameters.ts';
 import { faultKinds } from '../faults/registry.ts';
@@ -6,7 +8,6 @@ import type { HuntSpace } from '../hunt/hunt-space.ts';
 import { buildPlan } from '../hunt/plan-source.ts';
 import { lastingFaultOf, type Restrictions } from '../hunt/restrictions.ts';
 import { EXCEPTION } from '../hunt/run-plan.ts';
-import { HANG } from '../node/hunt/hunt-threads.ts';
 import { MESSAGE_STORM } from '../simulation/event-limit.ts';
 import { propertyNames } from '../verify/property-names.ts';
 import { UsageError } from './exit.ts';

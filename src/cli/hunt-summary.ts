@@ -1,7 +1,8 @@
 /** The terminal summary of a hunt: its throughput, and the pages and replay command of each finding. */
+
+import { findingPages, type HuntFinding, type HuntResult } from '../campaigns/hunt/hunt-files.ts';
 import { formatCount } from '../core/units/format-quantity.ts';
 import { replayCommand } from '../node/command-text.ts';
-import { findingPages, type HuntFinding, type HuntResult } from '../node/hunt/hunt-files.ts';
 
 /** `plugins`: as given on the command line. */
 export async function huntSummary(result: HuntResult, plugins: readonly string[]): Promise<string> {

@@ -34,8 +34,8 @@ import { knownMetrics } from '../scenario/compile/known-metrics.ts';
 import { quantityKinds } from '../scenario/decode/quantity.ts';
 import { RECORDING_FORMATS } from '../scenario/files/formats/registry.ts';
 import { type FileSection, fileKeys } from '../scenario/json-schema.ts';
-import { serviceFormats, writtenKinds } from '../scenario/kinds/registry.ts';
 import { recordingLine } from '../scenario/print/print-arrivals.ts';
+import { serviceFormats, writtenKinds } from '../scenario/service-formats.ts';
 import { platforms } from '../services/control-plane/platforms.ts';
 import { repairActions } from '../services/repair/actions.ts';
 import { repairPresets } from '../services/repair/presets.ts';
@@ -252,7 +252,7 @@ export function metricEntries(): ListEntry[] {
   const names = knownMetrics(
     [{ name: '<client>', operations: ['<operation>' as 'call'] }],
     // Kinds that hold data are listed last.
-    [...serviceFormats.values()]
+    [...serviceFormats().values()]
       .sort((a, b) => Number(a.kind.holdsData === true) - Number(b.kind.holdsData === true))
       .map(({ kind, placeholder }) => ({
         name: placeholder,

@@ -27,8 +27,12 @@ const COMMANDS = {
 
 export const COMMAND_NAMES: readonly string[] = Object.keys(COMMANDS);
 
-export function loadCommands(words: readonly string[]): Promise<CommandModule[]> {
+/** These commands only check histories. */
+const WITHOUT_SERVICES: readonly string[] = ['linearizable', 'isolation'];
+
+export async function loadCommands(words: readonly string[]): Promise<CommandModule[]> {
   const all = Object.entries(COMMANDS);
   const meant = all.filter(([name]) => words.includes(name));
+  if (meant.length !== 1 || !WITHOUT_SERVICES.includes(meant[0][0])) await import('../kinds/registry.ts');
   return Promise.all((meant.length > 0 ? meant : all).map(([, load]) => load() as Promise<CommandModule>));
 }

@@ -1,9 +1,9 @@
 /** The command line. Decisions are made here; everything below returns values. */
 import yargs, { type Argv, type CommandModule } from 'yargs';
 import { hideBin } from 'yargs/helpers';
+import { hideSecrets } from '../campaigns/queue/redis-address.ts';
 import { explain, STANDARD_INPUT } from '../node/input.ts';
 import { packageVersion } from '../node/package-version.ts';
-import { hideSecrets } from '../node/queue/redis-address.ts';
 import { tuneEngine } from '../node/tune-engine.ts';
 import { EXIT, EXIT_MEANINGS, explainUsage, UsageError } from './exit.ts';
 import { COMMAND_NAMES, loadCommands } from './load-commands.ts';

@@ -1,7 +1,8 @@
 /** Prints a scenario's errors and warnings, and the notices about slow runs. */
+
+import type { SlowRunNotice } from '../campaigns/run/slow-run-notices.ts';
 import { formatDuration } from '../core/units/format-quantity.ts';
 import type { ReadSource } from '../node/load-scenario.ts';
-import type { SlowRunNotice } from '../node/slow-run-notices.ts';
 import type { ParsedScenario } from '../scenario/parse-scenario.ts';
 import { formatProblem, type Problem } from '../scenario/problems/problem.ts';
 import { colorWanted } from './terminal.ts';
@@ -23,7 +24,7 @@ export function reportProblems(loaded: Extract<ParsedScenario | ReadSource, { ok
 }
 
 /** What keeps a run, since when, and for how long. */
-export function sayStandstill({ seed, reason, since, until, secondsLeft }: SlowRunNotice): string {
+export function describeSlowRun({ seed, reason, since, until, secondsLeft }: SlowRunNotice): string {
   const left = formatDuration(Math.round(secondsLeft) * 1e6);
   return (
     `the run with seed ${seed} has not fast-forwarded since ${formatDuration(since)} (reason: ${reason}); ` +

@@ -1,7 +1,7 @@
 /** Output to standard output and standard error: colour, width and progress lines. */
 import { performance } from 'node:perf_hooks';
+import type { HuntProgress } from '../campaigns/hunt/hunt-all.ts';
 import { formatCount, formatDuration } from '../core/units/format-quantity.ts';
-import type { HuntProgress } from '../node/hunt/hunt-all.ts';
 
 /** What kind of reader there is on the other end of a stream. */
 export const colorWanted = (stream: NodeJS.WriteStream): boolean =>

@@ -1,5 +1,5 @@
 /** How the topics of `fivenines list` are grouped, and the other names that they answer to. */
-import { serviceFormats, writtenKinds } from '../scenario/kinds/registry.ts';
+import { serviceFormats, writtenKinds } from '../scenario/service-formats.ts';
 import { TOPICS } from './list-topics.ts';
 
 export interface TopicGroup {
@@ -83,7 +83,7 @@ export function findTopic(name: string): string | undefined {
     ...Object.entries(SYNONYMS).flatMap(([topic, synonyms]) => synonyms.map((synonym) => [synonym, topic])),
   ];
   // A service kind also answers to each word of its name, and to its placeholder in metric names.
-  const parts = [...serviceFormats].flatMap(([kind, { placeholder }]) =>
+  const parts = [...serviceFormats()].flatMap(([kind, { placeholder }]) =>
     [...kind.split('-'), placeholder.slice(1, -1)].map((part) => [part, kind]),
   );
   const exact = names.find(([each]) => each === name);

@@ -12,7 +12,7 @@ import type { OutageHolds } from './overlapping-outages.ts';
 /** Undoes an injection. It is called once, after the injection's pending `after` actions have been cancelled. */
 export type Heal = () => void;
 
-/** One injection of a fault: the context that `FaultKind.strike` receives. */
+/** One injection of a fault: the context that `FaultKind.inject` receives. */
 export interface FaultInjection {
   readonly cluster: ClusterControl;
   readonly holds: OutageHolds;
@@ -108,7 +108,9 @@ export interface FaultKind {
    * Injects the fault and returns the function that undoes it, if any. Never called without servers (`nodes`) or with
    * an empty first group (`groups`).
    */
-  strike(strike: FaultInjection): Heal | undefined;
+  inject?(injection: FaultInjection): Heal | undefined;
+  /** @deprecated Use `inject`. A kind needs one of the two. */
+  strike?(injection: FaultInjection): Heal | undefined;
   /** A readable description, given the text of each group: `crash of n3`, `partition: zone a | rest`. */
   describe(groups: readonly string[], parameters: ParameterValues): string;
   /** Microseconds after the injection at which the fault ends by itself, if the scenario gives no duration. */

@@ -18,7 +18,7 @@ export interface FaultParts {
   readonly start: Micros;
   readonly end: Micros;
   readonly at: (time: Micros, owner: number, action: () => void) => void;
-  readonly strike: Occurrences['strike'];
+  readonly inject: Occurrences['inject'];
 }
 
 /** `index` is the fault's position in the scenario. */
@@ -36,7 +36,7 @@ export function installFault(
 
   const at = (time: Micros, action: () => void): void => parts.at(time, index, action);
 
-  const strike = (
+  const inject = (
     { targets }: FaultMember,
     path: string,
     lasting: Micros | undefined,
@@ -44,7 +44,7 @@ export function installFault(
   ): readonly NodeId[] | undefined => {
     const choices = stream(`${path}/choices`);
     const effects = stream(`${path}/effects`);
-    return parts.strike({ name, kind, targets, parameters, length: lasting, over, choices, effects })?.servers;
+    return parts.inject({ name, kind, targets, parameters, length: lasting, over, choices, effects })?.servers;
   };
 
   const takeAlong = (path: string, affected: readonly NodeId[]): void => {
@@ -56,7 +56,7 @@ export function installFault(
       const time = kernel.now + Math.round(random() * burst.spread);
       const lasting = lengths === undefined ? undefined : Math.max(0, Math.round(lengths.sample(random)));
       const member: FaultMember = { name: neighbour.name, targets: [{ type: 'node', name: neighbour.name }] };
-      if (taken && time <= latest) at(time, () => strike(member, below, lasting));
+      if (taken && time <= latest) at(time, () => inject(member, below, lasting));
     }
   };
 
@@ -65,7 +65,7 @@ export function installFault(
     const scheduled = { schedule, length, start, earliest: spec.from ?? 0, latest, random: stream(path) };
     installOccurrences(scheduled, at, (lasting, over) => {
       if (left <= 0) return false;
-      const affected = strike(member, path, lasting, over && (() => left > 0 && over(kernel.now)));
+      const affected = inject(member, path, lasting, over && (() => left > 0 && over(kernel.now)));
       if (affected === undefined) over?.(kernel.now);
       else {
         left--;

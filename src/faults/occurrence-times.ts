@@ -28,19 +28,19 @@ const sampler = (spec: DistributionSpec, min: Micros): ((random: RandomStream) =
 };
 
 /**
- * `at` schedules an action. `strike` gets the fault's length and returns whether the schedule continues. If the fault's
+ * `at` schedules an action. `inject` gets the fault's length and returns whether the schedule continues. If the fault's
  * end is not known in advance, it also gets a callback to call at that end.
  */
 export function installOccurrences(
   { schedule, length, start, earliest, latest, random }: ScheduledFault,
   at: (time: Micros, action: () => void) => void,
-  strike: (length: Micros | undefined, over?: (time: Micros) => void) => boolean,
+  inject: (length: Micros | undefined, over?: (time: Micros) => void) => boolean,
 ): void {
   const drawLength = length === undefined ? undefined : sampler(length, 0);
 
   if (schedule.type === 'at') {
     for (const time of schedule.times) {
-      if (time >= earliest && time <= latest) at(time, () => strike(drawLength?.(random)));
+      if (time >= earliest && time <= latest) at(time, () => inject(drawLength?.(random)));
     }
     return;
   }
@@ -55,11 +55,11 @@ export function installOccurrences(
     if (!(time <= latest)) return;
     at(time, () => {
       if (isRepaired) {
-        strike(undefined, next);
+        inject(undefined, next);
         return;
       }
       const lasts = (drawRepair ?? drawLength)?.(random);
-      if (strike(lasts)) next(drawRepair === undefined ? time : time + (lasts ?? 0));
+      if (inject(lasts)) next(drawRepair === undefined ? time : time + (lasts ?? 0));
     });
   };
   next(Math.max(start, earliest));

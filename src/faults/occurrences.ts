@@ -54,7 +54,7 @@ export interface Occurrences {
    * Injects the fault and returns the affected servers. Returns undefined for a miss: a target currently selects no
    * machine, or the fault has no end and still affects the same machines, so that repeating it would have no effect.
    */
-  strike(attempt: PlannedInjection): { readonly servers: readonly NodeId[] } | undefined;
+  inject(attempt: PlannedInjection): { readonly servers: readonly NodeId[] } | undefined;
   active(): readonly ActiveFault[];
   /** Whether whatever is active changes nothing until it ends. */
   inert(): boolean;
@@ -180,7 +180,7 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
     [...entries.values()].some((entry) => entry.name === name && sameGroups(entry.groups, groups));
 
   return {
-    strike(attempt) {
+    inject(attempt) {
       const { name, kind, targets, parameters } = attempt;
       const groups = resolveGroups(targets, surroundings, attempt.choices);
       if (targets.some(({ type }, index) => type !== 'rest' && groups[index].length === 0)) return undefined;
@@ -213,7 +213,7 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
       entries.set(entry.id, entry);
       publish(entry, 'start');
       const after = afterFor(entry);
-      entry.undo = kind.strike({
+      entry.undo = (kind.inject ?? kind.strike)?.call(kind, {
         cluster: entry.nodeUndo.cluster,
         holds: entry.nodeUndo.holds,
         groups,

@@ -60,7 +60,8 @@ export const faultKinds: ReadonlyMap<string, FaultKind> = kinds;
 
 /** Makes `kind` known by its name. Throws if the name is taken, or if something is missing in it. */
 export function registerFault(kind: FaultKind): void {
-  const needs = ['groups', 'parameters', 'strike(strike)', 'describe(groups, parameters)'];
+  const inject = kind?.strike === undefined ? 'inject(injection)' : 'strike(injection)';
+  const needs = ['groups', 'parameters', inject, 'describe(groups, parameters)'];
   const called = 'a kind of fault';
   checkMembers(kind, { called, needs });
   const { name, targets, parameters, degradation, lasting } = kind;

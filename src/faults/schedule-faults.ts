@@ -86,8 +86,8 @@ export function scheduleFaults(
         if (!stopped) action();
       });
     },
-    strike: (attempt: PlannedInjection) => {
-      const injected = occurrences.strike(attempt);
+    inject: (attempt: PlannedInjection) => {
+      const injected = occurrences.inject(attempt);
       if (injected === undefined) missed++;
       return injected;
     },

@@ -19,7 +19,9 @@ import { deepEqual } from '../core/deep-equal.ts';
 import { defaultValues, type ParameterValues, type Range } from '../core/parameters.ts';
 import { MILLISECOND, MINUTE } from '../core/time.ts';
 import { faultKinds } from '../faults/registry.ts';
-import { isCacheHunt } from './caches/cache-protocol.ts';
+import { isCacheHunt } from '../kinds/cache/hunt/cache-protocol.ts';
+import { isTolerated } from '../kinds/sharded-store/hunt/draw-range-plan.ts';
+import { leaseTerms } from '../kinds/worker-group/hunt/lease-terms.ts';
 import { driftBoundOf } from './draw/draw-configuration.ts';
 import {
   abandonsRequestAfter,
@@ -34,12 +36,10 @@ import {
   toleratesSendOnlyNodes,
   upToTenth,
 } from './draw/protocol-timing.ts';
-import { leaseTerms } from './elections/lease-terms.ts';
 import type { HuntSpace } from './hunt-space.ts';
 import { type HuntedAlgorithm, isDetector, isElection, takesMembershipOrders } from './hunted-algorithm.ts';
 import { leavingSomebody, minorityOf } from './memberships.ts';
 import { MEMBERS, type Plan, type PlannedFault, STORE } from './plan.ts';
-import { isTolerated } from './ranges/draw-range-plan.ts';
 import { hasTargets, mostCutOff, toleratedWipe } from './scheme-fault-model.ts';
 import { machineNames } from './shrink/machine-names.ts';
 import { withoutDowngrades } from './without-downgrades.ts';

@@ -6,7 +6,7 @@ import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
 import { electionRecipes } from '../algorithms/election/registry.ts';
 import { replicationSchemes, withReplication } from '../algorithms/replication/registry.ts';
 import type { ReplicationScheme } from '../algorithms/replication/replication.ts';
-import { cacheProtocol, isCacheHunt } from './caches/cache-protocol.ts';
+import { cacheProtocol, isCacheHunt } from '../kinds/cache/hunt/cache-protocol.ts';
 
 export type HuntedAlgorithm = Pick<ConsensusProtocol, 'name' | 'options' | 'check'> &
   Partial<Pick<ReplicationScheme, 'refuses' | 'configured' | 'writesNeed'>>;

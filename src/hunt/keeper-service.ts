@@ -2,9 +2,9 @@
 import { raft } from '../algorithms/consensus/raft/raft.ts';
 import { constantSpec } from '../core/distributions/distribution.ts';
 import { defaultValues, type ParameterValues } from '../core/parameters.ts';
+import { storeKind } from '../kinds/replicated-store/kind.ts';
+import type { ReplicatedStoreSpec } from '../kinds/replicated-store/store-spec.ts';
 import { defaultService } from '../scenario/print/default-values.ts';
-import { storeKind } from '../services/replicated-store/kind.ts';
-import type { ReplicatedStoreSpec } from '../services/replicated-store/store-spec.ts';
 import { timeoutOf } from './draw/protocol-timing.ts';
 import { KEEPER, type Plan } from './plan.ts';
 

@@ -5,13 +5,13 @@
 
 import { randomInteger, randomStream } from '../core/random/random-stream.ts';
 import type { Micros } from '../core/time.ts';
-import { isCacheHunt } from './caches/cache-protocol.ts';
-import { drawCachePlan } from './caches/draw-cache-plan.ts';
+import { isCacheHunt } from '../kinds/cache/hunt/cache-protocol.ts';
+import { drawCachePlan } from '../kinds/cache/hunt/draw-cache-plan.ts';
+import { drawRangePlan } from '../kinds/sharded-store/hunt/draw-range-plan.ts';
 import { drawPlan } from './draw-plan.ts';
 import type { HuntSpace } from './hunt-space.ts';
 import { mutatePlan } from './mutate-plan.ts';
 import type { Plan } from './plan.ts';
-import { drawRangePlan } from './ranges/draw-range-plan.ts';
 import { restrict, satisfiesRestrictions } from './restrictions.ts';
 
 export interface MutationBase {

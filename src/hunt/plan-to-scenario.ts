@@ -12,22 +12,24 @@ import { MILLISECOND, type Micros } from '../core/time.ts';
 import type { FaultSpec } from '../faults/fault.ts';
 import { withDefaults } from '../faults/parameter-values.ts';
 import { faultKinds } from '../faults/registry.ts';
+import { isCacheHunt } from '../kinds/cache/hunt/cache-protocol.ts';
+import { asCacheClient, cacheServices } from '../kinds/cache/hunt/cache-services.ts';
+import { membershipKind } from '../kinds/membership/kind.ts';
+import type { MembershipSpec } from '../kinds/membership/membership.ts';
+import { storeKind } from '../kinds/replicated-store/kind.ts';
+import type { ReplicatedStoreSpec, ServiceOperation } from '../kinds/replicated-store/store-spec.ts';
+import { type PlannedRanges, RANGE_KEYS } from '../kinds/sharded-store/hunt/range-plan.ts';
+import { shardedService } from '../kinds/sharded-store/hunt/sharded-service.ts';
+import { lockServices } from '../kinds/worker-group/hunt/lock-services.ts';
 import { APART } from '../scenario/compile/compile-machines.ts';
 import { mixOfScript } from '../scenario/compile/compile-script.ts';
 import { defaultScenario, defaultService } from '../scenario/print/default-values.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { membershipKind } from '../services/membership/kind.ts';
-import type { MembershipSpec } from '../services/membership/membership.ts';
 import { auxiliaryMachineOf } from '../services/registry.ts';
-import { storeKind } from '../services/replicated-store/kind.ts';
-import type { ReplicatedStoreSpec, ServiceOperation } from '../services/replicated-store/store-spec.ts';
 import type { VerifySpec } from '../verify/verify-spec.ts';
 import type { ClientSpec, ScriptedOperation } from '../workload/client.ts';
-import { isCacheHunt } from './caches/cache-protocol.ts';
-import { asCacheClient, cacheServices } from './caches/cache-services.ts';
 import { USUAL_MACHINE } from './draw/draw-options.ts';
 import { requiresSteadyLeader, requiresSteadyMembers, upToTenth } from './draw/protocol-timing.ts';
-import { lockServices } from './elections/lock-services.ts';
 import { huntedAlgorithm, isDetector, isElection } from './hunted-algorithm.ts';
 import { keeperServices } from './keeper-service.ts';
 import {
@@ -41,8 +43,6 @@ import {
   type PlannedOperation,
   STORE,
 } from './plan.ts';
-import { type PlannedRanges, RANGE_KEYS } from './ranges/range-plan.ts';
-import { shardedService } from './ranges/sharded-service.ts';
 import { machineNames } from './shrink/machine-names.ts';
 
 /** Calls after the healing, and does nothing else. */

@@ -10,9 +10,9 @@ import type { OperationName } from '../algorithms/client-library/client-library.
 import type { Transport } from '../cluster/topology.ts';
 import type { AlgorithmChoice, ParameterValues, Range } from '../core/parameters.ts';
 import type { Micros } from '../core/time.ts';
-import type { RangeAdminOperation } from '../services/sharded-store/sharded-spec.ts';
+import type { PlannedRanges } from '../kinds/sharded-store/hunt/range-plan.ts';
+import type { RangeAdminOperation } from '../kinds/sharded-store/sharded-spec.ts';
 import type { ScriptedOperation } from '../workload/client.ts';
-import type { PlannedRanges } from './ranges/range-plan.ts';
 
 /** The name of the run's service: a store or, in hunts of a failure detector, a group of members. */
 export const STORE = 'store';

@@ -2,8 +2,10 @@
 
 import { type Micros, SECOND } from '../core/time.ts';
 import { isAnsweredOutcome } from '../kernel/is-answered.ts';
+import { isCacheHunt } from '../kinds/cache/hunt/cache-protocol.ts';
+import type { ReplicatedStore } from '../kinds/replicated-store/replicated-store.ts';
+import { leaseTerms } from '../kinds/worker-group/hunt/lease-terms.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import type { ReplicatedStore } from '../services/replicated-store/replicated-store.ts';
 import type { Simulation } from '../simulation/build-simulation.ts';
 import { electionLivenessProblems } from '../simulation/election-liveness.ts';
 import { membershipsOf, storesOf } from '../simulation/groups.ts';
@@ -11,8 +13,6 @@ import { membershipLivenessProblems } from '../simulation/membership-liveness.ts
 import { shardedStoresOf } from '../simulation/range-liveness.ts';
 import { isUndisturbed } from '../simulation/skipping/idle-check.ts';
 import type { RunCheck } from '../verify/check-run.ts';
-import { isCacheHunt } from './caches/cache-protocol.ts';
-import { leaseTerms } from './elections/lease-terms.ts';
 import { endOfFaults } from './enforce-fault-model.ts';
 import { isDetector, isElection } from './hunted-algorithm.ts';
 import { KEEPER, type Plan } from './plan.ts';

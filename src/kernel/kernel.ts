@@ -2,7 +2,7 @@
  * The run loop. Events are delivered in the order (time, priority, sequence number): earlier first; at the same instant
  * the smaller priority; among those, in the order in which they were scheduled.
  *
- * There are two clocks. *Machine time* drives the nodes: timers, messages, disks and CPUs. *Simulated time* (`calendar`
+ * There are two clocks. *Machine time* drives the nodes: timers, messages, disks and CPUs. *Simulated time* (`simulatedQueue`
  * in identifiers) drives faults, arrivals and measurements. Both advance together, except that `skip` advances only
  * simulated time: `simulated = start + machine + skipped`. Nodes cannot observe a skip.
  */
@@ -34,10 +34,10 @@ export class Kernel {
   private readonly sequence = { next: 0 };
   private readonly prefetches: (Prefetch | undefined)[] = [];
   private readonly machine = new EventQueue(this.sequence, this.prefetches);
-  private readonly calendar = new EventQueue(this.sequence);
+  private readonly simulatedQueue = new EventQueue(this.sequence);
   private readonly handlers: Handler[] = [];
   private readonly isRoutine: boolean[] = [];
-  private readonly planned = new PlannedEvents(this.calendar);
+  private readonly planned = new PlannedEvents(this.simulatedQueue);
   private watcher: EventWatcher | undefined;
   private readonly start: Micros;
   /** Simulated time minus machine time. */
@@ -67,7 +67,7 @@ export class Kernel {
 
   /** Pending events of both kinds. */
   get pending(): number {
-    return this.machine.size + this.calendar.size;
+    return this.machine.size + this.simulatedQueue.size;
   }
 
   /**
@@ -145,7 +145,7 @@ export class Kernel {
   at(time: Micros, priority: number, handler: HandlerId, a = 0, b = 0, payload?: unknown): EventHandle {
     const due = time > this.now ? Math.round(time) : this.now;
     if (due < this.appointment) this.appointment = due;
-    const handle = this.calendar.push(due, priority, handler, a, b, payload);
+    const handle = this.simulatedQueue.push(due, priority, handler, a, b, payload);
     if (!this.isRoutine[handler]) this.planned.add(handle, due);
     return handle;
   }
@@ -154,7 +154,7 @@ export class Kernel {
   postScheduled(time: Micros, priority: number, handler: HandlerId): void {
     const due = time > this.now ? wholeMicros(time) : this.now;
     if (due < this.appointment) this.appointment = due;
-    this.calendar.post(due, priority, handler, 0, 0);
+    this.simulatedQueue.post(due, priority, handler, 0, 0);
   }
 
   /** Declares one scheduled event routine, because it is known by now to change nothing. It is still delivered. */
@@ -163,17 +163,17 @@ export class Kernel {
   }
 
   cancelScheduled(handle: EventHandle): boolean {
-    return this.calendar.cancel(handle);
+    return this.simulatedQueue.cancel(handle);
   }
 
   /** The time of the next event scheduled in simulated time; Infinity if there is none. */
   get nextAppointment(): Micros {
-    return this.calendar.peekTime();
+    return this.simulatedQueue.peekTime();
   }
 
   /** Advances simulated time by `duration`, but not past its next event. Machine time does not advance. O(1). */
   skip(duration: Micros): void {
-    if (!(duration >= 0) || this.now + duration > this.calendar.peekTime()) {
+    if (!(duration >= 0) || this.now + duration > this.simulatedQueue.peekTime()) {
       throw new RangeError(`cannot skip ${duration} µs at ${this.now}: an event is scheduled before that`);
     }
     this.offset += duration;
@@ -201,7 +201,7 @@ export class Kernel {
    * of events. Stops early after `atMost` events, which guards against handlers that trigger each other without delay.
    */
   run(until: Micros, atMost = Number.POSITIVE_INFINITY): number {
-    const { machine, calendar, handlers, fingerprint } = this;
+    const { machine, simulatedQueue, handlers, fingerprint } = this;
     const before = this.events;
     const last = before + atMost;
     this.stopped = false;
@@ -210,12 +210,12 @@ export class Kernel {
       let queue = machine;
       let time = machineTime;
       if (machineTime >= this.appointment) {
-        this.appointment = calendar.peekTime();
+        this.appointment = simulatedQueue.peekTime();
         if (
           this.appointment < machineTime ||
-          (this.appointment === machineTime && calendar.peekOrder() < machine.peekOrder())
+          (this.appointment === machineTime && simulatedQueue.peekOrder() < machine.peekOrder())
         ) {
-          queue = calendar;
+          queue = simulatedQueue;
           time = this.appointment;
         }
       }

@@ -3,16 +3,16 @@
  * that are defined in this layer are listed here, so that stored results can be read without loading the services.
  */
 
+import { batchFamily } from '../kinds/batch/measure/batch-metrics.ts';
+import { cacheFamily } from '../kinds/cache/measure/cache-metrics.ts';
+import { regionFamily } from '../kinds/cache/measure/region-metrics.ts';
+import { poolFamily } from '../kinds/pool/measure/pool-metrics.ts';
+import { electionFamily } from '../kinds/worker-group/measure/election-metrics.ts';
 import { backupFamily } from './backups/backup-metrics.ts';
-import { batchFamily } from './batches/batch-metrics.ts';
-import { cacheFamily } from './caches/cache-metrics.ts';
-import { regionFamily } from './caches/region-metrics.ts';
 import { compressionFamily, securityFamily } from './channels/channel-metrics.ts';
 import { configFamily } from './config-changes/config-metrics.ts';
 import { detectionFamily } from './detection/detection-metrics.ts';
-import { electionFamily } from './elections/election-metrics.ts';
 import type { MetricFamily } from './metric-family.ts';
-import { poolFamily } from './pools/pool-metrics.ts';
 import { storeFamily } from './replication/store-metrics.ts';
 
 const families = new Map<string, MetricFamily>();

@@ -46,7 +46,7 @@ export interface RunObserver {
   /** Samples the counters of machines and servers, which are not in the trace. */
   look(now: Micros): void;
   /** The in-flight requests of the measured period. The run continues after its end until there are none. */
-  readonly underWay: number;
+  readonly inFlight: number;
   /** To be called once, at the end of the run. */
   finish(facts: RunFacts): RunResult;
 }
@@ -77,8 +77,8 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
       downtime.look(now);
       throughput.look(now);
     },
-    get underWay() {
-      return requests.underWay;
+    get inFlight() {
+      return requests.inFlight;
     },
     finish(facts) {
       const { places, incidents, failovers, system } = downtime.finish(repairs);

@@ -1,8 +1,8 @@
 import type { NodeId } from '../kernel/observation.ts';
-import { watchBatches } from './batches/watch-batches.ts';
+import { watchBatches } from '../kinds/batch/measure/watch-batches.ts';
+import { type PoolWatch, watchPools } from '../kinds/pool/measure/watch-pools.ts';
 import type { RequestsServed } from './load.ts';
 import type { MeasuredRun, ObserveRunOptions } from './observe-options.ts';
-import { type PoolWatch, watchPools } from './pools/watch-pools.ts';
 import { watchConsensusLosses } from './replication/lost-by-consensus.ts';
 import { watchStores } from './replication/watch-stores.ts';
 import type { NodeLoad, RunResult } from './result.ts';

@@ -7,18 +7,18 @@
  */
 
 import type { HistogramData } from '../core/statistics/histogram.ts';
+import type { BatchSummary, RunBatch } from '../kinds/batch/measure/batch-result.ts';
+import type { PoolSummary, RunPool } from '../kinds/pool/measure/pool-result.ts';
+import type { ElectionSummary, RunElection } from '../kinds/worker-group/measure/election-result.ts';
 import type { AlertsSummary, RunAlerts } from './alerts/alert-result.ts';
 import type { AvailabilityEstimate, RequestCounts, WindowedUptime } from './availability/availability-result.ts';
 import type { ProbeCoverage } from './availability/probe-coverage.ts';
-import type { BatchSummary, RunBatch } from './batches/batch-result.ts';
 import type { CauseTables, LostRequestCount, RunSystem, SystemSummary } from './causes/attribution.ts';
 import type { ChangeSummary, RunChange } from './changes/change-result.ts';
 import type { DetectionSummary, RunDetection } from './detection/detection-result.ts';
-import type { ElectionSummary, RunElection } from './elections/election-result.ts';
 import type { FastForwardSummary, RunFastForward } from './fast-forward/fast-forward-result.ts';
 import type { Failover, Incident } from './incidents/incident-result.ts';
 import type { ObjectiveSummary, RunObjective } from './objective/objective.ts';
-import type { PoolSummary, RunPool } from './pools/pool-result.ts';
 import type { CycleMoments } from './rare-events/cycle-moments.ts';
 import type { RareEventsSummary } from './rare-events/rare-events-summary.ts';
 import type { RepairSummary, RunRepairs } from './repair/repair-result.ts';

@@ -1,12 +1,12 @@
 /** Reads the result.json or comparison.json of any released version, and the runs that belong to a result. It writes nothing. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { readRecords } from '../campaigns/journal/journal.ts';
 import type { Comparison } from '../compare/comparison.ts';
 import { withPlaces } from '../compare/rank.ts';
 import type { Result, RunResult } from '../measure/result.ts';
 import { isSameBuild } from './build.ts';
 import { decodeText, explain } from './input.ts';
-import { readRecords } from './journal/journal.ts';
 import { parseJson } from './json.ts';
 import { comparisonDamage, resultDamage } from './stored-shape.ts';
 

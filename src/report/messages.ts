@@ -1,8 +1,8 @@
 /** The notes that accompany the metrics of a result, on the page and in the terminal. */
 
 import { formatShare } from '../core/units/format-quantity.ts';
-import { degradedShare } from '../measure/pools/pool-metrics.ts';
-import type { PoolSummary } from '../measure/pools/pool-result.ts';
+import { degradedShare } from '../kinds/pool/measure/pool-metrics.ts';
+import type { PoolSummary } from '../kinds/pool/measure/pool-result.ts';
 import { EFFECTIVE_CYCLES_MIN } from '../measure/rare-events/estimate-rare-events.ts';
 import type { RareEventsSummary, RareEventsWarning } from '../measure/rare-events/rare-events-summary.ts';
 import type { LoadSummary, RepairPhases, Result, Summary } from '../measure/result.ts';

@@ -7,15 +7,15 @@ import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
 import { createDistribution } from '../core/distributions/create-distribution.ts';
 import { SECOND } from '../core/time.ts';
 import { formatBytes, formatCount } from '../core/units/format-quantity.ts';
+import { watchRate } from '../kinds/membership/format/format.ts';
 import { rulesOf } from '../services/control-plane/platform.ts';
 import { dependenciesOf, isMovable, kindOf, nodesOf } from '../services/registry.ts';
 import type { ServiceSpec } from '../services/service.ts';
 import type { ArrivalSpec, ClientSpec } from '../workload/client.ts';
 import type { JobClassSpec } from '../workload/job-class.ts';
-import { watchRate } from './kinds/membership.ts';
-import { formatOf } from './kinds/registry.ts';
-import { EVENTS_PER_MESSAGE } from './kinds/service-format.ts';
 import type { Scenario } from './scenario.ts';
+import { EVENTS_PER_MESSAGE } from './service-format.ts';
+import { formatOf } from './service-formats.ts';
 import { simulatedSeconds } from './simulated-seconds.ts';
 
 export interface CostEstimate {

@@ -7,8 +7,8 @@ import { plannedChanges } from '../services/planned-changes.ts';
 import { offeredAt, responseTimes } from './compile/check-load.ts';
 import { estimateCost } from './cost-estimate.ts';
 import { usesFastForward, whyNoFastForward } from './fast-forward-eligibility.ts';
-import { formatOf } from './kinds/registry.ts';
 import type { Scenario } from './scenario.ts';
+import { formatOf } from './service-formats.ts';
 import { occurrencesOf, whyNoIdleSkips } from './simulated-seconds.ts';
 
 export interface ExpectedCost {

@@ -2,7 +2,7 @@
 
 import { alertingRules } from '../algorithms/alerting/registry.ts';
 import type { NodeId } from '../kernel/observation.ts';
-import { periodsOf } from '../services/batch/extrapolation/job-calendar.ts';
+import { periodsOf } from '../kinds/batch/extrapolation/job-schedule.ts';
 import { kindOf, nodesOf } from '../services/registry.ts';
 import type { ServiceSpec } from '../services/service.ts';
 import type { ClientSpec } from '../workload/client.ts';

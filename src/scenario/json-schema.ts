@@ -9,7 +9,7 @@ import { faultTimingShape } from './format/fault-shape.ts';
 import { jobShape } from './format/job-shape.ts';
 import { scenarioShape } from './format/scenario-shape.ts';
 import { topologyShape } from './format/topology-shape.ts';
-import { serviceFormats, writtenKinds } from './kinds/registry.ts';
+import { serviceFormats, writtenKinds } from './service-formats.ts';
 import { builtInVocabulary, type Vocabulary } from './vocabulary.ts';
 
 /** Plain data, the same at each call for the same vocabulary. */
@@ -46,7 +46,7 @@ export type FileSection = keyof typeof SECTIONS | (string & {});
 /** RangeError for an unknown section. */
 const shapeOf = (section: FileSection, vocabulary: Vocabulary): Shape<unknown> => {
   if (Object.hasOwn(SECTIONS, section)) return SECTIONS[section as keyof typeof SECTIONS](vocabulary);
-  const shape = serviceFormats.get(section)?.listedShape ?? writtenKinds().get(section);
+  const shape = serviceFormats().get(section)?.listedShape ?? writtenKinds().get(section);
   if (shape === undefined) throw new RangeError(`unknown kind of service: ${section}`);
   return shape(vocabulary);
 };

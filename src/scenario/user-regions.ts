@@ -1,7 +1,7 @@
 /** Which requests count in the metrics `regions.<region>.*`. */
 import { balancingAlgorithms } from '../algorithms/balancing/registry.ts';
 import type { NodePlan } from '../cluster/topology.ts';
-import { isPool } from '../services/pool/pool.ts';
+import { isPool } from '../kinds/pool/pool.ts';
 import type { Scenario } from './scenario.ts';
 
 type System = Pick<Scenario, 'services' | 'clients'> & { readonly topology: { readonly nodes: readonly NodePlan[] } };

@@ -5,7 +5,7 @@ import type { CallPolicy } from '../algorithms/retry/call-policy.ts';
 import type { Micros } from '../core/time.ts';
 import type { CallFailure } from '../kernel/call-failure.ts';
 import type { NodeId } from '../kernel/observation.ts';
-import type { CacheExchange, RecordedRequest } from './pool/cache/cache-messages.ts';
+import type { CacheExchange, RecordedRequest } from '../kinds/cache/cache-messages.ts';
 
 export interface EgressCall {
   readonly key: number;

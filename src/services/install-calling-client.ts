@@ -8,6 +8,7 @@ import { murmur3 } from '../core/hash.ts';
 import { randomStream } from '../core/random/random-stream.ts';
 import type { Symptom } from '../kernel/call-failure.ts';
 import { FAILED, UNKNOWN } from '../kernel/observation-columns.ts';
+import { recordedRequests } from '../kinds/cache/recorded-requests.ts';
 import { createArrivals } from '../workload/arrivals/create-arrivals.ts';
 import type { ClosedLoop } from '../workload/call-loops.ts';
 import { startClosedLoop, startOpenLoop, startProbe, startScript } from '../workload/call-loops.ts';
@@ -19,7 +20,6 @@ import { probeKeys } from '../workload/probe-keys.ts';
 import { keyName, RequestSource } from '../workload/request-source.ts';
 import type { Client } from './client.ts';
 import type { CallerSite, Egress } from './egress.ts';
-import { recordedRequests } from './pool/cache/recorded-requests.ts';
 import type { ClientSite, InstallContext } from './service-kind.ts';
 
 /** Operation ids are multiples of this plus the id of the calling process, as with other clients. */

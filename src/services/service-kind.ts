@@ -9,6 +9,7 @@ import type { Micros } from '../core/time.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
+import type { ReplicatedStoreSpec } from '../kinds/replicated-store/store-spec.ts';
 import type { MetricFamily } from '../measure/metric-family.ts';
 import type { MeasuredRun } from '../measure/observe-options.ts';
 import type { ClientSpec } from '../workload/client.ts';
@@ -20,7 +21,6 @@ import type { DurabilityModel } from './durability-model.ts';
 import type { CallerSite, CallSpec, Egress } from './egress.ts';
 import type { MaintenanceSpec } from './maintenance/maintenance.ts';
 import type { SessionPath } from './probe-path.ts';
-import type { ReplicatedStoreSpec } from './replicated-store/store-spec.ts';
 import type { RequestGate, RequestProtocol } from './request-gate/request-gate.ts';
 import type { BaseSpec, Service, ServiceSpec } from './service.ts';
 

@@ -12,7 +12,6 @@ import type { Extrapolator, ExtrapolatorContext } from './extrapolation/extrapol
 import type { ServiceDisks } from './lost-data.ts';
 import type { Maintainable } from './maintenance/maintainable.ts';
 import type { MonitoredTarget } from './monitoring/service-monitor.ts';
-import type { BUILT_IN_KINDS } from './registry.ts';
 import type { ServiceKind } from './service-kind.ts';
 import type { ObservedState, ServiceStatus } from './service-status.ts';
 import type { SpreadData } from './spread-data.ts';
@@ -24,8 +23,11 @@ export interface BaseSpec {
   readonly name: string;
 }
 
-/** The union of the specifications of all kinds in the registry. */
-export type ServiceSpec = Parameters<(typeof BUILT_IN_KINDS)[number]['nodes']>[0];
+/** The specification of each built-in kind by its name. Each kind adds its own. */
+// biome-ignore lint/suspicious/noEmptyInterface: the kinds extend it.
+export interface ServiceSpecs {}
+
+export type ServiceSpec = ServiceSpecs[keyof ServiceSpecs];
 
 /** An installed service. `Group` is the kind's own run-time object, such as `Pool`. */
 export interface Service<Group = unknown> {

@@ -5,13 +5,13 @@ import { replicationSchemes } from '../algorithms/replication/registry.ts';
 import type { Micros } from '../core/time.ts';
 import type { Observation } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
+import type { ReplicatedStore } from '../kinds/replicated-store/replicated-store.ts';
+import { isStore } from '../kinds/replicated-store/store-spec.ts';
+import { isShardedStore } from '../kinds/sharded-store/sharded-spec.ts';
 import type { HistoryVerdict, Violation } from '../measure/result.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { mayLoseDisks } from '../services/lost-data.ts';
-import type { ReplicatedStore } from '../services/replicated-store/replicated-store.ts';
-import { isStore } from '../services/replicated-store/store-spec.ts';
 import type { Services } from '../services/service.ts';
-import { isShardedStore } from '../services/sharded-store/sharded-spec.ts';
 import { checkRun, type RunCheck } from '../verify/check-run.ts';
 import { watchCalm } from '../verify/watch-calm.ts';
 import type { Simulation } from './build-simulation.ts';
@@ -53,7 +53,7 @@ export function checkScenario(scenario: Scenario, seed: number, trace: Trace, op
         stores()
           .filter(({ name }) => name === service)
           .flatMap((store) => store.behind(requiredIndexOf(store, index)).map((node) => `${service}@${nodes[node]}`)),
-      underWay() {
+      inFlight() {
         const all = stores().map((store) => inFlightIn(store, nodes, scenario.verify.liveness?.after ?? 0));
         return () => all.flatMap((left) => left());
       },
@@ -128,7 +128,7 @@ function withVerdicts(check: RunCheck, services: () => Services, options: Scenar
   };
 }
 
-/** See `ReplicaView.underWay`. Admin operations count if they were due by `dueBy`. */
+/** See `ReplicaView.inFlight`. Admin operations count if they were due by `dueBy`. */
 function inFlightIn(store: ReplicatedStore, nodes: readonly string[], dueBy: Micros): () => string[] {
   const taken = new Set(store.unanswered().map(({ request }) => request));
   return () => {

@@ -1,15 +1,16 @@
 /** Typed access to the services of a simulation, for code that is about one kind by nature. */
+
+import { membershipKind } from '../kinds/membership/kind.ts';
+import type { Pool } from '../kinds/pool/install-pool.ts';
+import { poolKind } from '../kinds/pool/kind.ts';
+import { storeKind } from '../kinds/replicated-store/kind.ts';
+import type { ReplicatedStore } from '../kinds/replicated-store/replicated-store.ts';
+import type { WorkerGroup } from '../kinds/worker-group/install-worker-group.ts';
+import { workerGroupKind } from '../kinds/worker-group/kind.ts';
 import type { ControlPlane } from '../services/control-plane/install-control-plane.ts';
-import { membershipKind } from '../services/membership/kind.ts';
-import type { MembershipGroup } from '../services/membership/member-group.ts';
-import type { Pool } from '../services/pool/install-pool.ts';
-import { poolKind } from '../services/pool/kind.ts';
-import { storeKind } from '../services/replicated-store/kind.ts';
-import type { ReplicatedStore } from '../services/replicated-store/replicated-store.ts';
+import type { MembershipGroup } from '../services/detection/member-group.ts';
 import type { Services } from '../services/service.ts';
 import { groupsOf } from '../services/service.ts';
-import type { WorkerGroup } from '../services/worker-group/install-worker-group.ts';
-import { workerGroupKind } from '../services/worker-group/kind.ts';
 
 /** Each shard is a store of its own. */
 export const storesOf = (services: Services): ReplicatedStore[] => groupsOf(storeKind, services.values());

@@ -1,6 +1,6 @@
 /** The observers of caches and of the users of an edge. */
-import { cacheFamily } from '../measure/caches/cache-metrics.ts';
-import { regionFamily, watchRegions } from '../measure/caches/region-metrics.ts';
+import { cacheFamily } from '../kinds/cache/measure/cache-metrics.ts';
+import { regionFamily, watchRegions } from '../kinds/cache/measure/region-metrics.ts';
 import type { MeasuredRun } from '../measure/observe-options.ts';
 import { userRegions } from '../scenario/user-regions.ts';
 import type { Simulation } from './build-simulation.ts';

@@ -1,8 +1,8 @@
 /** What the sharded stores of a simulation have left undone, for the liveness check. */
 import { type Micros, toSeconds } from '../core/time.ts';
+import { shardedStoreKind } from '../kinds/sharded-store/kind.ts';
+import type { ShardedStore } from '../kinds/sharded-store/sharded-store.ts';
 import { groupsOf } from '../services/service.ts';
-import { shardedStoreKind } from '../services/sharded-store/kind.ts';
-import type { ShardedStore } from '../services/sharded-store/sharded-store.ts';
 import type { Simulation } from './build-simulation.ts';
 
 export const shardedStoresOf = ({ services }: Simulation): ShardedStore[] =>

@@ -41,7 +41,9 @@ export interface RunOptions {
   /**
    * Called after every simulated hour in which nothing could be skipped, although skipping could have saved much time.
    */
-  readonly onStandstill?: (standstill: UnskippedTime) => void;
+  readonly onSlowRun?: (notice: UnskippedTime) => void;
+  /** @deprecated Use `onSlowRun`. */
+  readonly onStandstill?: RunOptions['onSlowRun'];
 }
 
 const SLICES = 1000;
@@ -56,6 +58,7 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   const { simulation, check } = buildChecked(scenario, seed, options.watch);
   const { kernel, cluster, start, end } = simulation;
   const { rareEvents } = scenario;
+  const onSlowRun = options.onSlowRun ?? options.onStandstill;
   const extrapolates =
     options.skip !== false &&
     usesFastForward({ ...scenario, fastForward: options.fastForward ?? scenario.fastForward });
@@ -63,7 +66,7 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   const steady = skips ? watchSteadyStateLatencies(simulation.trace) : undefined;
   if (steady && simulation.channels) simulation.channels.onFirstHandshake = steady.interrupt;
   const observed = observeSimulation(simulation, { timeline: options.timeline ?? false, steady });
-  const forward = extrapolates ? new FastForward(simulation, options.onStandstill) : undefined;
+  const forward = extrapolates ? new FastForward(simulation, onSlowRun) : undefined;
 
   const limited = limitEvents(simulation);
   limited.run(start);
@@ -71,7 +74,7 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   const before = scenario.topology.nodes.map(({ id }) => ({ ...cluster.statistics(id) }));
   observed.look(start);
   const skipper = steady && createTimeSkipper(simulation, steady);
-  const noteSkip = options.onStandstill && skipper && watchUnskippedTime(simulation, options.onStandstill);
+  const noteSkip = onSlowRun && skipper && watchUnskippedTime(simulation, onSlowRun);
   let slice = 0;
   while (kernel.now < end) {
     const until = Math.min(skipper?.nextLook ?? kernel.now + (end - start) / SLICES, observed.nextLook, end);
@@ -101,7 +104,7 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
     load: loadOf(simulation, before, skipper?.skippedUse),
   };
   const goesOn = (): boolean => options.onProgress?.(rareEvents === undefined ? 1 : PLAIN_SHARE) !== false;
-  if (!finishRequests(simulation, () => observed.underWay, goesOn)) return undefined;
+  if (!finishRequests(simulation, () => observed.inFlight, goesOn)) return undefined;
   const measured = observed.finish({ ...facts, ...(forward && { fastForward: forward.result() }) });
   const result = { ...measured, cost: systemCost(scenario, measured) };
   if (rareEvents === undefined) return result;

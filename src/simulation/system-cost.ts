@@ -5,10 +5,10 @@
  */
 import { HOUR } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
+import { isPool } from '../kinds/pool/pool.ts';
 import type { RunResult } from '../measure/result.ts';
 import { priceOf } from '../scenario/machine-price.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { isPool } from '../services/pool/pool.ts';
 import { kindOf } from '../services/registry.ts';
 import type { ServiceSpec } from '../services/service.ts';
 

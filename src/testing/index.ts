@@ -1,5 +1,7 @@
 /** Helpers for tests of protocols, algorithms and scenarios: `import { checkCluster } from 'fivenines/testing'`. */
 
+import '../kinds/registry.ts';
+
 export type { ExplorationBounds } from '../explore/bounds.ts';
 export type { Exploration } from '../explore/exploration.ts';
 export type { ClusterPredicate, ClusterView, ExploredReplica } from '../explore/properties/cluster-view.ts';

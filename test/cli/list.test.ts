@@ -5,7 +5,7 @@ import { electionRecipes } from '../../src/algorithms/election/registry.ts';
 import { schedulingAlgorithms } from '../../src/algorithms/scheduling/registry.ts';
 import { TOPICS } from '../../src/cli/list-topics.ts';
 import { findTopic } from '../../src/cli/topic-index.ts';
-import { BATCH_METRICS } from '../../src/measure/batches/batch-metrics.ts';
+import { BATCH_METRICS } from '../../src/kinds/batch/measure/batch-metrics.ts';
 import { fivenines, folderWith } from './fivenines.ts';
 
 const ALGORITHMS = [

@@ -88,7 +88,7 @@ describe('at', () => {
 });
 
 describe('every', () => {
-  it('strikes again and again, gaps counted from strike to strike', () => {
+  it('strikes again and again, gaps counted from injection to injection', () => {
     const schedule = { type: 'every', gap: constantSpec(10) } as const;
     const spec = faultSpec('pause', ['n1'], { schedule, length: constantSpec(4) });
     expect(startsOf(run([spec], 35), 'pause').map(([time]) => time)).toEqual([10, 20, 30]);
@@ -240,7 +240,7 @@ describe('heal', () => {
     expect(engine.active().map(({ name }) => name)).toEqual(['split']);
   });
 
-  it('a stopped engine lets nothing strike any more', () => {
+  it('a stopped engine lets nothing inject any more', () => {
     const world = createFakeWorld();
     const engine = scheduleFaults(world, [faultSpec('crash', ['each node'], { schedule: mtbf(HOUR, HOUR) })], 0, YEAR);
     world.kernel.run(10 * HOUR);

@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSyn
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, vi } from 'vitest';
+import { openJournal } from '../../src/campaigns/journal/journal.ts';
 import { type LockOptions, lockFolder } from '../../src/node/folder-lock.ts';
-import { openJournal } from '../../src/node/journal/journal.ts';
 import { writeFileWhole, writeParts } from '../../src/node/write-file.ts';
 import { temporaryFolder } from '../cli/fivenines.ts';
 

@@ -2,11 +2,11 @@
 import { MINUTE, SECOND } from '../../src/core/time.ts';
 import type { AttemptObservation, InstanceObservation } from '../../src/kernel/observation.ts';
 import { createTrace } from '../../src/kernel/trace.ts';
-import type { RunBatch } from '../../src/measure/batches/batch-result.ts';
-import { watchBatches } from '../../src/measure/batches/watch-batches.ts';
-import type { CallWatcher } from '../../src/measure/pools/call-log.ts';
-import type { RunPool } from '../../src/measure/pools/pool-result.ts';
-import { watchPools } from '../../src/measure/pools/watch-pools.ts';
+import type { RunBatch } from '../../src/kinds/batch/measure/batch-result.ts';
+import { watchBatches } from '../../src/kinds/batch/measure/watch-batches.ts';
+import type { CallWatcher } from '../../src/kinds/pool/measure/call-log.ts';
+import type { RunPool } from '../../src/kinds/pool/measure/pool-result.ts';
+import { watchPools } from '../../src/kinds/pool/measure/watch-pools.ts';
 import type { NodeLoad } from '../../src/measure/result.ts';
 
 export interface LoadedRun {

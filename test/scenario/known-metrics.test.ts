@@ -1,10 +1,10 @@
 /** Names and units that the format knows are those that results have. */
 import { describe, expect, it } from 'vitest';
-import { BATCH_METRICS } from '../../src/measure/batches/batch-metrics.ts';
+import { BATCH_METRICS } from '../../src/kinds/batch/measure/batch-metrics.ts';
+import { POOL_METRICS } from '../../src/kinds/pool/measure/pool-metrics.ts';
+import { ELECTION_METRICS } from '../../src/kinds/worker-group/measure/election-metrics.ts';
 import { DETECTION_METRICS } from '../../src/measure/detection/detection-metrics.ts';
-import { ELECTION_METRICS } from '../../src/measure/elections/election-metrics.ts';
 import { metricInfo } from '../../src/measure/metric-info.ts';
-import { POOL_METRICS } from '../../src/measure/pools/pool-metrics.ts';
 import { knownMetrics } from '../../src/scenario/compile/known-metrics.ts';
 
 const metrics = knownMetrics(

@@ -14,11 +14,10 @@ import { quantity } from '../../src/scenario/decode/quantity.ts';
 import { optional, record, required } from '../../src/scenario/decode/record.ts';
 import type { Decoded } from '../../src/scenario/decode/shape.ts';
 import { nodesShape, serviceKindField } from '../../src/scenario/format/service-fields.ts';
-import { addServiceFormat } from '../../src/scenario/kinds/registry.ts';
-import type { ServiceFormat } from '../../src/scenario/kinds/service-format.ts';
 import { unlessEverywhere } from '../../src/scenario/print/node-list.ts';
 import { printQuantity } from '../../src/scenario/print/print-quantity.ts';
 import { mapping } from '../../src/scenario/print/yaml-layout.ts';
+import type { ServiceFormat } from '../../src/scenario/service-format.ts';
 import type { CallerSite, Egress } from '../../src/services/egress.ts';
 import { addServiceKind } from '../../src/services/registry.ts';
 import { groupOf } from '../../src/services/service.ts';
@@ -161,5 +160,4 @@ const echoFormat: ServiceFormat<EchoSpec, Decoded<ReturnType<typeof echoShape>>>
     mapping(['kind', kind], ['nodes', unlessEverywhere(nodes, servers)], ['delay', printQuantity('duration', delay)]),
 };
 
-addServiceKind(echoKind);
-addServiceFormat(echoFormat);
+addServiceKind(Object.assign(echoKind, { format: echoFormat }));

@@ -12,8 +12,8 @@ import type { Environment, Message, ProcessId } from '../../src/algorithms/envir
 import { keyValue } from '../../src/algorithms/state-machine/key-value.ts';
 import type { KeyValueCommand } from '../../src/algorithms/state-machine/key-value-command.ts';
 import { defaultValues } from '../../src/core/parameters.ts';
-import { createCheckpoints } from '../../src/services/replicated-store/checkpoints.ts';
-import { createStoreReplica } from '../../src/services/replicated-store/store-replica.ts';
+import { createCheckpoints } from '../../src/kinds/replicated-store/checkpoints.ts';
+import { createStoreReplica } from '../../src/kinds/replicated-store/store-replica.ts';
 
 const SELF = 0;
 const CLIENT = 5;

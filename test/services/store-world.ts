@@ -7,9 +7,9 @@ import { MILLISECOND, SECOND } from '../../src/core/time.ts';
 import { Kernel } from '../../src/kernel/kernel.ts';
 import type { ApplyObservation, OperationObservation } from '../../src/kernel/observation.ts';
 import { createTrace } from '../../src/kernel/trace.ts';
-import { installClient } from '../../src/services/replicated-store/install-client.ts';
-import { installReplicatedStore } from '../../src/services/replicated-store/replicated-store.ts';
-import type { ReplicatedStoreSpec } from '../../src/services/replicated-store/store-spec.ts';
+import { installClient } from '../../src/kinds/replicated-store/install-client.ts';
+import { installReplicatedStore } from '../../src/kinds/replicated-store/replicated-store.ts';
+import type { ReplicatedStoreSpec } from '../../src/kinds/replicated-store/store-spec.ts';
 import type { ClientSpec } from '../../src/workload/client.ts';
 
 export const CLIENT_BASE = {

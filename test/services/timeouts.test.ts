@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { watched } from './pool/pool-world.ts';
+import { watched } from '../kinds/pool/pool-world.ts';
 
 /** Calls of `users` and how they ended. */
 function calls(rest: string) {

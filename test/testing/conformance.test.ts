@@ -230,20 +230,20 @@ it('tells what a fault does wrong', () => {
   expect(changed({ example: '{raid-rebuild: n9, at: 1s}' })).toThrow(
     /^raid-rebuild fails the conformance test of example: .*n9/,
   );
-  const forEver: FaultKind['strike'] = ({ cluster, servers }) => {
+  const forEver: FaultKind['inject'] = ({ cluster, servers }) => {
     for (const node of servers) cluster.faultDisk(node, { type: 'full' });
     return undefined;
   };
-  expect(changed({ strike: forEver })).toThrow(
+  expect(changed({ inject: forEver })).toThrow(
     'raid-rebuild fails the conformance test of undoing: liveness is violated',
   );
-  const stalled: FaultKind['strike'] = ({ cluster, servers }) => {
+  const stalled: FaultKind['inject'] = ({ cluster, servers }) => {
     const ends = servers.map((node) => cluster.faultDisk(node, { type: 'slow', factor: 1, stall: 10_000_000 }));
     return () => {
       for (const end of ends) end();
     };
   };
-  expect(changed({ strike: stalled, degradation: undefined })).toThrow('are of unknown cause: it has no `degradation`');
+  expect(changed({ inject: stalled, degradation: undefined })).toThrow('are of unknown cause: it has no `degradation`');
 });
 
 it('tells what an invariant does wrong', () => {

@@ -1,10 +1,10 @@
 /** Simulated Node.js programs (bench/programs/speed/): the cost of an event, a small cluster, and memory over many restarts. */
 import { fileURLToPath } from 'node:url';
-import { judgeTest } from '../../../dist/node/maelstrom/judge-test.js';
-import { runTest } from '../../../dist/node/maelstrom/run-test.js';
-import { drawPlan } from '../../../dist/node/maelstrom/test-plan.js';
+import { judgeTest } from '../../../dist/maelstrom/judge-test.js';
+import { runTest } from '../../../dist/maelstrom/run-test.js';
+import { drawPlan } from '../../../dist/maelstrom/test-plan.js';
 import { loadPlugins } from '../../../dist/node/plugins/load-plugins.js';
-import { bundleProgram } from '../../../dist/node/programs/bundle/bundle-program.js';
+import { bundleProgram } from '../../../dist/programs/bundle/bundle-program.js';
 import { parseScenario } from '../../../dist/scenario/parse-scenario.js';
 import { buildSimulation } from '../../../dist/simulation/build-simulation.js';
 import { seconds } from '../seconds.mjs';

@@ -20,18 +20,18 @@ function worst(balance: number, requests: number): { readonly above: number; rea
   const random = randomStream(1, `bounded-loads/${balance}`);
   const { balancer, pick } = bareBalancer('bounded-load-hash', { balance }, backendsNamed('b', BACKENDS));
   const loads = new Int32Array(BACKENDS);
-  const underWay: number[] = [];
+  const inFlight: number[] = [];
   let above = 0;
   let greatest = 0;
   for (let request = 0; request < requests; request++) {
     const backend = pick(random() < 0.5 ? HOT_KEY : Math.floor(random() * 2 ** 32));
     balancer.sent(backend);
     loads[backend]++;
-    underWay.push(backend);
-    if (loads[backend] > Math.ceil((balance * underWay.length) / BACKENDS)) above++;
-    if (underWay.length < IN_FLIGHT) continue;
-    greatest = Math.max(greatest, (loads[backend] * BACKENDS) / underWay.length);
-    const [ended] = underWay.splice(Math.floor(random() * IN_FLIGHT), 1);
+    inFlight.push(backend);
+    if (loads[backend] > Math.ceil((balance * inFlight.length) / BACKENDS)) above++;
+    if (inFlight.length < IN_FLIGHT) continue;
+    greatest = Math.max(greatest, (loads[backend] * BACKENDS) / inFlight.length);
+    const [ended] = inFlight.splice(Math.floor(random() * IN_FLIGHT), 1);
     balancer.ended(ended, 1000, true);
     loads[ended]--;
   }

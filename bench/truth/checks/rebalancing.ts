@@ -3,8 +3,9 @@
  *
  * Source: arithmetic.
  */
+
+import { type RangesRun, rangeFamily } from '../../../src/kinds/sharded-store/measure/range-metrics.ts';
 import { sectionOf } from '../../../src/measure/metric-family.ts';
-import { type RangesRun, rangeFamily } from '../../../src/measure/ranges/range-metrics.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import type { Check } from '../check.ts';
 import { loadScenario } from '../load-scenario.ts';

@@ -1,10 +1,10 @@
 /** `fivenines compare FILE`: variants of one scenario over the same seeds, and which of their differences are real. */
 import { join } from 'node:path';
 import type { CommandModule } from 'yargs';
+import type { RanComparison } from '../../campaigns/compare/run-comparison.ts';
+import { writeComparison } from '../../campaigns/compare/write-comparison.ts';
+import type { QueueConnection } from '../../campaigns/queue/connection.ts';
 import type { Comparison } from '../../compare/comparison.ts';
-import type { RanComparison } from '../../node/compare/run-comparison.ts';
-import { writeComparison } from '../../node/compare/write-comparison.ts';
-import type { QueueConnection } from '../../node/queue/connection.ts';
 import { comparisonToJson, valuesToCsv } from '../../report/comparison/comparison-files.ts';
 import { renderComparison } from '../../report/text/comparison.ts';
 import { commandLine } from '../command-line.ts';

@@ -1,9 +1,9 @@
 /** `fivenines hunt FILE`: coverage-guided fuzzing of fault schedules. Checks every run and shrinks the failures. */
 import type { CommandModule } from 'yargs';
 import { NO_MESSAGES } from '../../hunt/discover-message-kinds.ts';
+import { isProgram } from '../../kinds/program/program-spec.ts';
 import { loadScenario } from '../../node/load-scenario.ts';
 import { usedPlugins } from '../../node/plugins/plugin-files.ts';
-import { isProgram } from '../../services/program/program-spec.ts';
 import { EXIT } from '../exit.ts';
 import { runAlgorithmHunt } from '../hunt/hunt-algorithm.ts';
 import { HUNT_OPTIONS, type HuntArguments, readHuntRequest, refuseForPrograms } from '../hunt/hunt-arguments.ts';

@@ -171,8 +171,8 @@ function understand(
   if (given === undefined || reporter.problems.length > 0) return undefined;
   const { tasks, runtime, end } = given.reading;
   const meant = told ?? ((tasks ?? runtime ?? end) === undefined ? undefined : 'timestamps');
-  const calendar = { end: Number.POSITIVE_INFINITY };
-  return readLoad(given, { kind: meant, given: given.reading, syntax: 'flags' }, text, { calendar, reporter });
+  const runPeriod = { end: Number.POSITIVE_INFINITY };
+  return readLoad(given, { kind: meant, given: given.reading, syntax: 'flags' }, text, { runPeriod, reporter });
 }
 
 const nameInScenario = (file: string): string =>

@@ -2,10 +2,10 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { CommandModule } from 'yargs';
+import { openWorkerPool } from '../../campaigns/threads/worker-pool.ts';
+import type { TestResult } from '../../maelstrom/judge-test.ts';
+import type { RecordedTest, TestAnswer, TestTask } from '../../maelstrom/test-tasks.ts';
 import { commandText, wordsWithout } from '../../node/command-text.ts';
-import type { TestResult } from '../../node/maelstrom/judge-test.ts';
-import type { RecordedTest, TestAnswer, TestTask } from '../../node/maelstrom/test-tasks.ts';
-import { openWorkerPool } from '../../node/threads/worker-pool.ts';
 import { EXIT, explainFailure, interruptSignal, UsageError } from '../exit.ts';
 import { MAELSTROM_FLAGS, type MaelstromArguments, testOptionsOf } from '../maelstrom/flags.ts';
 import { logText, resultsJson, summaryText, type TestReport, writeReport } from '../maelstrom/test-report.ts';

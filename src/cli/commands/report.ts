@@ -2,7 +2,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { CommandModule } from 'yargs';
-import { drawComparison } from '../../node/compare/write-comparison.ts';
+import { drawComparison } from '../../campaigns/compare/write-comparison.ts';
 import { packageVersion } from '../../node/package-version.ts';
 import {
   damaged,

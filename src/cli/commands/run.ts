@@ -1,7 +1,7 @@
 /** `fivenines run FILE…`: simulate, print the verdict, write the report. */
 import type { CommandModule } from 'yargs';
+import type { QueueConnection } from '../../campaigns/queue/connection.ts';
 import type { Result } from '../../measure/result.ts';
-import type { QueueConnection } from '../../node/queue/connection.ts';
 import { resultToJson } from '../../node/write-report.ts';
 import { EXIT, type ExitCode, explainFailure, interruptSignal } from '../exit.ts';
 import { holdFolders } from '../output-folders.ts';

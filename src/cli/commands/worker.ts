@@ -1,8 +1,8 @@
 /** `fivenines worker`: does the work of all campaigns that go through a Redis, until it is told to end. */
 import { availableParallelism } from 'node:os';
 import type { CommandModule } from 'yargs';
+import { type ServeEvent, serveCampaigns } from '../../campaigns/queue/serve-campaigns.ts';
 import { parseDuration } from '../../core/units/parse-duration.ts';
-import { type ServeEvent, serveCampaigns } from '../../node/queue/serve-campaigns.ts';
 import { currentBuild, installedBuild } from '../command-line.ts';
 import { EXIT, interruptSignal, UsageError } from '../exit.ts';
 import { last, loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, wholeNumber } from '../options.ts';

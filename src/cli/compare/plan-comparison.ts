@@ -1,6 +1,8 @@
 /** From the command line and the scenario file to the variants that are to run. Every error of input is found here. */
 
 import { availableParallelism } from 'node:os';
+import { loadVariantsWith, overridesOfGrid, type Variants } from '../../campaigns/compare/load-variants.ts';
+import type { Shard } from '../../campaigns/shards/shard.ts';
 import type { ComparisonContext } from '../../compare/assemble-comparison.ts';
 import { axisOfChanges, mergeChanges } from '../../compare/changes.ts';
 import { gridSize, tooLarge } from '../../compare/grid.ts';
@@ -8,11 +10,9 @@ import { messages } from '../../compare/messages.ts';
 import { checkMetrics, mergeAxes, parseUntil, parseVary } from '../../compare/parse-options.ts';
 import type { Parsed } from '../../core/units/messages.ts';
 import { metricInfo } from '../../measure/metric-info.ts';
-import { loadVariantsWith, overridesOfGrid, type Variants } from '../../node/compare/load-variants.ts';
 import { STANDARD_INPUT } from '../../node/input.ts';
 import { readSource } from '../../node/load-scenario.ts';
 import { usedPlugins } from '../../node/plugins/plugin-files.ts';
-import type { Shard } from '../../node/shards/shard.ts';
 import { CHART_FORMATS, type ChartFormat } from '../../node/write-report.ts';
 import type { MetricPlot } from '../../report/comparison/comparison-charts.ts';
 import type { CompareSpec } from '../../scenario/compare-spec.ts';

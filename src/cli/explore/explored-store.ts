@@ -1,11 +1,11 @@
 /** Chooses the protocol to explore, and its options, from the scenario file and `--protocol`. */
 import { readFileSync } from 'node:fs';
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
+import { fixedOptions } from '../../campaigns/hunt/fixed-options.ts';
 import { nearestName } from '../../core/nearest-name.ts';
 import type { ExplorationRequest } from '../../explore/explore.ts';
-import { fixedOptions } from '../../node/hunt/fixed-options.ts';
+import { isStore } from '../../kinds/replicated-store/store-spec.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { isStore } from '../../services/replicated-store/store-spec.ts';
 import { UsageError } from '../exit.ts';
 
 /** Describes the first replicated store of the scenario. `wanted` replaces its protocol. Throws a UsageError. */

@@ -1,21 +1,25 @@
 /** Makes the runs of one job, on this machine or through a queue, and shows their progress. */
 import { join } from 'node:path';
+import { verifyDeterminism } from '../../campaigns/determinism/verify-determinism.ts';
+import { scenarioKeys } from '../../campaigns/journal/finished-runs.ts';
+import { openRunJournal } from '../../campaigns/journal/run-journal.ts';
+import { collectRuns } from '../../campaigns/queue/collect-results.ts';
+import type { QueueConnection } from '../../campaigns/queue/connection.ts';
+import { type Simulated, type SimulateOptions, seedsOf, simulateAll } from '../../campaigns/run/simulate-all.ts';
+import {
+  type PreciseRuns,
+  type PrecisionGoal,
+  simulateToPrecision,
+} from '../../campaigns/run/simulate-to-precision.ts';
+import { isOwn } from '../../campaigns/shards/shard.ts';
 import { commandText, wordsWithout } from '../../node/command-text.ts';
-import { verifyDeterminism } from '../../node/determinism/verify-determinism.ts';
-import { scenarioKeys } from '../../node/journal/finished-runs.ts';
-import { openRunJournal } from '../../node/journal/run-journal.ts';
-import { collectRuns } from '../../node/queue/collect-results.ts';
-import type { QueueConnection } from '../../node/queue/connection.ts';
-import { isOwn } from '../../node/shards/shard.ts';
-import { type Simulated, type SimulateOptions, seedsOf, simulateAll } from '../../node/simulate-all.ts';
-import { type PreciseRuns, type PrecisionGoal, simulateToPrecision } from '../../node/simulate-to-precision.ts';
 import type { TraceOutcome } from '../../node/trace-file.ts';
 import { currentBuild } from '../command-line.ts';
 import { reportJournaledRuns } from '../journal-notices.ts';
 import { longRunNotice } from '../long-run-notice.ts';
 import { sayLook } from '../precision-options.ts';
 import { followed, tellCampaign } from '../queueing.ts';
-import { sayStandstill } from '../report-problems.ts';
+import { describeSlowRun } from '../report-problems.ts';
 import { checkFinished, checkMerging, noteShard } from '../sharding.ts';
 import { createProgress } from '../terminal.ts';
 import { sayFilling } from '../trace-options.ts';
@@ -60,7 +64,7 @@ export async function makeRuns(job: Job, connection: QueueConnection | undefined
       onTraced: (outcome) => {
         traced = outcome;
       },
-      onStandstill: (standstill) => warn(sayStandstill(standstill)),
+      onSlowRun: (notice) => warn(describeSlowRun(notice)),
       known: journal?.known,
       onRun: (run) => journal?.append(run),
       onProgress: (share, finished) => progress.update(share / passes, finished),

@@ -1,9 +1,9 @@
 /** Loads the plug-ins and scenario files of `fivenines run`, and makes one job of each file. */
 import { join } from 'node:path';
+import type { PrecisionGoal } from '../../campaigns/run/simulate-to-precision.ts';
+import type { Shard } from '../../campaigns/shards/shard.ts';
 import { loadScenario } from '../../node/load-scenario.ts';
 import { usedPlugins } from '../../node/plugins/plugin-files.ts';
-import type { Shard } from '../../node/shards/shard.ts';
-import type { PrecisionGoal } from '../../node/simulate-to-precision.ts';
 import type { TraceRequest } from '../../node/trace-file.ts';
 import type { CHART_FORMATS } from '../../node/write-report.ts';
 import type { ScenarioSource } from '../../scenario/files/scenario-source.ts';

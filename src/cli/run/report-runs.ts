@@ -1,10 +1,11 @@
 /** Turns the runs of one job into its result, summary, report and exit code. */
+
+import { formatDifference } from '../../campaigns/determinism/format-difference.ts';
+import { addRareEvents } from '../../campaigns/run/add-rare-events.ts';
+import type { Simulated } from '../../campaigns/run/simulate-all.ts';
+import type { PreciseRuns } from '../../campaigns/run/simulate-to-precision.ts';
 import type { Result } from '../../measure/result.ts';
-import { addRareEvents } from '../../node/add-rare-events.ts';
 import type { Build } from '../../node/build.ts';
-import { formatDifference } from '../../node/determinism/format-difference.ts';
-import type { Simulated } from '../../node/simulate-all.ts';
-import type { PreciseRuns } from '../../node/simulate-to-precision.ts';
 import { type ReportOptions, writeReport } from '../../node/write-report.ts';
 import { renderSummary } from '../../report/text/summary.ts';
 import { undecidedHistories, verdictOf } from '../../report/verdict.ts';

@@ -13,14 +13,14 @@ import type { Link } from './link.ts';
 export interface Tampering {
   readonly spec: MessageTampering;
   /** Counts a message of this kind that is sent on the link, and returns whether to tamper with it. */
-  strikes(link: Link, kind: string): boolean;
+  affects(link: Link, kind: string): boolean;
 }
 
 export function createTampering(spec: MessageTampering): Tampering {
   const seen = new Map<Link, number>();
   return {
     spec,
-    strikes(link, kind) {
+    affects(link, kind) {
       if (spec.kind !== undefined && spec.kind !== kind) return false;
       const before = seen.get(link) ?? 0;
       seen.set(link, before + 1);
@@ -102,7 +102,7 @@ export function tamperingOf(
   for (let i = 0; i < active.length; i++) {
     const { tampering, from: senders, to: receivers } = active[i];
     if (tampering === undefined || !senders.has(sender) || !receivers.has(receiver)) continue;
-    if (tampering.strikes(link, kind)) decided ??= tampering.spec;
+    if (tampering.affects(link, kind)) decided ??= tampering.spec;
   }
   return decided;
 }

@@ -42,7 +42,7 @@ export const alter: FaultKind = {
     'an outsider changes values, votes and replies on their way from the first group to the second (or any node)',
   example: '{alter: [n1, n2], messages: raft/append, count: 1, at: 1min, for: 10s}',
   parameters: { messages: ATTACKED_KIND, count: ATTACK_COUNT },
-  strike: ({ cluster, groups, parameters }) =>
+  inject: ({ cluster, groups, parameters }) =>
     impairRoutes(cluster, sentBy(cluster, groups), {
       attack: {
         type: 'alter',

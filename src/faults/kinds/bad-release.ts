@@ -39,7 +39,7 @@ export const badRelease: FaultKind = {
       max: 1,
     },
   },
-  strike({ cluster, holds, servers, parameters, random, after }) {
+  inject({ cluster, holds, servers, parameters, random, after }) {
     const restart = read.number(parameters, 'restart');
     const turn = restart + read.number(parameters, 'gap');
     const uptime = createDistribution(read.random(parameters, 'uptime'));

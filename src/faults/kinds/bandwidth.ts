@@ -16,7 +16,7 @@ export const bandwidth: FaultKind = {
     rate: { type: 'bandwidth', doc: 'bytes per second of every link touched', min: 1 },
     oneWay: ONE_WAY,
   },
-  strike: (strike) =>
-    impairRoutes(strike.cluster, linkRoutes(strike), { bandwidth: read.number(strike.parameters, 'rate') }),
+  inject: (injection) =>
+    impairRoutes(injection.cluster, linkRoutes(injection), { bandwidth: read.number(injection.parameters, 'rate') }),
   describe: (groups) => `bandwidth cap on ${groups.join(' – ')}`,
 };

@@ -18,7 +18,7 @@ export const bitRot: FaultKind = {
   parameters: {
     record: { type: { oneOf: ['any', 'tail'] }, doc: 'a random record, or the last one', default: 'any' },
   },
-  strike({ servers, cluster, parameters }) {
+  inject({ servers, cluster, parameters }) {
     const record = read.text(parameters, 'record') === 'tail' ? 'tail' : 'any';
     for (const node of servers) cluster.rotDisk(node, record);
     return undefined;

@@ -19,7 +19,7 @@ export const bridge: FaultKind = {
   simpler: 'partition',
   obscurity: 7,
   parameters: {},
-  strike({ cluster, groups: [middle, first, second], random }) {
+  inject({ cluster, groups: [middle, first, second], random }) {
     const outside = (taken: readonly NodeId[]): NodeId[] =>
       cluster.topology.nodes.filter(({ id, role }) => role === 'server' && !taken.includes(id)).map(({ id }) => id);
     if (first !== undefined) {

@@ -13,7 +13,7 @@ export const clockJump: FaultKind = {
   audible: true,
   degradation: 'clock',
   parameters: { by: CLOCK_STEP },
-  strike({ servers, cluster, parameters }) {
+  inject({ servers, cluster, parameters }) {
     for (const node of servers) cluster.jumpClock(node, read.number(parameters, 'by'));
     return undefined;
   },

@@ -18,7 +18,7 @@ export const clockRush: FaultKind = {
   degradation: 'clock',
   strains: { what: 'clock', parameter: 'by' },
   parameters: { by: { type: 'duration', doc: 'how far the clocks advance', min: 0, max: DAY } },
-  strike({ servers, cluster, parameters }) {
+  inject({ servers, cluster, parameters }) {
     for (const node of servers) cluster.rushClock(node, read.number(parameters, 'by'));
     return undefined;
   },

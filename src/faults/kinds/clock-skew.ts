@@ -15,7 +15,7 @@ export const clockSkew: FaultKind = {
   audible: true,
   degradation: 'clock',
   parameters: { by: CLOCK_STEP },
-  strike({ servers, cluster, parameters }) {
+  inject({ servers, cluster, parameters }) {
     const by = read.number(parameters, 'by');
     return applyToEach(servers, (node) => {
       cluster.jumpClock(node, by);

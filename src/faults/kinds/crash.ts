@@ -19,7 +19,7 @@ export const crash: FaultKind = {
   parameters: {
     torn: { type: 'boolean', doc: 'half of the first lost write is left on the disk', default: false },
   },
-  strike: ({ servers, holds, parameters }) =>
+  inject: ({ servers, holds, parameters }) =>
     applyToEach(servers, (node) => holds.down(node, read.boolean(parameters, 'torn') ? 'torn' : 'crash')),
   describe: ([nodes]) => `crash of ${nodes}`,
 };

@@ -7,7 +7,7 @@ import type { FaultKind } from '../fault-kind.ts';
 import { read } from '../parameter-values.ts';
 
 const damage =
-  (isSilent: boolean): FaultKind['strike'] =>
+  (isSilent: boolean): FaultKind['inject'] =>
   ({ parameters, random, affectData }) => {
     const detect = Math.max(0, Math.round(createDistribution(read.random(parameters, 'detect')).sample(random)));
     affectData?.({ type: 'damage', share: read.number(parameters, 'share'), isSilent, detect });
@@ -20,7 +20,7 @@ export const deleteData: FaultKind = {
   summary: 'an operator deletes data of a store; requests for that data fail until a backup is restored',
   example: '{delete-data: nodes of store, share: 20%, detect: 10min, at: 1d}',
   parameters: damageParameters(10 * MINUTE),
-  strike: damage(false),
+  inject: damage(false),
   describe: ([nodes]) => `deletion of data on ${nodes}`,
 };
 
@@ -30,6 +30,6 @@ export const corruptData: FaultKind = {
   summary: 'a release silently corrupts data of a store; requests succeed, and later backups contain the damage',
   example: '{corrupt-data: nodes of store, detect: 6h, at: 1d}',
   parameters: damageParameters(DAY),
-  strike: damage(true),
+  inject: damage(true),
   describe: ([nodes]) => `silent corruption of data on ${nodes}`,
 };

@@ -16,7 +16,7 @@ export const delay: FaultKind = {
     by: { type: 'random-duration', doc: 'added to the latency of every message' },
     oneWay: ONE_WAY,
   },
-  strike: (strike) =>
-    impairRoutes(strike.cluster, linkRoutes(strike), { extraLatency: read.random(strike.parameters, 'by') }),
+  inject: (injection) =>
+    impairRoutes(injection.cluster, linkRoutes(injection), { extraLatency: read.random(injection.parameters, 'by') }),
   describe: (groups) => `delay on ${groups.join(' – ')}`,
 };

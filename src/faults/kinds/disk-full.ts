@@ -16,7 +16,7 @@ export const diskFull: FaultKind = {
   mayHalt: true,
   needs: 'disk',
   parameters: {},
-  strike: ({ servers, cluster, holds }) =>
+  inject: ({ servers, cluster, holds }) =>
     applyToEach(servers, (node) => {
       const free = cluster.faultDisk(node, { type: 'full' });
       return () => {

@@ -19,8 +19,8 @@ export const duplicate: FaultKind = {
     share: { type: 'share', doc: 'share of the datagrams delivered twice', min: 0, max: 1 },
     oneWay: ONE_WAY,
   },
-  strike: (strike) =>
-    impairRoutes(strike.cluster, linkRoutes(strike), { duplicate: read.number(strike.parameters, 'share') }),
+  inject: (injection) =>
+    impairRoutes(injection.cluster, linkRoutes(injection), { duplicate: read.number(injection.parameters, 'share') }),
   describe: (groups, parameters) =>
     `duplication (${formatShare(read.number(parameters, 'share'))}) on ${groups.join(' – ')}`,
 };

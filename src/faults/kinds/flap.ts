@@ -18,9 +18,9 @@ export const flap: FaultKind = {
     down: { type: 'share', doc: 'the share of each period in which the links are down', default: 0.5, min: 0, max: 1 },
     oneWay: ONE_WAY,
   },
-  strike(strike) {
-    const { cluster, parameters, after } = strike;
-    const routes = linkRoutes(strike);
+  inject(injection) {
+    const { cluster, parameters, after } = injection;
+    const routes = linkRoutes(injection);
     const period = read.number(parameters, 'period');
     const downtime = Math.round(period * read.number(parameters, 'down'));
     const undos = createUndoSet();

@@ -59,7 +59,7 @@ export const forge: FaultKind = {
     },
     count: ATTACK_COUNT,
   },
-  strike({ cluster, groups, parameters }) {
+  inject({ cluster, groups, parameters }) {
     const isReply = read.text(parameters, 'what') === 'vote';
     const routes = sentBy(cluster, groups);
     return impairRoutes(cluster, isReply ? routes.map(({ from, to }) => ({ from: to, to: from })) : routes, {

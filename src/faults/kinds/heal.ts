@@ -17,7 +17,7 @@ export const heal: FaultKind = {
   parameters: {
     fault: { type: 'text', doc: 'the name of the fault to end, or `all`', swarm: ['all'] },
   },
-  strike({ parameters, healNamed }) {
+  inject({ parameters, healNamed }) {
     const name = read.text(parameters, 'fault');
     healNamed(name === 'all' ? undefined : name);
     return undefined;

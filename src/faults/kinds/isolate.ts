@@ -17,7 +17,7 @@ export const isolate: FaultKind = {
   parameters: {
     clients: { type: 'boolean', doc: 'also isolate the node from client machines', default: true },
   },
-  strike({ cluster, servers, parameters }) {
+  inject({ cluster, servers, parameters }) {
     const clients = read.boolean(parameters, 'clients');
     const clientMachines = new Set(cluster.topology.nodes.filter(({ role }) => role === 'client').map(({ id }) => id));
     return applyToEach(servers, (node) => {

@@ -18,8 +18,8 @@ export const linkLoss: FaultKind = {
     share: { type: 'share', doc: 'share of the packets lost, besides what the link loses anyway', min: 0, max: 1 },
     oneWay: ONE_WAY,
   },
-  strike: (strike) =>
-    impairRoutes(strike.cluster, linkRoutes(strike), { loss: read.number(strike.parameters, 'share') }),
+  inject: (injection) =>
+    impairRoutes(injection.cluster, linkRoutes(injection), { loss: read.number(injection.parameters, 'share') }),
   describe: (groups, parameters) =>
     `packet loss (${formatShare(read.number(parameters, 'share'))}) on ${groups.join(' – ')}`,
 };

@@ -18,6 +18,6 @@ export const lostFsync: FaultKind = {
   losesData: true,
   needs: 'disk',
   parameters: {},
-  strike: ({ servers, cluster }) => applyToEach(servers, (node) => cluster.faultDisk(node, { type: 'lying-fsync' })),
+  inject: ({ servers, cluster }) => applyToEach(servers, (node) => cluster.faultDisk(node, { type: 'lying-fsync' })),
   describe: ([nodes]) => `lost fsyncs on ${nodes}`,
 };

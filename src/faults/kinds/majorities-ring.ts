@@ -17,7 +17,7 @@ export const majoritiesRing: FaultKind = {
   degradation: 'partition',
   simpler: 'isolate',
   parameters: {},
-  strike({ cluster, servers, random }) {
+  inject({ cluster, servers, random }) {
     const ring = shuffled(servers, random);
     const size = ring.length;
     // A node and `reach` neighbours on each side are at least ⌊size/2⌋ + 1 nodes.

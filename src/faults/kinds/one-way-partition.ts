@@ -13,7 +13,7 @@ export const oneWayPartition: FaultKind = {
   simpler: 'partition',
   obscurity: 6,
   parameters: {},
-  strike: ({ cluster, groups: [from, to] }) =>
+  inject: ({ cluster, groups: [from, to] }) =>
     impairRoutes(cluster, [{ from, to: to ?? othersThan(cluster, from) }], { blocked: true }),
   describe: ([from, to]) => `one-way partition: ${from} ↛ ${to ?? 'rest'}`,
 };

@@ -26,7 +26,7 @@ export const outage: FaultKind = {
       min: 0,
     },
   },
-  strike({ cluster, holds, groups: [place], servers, parameters, random, after }) {
+  inject({ cluster, holds, groups: [place], servers, parameters, random, after }) {
     const undos = createUndoSet();
     const spread = read.number(parameters, 'spread');
     if (read.boolean(parameters, 'network')) {

@@ -12,7 +12,7 @@ export const partition: FaultKind = {
   degradation: 'partition',
   obscurity: 3,
   parameters: {},
-  strike({ cluster, groups }) {
+  inject({ cluster, groups }) {
     const sides = groups.length === 1 ? [groups[0], othersThan(cluster, groups[0])] : groups;
     return impairRoutes(cluster, betweenAll(sides), { blocked: true });
   },

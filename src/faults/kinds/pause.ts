@@ -16,6 +16,6 @@ export const pause: FaultKind = {
   toldByEffect: true,
   obscurity: 1,
   parameters: {},
-  strike: ({ servers, holds }) => applyToEach(servers, (node) => holds.pause(node)),
+  inject: ({ servers, holds }) => applyToEach(servers, (node) => holds.pause(node)),
   describe: ([nodes]) => `pause of ${nodes}`,
 };

@@ -19,8 +19,8 @@ export const reorder: FaultKind = {
     share: { type: 'share', doc: 'share of the datagrams delayed by a second latency draw', min: 0, max: 1 },
     oneWay: ONE_WAY,
   },
-  strike: (strike) =>
-    impairRoutes(strike.cluster, linkRoutes(strike), { reorder: read.number(strike.parameters, 'share') }),
+  inject: (injection) =>
+    impairRoutes(injection.cluster, linkRoutes(injection), { reorder: read.number(injection.parameters, 'share') }),
   describe: (groups, parameters) =>
     `reordering (${formatShare(read.number(parameters, 'share'))}) on ${groups.join(' – ')}`,
 };

@@ -17,7 +17,7 @@ export const replay: FaultKind = {
     by: { type: 'duration', doc: 'the time from a message to the arrival of its copy', default: 5 * SECOND, min: 0 },
     count: ATTACK_COUNT,
   },
-  strike: ({ cluster, groups, parameters }) =>
+  inject: ({ cluster, groups, parameters }) =>
     impairRoutes(cluster, sentBy(cluster, groups), {
       attack: {
         type: 'replay',

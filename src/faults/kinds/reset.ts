@@ -17,7 +17,7 @@ export const reset: FaultKind = {
   degradation: 'network degradation',
   obscurity: 4,
   parameters: {},
-  strike({ cluster, groups: [first, second] }) {
+  inject({ cluster, groups: [first, second] }) {
     cluster.resetConnections(first, second ?? [...first, ...othersThan(cluster, first)]);
     return undefined;
   },

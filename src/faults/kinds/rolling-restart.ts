@@ -21,7 +21,7 @@ export const rollingRestart: FaultKind = {
       min: 0,
     },
   },
-  strike({ holds, servers, parameters, after }) {
+  inject({ holds, servers, parameters, after }) {
     const down = read.number(parameters, 'down');
     const turn = down + read.number(parameters, 'gap');
     const undos = createUndoSet();

@@ -20,7 +20,7 @@ export const slowDisk: FaultKind = {
     factor: { type: 'number', doc: 'how many times as long an operation takes', default: 10, min: 1, max: 1_000_000 },
     stall: { type: 'duration', doc: 'added to every operation', default: 0, min: 0 },
   },
-  strike: ({ servers, cluster, parameters }) =>
+  inject: ({ servers, cluster, parameters }) =>
     applyToEach(servers, (node) =>
       cluster.faultDisk(node, {
         type: 'slow',

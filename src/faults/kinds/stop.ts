@@ -16,6 +16,6 @@ export const stop: FaultKind = {
   inert: () => true,
   obscurity: 5,
   parameters: {},
-  strike: ({ servers, holds }) => applyToEach(servers, (node) => holds.down(node, 'stop')),
+  inject: ({ servers, holds }) => applyToEach(servers, (node) => holds.down(node, 'stop')),
   describe: ([nodes]) => `stop of ${nodes}`,
 };

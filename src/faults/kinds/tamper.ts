@@ -55,7 +55,7 @@ export const tamper: FaultKind = {
       swarm: [1, 2, 3],
     },
   },
-  strike({ cluster, groups, parameters }) {
+  inject({ cluster, groups, parameters }) {
     const messages: MessageTampering = {
       action: ACTIONS.find((action) => action === read.text(parameters, 'action')) ?? 'drop',
       by: read.number(parameters, 'by'),

@@ -14,6 +14,6 @@ export const tornWrite: FaultKind = {
   simpler: 'crash',
   inert: () => true,
   parameters: {},
-  strike: ({ servers, holds }) => applyToEach(servers, (node) => holds.down(node, 'torn')),
+  inject: ({ servers, holds }) => applyToEach(servers, (node) => holds.down(node, 'torn')),
   describe: ([nodes]) => `torn write and crash of ${nodes}`,
 };

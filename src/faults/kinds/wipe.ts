@@ -15,7 +15,7 @@ export const wipe: FaultKind = {
   toldByEffect: true,
   inert: () => true,
   parameters: {},
-  strike: ({ servers, cluster, holds }) =>
+  inject: ({ servers, cluster, holds }) =>
     applyToEach(servers, (node) => {
       const release = holds.down(node, 'crash');
       cluster.wipeDisk(node);

@@ -32,7 +32,7 @@ import { replicationSchemes, withReplication } from '../../algorithms/replicatio
 import type { ReplicationScheme, SchemeReplica } from '../../algorithms/replication/replication.ts';
 import { mixIn, murmur3 } from '../../core/hash.ts';
 import type { Micros } from '../../core/time.ts';
-import { isCacheHunt } from '../caches/cache-protocol.ts';
+import { isCacheHunt } from '../../kinds/cache/hunt/cache-protocol.ts';
 import { isDetector } from '../hunted-algorithm.ts';
 import { watchCandidates } from './watch-candidates.ts';
 

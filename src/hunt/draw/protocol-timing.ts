@@ -7,7 +7,7 @@
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { ParameterValue, ParameterValues, Range } from '../../core/parameters.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
-import { leaseTerms } from '../elections/lease-terms.ts';
+import { leaseTerms } from '../../kinds/worker-group/hunt/lease-terms.ts';
 import { isElection } from '../hunted-algorithm.ts';
 import type { Plan, PlannedAdminOperation } from '../plan.ts';
 

@@ -3,7 +3,7 @@ import { isStoreRequest, isStoreResponse } from '../../algorithms/client-library
 import type { KeyValueCommand } from '../../algorithms/state-machine/key-value-command.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId, Observation } from '../../kernel/observation.ts';
-import { isGone, isWatch } from '../../services/replicated-store/watches.ts';
+import { isGone, isWatch } from '../../kinds/replicated-store/watches.ts';
 import { nameOf, type RecordedRun } from './recorded-run.ts';
 import { describeCommand } from './tell-operations.ts';
 import { formatInstant, type TraceLine } from './trace-line.ts';

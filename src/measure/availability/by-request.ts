@@ -27,7 +27,7 @@ export interface AvailabilityByRequest {
 
 export interface RequestWatch {
   /** Requests that count, or are probes, and are not over. */
-  readonly underWay: number;
+  readonly inFlight: number;
   /** Call once. Requests that are still in flight have an unknown outcome. */
   finish(): AvailabilityByRequest;
 }
@@ -51,7 +51,7 @@ export function watchRequests(trace: Trace, observed: readonly ObservedClient[],
     const operations = getOrCreate(clients, client, () => new Map<string, Outcomes>());
     return getOrCreate(operations, f, () => ({ service, probe, made: 0, ok: 0, failed: 0, unknown: 0 }));
   };
-  let underWay = 0;
+  let inFlight = 0;
   const blame = (service: string, reason: string, count: number): void => {
     const of = getOrCreate(reasons, service, () => new Map<string, number>());
     of.set(reason, (of.get(reason) ?? 0) + count);
@@ -68,9 +68,9 @@ export function watchRequests(trace: Trace, observed: readonly ObservedClient[],
         const answered = change - INVOKED;
         of.made += 1 - answered;
         of.ok += answered;
-        underWay += 1 - 2 * answered;
+        inFlight += 1 - 2 * answered;
       } else {
-        underWay--;
+        inFlight--;
         if (change === FAILED) of.failed++;
         else of.unknown++;
         if (!of.probe || probesToo) blame(of.service, why[i] ?? 'no reason given', 1);
@@ -98,9 +98,9 @@ export function watchRequests(trace: Trace, observed: readonly ObservedClient[],
     }
   });
   return {
-    get underWay() {
+    get inFlight() {
       trace.operations.flush();
-      return underWay;
+      return inFlight;
     },
     finish() {
       trace.operations.flush();

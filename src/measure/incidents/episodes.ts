@@ -55,7 +55,7 @@ export function openEpisode(state: LeadershipState, { leader, time, witness, not
     splitVotes: 0,
   };
   const steppedDown =
-    leader !== undefined && state.voters.standstill(leader.node) === undefined && !claims.has(leader.node);
+    leader !== undefined && state.voters.downReason(leader.node) === undefined && !claims.has(leader.node);
   const latest = Math.max(...[...suspicions.values()].map((suspicion) => suspicion.time));
   if (steppedDown && suspicions.size > 0) opened.suspected = Math.max(start, latest);
   else if (latest >= start) opened.suspected = latest;

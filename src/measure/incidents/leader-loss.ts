@@ -14,7 +14,7 @@ export interface LeadershipState {
   readonly tooFew: Cause;
 }
 
-const STANDSTILL_CAUSES: Readonly<Record<DownReason, Cause>> = {
+const DOWN_CAUSES: Readonly<Record<DownReason, Cause>> = {
   crash: 'leader crash',
   halt: 'leader crash',
   stop: 'orderly stop',
@@ -36,9 +36,9 @@ export function causeOfLoss(
   if (leader === undefined) return { cause: 'election' };
   const { node } = leader;
   const fault = faults.latestAt(time, new Set([node]));
-  const standstill = voters.standstill(node);
-  if (standstill === 'halt' && reports.diskFull.has(node)) return { cause: 'disk full', fault };
-  if (standstill !== undefined) return { cause: STANDSTILL_CAUSES[standstill], fault };
+  const downReason = voters.downReason(node);
+  if (downReason === 'halt' && reports.diskFull.has(node)) return { cause: 'disk full', fault };
+  if (downReason !== undefined) return { cause: DOWN_CAUSES[downReason], fault };
   if (reports.claims.has(node) && !voters.canLead(node)) return { cause: 'leader isolated', fault };
   if (reports.demoted.has(node)) return { cause: 'configuration down', fault };
   if (reports.transferring) return { cause: 'leadership transfer' };
@@ -52,5 +52,5 @@ export function causeOfLoss(
 export function heldUpBy({ voters, reports }: LeadershipState, leader: NodeId): Cause | undefined {
   const missing = [...voters.nodes()].filter((node) => !voters.inContact(leader, node));
   if (missing.length === 0) return reports.transferring ? 'leadership transfer' : undefined;
-  return missing.some((node) => voters.standstill(node) !== undefined) ? 'replica down' : 'partition';
+  return missing.some((node) => voters.downReason(node) !== undefined) ? 'replica down' : 'partition';
 }

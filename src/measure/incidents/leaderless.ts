@@ -55,7 +55,7 @@ export function watchLeaderless(trace: Trace, options: LeaderlessOptions): Healt
   };
 
   const healthNow = (): Health => {
-    const running = replicas.filter((node) => voters.standstill(node) === undefined);
+    const running = replicas.filter((node) => voters.downReason(node) === undefined);
     const served = running.filter((node) => hasEnough(node, running));
     if (served.length === 0) return { state: 'down', cause: 'too few replicas' };
     if (served.length < running.length) {
@@ -70,7 +70,7 @@ export function watchLeaderless(trace: Trace, options: LeaderlessOptions): Healt
     lost?.update(time, voters);
     setCondition(conditions, { time, ...healthNow() });
     for (const machine of machines) {
-      const isCut = replicas.some((node) => voters.standstill(node) === undefined && !voters.inContact(machine, node));
+      const isCut = replicas.some((node) => voters.downReason(node) === undefined && !voters.inContact(machine, node));
       const ofMachine = getOrCreate(cuts, machine, (): Condition[] => []);
       setCondition(ofMachine, { time, ...degradedBy(isCut ? 'partition' : undefined) });
     }

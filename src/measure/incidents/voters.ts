@@ -34,7 +34,7 @@ export interface Voters {
   heard(process: ProcessId, node: NodeId): boolean;
   /** Takes in a membership; answers whether it is now in force. */
   membership(process: ProcessId, event: MembershipEvent): boolean;
-  standstill(node: NodeId): DownReason | undefined;
+  downReason(node: NodeId): DownReason | undefined;
   /** Both ways; a node is in contact with itself. */
   inContact(a: NodeId, b: NodeId): boolean;
   /** The node runs and is in contact with a majority. */
@@ -119,7 +119,7 @@ export function createVoters(options: VotersOptions): Voters {
       inForce = { ...event, saidBy: process };
       return true;
     },
-    standstill: (node) => (paused.has(node) ? 'pause' : down.get(node)),
+    downReason: (node) => (paused.has(node) ? 'pause' : down.get(node)),
     inContact,
     hasMajority,
     canLead,

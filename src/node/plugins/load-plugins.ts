@@ -7,8 +7,8 @@ import * as nodeModule from 'node:module';
 import { relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { nearestName } from '../../core/nearest-name.ts';
+import type { ProgramAdapter } from '../../programs/adapter.ts';
 import { explain } from '../input.ts';
-import type { ProgramAdapter } from '../programs/adapter.ts';
 import { type Plugin, REGISTRIES } from './plugin.ts';
 import { moduleFiles } from './plugin-files.ts';
 import { load, stripTypes } from './typescript-hooks.ts';
@@ -29,7 +29,7 @@ export async function loadPlugins(files: readonly string[]): Promise<void> {
       }
       const adapters: ProgramAdapter[] = [];
       await (module.default as Plugin)({ ...REGISTRIES, registerProgram: (adapter) => void adapters.push(adapter) });
-      for (const adapter of adapters) await (await import('../programs/load-program.ts')).loadProgram(adapter, file);
+      for (const adapter of adapters) await (await import('../../programs/load-program.ts')).loadProgram(adapter, file);
     } catch (error) {
       throw new Error(explainPlugin(file, error), { cause: error });
     }

@@ -1,5 +1,6 @@
 /** The contract of a plug-in: `import type { Plugin } from 'fivenines'`. */
 
+import '../../kinds/registry.ts';
 import type { AlertingRule } from '../../algorithms/alerting/alerting.ts';
 import { registerAlertingRule } from '../../algorithms/alerting/registry.ts';
 import type { AutoscalingAlgorithm } from '../../algorithms/autoscaling/autoscaler.ts';
@@ -30,13 +31,13 @@ import { registerStateMachine } from '../../algorithms/state-machine/registry.ts
 import type { MachineState, ReplicatedStateMachine } from '../../algorithms/state-machine/state-machine.ts';
 import type { FaultKind } from '../../faults/fault-kind.ts';
 import { registerFault } from '../../faults/registry.ts';
+import type { ProgramAdapter } from '../../programs/adapter.ts';
 import { type RepairAction, registerRepairAction } from '../../services/repair/actions.ts';
 import type { HistoryValue } from '../../verify/history/history-value.ts';
 import type { Invariant } from '../../verify/invariant.ts';
 import { registerInvariant } from '../../verify/invariants.ts';
 import { registerModel } from '../../verify/linearizability/models.ts';
 import type { SequentialSpecification } from '../../verify/linearizability/sequential-specification.ts';
-import type { ProgramAdapter } from '../programs/adapter.ts';
 
 /** Each function registers one item of its kind under the item's name, and may be called any number of times. */
 export interface PluginRegistries {

@@ -2,8 +2,8 @@
 
 import type { NodePlan } from '../../cluster/topology.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import { isStore } from '../../kinds/replicated-store/store-spec.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { isStore } from '../../services/replicated-store/store-spec.ts';
 import { findTiers, type NodeTier } from './find-tiers.ts';
 import type { RunLayout } from './trace-segment.ts';
 

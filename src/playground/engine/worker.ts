@@ -2,6 +2,7 @@
  * The engine, which runs in a web worker of the page. It opens a scenario, records it, computes its overview, and
  * writes user actions into its text.
  */
+import '../../kinds/registry.ts';
 import type { Micros } from '../../core/time.ts';
 import type { FileText } from '../../scenario/files/scenario-source.ts';
 import { type ParsedScenario, parseScenario } from '../../scenario/parse-scenario.ts';

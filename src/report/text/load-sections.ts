@@ -1,6 +1,6 @@
 /** Pools and batch clusters in the summary. */
 import { formatShare } from '../../core/units/format-quantity.ts';
-import type { BatchSummary } from '../../measure/batches/batch-result.ts';
+import type { BatchSummary } from '../../kinds/batch/measure/batch-result.ts';
 import type { Quantiles, Result } from '../../measure/result.ts';
 import { formatCount, formatRate, timeText } from '../format.ts';
 import { poolSentences } from '../messages.ts';

@@ -3,10 +3,10 @@
 import { type Micros, SECOND } from '../../core/time.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import { offered } from '../cost-estimate.ts';
-import { formatOf } from '../kinds/registry.ts';
-import type { LoadContext } from '../kinds/service-format.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
+import type { LoadContext } from '../service-format.ts';
+import { formatOf } from '../service-formats.ts';
 import type { ScalarNode } from '../yaml/tree.ts';
 import { peakTime, rateAt } from './peak-rate.ts';
 import type { TopologyIndex } from './topology-index.ts';

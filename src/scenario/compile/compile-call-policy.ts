@@ -2,13 +2,13 @@
 
 import type { CallPolicy, HedgeSpec, RetrySpec } from '../../algorithms/retry/call-policy.ts';
 import type { Micros } from '../../core/time.ts';
+import { storeMessages } from '../../kinds/replicated-store/format/messages.ts';
 import { serviceKinds } from '../../services/registry.ts';
 import { quantity } from '../decode/quantity.ts';
 import { decodeDefault } from '../decode/record.ts';
 import type { Located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import { type RetryDraft, retryShape } from '../format/call-policy-shape.ts';
-import { storeMessages } from '../kinds/replicated-store/messages.ts';
 import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';

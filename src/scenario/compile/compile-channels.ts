@@ -8,10 +8,10 @@ import { type AccessContext, compileAccess } from '../format/security/access.ts'
 import { compileCertificates } from '../format/security/certificates.ts';
 import { IDLE_SECURITY, securityMessages } from '../format/security/messages.ts';
 import { compileTraffic } from '../format/security/traffic.ts';
-import { formatOf } from '../kinds/registry.ts';
-import { prefixed } from '../kinds/service-format.ts';
 import type { Scenario } from '../scenario.ts';
 import { hasMessageAttacks } from '../secured-services.ts';
+import { prefixed } from '../service-format.ts';
+import { formatOf } from '../service-formats.ts';
 import type { Ineffective } from './ineffective-settings.ts';
 
 export interface CompiledChannels {
@@ -25,14 +25,14 @@ export function compileChannels(
   faults: Scenario['faults'],
   context: Omit<AccessContext, 'referencesOf'>,
 ): CompiledChannels {
-  const { calendar, reporter, services } = context;
+  const { runPeriod, reporter, services } = context;
   const referencesOf = (name: string): string[] => {
     const service = draft.services?.find((each) => each.name === name)?.value;
     return ((service && formatOf(service).references?.(service)) ?? []).map(({ text }) => text);
   };
   const compression = compileCompression(draft.compression ?? [], context);
   const traffic = compileTraffic(draft.security?.traffic ?? [], context);
-  const certificates = compileCertificates(draft.security?.certificates, calendar, reporter);
+  const certificates = compileCertificates(draft.security?.certificates, runPeriod, reporter);
   const access = compileAccess(draft.security?.access ?? [], { ...context, referencesOf });
   const isSecured = traffic.length + access.length > 0;
   const { rareEvents } = draft;

@@ -1,6 +1,8 @@
 /** Clients with their kind inferred, their zones resolved and every default filled in. */
 
 import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
+import { checkRecordedRequests } from '../../kinds/cache/format/check-recorded-requests.ts';
+import { storeMessages } from '../../kinds/replicated-store/format/messages.ts';
 import { kindOf, nodesOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import { JOB_PARAMETERS } from '../../workload/arrivals/recording-parameters.ts';
@@ -14,12 +16,10 @@ import { type ArrivalsContext, readArrivals } from '../files/read-arrivals.ts';
 import { type ClientDraft, mixShape } from '../format/client-shape.ts';
 import { keysShape } from '../format/keys-shape.ts';
 import type { RecordingDraft } from '../format/recording-shape.ts';
-import { checkRecordedRequests } from '../kinds/pool/cache/check-recorded-requests.ts';
-import { formatOf } from '../kinds/registry.ts';
-import { storeMessages } from '../kinds/replicated-store/messages.ts';
-import { refusalOf } from '../kinds/service-format.ts';
 import { messages as commonMessages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
+import { refusalOf } from '../service-format.ts';
+import { formatOf } from '../service-formats.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { compileCallPolicy } from './compile-call-policy.ts';
@@ -134,7 +134,7 @@ type Base = Pick<ClientSpec, 'name' | 'target' | 'zones' | 'valueBytes' | keyof 
 const compileScripted = (
   { key, node, value: draft }: Named<ClientDraft>,
   base: Base,
-  { places, services, calendar, reporter }: ClientContext,
+  { places, services, runPeriod, reporter }: ClientContext,
 ): ClientSpec | undefined => {
   const { from, operations: script } = draft ?? {};
   if (from !== undefined && base.zones.length > 1) reporter.report(from[0], commonMessages.oneZoneOnly());
@@ -144,7 +144,7 @@ const compileScripted = (
   const service = services.get(base.target);
   const target =
     service && kindOf(service).callable?.keyed ? { name: base.target, replicas: new Set(nodesOf(service)) } : undefined;
-  const operations = compileScript(script.value, { places, calendar, reporter, target });
+  const operations = compileScript(script.value, { places, runPeriod, reporter, target });
   return {
     ...base,
     kind: 'scripted',

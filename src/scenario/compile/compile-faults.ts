@@ -4,15 +4,15 @@ import { nearestName } from '../../core/nearest-name.ts';
 import { checkTargets } from '../../faults/check-targets.ts';
 import type { FaultSchedule, FaultSpec } from '../../faults/fault.ts';
 import { namesNode, parseTarget, type Target, type TargetVocabulary } from '../../faults/target.ts';
+import { storeMessages } from '../../kinds/replicated-store/format/messages.ts';
 import { kindOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import { definedValues } from '../decode/algorithm-shape.ts';
 import type { Located } from '../decode/shape.ts';
 import type { FaultDraft } from '../format/fault-shape.ts';
-import { formatOf } from '../kinds/registry.ts';
-import { storeMessages } from '../kinds/replicated-store/messages.ts';
 import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
+import { formatOf } from '../service-formats.ts';
 import { spanWithin } from '../yaml/tree.ts';
 import { hasWhat, isTargetEmpty, warnOfInjections } from './fault-effects.ts';
 import { type RunPeriod, warnIfOutside } from './run-period.ts';
@@ -88,7 +88,7 @@ const checkFaultTargets = (
   if (problem !== undefined) reporter.report(targets[problem.group] ?? key, messages.badTarget(problem.message));
 };
 
-const checkTimes = (draft: FaultDraft, calendar: RunPeriod, reporter: Reporter) => {
+const checkTimes = (draft: FaultDraft, runPeriod: RunPeriod, reporter: Reporter) => {
   const { at, from, to, until } = draft;
   if (at !== undefined && until !== undefined) {
     const [only, second] = at.value;
@@ -101,8 +101,8 @@ const checkTimes = (draft: FaultDraft, calendar: RunPeriod, reporter: Reporter) 
     reporter.report(until.node.key ?? until.node, messages.untilNeedsOneTime());
   }
   if (from !== undefined && to !== undefined && from.value > to.value) reporter.report(to.node, messages.fromAfterTo());
-  for (const time of at?.value ?? []) warnIfOutside(time, at?.node ?? draft.key, calendar, reporter);
-  if (from !== undefined && from.value >= calendar.end) warnIfOutside(from.value, from.node, calendar, reporter);
+  for (const time of at?.value ?? []) warnIfOutside(time, at?.node ?? draft.key, runPeriod, reporter);
+  if (from !== undefined && from.value >= runPeriod.end) warnIfOutside(from.value, from.node, runPeriod, reporter);
 };
 
 const scheduleOf = (draft: FaultDraft, reporter: Reporter): FaultSchedule | undefined => {
@@ -158,7 +158,7 @@ export interface FaultContext {
   readonly knownNames: readonly string[];
   /** Names that some fault heals. */
   readonly healed: ReadonlySet<string>;
-  readonly calendar: RunPeriod;
+  readonly runPeriod: RunPeriod;
   /** The scenario has repair rules, which can end faults that have no duration. */
   readonly repaired: boolean;
   readonly reporter: Reporter;
@@ -170,7 +170,7 @@ const compileFault = (
   context: FaultContext,
 ): FaultSpec | undefined => {
   const { draft } = placed;
-  const { names, calendar, reporter } = context;
+  const { names, runPeriod, reporter } = context;
   const { kind, at, until, from, to, limit, burst } = draft;
   if (kind.subject !== undefined) checkHeal(draft, faultNames, reporter);
   else if (names !== undefined) checkFaultTargets(draft, names, context);
@@ -178,7 +178,7 @@ const compileFault = (
   if (!kind.lasting && length !== undefined) {
     reporter.report(length.node.key ?? draft.key, messages.lengthOfMoment(kind.name));
   }
-  checkTimes(draft, calendar, reporter);
+  checkTimes(draft, runPeriod, reporter);
   const endedByName = context.healed.has(ALL) || context.healed.has(nameOfFault(placed));
   warnOfInjections(draft, endedByName || context.repaired, reporter);
   reportMissingTimes(draft, context.repaired, reporter);

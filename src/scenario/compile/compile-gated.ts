@@ -5,9 +5,9 @@ import { repositoryOf } from '../../services/backups/backup-spec.ts';
 import { type BackupContext, compileBackups } from '../format/backups.ts';
 import { compileConfigChanges } from '../format/config-changes.ts';
 import type { ScenarioDraft } from '../format/scenario-shape.ts';
-import { prefixed } from '../kinds/service-format.ts';
 import { hasDataFaults, recoverableStores } from '../recoverable-stores.ts';
 import type { Scenario } from '../scenario.ts';
+import { prefixed } from '../service-format.ts';
 import { rareEventMessages } from './rare-event-messages.ts';
 
 export interface CompiledGated {

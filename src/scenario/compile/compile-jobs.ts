@@ -2,8 +2,9 @@
 
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import { formatBytes } from '../../core/units/format-quantity.ts';
-import type { BatchSpec } from '../../services/batch/batch.ts';
-import { isBatch } from '../../services/batch/batch.ts';
+import type { BatchSpec } from '../../kinds/batch/batch.ts';
+import { isBatch } from '../../kinds/batch/batch.ts';
+import { batchMessages } from '../../kinds/batch/format/messages.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { RecordedJobs } from '../../workload/client.ts';
 import type { JobClassSpec } from '../../workload/job-class.ts';
@@ -12,7 +13,6 @@ import { isName } from '../decode/scalars.ts';
 import { messages } from '../files/messages.ts';
 import { type ArrivalsContext, readArrivals } from '../files/read-arrivals.ts';
 import type { JobDraft } from '../format/job-shape.ts';
-import { batchMessages } from '../kinds/batch/messages.ts';
 import { messages as commonMessages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf, type ScalarNode, type TreeNode } from '../yaml/tree.ts';

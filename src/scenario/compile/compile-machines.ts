@@ -1,7 +1,7 @@
 /** Machines with every default filled in: those of the topology, of clients, of schedulers, and of the control plane. */
 import type { MachineSpec, NodePlan } from '../../cluster/topology.ts';
+import { isStore } from '../../kinds/replicated-store/store-spec.ts';
 import { CONTROL_PLANE } from '../../services/control-plane/install-control-plane.ts';
-import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { AuxiliaryMachine } from '../../services/service-kind.ts';
 import type { ClientSpec } from '../../workload/client.ts';

@@ -2,13 +2,13 @@
 
 import { versionsOf } from '../../algorithms/consensus/versions/lineage.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import { storeMessages } from '../../kinds/replicated-store/format/messages.ts';
+import { isStore } from '../../kinds/replicated-store/store-spec.ts';
 import type { MaintenanceSpec } from '../../services/maintenance/maintenance.ts';
 import { nodesOf } from '../../services/registry.ts';
-import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { MaintenanceDraft } from '../format/maintenance-shape.ts';
 import { compileTiming } from '../format/timing-fields.ts';
-import { storeMessages } from '../kinds/replicated-store/messages.ts';
 import { say } from '../problems/phrases.ts';
 import { warnIfOutside } from './run-period.ts';
 import { type ServiceContext, serviceNodes } from './service-context.ts';
@@ -25,14 +25,14 @@ const compileVersion = (
   { at, every, version, rollback }: PlanDraft,
   nodes: readonly NodeId[],
   services: readonly ServiceSpec[],
-  { calendar, vocabulary, reporter }: MaintenanceContext,
+  { runPeriod, vocabulary, reporter }: MaintenanceContext,
 ): Pick<MaintenanceSpec, 'version' | 'rollback'> => {
   if (rollback !== undefined) {
     const place = rollback.node;
     if (version === undefined) reporter.report(place.key ?? place, storeMessages.rollbackOfNothing());
     if (every !== undefined) reporter.report(place.key ?? place, ROLLBACK_OF_SERIES);
     else if (rollback.value <= (at?.value ?? 0)) reporter.report(place, storeMessages.rollbackTooEarly());
-    warnIfOutside(rollback.value, place, calendar, reporter);
+    warnIfOutside(rollback.value, place, runPeriod, reporter);
   }
   if (version === undefined) return {};
   const stores = services
@@ -51,12 +51,12 @@ export const compileMaintenance = (
   services: readonly ServiceSpec[],
   context: MaintenanceContext,
 ): readonly MaintenanceSpec[] | undefined => {
-  const { calendar, reporter } = context;
+  const { runPeriod, reporter } = context;
   const places = { ...context.places, ofServices: new Map(services.map((spec) => [spec.name, nodesOf(spec)])) };
   const plans = (draft ?? []).flatMap(({ name, key, value }): MaintenanceSpec[] => {
     if (value === undefined) return [];
     const { takes, bad, unavailable, order, grace, speed } = value;
-    const timing = compileTiming(value, calendar, reporter);
+    const timing = compileTiming(value, runPeriod, reporter);
     const nodes = serviceNodes(name, key, value.nodes, places, reporter);
     const hardware = speed === undefined ? {} : { speed };
     const version = compileVersion(value, nodes, services, context);

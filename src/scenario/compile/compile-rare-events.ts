@@ -6,8 +6,8 @@
 import type { FaultSpec } from '../../faults/fault.ts';
 import { withDefaults } from '../../faults/parameter-values.ts';
 import { faultKinds } from '../../faults/registry.ts';
+import { isStore } from '../../kinds/replicated-store/store-spec.ts';
 import { kindOf } from '../../services/registry.ts';
-import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import type { RareEventsDraft } from '../format/rare-events-shape.ts';

@@ -2,7 +2,7 @@
 
 import { nearestName } from '../../core/nearest-name.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { isMembership } from '../../services/membership/membership.ts';
+import { isMembership } from '../../kinds/membership/membership.ts';
 import { nodesOf } from '../../services/registry.ts';
 import { repairPresets } from '../../services/repair/presets.ts';
 import { type RepairRule, SIGNALS } from '../../services/repair/repair.ts';

@@ -4,15 +4,15 @@
  */
 
 import { formatCount } from '../../core/units/format-quantity.ts';
-import { regionFamily } from '../../measure/caches/region-metrics.ts';
+import { regionFamily } from '../../kinds/cache/measure/region-metrics.ts';
+import { membershipKind } from '../../kinds/membership/kind.ts';
+import { isStore } from '../../kinds/replicated-store/store-spec.ts';
+import { isShardedStore } from '../../kinds/sharded-store/sharded-spec.ts';
 import { CONTROL_PLANE } from '../../services/control-plane/install-control-plane.ts';
-import { membershipKind } from '../../services/membership/kind.ts';
 import { plannedChanges } from '../../services/planned-changes.ts';
 import { auxiliaryMachineOf, isMovable, kindOf } from '../../services/registry.ts';
 import { repairActions } from '../../services/repair/actions.ts';
-import { isStore } from '../../services/replicated-store/store-spec.ts';
 import type { ServiceSpec } from '../../services/service.ts';
-import { isShardedStore } from '../../services/sharded-store/sharded-spec.ts';
 import type { JobClassSpec } from '../../workload/job-class.ts';
 import type { CompareSpec } from '../compare-spec.ts';
 import { COST_LIMIT, EVENTS_OF_HOURS, estimateCost } from '../cost-estimate.ts';
@@ -22,11 +22,11 @@ import { recordingsOf } from '../files/read-arrivals.ts';
 import type { ScenarioSource } from '../files/scenario-source.ts';
 import { compileObjective } from '../format/objective.ts';
 import type { ScenarioDraft } from '../format/scenario-shape.ts';
-import { formatOf } from '../kinds/registry.ts';
-import { prefixed } from '../kinds/service-format.ts';
 import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
+import { prefixed } from '../service-format.ts';
+import { formatOf } from '../service-formats.ts';
 import { userRegions } from '../user-regions.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
@@ -191,23 +191,23 @@ export const compileScenario = (
 ): CompiledScenario => {
   if (draft === undefined) return NOTHING;
   const { name, duration, warmup, runs, seed } = draft;
-  const calendar = { end: duration?.value ?? Number.POSITIVE_INFINITY };
+  const runPeriod = { end: duration?.value ?? Number.POSITIVE_INFINITY };
   const topology = compileTopology(draft, tree, reporter);
   if (topology !== undefined && !withinReach(draft, topology, reporter)) return NOTHING;
   const places = topology?.places;
   const serviceNames = (draft.services ?? []).map((service) => service.name);
   const servicesKey = tree.type === 'map' ? entryOf(tree, 'services')?.key : undefined;
   if (draft.services?.length === 0 && servicesKey !== undefined) reporter.report(servicesKey, messages.noServices());
-  const services = places && compileServices(draft.services ?? [], { places, calendar, vocabulary, reporter });
+  const services = places && compileServices(draft.services ?? [], { places, runPeriod, vocabulary, reporter });
   const known = new Map(serviceNames.map((each) => [each, services?.find((spec) => spec.name === each) ?? null]));
   const recorded = { readFile: source.readFile, recordings: recordingsOf(source) };
   const clients =
     places &&
-    compileClients(draft.clients ?? [], { places, services: known, calendar, vocabulary, reporter, ...recorded });
-  const jobs = places && compileJobs(draft.jobs ?? [], { places, services: known, calendar, reporter, ...recorded });
+    compileClients(draft.clients ?? [], { places, services: known, runPeriod, vocabulary, reporter, ...recorded });
+  const jobs = places && compileJobs(draft.jobs ?? [], { places, services: known, runPeriod, reporter, ...recorded });
   if (places !== undefined && services !== undefined) {
     const keys = new Map((draft.services ?? []).map((service) => [service.name, service.key]));
-    checkLoad({ services, clients: clients ?? [], jobs, duration: calendar.end }, keys, places, reporter);
+    checkLoad({ services, clients: clients ?? [], jobs, duration: runPeriod.end }, keys, places, reporter);
   }
   const repaired = draft.repair !== undefined;
   const watched = draft.controlPlane !== 'off' && (repaired || (services ?? []).some(isMovable));
@@ -224,7 +224,7 @@ export const compileScenario = (
     services: services ?? [],
     crashable: crashableMachines(clients ?? [], services ?? []),
     knownNames: namesOfFaults(tree),
-    calendar,
+    runPeriod,
     repaired,
     reporter,
   };
@@ -244,11 +244,11 @@ export const compileScenario = (
   const alerts = monitoring?.alerts.map((alert) => alert.name) ?? [];
   const repair = compileRepair(draft.repair, { services: services ?? [], serviceNames, alerts, reporter });
   const maintenance =
-    places && compileMaintenance(draft.maintenance, services ?? [], { places, calendar, vocabulary, reporter });
-  const gated = places && compileGated(draft, faults, { services: known, places, calendar, reporter });
+    places && compileMaintenance(draft.maintenance, services ?? [], { places, runPeriod, vocabulary, reporter });
+  const gated = places && compileGated(draft, faults, { services: known, places, runPeriod, reporter });
   const channels =
     places &&
-    compileChannels(draft, faults, { services: known, clients: clients ?? [], clientNames, calendar, reporter });
+    compileChannels(draft, faults, { services: known, clients: clients ?? [], clientNames, runPeriod, reporter });
   const metrics = knownMetrics(
     measuredClients(draft, clients ?? [], known),
     measuredServices(known, jobs ?? [], draft.controlPlane),
@@ -270,7 +270,7 @@ export const compileScenario = (
   checkRareEventConflicts(draft, services ?? [], maintenance !== undefined, reporter);
   const rareEvents = compileRareEvents(draft.rareEvents, clients, services ?? [], placedFaults, faults, reporter);
   const isStored = services?.some((service) => isStore(service) || isShardedStore(service)) !== false;
-  const verify = compileVerify(draft.verify, clients, isStored, calendar, reporter);
+  const verify = compileVerify(draft.verify, clients, isStored, runPeriod, reporter);
   if (runs !== undefined && seed !== undefined && !Number.isSafeInteger(seed + runs.value)) {
     reporter.report(runs.node, messages.tooLarge(formatCount(seed), `seeds up to ${Number.MAX_SAFE_INTEGER}`));
   }

@@ -2,10 +2,10 @@
 
 import type { OperationName } from '../../algorithms/client-library/client-library.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import { storeMessages } from '../../kinds/replicated-store/format/messages.ts';
 import type { ScriptedOperation } from '../../workload/client.ts';
 import { attempted, type Located } from '../decode/shape.ts';
 import type { ScriptDraft, ScriptedCallDraft } from '../format/client-shape.ts';
-import { storeMessages } from '../kinds/replicated-store/messages.ts';
 import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf } from '../yaml/tree.ts';
@@ -14,7 +14,7 @@ import { selectNodes, type TopologyIndex } from './topology-index.ts';
 
 export interface ScriptContext {
   readonly places: TopologyIndex;
-  readonly calendar: RunPeriod;
+  readonly runPeriod: RunPeriod;
   readonly reporter: Reporter;
   /** The service called and its replicas; undefined where that is not known: nodes are not checked against it then. */
   readonly target: { readonly name: string; readonly replicas: ReadonlySet<NodeId> } | undefined;
@@ -49,9 +49,9 @@ const viaOf = ({ value: { via } }: Located<ScriptedCallDraft>, context: ScriptCo
 };
 
 const compileCall = (call: Located<ScriptedCallDraft>, context: ScriptContext): ScriptedOperation | undefined => {
-  const { reporter, calendar } = context;
+  const { reporter, runPeriod } = context;
   const { at, value, expected } = call.value;
-  warnIfOutside(at, call.node, calendar, reporter);
+  warnIfOutside(at, call.node, runPeriod, reporter);
   const via = viaOf(call, context);
   const f = operationOf(call, reporter);
   if (f === undefined) return undefined;

@@ -2,8 +2,8 @@
 
 import type { ServiceSpec } from '../../services/service.ts';
 import type { Named } from '../decode/collections.ts';
-import { formatOf, serviceFormats } from '../kinds/registry.ts';
-import type { ServiceDraft } from '../kinds/service-format.ts';
+import type { ServiceDraft } from '../service-format.ts';
+import { formatOf, serviceFormats } from '../service-formats.ts';
 import type { ServiceContext } from './service-context.ts';
 import { scopeOf } from './topology-index.ts';
 
@@ -15,7 +15,7 @@ export const compileServices = (
   const formats = new Map(drafts.map(({ name, value }) => [name, value === undefined ? null : formatOf(value)]));
   const written = drafts.flatMap(({ value: draft, ...place }) => (draft === undefined ? [] : [{ ...place, draft }]));
   const prepared = new Map(
-    [...serviceFormats]
+    [...serviceFormats()]
       .flatMap(
         ([kind, format]) =>
           format.prepare?.(
@@ -31,7 +31,7 @@ export const compileServices = (
     return formatOf(each.draft).compile(each, { ...context, places, formats }) ?? [];
   }) as ServiceSpec[];
   const references = decoded.flatMap(({ draft }) => formatOf(draft).references?.(draft) ?? []);
-  for (const [kind, format] of serviceFormats) {
+  for (const [kind, format] of serviceFormats()) {
     format.check?.({ ...context, services, references, drafts: decoded.filter(({ draft }) => draft.kind === kind) });
   }
   return services;

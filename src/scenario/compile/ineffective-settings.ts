@@ -6,10 +6,10 @@ import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
 import { dependenciesOf, isMovable, kindOf, nodesOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import { offered } from '../cost-estimate.ts';
-import { serviceFormats } from '../kinds/registry.ts';
 import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
+import { serviceFormats } from '../service-formats.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { checkAlertWindows } from './check-alert-windows.ts';
 import { idleInChannels } from './compile-channels.ts';
@@ -70,7 +70,7 @@ const idleLinks = ({ topology, services }: Scenario): Ineffective[] => {
 };
 
 const idleInServices: IneffectiveRule = (scenario) =>
-  [...serviceFormats.values()].flatMap((format) => format.idleSettings?.(scenario) ?? []);
+  [...serviceFormats().values()].flatMap((format) => format.idleSettings?.(scenario) ?? []);
 
 const idleInPolicy = (
   { timeout, attemptTimeout, retry, hedge }: CallPolicy,

@@ -4,9 +4,9 @@ import { nearestName } from '../../core/nearest-name.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { ForNodes } from '../decode/collections.ts';
 import type { Located } from '../decode/shape.ts';
-import type { ServiceFormat } from '../kinds/service-format.ts';
 import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
+import type { ServiceFormat } from '../service-format.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import type { ScalarNode, TreeNode } from '../yaml/tree.ts';
 import type { RunPeriod } from './run-period.ts';
@@ -15,7 +15,7 @@ import { selectNodes, type TopologyIndex } from './topology-index.ts';
 /** What every service is compiled with. */
 export interface ServiceContext {
   readonly places: TopologyIndex;
-  readonly calendar: RunPeriod;
+  readonly runPeriod: RunPeriod;
   readonly vocabulary: Vocabulary;
   readonly reporter: Reporter;
   /** The formats of all services in the file, by name; null for a service that did not decode. */

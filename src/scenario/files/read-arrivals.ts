@@ -18,11 +18,11 @@ export interface ArrivalsContext {
   readonly readFile: ReadFile | undefined;
   /** A cache of recordings that were already read, keyed by how they were read. */
   readonly recordings: Map<string, Recording>;
-  readonly calendar: RunPeriod;
+  readonly runPeriod: RunPeriod;
   readonly reporter: Reporter;
 }
 
-type LoadContext = Pick<ArrivalsContext, 'calendar' | 'reporter'>;
+type LoadContext = Pick<ArrivalsContext, 'runPeriod' | 'reporter'>;
 
 /** The position of a key such as `where.status` or `time` in the draft, or else the position of its file name. */
 const placeIn = ({ file, node }: RecordingDraft, key: string): Span => {
@@ -38,10 +38,10 @@ const givesLoad = ({ times, rates }: Recording, end: Micros): boolean =>
   times[0] < end &&
   (rates === undefined || rates.some((rate, index) => rate > 0 && times[index] < end));
 
-const reportNoLoad = (recording: Recording, draft: RecordingDraft, { calendar, reporter }: LoadContext) => {
+const reportNoLoad = (recording: Recording, draft: RecordingDraft, { runPeriod, reporter }: LoadContext) => {
   const { times, rates, understood } = recording;
   const name = draft.file.text;
-  const end = formatDuration(calendar.end);
+  const end = formatDuration(runPeriod.end);
   const first = times.find((_, index) => rates === undefined || rates[index] > 0);
   const [why, expected] =
     first !== undefined
@@ -64,7 +64,7 @@ const warnIfBeyondEnd = (
   { times, lines, understood }: Recording,
   { file }: RecordingDraft,
   text: FileText,
-  { calendar: { end }, reporter }: ArrivalsContext,
+  { runPeriod: { end }, reporter }: ArrivalsContext,
 ) => {
   const late = times.findIndex((time) => time > end);
   if (late === -1 || understood.columns.counts !== undefined) return;
@@ -93,11 +93,11 @@ export const readLoad = (
   context: LoadContext,
 ): Recording | undefined => {
   const { file } = draft;
-  const { calendar, reporter } = context;
+  const { runPeriod, reporter } = context;
   try {
     const at = (key: string) => placeIn(draft, key);
     const recording = readRecording(request, { file: file.text, text, at, reporter });
-    if (recording === undefined || givesLoad(recording, calendar.end)) return recording;
+    if (recording === undefined || givesLoad(recording, runPeriod.end)) return recording;
     reportNoLoad(recording, draft, context);
   } catch (error) {
     if (!(error instanceof UnreadableRest)) throw error;
@@ -122,10 +122,10 @@ export const recordingOf = (draft: RecordingDraft, { recordings }: ArrivalsConte
   recordings.get(cacheKeyOf(draft));
 
 const readOnce = (draft: RecordingDraft, text: FileText, context: ArrivalsContext): Recording | undefined => {
-  const { recordings, calendar } = context;
+  const { recordings, runPeriod } = context;
   const key = cacheKeyOf(draft);
   const before = recordings.get(key);
-  if (before !== undefined && givesLoad(before, calendar.end)) return before;
+  if (before !== undefined && givesLoad(before, runPeriod.end)) return before;
   const recording = readLoad(draft, { kind: draft.kind, given: draft.reading, syntax: 'keys' }, text, context);
   if (recording !== undefined) recordings.set(key, recording);
   return recording;

@@ -112,7 +112,7 @@ export interface BackupContext {
   /** By name; null for a service that did not decode. */
   readonly services: ReadonlyMap<string, ServiceSpec | null>;
   readonly places: TopologyIndex;
-  readonly calendar: RunPeriod;
+  readonly runPeriod: RunPeriod;
   readonly reporter: Reporter;
 }
 
@@ -137,11 +137,11 @@ function zoneOf({ value, node }: Located<string>, { places, reporter }: BackupCo
   return zone?.name;
 }
 
-function checkSchedule(spec: BackupSpec, at: Span, { calendar, reporter }: BackupContext): void {
+function checkSchedule(spec: BackupSpec, at: Span, { runPeriod, reporter }: BackupContext): void {
   const { size, full, incremental = full, retention } = spec;
   const takes = Math.round((size / (spec.compression?.ratio ?? 1) / spec.bandwidth) * SECOND);
   const kept = (retention + full) / incremental;
-  const taken = kept + (Number.isFinite(calendar.end) ? calendar.end / incremental : 0);
+  const taken = kept + (Number.isFinite(runPeriod.end) ? runPeriod.end / incremental : 0);
   if (kept > BACKUPS_MAX.kept) reporter.report(at, messages.tooMany(kept, BACKUPS_MAX.kept, 'kept'));
   else if (taken > BACKUPS_MAX.taken) reporter.report(at, messages.tooMany(taken, BACKUPS_MAX.taken, 'taken in a run'));
   else if (takes > full) reporter.warn(at, messages.tooSlow(takes));

@@ -1,5 +1,6 @@
 /** `configChanges`: changes of configuration, by name. Shape, compile step and printer. */
 import { nearestName } from '../../core/nearest-name.ts';
+import { REVERT_AFTER } from '../../kinds/pool/format/release-shape.ts';
 import type { ConfigChangeSpec, ConfigDefect } from '../../services/config-changes/config-change.ts';
 import { kindOf } from '../../services/registry.ts';
 import { compileAlerts } from '../compile/compile-alerts.ts';
@@ -9,7 +10,6 @@ import { quantity } from '../decode/quantity.ts';
 import { decodeDefault, record, required, withDefault } from '../decode/record.ts';
 import { text } from '../decode/scalars.ts';
 import { type Decoded, located, refine } from '../decode/shape.ts';
-import { REVERT_AFTER } from '../kinds/pool/release-shape.ts';
 import { messages as commonMessages } from '../messages.ts';
 import { printAlerts } from '../print/print-alerts.ts';
 import { printQuantity } from '../print/print-quantity.ts';
@@ -95,7 +95,7 @@ export const configChangesShape = mapOf(
 
 export function compileConfigChanges(
   draft: Decoded<typeof configChangesShape>,
-  { services, calendar, reporter }: Omit<BackupContext, 'places'>,
+  { services, runPeriod, reporter }: Omit<BackupContext, 'places'>,
 ): ConfigChangeSpec[] {
   return draft.flatMap(({ name, value }): ConfigChangeSpec[] => {
     if (value === undefined || value === 'none') return [];
@@ -111,7 +111,7 @@ export function compileConfigChanges(
     const watched = analysis && compileAlerts(analysis.value, undefined, [target], reporter);
     return [
       {
-        ...{ name, target, ...compileTiming(value, calendar, reporter), stages, propagation, bake },
+        ...{ name, target, ...compileTiming(value, runPeriod, reporter), stages, propagation, bake },
         ...(watched && {
           analysis: { every: watched.evaluationInterval, objective: watched.objective, alerts: watched.alerts },
         }),

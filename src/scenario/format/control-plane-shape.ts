@@ -2,13 +2,14 @@
  * `controlPlane`: a platform by its name, or with some of its delays changed; with a failure detector in place of its heartbeats; or
  * `off`.
  */
+
+import { detectorFields } from '../../kinds/membership/format/membership-shape.ts';
 import type { ControlPlaneSpec } from '../../services/control-plane/platform.ts';
 import { platforms } from '../../services/control-plane/platforms.ts';
 import { algorithmShape } from '../decode/algorithm-shape.ts';
 import { record, withDefault } from '../decode/record.ts';
 import type { Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
-import { detectorFields } from '../kinds/membership/membership-shape.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { entryOf } from '../yaml/tree.ts';
 

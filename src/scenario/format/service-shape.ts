@@ -2,13 +2,13 @@
 
 import { byKind } from '../decode/alternatives.ts';
 import type { Shape } from '../decode/shape.ts';
-import { serviceFormats, writtenKinds } from '../kinds/registry.ts';
-import type { ServiceDraft } from '../kinds/service-format.ts';
+import type { ServiceDraft } from '../service-format.ts';
+import { serviceFormats, writtenKinds } from '../service-formats.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 
 /** The kind of a service that has no `kind`: by its keys, or else the first. Keys of callable kinds are the weaker sign. */
 const guess = (keys: readonly string[]): string => {
-  const formats = [...serviceFormats.values()];
+  const formats = [...serviceFormats().values()];
   const matching = formats.filter(({ distinctiveKeys = [] }) => distinctiveKeys.some((key) => keys.includes(key)));
   return (matching.find(({ kind }) => kind.callable === undefined) ?? matching[0] ?? formats[0]).kind.name;
 };

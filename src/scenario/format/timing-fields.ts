@@ -58,9 +58,9 @@ export const timed = <T extends TimingDraft>(shape: Shape<T>): Shape<T> => ({
   },
 });
 
-export function compileTiming({ at, every, until }: TimingDraft, calendar: RunPeriod, reporter: Reporter): Timing {
+export function compileTiming({ at, every, until }: TimingDraft, runPeriod: RunPeriod, reporter: Reporter): Timing {
   const first = at ?? (every?.value.kind === 'constant' ? { value: every.value.value, node: every.node } : undefined);
-  if (first !== undefined) warnIfOutside(first.value, first.node, calendar, reporter);
+  if (first !== undefined) warnIfOutside(first.value, first.node, runPeriod, reporter);
   if (until !== undefined) {
     if (every === undefined) reporter.report(until.node.key ?? until.node, messages.untilWithoutEvery());
     else if (until.value < (first?.value ?? 0)) reporter.report(until.node, messages.endsBeforeStart());

@@ -2,9 +2,9 @@
 import type { BaseSpec } from '../../services/service.ts';
 import type { ServiceKind } from '../../services/service-kind.ts';
 import type { ClientSpec } from '../../workload/client.ts';
-import { serviceFormats } from '../kinds/registry.ts';
 import { parseScenario } from '../parse-scenario.ts';
 import type { Scenario } from '../scenario.ts';
+import { serviceFormats } from '../service-formats.ts';
 
 /**
  * A minimal scenario file. The defaults are read from it, so the values that the printer omits are restored on parsing.
@@ -14,7 +14,7 @@ name: Defaults
 duration: 1s
 topology: {nodes: 1}
 services:
-${[...serviceFormats.values()].map(({ minimal = '' }) => `  ${minimal}`).join('\n')}
+${[...serviceFormats().values()].map(({ minimal = '' }) => `  ${minimal}`).join('\n')}
 clients:
   probe: {kind: probe, target: store}
   open: {target: store, arrivals: {poisson: 1/s}}

@@ -1,9 +1,10 @@
 /** Prints the control plane. */
+
+import { printDetector } from '../../kinds/membership/format/print-membership.ts';
+import { membershipKind } from '../../kinds/membership/kind.ts';
+import type { MembershipSpec } from '../../kinds/membership/membership.ts';
 import type { ControlPlaneSpec } from '../../services/control-plane/platform.ts';
 import { platforms } from '../../services/control-plane/platforms.ts';
-import { membershipKind } from '../../services/membership/kind.ts';
-import type { MembershipSpec } from '../../services/membership/membership.ts';
-import { printDetector } from '../kinds/membership/print-membership.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { defaultScenario, defaultService } from './default-values.ts';
 import { printAlgorithm } from './print-algorithm.ts';

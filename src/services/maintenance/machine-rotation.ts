@@ -11,7 +11,7 @@ import { createDraw } from '../../core/distributions/create-draw.ts';
 import type { Micros } from '../../core/time.ts';
 import { type HandlerId, type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { MaintenanceObservation, NodeId } from '../../kernel/observation.ts';
-import type { ReplicatedStore } from '../replicated-store/replicated-store.ts';
+import type { ReplicatedStore } from '../../kinds/replicated-store/replicated-store.ts';
 import type { Service } from '../service.ts';
 import { createDisruptionBudget, type Disrupted, type DisruptionBudget } from './disruption-budget.ts';
 import type { Maintainable } from './maintainable.ts';

@@ -1,8 +1,8 @@
 /** What maintenance asks of a service. A service without these needs nothing but running machines. */
 
 import type { NodeId } from '../../kernel/observation.ts';
-import type { ServerAmount } from '../pool/releases/release.ts';
-import type { ReplicatedStore } from '../replicated-store/replicated-store.ts';
+import type { ServerAmount } from '../../kinds/pool/releases/release.ts';
+import type { ReplicatedStore } from '../../kinds/replicated-store/replicated-store.ts';
 import type { Disrupted } from './disruption-budget.ts';
 
 export interface Maintainable {

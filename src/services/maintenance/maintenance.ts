@@ -2,7 +2,7 @@
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { ServerAmount } from '../pool/releases/release.ts';
+import type { ServerAmount } from '../../kinds/pool/releases/release.ts';
 import type { Timing } from '../recurrence.ts';
 
 export const MAINTENANCE_ORDERS = {

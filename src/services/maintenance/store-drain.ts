@@ -7,7 +7,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { ReplicatedStore } from '../replicated-store/replicated-store.ts';
+import type { ReplicatedStore } from '../../kinds/replicated-store/replicated-store.ts';
 
 /** How long a transfer order waits for a leader that can take it. */
 const TRANSFER_TIMEOUT: Micros = MINUTE;

@@ -1,7 +1,7 @@
 /** The protocol version that a maintenance brings to stores: installs it machine by machine, then finalizes it or rolls it back. */
 import { MINUTE, type Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { ReplicatedStore } from '../replicated-store/replicated-store.ts';
+import type { ReplicatedStore } from '../../kinds/replicated-store/replicated-store.ts';
 
 /** How long an operator tries to finalize a version. */
 const FINALIZE_TIMEOUT = MINUTE;

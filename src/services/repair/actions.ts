@@ -5,9 +5,9 @@ import { constantSpec, type DistributionSpec } from '../../core/distributions/di
 import type { Parameters } from '../../core/parameters.ts';
 import { HOUR, MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import type { ReplicatedStore } from '../../kinds/replicated-store/replicated-store.ts';
 import type { ControlPlane } from '../control-plane/install-control-plane.ts';
-import type { MembershipGroup } from '../membership/member-group.ts';
-import type { ReplicatedStore } from '../replicated-store/replicated-store.ts';
+import type { MembershipGroup } from '../detection/member-group.ts';
 
 export interface RepairWorld {
   readonly machines: MachineRepairs;

@@ -4,8 +4,8 @@
  */
 import { budgetWindow } from '../../algorithms/retry/budgets.ts';
 import { MINUTE, type Micros } from '../../core/time.ts';
+import { isPool } from '../../kinds/pool/pool.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { isPool } from '../../services/pool/pool.ts';
 import { dependenciesOf } from '../../services/registry.ts';
 
 const MEMORY_MAX: Micros = 2 * MINUTE;

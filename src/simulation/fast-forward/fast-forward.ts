@@ -46,7 +46,7 @@ export class FastForward {
   private readonly simulation: Simulation;
   private readonly parts: SegmentParts;
   private readonly sampler: WindowSampler;
-  private readonly onStandstill: ((standstill: UnskippedTime) => void) | undefined;
+  private readonly onSlowRun: ((notice: UnskippedTime) => void) | undefined;
   private held: Hold | undefined;
   private extrapolated: Micros = 0;
   private readonly simulated = new Map<string, Micros>();
@@ -56,8 +56,8 @@ export class FastForward {
   private simulatedSince: Micros;
   private toldAt: Micros;
 
-  /** Call before the warm-up is run. `onStandstill` is called after every hour without extrapolation. */
-  constructor(simulation: Simulation, onStandstill?: (standstill: UnskippedTime) => void) {
+  /** Call before the warm-up is run. `onSlowRun` is called after every hour without extrapolation. */
+  constructor(simulation: Simulation, onSlowRun?: (notice: UnskippedTime) => void) {
     const { kernel, trace, scenario, seed, start } = simulation;
     const random = randomStream(seed, 'fast-forward');
     const offered = new ClientLoad(scenario);
@@ -84,7 +84,7 @@ export class FastForward {
     this.simulation = simulation;
     this.parts = { ...shared, simulation, memory: callerMemory(scenario) };
     this.sampler = new WindowSampler({ ...shared, kernel, counter });
-    this.onStandstill = onStandstill;
+    this.onSlowRun = onSlowRun;
     this.simulatedSince = this.toldAt = start;
   }
 
@@ -137,7 +137,7 @@ export class FastForward {
     if (kernel.now - this.toldAt < HOUR) return;
     this.toldAt = kernel.now;
     const next = Math.min(kernel.nextPlanned, end);
-    this.onStandstill?.({ reason: this.reason, since: this.simulatedSince, now: kernel.now, until: next });
+    this.onSlowRun?.({ reason: this.reason, since: this.simulatedSince, now: kernel.now, until: next });
   }
 
   private extrapolate(held: Hold, until: Micros): void {

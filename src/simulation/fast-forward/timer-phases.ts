@@ -3,7 +3,7 @@
  * for a multiple of their common period in all, a fault meets them in the same phase as in a full simulation.
  */
 import { MINUTE, type Micros } from '../../core/time.ts';
-import { isPool } from '../../services/pool/pool.ts';
+import { isPool } from '../../kinds/pool/pool.ts';
 import type { Simulation } from '../build-simulation.ts';
 import { commonPeriod } from '../skipping/is-periodic.ts';
 

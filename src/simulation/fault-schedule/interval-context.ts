@@ -3,11 +3,11 @@
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import { SECOND } from '../../core/time.ts';
 import type { FaultSpec } from '../../faults/fault.ts';
+import { isExternal } from '../../kinds/external/external.ts';
 import type { IntervalContext } from '../../measure/intervals/fault-survey.ts';
 import type { AvailabilityMeasure } from '../../measure/intervals/run-losses.ts';
-import { formatOf } from '../../scenario/kinds/registry.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { isExternal } from '../../services/external/external.ts';
+import { formatOf } from '../../scenario/service-formats.ts';
 import { nodesOf } from '../../services/registry.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import { leastProbeShares } from '../probe-coverage.ts';

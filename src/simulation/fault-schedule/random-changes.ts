@@ -1,9 +1,9 @@
 /** The releases, configuration changes and maintenance of a scenario that are bad by chance or come at random times, as plain data. */
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { MINUTE, type Micros } from '../../core/time.ts';
+import { isPool } from '../../kinds/pool/pool.ts';
+import { isSeries } from '../../kinds/pool/releases/release.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { isPool } from '../../services/pool/pool.ts';
-import { isSeries } from '../../services/pool/releases/release.ts';
 import type { Timing } from '../../services/recurrence.ts';
 import { stateNames } from './messages.ts';
 

@@ -13,7 +13,7 @@ import type { Target } from '../../faults/target.ts';
 import { targetVocabularyOf } from '../../faults/target-vocabulary.ts';
 import type { ServiceView } from '../../faults/world.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { outageStream, randomOutages } from '../../services/external/outages.ts';
+import { outageStream, randomOutages } from '../../kinds/external/outages.ts';
 import { createChangeDrawer } from './draw-changes.ts';
 import {
   createOccurrenceDrawer,

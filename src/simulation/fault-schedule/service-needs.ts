@@ -4,16 +4,16 @@ import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import { isCached } from '../../kinds/cache/miss-share.ts';
+import { isExternal } from '../../kinds/external/external.ts';
+import type { PoolSpec } from '../../kinds/pool/pool.ts';
+import { isPool } from '../../kinds/pool/pool.ts';
+import { votesByNode } from '../../kinds/replicated-store/replicated-store.ts';
+import { needsOf } from '../../kinds/replicated-store/store-needs.ts';
+import type { ReplicatedStoreSpec } from '../../kinds/replicated-store/store-spec.ts';
+import { isStore, replicaNodes } from '../../kinds/replicated-store/store-spec.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { CallSpec } from '../../services/egress.ts';
-import { isExternal } from '../../services/external/external.ts';
-import { isCached } from '../../services/pool/cache/miss-share.ts';
-import type { PoolSpec } from '../../services/pool/pool.ts';
-import { isPool } from '../../services/pool/pool.ts';
-import { votesByNode } from '../../services/replicated-store/replicated-store.ts';
-import { needsOf } from '../../services/replicated-store/store-needs.ts';
-import type { ReplicatedStoreSpec } from '../../services/replicated-store/store-spec.ts';
-import { isStore, replicaNodes } from '../../services/replicated-store/store-spec.ts';
 
 /** `needed` of the votes of these machines must be running and connected. */
 export interface VoteQuorum {

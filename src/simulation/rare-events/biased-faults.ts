@@ -167,14 +167,14 @@ export function biasFaults(world: FaultWorld, faults: readonly FaultSpec[], poli
     ratio *= victim.ratio;
     firstInjection ??= kernel.now;
     failures++;
-    strike(candidates[victim.index]);
+    inject(candidates[victim.index]);
   };
 
-  const strike = (source: Source): void => {
+  const inject = (source: Source): void => {
     const { fault, member, path, length, meanLength } = source;
     const { spec, kind, parameters } = fault;
     const lasts = length === undefined ? undefined : Math.max(0, Math.round(length.sample(stream(path))));
-    const affected = occurrences.strike({
+    const affected = occurrences.inject({
       name: spec.name,
       kind,
       targets: member.targets,

@@ -9,6 +9,8 @@
 
 import { randomInteger, randomStream } from '../../core/random/random-stream.ts';
 import { type Micros, YEAR } from '../../core/time.ts';
+import { enoughRunning } from '../../kinds/replicated-store/store-needs.ts';
+import { isStore } from '../../kinds/replicated-store/store-spec.ts';
 import {
   addMoments,
   type Cycle,
@@ -18,8 +20,6 @@ import {
 } from '../../measure/rare-events/cycle-moments.ts';
 import type { Incident, Violation } from '../../measure/result.ts';
 import type { RareEventsSpec, Scenario } from '../../scenario/scenario.ts';
-import { enoughRunning } from '../../services/replicated-store/store-needs.ts';
-import { isStore } from '../../services/replicated-store/store-spec.ts';
 import { checkRun, type RunCheck } from '../../verify/check-run.ts';
 import { buildSimulation, type Simulation } from '../build-simulation.ts';
 import { observeSimulation } from '../observe-simulation.ts';
@@ -43,7 +43,7 @@ export interface SimulatedCycles {
 const LOOK_EVERY = 370_000;
 const CYCLES_PER_SIMULATION = 200;
 /** Virtual time is exact for 285 years. No cycle begins after the first of these. */
-const CALENDAR = { lastBeginning: 20 * YEAR, end: 280 * YEAR } as const;
+const HORIZON = { lastBeginning: 20 * YEAR, end: 280 * YEAR } as const;
 /** A cycle that lasts this many mean times between failures is cut off. */
 const BUSY_MAX = 20;
 /** A cluster that does not come to rest within this after its warm-up has no cycles. */
@@ -65,7 +65,7 @@ export function simulateCycles(
     const wanted = Math.min(CYCLES_PER_SIMULATION, spec.cycles - done);
     const simulated = simulateSome(
       // Planned work is done, and leaves the cluster as it was.
-      { ...scenario, duration: CALENDAR.end, monitoring: undefined, maintenance: undefined },
+      { ...scenario, duration: HORIZON.end, monitoring: undefined, maintenance: undefined },
       randomInteger(seeds, SEEDS),
       spec,
       {
@@ -120,7 +120,7 @@ function simulateSome(
   while (!recovered() && kernel.now < FIRST_IDLE_MAX) kernel.run(kernel.now + LOOK_EVERY);
   const cycles: FinishedCycle[] = [];
   let cutOff = recovered() ? 0 : batch.cycles;
-  while (cycles.length < batch.cycles && cutOff === 0 && kernel.now < CALENDAR.lastBeginning) {
+  while (cycles.length < batch.cycles && cutOff === 0 && kernel.now < HORIZON.lastBeginning) {
     const begin = kernel.now;
     const events = kernel.events;
     faults.beginCycle();

@@ -6,7 +6,7 @@
 
 import type { Micros } from '../../core/time.ts';
 import { exchangedSpeeds } from '../../scenario/scenario.ts';
-import { membershipSteadyState } from '../../services/membership/steady-state.ts';
+import { membershipSteadyState } from '../../services/detection/steady-state.ts';
 import type {
   BackgroundCalls,
   IdleDetectors,

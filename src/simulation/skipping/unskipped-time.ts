@@ -20,7 +20,7 @@ export interface UnskippedTime {
  */
 export function watchUnskippedTime(
   simulation: Simulation,
-  tell: (standstill: UnskippedTime) => void,
+  tell: (notice: UnskippedTime) => void,
 ): (skipped: boolean, undecidedAlert?: string) => void {
   const { kernel, faults, end } = simulation;
   // The user was told before the run that this scenario cannot be skipped.

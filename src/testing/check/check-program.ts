@@ -1,10 +1,11 @@
 /** A hunt of your own program as a test. It runs in the calling thread. */
+
+import { programKind } from '../../kinds/program/kind.ts';
+import { isProgram, type ProgramSpec } from '../../kinds/program/program-spec.ts';
 import type { Violation } from '../../measure/result.ts';
 import { loadPlugins } from '../../node/plugins/load-plugins.ts';
-import { pluginPath } from '../../node/programs/plugin-path.ts';
+import { pluginPath } from '../../programs/plugin-path.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
-import { programKind } from '../../services/program/kind.ts';
-import { isProgram, type ProgramSpec } from '../../services/program/program-spec.ts';
 
 export interface ProgramCheckOptions {
   /** The plug-in that registers the program: a URL, or a path relative to the working directory. */
@@ -44,10 +45,10 @@ export async function checkProgram(options: ProgramCheckOptions): Promise<void> 
   const file = pluginPath(plugin);
   await loadPlugins([file]);
   const [{ loadedPrograms }, { huntProgram }, { performProgramTask }, { findingScenario }] = await Promise.all([
-    import('../../node/programs/load-program.ts'),
-    import('../../node/programs/hunt/hunt-program.ts'),
-    import('../../node/programs/hunt/program-tasks.ts'),
-    import('../../node/programs/hunt/explain-finding.ts'),
+    import('../../programs/load-program.ts'),
+    import('../../programs/hunt/hunt-program.ts'),
+    import('../../programs/hunt/program-tasks.ts'),
+    import('../../programs/hunt/explain-finding.ts'),
   ]);
   const program = options.program ?? [...loadedPrograms.values()].find((each) => each.plugin === file)?.adapter.name;
   if (program === undefined) throw new RangeError(`${file} registers no program`);

@@ -3,12 +3,12 @@
  * event.
  */
 
+import { hashContents } from '../../campaigns/determinism/hash-contents.ts';
+import { identityOf, type RecordedEvent, recordEvents } from '../../campaigns/determinism/record-events.ts';
 import { formatInstant } from '../../hunt/explain/trace-line.ts';
 import { type StoreAlgorithm, withAlgorithm } from '../../hunt/hunted-algorithm.ts';
 import type { Plan } from '../../hunt/plan.ts';
 import { runPlan } from '../../hunt/run-plan.ts';
-import { hashContents } from '../../node/determinism/hash-contents.ts';
-import { identityOf, type RecordedEvent, recordEvents } from '../../node/determinism/record-events.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { runScenario } from '../../simulation/run-scenario.ts';
 import { finished } from '../run-cluster.ts';

@@ -41,7 +41,7 @@ export interface ReplicaView {
   /**
    * Records the work that is in flight now. The returned function gives a line for each item that is still unfinished.
    */
-  underWay?(): () => readonly string[];
+  inFlight?(): () => readonly string[];
   /** A line for each store whose copies differ, although they should be equal after `quiet` without writes. */
   disputed?(quiet: Micros): readonly string[];
   /** A line for each call or operation of a sharded store that has made no progress for `quiet`. */
@@ -95,7 +95,7 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
         return replicas.behind(service, index).map((name) => `${name} ${lack}`);
       });
     const judge = (now: Micros): void => {
-      if (now > after && now <= after + within / 2) stillInFlight ??= replicas.underWay?.();
+      if (now > after && now <= after + within / 2) stillInFlight ??= replicas.inFlight?.();
       if (judged || now <= deadline) return;
       judged = true;
       noteLeader();

@@ -38,7 +38,7 @@ const SECTIONS: [string, Mapping[]][] = [
   ['clients', valuesOf('clients')],
   ['jobs', valuesOf('jobs')],
   ['timing', valuesOf('faults')],
-  // A scenario file alone runs no program. test/node/programs/service.test.ts combines programs with other features.
+  // A scenario file alone runs no program. test/programs/service.test.ts combines programs with other features.
   ...[...serviceKinds.keys()]
     .filter((kind) => kind !== 'program')
     .map((kind): [string, Mapping[]] => [kind, entriesOf(kind)]),

@@ -8,7 +8,7 @@ export const INJECTED_AT = 1000;
 
 export interface Injected extends FakeWorld {
   readonly engine: FaultEngine;
-  /** Runs until so long after the strike. */
+  /** Runs until so long after the injection. */
   runFor(time: number): void;
   /** Pairs of machine names between which nothing passes, `n1→n2`. */
   blockedPairs(): string[];

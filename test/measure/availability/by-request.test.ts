@@ -41,12 +41,12 @@ describe('availability by request', () => {
     const early = script.invoke(9.9, asWeb);
     const answers = [10, 15, 19.9].map((at) => script.invoke(at, asWeb));
     const late = script.invoke(20, asWeb);
-    expect(watch.underWay).toBe(3);
+    expect(watch.inFlight).toBe(3);
     early('fail', 10.1);
     answers[0]('ok', 21);
     answers[1]('info', 22, { reason: 'timeout' });
     late('ok', 23);
-    expect(watch.underWay).toBe(1);
+    expect(watch.inFlight).toBe(1);
     expect(watch.finish()).toMatchObject({
       counts: { attempted: 3, ok: 1, failed: 0, unknown: 2 },
       errors: { timeout: 1, 'unanswered at the end': 1 },

@@ -26,9 +26,9 @@ describe('the voters of a service', () => {
     expect(voters.hasQuorum()).toBe(false);
     change(1, 'resume');
     expect(voters.hasQuorum()).toBe(true);
-    expect(voters.standstill(0)).toBe('crash');
+    expect(voters.downReason(0)).toBe('crash');
     change(0, 'restart');
-    expect(voters.standstill(0)).toBeUndefined();
+    expect(voters.downReason(0)).toBeUndefined();
   });
 
   it('need contact both ways', () => {
@@ -41,9 +41,9 @@ describe('the voters of a service', () => {
   it('are not taken down by another service that gives up on the same node', () => {
     const { voters, change } = begin();
     change(0, 'halt', 'queue@n1: disk full');
-    expect(voters.standstill(0)).toBeUndefined();
+    expect(voters.downReason(0)).toBeUndefined();
     change(0, 'halt', 'store@n1: disk full');
-    expect(voters.standstill(0)).toBe('halt');
+    expect(voters.downReason(0)).toBe('halt');
   });
 
   it('need both majorities during joint consensus', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { poolGoodputChart } from '../../../src/report/charts/pool-goodput.ts';
-import { poolSojournChart } from '../../../src/report/charts/pool-sojourn.ts';
+import { poolGoodputChart } from '../../../src/kinds/pool/report/pool-goodput.ts';
+import { poolSojournChart } from '../../../src/kinds/pool/report/pool-sojourn.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import { edgeCase } from '../fixture.ts';

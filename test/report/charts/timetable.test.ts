@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { LeaderSpan } from '../../../src/measure/elections/election-result.ts';
+import type { LeaderSpan } from '../../../src/kinds/worker-group/measure/election-result.ts';
+import { leadersChart } from '../../../src/kinds/worker-group/report/leaders.ts';
 import type { Result, RunResult } from '../../../src/measure/result.ts';
-import { leadersChart } from '../../../src/report/charts/leaders.ts';
 import { chooseLanes } from '../../../src/report/charts/timetable.ts';
 
 it('of too many lanes chooses those to which something happened, in the order of their names', () => {

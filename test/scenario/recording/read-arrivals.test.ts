@@ -3,7 +3,7 @@ import { readText } from './read-text.ts';
 
 const SHORT = { duration: '10min' };
 
-describe('a recording and the calendar', () => {
+describe('a recording and the runPeriod', () => {
   it('warns of rows after the end of the run, but not of one that closes it', () => {
     expect(readText('0,100\n600,0\n', '{rates: x.csv}', SHORT)).toMatchObject({ problems: [], warnings: [] });
     expect(readText('0,100\n601,0\n', '{rates: x.csv}', SHORT).warnings).toEqual([

@@ -84,14 +84,14 @@ describe('recorded times', () => {
   });
 });
 
-describe('the calendar', () => {
+describe('the runPeriod', () => {
   it('has the same days both ways', () => {
     expect(daysFromDate(1970, 1, 1)).toBe(0);
     expect(daysFromDate(2026, 3, 2)).toBe(20_514);
     for (let days = -200_000; days < 200_000; days += 37) {
       const { year, month, day } = dateFromDays(days);
       expect(daysFromDate(year, month, day)).toBe(days);
-      // The engine's own calendar is the reference.
+      // The engine's own runPeriod is the reference.
       if (days % 1000 === 0)
         expect(parseDate(new Date(days * 864e5).toISOString().replace(/^\+00/, ''))).toBe(days * 864e8);
     }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { fileFamily } from '../../../src/kinds/file-system/measure/file-metrics.ts';
 import { backupFamily, type RunBackups } from '../../../src/measure/backups/backup-metrics.ts';
-import { fileFamily } from '../../../src/measure/files/file-metrics.ts';
 import { sectionOf } from '../../../src/measure/metric-family.ts';
 import type { RunResult } from '../../../src/measure/result.ts';
 import { breadth } from '../../full.ts';

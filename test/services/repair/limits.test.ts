@@ -43,18 +43,18 @@ faults: [${faults.join(', ')}]
           );
           const times: number[] = [];
           const doneAt = new Map<number, number>();
-          const underWay = new Set<number>();
+          const inFlight = new Set<number>();
           for (const { change, time, nodes } of run.of('repair')) {
             const [node] = nodes;
             if (change === 'begun') {
               begun++;
               times.push(time);
-              underWay.add(node);
+              inFlight.add(node);
               expect(time - (times.at(-1 - actions) ?? -Infinity)).toBeGreaterThanOrEqual(per * 60e6);
               expect(time - (doneAt.get(node) ?? -Infinity)).toBeGreaterThanOrEqual(coolDown * 1e6);
-              expect(underWay.size).toBeLessThanOrEqual(Math.max(1, maxBroken * 6));
+              expect(inFlight.size).toBeLessThanOrEqual(Math.max(1, maxBroken * 6));
             } else if (change === 'done') {
-              underWay.delete(node);
+              inFlight.delete(node);
               doneAt.set(node, time);
             }
           }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RunBatch } from '../../../src/measure/batches/batch-result.ts';
+import type { RunBatch } from '../../../src/kinds/batch/measure/batch-result.ts';
 import type { RunResult } from '../../../src/measure/result.ts';
 import { whyNoFastForward } from '../../../src/scenario/fast-forward-eligibility.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';

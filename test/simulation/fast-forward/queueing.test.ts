@@ -46,20 +46,20 @@ alerts:
 
   it('are not extrapolated if a burst is likely to start a retry storm during the run', () => {
     /** Why time stands still in the first hours of a month, if it does. */
-    const standstill = (retry: string): string | undefined => {
+    const notice = (retry: string): string | undefined => {
       const users = `{target: web, arrivals: {poisson: 11/s}, timeout: 10s, attemptTimeout: 2500ms, retry: ${retry}}`;
       let reason: string | undefined;
       runText(queues('30d', `clients: {users: ${users}}`), 1, {
         fastForward: 'always',
-        onStandstill: (unskipped) => {
+        onSlowRun: (unskipped) => {
           reason = unskipped.reason;
         },
         onProgress: (share) => share < 0.003,
       });
       return reason;
     };
-    expect(standstill('{attempts: 4, budget: unlimited}')).toMatch(/could tip web into overload/);
-    expect(standstill('{attempts: 1}') ?? '').not.toMatch(/could tip/);
+    expect(notice('{attempts: 4, budget: unlimited}')).toMatch(/could tip web into overload/);
+    expect(notice('{attempts: 1}') ?? '').not.toMatch(/could tip/);
   });
 
   it('are the cause of probes that time out', () => {

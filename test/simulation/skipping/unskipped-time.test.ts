@@ -3,22 +3,22 @@ import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import type { UnskippedTime } from '../../../src/simulation/skipping/unskipped-time.ts';
 
-function standstillsOf(rest: string): UnskippedTime[] {
-  const text = `name: standstill\nduration: 5h\ntopology: {nodes: 3}
+function noticesOf(rest: string): UnskippedTime[] {
+  const text = `name: notice\nduration: 5h\ntopology: {nodes: 3}
 services: {store: {kind: replicated-store, consensus: raft}}\n${rest}`;
   const parsed = parseScenario({ name: 'test', text, sha256: '' }, { force: true });
   if (!parsed.ok) throw new Error(parsed.problems.map(({ message }) => message).join('\n'));
   const told: UnskippedTime[] = [];
-  runScenario(parsed.scenario, 1, { onStandstill: (standstill) => told.push(standstill) });
+  runScenario(parsed.scenario, 1, { onSlowRun: (notice) => told.push(notice) });
   return told;
 }
 
 const HOUR = 3_600_000_000;
 const PROBES = 'clients: {probes: {kind: probe, target: store, every: 10s}}';
 
-describe('a standstill', () => {
+describe('a notice', () => {
   it('is told every hour, with what keeps the calendar from being skipped, since when and until when', () => {
-    const told = standstillsOf(`${PROBES}\nfaults: [{slow-disk: n2, at: 1h, for: 130min}]`);
+    const told = noticesOf(`${PROBES}\nfaults: [{slow-disk: n2, at: 1h, for: 130min}]`);
     expect(told.length).toBe(2);
     const [{ reason, since, now, until }] = told;
     expect(reason).toMatch(/^a fault is active \(.*n2.*\)$/);
@@ -28,11 +28,11 @@ describe('a standstill', () => {
   });
 
   it('is none where calendar is skipped, be it without a quorum', () => {
-    expect(standstillsOf(`${PROBES}\nfaults: [{crash: n1 and n2, at: 1h, for: 3h}]`)).toEqual([]);
+    expect(noticesOf(`${PROBES}\nfaults: [{crash: n1 and n2, at: 1h, for: 3h}]`)).toEqual([]);
   });
 
   it('names a store without a quorum whose clients never pause', () => {
-    const [{ reason }] = standstillsOf(
+    const [{ reason }] = noticesOf(
       'clients: {web: {target: store, arrivals: {constant: 2/s}, timeout: 2s, mix: {write: 100%}}}\nfaults: [{crash: n1 and n2, at: 1h, for: 3h}]',
     );
     expect(reason).toBe('store has no leader, while only n3 runs');

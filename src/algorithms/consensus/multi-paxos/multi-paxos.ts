@@ -315,8 +315,8 @@ const BUSY: Proposal = { status: 'busy' };
 function changeMembership(paxos: Paxos, change: MembershipChange): Proposal {
   const { leadership, leader, commitIndex } = paxos.state;
   if (leadership === undefined) return { status: 'not-leader', leader };
-  const underWay = leadership.configurationSlot > commitIndex || isChanging(paxos.state);
-  if (leadership.transfer !== undefined || underWay) return BUSY;
+  const inFlight = leadership.configurationSlot > commitIndex || isChanging(paxos.state);
+  if (leadership.transfer !== undefined || inFlight) return BUSY;
   const membership = changedMembership(lastConfiguration(paxos.state).membership, change);
   if (membership === undefined) return BUSY;
   const position = assign(paxos, leadership, undefined, membership);

@@ -1,7 +1,7 @@
 /** `security.access`: who may do what at each service, and which service decides. Shape, compile step and printer. */
 import { nearestName } from '../../../core/nearest-name.ts';
+import { isPool } from '../../../kinds/pool/pool.ts';
 import type { AccessAction, AccessGrant, AccessSpec, AuthorizerSpec } from '../../../services/access/access-spec.ts';
-import { isPool } from '../../../services/pool/pool.ts';
 import { kindOf } from '../../../services/registry.ts';
 import type { ServiceSpec } from '../../../services/service.ts';
 import type { ClientSpec } from '../../../workload/client.ts';
@@ -30,7 +30,7 @@ export interface AccessContext extends NamedServices {
   /** All names, and the clients that have compiled. */
   readonly clientNames: readonly string[];
   readonly clients: readonly ClientSpec[];
-  readonly calendar: RunPeriod;
+  readonly runPeriod: RunPeriod;
   /** The other services that a service names: those that it calls, or that keep its lock or its configuration. */
   referencesOf(service: string): readonly string[];
 }
@@ -134,13 +134,13 @@ function compileGrants(
   { permissions, revoke = [] }: AccessDraft,
   context: AccessContext,
 ): AccessGrant[] {
-  const { services, clientNames, calendar, reporter } = context;
+  const { services, clientNames, runPeriod, reporter } = context;
   const identities = [...new Set([...clientNames, ...services.keys()])];
   const offered = actionsOf(service);
   for (const { name, key, node, value } of revoke) {
     if (!permissions.some((each) => each.name === name))
       reporter.report(key, securityMessages.revokedWithoutGrant(name));
-    if (value !== undefined) warnIfOutside(value, node, calendar, reporter);
+    if (value !== undefined) warnIfOutside(value, node, runPeriod, reporter);
   }
   return permissions.map(({ name, key, node, value = 'none' }) => {
     if (!identities.includes(name))

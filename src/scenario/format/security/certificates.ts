@@ -73,7 +73,7 @@ const printTime = (time: Micros): string => printQuantity('duration', time);
 
 export function compileCertificates(
   draft: Decoded<typeof certificatesShape> | undefined,
-  calendar: RunPeriod,
+  runPeriod: RunPeriod,
   reporter: Reporter,
 ): CertificateSpec {
   const { value, node } = draft ?? defaults().value;
@@ -85,7 +85,7 @@ export function compileCertificates(
   let free = 0;
   const compiled = rotations.map(({ at, order, rollout }) => {
     const rotation = { at: at.value, order, rollout };
-    warnIfOutside(at.value, at.node, calendar, reporter);
+    warnIfOutside(at.value, at.node, runPeriod, reporter);
     if (at.value < free) reporter.report(at.node, securityMessages.rotationsOverlap(printTime(free)));
     free = at.value + rotationLength(rotation);
     return rotation;

@@ -1,0 +1,264 @@
+/** What a hunt leaves in its folder: hunt.json, and for each finding the scenario that replays it, its annotated trace and its pages. */
+import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { SECOND } from '../../core/time.ts';
+import { type FindingToRender, printFinding, renderFinding } from '../../hunt/explain/render-finding.ts';
+import type { Finding } from '../../hunt/finding.ts';
+import type { Upgrade } from '../../hunt/hunt-space.ts';
+import type { Restrictions } from '../../hunt/restrictions.ts';
+import type { RunPlanOptions } from '../../hunt/run-plan.ts';
+import { describeShape } from '../../hunt/shrink/describe-shape.ts';
+import type { UsedPlugin } from '../../measure/result.ts';
+import { BundleError, engineWith } from '../../node/bundle-engine.ts';
+import { replayCommand } from '../../node/command-text.ts';
+import { freeName, writeFileWhole } from '../../node/write-file.ts';
+import { readScene, writePlayground } from '../../node/write-playground.ts';
+import { MESSAGE_STORM } from '../../simulation/event-limit.ts';
+import type { FindingGroup } from './finding-groups.ts';
+import type { Hunted } from './hunt-all.ts';
+import { HANG } from './hunt-threads.ts';
+import type { Replayer } from './replay-finding.ts';
+
+/** The end of the name of the page in which a finding can be played. */
+const PLAY = '.play.html';
+
+/** The scenario file of a group. */
+const findingFile = (folder: string, { property, number }: FindingGroup): string =>
+  join(folder, `${property}-${number}.yaml`);
+
+/** The file beside a finding's scenario that has another ending. */
+const sibling = (file: string, ending: string): string => file.replace(/\.yaml$/, ending);
+
+export interface FindingFiles {
+  /** Replaces what an earlier, larger finding of the group left. Findings of other hunts get another name before. */
+  write(group: FindingGroup): Promise<void>;
+  /** Those that are not there, or were not: a call before this one may have been killed too soon. */
+  complete(groups: readonly FindingGroup[]): Promise<void>;
+  /** The files that do not reproduce their violation, with what happens instead. `complete` has replayed all files. */
+  readonly replayProblems: ReadonlyMap<string, string>;
+}
+
+export interface FindingFilesOptions {
+  readonly version: string;
+  readonly plugins: readonly string[];
+  /** How the hunt runs its plans. */
+  readonly run: RunPlanOptions;
+  readonly replayer: Pick<Replayer, 'problemOf'>;
+  /** Whether what lies there of a property is of other hunts. */
+  readonly isOfOthers: (property: string) => boolean;
+  readonly onMoved: (file: string, to: string) => void;
+}
+
+export function openFindingFiles(folder: string, options: FindingFilesOptions): FindingFiles {
+  const written = new Set<string>();
+  const replayProblems = new Map<string, string>();
+  /** Returns whether the file reproduces the violation. */
+  const replay = async (file: string, { property, best }: FindingGroup): Promise<boolean> => {
+    const problem = await options.replayer.problemOf(file, { property, atSeconds: best.atSeconds });
+    if (problem === undefined) replayProblems.delete(file);
+    else replayProblems.set(file, problem);
+    return problem === undefined;
+  };
+  const writeNow = async (group: FindingGroup): Promise<void> => {
+    const file = findingFile(folder, group);
+    if (!written.has(file) && existsSync(file) && options.isOfOthers(group.property)) {
+      options.onMoved(file, moveAside(file));
+    }
+    written.add(file);
+    const { version, plugins, run } = options;
+    const finding = { plan: group.best.plan, command: replayCommand(file, plugins), version, run };
+    const yaml = printFinding(finding, { ...group.best, property: group.property });
+    writeFileWhole(file, yaml);
+    // Pages that are already there show an earlier finding.
+    for (const ending of ['.txt', '.html', PLAY]) rmSync(sibling(file, ending), { force: true });
+    const replays = await replay(file, group);
+    // A trace would require running a hang to its end.
+    if (group.property !== HANG) await writePages(file, { ...finding, yaml, replays }, group, plugins);
+  };
+  // One at a time: two threads may improve the same group, and a file must not change during its replay.
+  let queue = Promise.resolve();
+  const write = (group: FindingGroup): Promise<void> => {
+    const { best } = group;
+    queue = queue.then(() => writeNow({ ...group, best }));
+    return queue;
+  };
+  return {
+    write,
+    replayProblems,
+    async complete(groups) {
+      for (const group of groups) {
+        const file = findingFile(folder, group);
+        if (written.has(file)) continue;
+        // A file of an earlier call is written again if it was changed, or if that call ended before its pages.
+        const isThere = existsSync(sibling(file, group.property === HANG ? '.yaml' : '.html'));
+        if (!isThere || options.isOfOthers(group.property) || !(await replay(file, group))) await write(group);
+      }
+    },
+  };
+}
+
+/** Renames a finding's file, with its trace and page. Returns the new name. */
+function moveAside(file: string): string {
+  const name = freeName(file);
+  for (const ending of ['.yaml', '.txt', '.html', PLAY]) {
+    const [from, to] = [file, name].map((each) => sibling(each, ending));
+    if (existsSync(from)) renameSync(from, to);
+  }
+  // The replay command and the link to the playground name the files.
+  const [was, is] = [file, name].map((each) => basename(each, '.yaml'));
+  for (const ending of ['.yaml', '.txt', '.html']) {
+    const moved = sibling(name, ending);
+    if (!existsSync(moved)) continue;
+    const text = readFileSync(moved, 'utf8');
+    writeFileWhole(moved, text.replaceAll(`${was}${PLAY}`, `${is}${PLAY}`).replaceAll(`${was}.yaml`, `${is}.yaml`));
+  }
+  return name;
+}
+
+async function writePages(
+  file: string,
+  { yaml, replays, ...finding }: FindingToRender & { readonly yaml: string; readonly replays: boolean },
+  { property, best }: FindingGroup,
+  plugins: readonly string[],
+): Promise<void> {
+  const playground = sibling(file, PLAY);
+  const canPlay = replays && property !== MESSAGE_STORM && (await whyNotBundled(plugins)) === undefined;
+  try {
+    const rendered = await renderFinding({ ...finding, play: canPlay ? basename(playground) : undefined });
+    writeFileWhole(sibling(file, '.txt'), rendered.text);
+    writeFileWhole(sibling(file, '.html'), rendered.html);
+  } catch (error) {
+    // The plan of a protocol that is not deterministic may violate nothing this time.
+    if (replays || !(error instanceof RangeError)) throw error;
+  }
+  const read = canPlay ? readScene({ name: file, text: yaml, sha256: '' }) : undefined;
+  if (!read?.ok) return;
+  const start = { time: Math.round(best.atSeconds * SECOND) };
+  await writePlayground(playground, {
+    version: finding.version,
+    scenes: [read.scene],
+    start,
+    plugins: absolute(plugins),
+  });
+}
+
+const absolute = (paths: readonly string[]): string[] => paths.map((path) => resolve(path));
+
+/** Undefined if a playground can include these plug-ins. */
+async function whyNotBundled(plugins: readonly string[]): Promise<string | undefined> {
+  try {
+    if (plugins.length > 0) await engineWith(absolute(plugins));
+    return undefined;
+  } catch (error) {
+    if (error instanceof BundleError) return error.message;
+    throw error;
+  }
+}
+
+export interface FindingPages {
+  /** The page with the space-time diagram and the annotated trace. Absent if it was not written. */
+  readonly page?: string;
+  readonly playground: { readonly file: string } | { readonly missing: string };
+}
+
+/** The pages that exist for a finding, or the reason why it has no playground. */
+export async function findingPages(finding: HuntFinding, plugins: readonly string[]): Promise<FindingPages> {
+  const { file, property, replayed } = finding;
+  if (property === HANG) return { playground: { missing: 'the run never ends' } };
+  const [page, playground] = [sibling(file, '.html'), sibling(file, PLAY)];
+  const missing = async (): Promise<string> => {
+    if (property === MESSAGE_STORM) return 'the storm would freeze the page';
+    if (replayed === false) return 'the file does not replay';
+    return (await whyNotBundled(plugins)) ?? '`fivenines play` on the scenario file can try again';
+  };
+  return {
+    ...(existsSync(page) && { page }),
+    playground: existsSync(playground) ? { file: playground } : { missing: await missing() },
+  };
+}
+
+/**
+ * Writes a finding before it is shrunk, so that users need not wait. Returns the path of the scenario that replays it.
+ */
+export function writeFound(
+  folder: string,
+  { plan, violation, run }: Finding,
+  version: string,
+  plugins: readonly string[],
+): string {
+  const file = join(folder, 'found', `${violation.property}-${run}.yaml`);
+  writeFileWhole(file, printFinding({ plan, version, command: replayCommand(file, plugins) }, violation));
+  return file;
+}
+
+export interface HuntResult {
+  readonly schema: 1;
+  readonly version: string;
+  /** Hash of the code that made the runs. Absent in files of version 0.1.0. */
+  readonly engine?: string;
+  readonly scenario: string;
+  readonly protocol: string;
+  /** From which version to which; absent without an upgrade. */
+  readonly upgrade?: Upgrade;
+  readonly seed: number;
+  /** Absent without any. */
+  readonly plugins?: readonly UsedPlugin[];
+  /** Absent without any. */
+  readonly restrictions?: Restrictions;
+  readonly runs: number;
+  readonly seconds: number;
+  readonly runsPerSecond: number;
+  /** Distinct abstract states of the cluster. */
+  readonly states: number;
+  readonly interrupted: boolean;
+  /** Runs that broke a property first, by property. */
+  readonly failures: Readonly<Record<string, number>>;
+  readonly findings: readonly HuntFinding[];
+}
+
+export interface HuntFinding {
+  readonly property: string;
+  readonly shape: string;
+  /** The scenario that replays it. */
+  readonly file: string;
+  readonly detail: string;
+  readonly atSeconds: number;
+  /** The run that found it first, from 0. */
+  readonly run: number;
+  /** The number of faults, admin operations and client operations in the shrunk run. */
+  readonly decisions: number;
+  /** Findings of this shape, of those that were shrunk. */
+  readonly count: number;
+  /** Whether running `file` reproduced the violation. Absent in files of version 0.1.0. */
+  readonly replayed?: boolean;
+  /** What happened instead, if it did not. */
+  readonly replayProblem?: string;
+  /** False if shrinking was cut short, so that a smaller run may exist. Absent in files of version 0.1.0. */
+  readonly fullyShrunk?: boolean;
+}
+
+/** What a hunt came to, as plain data: hunt.json, and `hunt --json`. */
+export function huntResult(
+  hunted: Hunted,
+  about: Pick<
+    HuntResult,
+    'version' | 'engine' | 'scenario' | 'protocol' | 'upgrade' | 'seed' | 'plugins' | 'restrictions'
+  >,
+  folder: string,
+  replayProblems: ReadonlyMap<string, string>,
+): HuntResult {
+  const { runs, seconds, runsPerSecond, states, interrupted, failures, groups } = hunted;
+  const findings = groups.map((group): HuntFinding => {
+    const { plan, detail, atSeconds } = group.best;
+    const { property, run, count } = group;
+    const decisions = plan.faults.length + plan.orders.length + plan.operations.length;
+    const file = findingFile(folder, group);
+    const replayProblem = replayProblems.get(file);
+    return {
+      ...{ property, shape: describeShape(plan, property), file, detail, atSeconds, run, decisions, count },
+      ...{ fullyShrunk: group.best.complete, replayed: replayProblem === undefined },
+      ...(replayProblem !== undefined && { replayProblem }),
+    };
+  });
+  return { schema: 1, ...about, runs, seconds, runsPerSecond, states, interrupted, failures, findings };
+}

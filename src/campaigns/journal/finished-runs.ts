@@ -1,0 +1,129 @@
+/**
+ * The finished runs of `run` and `compare` in their journal. A run is known by what was simulated (`scenarioKeys`), so it
+ * serves any later call that needs it, however the file and the options of that call are written.
+ */
+import { createHash } from 'node:crypto';
+import type { Build } from '../../node/build.ts';
+import { ensureRoom } from '../../node/memory.ts';
+import { codeDigests } from '../../node/plugins/plugin-files.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { type ForeignWork, isWrittenBy, type JournalHeader, openJournal, readRecords } from './journal.ts';
+
+export interface TimedWork {
+  readonly wallSeconds: number;
+}
+
+export interface Amount {
+  readonly runs: number;
+  /** That they took. */
+  readonly seconds: number;
+}
+
+export interface FinishedRunsOptions<Run> {
+  readonly file: string;
+  readonly about: JournalHeader & Build;
+  /** The keys of the scenarios that this call simulates. */
+  readonly keys: readonly string[];
+  /** Tells the runs of a scenario apart. */
+  readonly nameOf: (run: Run) => string | number;
+  /** Whether to take up what is there. */
+  readonly resume: boolean;
+  /** Journals of shards: what they have of these scenarios is written here as well. */
+  readonly shards?: readonly string[];
+}
+
+export interface FinishedRuns<Run> {
+  /** By key and name: one that was taken up or appended. */
+  find(key: string, name: string | number): Run | undefined;
+  /** Whether the journal has it, taken up or not. */
+  has(key: string, name: string | number): boolean;
+  /** Writes it, unless the journal has it already. */
+  append(key: string, run: Run): void;
+  /** What this build had finished of the scenarios of this call, and of other scenarios. */
+  readonly own: Amount;
+  readonly others: Amount;
+  /** Runs of other builds. */
+  readonly foreign: readonly ForeignWork[];
+  /** Length of the journal. */
+  readonly bytes: number;
+  /** Where a file went that was in the way and is no journal. */
+  readonly movedTo?: string;
+}
+
+export function openFinishedRuns<Run extends TimedWork>(options: FinishedRunsOptions<Run>): FinishedRuns<Run> {
+  const { file, about, keys, nameOf, resume } = options;
+  const wanted = new Set(keys);
+  const known = new Map<string, Run | undefined>();
+  const own = { runs: 0, seconds: 0 };
+  const others = { runs: 0, seconds: 0 };
+  const isWanted = (key: unknown, header: JournalHeader): boolean =>
+    header.fivenines === about.fivenines && wanted.has(String(key));
+  const journal = openJournal(file, about, ({ scenario: key, ...rest }, header) => {
+    if (!isWrittenBy(header, about)) return;
+    const run = rest as unknown as Run;
+    const serves = isWanted(key, header);
+    const id = serves ? `${key} ${nameOf(run)}` : '';
+    if (serves && known.has(id)) return;
+    const amount = serves ? own : others;
+    amount.runs++;
+    amount.seconds += run.wallSeconds ?? 0;
+    if (serves) known.set(id, resume ? run : undefined);
+    if (resume) ensureRoom(`the results of ${known.size} finished runs`);
+  });
+  const append = (key: string, run: Run): void => {
+    const id = `${key} ${nameOf(run)}`;
+    if (!known.has(id)) journal.append({ scenario: key, ...(run as object) });
+    known.set(id, run);
+  };
+  for (const { record, header } of inTurns((options.shards ?? []).map(readRecords))) {
+    const { scenario, ...run } = record;
+    if (!isWrittenBy(header, about) || !isWanted(scenario, header)) continue;
+    append(String(scenario), run as unknown as Run);
+    ensureRoom(`the results of ${known.size} finished runs`);
+  }
+  return {
+    has: (key, name) => known.has(`${key} ${name}`),
+    find: (key, name) => known.get(`${key} ${name}`),
+    append,
+    ...{ own, others, foreign: journal.foreign, bytes: journal.bytes },
+    ...(journal.movedTo === undefined ? {} : { movedTo: journal.movedTo }),
+  };
+}
+
+/** One of each and again: shards have every n-th run, so all come in the order in which one machine makes them. */
+function* inTurns<T>(sources: Iterator<T>[]): Generator<T> {
+  while (sources.length > 0) {
+    const nexts = sources.map((source) => source.next());
+    for (const { done, value } of nexts) if (!done) yield value;
+    sources = sources.filter((_, i) => !nexts[i].done);
+  }
+}
+
+export interface Simulator extends Build {
+  /** Absolute paths of modules that were loaded; what they and their own modules say counts, not where they lie. */
+  readonly plugins: readonly string[];
+  /** Whether idle time is skipped, which may affect the metrics. */
+  readonly skip: boolean;
+}
+
+/**
+ * What a run depends on besides its seed, as a short name: two scenarios with the same name have the same runs, however the
+ * files and options were written that made them. 16 hex digits each.
+ */
+export function scenarioKeys(scenarios: readonly Scenario[], simulator: Simulator): string[] {
+  const { version, engine, plugins, skip } = simulator;
+  const around = [version, engine, ...codeDigests(plugins), ...(skip ? [] : ['no-skip'])];
+  return scenarios.map((scenario) => {
+    // What is said about the runs, and how many there are, changes none of them.
+    const { name, description, sha256, runs, seed, expect, compare, ...simulated } = scenario;
+    return digestOf([around, simulated]);
+  });
+}
+
+/** The same for the same plain data. 16 hex digits. */
+export const digestOf = (data: unknown): string =>
+  createHash('sha256').update(JSON.stringify(data, infinite)).digest('hex').slice(0, 16);
+
+/** JSON has no word for infinity and would write null. */
+const infinite = (_: string, value: unknown): unknown =>
+  typeof value === 'number' && !Number.isFinite(value) ? String(value) : value;

@@ -1,0 +1,80 @@
+/** A thread of `simulate-all.ts`: one run a task. */
+import { performance } from 'node:perf_hooks';
+import { ensureRoomOffHeap } from '../../node/memory.ts';
+import { openTraceFile, type TraceFile, type TraceOutcome, type TraceRequest } from '../../node/trace-file.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { FinishedRun } from '../../simulation/assemble-result.ts';
+import { runScenario } from '../../simulation/run-scenario.ts';
+import { hashContents } from '../determinism/hash-contents.ts';
+import { serveTasks, type TaskWatch } from '../threads/serve-tasks.ts';
+import { sendSlowRunNotices } from './slow-run-notices.ts';
+
+export interface SimulateTask {
+  readonly scenario: Scenario;
+  readonly seed: number;
+  readonly timeline: boolean;
+  /** Whether to skip idle time. */
+  readonly skip: boolean;
+  /** Whether to hash the contents of messages. */
+  readonly contents?: boolean;
+  readonly trace: TraceRequest | undefined;
+  /**
+   * Shared with the main thread: the simulated time, in microseconds, at which the trace will be full, if that is too
+   * early.
+   */
+  readonly traceFullAt: Float64Array;
+  /** The name of the channel for `sendSlowRunNotices`, if there is a listener. */
+  readonly slowRuns: string | undefined;
+}
+
+/** undefined when the run was stopped before its end. */
+export type SimulateAnswer = TracedRun | WriteFailure | undefined;
+
+export interface TracedRun extends FinishedRun {
+  readonly trace: TraceOutcome | undefined;
+}
+
+/** A system error, which would lose its code on the way out of the thread. */
+export interface WriteFailure {
+  readonly unwritable: { readonly code: string; readonly message: string; readonly path: string };
+}
+
+serveTasks((task: SimulateTask, watch: TaskWatch): SimulateAnswer => {
+  if (watch.stopped()) return undefined;
+  let trace: TraceFile | undefined;
+  const begin = performance.now();
+  try {
+    if (task.trace !== undefined) {
+      trace = openTraceFile(task.trace, task.scenario, (fullAt) => {
+        task.traceFullAt[0] = fullAt;
+      });
+    }
+    const contents = task.contents ? hashContents() : undefined;
+    const result = runScenario(task.scenario, task.seed, {
+      timeline: task.timeline,
+      skip: task.skip,
+      watch(observations) {
+        trace?.watch(observations);
+        contents?.watch(observations);
+      },
+      onSlowRun: task.slowRuns === undefined ? undefined : sendSlowRunNotices(task.slowRuns, task.seed),
+      onProgress(share) {
+        ensureRoomOffHeap();
+        watch.report(share);
+        return !watch.stopped();
+      },
+    });
+    if (result === undefined) {
+      trace?.discard();
+      return undefined;
+    }
+    const traced = trace?.close();
+    const wallSeconds = (performance.now() - begin) / 1000;
+    return { result, wallSeconds, ...(contents && { contents: contents.digest() }), trace: traced };
+  } catch (error) {
+    trace?.discard();
+    const { code, syscall, message } = error as NodeJS.ErrnoException;
+    if (task.trace === undefined || code === undefined || syscall === undefined) throw error;
+    return { unwritable: { code, message, path: task.trace.file } };
+  }
+});

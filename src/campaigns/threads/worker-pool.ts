@@ -1,0 +1,138 @@
+/**
+ * A pool of worker threads that take one task at a time, in order of submission. A thread can die if a plug-in calls
+ * `process.exit` or throws an uncaught error. Its task is then retried once on another thread; tasks are pure
+ * functions, so only time is lost. If that thread dies too, the error names the task and says how the threads ended.
+ */
+import type { Worker } from 'node:worker_threads';
+import { isOutOfMemory, OutOfMemory } from '../../node/memory.ts';
+import { takeThread } from './prestart-worker.ts';
+import { type Order, PROGRESS, type Reply, STOP, type ThreadData } from './serve-tasks.ts';
+
+export interface WorkerPool<Task, Answer> {
+  /**
+   * Waits for a free thread. `name`: what messages call the task, as in "the run with seed 7". When `signal` is aborted its
+   * thread is ended, whatever it does, and the answer rejected. Rejects with `OutOfMemory` if the task needs too much.
+   */
+  run(task: Task, name: string, signal?: AbortSignal): TaskInFlight<Answer>;
+  /** Asks all tasks to end early, those that are still to come as well. */
+  stop(): void;
+  /** Ends all threads. What they have not answered yet they never will. */
+  close(): Promise<void>;
+}
+
+export interface TaskInFlight<Answer> {
+  readonly answer: Promise<Answer>;
+  /** What the task has reported last, 0 before. */
+  progress(): number;
+}
+
+export interface WorkerPoolOptions extends ThreadData {
+  readonly threads: number;
+}
+
+export class ThreadDied extends Error {
+  override readonly name = 'ThreadDied';
+}
+
+interface Job<Task, Answer> extends Order<Task> {
+  readonly name: string;
+  resolve(answer: Answer): void;
+  reject(error: unknown): void;
+  /** How the thread ended that had it before. */
+  death?: string;
+}
+
+/** `module`: calls `serveTasks`. All threads start at once, for what V8 compiles on one it compiles anew on every other. */
+export function openWorkerPool<Task, Answer>(
+  module: URL,
+  { threads, plugins }: WorkerPoolOptions,
+): WorkerPool<Task, Answer> {
+  const waiting: Job<Task, Answer>[] = [];
+  /** What each thread does; undefined for those that wait. */
+  const jobs = new Map<Worker, Job<Task, Answer> | undefined>();
+  let stopped = false;
+
+  const start = (): Worker => {
+    const worker = takeThread(module);
+    let cause: unknown;
+    jobs.set(worker, undefined);
+    worker.on('message', (reply: Reply<Answer>) => {
+      const job = jobs.get(worker);
+      if (job === undefined) return;
+      jobs.set(worker, undefined);
+      if ('answer' in reply) job.resolve(reply.answer);
+      else job.reject(isOutOfMemory(reply.error) ? new OutOfMemory(job.name) : reply.error);
+      deal();
+    });
+    worker.on('error', (error) => {
+      cause = error;
+    });
+    worker.on('exit', (code) => {
+      const job = jobs.get(worker);
+      jobs.delete(worker);
+      if (job !== undefined) mourn(job, code, cause);
+      deal();
+    });
+    return worker;
+  };
+  const mourn = (job: Job<Task, Answer>, code: number, cause: unknown): void => {
+    const death = cause === undefined ? `with exit code ${code}` : `by ${(cause as Error)?.stack ?? cause}`;
+    if (isOutOfMemory(cause)) job.reject(new OutOfMemory(job.name));
+    else if (job.death === undefined) {
+      process.emitWarning(`the thread for ${job.name} ended ${death}; retrying on a new thread`);
+      job.death = death;
+      job.shared[PROGRESS] = 0;
+      waiting.unshift(job);
+    } else {
+      const both = job.death === death ? `twice ${death}` : `${job.death}, and the next one ${death}`;
+      job.reject(new ThreadDied(`the thread for ${job.name} ended ${both}`, { cause }));
+    }
+  };
+  const deal = (): void => {
+    while (waiting.length > 0) {
+      const idle = [...jobs.keys()].find((worker) => jobs.get(worker) === undefined);
+      if (idle === undefined && jobs.size >= threads) return;
+      const worker = idle ?? start();
+      const job = waiting.shift()!;
+      jobs.set(worker, job);
+      const { task, shared } = job;
+      worker.postMessage({ task, shared, plugins } satisfies Order<Task> & ThreadData);
+    }
+  };
+  const abort = (job: Job<Task, Answer>, reason: unknown): void => {
+    if (waiting.includes(job)) waiting.splice(waiting.indexOf(job), 1);
+    for (const [worker, its] of jobs) {
+      if (its !== job) continue;
+      jobs.delete(worker);
+      void worker.terminate();
+    }
+    job.reject(reason);
+    deal();
+  };
+
+  for (let i = 0; i < threads; i++) start();
+  return {
+    run(task, name, signal) {
+      const shared = new Float64Array(new SharedArrayBuffer(16));
+      if (stopped) shared[STOP] = 1;
+      const answer = new Promise<Answer>((resolve, reject) => {
+        const job: Job<Task, Answer> = { task, name, shared, resolve, reject };
+        if (signal?.aborted) return reject(signal.reason);
+        signal?.addEventListener('abort', () => abort(job, signal.reason), { once: true });
+        waiting.push(job);
+        deal();
+      });
+      return { answer, progress: () => shared[PROGRESS] };
+    },
+    stop() {
+      stopped = true;
+      for (const job of [...waiting, ...jobs.values()]) if (job !== undefined) job.shared[STOP] = 1;
+    },
+    async close() {
+      const workers = [...jobs.keys()];
+      waiting.length = 0;
+      jobs.clear();
+      await Promise.all(workers.map((worker) => worker.terminate()));
+    },
+  };
+}

@@ -1,0 +1,64 @@
+/** Checks of batch clusters against their jobs. */
+
+import { createDistribution } from '../../../core/distributions/create-distribution.ts';
+import { SECOND } from '../../../core/time.ts';
+import { formatBytes } from '../../../core/units/format-quantity.ts';
+import type { Ineffective } from '../../../scenario/compile/ineffective-settings.ts';
+import { meanRate, rounded } from '../../../scenario/compile/mean-rate.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import type { OfferedLoad } from '../../../scenario/service-format.ts';
+import type { JobClassSpec } from '../../../workload/job-class.ts';
+import type { BatchSpec } from '../batch.ts';
+import { isBatch } from '../batch.ts';
+import { batchMessages } from './messages.ts';
+
+/** The mean number of a class's tasks that run at once, on machines of nominal speed and without queueing. */
+const tasksAtATime = ({ arrivals, tasks, runtime, straggler }: JobClassSpec): number => {
+  const rate = meanRate(arrivals);
+  const slowed = 1 + straggler.chance * (straggler.factor - 1);
+  return rate === 0 ? 0 : (rate * ((tasks.min + tasks.max) / 2) * createDistribution(runtime).mean * slowed) / SECOND;
+};
+
+export const checkBatchLoad = (batch: BatchSpec, { jobs = [], key, places, reporter }: OfferedLoad): void => {
+  let cores = 0;
+  let memory = 0;
+  for (const job of jobs) {
+    if (job.target !== batch.name) continue;
+    const running = tasksAtATime(job);
+    cores += running * job.cores;
+    memory += running * job.memory;
+  }
+  const machines = batch.nodes.map((id) => places.nodes[id].machine);
+  const speed = machines.reduce((sum, machine) => sum + machine.cores * machine.speed, 0);
+  const bytes = batch.memory.reduce((sum, each) => sum + each, 0);
+  if (cores > speed) {
+    reporter.warn(key, batchMessages.tooManyJobs(batch.name, `${rounded(cores)} cores`, `${rounded(speed)}`));
+  } else if (memory > bytes) {
+    const offered = Number.isFinite(memory) ? formatBytes(memory) : 'endless memory';
+    reporter.warn(key, batchMessages.tooManyJobs(batch.name, offered, formatBytes(bytes)));
+  }
+};
+
+/** Settings about the tasks within a job have no effect if every job has one task. */
+export const idleInBatches = ({ services, jobs = [] }: Scenario): readonly Ineffective[] => {
+  const single = jobs.filter(({ tasks }) => tasks.max === 1);
+  return [
+    ...single
+      .filter(({ gang }) => gang)
+      .map(
+        ({ name }): Ineffective => ({
+          path: ['jobs', name, 'gang'],
+          why: ['each job has one task only', 'tasks: 2 or more'],
+        }),
+      ),
+    ...services
+      .filter(isBatch)
+      .filter(({ name }) => jobs.every((job) => job.target !== name || single.includes(job)))
+      .map(
+        ({ name }): Ineffective => ({
+          path: ['services', name, 'speculation'],
+          why: ['each job has one task only', 'tasks: 2 or more'],
+        }),
+      ),
+  ];
+};

@@ -1,0 +1,40 @@
+/** Services of kind `batch` in scenario files. */
+
+import type { ServiceFormat } from '../../../scenario/service-format.ts';
+import { prefixed, QUANTILE_NAMES } from '../../../scenario/service-format.ts';
+import type { BatchSpec } from '../batch.ts';
+import { batchKind } from '../kind.ts';
+import { BATCH_METRICS } from '../measure/batch-metrics.ts';
+import type { BatchDraft } from './batch-shape.ts';
+import { batchShape } from './batch-shape.ts';
+import { checkBatchLoad, idleInBatches } from './check-batches.ts';
+import { checkSharedMachines } from './check-shared-machines.ts';
+import { compileBatch } from './compile-batch.ts';
+import { batchMessages } from './messages.ts';
+import { printBatch } from './print-batch.ts';
+
+export const batchFormat: ServiceFormat<BatchSpec, BatchDraft> = {
+  kind: batchKind,
+  placeholder: '<batch>',
+  distinctiveKeys: ['scheduler'],
+  minimal: 'batch: {kind: batch, scheduler: random, speculation: {}}',
+  shape: batchShape,
+  compile: compileBatch,
+  checkLoad(spec, load) {
+    checkBatchLoad(spec, load);
+    checkSharedMachines(spec, load);
+  },
+  idleSettings: idleInBatches,
+  refusal: (service, caller) =>
+    caller === 'client' ? batchMessages.clientOfBatch(service) : batchMessages.callOfBatch(service),
+  print: printBatch,
+  metricNames: ({ name, jobs }) =>
+    prefixed(`batches.${name}`, [
+      ...Object.keys(BATCH_METRICS),
+      ...jobs.flatMap((job) => [
+        ...prefixed(`wait.${job.name}`, QUANTILE_NAMES),
+        ...prefixed(`response.${job.name}`, QUANTILE_NAMES),
+        `dominantShare.${job.user}`,
+      ]),
+    ]),
+};

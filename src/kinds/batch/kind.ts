@@ -1,0 +1,34 @@
+/** The kind `batch`: a cluster whose scheduler runs jobs made of tasks. */
+
+import type { NodeId } from '../../kernel/observation.ts';
+import type { ServiceKind } from '../../services/service-kind.ts';
+import type { BatchSpec } from './batch.ts';
+import { batchControlPlaneHooks } from './control-plane-hooks.ts';
+import { batchExtrapolator } from './extrapolation/batch-extrapolator.ts';
+import type { Batch } from './install-batch.ts';
+import { installBatch } from './install-batch.ts';
+import { batchFamily } from './measure/batch-metrics.ts';
+
+export const batchKind: ServiceKind<BatchSpec, Batch> = {
+  name: 'batch',
+  movable: true,
+  hasLoad: true,
+  fastForward: {},
+  metrics: batchFamily,
+  nodes: ({ nodes }) => nodes,
+  auxiliaryMachine: ({ name, nodes }) => ({ name: `${name}/scheduler`, nodes }),
+  install(spec, { cluster, kernel, trace, seed, auxiliaryNode, hasControlPlane }) {
+    const batch = installBatch(cluster, kernel, trace, spec, auxiliaryNode(spec) as NodeId, seed, hasControlPlane);
+    return {
+      spec,
+      groups: [batch],
+      view: batch,
+      controlPlaneHooks: () => batchControlPlaneHooks(batch),
+      extrapolator: (context) => batchExtrapolator(batch, { cluster, kernel, trace }, context),
+      maintenance: { vacate: batch.vacate, isEmpty: batch.isEmpty, evict: batch.evict },
+      statusOn: (node, observed) => [
+        { service: spec.name, state: 'runs tasks', term: 0, load: observed.tasks(spec.name, node) },
+      ],
+    };
+  },
+};

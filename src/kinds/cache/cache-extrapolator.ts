@@ -1,0 +1,99 @@
+/** Adds a pool's cache to the pool's part in the statistical fast-forward. Its counts follow those of the pool in each tally. */
+import { HOUR, toSeconds } from '../../core/time.ts';
+import type { Extrapolator, ExtrapolatorContext } from '../../services/extrapolation/extrapolator.ts';
+import type { InstallContext, SystemSpec } from '../../services/service-kind.ts';
+import type { PoolSpec } from '../pool/pool.ts';
+import { CACHE_COUNTS } from './measure/cache-metrics.ts';
+import type { PoolCache } from './pool-cache.ts';
+
+const READS = CACHE_COUNTS.indexOf('reads');
+
+/** With a longer TTL, the hit rate depends on the load of earlier hours, and not only on the present one. */
+const LAGGING_TTL = HOUR;
+
+/** See `ServiceKind.fastForward`. */
+export function cacheObstacle({ name, cache }: PoolSpec, { clients }: SystemSpec): string | undefined {
+  if (cache === undefined) return undefined;
+  const inOrder = clients.find(({ keys }) => keys.kind === 'recorded' || keys.kind === 'sequential');
+  if (inOrder !== undefined)
+    return `the keys of ${inOrder.name} come in a fixed order, which decides what ${name} holds`;
+  const varies = clients.some(
+    (client) => client.kind === 'open' && ['diurnal', 'rates'].includes(client.arrivals.kind),
+  );
+  const lags = varies && cache.ttl > LAGGING_TTL && Number.isFinite(cache.ttl);
+  return lags ? `the TTL of ${name} is longer than an hour, so its hit rate lags behind the changing load` : undefined;
+}
+
+/** Whether the steady contents of a cache can depend on which clients reach it. */
+function haveDifferentTraffic({ clients }: SystemSpec): boolean {
+  const users = clients.filter(({ kind }) => kind !== 'probe');
+  return new Set(users.map(({ keys, writeShare = 0 }) => JSON.stringify([keys, writeShare]))).size > 1;
+}
+
+export function withCache(
+  inner: Extrapolator,
+  cache: PoolCache,
+  context: InstallContext,
+  { actingFaults }: ExtrapolatorContext,
+): Extrapolator {
+  const { trace, kernel, system, gates = [] } = context;
+  const { meter, steadiness, world, name } = cache;
+  const own = new Set(cache.pool.spec.nodes);
+  const ofPool = (counts: Float64Array): Float64Array => counts.subarray(0, -CACHE_COUNTS.length);
+  trace.subscribe('instance', ({ service, time }) => service === name && time > start && steadiness.disturb());
+  trace.subscribe(
+    'routing',
+    ({ service, event }) => service === name && /unhealthy|ejected/.test(event) && steadiness.disturb(),
+  );
+  // A fault elsewhere or a revocation may cut off a client. Its keys then leave the cache only slowly.
+  const isMixed = haveDifferentTraffic(system);
+  trace.subscribe('fault', ({ nodes }) => (isMixed || nodes.some((node) => own.has(node))) && steadiness.disturb());
+  // So may the rule of a gate, which publishes no fault: an invalid certificate, a bad configuration or a restore.
+  for (const [service, gate] of gates) if (isMixed || service === name) gate.listeners.push(() => steadiness.disturb());
+  world.mayCutOffKeys = () => isMixed && actingFaults() !== '';
+  let revocations = (system.security?.access ?? []).flatMap(({ grants }) => grants.flatMap(({ until }) => until ?? []));
+  const start = kernel.now;
+  let window = { start, totals: meter.totals.slice() };
+  let readRate = 0;
+  return {
+    ...inner,
+    needsRequests() {
+      if (revocations.some((time) => time <= kernel.now)) {
+        revocations = revocations.filter((time) => time > kernel.now);
+        steadiness.disturb();
+      }
+      return inner.needsRequests() ?? steadiness.obstacle();
+    },
+    sampleSize: () => Math.max(inner.sampleSize?.() ?? 0, steadiness.sampleSize(readRate)),
+    pressure: (tally, seconds) => inner.pressure({ ...tally, counts: ofPool(tally.counts) }, seconds),
+    beginWindow() {
+      inner.beginWindow();
+      window = { start: kernel.now, totals: meter.totals.slice() };
+    },
+    endWindow() {
+      const tally = inner.endWindow();
+      const counted = meter.totals.map((total, i) => total - window.totals[i]);
+      readRate = counted[READS] / toSeconds(kernel.now - window.start);
+      return { ...tally, counts: Float64Array.from([...tally.counts, ...counted]) };
+    },
+    extrapolate(estimate) {
+      // Only a steady cache is extrapolated.
+      for (const held of cache.servers) held?.coldStart?.settle();
+      const pool = inner.extrapolate({ ...estimate, rates: ofPool(estimate.rates) });
+      const rates = estimate.rates.subarray(-CACHE_COUNTS.length);
+      return {
+        isRead: pool.isRead,
+        advance: (load) => pool.advance?.(load),
+        carryOver: (length) => pool.carryOver?.(length),
+        finish(from, load) {
+          pool.finish(from, load);
+          meter.extrapolate(
+            from,
+            rates.map((rate) => rate * load),
+          );
+          world.extrapolated(from);
+        },
+      };
+    },
+  };
+}

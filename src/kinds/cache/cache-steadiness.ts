@@ -1,0 +1,65 @@
+/** Whether a cache is in a steady state that a fast-forward may extrapolate. */
+import { MINUTE, type Micros, SECOND, toSeconds } from '../../core/time.ts';
+import { fastForwardMessages } from '../../services/extrapolation/messages.ts';
+import type { PoolCache } from './pool-cache.ts';
+import { Settling } from './settling.ts';
+
+/** After this many failed fills in a row, the origin counts as down. Entries have then expired without being replaced. */
+const OUTAGE_FAILURES = 5;
+/** A cache without a lookup for this long has no traffic to wait for. */
+const UNUSED_AFTER: Micros = MINUTE;
+/** A stale read that is older than this was no race with a write in flight. */
+const RACE_MAX: Micros = 30 * SECOND;
+/** Keys that were filled together expire in waves, so a sample covers this many TTLs. */
+const TTLS_PER_SAMPLE = 4;
+
+export class CacheSteadiness {
+  verdict: ReturnType<Settling['verdict']>;
+  private readonly cache: PoolCache;
+  /** Created at the first question after a change, which may have started or stopped many servers. */
+  private settling: { readonly test: Settling; readonly since: Micros } | undefined;
+  private failures = 0;
+  private hasLastingStaleness = false;
+
+  constructor(cache: PoolCache) {
+    this.cache = cache;
+  }
+
+  /** Servers have lost entries, or keys have moved between servers. */
+  disturb(): void {
+    this.verdict = undefined;
+    this.settling = undefined;
+  }
+
+  filled(ok: boolean): void {
+    this.failures = ok ? 0 : this.failures + 1;
+    if (this.failures >= OUTAGE_FAILURES) this.disturb();
+  }
+
+  servedStale(age: Micros): void {
+    this.hasLastingStaleness ||= age > RACE_MAX && this.cache.spec.ttl === Number.POSITIVE_INFINITY;
+  }
+
+  /** See `Extrapolator.needsRequests`. */
+  obstacle(): string | undefined {
+    const { name, world } = this.cache;
+    if (this.hasLastingStaleness) return fastForwardMessages.staleForEver(name);
+    if (this.failures > 0) return fastForwardMessages.failingFills(name);
+    const { test, since } = this.watch();
+    this.verdict ??= test.verdict(world.now());
+    const isUnused = test.lookups === 0 && world.now() - since >= UNUSED_AFTER;
+    return this.verdict !== undefined || isUnused ? undefined : fastForwardMessages.warmingCache(name);
+  }
+
+  /** See `Extrapolator.sampleSize`. `rate`: the lookups per second. */
+  sampleSize(rate: number): number {
+    return this.verdict === 'expired' ? TTLS_PER_SAMPLE * toSeconds(this.cache.spec.ttl) * rate : 0;
+  }
+
+  private watch(): NonNullable<CacheSteadiness['settling']> {
+    const { spec, world } = this.cache;
+    const rules = { ttl: spec.ttl, memory: 2 * spec.ttl + spec.staleWhileRevalidate, hasRandomAges: false };
+    this.settling ??= { test: new Settling(rules, this.cache.nodes(), world.now()), since: world.now() };
+    return this.settling;
+  }
+}

@@ -1,0 +1,107 @@
+/** The keys that `kind: cache` and the `cache` of a pool have in common. */
+
+import { WRITE_MODES } from '../../../algorithms/caching/cache-client.ts';
+import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
+import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
+import { randomQuantity } from '../../../scenario/decode/random-quantity.ts';
+import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
+import { choice, references, truth } from '../../../scenario/decode/scalars.ts';
+import { type Decoded, expectScalar, type Shape } from '../../../scenario/decode/shape.ts';
+import type { Vocabulary } from '../../../scenario/vocabulary.ts';
+import type { CacheSpec } from '../cache.ts';
+import { cacheMessages } from './messages.ts';
+
+/** An entry takes about 80 bytes of memory. */
+export const ENTRIES_MAX = 1e8;
+
+const entries = quantity('integer', { min: 0, max: ENTRIES_MAX });
+const bytes = quantity('size', { max: 1e15 });
+const duration = quantity('duration');
+
+/** A size ends in a letter B, and anything else is a number of entries. */
+const capacityShape: Shape<Pick<CacheSpec, 'capacity' | 'unit'>> = {
+  what: 'a number of entries such as 10000, or a size such as 64MiB',
+  schema: (definitions) => ({ anyOf: [entries.schema(definitions), bytes.schema(definitions)] }),
+  decode(node, reporter) {
+    const scalar = expectScalar(node, capacityShape.what, reporter);
+    if (scalar === undefined) return undefined;
+    const unit = /b(?:ytes?)?\s*$/i.test(scalar.text) ? 'bytes' : 'entries';
+    const capacity = (unit === 'bytes' ? bytes : entries).decode(scalar, reporter);
+    if (capacity === 0) reporter.report(scalar, cacheMessages.noCapacity());
+    return capacity === undefined || capacity === 0 ? undefined : { capacity, unit };
+  },
+};
+
+const randomSize = randomQuantity('randomSize', 'size', { max: 1e12 });
+
+export const cacheFields = (vocabulary: Vocabulary) => ({
+  capacity: required(capacityShape, 'what one server holds: a number of entries, or a size'),
+  entrySize: withDefault(
+    randomSize,
+    { text: '1kB', source: 'a record of YCSB' },
+    'the size of a value, drawn once for each key, unless a recording has it. It counts on the wire, also to and from the origin, and against a capacity in bytes',
+  ),
+  policy: withDefault(
+    algorithmShape('cache policy', vocabulary.cachePolicies),
+    { text: 'lru', source: 'the most common one' },
+    'the eviction policy; see fivenines list cache-policies',
+  ),
+  ttl: withDefault(
+    unlimitedOr('duration', { above: 0 }),
+    { text: 'unlimited', source: 'as in memcached and Redis' },
+    'an entry expires this long after its fill',
+  ),
+  jitter: withDefault(
+    quantity('share', { min: 0, max: 1 }),
+    { text: '0%', source: 'none' },
+    'each TTL is shortened by a random share of up to this, so that entries that were filled together do not expire together',
+  ),
+  staleWhileRevalidate: withDefault(
+    duration,
+    { text: '0s', source: 'off unless asked for, as in RFC 5861' },
+    'for this long after its expiry an entry is still served, while one fill refreshes it in the background',
+  ),
+  staleIfError: withDefault(
+    duration,
+    { text: '0s', source: 'off unless asked for, as in RFC 5861' },
+    'for this long after its expiry an entry is served if the call to the origin fails or times out',
+  ),
+  coalesce: withDefault(
+    truth,
+    { text: 'false', source: 'as proxy_cache_lock of nginx' },
+    'misses of one key wait for one fill: at each server, or with look-aside at each caller',
+  ),
+  writes: withDefault(
+    choice('handling of writes', WRITE_MODES),
+    { text: 'invalidate', source: 'Nishtala et al., NSDI 2013' },
+    'after the origin has taken a write. invalidate: the key is deleted. through: the new value is stored. around: the entry stays',
+  ),
+  leases: withDefault(
+    truth,
+    { text: 'true', source: 'Nishtala et al., NSDI 2013' },
+    'refuses a fill that began before an invalidation of its key. Without leases, a slow fill can store an old value',
+  ),
+  rejoin: withDefault(
+    choice('behaviour on rejoining', ['keep', 'flush']),
+    { text: 'keep', source: 'a memcached server does not know that it was away' },
+    'when a caller takes a server back after failed health checks or an ejection. keep: its entries may be stale. flush: it is emptied',
+  ),
+  start: withDefault(
+    choice('state at the start', ['warm', 'empty']),
+    { text: 'warm', source: 'a run begins in the steady state' },
+    "warm: the first servers hold what the clients' past traffic would have left. empty: they hold nothing. A restarted server is always empty",
+  ),
+});
+
+export const localCacheShape = (vocabulary: Vocabulary) =>
+  record('a local cache such as {capacity: 1000, ttl: 10s}', {
+    origin: optional(
+      references('the target of one of its calls'),
+      'the service whose answers are cached (default: the only one that it calls)',
+    ),
+    ...cacheFields(vocabulary),
+  });
+
+/** A `kind: cache` has the further members. */
+export type CacheDraft = Decoded<ReturnType<typeof localCacheShape>> &
+  Partial<Pick<CacheSpec, 'mode' | 'lookupTimeout' | 'leaseInterval'>>;

@@ -1,0 +1,79 @@
+/** The preset `kind: cache`: a pool whose servers hold a cache, and whose only call is to the origin. It is decoded to the draft of a pool. */
+
+import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
+import { quantity } from '../../../scenario/decode/quantity.ts';
+import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
+import { decodeDefault, longRecord, optional, required, withDefault } from '../../../scenario/decode/record.ts';
+import { choice, references } from '../../../scenario/decode/scalars.ts';
+import { refine, type Shape } from '../../../scenario/decode/shape.ts';
+import { attemptTimeoutField, callShape, retryShape } from '../../../scenario/format/call-policy-shape.ts';
+import { serviceKindField } from '../../../scenario/format/service-fields.ts';
+import type { Vocabulary } from '../../../scenario/vocabulary.ts';
+import { type PoolDraft, poolFields } from '../../pool/format/pool-shape.ts';
+import { cacheFields } from './cache-fields.ts';
+
+export const CACHE = 'cache';
+
+const positive = quantity('duration', { above: 0 });
+
+function cacheRecord(vocabulary: Vocabulary) {
+  const { kind: _kind, role: _role, calls: _calls, cache: _cache, ...ofPools } = poolFields(vocabulary);
+  return longRecord(CACHE, 'a cache such as {kind: cache, origin: db, capacity: 1000, policy: lru}', {
+    kind: serviceKindField(
+      CACHE,
+      'servers that hold copies of what another service answers. It also has the metrics of a pool',
+    ),
+    origin: required(
+      references('the name of a service'),
+      'the service that has the data; another cache makes a second tier',
+    ),
+    mode: withDefault(
+      choice('mode', ['read-through', 'look-aside']),
+      { text: 'read-through', source: 'as in HTTP caches' },
+      'read-through: the servers call the origin. look-aside: their callers do, also when the cache does not answer',
+    ),
+    ...cacheFields(vocabulary),
+    timeout: withDefault(
+      positive,
+      { text: '2s', source: "an assumption; below a client's default, so that time is left for staleIfError" },
+      "the limit of a call to the origin, over all attempts; it ends earlier if the request's deadline passes",
+    ),
+    attemptTimeout: attemptTimeoutField,
+    retry: optional(retryShape, 'the retry policy for calls to the origin (default: as for the calls of a pool)'),
+    lookupTimeout: withDefault(
+      positive,
+      { text: '100ms', source: 'an assumption for a cache in the same region' },
+      'look-aside: how long a caller waits for the cache',
+    ),
+    leaseInterval: withDefault(
+      quantity('duration'),
+      { text: '0s', source: "off, as in memcached; Facebook's memcache uses 10s" },
+      'look-aside: for this long, only the miss that got the lease of a key reads the origin, and other misses wait for its fill',
+    ),
+    ...ofPools,
+    serviceTime: withDefault(
+      randomDuration,
+      { text: '50us', source: 'an assumption: 20,000 requests a second on each core' },
+      'CPU time of a request at a cache server',
+    ),
+    concurrency: withDefault(
+      quantity('integer', { min: 1, max: 1e6 }),
+      { text: '100000', source: 'so many that a slow origin does not exhaust them' },
+      'requests in progress at one server, including those that wait for the origin',
+    ),
+    balancer: withDefault(
+      algorithmShape('balancer', vocabulary.balancing),
+      { text: 'ring-hash', source: 'ketama, as in memcached clients' },
+      'how callers choose a server. One that hashes keys gives each server its own share of them',
+    ),
+  });
+}
+
+const standardCall = decodeDefault(callShape, '{target: origin}');
+
+export const cacheShape = (vocabulary: Vocabulary): Shape<PoolDraft> =>
+  refine(cacheRecord(vocabulary), (draft, node): PoolDraft => {
+    const { origin: target, timeout, attemptTimeout, retry } = draft;
+    const call = { ...standardCall().value.value, target, timeout, attemptTimeout, retry };
+    return { ...draft, kind: 'pool', role: undefined, calls: [{ node, value: call }], cache: { node, value: draft } };
+  });

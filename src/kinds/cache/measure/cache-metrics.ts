@@ -1,0 +1,119 @@
+/** The metrics `caches.<name>.*` of a cache, or of the local caches of a pool. */
+import type { DeclaredChart, DeclaredMetric, MetricFamily } from '../../../measure/metric-family.ts';
+import { type MetricMeaning, means } from '../../../measure/metric-meaning.ts';
+
+/** `sourceCalls` reach the first service behind the cache that is no cache. `staleSeconds` adds up the ages of the stale reads. */
+export const CACHE_COUNTS = [
+  ...(['reads', 'hits', 'writes', 'originCalls', 'sourceCalls', 'coalesced'] as const),
+  ...(['evictions', 'expiredReads', 'staleReads', 'staleSeconds'] as const),
+] as const;
+
+export type CacheCount = (typeof CACHE_COUNTS)[number];
+
+export interface RunCache {
+  /** Not whole numbers if time was extrapolated. */
+  readonly counts: Readonly<Record<CacheCount, number>>;
+  /** The most calls to the origin in one simulated second. */
+  readonly originPeak: number;
+  readonly maxStaleAge: number;
+  readonly coldStarts: number;
+  /** The cold starts that were not over at the end. They count in `warmUpSeconds`, a sum, with their time so far. */
+  readonly stillCold: number;
+  readonly warmUpSeconds: number;
+  /** Present if the cache was to start warm, and the replayed traffic did not suffice for that. */
+  readonly isPartlyWarm?: true;
+  readonly timeline?: readonly Readonly<Record<'seconds' | 'length' | 'reads' | 'hits' | 'originCalls', number>>[];
+}
+
+const metric = (title: string, unit: MetricMeaning['unit'], better: MetricMeaning['better']): DeclaredMetric => ({
+  ...means(unit, better),
+  title,
+});
+
+const METRICS = {
+  hitRate: metric('hit rate', 'share', 'higher'),
+  offload: metric('kept from the origin', 'share', 'higher'),
+  readRate: metric('reads', 'per second', 'neither'),
+  originRate: metric('origin load', 'per second', 'lower'),
+  originPeak: metric('origin load, peak', 'per second', 'lower'),
+  coalesced: metric('coalesced misses', 'share', 'neither'),
+  evictionRate: metric('evictions', 'per second', 'lower'),
+  expiredReads: metric('served after expiry', 'share', 'neither'),
+  staleReads: metric('stale reads', 'share', 'lower'),
+  staleAge: metric('staleness, mean', 'seconds', 'lower'),
+  maxStaleAge: metric('staleness, worst', 'seconds', 'lower'),
+  coldStarts: metric('cold starts', 'count', 'lower'),
+  warmUp: metric('time to warm up', 'seconds', 'lower'),
+  stillCold: metric('still cold at the end', 'count', 'lower'),
+} as const;
+
+type CacheSummary = Partial<Record<keyof typeof METRICS, number>> & { readonly isPartlyWarm?: true };
+
+function summarize(runs: readonly RunCache[], lengths: readonly number[]): CacheSummary {
+  const sum = (of: (run: RunCache) => number): number => runs.reduce((all, run) => all + of(run), 0);
+  const most = (of: (run: RunCache) => number): number => runs.reduce((all, run) => Math.max(all, of(run)), 0);
+  const total = (name: CacheCount): number => sum(({ counts }) => counts[name]);
+  const seconds = lengths.reduce((all, length) => all + length, 0);
+  const [reads, stale, coldStarts] = [total('reads'), total('staleReads'), sum((run) => run.coldStarts)];
+  // A call or an answer at the start of the period may belong to a request from before it.
+  const share = (name: CacheCount, of = reads): number => Math.min(1, total(name) / of);
+  return {
+    ...(reads > 0 && { hitRate: share('hits'), offload: 1 - share('sourceCalls', reads + total('writes')) }),
+    ...{
+      readRate: reads / seconds,
+      originRate: total('originCalls') / seconds,
+      originPeak: most((run) => run.originPeak),
+    },
+    evictionRate: total('evictions') / seconds,
+    ...(reads > 0 && {
+      coalesced: share('coalesced'),
+      expiredReads: share('expiredReads'),
+      staleReads: share('staleReads'),
+    }),
+    ...{ staleAge: stale > 0 ? total('staleSeconds') / stale : 0, maxStaleAge: most((run) => run.maxStaleAge) },
+    coldStarts: coldStarts / runs.length,
+    warmUp: coldStarts > 0 ? sum((run) => run.warmUpSeconds) / coldStarts : 0,
+    stillCold: sum((run) => run.stillCold) / runs.length,
+    ...(runs.some((run) => run.isPartlyWarm) && { isPartlyWarm: true }),
+  };
+}
+
+function charts({ timeline = [] }: RunCache): DeclaredChart[] {
+  const used = timeline.filter(({ reads }) => reads > 0);
+  if (used.length === 0) return [];
+  return [
+    {
+      ...{ name: 'cache-hit-rate', title: 'Hit rate', yTitle: 'hit rate (%)' },
+      caption:
+        'The share of the reads that were answered without waiting for the origin. It drops when a server comes back empty.',
+      points: used.map(({ seconds, reads, hits }) => ({ series: 'hit rate', seconds, value: (100 * hits) / reads })),
+    },
+    {
+      ...{ name: 'cache-origin-load', title: 'Load on the origin', yTitle: 'requests per second' },
+      caption:
+        'The reads that reach the cache, and its calls to the origin, writes included. Retries of those calls are not counted.',
+      points: timeline.flatMap(({ seconds, length, reads, originCalls }) => [
+        { series: 'reads', seconds, value: reads / length },
+        { series: 'calls to the origin', seconds, value: originCalls / length },
+      ]),
+    },
+  ];
+}
+
+/** Shares and rates are over all runs, counts are means per run, and peaks are those of the worst run. */
+export const cacheFamily: MetricFamily<RunCache, CacheSummary> = {
+  section: 'caches',
+  title: 'Caches',
+  metrics: METRICS,
+  summarize,
+  values: ({ isPartlyWarm: _, ...values }) => Object.entries(values),
+  notes: (cache, { stillCold = 0, isPartlyWarm }) => [
+    ...(stillCold > 0
+      ? [`A server of ${cache} was still warming up at the end, so the time to warm up is a lower bound.`]
+      : []),
+    ...(isPartlyWarm
+      ? [`${cache} was too large to be filled before the run, so its hit rate may be too low. Use a longer warmup.`]
+      : []),
+  ],
+  charts,
+};

@@ -1,0 +1,99 @@
+/** The metrics `regions.<region>.*`: what the users in each region get from an edge. */
+import { getOrCreate } from '../../../core/get-or-create.ts';
+import { createHistogram, type HistogramData } from '../../../core/statistics/histogram.ts';
+import { HistogramMixture } from '../../../core/statistics/histogram-mixture.ts';
+import { toSeconds } from '../../../core/time.ts';
+import { ANSWERED, type Caller, INVOKED } from '../../../kernel/observation-columns.ts';
+import type { Trace } from '../../../kernel/trace.ts';
+import { isMeasured, type Period } from '../../../measure/measured-requests.ts';
+import type { MetricFamily } from '../../../measure/metric-family.ts';
+import { means } from '../../../measure/metric-meaning.ts';
+
+export interface RunRegion {
+  readonly requests: number;
+  readonly answered: number;
+  /** The latency of the answered requests, in seconds. */
+  readonly latency: HistogramData;
+}
+
+const METRICS = {
+  requests: { ...means('count', 'neither'), title: 'requests' },
+  availability: { ...means('share', 'higher'), title: 'answered' },
+  p50: { ...means('seconds', 'lower'), title: 'latency, p50' },
+  p90: { ...means('seconds', 'lower'), title: 'latency, p90' },
+  p99: { ...means('seconds', 'lower'), title: 'latency, p99' },
+  p999: { ...means('seconds', 'lower'), title: 'latency, p99.9' },
+  max: { ...means('seconds', 'lower'), title: 'latency, worst' },
+} as const;
+
+/** All runs are pooled. */
+export const regionFamily: MetricFamily<RunRegion, Partial<Record<keyof typeof METRICS, number>>> = {
+  section: 'regions',
+  title: 'Users by region',
+  metrics: METRICS,
+  summarize(runs) {
+    const latency = createHistogram();
+    for (const run of runs) latency.merge(run.latency);
+    const requests = runs.reduce((sum, run) => sum + run.requests, 0);
+    return {
+      requests,
+      ...(requests > 0 && { availability: runs.reduce((sum, run) => sum + run.answered, 0) / requests }),
+      ...(latency.count > 0 && { p50: latency.quantile(0.5), p90: latency.quantile(0.9), p99: latency.quantile(0.99) }),
+      ...(latency.count > 0 && { p999: latency.quantile(0.999), max: latency.max }),
+    };
+  },
+  values: (summary) => Object.entries(summary),
+};
+
+/** `regionOf`: the region of a client's machine; undefined if its requests do not count. */
+export function watchRegions(
+  trace: Trace,
+  period: Period,
+  regionOf: (caller: Caller) => string | undefined,
+): () => Record<string, RunRegion> {
+  const create = () => ({
+    requests: 0,
+    answered: 0,
+    latency: createHistogram(),
+    mixture: new HistogramMixture(),
+    limit: 0,
+  });
+  const regions = new Map<string, ReturnType<typeof create>>();
+  const countsOf = (caller: Caller) => {
+    const region = regionOf(caller);
+    return region === undefined ? null : getOrCreate(regions, region, create);
+  };
+  /** The last extrapolated time that in-flight requests were carried over. */
+  let gap = { from: Number.NEGATIVE_INFINITY, length: 0 };
+  const bySubject = trace.operations.bySubject(countsOf);
+  trace.operations.take(({ count, subjects, changes, times, madeAt }) => {
+    for (let i = 0; i < count; i++) {
+      const of = isMeasured(period, madeAt[i]) ? bySubject.get(subjects[i]) : null;
+      if (of !== null && changes[i] === INVOKED) of.requests++;
+      if (of === null || changes[i] !== ANSWERED) continue;
+      of.answered++;
+      of.latency.record(toSeconds(times[i] - madeAt[i] - (madeAt[i] <= gap.from ? gap.length : 0)));
+    }
+  });
+  trace.subscribe('extrapolation', ({ time, requests, carriedSince }) => {
+    if (carriedSince !== undefined) gap = { from: carriedSince, length: time - carriedSince };
+    for (const { caller, answered, latencies, latencyLimit, failures } of requests) {
+      const of = countsOf(caller);
+      if (of === null) continue;
+      of.requests += failures.reduce((sum, { count }) => sum + count, answered);
+      of.answered += answered;
+      of.mixture.add(latencies, answered);
+      of.limit = Math.max(of.limit, latencyLimit);
+    }
+  });
+  return () => {
+    trace.operations.flush();
+    const sorted = [...regions].sort(([a], [b]) => (a < b ? -1 : 1));
+    return Object.fromEntries(
+      sorted.map(([name, { requests, answered, latency, mixture, limit }]) => {
+        mixture.moveTo(latency, limit);
+        return [name, { requests, answered, latency: latency.toData() }];
+      }),
+    );
+  };
+}

@@ -1,0 +1,34 @@
+/** An estimate of the load behind a cache, for the checks that need no simulation. */
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import type { CallSpec } from '../../services/egress.ts';
+import type { ClientSpec, KeySpec } from '../../workload/client.ts';
+import { keyShares } from '../../workload/keys/key-shares.ts';
+import type { PoolSpec } from '../pool/pool.ts';
+
+/** The origin of a cache is called now and then, even if all keys fit. */
+const MISS_SHARE_MIN = 0.001;
+
+export const isCached = ({ cache }: PoolSpec, { target, write }: CallSpec): boolean =>
+  target === cache?.origin && !write;
+
+/** A lower bound on the share of a call that is really made: it assumes that the servers together hold the most popular keys. */
+export function missShare(pool: PoolSpec, call: CallSpec, clients: readonly ClientSpec[]): number {
+  const { cache, nodes } = pool;
+  if (cache === undefined || !isCached(pool, call)) return 1;
+  const size = cache.unit === 'bytes' ? Math.max(1, createDistribution(cache.entrySize).mean) : 1;
+  const entries = (nodes.length * cache.capacity) / size;
+  const users = clients.filter(({ kind }) => kind === 'open' || kind === 'closed');
+  const least = users.reduce((all, { keys }) => Math.min(all, 1 - topShare(keys, entries)), users.length > 0 ? 1 : 0);
+  return Math.max(MISS_SHARE_MIN, least);
+}
+
+/** The share of the requests that the most popular keys get. */
+function topShare(keys: KeySpec, count: number): number {
+  if (keys.kind === 'recorded') return 1;
+  let [left, sum] = [count, 0];
+  for (const range of keyShares(keys).toSorted((a, b) => b.share - a.share)) {
+    sum += Math.min(left, range.count) * range.share;
+    left -= Math.min(left, range.count);
+  }
+  return sum;
+}

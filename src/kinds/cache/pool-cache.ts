@@ -1,0 +1,162 @@
+/** The cache of a pool while it runs: the contents of each server, and what all its servers and callers share. */
+import { BoundedCache } from '../../algorithms/caching/bounded-cache.ts';
+import { CacheNode, type Lookup } from '../../algorithms/caching/cache-node.ts';
+import { cachePolicies } from '../../algorithms/caching/registry.ts';
+import { randomStream } from '../../core/random/random-stream.ts';
+import type { Micros } from '../../core/time.ts';
+import type { CacheObservation, NodeId } from '../../kernel/observation.ts';
+import type { InstallContext } from '../../services/service-kind.ts';
+import type { Pool } from '../pool/install-pool.ts';
+import { type CacheSpec, isCoherent, sourceOf } from './cache.ts';
+import { CacheMeter } from './cache-meter.ts';
+import { CacheSteadiness } from './cache-steadiness.ts';
+import { type CacheWorld, cacheWorldOf } from './cache-world.ts';
+import { ColdStart } from './cold-start.ts';
+import { entrySizes } from './entry-sizes.ts';
+import type { Settling } from './settling.ts';
+import type { WriteLog } from './write-log.ts';
+
+interface HeldEntries {
+  readonly node: CacheNode;
+  /** The server was running before the simulation began. */
+  readonly isEstablished: boolean;
+  /** Undefined if it has started warm. */
+  coldStart: ColdStart | undefined;
+}
+
+export class PoolCache {
+  readonly name: string;
+  readonly spec: CacheSpec;
+  readonly world: CacheWorld;
+  readonly meter: CacheMeter;
+  readonly steadiness: CacheSteadiness;
+  readonly source: string;
+  readonly log: WriteLog;
+  /** In bytes. */
+  readonly sizeOf: (key: number) => number;
+  /** By server; undefined while it does not run. */
+  readonly servers: (HeldEntries | undefined)[] = [];
+  /** Replay has ended at its limit, before the contents were steady. */
+  isPartlyWarm = false;
+  private readonly context: InstallContext;
+  private readonly random: () => number;
+  private readonly promises: CacheObservation['promises'];
+
+  constructor(name: string, spec: CacheSpec, context: InstallContext) {
+    const { system, kernel, seed } = context;
+    this.name = name;
+    this.spec = spec;
+    this.context = context;
+    this.world = cacheWorldOf(context);
+    this.meter = new CacheMeter(kernel);
+    this.steadiness = new CacheSteadiness(this);
+    this.source = sourceOf(spec, system.services);
+    this.log = this.world.logs.get(this.source) as WriteLog;
+    this.sizeOf = entrySizes(spec.entrySize, system.clients);
+    this.random = randomStream(seed, `cache/${name}`);
+    const hasSets = system.clients.some(({ keys }) => keys.kind === 'recorded' && keys.operations?.includes('set'));
+    const modes = hasSets ? [spec.writes, 'through' as const] : [spec.writes];
+    this.promises = modes.every((writes) => isCoherent({ ...spec, writes }, this.source)) ? spec.rejoin : 'nothing';
+    this.world.caches.set(name, this);
+  }
+
+  /** Not before the cluster boots. */
+  get pool(): Pool {
+    return this.context.service(this.name).groups[0] as Pool;
+  }
+
+  nodes(): CacheNode[] {
+    return this.servers.flatMap((held) => held?.node ?? []);
+  }
+
+  /** RangeError for an unknown policy. */
+  started(server: number, isEstablished: boolean): void {
+    const { spec, world, random } = this;
+    const policy = cachePolicies.get(spec.policy.name);
+    if (policy === undefined) throw new RangeError(`no cache policy named ${spec.policy.name}`);
+    const node = new CacheNode(spec, {
+      ...{ now: world.now, random, newLease: world.newLease },
+      sizeOf: spec.unit === 'bytes' ? this.sizeOf : () => 1,
+      createKeys: () => new BoundedCache(policy, spec.policy.options, { capacity: spec.capacity, random }),
+    });
+    this.servers[server] = { node, isEstablished, coldStart: new ColdStart() };
+    this.steadiness.disturb();
+  }
+
+  ended(server: number): void {
+    const { coldStart } = this.servers[server] ?? {};
+    if (coldStart !== undefined) coldStart.hasEnded = true;
+    this.servers[server] = undefined;
+    this.steadiness.disturb();
+  }
+
+  /** Past traffic has filled the established servers. */
+  warmed(verdict: ReturnType<Settling['verdict']>): void {
+    for (const held of this.servers) if (held?.isEstablished) held.coldStart = undefined;
+    this.isPartlyWarm = verdict === undefined;
+    this.steadiness.disturb();
+    if (this.servers.every((held) => held?.isEstablished !== false)) this.steadiness.verdict = verdict;
+  }
+
+  /** A caller or service discovery takes the servers on a node back. Other servers may have taken the writes to its keys meanwhile. */
+  rejoined(node: NodeId): void {
+    this.steadiness.disturb();
+    if (this.spec.rejoin === 'keep') return;
+    for (const [server, held] of this.servers.entries()) {
+      if (held === undefined || this.pool.servers[server].node !== node) continue;
+      held.node.flush();
+      this.observe('flush', server, 0, 0);
+      // Several callers take a server back one after the other, which is one cold start.
+      if (held.coldStart?.records.length === 0) continue;
+      if (held.coldStart !== undefined) held.coldStart.hasEnded = true;
+      held.coldStart = new ColdStart();
+    }
+  }
+
+  /** The server must be running, as for `fill` and `update`. */
+  get(server: number, key: number): Lookup {
+    this.world.catchUp();
+    const { node, coldStart } = this.servers[server] as HeldEntries;
+    const found = node.get(key);
+    if (coldStart !== undefined) this.meter.lookedUp(coldStart, isHit(found));
+    this.observe(found.state === 'absent' ? 'miss' : 'hit', server, key, found.version);
+    return found;
+  }
+
+  fill(server: number, key: number, version: number, lease: number, ttl: Micros | undefined): void {
+    const { node } = this.servers[server] as HeldEntries;
+    const before = node.keys.evictions;
+    this.observe(node.fill(key, version, lease, ttl) ? 'fill' : 'refuse', server, key, version);
+    this.meter.add('evictions', node.keys.evictions - before);
+  }
+
+  /** Without a version, it invalidates the key. */
+  update(server: number, key: number, version: number | undefined, ttl: Micros | undefined): void {
+    const { node } = this.servers[server] as HeldEntries;
+    const before = node.keys.evictions;
+    if (version === undefined) node.invalidate(key);
+    else node.put(key, version, ttl);
+    this.observe(version === undefined ? 'invalidate' : 'fill', server, key, version ?? 0);
+    this.meter.add('evictions', node.keys.evictions - before);
+  }
+
+  observe(change: CacheObservation['change'], server: number, key: number, version: number): void {
+    const { trace, kernel } = this.context;
+    if (!trace.wants('cache')) return;
+    const { node } = this.pool.servers[server];
+    trace.publish({
+      kind: 'cache',
+      time: kernel.now,
+      service: this.name,
+      node,
+      server,
+      change,
+      key,
+      version,
+      promises: this.promises,
+    });
+  }
+}
+
+/** Whether the read is answered without waiting for the origin. */
+export const isHit = (found: Lookup | undefined): boolean => found?.state === 'fresh' || found?.state === 'revalidate';

@@ -1,0 +1,214 @@
+/**
+ * Brings the contents of all caches to the state that the clients' traffic would have left. Requests are drawn from the clients' keys and
+ * rates, and routed through pools and tiers as real ones are. They take no time, count in no metric, and fail only if access
+ * control denies them.
+ */
+import { balancingAlgorithms } from '../../algorithms/balancing/registry.ts';
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { getOrCreate } from '../../core/get-or-create.ts';
+import { murmur3 } from '../../core/hash.ts';
+import { type RandomStream, randomInteger, randomStream } from '../../core/random/random-stream.ts';
+import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
+import { permissionsOf } from '../../services/access/access-spec.ts';
+import type { InstallContext } from '../../services/service-kind.ts';
+import type { ClientSpec, KeySpec } from '../../workload/client.ts';
+import { createKeyChooser } from '../../workload/keys/create-key-chooser.ts';
+import { rateCurveOf } from '../../workload/rate-curve.ts';
+import { keyName } from '../../workload/request-source.ts';
+import { distancesFrom } from '../pool/distances.ts';
+import type { Pool } from '../pool/install-pool.ts';
+import { isPool } from '../pool/pool.ts';
+import type { CacheWorld } from './cache-world.ts';
+import type { PoolCache } from './pool-cache.ts';
+import { Settling } from './settling.ts';
+
+/** About a second of CPU time. */
+export const REPLAYED_MAX = 2_000_000;
+const BATCH = 200;
+/** A gap is bridged if the rate of a client has changed by more than this share. */
+const RATE_CHANGE = 0.05;
+/** Assumed for the callers of a closed loop. */
+const RESPONSE_TIME: Micros = 10 * MILLISECOND;
+const NO_SERVER = -1;
+
+/** A pool from which requests reach a cache. */
+interface Hop {
+  readonly pool: Pool;
+  readonly cache: PoolCache | undefined;
+  /** By the caller's zone: from a key to a server. */
+  readonly routes: Map<string, (key: number) => number>;
+}
+
+export class TrafficReplay {
+  private readonly world: CacheWorld;
+  private readonly context: InstallContext;
+  private readonly random: RandomStream;
+  private readonly hops = new Map<string, Hop>();
+  private readonly clients: readonly { readonly spec: ClientSpec; readonly nextKey: () => number }[];
+  private isWarming = false;
+  /** The period of the current replay, in cache time. */
+  private period = { start: 0, length: 0 };
+
+  constructor(world: CacheWorld, context: InstallContext) {
+    const { services, clients } = context.system;
+    const pools = services.filter(isPool);
+    const matters = (name: string): boolean => this.hops.has(name) || world.logs.has(name);
+    this.world = world;
+    this.context = context;
+    this.random = randomStream(context.seed, 'cache/replay');
+    for (let known = -1; known < this.hops.size; ) {
+      known = this.hops.size;
+      for (const { name, calls } of pools) {
+        if (this.hops.has(name) || !calls.some(({ target }) => matters(target))) continue;
+        const pool = context.service(name).groups[0] as Pool;
+        this.hops.set(name, { pool, cache: world.caches.get(name), routes: new Map() });
+      }
+    }
+    // A recording is not replayed, because a cache would then know the keys that are to come.
+    this.clients = clients
+      .filter(({ target, keys }) => this.hops.has(target) && keys.kind !== 'recorded')
+      .map((spec) => ({ spec, nextKey: pastKeys(spec.keys, this.random) }));
+  }
+
+  /** Fills the caches that start warm. */
+  warmUp(): void {
+    const caches = [...this.world.caches.values()].filter(({ spec }) => spec.start === 'warm');
+    this.isWarming = true;
+    const verdicts = this.run(caches, Number.POSITIVE_INFINITY);
+    this.isWarming = false;
+    for (const [cache, verdict] of verdicts) cache.warmed(verdict);
+  }
+
+  /**
+   * Replays the end of a gap at the present load, unless that is the load at which the gap began. If a client may be cut off, the
+   * caches settle under simulated requests instead.
+   */
+  bridge(from: Micros, length: Micros): void {
+    const hasChanged = this.clients.some(({ spec }) => {
+      const [before, now] = [rateOf(spec, from), rateOf(spec, this.context.kernel.now)];
+      return Math.abs(now - before) > RATE_CHANGE * before;
+    });
+    if (!hasChanged) return;
+    const caches = [...this.world.caches.values()];
+    if (this.world.mayCutOffKeys()) for (const { steadiness } of caches) steadiness.disturb();
+    else this.run(caches, length);
+  }
+
+  /** Ends when the caches are steady, or after `length`. Returns the verdict on each cache that got requests. */
+  private run(caches: readonly PoolCache[], length: Micros) {
+    const { world } = this;
+    const start = world.now();
+    this.period = { start, length };
+    const rates = this.clients.map(({ spec }) => rateOf(spec, this.context.kernel.now));
+    const total = rates.reduce((sum, rate) => sum + rate, 0);
+    const watched = caches.map((cache) => {
+      const { ttl, staleWhileRevalidate, staleIfError } = cache.spec;
+      const memory = 2 * ttl + Math.max(staleWhileRevalidate, staleIfError);
+      return [cache, new Settling({ ttl, memory, hasRandomAges: true }, cache.nodes(), start)] as const;
+    });
+    const verdicts = () =>
+      watched.flatMap(([cache, each]) => (each.lookups > 0 ? [[cache, each.verdict(world.now())] as const] : []));
+    for (const { routes } of this.hops.values()) routes.clear();
+    for (let made = 1; total > 0 && caches.length > 0 && made <= REPLAYED_MAX && world.now() - start < length; made++) {
+      world.offset += SECOND / total;
+      let [client, left] = [0, this.random() * total - rates[0]];
+      while (left >= 0 && client < rates.length - 1) left -= rates[++client];
+      const { spec, nextKey } = this.clients[client];
+      const zone = spec.zones[randomInteger(this.random, spec.zones.length)];
+      this.call(spec.name, spec.target, zone, murmur3(keyName(nextKey())), this.random() < (spec.writeShare ?? 0));
+      if (made % BATCH === 0 && made > 5 * BATCH && verdicts().every(([, verdict]) => verdict !== undefined)) break;
+    }
+    return verdicts();
+  }
+
+  private permits(caller: string, target: string, isWrite: boolean): boolean {
+    const { system, kernel } = this.context;
+    const access = system.security?.access.find(({ service }) => service === target);
+    if (access === undefined) return true;
+    const permissions = permissionsOf(access, caller, kernel.now);
+    return permissions.includes('call') || permissions.includes(isWrite ? 'write' : 'read');
+  }
+
+  /** Returns the version of the answer, or undefined if the request is denied. */
+  private call(caller: string, target: string, zone: string, key: number, isWrite: boolean): number | undefined {
+    const log = this.world.logs.get(target);
+    const hop = this.hops.get(target);
+    const lookAside = hop?.cache?.spec.mode === 'look-aside' ? hop.cache.spec : undefined;
+    if (!this.permits(caller, target, isWrite))
+      return lookAside && this.call(caller, lookAside.origin, zone, key, isWrite);
+    if (isWrite) log?.record(key, this.world.now());
+    const server =
+      hop === undefined ? NO_SERVER : getOrCreate(hop.routes, zone, () => this.routeOf(hop.pool, zone))(key);
+    if (hop === undefined || server === NO_SERVER) return log?.version ?? 0;
+    const { pool, cache } = hop;
+    if (cache !== undefined && cache.spec.mode !== 'local')
+      return this.through(lookAside ? caller : target, cache, server, key, isWrite);
+    for (const { target: next, share, write } of pool.spec.calls) {
+      if (share < 1 && this.random() >= share) continue;
+      if (next === cache?.spec.origin) this.through(target, cache, server, key, write);
+      else this.call(target, next, pool.servers[server].zone, key, write);
+    }
+    return log?.version ?? 0;
+  }
+
+  /** `caller` is the identity that calls the origin. */
+  private through(caller: string, cache: PoolCache, server: number, key: number, isWrite: boolean): number | undefined {
+    const { origin, writes, start, ttl } = cache.spec;
+    const { period } = this;
+    const held = cache.servers[server];
+    const staysEmpty = this.isWarming && (start === 'empty' || held?.isEstablished !== true);
+    const node = staysEmpty ? undefined : held?.node;
+    const found = isWrite ? undefined : node?.find(key);
+    if (found?.state === 'fresh') return found.version;
+    const version = this.call(caller, origin, cache.pool.servers[server].zone, key, isWrite);
+    if (version === undefined) return undefined;
+    // The replay begins abruptly. Without random ages, the entries that it fills first would expire in waves ever after.
+    const isFirstFill = period.length > 2 * ttl && this.world.now() < period.start + ttl;
+    if (!isWrite || writes === 'through') node?.put(key, version, isFirstFill ? ttl * (1 - this.random()) : ttl);
+    else if (writes === 'invalidate') node?.invalidate(key);
+    return version;
+  }
+
+  /** A balancer that looks at the key or at zones is used as it is. Any other spreads keys at random. */
+  private routeOf(pool: Pool, zone: string): (key: number) => number {
+    const { cluster } = this.context;
+    const { balancer: name, options } = pool.spec.routing;
+    const algorithm = balancingAlgorithms.get(name);
+    const servers = pool.servers.flatMap(({ node }, server) =>
+      pool.listed(server) && cluster.isRunning(node) ? server : [],
+    );
+    if (servers.length <= 1) return () => servers[0] ?? NO_SERVER;
+    if (algorithm === undefined || (algorithm.hashesKey !== true && options.over === undefined))
+      return () => servers[randomInteger(this.random, servers.length)];
+    const listed = pool.servers.flatMap((_, server) => (pool.listed(server) ? server : []));
+    const isUp = listed.map((server) => servers.includes(server));
+    const balancer = algorithm.create(
+      {
+        ...{ zone, now: this.world.now, random: this.random, distance: distancesFrom(cluster.topology, zone) },
+        ...{ available: (backend) => isUp[backend], reportedLoad: () => 0 },
+      },
+      options,
+    );
+    balancer.update(listed.map((server) => pool.servers[server]));
+    return (key) => listed[balancer.pick({ key, session: -1 })] ?? NO_SERVER;
+  }
+}
+
+/** Sequential keys begin at 0 in the run, so the earlier ones are taken from the other end. */
+function pastKeys(keys: KeySpec, random: RandomStream): () => number {
+  const next = createKeyChooser(keys, random);
+  return keys.kind === 'sequential' ? () => keys.count - 1 - next() : next;
+}
+
+/** Requests per second. Probes and scripts count nothing. */
+function rateOf(client: ClientSpec, time: Micros): number {
+  if (client.kind === 'closed')
+    return (client.concurrency * SECOND) / (createDistribution(client.think).mean + RESPONSE_TIME);
+  if (client.kind !== 'open') return 0;
+  const { arrivals } = client;
+  if (arrivals.kind === 'timestamps')
+    return (arrivals.times.length * SECOND) / Math.max(SECOND, arrivals.times.at(-1) ?? 0);
+  if (arrivals.kind !== 'on-off') return rateCurveOf(arrivals)?.at(Math.max(0, time)) ?? 0;
+  const [on, off] = [arrivals.on, arrivals.off].map((spec) => createDistribution(spec).mean);
+  return arrivals.rate / (1 + off / on);
+}

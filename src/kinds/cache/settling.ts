@@ -1,0 +1,81 @@
+/** Whether the contents of a cache's servers have reached their steady state since something last changed them. */
+import type { CacheNode } from '../../algorithms/caching/cache-node.ts';
+import type { Micros } from '../../core/time.ts';
+
+/** A server is judged after at least this many lookups, and after twice as many as it has entries. */
+const BLOCK_MIN = 2000;
+/** Contents are steady if they grow by no more than this share of the lookups, after they were replaced this often. */
+const GROWTH_MAX = 0.001;
+const TURNOVERS = 3;
+/** Expiry does not matter if the TTL is this many times as long as those turnovers. */
+const TTL_RATIO = 5;
+/** A server with less than this share of the mean lookups is not waited for. */
+const IDLE_SHARE = 0.01;
+
+interface Counts {
+  readonly lookups: number;
+  readonly insertions: number;
+  readonly entries: number;
+}
+
+interface Progress {
+  readonly first: Counts;
+  /** At the start of the present block of lookups. */
+  block: Counts;
+  isSteady: boolean;
+}
+
+export interface SettlingRules {
+  readonly ttl: Micros;
+  /** After this long, the entries from before the change no longer matter. */
+  readonly memory: Micros;
+  /** Entries were given random ages, so that no wave of expiry is to come. */
+  readonly hasRandomAges: boolean;
+}
+
+const countsOf = ({ lookups, insertions, keys }: CacheNode): Counts => ({ lookups, insertions, entries: keys.entries });
+
+export class Settling {
+  private readonly rules: SettlingRules;
+  private readonly since: Micros;
+  private readonly progress = new Map<CacheNode, Progress>();
+
+  constructor(rules: SettlingRules, nodes: readonly CacheNode[], now: Micros) {
+    this.rules = rules;
+    this.since = now;
+    for (const node of nodes)
+      this.progress.set(node, { first: countsOf(node), block: countsOf(node), isSteady: false });
+  }
+
+  /** Since the change. */
+  get lookups(): number {
+    let sum = 0;
+    for (const [node, { first }] of this.progress) sum += node.lookups - first.lookups;
+    return sum;
+  }
+
+  /** `expired`: the change is older than every entry that matters. `contents`: the keys are steady, and expiry adds nothing. */
+  verdict(now: Micros): 'expired' | 'contents' | undefined {
+    const { lookups } = this;
+    let isSteady = lookups > 0;
+    for (const [node, progress] of this.progress) {
+      progress.isSteady ||= this.judge(node, progress, now - this.since);
+      const isIdle = node.lookups - progress.first.lookups < (IDLE_SHARE * lookups) / this.progress.size;
+      isSteady &&= progress.isSteady || isIdle;
+    }
+    if (isSteady) return 'contents';
+    return now - this.since >= this.rules.memory ? 'expired' : undefined;
+  }
+
+  private judge(node: CacheNode, progress: Progress, elapsed: Micros): boolean {
+    const { ttl, hasRandomAges } = this.rules;
+    const [{ first, block }, now] = [progress, countsOf(node)];
+    const lookups = now.lookups - block.lookups;
+    if (lookups < Math.max(BLOCK_MIN, 2 * now.entries)) return false;
+    progress.block = now;
+    if (now.entries - block.entries > GROWTH_MAX * lookups || TTL_RATIO * elapsed > ttl) return false;
+    const isStatic = now.insertions - block.insertions <= GROWTH_MAX * lookups;
+    if (isStatic) return hasRandomAges || ttl === Number.POSITIVE_INFINITY;
+    return now.insertions - first.insertions >= TURNOVERS * now.entries;
+  }
+}

@@ -1,0 +1,132 @@
+/** Services of kind `external` in scenario files. */
+
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { SECOND } from '../../core/time.ts';
+import { warnIfOutside } from '../../scenario/compile/run-period.ts';
+import type { DraftOf, ServiceContext } from '../../scenario/compile/service-context.ts';
+import { listOf } from '../../scenario/decode/collections.ts';
+import { quantity } from '../../scenario/decode/quantity.ts';
+import { randomDuration } from '../../scenario/decode/random-quantity.ts';
+import { longRecord, record, required, withDefault } from '../../scenario/decode/record.ts';
+import { choice } from '../../scenario/decode/scalars.ts';
+import { type Decoded, located } from '../../scenario/decode/shape.ts';
+import { serviceKindField } from '../../scenario/format/service-fields.ts';
+import { printDistribution } from '../../scenario/print/print-distribution.ts';
+import { printQuantity } from '../../scenario/print/print-quantity.ts';
+import { differing, type Mapping, mapping } from '../../scenario/print/yaml-layout.ts';
+import { say } from '../../scenario/problems/phrases.ts';
+import type { ServiceFormat } from '../../scenario/service-format.ts';
+import { dependenciesOf } from '../../services/registry.ts';
+import type { ExternalSpec } from './external.ts';
+import { externalKind } from './kind.ts';
+
+const share = quantity('share', { min: 0, max: 1 });
+
+const outage = record('an outage such as {at: 1h, for: 10min}', {
+  at: required(located(quantity('duration')), 'when it begins, counted from the end of the warm-up'),
+  for: required(quantity('duration', { above: 0 }), 'how long it lasts'),
+});
+
+const externalShape = () =>
+  longRecord('external', 'an external service such as {kind: external, availability: 99.9%, latency: 80ms}', {
+    kind: serviceKindField('external', 'a dependency outside the system. It has no nodes, so faults do not affect it'),
+    availability: withDefault(
+      located(share),
+      { text: '100%', source: 'no random outages' },
+      'the share of the time in which it is up; the rest is outages at random times',
+    ),
+    meanOutage: withDefault(
+      quantity('duration', { min: SECOND }),
+      { text: '30min', source: 'an assumption; take it from the status history of the provider' },
+      'the mean length of a random outage',
+    ),
+    outages: withDefault(
+      listOf('a list of outages such as {at: 1h, for: 10min}', outage),
+      { text: '[]', source: 'none' },
+      'outages at set times, in addition',
+    ),
+    duringOutage: withDefault(
+      choice('behaviour during an outage', ['error', 'timeout']),
+      { text: 'error', source: 'as with HTTP 503' },
+      'error: attempts get an error reply. timeout: they get no reply, so callers keep their slots occupied',
+    ),
+    errors: withDefault(
+      share,
+      { text: '0%', source: 'none' },
+      'the share of the attempts that fail while it is up, independently of each other; retries help against these',
+    ),
+    latency: withDefault(
+      randomDuration,
+      { text: '50ms', source: 'an assumption for an HTTPS API on the same continent' },
+      'from an attempt to its reply, the network included',
+    ),
+  });
+
+type ExternalDraft = Decoded<ReturnType<typeof externalShape>>;
+
+function compileExternal(
+  { name, draft }: DraftOf<ExternalDraft>,
+  { runPeriod, reporter }: ServiceContext,
+): ExternalSpec {
+  const { kind, availability, meanOutage, duringOutage, errors, latency } = draft;
+  for (const { at } of draft.outages) warnIfOutside(at.value, at.node, runPeriod, reporter);
+  if (availability.value > 0 && availability.value < 0.1) {
+    const help = { expected: 'the share of the time in which it is up, such as 99.9%' };
+    reporter.warn(availability.node, say('questionable', `${name} is down nearly all the time`, help));
+  }
+  const outages = draft.outages.map(({ at, for: length }) => ({ at: at.value, length }));
+  return { kind, name, availability: availability.value, meanOutage, outages, duringOutage, errors, latency };
+}
+
+const cannotHedge = (service: string) =>
+  say('conflict', `calls to the external service ${service} cannot be hedged`, {
+    expected: 'retry, with attemptTimeout',
+  });
+
+const printShare = (value: number): string => printQuantity('share', value);
+const printDuration = (value: number): string => printQuantity('duration', value);
+
+const printExternal = (spec: ExternalSpec, standard: ExternalSpec): Mapping =>
+  mapping(
+    ['kind', spec.kind],
+    ['availability', differing(spec.availability, standard.availability, printShare)],
+    ['meanOutage', differing(spec.meanOutage, standard.meanOutage, printDuration)],
+    [
+      'outages',
+      differing(spec.outages, [], (all) =>
+        all.map(({ at, length }) => mapping(['at', printDuration(at)], ['for', printDuration(length)])),
+      ),
+    ],
+    ['duringOutage', differing(spec.duringOutage, standard.duringOutage, String)],
+    ['errors', differing(spec.errors, standard.errors, printShare)],
+    ['latency', differing(spec.latency, standard.latency, printDistribution)],
+  );
+
+export const externalFormat: ServiceFormat<ExternalSpec, ExternalDraft> = {
+  kind: externalKind,
+  placeholder: '<external>',
+  distinctiveKeys: ['availability', 'meanOutage'],
+  minimal: 'provider: {kind: external}',
+  shape: externalShape,
+  nodeCount: () => 0,
+  compile: compileExternal,
+  faultRefusal: (service) =>
+    say('conflict', `${service} is external and has no nodes for a fault to affect`, {
+      expected: `outages: [{at: 1h, for: 10min}] or availability: 99.9% in services.${service}`,
+    }),
+  check({ drafts, services, references, reporter }) {
+    for (const { name, key } of drafts) {
+      const isHedged = services
+        .flatMap(dependenciesOf)
+        .some(({ target, hedge }) => target === name && hedge !== undefined);
+      if (isHedged) reporter.report(references.find(({ text }) => text === name) ?? key, cannotHedge(name));
+    }
+  },
+  checkClient({ name }, { hedge }, node, { reporter }) {
+    if (hedge !== undefined) reporter.report(node.key ?? node, cannotHedge(name));
+  },
+  failsAtRandom: ({ availability }) => availability > 0 && availability < 1,
+  responseTime: ({ latency }) => createDistribution(latency).mean,
+  print: printExternal,
+  cost: () => ({ eventsPerRequest: 1 }),
+};

@@ -1,0 +1,12 @@
+import type { Kind } from '../kind.ts';
+import type { ExternalSpec } from './external.ts';
+import { externalFormat } from './format.ts';
+import { externalKind } from './kind.ts';
+
+declare module '../../services/service.ts' {
+  interface ServiceSpecs {
+    external: ExternalSpec;
+  }
+}
+
+export const external: Kind = { ...externalKind, format: externalFormat };

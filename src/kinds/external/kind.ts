@@ -1,0 +1,98 @@
+/** The kind `external`: a dependency without nodes, which is up or down and answers after a drawn latency. */
+
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { randomStream } from '../../core/random/random-stream.ts';
+import { type Micros, toSeconds } from '../../core/time.ts';
+import { type Health, SERVING, sampleHealth } from '../../measure/incidents/health.ts';
+import { scalarFamily } from '../../measure/metric-family.ts';
+import { means } from '../../measure/metric-meaning.ts';
+import type { CallerSite, Egress } from '../../services/egress.ts';
+import { groupOf } from '../../services/service.ts';
+import type { InstallContext, ServiceKind } from '../../services/service-kind.ts';
+import type { ExternalSpec } from './external.ts';
+import { type DrawnAttempt, ExternalCaller } from './external-caller.ts';
+import { externalExtrapolator } from './external-extrapolator.ts';
+import { Outages } from './outages.ts';
+
+export const externalKind: ServiceKind<ExternalSpec, Outages> = {
+  name: 'external',
+  callable: { connect },
+  fastForward: {},
+  metrics: scalarFamily({
+    section: 'external',
+    title: 'External services',
+    metrics: {
+      uptime: means('share', 'higher'),
+      outages: means('count', 'lower'),
+      downtime: means('seconds', 'lower'),
+    },
+  }),
+  nodes: () => [],
+  install(spec, { kernel, seed }) {
+    const outages = new Outages(kernel, spec, seed);
+    const source = { kind: 'outage', description: `outage of ${spec.name}` };
+    const down: Health = { state: 'down', cause: 'dependency', source };
+    return {
+      spec,
+      groups: [outages],
+      view: { name: spec.name, replicas: () => [], leader: () => undefined },
+      health: (context) => [
+        sampleHealth(context, {
+          ...{ name: spec.name, nodes: [] },
+          health: () => (outages.isDown ? down : SERVING),
+          onChange: (listener) => outages.listeners.push(() => listener(kernel.now)),
+        }),
+      ],
+      extrapolator: (context) => externalExtrapolator(outages, context),
+      monitored: { ready: () => (outages.isDown ? 0 : 1) },
+    };
+  },
+  observe:
+    (groups, { period }) =>
+    () =>
+      Object.fromEntries(groups.map((outages) => [outages.name, measureOutages(outages, period.end)])),
+};
+
+function measureOutages({ all }: Outages, end: Micros): Record<string, number> {
+  const begun = all.filter(({ start }) => start < end);
+  const down = begun.reduce((sum, outage) => sum + Math.min(outage.end, end) - outage.start, 0);
+  return { uptime: 1 - down / end, outages: begun.length, downtime: toSeconds(down) };
+}
+
+const SYMPTOMS = { error: 'error', outage: 'no-answer', slow: 'slow' } as const;
+
+/** Uses the streams `external/<service>/<process>` and `retry/<process>`. */
+function connect(spec: ExternalSpec, { name, service, node, call }: CallerSite, context: InstallContext): Egress {
+  const { cluster, kernel, seed } = context;
+  const latencies = createDistribution(spec.latency);
+  const random = randomStream(seed, `external/${spec.name}/${name}`);
+  const backoff = randomStream(seed, `retry/${name}`);
+  let caller: ExternalCaller | undefined;
+  const process = cluster.addProcess({
+    ...{ name, service, node, transport: 'datagram' },
+    create(environment) {
+      const outages = groupOf(externalKind, context.service(spec.name));
+      const draw = (): DrawnAttempt => {
+        const latency = Math.max(1, Math.round(latencies.sample(random)));
+        const isError = random() < spec.errors;
+        if (!outages.isDown) return { outcome: isError ? 'error' : 'ok', latency };
+        return { outcome: 'outage', latency: spec.duringOutage === 'error' ? latency : Number.POSITIVE_INFINITY };
+      };
+      caller = new ExternalCaller(environment, call, draw, backoff);
+      return caller;
+    },
+    ended() {
+      caller = undefined;
+    },
+  });
+  return {
+    process,
+    call({ timeout }, done) {
+      const since = kernel.now;
+      caller?.call(timeout, (outcome) => {
+        if (outcome === 'ok') done(true);
+        else done(false, { service: spec.name, symptom: SYMPTOMS[outcome], caller: node, since, until: kernel.now });
+      });
+    },
+  };
+}

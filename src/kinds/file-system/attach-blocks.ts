@@ -1,0 +1,113 @@
+/** Connects the block layer to the cluster: it learns which data servers are reachable, and what faults do to their disks. */
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { DiskFault } from '../../cluster/control.ts';
+import { foldDiskFaults } from '../../cluster/disk/disk-faults.ts';
+import { getOrCreate } from '../../core/get-or-create.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { InstallContext } from '../../services/service-kind.ts';
+import type { BlockHardware } from './blocks/block-hardware.ts';
+import { BlockLayer } from './blocks/block-layer.ts';
+import type { FileSystemSpec } from './file-system.ts';
+
+export type BlockWorld = Pick<InstallContext, 'cluster' | 'kernel' | 'trace' | 'seed' | 'gates'>;
+
+export interface AttachedBlocks {
+  /** The block layer, brought up to the present time. */
+  current(): BlockLayer;
+  /** Passes on the changes of this instant now, and not in an event after them. */
+  flush(): void;
+}
+
+const isLinked = (cluster: Cluster, a: NodeId, b: NodeId): boolean =>
+  cluster.linkBandwidth(a, b) > 0 && cluster.linkBandwidth(b, a) > 0;
+
+const [CUT, LIMITED, UNLIMITED] = [1, 2, 3];
+
+/** Pipes without a limit are left out, which makes a copy cheaper. */
+function hardwareOf(nodes: readonly NodeId[], cluster: Cluster): BlockHardware {
+  const { transfers, topology } = cluster;
+  const isLimited = nodes.map((node) => Number.isFinite(topology.nodes[node].machine.disk.bandwidth));
+  /** By source and target; 0 until the link is looked up. Choosing a target asks about many links, which is slow without this. */
+  let links: Uint8Array[] = [];
+  cluster.watchControls(({ type }) => {
+    if (type === 'network') links = [];
+  });
+  const lookUp = (a: NodeId, b: NodeId): number => {
+    if (!isLinked(cluster, a, b)) return CUT;
+    return Number.isFinite(cluster.linkBandwidth(a, b)) ? LIMITED : UNLIMITED;
+  };
+  const stateOf = (from: number, to: number): number => {
+    links[from] ??= new Uint8Array(nodes.length);
+    links[from][to] ||= lookUp(nodes[from], nodes[to]);
+    return links[from][to];
+  };
+  return {
+    transfers,
+    isLinked: (from, to) => stateOf(from, to) !== CUT,
+    link: (from, to) => (stateOf(from, to) === LIMITED ? transfers.link(nodes[from], nodes[to]) : undefined),
+    disk: (server) => (isLimited[server] ? transfers.disk(nodes[server]) : undefined),
+  };
+}
+
+/** `leader`: the node of the metadata leader, if one runs. */
+export function attachBlocks(
+  spec: FileSystemSpec,
+  { cluster, kernel, trace, seed }: BlockWorld,
+  leader: () => NodeId | undefined,
+): AttachedBlocks {
+  const places = spec.nodes.map((node) => cluster.topology.nodes[node]);
+  const layer = new BlockLayer(spec, places, seed, hardwareOf(spec.nodes, cluster));
+  const serverOf = new Map(spec.nodes.map((node, server) => [node, server]));
+  const { voters } = spec.metadata;
+  const diskFaults = new Map<number, Set<DiskFault>>();
+  const changedNodes = new Set<NodeId>();
+  let [isDue, hasNetworkChanged] = [false, false];
+  let lastLeader: NodeId | undefined;
+
+  const current = (): BlockLayer => {
+    cluster.transfers.catchUp();
+    return layer;
+  };
+  const reaches = (a: NodeId, b: NodeId | undefined): boolean =>
+    cluster.isRunning(a) && (b === undefined || isLinked(cluster, a, b));
+  const flush = (): void => {
+    const claimed = leader();
+    const hasQuorum =
+      claimed !== undefined && 2 * voters.filter((node) => reaches(node, claimed)).length > voters.length;
+    const leading = hasQuorum ? claimed : undefined;
+    const nodes = hasNetworkChanged || leading !== lastLeader ? spec.nodes : [...changedNodes];
+    const haveLinksChanged = hasNetworkChanged;
+    changedNodes.clear();
+    [isDue, hasNetworkChanged, lastLeader] = [false, false, leading];
+    current().update(
+      hasQuorum,
+      nodes.map((node) => [serverOf.get(node) as number, reaches(node, leading)]),
+    );
+    if (haveLinksChanged) layer.linksChanged();
+  };
+  const flushHandler = kernel.register(flush, { name: 'data servers' });
+  const flushSoon = (): void => {
+    if (!isDue) kernel.post(0, flushHandler, 0, 0);
+    isDue = true;
+  };
+
+  trace.subscribe('node', ({ node }) => {
+    if (serverOf.has(node)) changedNodes.add(node);
+    if (serverOf.has(node) || voters.includes(node)) flushSoon();
+  });
+  trace.subscribe('protocol', ({ service }) => service === spec.name && flushSoon());
+  cluster.watchControls((change) => {
+    if (change.type === 'network') {
+      hasNetworkChanged = true;
+      return flushSoon();
+    }
+    const server = serverOf.get(change.node);
+    if (server === undefined) return;
+    if (change.type !== 'disk') return current()[change.type](server);
+    const active = getOrCreate(diskFaults, server, () => new Set<DiskFault>());
+    if (change.isActive) active.add(change.fault);
+    else active.delete(change.fault);
+    current().setDisk(server, foldDiskFaults([...active]));
+  });
+  return { current, flush };
+}

@@ -1,0 +1,144 @@
+/** A `services.<name>` of kind file-system. */
+import { SECOND } from '../../../core/time.ts';
+import { algorithmName, algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
+import { listOf } from '../../../scenario/decode/collections.ts';
+import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
+import { longRecord, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
+import { truth } from '../../../scenario/decode/scalars.ts';
+import { type Decoded, located } from '../../../scenario/decode/shape.ts';
+import { placementFields } from '../../../scenario/format/placement-fields.ts';
+import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
+import type { Vocabulary } from '../../../scenario/vocabulary.ts';
+
+/** The fragments of all blocks together. Each takes about 20 bytes of memory. */
+export const FRAGMENTS_MAX = 30_000_000;
+
+const of = (text: string, source: string) => ({ text, source });
+const SEE_KEYS = of('{}', 'see its keys');
+const count = (max: number) => quantity('integer', { min: 1, max });
+const size = quantity('size', { min: 1 });
+const bandwidth = quantity('bandwidth', { min: 1000 });
+const period = quantity('duration', { min: SECOND / 100 });
+
+const code = record('an erasure code such as {data: 6, parity: 3}', {
+  data: required(
+    quantity('integer', { min: 2, max: 100 }),
+    'the fragments that a block is cut into; a read needs so many',
+  ),
+  parity: required(count(100), 'the further fragments; a block survives the loss of so many'),
+});
+
+const server = record('a data server such as {capacity: 16TB, diskBandwidth: 200MB/s}', {
+  capacity: withDefault(size, of('16TB', 'an assumption: one large hard disk'), 'the space for blocks'),
+  diskBandwidth: withDefault(
+    bandwidth,
+    of('200MB/s', 'an assumption: sequential I/O of a hard disk'),
+    'shared by clients and repair',
+  ),
+  linkBandwidth: withDefault(bandwidth, of('1250MB/s', '10 Gbit/s Ethernet'), 'shared by clients and repair'),
+});
+
+const heartbeat = record('heartbeats such as {every: 3s, deadAfter: 10min30s}', {
+  every: withDefault(period, of('3s', 'HDFS'), 'the interval between the heartbeats of a data server'),
+  staleAfter: withDefault(
+    unlimitedOr('duration', { min: SECOND / 100 }),
+    of(
+      '30s',
+      'HDFS with dfs.namenode.avoid.read.stale.datanode and its twin for writes turned on; they are off by default',
+    ),
+    'clients avoid a server that has been silent for this long. unlimited: they try it until it is dead, as in HDFS by default',
+  ),
+  deadAfter: withDefault(
+    period,
+    of('10min30s', 'HDFS'),
+    'the blocks of a server that has been silent for this long are repaired',
+  ),
+});
+
+const repair = ({ blockRepairs }: Vocabulary) =>
+  record('repair such as {bandwidth: 1GB/s, order: most-urgent-first}', {
+    order: withDefault(
+      algorithmShape('block repair', blockRepairs),
+      of('most-urgent-first', 'GFS'),
+      'which blocks are repaired first',
+    ),
+    bandwidth: withDefault(
+      bandwidth,
+      of('1GB/s', 'an assumption'),
+      'the budget of repair and rebalancing in the whole cluster',
+    ),
+    copyRate: withDefault(
+      bandwidth,
+      of('50MB/s', 'an assumption: a quarter of a disk'),
+      'the highest rate of one copy',
+    ),
+    copiesPerServer: withDefault(
+      count(1000),
+      of('2', 'HDFS'),
+      'the copies that one server sends or receives at a time',
+    ),
+  });
+
+const metadata = ({ consensus }: Vocabulary) =>
+  record('metadata servers such as {consensus: raft, servers: 3}', {
+    consensus: withDefault(
+      algorithmName('consensus protocol', [...consensus.keys()]),
+      of('raft', 'the most widely used'),
+      'the protocol that replicates the namespace',
+    ),
+    servers: optional(
+      located(count(9)),
+      'how many data servers also keep the metadata, spread over zones and racks (default: 3)',
+    ),
+    nodes: optional(located(nodesShape), 'instead of `servers`: the nodes that keep the metadata'),
+  });
+
+const join = record('servers that join, such as {at: 1h, nodes: n10..n12}', {
+  at: required(located(quantity('duration')), 'the time, counted from the end of the warm-up'),
+  nodes: required(located(nodesShape), 'data servers that hold nothing until then'),
+});
+
+export const fileSystemShape = (vocabulary: Vocabulary) =>
+  longRecord('file-system', 'a file system such as {kind: file-system, blocks: 20000}', {
+    kind: serviceKindField('file-system', 'a distributed file system with metadata servers and data servers'),
+    blocks: required(
+      located(quantity('integer', { min: 1 })),
+      'the number of stored blocks; with their replicas or fragments at most 30 million',
+    ),
+    blockSize: withDefault(size, of('128MB', 'HDFS'), 'the user data in one block'),
+    replicas: optional(located(count(100)), 'the copies of each block (default: 3, as in GFS and HDFS)'),
+    code: optional(located(code), 'instead of `replicas`: an erasure code such as Reed-Solomon'),
+    placement: withDefault(
+      algorithmShape('block placement', vocabulary.blockPlacements),
+      of('rack-aware', 'GFS spreads replicas over racks; the default of HDFS is two-racks'),
+      'which servers hold a block',
+    ),
+    nodes: optional(
+      nodesShape,
+      'the data servers; all nodes by default, or six more than a block needs if there are none',
+    ),
+    ...placementFields,
+    joins: withDefault(
+      listOf('a list such as [{at: 1h, nodes: n10..n12}]', join),
+      of('[]', 'none'),
+      'data servers that are added during the run',
+    ),
+    rebalance: withDefault(truth, of('true', 'GFS'), 'whether blocks are moved to servers that join or return empty'),
+    metadata: withDefault(metadata(vocabulary), SEE_KEYS, 'the metadata servers'),
+    server: withDefault(server, SEE_KEYS, 'the disk and the link of each data server'),
+    heartbeat: withDefault(heartbeat, SEE_KEYS, 'how the metadata leader detects failed data servers'),
+    repair: withDefault(repair(vocabulary), SEE_KEYS, 'how missing fragments are copied'),
+    scrub: withDefault(
+      quantity('duration', { min: SECOND }),
+      of('21d', 'HDFS'),
+      'the time in which a server verifies the checksums of all its fragments',
+    ),
+    lease: withDefault(period, of('1min', 'GFS'), 'how long a file stays locked after its writer has died'),
+    replaceLostAfter: withDefault(
+      quantity('duration'),
+      of('1h', 'an assumption'),
+      'reads of a lost block fail for this long; then a new block takes its place',
+    ),
+  });
+
+export type FileSystemDraft = Decoded<ReturnType<typeof fileSystemShape>>;

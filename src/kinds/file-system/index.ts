@@ -1,0 +1,12 @@
+import type { Kind } from '../kind.ts';
+import type { FileSystemSpec } from './file-system.ts';
+import { fileSystemFormat } from './format/format.ts';
+import { fileSystemKind } from './kind.ts';
+
+declare module '../../services/service.ts' {
+  interface ServiceSpecs {
+    'file-system': FileSystemSpec;
+  }
+}
+
+export const fileSystem: Kind = { ...fileSystemKind, format: fileSystemFormat };

@@ -1,0 +1,100 @@
+/** Assembles a file system from its metadata store, its block layer and the processes of its data servers. */
+import type { ClientFactory } from '../../algorithms/client-library/registry.ts';
+import type { ProcessId } from '../../algorithms/environment.ts';
+import type { NodePlan } from '../../cluster/topology.ts';
+import { murmur3 } from '../../core/hash.ts';
+import { randomStream } from '../../core/random/random-stream.ts';
+import { type Micros, SECOND } from '../../core/time.ts';
+import type { RequestGate } from '../../services/request-gate/request-gate.ts';
+import { installReplicatedStore, type ReplicatedStore } from '../replicated-store/replicated-store.ts';
+import { type AttachedBlocks, attachBlocks, type BlockWorld } from './attach-blocks.ts';
+import { ACCESS_TIME, DataServerProcess } from './data-server.ts';
+import { FileClient, type FileDirectory } from './file-client.ts';
+import type { FileSystemSpec } from './file-system.ts';
+import { WriteLeases } from './write-leases.ts';
+
+export interface FileSystem {
+  readonly spec: FileSystemSpec;
+  readonly metadata: ReplicatedStore;
+  readonly blocks: AttachedBlocks;
+  readonly leases: WriteLeases;
+  /** Absent if no fault or change can make its servers reject requests. */
+  readonly gate?: RequestGate;
+  /** The file system as the installers of store clients need it. */
+  readonly called: ReplicatedStore;
+  /** The longest queue of a data server. */
+  backlog(): Micros;
+}
+
+/** The longest time that a healthy server takes for so many bytes, without its queue. */
+export const transferTime = ({ server, repair }: FileSystemSpec, bytes: number): Micros =>
+  Math.ceil(
+    ACCESS_TIME +
+      (SECOND * bytes * (repair.copiesPerServer + 1)) / Math.min(server.diskBandwidth, server.linkBandwidth),
+  );
+
+const LEVELS = ['id', 'rack', 'zone', 'region'] as const;
+const distance = (a: NodePlan, b: NodePlan): number => LEVELS.filter((level) => a[level] !== b[level]).length;
+
+/** Call before `cluster.boot`. */
+export function installFileSystem(spec: FileSystemSpec, world: BlockWorld): FileSystem {
+  const { cluster, kernel, trace, seed } = world;
+  const { name } = spec;
+  const metadata = installReplicatedStore(cluster, kernel, trace, spec.metadata, seed);
+  const blocks = attachBlocks(spec, world, metadata.leader);
+  const leases = new WriteLeases(spec.lease, () => kernel.now);
+  const processes = spec.nodes.map((node, server) =>
+    cluster.addProcess({
+      ...{ name: `${name}/data@${cluster.topology.nodes[node].name}`, service: `${name}/data`, node },
+      transport: 'stream',
+      create: (environment) => new DataServerProcess(environment, server, blocks.current),
+    }),
+  );
+  const writers = new WeakMap<object, ProcessId>();
+  trace.subscribe('node', () =>
+    leases.orphan((writer) => cluster.processAt(writers.get(writer) as ProcessId) !== writer),
+  );
+  const random = randomStream(seed, `files/${name}/clients`);
+  const directoryAt = (place: NodePlan): FileDirectory => ({
+    needed: spec.needed,
+    leases,
+    blockOf: (file) => (murmur3(file) >>> 0) % spec.blocks,
+    transferTime: (bytes) => transferTime(spec, bytes),
+    locate(block) {
+      const { map, servers } = blocks.current().state;
+      const rankOf = (server: number): number =>
+        (servers[server].status === 'live' ? 0 : LEVELS.length + 1) +
+        distance(place, cluster.topology.nodes[spec.nodes[server]]) +
+        random();
+      return map
+        .holdersOf(block)
+        .filter((server) => servers[server].status !== 'dead')
+        .map((server) => ({ server, rank: rankOf(server) }))
+        .sort((a, b) => a.rank - b.rank)
+        .map(({ server }) => processes[server]);
+    },
+    allocate(excluded) {
+      const { state } = blocks.current();
+      const accepts = (server: number): boolean =>
+        state.servers[server].status === 'live' && !excluded.includes(processes[server]);
+      return state.chooseAll(accepts, random).map((server) => processes[server]);
+    },
+  });
+  const createClient: ClientFactory = (environment, plan, observer) => {
+    const directory = directoryAt(cluster.topology.nodes[cluster.nodeOf(environment.self)]);
+    const client = new FileClient(directory, metadata.createClient, environment, plan, observer);
+    writers.set(client, environment.self);
+    return client;
+  };
+  const backlogOf = (process: ProcessId): Micros => (cluster.processAt(process) as DataServerProcess)?.backlog ?? 0;
+  const backlog = (): Micros => processes.reduce((most, process) => Math.max(most, backlogOf(process)), 0);
+  return {
+    spec,
+    metadata,
+    blocks,
+    leases,
+    gate: world.gates?.get(name),
+    called: { ...metadata, createClient },
+    backlog,
+  };
+}

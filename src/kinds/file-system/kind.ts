@@ -1,0 +1,111 @@
+/** The kind `file-system`: replicated metadata servers, and data servers that hold blocks. See docs/file-system.md. */
+
+import type { NodeId } from '../../kernel/observation.ts';
+import type { Disrupted } from '../../services/maintenance/disruption-budget.ts';
+import { groupOf } from '../../services/service.ts';
+import type { ServiceKind } from '../../services/service-kind.ts';
+import type { ServiceStatus } from '../../services/service-status.ts';
+import type { SpreadData } from '../../services/spread-data.ts';
+import { storeRequests } from '../replicated-store/failed-requests.ts';
+import { installClient } from '../replicated-store/install-client.ts';
+import { replicaStatus } from '../replicated-store/kind.ts';
+import { storeAsDisrupted } from '../replicated-store/store-disruption.ts';
+import { createStoreEgress } from '../replicated-store/store-egress.ts';
+import { storeExtrapolator } from '../replicated-store/store-extrapolator.ts';
+import { fileDurability, viewOfFiles } from './durability-model.ts';
+import { watchFileHealth } from './file-health.ts';
+import { allNodes, type FileSystemSpec } from './file-system.ts';
+import { type FileSystem, installFileSystem } from './install-file-system.ts';
+import { watchLostFiles } from './lost-files.ts';
+import { fileFamily } from './measure/file-metrics.ts';
+import { measureFiles } from './measure-files.ts';
+import { fileSteadyState } from './steady-state.ts';
+
+export const fileSystemKind: ServiceKind<FileSystemSpec, FileSystem> = {
+  name: 'file-system',
+  hasLeader: true,
+  holdsData: true,
+  dataBytes: ({ blocks, blockSize }) => blocks * blockSize,
+  callable: {
+    keyed: true,
+    viaLeader: true,
+    connect: ({ name }, caller, { cluster, kernel, trace, seed, service }) =>
+      createStoreEgress({
+        ...caller,
+        cluster,
+        kernel,
+        trace,
+        seed,
+        store: () => groupOf(fileSystemKind, service(name)).called,
+      }),
+    installClient({ name }, { spec, nodes, keySpace }, { cluster, kernel, trace, seed, service }) {
+      const { called } = groupOf(fileSystemKind, service(name));
+      return installClient(cluster, kernel, trace, spec, nodes, [called], seed, keySpace);
+    },
+  },
+  // Every request draws its data servers.
+  idle: { isPeriodic: () => false },
+  fastForward: {},
+  // Every operation begins at the metadata servers.
+  requests: storeRequests,
+  metrics: fileFamily,
+  nodes: allNodes,
+  innerStore: ({ metadata }) => metadata,
+  durability: fileDurability,
+  install(spec, context) {
+    const { cluster } = context;
+    const files = installFileSystem(spec, context);
+    const { metadata, blocks } = files;
+    const steadyState = fileSteadyState(files, context);
+    const ofMetadata = storeExtrapolator(spec.metadata, [metadata], steadyState, context);
+    const dataServers: Disrupted = { name: `${spec.name}/data`, nodes: spec.nodes, isWell: cluster.isRunning };
+    return {
+      spec,
+      groups: [files],
+      view: viewOfFiles(spec, metadata.leader),
+      steadyState,
+      disks: watchLostFiles(files, context),
+      spreadData: spreadBlocks(files),
+      extrapolator: (parts) => ({
+        ...ofMetadata(parts),
+        isIdle: () => steadyState.stalled?.() !== undefined || steadyState.isDrained(),
+        nextChange: () => blocks.current().nextChange(),
+      }),
+      health: (parts) => [watchFileHealth(files, context, parts)],
+      maintenance: { stores: [metadata], disrupted: () => [storeAsDisrupted(cluster, metadata), dataServers] },
+      statusOn: (node, observed) => [
+        ...(spec.metadata.voters.includes(node) ? [replicaStatus(cluster, metadata, node, observed)] : []),
+        ...dataStatus(files, node),
+      ],
+    };
+  },
+  observe(groups, { period, timeline }) {
+    const measured = groups.map((files) => [files.spec.name, measureFiles(files, period, timeline)] as const);
+    return () => Object.fromEntries(measured.map(([name, finish]) => [name, finish()]));
+  },
+};
+
+function spreadBlocks({ spec, blocks }: FileSystem): SpreadData {
+  const serverOf = new Map(spec.nodes.map((node, server) => [node, server]));
+  const servers = () => blocks.current().state.servers;
+  return {
+    nodes: () => spec.nodes.filter((_, server) => servers()[server].hasJoined),
+    redundancy: spec.width / spec.needed,
+    isCompleteOn(nodes) {
+      const given = new Set(nodes);
+      const others = new Set([...spec.nodes.keys()].filter((server) => !given.has(spec.nodes[server])));
+      return blocks.current().isReadableWithout(others);
+    },
+    pipesOf: (node) => servers()[serverOf.get(node) as number].pipes,
+    capacity: spec.server.capacity,
+  };
+}
+
+function dataStatus({ spec, blocks }: FileSystem, node: NodeId): ServiceStatus[] {
+  const index = spec.nodes.indexOf(node);
+  if (index < 0) return [];
+  const { servers, map } = blocks.current().state;
+  const { hasJoined, status } = servers[index];
+  const state = hasJoined ? `${status}, ${map.slots[index].length} blocks` : 'not joined';
+  return [{ service: `${spec.name}/data`, state, term: 0 }];
+}

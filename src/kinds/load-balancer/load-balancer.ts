@@ -1,0 +1,156 @@
+/**
+ * The preset `kind: load-balancer`: a pool of proxies, each of which forwards every request to one other pool. It is decoded to the
+ * draft of a pool, so everything that works with pools works with it. `fivenines validate --print` shows that pool.
+ */
+
+import { SECOND } from '../../core/time.ts';
+import type { DraftOf } from '../../scenario/compile/service-context.ts';
+import { algorithmShape } from '../../scenario/decode/algorithm-shape.ts';
+import { orNone } from '../../scenario/decode/alternatives.ts';
+import { listOfParts } from '../../scenario/decode/collections.ts';
+import { quantity } from '../../scenario/decode/quantity.ts';
+import { randomDuration } from '../../scenario/decode/random-quantity.ts';
+import { decodeDefault, longRecord, optional, required, withDefault } from '../../scenario/decode/record.ts';
+import { references } from '../../scenario/decode/scalars.ts';
+import { type Decoded, located, refine, type Shape } from '../../scenario/decode/shape.ts';
+import { attemptTimeoutField, retryShape } from '../../scenario/format/call-policy-shape.ts';
+import { placementFields } from '../../scenario/format/placement-fields.ts';
+import { nodesShape, serviceKindField } from '../../scenario/format/service-fields.ts';
+import type { Reporter } from '../../scenario/problems/reporter.ts';
+import type { Vocabulary } from '../../scenario/vocabulary.ts';
+import { entryOf } from '../../scenario/yaml/tree.ts';
+import { poolMessages } from '../pool/format/messages.ts';
+import { type PoolDraft, poolShape } from '../pool/format/pool-shape.ts';
+import { releaseShape } from '../pool/format/release-shape.ts';
+import { failoverChecks, healthChecksShape } from '../pool/format/routing-shapes.ts';
+
+export const LOAD_BALANCER = 'load-balancer';
+
+const balancerRecord = (vocabulary: Vocabulary) =>
+  longRecord(LOAD_BALANCER, 'a load balancer such as {kind: load-balancer, instances: 2, target: web}', {
+    kind: serviceKindField(LOAD_BALANCER, 'proxies that forward requests to a pool. Its metrics are those of a pool'),
+    target: required(references('the name of a pool'), 'the pool of its backends'),
+    nodes: optional(nodesShape, 'one instance on each; all nodes by default'),
+    ...placementFields,
+    spares: optional(
+      located(quantity('integer', { min: 0, max: 1e6 })),
+      'further nodes of its own that stay free for replacements',
+    ),
+    failover: withDefault(
+      quantity('duration', { min: SECOND }),
+      {
+        text: '30s',
+        source: 'an assumption for DNS with health checks and a short TTL; a virtual IP moves in about 3s',
+      },
+      'the mean time for which clients keep sending to an instance that has failed',
+    ),
+    balancer: optional(
+      located(algorithmShape('balancer', vocabulary.balancing)),
+      'how it chooses a backend: sets `balancer` of the target',
+    ),
+    healthChecks: optional(
+      located(orNone(healthChecksShape)),
+      'how it checks its backends: sets `healthChecks` of the target (default: those of the target, or else {})',
+    ),
+    timeout: withDefault(
+      quantity('duration', { above: 0 }),
+      { text: '1min', source: 'an assumption; the timeout of the client is usually shorter, and ends the call first' },
+      'how long it waits for a backend, over all attempts',
+    ),
+    attemptTimeout: attemptTimeoutField,
+    retry: optional(retryShape, 'what it does after a backend has failed a request (default: none)'),
+    serviceTime: withDefault(
+      randomDuration,
+      { text: '50us', source: 'an assumption: 20,000 requests a second on each core' },
+      'CPU time of a forwarded request',
+    ),
+    maxConnections: withDefault(
+      quantity('integer', { min: 1, max: 1e6 }),
+      { text: '100000', source: 'so many that a slow backend does not exhaust them' },
+      'requests in flight through one instance',
+    ),
+    releases: withDefault(
+      listOfParts('a list of releases such as {every: 30d}', releaseShape),
+      { text: '[]', source: 'none' },
+      'releases of the proxy or of its configuration, as for a pool',
+    ),
+    price: optional(
+      quantity('number', { min: 0, max: 1e9 }),
+      'US dollars an hour of one of its machines (default: the highest `price` of its nodes)',
+    ),
+  });
+
+/** What a load balancer says about its backends. */
+type BackendSettings = Pick<Decoded<ReturnType<typeof balancerRecord>>, 'balancer' | 'healthChecks'>;
+
+type ProxyDraft = PoolDraft & { readonly backends?: BackendSettings };
+
+export function loadBalancerShape(vocabulary: Vocabulary): Shape<ProxyDraft> {
+  const plain = decodeDefault(poolShape(vocabulary), '{kind: pool, serviceTime: 1s, calls: [{target: backends}]}');
+  return refine(balancerRecord(vocabulary), (draft, node): ProxyDraft => {
+    const {
+      kind: _,
+      target,
+      failover,
+      balancer,
+      healthChecks,
+      timeout,
+      attemptTimeout,
+      retry,
+      maxConnections,
+      ...same
+    } = draft;
+    const pool = plain().value;
+    return {
+      ...pool,
+      ...same,
+      role: LOAD_BALANCER,
+      concurrency: maxConnections,
+      calls: [{ node, value: { ...pool.calls[0].value, target, timeout, attemptTimeout, retry } }],
+      // What the control plane knows reaches clients no sooner than what the checks find.
+      balancers: { ...pool.balancers, discovery: failover },
+      healthChecks: failoverChecks(failover),
+      backends: { balancer, healthChecks },
+    };
+  });
+}
+
+const standardChecks = decodeDefault(healthChecksShape, '{}');
+
+/** Moves the settings of each load balancer for its backends to their pool, where all its callers use them. */
+export function configureBackends(pools: readonly DraftOf<ProxyDraft>[], reporter: Reporter): DraftOf<PoolDraft>[] {
+  const byName = new Map(pools.map((pool) => [pool.name, pool]));
+  /** `<pool>.<key>` → the load balancer that has set it. */
+  const setBy = new Map<string, string>();
+  for (const { name, draft } of pools) {
+    const [written] = draft.calls[0]?.value.target ?? [];
+    if (draft.backends === undefined || written === undefined) continue;
+    const target = byName.get(written.text);
+    // An unknown target, or one of another kind, is reported with the call.
+    if (target === undefined) continue;
+    const ownerOf = (key: string): string | undefined =>
+      target.draft.backends !== undefined || (target.node.type === 'map' && entryOf(target.node, key) !== undefined)
+        ? target.name
+        : setBy.get(`${target.name}.${key}`);
+    for (const [key, setting] of Object.entries(draft.backends)) {
+      if (setting === undefined) continue;
+      const owner = ownerOf(key);
+      if (owner !== undefined)
+        reporter.report(setting.node.key ?? written, poolMessages.setTwice(key, target.name, owner));
+      setBy.set(`${target.name}.${key}`, name);
+    }
+    const { balancer, healthChecks } = draft.backends;
+    const checks =
+      healthChecks?.value ??
+      (ownerOf('healthChecks') === undefined ? standardChecks().value : target.draft.healthChecks);
+    const settings = {
+      balancer: balancer?.value ?? target.draft.balancer,
+      healthChecks: checks === 'none' ? undefined : checks,
+    };
+    byName.set(target.name, { ...target, draft: { ...target.draft, ...settings } });
+  }
+  return [...byName.values()];
+}
+
+/** Whether the draft was written as a load balancer. */
+export const isLoadBalancer = (draft: ProxyDraft): boolean => draft.backends !== undefined;

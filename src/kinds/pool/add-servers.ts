@@ -1,0 +1,133 @@
+/** Adds the processes of a pool's servers to the cluster, and fills the slot table with them. */
+
+import type { ProcessId } from '../../algorithms/environment.ts';
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { createDraw } from '../../core/distributions/create-draw.ts';
+import { randomStream } from '../../core/random/random-stream.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import { cachedServerCalls } from '../cache/cache-server.ts';
+import { type CalledServices, installEgresses } from './egress/install-egresses.ts';
+import type { PoolSpec } from './pool.ts';
+import type { PoolLedger } from './pool-ledger.ts';
+import type { ServerFailure } from './pool-messages.ts';
+import { relativeWeights } from './relative-weights.ts';
+import { DefectiveServer } from './releases/defective-server.ts';
+import { PoolServer, type ServerParts } from './server.ts';
+import { type CallsOver, DownstreamCalls } from './server-calls.ts';
+import type { PoolContext, ServerLifecycle } from './server-lifecycle.ts';
+import { BEFORE_THE_RUN, initialState } from './server-slot.ts';
+
+interface ServerSetup {
+  /** The node of each slot. */
+  readonly nodes: readonly NodeId[];
+  /** The servers that are running when the run starts. */
+  readonly initial: ReadonlySet<number>;
+  readonly parts: ServerParts;
+  readonly ledger: PoolLedger;
+  readonly lifecycle: ServerLifecycle;
+  readonly services: CalledServices;
+}
+
+/** Throws a RangeError for a call to an unknown service. */
+export function addServers(context: PoolContext, setup: ServerSetup): void {
+  const { cluster, spec, table } = context;
+  const weights = relativeWeights(spec.weights);
+  const prices = new Map(
+    spec.scaling?.nodePools.flatMap(({ nodes, pricePerHour }) => nodes.map((node) => [node, pricePerHour])),
+  );
+  const addProcesses = processFactory(context, setup);
+  setup.nodes.forEach((node, server) => {
+    const { zone, name: machineName } = cluster.topology.nodes[node];
+    const name = server < table.size ? machineName : `${machineName}/2`;
+    const processes = addProcesses(server, node, `${spec.name}@${name}`);
+    table.slots.push({
+      process: processes[0],
+      node,
+      name,
+      zone,
+      weight: weights[table.machineOf(server)],
+      processes,
+      price: prices.get(node) ?? spec.pricePerHour,
+      ...initialState(setup.initial.has(server)),
+    });
+  });
+  for (const { intent, processes } of table.slots) if (intent === 'off') cluster.switchOff(processes);
+}
+
+/** The returned function adds the processes of one slot, and returns the server's id followed by those of its egresses. */
+function processFactory(
+  { cluster, kernel, trace, spec, seed, table }: PoolContext,
+  { parts, ledger, lifecycle, services }: ServerSetup,
+): (server: number, node: NodeId, name: string) => ProcessId[] {
+  const { name: service } = spec;
+  const { jobs } = parts;
+  const { cache, paths } = services;
+  const readinessTime = createDistribution(spec.startUp.readiness);
+  return (server, node, name) => {
+    const readiness = createDraw(readinessTime, seed, `readiness/${name}`);
+    const hiccup = createHiccups(spec, seed, name);
+    const defectRandom = randomStream(seed, `defect/${name}`);
+    const degraded = (): void =>
+      trace.publish({ kind: 'routing', time: kernel.now, service, node, event: 'degraded', server: node });
+    const egresses = installEgresses({ spec, node, server, name, services });
+    const callsPlan = {
+      jobs,
+      calls: spec.calls,
+      egresses,
+      seed,
+      service,
+      node,
+      simulatedClock: kernel,
+      paths,
+      degraded,
+    };
+    const process = cluster.addProcess({
+      name,
+      service,
+      node,
+      transport: spec.transport,
+      create(environment) {
+        const slot = table.slots[server];
+        const established = slot.readySince === BEFORE_THE_RUN;
+        cache?.started(server, established);
+        const createCalls = (finish: CallsOver) =>
+          cache === undefined
+            ? new DownstreamCalls(environment, callsPlan, finish)
+            : cachedServerCalls(cache, server, environment, callsPlan, finish);
+        const calls = egresses.length === 0 && cache === undefined ? undefined : createCalls;
+        const plan = { server, readiness, hiccup, calls, established };
+        const { version: release } = slot;
+        const defect = lifecycle.releases?.defectOf(release);
+        const publishDefect = (session: number): ServerFailure => {
+          trace.publish({ kind: 'defect', time: kernel.now, service, release, session });
+          return { release };
+        };
+        slot.living =
+          defect === undefined
+            ? new PoolServer(environment, parts, plan)
+            : new DefectiveServer(environment, parts, plan, defect, defectRandom, publishDefect);
+        return slot.living;
+      },
+      ended() {
+        const slot = table.slots[server];
+        slot.living = undefined;
+        cache?.ended(server);
+        slot.readySince = Number.POSITIVE_INFINITY;
+        jobs.clear(server, (job) => ledger.ended(server, job, 'lost', false));
+        lifecycle.exited(server);
+      },
+    });
+    return [process, ...egresses.flatMap((egress) => [egress.process, ...(egress.helpers ?? [])])];
+  };
+}
+
+const NO_HICCUP = (): number => 0;
+
+/** Uses the stream `hiccup/<process>`: one draw decides whether a request has a hiccup, and further draws give its length. */
+function createHiccups({ hiccup }: PoolSpec, seed: number, process: string): () => number {
+  if (hiccup === undefined) return NO_HICCUP;
+  const { chance } = hiccup;
+  const time = createDistribution(hiccup.time);
+  const random = randomStream(seed, `hiccup/${process}`);
+  return () => (random() < chance ? time.sample(random) : 0);
+}

@@ -1,0 +1,162 @@
+/**
+ * The calls that a caller has in flight. Each has a record in a reusable slot, so a call makes no lasting allocation
+ * except its messages. A record is one cache line of integers and one of doubles; as objects, a call with its request
+ * and times would take a dozen lines. Each field is a view that begins at its offset in the first record, so
+ * `phase[flight]` corresponds to `flight.phase`.
+ */
+import type { BalancedRequest } from '../../../algorithms/balancing/balancer.ts';
+import { cacheAlignedArray, enlarged, integersOf } from '../../../core/cache-aligned-array.ts';
+import type { PoolCall, PoolCallEnd } from './pool-call.ts';
+
+/** The offset of a call's record. */
+export type CallHandle = number;
+/** A request at a server. A call's handle identifies its primary request, and `hedgeOf` gives its hedge. */
+export type Attempt = number;
+
+const SIZE = 16;
+
+export const callInSlot = (slot: number): CallHandle => slot << 4;
+export const slotOf = (flight: CallHandle): number => flight >> 4;
+export const hedgeOf = (flight: CallHandle): Attempt => flight + SIZE / 2;
+
+/**
+ * The phases of a call: its slot is free; requests are in flight; it waits for its next attempt; it waits to learn that
+ * nothing was sent.
+ */
+export const FREE = 0;
+export const ATTEMPTING = 1;
+export const BACKING_OFF = 2;
+export const REFUSED = 3;
+
+/** The `number` of a hedge that its call has not yet had the chance to send. */
+export const NOT_HEDGED_YET = -1;
+
+/** Times are machine time, except `calledAt`. */
+export class CallFields {
+  /** Per attempt: its server, or −1 if it is not in flight; its number within the call, from 1; */
+  readonly server: Int32Array;
+  readonly number: Int32Array;
+  /** `BackendList.departures` of the server and `CircuitBreaker.era` at the time of sending, and that time. */
+  readonly departures: Int32Array;
+  readonly era: Int32Array;
+  readonly sentAt: Float64Array;
+
+  readonly phase: Int32Array;
+  /** Counts the calls, round and round. */
+  readonly call: Int32Array;
+  /** Requests sent, hedges included; and attempts made, hedges not counted. */
+  readonly sent: Int32Array;
+  readonly tries: Int32Array;
+  /** 1 if an attempt had no answer. */
+  readonly lost: Int32Array;
+  /** Why nothing was sent, in `POOL_OUTCOMES`. */
+  readonly refusal: Int32Array;
+  /** The server to which the last failed request was sent. */
+  readonly failedServer: Int32Array;
+  /** In simulated time. */
+  readonly calledAt: Float64Array;
+  readonly deadline: Float64Array;
+  /** When the attempt is given up, with its hedge. */
+  readonly expiresAt: Float64Array;
+  /** When the attempt gets a hedge, if it may have one. */
+  readonly hedgeAt: Float64Array;
+
+  /** Copied from the `PoolCall`. */
+  readonly key: Float64Array;
+  readonly session: Float64Array;
+  readonly priority: Int32Array;
+  readonly work: Float64Array;
+  readonly tag: Float64Array;
+
+  constructor(integers: Int32Array, doubles: Float64Array) {
+    this.server = integers;
+    this.number = integers.subarray(1);
+    this.departures = integers.subarray(2);
+    this.era = integers.subarray(3);
+    this.phase = integers.subarray(4);
+    this.call = integers.subarray(5);
+    this.sent = integers.subarray(6);
+    this.tries = integers.subarray(7);
+    // 8 to 11 are those of the hedge.
+    this.lost = integers.subarray(12);
+    this.refusal = integers.subarray(13);
+    this.failedServer = integers.subarray(14);
+    this.priority = integers.subarray(15);
+    this.sentAt = doubles;
+    this.calledAt = doubles.subarray(1);
+    this.deadline = doubles.subarray(2);
+    this.expiresAt = doubles.subarray(3);
+    this.key = doubles.subarray(4);
+    this.session = doubles.subarray(5);
+    this.work = doubles.subarray(6);
+    this.tag = doubles.subarray(7);
+    // A second line, which only hedges touch.
+    this.hedgeAt = doubles.subarray(9);
+  }
+}
+
+export class InFlightCalls {
+  /** The memory of the integers, two in each. */
+  private integers = cacheAlignedArray(SIZE / 2);
+  private doubles = cacheAlignedArray(SIZE);
+  /** Others after `take`. */
+  fields = new CallFields(integersOf(this.integers), this.doubles);
+  /** By slot: the callback for the call's end. */
+  readonly done: PoolCallEnd[] = [];
+  private readonly free: CallHandle[] = [];
+
+  get inFlight(): number {
+    return this.done.length - this.free.length;
+  }
+
+  /** A new call. */
+  take(request: PoolCall, done: PoolCallEnd): CallHandle {
+    const flight = this.free.pop() ?? this.add(done);
+    const { fields } = this;
+    // Mostly it is the same, and to write an object costs more than to compare it.
+    if (this.done[slotOf(flight)] !== done) this.done[slotOf(flight)] = done;
+    fields.number[hedgeOf(flight)] = NOT_HEDGED_YET;
+    fields.sent[flight] = 0;
+    fields.tries[flight] = 0;
+    fields.lost[flight] = 0;
+    fields.failedServer[flight] = -1;
+    fields.key[flight] = request.key;
+    fields.session[flight] = request.session;
+    fields.priority[flight] = request.priority;
+    fields.work[flight] = request.work;
+    fields.tag[flight] = request.tag ?? 0;
+    return flight;
+  }
+
+  /** What a balancer is told of it. */
+  requestOf(flight: CallHandle): BalancedRequest {
+    return { key: this.fields.key[flight], session: this.fields.session[flight] };
+  }
+
+  /** The calls with requests in flight, oldest first. */
+  attempting(): CallHandle[] {
+    const { phase, call } = this.fields;
+    return this.done
+      .map((_, slot) => callInSlot(slot))
+      .filter((flight) => phase[flight] === ATTEMPTING)
+      .sort((a, b) => (call[a] - call[b]) | 0);
+  }
+
+  /** Frees the record of a call that has ended and has no request in flight. */
+  giveBack(flight: CallHandle): void {
+    this.fields.phase[flight] = FREE;
+    this.free.push(flight);
+  }
+
+  private add(done: PoolCallEnd): CallHandle {
+    const flight = callInSlot(this.done.push(done) - 1);
+    if (flight === this.doubles.length) {
+      this.integers = enlarged(this.integers);
+      this.doubles = enlarged(this.doubles);
+      this.fields = new CallFields(integersOf(this.integers), this.doubles);
+    }
+    this.fields.server[flight] = -1;
+    this.fields.server[hedgeOf(flight)] = -1;
+    return flight;
+  }
+}

@@ -1,0 +1,373 @@
+/**
+ * A caller of a pool: one balancer instance with the client library around it, as a sidecar or a worker of a proxy has
+ * them, and all the calls that it has in flight.
+ *
+ * A call is a series of *attempts*. An attempt is a request to the server that the balancer picks, and possibly a hedge: a
+ * second request, to another server, when the first takes long. The first good answer ends the call, and the other
+ * request is cancelled. An attempt fails when all of its requests have failed, or when its time is over; then comes the
+ * next, after a back-off, while attempts, retry budget and deadline allow, on another server if there is one (Envoy's
+ * `previous_hosts`). The last attempt has all the time left. A call has at most one hedge, on top of the attempts that the
+ * policy allows.
+ *
+ * Servers are told how long the caller waits for an attempt (deadlines are passed on), so that giving up needs no
+ * message; answers to what was given up are ignored. Which servers may get requests is a matter of service discovery,
+ * health checks, ejection and panic; whether anything is sent at all, of the circuit breaker.
+ */
+
+import type { BalancedRequest } from '../../../algorithms/balancing/balancer.ts';
+import type { Environment, Message, Process, ProcessId, TimerId } from '../../../algorithms/environment.ts';
+import { firstId } from '../../../algorithms/incarnation.ts';
+import {
+  createHedgeBudget,
+  createRetryBudget,
+  deposit,
+  earnHedge,
+  type HedgeBudget,
+  type RetryBudget,
+  spendHedge,
+  withdraw,
+} from '../../../algorithms/retry/budgets.ts';
+import { type CallPolicy, fullJitter } from '../../../algorithms/retry/call-policy.ts';
+import type { Micros } from '../../../core/time.ts';
+import type { CallFailure } from '../../../kernel/call-failure.ts';
+import type { CacheExchange } from '../../cache/cache-messages.ts';
+import {
+  ENVELOPE_BYTES,
+  type PoolMessage,
+  type PoolRequest,
+  type PoolResponse,
+  type ServerFailure,
+} from '../pool-messages.ts';
+import type { PoolView } from '../pool-view.ts';
+import { BalancerInstance, INSTANCE_TIMERS, type Verdict } from './balancer-instance.ts';
+import type { CallerObserver, CallerPlan } from './caller-plan.ts';
+import { admits, type CircuitBreaker, createCircuitBreaker, giveBack, record } from './circuit-breaker.ts';
+import { FailedAttempts } from './failed-attempts.ts';
+import {
+  ATTEMPTING,
+  type Attempt,
+  BACKING_OFF,
+  type CallHandle,
+  callInSlot,
+  FREE,
+  hedgeOf,
+  InFlightCalls,
+  NOT_HEDGED_YET,
+  REFUSED,
+  slotOf,
+} from './in-flight-calls.ts';
+import { createLatencyWindow, type LatencyWindow, see } from './latency-window.ts';
+import { POOL_OUTCOMES, type PoolCall, type PoolCallEnd, type PoolOutcome } from './pool-call.ts';
+
+/**
+ * How long a caller takes to learn that nothing could be sent: own, the order of a local reply of a proxy. Callers that
+ * call again at once would otherwise stop the clock.
+ */
+const REFUSAL_TIME: Micros = 100;
+const NEVER: Micros = Number.POSITIVE_INFINITY;
+
+export class PoolCaller implements Process {
+  private readonly environment: Environment<Message, unknown>;
+  private readonly observer: CallerObserver;
+  private readonly pool: PoolView;
+  private readonly policy: CallPolicy;
+  private readonly random: CallerPlan['random'];
+  private readonly instance: BalancerInstance;
+  private readonly breaker: CircuitBreaker | undefined;
+  private readonly maxInFlight: number;
+  private readonly retryBudget: RetryBudget;
+  /** undefined: nothing is hedged. */
+  private readonly hedgeBudget: HedgeBudget | undefined;
+  /** A hedge is due after a quantile of these, or else after a fixed time. */
+  private readonly latencies: LatencyWindow | undefined;
+  private readonly hedgeTime: Micros;
+  private readonly requestBytes: number;
+  readonly flights = new InFlightCalls();
+  /** The id of the last call; it wraps around at 32 bits. */
+  private calls: number;
+  private inFlight = 0;
+  private readonly failures: FailedAttempts;
+  /** By slot; undefined until a call has had one. */
+  private exchanges: (CacheExchange | undefined)[] | undefined = undefined;
+
+  constructor(environment: Environment<Message, unknown>, plan: CallerPlan, observer: CallerObserver) {
+    const { retry, hedge } = plan.policy;
+    const { circuitBreaker } = plan.routing;
+    this.environment = environment;
+    this.calls = firstId(environment) | 0;
+    this.observer = observer;
+    this.pool = plan.pool;
+    this.policy = plan.policy;
+    this.random = plan.random;
+    this.instance = new BalancerInstance(environment, plan, observer);
+    this.breaker = circuitBreaker && createCircuitBreaker(circuitBreaker);
+    this.maxInFlight = circuitBreaker?.maxInFlight ?? NEVER;
+    this.retryBudget = createRetryBudget(retry.budget);
+    this.hedgeBudget = hedge && createHedgeBudget(hedge.budget);
+    this.latencies = hedge && 'quantile' in hedge.after ? createLatencyWindow(hedge.after.quantile) : undefined;
+    this.hedgeTime = hedge && 'time' in hedge.after ? hedge.after.time : NEVER;
+    this.requestBytes = plan.pool.spec.requestBytes;
+    this.failures = new FailedAttempts(plan.pool, this.flights, environment.self);
+  }
+
+  /** Makes a call; `done` is told its end. `request` is not kept. The result identifies the call until then. */
+  call(request: PoolCall, done: PoolCallEnd): CallHandle {
+    const { policy, hedgeBudget } = this;
+    const now = this.environment.now();
+    const flight = this.flights.take(request, done);
+    const { call, calledAt, deadline, phase, refusal } = this.flights.fields;
+    this.calls = (this.calls + 1) | 0;
+    call[flight] = this.calls;
+    if (request.exchange !== undefined) this.exchanges ??= [];
+    if (this.exchanges !== undefined) this.exchanges[slotOf(flight)] = request.exchange;
+    calledAt[flight] = this.pool.called();
+    const delay = request.exchange?.delay ?? 0;
+    deadline[flight] = now + delay + Math.min(request.timeout, policy.timeout);
+    if (policy.retry.attempts > 1) deposit(this.retryBudget, now);
+    if (hedgeBudget !== undefined) earnHedge(hedgeBudget);
+    if (delay > 0) {
+      this.backOff(flight, delay);
+      return flight;
+    }
+    const why = this.attempt(flight, request, now);
+    if (why === undefined) return flight;
+    phase[flight] = REFUSED;
+    refusal[flight] = POOL_OUTCOMES.indexOf(why);
+    this.environment.setTimer(timerOf(flight), REFUSAL_TIME);
+    return flight;
+  }
+
+  /** Why a call in flight has no answer yet, for observers. */
+  inspect(flight: CallHandle): CallFailure | undefined {
+    return this.failures.ofInFlight(flight, this.environment.now());
+  }
+
+  /** The number of calls in flight. */
+  pending(): number {
+    return this.flights.inFlight;
+  }
+
+  start(): void {
+    this.instance.start();
+  }
+
+  receive(from: ProcessId, received: Message): void {
+    const message = received as PoolMessage;
+    if (message.kind === 'pool/response') this.receiveResponse(message);
+    else if (message.kind === 'pool/healthy') this.instance.healthy(from);
+    else if (message.kind === 'pool/idle') this.instance.idle(from);
+  }
+
+  timeout(timer: number): void {
+    if (timer < INSTANCE_TIMERS) this.instance.timeout(timer);
+    else this.callTimeout(callInSlot(timer - INSTANCE_TIMERS));
+  }
+
+  /** The requests in flight on the connection are lost. */
+  disconnected(peer: ProcessId): void {
+    const server = this.instance.serverOf(peer);
+    if (server < 0) return;
+    for (const flight of this.flights.attempting()) {
+      const { fields } = this.flights;
+      // Its two requests are never at the same server; the end of one may end the call.
+      const attempt = fields.server[hedgeOf(flight)] === server ? hedgeOf(flight) : flight;
+      if (fields.server[attempt] !== server) continue;
+      fields.lost[flight] = 1;
+      this.fail(flight, attempt, 'disconnected', this.environment.now());
+    }
+  }
+
+  synced(): void {}
+
+  storageFailed(): void {}
+
+  /** Begins an attempt, or says why not. */
+  private attempt(flight: CallHandle, request: BalancedRequest, now: Micros): PoolOutcome | undefined {
+    const { breaker, instance, policy } = this;
+    if (breaker !== undefined && (this.inFlight >= this.maxInFlight || !admits(breaker, now))) {
+      this.observer.event('breaker-refused');
+      return 'breaker-open';
+    }
+    const { fields } = this.flights;
+    const failedServer = fields.failedServer[flight];
+    let server = instance.choose(request, failedServer, now);
+    if (server < 0 && failedServer >= 0) server = instance.choose(request, -1, now);
+    if (server < 0) {
+      if (breaker) giveBack(breaker);
+      this.observer.event('no-backend');
+      return 'no-backend';
+    }
+    fields.phase[flight] = ATTEMPTING;
+    const tries = ++fields.tries[flight];
+    if (tries > 1) this.observer.event('retry');
+    const deadline = fields.deadline[flight];
+    fields.expiresAt[flight] =
+      tries >= policy.retry.attempts ? deadline : Math.min(deadline, now + policy.attemptTimeout);
+    if (this.mayHedge(flight)) fields.hedgeAt[flight] = now + (this.latencies?.value ?? this.hedgeTime);
+    this.transmit(flight, flight, server, now);
+    this.arm(flight, now);
+    return undefined;
+  }
+
+  private transmit(flight: CallHandle, attempt: Attempt, server: number, now: Micros): void {
+    const { fields } = this.flights;
+    const number = ++fields.sent[flight];
+    this.inFlight++;
+    fields.number[attempt] = number;
+    fields.server[attempt] = server;
+    fields.departures[attempt] = this.instance.sent(server);
+    fields.sentAt[attempt] = now;
+    if (this.breaker !== undefined) fields.era[attempt] = this.breaker.era;
+    const exchange = this.exchanges?.[slotOf(flight)];
+    const message: PoolRequest = {
+      kind: 'pool/request',
+      call: fields.call[flight],
+      slot: slotOf(flight),
+      attempt: number,
+      key: fields.key[flight],
+      session: fields.session[flight],
+      priority: fields.priority[flight],
+      work: fields.work[flight],
+      patience: fields.expiresAt[flight] - now,
+      command: exchange?.command,
+    };
+    this.environment.send(
+      this.pool.processes[server],
+      message,
+      ENVELOPE_BYTES + Math.max(this.requestBytes, exchange?.bytes ?? 0),
+    );
+  }
+
+  /** Until the hedge or the end of the attempt, whichever comes first. */
+  private arm(flight: CallHandle, now: Micros): void {
+    const { fields } = this.flights;
+    const expiresAt = fields.expiresAt[flight];
+    const due = this.mayHedge(flight) ? Math.min(expiresAt, fields.hedgeAt[flight]) : expiresAt;
+    this.environment.setTimer(timerOf(flight), due - now);
+  }
+
+  private mayHedge(flight: CallHandle): boolean {
+    return this.hedgeBudget !== undefined && this.flights.fields.number[hedgeOf(flight)] === NOT_HEDGED_YET;
+  }
+
+  private isInFlight(attempt: Attempt): boolean {
+    return this.flights.fields.server[attempt] >= 0;
+  }
+
+  /** Whether or not one can be sent, the call gets no other. A probe of the circuit breaker is not hedged. */
+  private hedge(flight: CallHandle, now: Micros): void {
+    const { breaker, hedgeBudget, flights } = this;
+    const allowed = this.inFlight < this.maxInFlight && (!breaker || breaker.state === 'closed');
+    const server = allowed ? this.instance.choose(flights.requestOf(flight), flights.fields.server[flight], now) : -1;
+    flights.fields.number[hedgeOf(flight)] = 0;
+    if (server >= 0 && hedgeBudget && spendHedge(hedgeBudget)) {
+      this.observer.event('hedge');
+      this.transmit(flight, hedgeOf(flight), server, now);
+    }
+    this.arm(flight, now);
+  }
+
+  /** Late answers to requests that are no longer in flight are ignored. */
+  private receiveResponse({ call, slot, attempt, status, failure, reply }: PoolResponse): void {
+    const { fields, done } = this.flights;
+    if (slot >= done.length) return;
+    const flight = callInSlot(slot);
+    if (fields.call[flight] !== call || fields.phase[flight] === FREE) return;
+    const answered = fields.number[flight] === attempt ? flight : hedgeOf(flight);
+    if (!this.isInFlight(answered) || fields.number[answered] !== attempt) return;
+    const now = this.environment.now();
+    const exchange = this.exchanges?.[slot];
+    if (exchange !== undefined) exchange.reply = reply;
+    if (status === 'ok') this.succeed(flight, answered, now);
+    else this.fail(flight, answered, status, now, failure);
+  }
+
+  private succeed(flight: CallHandle, answered: Attempt, now: Micros): void {
+    const { fields } = this.flights;
+    if (this.latencies !== undefined && this.isInFlight(flight)) see(this.latencies, now - fields.sentAt[flight]);
+    this.end(answered, 'ok', now);
+    if (this.hedgeBudget !== undefined) this.cancel(flight, answered === flight ? hedgeOf(flight) : flight, now);
+    this.pool.answered(fields.calledAt[flight]);
+    this.finish(flight, 'ok');
+  }
+
+  private end(attempt: Attempt, verdict: Verdict, now: Micros): void {
+    const { fields } = this.flights;
+    this.inFlight--;
+    this.instance.ended(fields.server[attempt], fields.departures[attempt], fields.sentAt[attempt], verdict, now);
+    fields.server[attempt] = -1;
+    if (this.breaker === undefined || verdict === 'cancelled') return;
+    const state = record(this.breaker, fields.era[attempt], verdict === 'ok', now);
+    if (state !== undefined) this.observer.event(state === 'open' ? 'breaker-open' : 'breaker-closed');
+  }
+
+  /** The other request of a call that has its answer, if there is one. */
+  private cancel(flight: CallHandle, other: Attempt, now: Micros): void {
+    if (!this.isInFlight(other)) return;
+    const { call, number, server } = this.flights.fields;
+    const message: PoolMessage = { kind: 'pool/cancel', call: call[flight], attempt: number[other] };
+    this.environment.send(this.pool.processes[server[other]], message, ENVELOPE_BYTES);
+    this.end(other, 'cancelled', now);
+  }
+
+  /** One request of the attempt has failed. The attempt fails if it has no other request in flight. */
+  private fail(flight: CallHandle, failed: Attempt, failure: PoolOutcome, now: Micros, reply?: ServerFailure): void {
+    const { failedServer, server } = this.flights.fields;
+    this.failures.add(flight, failed, failure, now, reply);
+    failedServer[flight] = server[failed];
+    this.end(failed, failure, now);
+    if (!this.isInFlight(flight) && !this.isInFlight(hedgeOf(flight))) this.tryAgain(flight, failure, now);
+  }
+
+  private expire(flight: CallHandle, now: Micros): void {
+    const { sentAt, lost } = this.flights.fields;
+    const first = this.isInFlight(flight);
+    if (this.latencies && first) see(this.latencies, now - sentAt[flight]);
+    lost[flight] = 1;
+    if (this.isInFlight(hedgeOf(flight))) this.fail(flight, hedgeOf(flight), 'timeout', now);
+    if (first) this.fail(flight, flight, 'timeout', now);
+  }
+
+  /** The next attempt after a back-off, or the end. */
+  private tryAgain(flight: CallHandle, failure: PoolOutcome, now: Micros): void {
+    const { tries, deadline } = this.flights.fields;
+    const { backoff, attempts } = this.policy.retry;
+    const delay = fullJitter(tries[flight], backoff, this.random.backoff);
+    if (tries[flight] >= attempts || now + delay >= deadline[flight]) this.finish(flight, failure);
+    else if (!withdraw(this.retryBudget, now)) this.finish(flight, failure === 'timeout' ? failure : 'retry-budget');
+    else this.backOff(flight, delay);
+  }
+
+  private backOff(flight: CallHandle, delay: Micros): void {
+    this.flights.fields.phase[flight] = BACKING_OFF;
+    this.environment.setTimer(timerOf(flight), delay);
+  }
+
+  private finish(flight: CallHandle, outcome: PoolOutcome): void {
+    const { fields, done } = this.flights;
+    const { sent, lost, calledAt, session, tag } = fields;
+    this.environment.cancelTimer(timerOf(flight));
+    this.flights.giveBack(flight);
+    if (outcome !== 'ok') this.pool.unanswered?.();
+    const why =
+      outcome === 'ok'
+        ? undefined
+        : this.failures.ofEnded(flight, outcome, this.environment.now(), this.breaker?.state === 'closed');
+    const end = done[slotOf(flight)];
+    end(outcome, sent[flight], lost[flight] === 1, calledAt[flight], session[flight], tag[flight], why);
+  }
+
+  private callTimeout(flight: CallHandle): void {
+    const { phase, refusal, expiresAt, hedgeAt } = this.flights.fields;
+    const now = this.environment.now();
+    if (phase[flight] === REFUSED) this.finish(flight, POOL_OUTCOMES[refusal[flight]]);
+    else if (phase[flight] === BACKING_OFF) {
+      const why = this.attempt(flight, this.flights.requestOf(flight), now);
+      if (why !== undefined) this.finish(flight, why);
+    } else if (expiresAt[flight] <= now) this.expire(flight, now);
+    else if (this.mayHedge(flight) && hedgeAt[flight] <= now) this.hedge(flight, now);
+    else this.arm(flight, now);
+  }
+}
+
+const timerOf = (flight: CallHandle): TimerId => INSTANCE_TIMERS + slotOf(flight);

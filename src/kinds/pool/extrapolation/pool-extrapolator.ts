@@ -1,0 +1,247 @@
+/** A pool in the statistical fast-forward. Its autoscaler and the analysis of a release keep running on extrapolated metrics. */
+
+import { autoscalingAlgorithms } from '../../../algorithms/autoscaling/registry.ts';
+import { createDistribution } from '../../../core/distributions/create-distribution.ts';
+import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
+import type { AttemptCount } from '../../../kernel/extrapolation.ts';
+import { OK } from '../../../kernel/observation-columns.ts';
+import { burstFactor, dispersionOf } from '../../../services/extrapolation/burstiness.ts';
+import type { Extrapolation, Extrapolator, ExtrapolatorContext } from '../../../services/extrapolation/extrapolator.ts';
+import { fastForwardMessages } from '../../../services/extrapolation/messages.ts';
+import { noisyCount, standardNoise } from '../../../services/extrapolation/sampling-noise.ts';
+import { type Estimate, quantileOf, Rounder } from '../../../services/extrapolation/tally.ts';
+import type { Pool } from '../install-pool.ts';
+import type { PoolLedger } from '../pool-ledger.ts';
+import type { AnalysisFeed } from '../releases/analysis-feed.ts';
+import { isGuided } from '../releases/release.ts';
+import type { ServerJobs } from '../server-job.ts';
+import type { PoolContext, ServerLifecycle } from '../server-lifecycle.ts';
+import { poolHeadroom } from './pool-headroom.ts';
+import { type PoolLayout, PoolRegime } from './pool-regime.ts';
+import {
+  ARRIVED,
+  BURSTS,
+  BUSY,
+  type CallCounts,
+  CPU_QUEUE,
+  FAILED,
+  IN_SERVICE,
+  POOL_COUNTS,
+  PoolCounter,
+  poolPressure,
+  queueingOf,
+  reconcileAnswers,
+  rowAt,
+  SOJOURN,
+  smoothRows,
+  WAIT,
+  WAITED,
+} from './pool-tally.ts';
+import { watchEjections } from './watch-ejections.ts';
+
+export interface PoolInternals {
+  readonly context: PoolContext;
+  readonly lifecycle: ServerLifecycle;
+  readonly ledger: PoolLedger;
+  readonly jobs: ServerJobs;
+  readonly analysis: AnalysisFeed;
+  readonly calls: CallCounts;
+}
+
+const UNANSWERED = POOL_COUNTS.indexOf('unanswered');
+const REQUESTS_PER_SERVER = 100;
+/** A heavy tail has a variance that no window of metrics shows. */
+const VARIATION_MAX = 3;
+
+export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: ExtrapolatorContext): Extrapolator {
+  const { context, calls, lifecycle } = internals;
+  const { spec, table, trace } = context;
+  const { discovery, healthChecks: checks, view } = spec.routing;
+  const regime = new PoolRegime(context, pool.trafficSplit, lifecycle.releases);
+  const counter = new PoolCounter(context, calls);
+  const isEjecting = watchEjections(context);
+  const rounders = POOL_COUNTS.map(() => new Rounder());
+  const { mean, standardDeviation } = createDistribution(spec.serviceTime);
+  const variation = mean > 0 ? Math.min(VARIATION_MAX, standardDeviation / mean) || 0 : 0;
+  const step = pool.preStop + discovery + view.poll + view.propagation;
+  const checking = checks && Math.max(checks.unhealthyAfter, checks.healthyAfter) * checks.every + checks.timeout;
+  let stepVariant = '';
+  trace.subscribe('release', ({ service, release: version, change }) => {
+    const release =
+      service === spec.name ? spec.releases[(lifecycle.releases?.positionOf(version) ?? 0) - 1] : undefined;
+    if (release === undefined) return;
+    const how = isGuided(release) ? `${release.strategy.kind} ${release.preStop}` : 'batches';
+    stepVariant =
+      change === 'done' || change === 'rolled-back'
+        ? ''
+        : `${how}${lifecycle.releases?.defectOf(version) ? ' bad' : ''}`;
+  });
+  const isSettled = (): boolean =>
+    regime.nextChange === Number.POSITIVE_INFINITY &&
+    table.slots.every(({ end, living }) => end === 0 && (living === undefined || living.state === 'ready'));
+
+  return {
+    reactionTimes: { fault: Math.max(step - pool.preStop, checking ?? 0), step },
+    routesByKey: regime.hashesKeys,
+    regime: (exact) => regime.update(exact).name,
+    nextChange: () => regime.nextChange,
+    stepVariant: () => stepVariant,
+    sampleSize: () => REQUESTS_PER_SERVER * regime.layout.machines.length,
+    needsRequests: () => (isEjecting() ? fastForwardMessages.ejecting(spec.name) : undefined),
+    isSettled,
+    isIdle: () => isSettled() && pool.pending() === 0,
+    backlog: pool.pending,
+    beginWindow: () => counter.begin(regime.layout),
+    endWindow: () => counter.end(),
+    pressure: (tally, seconds) => poolPressure(context, regime.layout, tally, seconds),
+    headroom: (tally, seconds) => poolHeadroom(context, regime.layout, tally, seconds),
+    followsLoad: [spec.scaling, spec.cache, spec.routing.circuitBreaker, spec.routing.outlierEjection].some(
+      (part) => part !== undefined,
+    ),
+    extrapolate: (estimate) =>
+      new PoolExtrapolation(internals, options, regime.layout, estimate, { rounders, variation }),
+  };
+}
+
+interface Constants {
+  readonly rounders: readonly Rounder[];
+  /** The coefficient of variation of the service time. */
+  readonly variation: number;
+}
+
+/** A class, since `advance` runs at every tick of an autoscaler. */
+class PoolExtrapolation implements Extrapolation {
+  readonly isRead: boolean;
+  private readonly internals: PoolInternals;
+  private readonly options: ExtrapolatorContext;
+  private readonly machines: readonly number[];
+  private readonly estimate: Estimate;
+  private readonly constants: Constants;
+  private readonly rates: Float64Array;
+  /** Attempts per second. */
+  private readonly arrivals: number;
+  /** The dispersion of the time in queues. */
+  private readonly dispersion: number;
+  /** A vertical autoscaler reads each server by itself, so each needs noise of its own. Others read the sum. */
+  private readonly readsEachServer: boolean;
+  private readonly p99: { readonly value: Micros; readonly deviation: Micros } | undefined;
+  private carried: Micros = 0;
+
+  constructor(
+    internals: PoolInternals,
+    options: ExtrapolatorContext,
+    layout: PoolLayout,
+    estimate: Estimate,
+    constants: Constants,
+  ) {
+    const { scaling } = internals.context.spec;
+    this.internals = internals;
+    this.options = options;
+    this.machines = layout.machines;
+    this.estimate = estimate;
+    this.constants = constants;
+    this.rates = smoothRows(estimate.rates, layout, estimate.sampledSeconds);
+    reconcileAnswers(this.rates, layout);
+    const { queued, arrived } = queueingOf(this.rates, layout.machines.length);
+    this.arrivals = arrived;
+    this.dispersion = dispersionOf(this.rates, BURSTS, queued / arrived);
+    this.isRead = scaling !== undefined || internals.analysis.version !== undefined;
+    this.readsEachServer = autoscalingAlgorithms.get(scaling?.algorithm ?? '')?.decides === 'size';
+    this.p99 = scaling && p99Of(estimate, this.rates[OK] * toSeconds(scaling.metrics.window));
+  }
+
+  advance(load: number): void {
+    const { rates, machines, options, p99 } = this;
+    const { context, ledger, lifecycle, analysis } = this.internals;
+    const { cluster, spec } = context;
+    const { random } = options;
+    const expected = this.arrivals * load;
+    let requests = this.requestNoise(expected);
+    let work = this.workNoise(expected, requests);
+    const queueing = load * requests * burstFactor(this.dispersion, expected, random);
+    for (let row = 0; row < machines.length; row++) {
+      const at = rowAt(row);
+      if (this.readsEachServer) {
+        requests = this.requestNoise(rates[at + ARRIVED] * load);
+        work = this.workNoise(rates[at + ARRIVED] * load, requests);
+      }
+      const node = spec.nodes[machines[row]];
+      const scale = load * work;
+      if (options.ownsCpu(node)) cluster.addUse(node, rates[at + BUSY] * scale, rates[at + CPU_QUEUE] * queueing);
+      const waited = rates[at + WAITED] * queueing;
+      ledger.extrapolate(machines[row], rates[at + ARRIVED] * load * requests, waited, rates[at + IN_SERVICE] * scale);
+    }
+    if (p99 !== undefined) {
+      const drawn = Math.max(0, p99.value + p99.deviation * standardNoise(random));
+      lifecycle.autoscaler?.extrapolated?.(rates[OK] * load * requests, drawn);
+    }
+    lifecycle.autoscaler?.unanswered?.(rates[UNANSWERED] * load);
+    if (analysis.version !== undefined) this.feedAnalysis(load);
+  }
+
+  carryOver(length: Micros): void {
+    this.internals.ledger.leaveOut(length);
+    this.carried += length;
+  }
+
+  finish(from: Micros, load: number): void {
+    if (this.carried > 0) this.internals.jobs.postpone(this.carried);
+    const { rates, machines, estimate } = this;
+    const { kernel, trace, spec } = this.internals.context;
+    const counts = {} as Record<AttemptCount, number>;
+    POOL_COUNTS.forEach((name, i) => {
+      counts[name] = this.constants.rounders[i].round(rates[i] * load);
+    });
+    trace.publish({
+      kind: 'extrapolated-attempts',
+      time: kernel.now,
+      from,
+      service: spec.name,
+      counts,
+      nodes: machines.map((machine) => spec.nodes[machine]),
+      arrived: machines.map((_, row) => rates[rowAt(row) + ARRIVED] * load),
+      wait: estimate.distributions[WAIT],
+      sojourn: estimate.distributions[SOJOURN],
+    });
+  }
+
+  /** The factor by which the number of requests deviates from `expected`. */
+  private requestNoise(expected: number): number {
+    return expected > 0 && this.options.hasRandomArrivals ? noisyCount(expected, this.options.random) / expected : 1;
+  }
+
+  /** The same for their total work. */
+  private workNoise(expected: number, requests: number): number {
+    if (expected === 0) return 1;
+    const deviation = this.constants.variation * Math.sqrt(requests / expected);
+    return Math.max(0, requests + Math.min(deviation, requests / 2) * standardNoise(this.options.random));
+  }
+
+  /** The servers of the new version get their machines' attempts, shared with an old server on the same machine. */
+  private feedAnalysis(load: number): void {
+    const { rates, estimate } = this;
+    const { context, analysis, lifecycle } = this.internals;
+    const { table } = context;
+    const isBad = lifecycle.releases?.defectOf(analysis.version ?? 0) !== undefined;
+    let [ended, failed] = [0, 0];
+    this.machines.forEach((machine, row) => {
+      const listed = table.serversOf(machine).filter((server) => table.slots[server].listed);
+      const share = listed.filter((server) => table.slots[server].version === analysis.version).length / listed.length;
+      if (!(share > 0)) return;
+      ended += share * rates[rowAt(row) + ARRIVED] * load;
+      failed += (isBad ? 1 : share) * rates[rowAt(row) + FAILED] * load;
+    });
+    const expected = { answered: Math.max(0, ended - failed), failed };
+    analysis.extrapolate(expected, estimate.distributions[SOJOURN], this.options.random);
+  }
+}
+
+/** The 99th percentile of the time at a server, and its standard deviation in windows of `count` answers. */
+function p99Of({ distributions }: Estimate, count: number): PoolExtrapolation['p99'] {
+  const sojourn = distributions[SOJOURN];
+  if (sojourn.length === 0 || count === 0) return undefined;
+  const rank = 1 - Math.max(0.01, 1 / (count + 1));
+  const value = quantileOf(sojourn, rank) * SECOND;
+  const lower = quantileOf(sojourn, rank - Math.min(rank, Math.sqrt((rank * (1 - rank)) / count))) * SECOND;
+  return { value, deviation: value - lower };
+}

@@ -1,0 +1,131 @@
+/** Pools with their servers placed, their calls checked and every default filled in. */
+
+import { shareOf } from '../../../core/maths/share-of.ts';
+import { compileCallPolicy } from '../../../scenario/compile/compile-call-policy.ts';
+import {
+  type DraftOf,
+  findService,
+  mostCores,
+  type ServiceContext,
+  serviceNodes,
+  valuesForNodes,
+} from '../../../scenario/compile/service-context.ts';
+import type { CallDraft } from '../../../scenario/format/call-policy-shape.ts';
+import { highestPrice } from '../../../scenario/machine-price.ts';
+import { refusalOf } from '../../../scenario/service-format.ts';
+import type { CallSpec } from '../../../services/egress.ts';
+import { compileCache } from '../../cache/format/compile-cache.ts';
+import { withEdge } from '../../load-balancer/edge.ts';
+import { isLoadBalancer } from '../../load-balancer/load-balancer.ts';
+import type { PoolSpec, RoutingSpec } from '../pool.ts';
+import { checkReleases } from './check-releases.ts';
+import { compileRelease } from './compile-release.ts';
+import { compileScaling } from './compile-scaling.ts';
+import { poolMessages } from './messages.ts';
+import type { PoolDraft } from './pool-shape.ts';
+import { initialServers } from './pool-size.ts';
+
+const compileCall = (
+  { value: draft, node }: CallDraft,
+  caller: PoolDraft,
+  context: ServiceContext,
+): CallSpec | undefined => {
+  const { formats, reporter } = context;
+  const target = findService(draft.target, [...formats.keys()], reporter);
+  const format = formats.get(target ?? '') ?? undefined;
+  const policy = compileCallPolicy(draft, 'call', format?.kind.name ?? null, node, reporter);
+  if (target === undefined) return undefined;
+  const refusal = format && refusalOf(format, target, 'service');
+  const { share, write, parallel, required } = draft;
+  if (refusal !== undefined) reporter.report(draft.target[0], refusal);
+  else if (isLoadBalancer(caller) && format !== undefined && format.kind.name !== caller.kind) {
+    reporter.report(draft.target[0], poolMessages.backendsAreNoPool(target, format.kind.name));
+  } else if (write.value && format !== undefined && !format.kind.callable?.keyed && !caller.writable?.has(target)) {
+    reporter.report(write.node.key ?? write.node, poolMessages.nothingToWrite(target, format.kind.name));
+  }
+  return { target, share, write: write.value, parallel, required, ...policy };
+};
+
+const compileRouting = (draft: PoolDraft, { vocabulary }: ServiceContext): RoutingSpec => {
+  const { balancer, balancers, healthChecks, outlierEjection, slowStart, circuitBreaker } = draft;
+  const { instances, poll, propagation, discovery } = balancers;
+  const panicThreshold = balancers.panicThreshold ?? vocabulary.balancing.get(balancer.name)?.panicThreshold ?? 0;
+  return {
+    balancer: balancer.name,
+    options: balancer.options,
+    instances,
+    view: { poll, propagation },
+    discovery,
+    ...(healthChecks === undefined ? {} : { healthChecks }),
+    ...(outlierEjection === undefined ? {} : { outlierEjection: outlierEjection.value }),
+    ...(circuitBreaker === undefined ? {} : { circuitBreaker }),
+    ...(panicThreshold === 0 ? {} : { panicThreshold }),
+    ...(slowStart === undefined ? {} : { slowStart }),
+    ...(draft.edge === undefined ? {} : { edge: draft.edge }),
+  };
+};
+
+const warnOfWeights = ({ weights, balancer }: PoolDraft, { vocabulary, reporter }: ServiceContext) => {
+  if (weights === undefined || 'all' in weights.value) return;
+  if (vocabulary.balancing.get(balancer.name)?.ignoresWeights?.(balancer.options)) {
+    reporter.warn(weights.node.key ?? weights.node, poolMessages.weightsUncounted(balancer.name));
+  }
+};
+
+export const compilePool = (service: DraftOf<PoolDraft>, context: ServiceContext): PoolSpec =>
+  compileDraft(withEdge(service, context), context);
+
+const compileDraft = (service: DraftOf<PoolDraft>, context: ServiceContext): PoolSpec => {
+  const { name, key, draft } = service;
+  const { places, reporter } = context;
+  const nodes = serviceNodes(name, key, draft.nodes, places, reporter);
+  const price = draft.price ?? highestPrice(nodes, places.nodes);
+  const scaling = compileScaling({ ...draft, price }, key, nodes, places, reporter);
+  const written = initialServers(service, context);
+  const usable = Math.max(1, nodes.length - (draft.spares?.value ?? 0));
+  const initial = written?.value ?? (scaling === undefined ? usable : Math.min(scaling.min, nodes.length));
+  const [least, most] = scaling === undefined ? [1, nodes.length] : [scaling.min, scaling.max];
+  if (written !== undefined && nodes.length > 0 && (initial > most || initial < least)) {
+    reporter.report(written.node, poolMessages.initialOutside(initial, least, most, scaling !== undefined));
+  }
+  const { outlierEjection } = draft;
+  const share = outlierEjection && 'maxShare' in outlierEjection.value ? outlierEjection.value.maxShare : undefined;
+  const ejectable = share === undefined ? 1 : shareOf(share, most);
+  if (outlierEjection !== undefined && ejectable > 0 && ejectable < 1) {
+    reporter.warn(outlierEjection.node, poolMessages.ejectsNobody(name, most));
+  }
+  warnOfWeights(draft, context);
+  checkReleases(draft, initial, reporter);
+  const { hiccup, shedding } = draft;
+  const cache = compileCache(service, nodes.length, context);
+  return {
+    kind: 'pool',
+    name,
+    ...(draft.role === undefined ? {} : { role: draft.role }),
+    nodes,
+    weights:
+      draft.weights === undefined
+        ? nodes.map(() => 1)
+        : valuesForNodes(draft.weights, 'weights', nodes, 1, places, reporter),
+    initial,
+    transport: draft.transport,
+    serviceTime: draft.serviceTime,
+    ...(hiccup === undefined ? {} : { hiccup }),
+    concurrency: draft.concurrency ?? mostCores(nodes, places),
+    queue: draft.queue,
+    ...(shedding === undefined ? {} : { shedding }),
+    dropExpired: draft.dropExpired,
+    startUp: draft.startUp,
+    drain: draft.drain,
+    calls: draft.calls.flatMap((call) => compileCall(call, draft, context) ?? []),
+    ...(cache === undefined ? {} : { cache }),
+    routing: compileRouting(draft, context),
+    ...(scaling === undefined ? {} : { scaling }),
+    releases: draft.releases.map((release) =>
+      compileRelease(release, { name, initial, discovery: draft.balancers.discovery }, context),
+    ),
+    pricePerHour: price,
+    requestBytes: draft.requestSize,
+    responseBytes: draft.responseSize,
+  };
+};

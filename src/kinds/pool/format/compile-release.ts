@@ -1,0 +1,86 @@
+/** Compiles releases and fills in their defaults. `batch` or `pause` implies that servers are restarted in place. */
+
+import { shareOf } from '../../../core/maths/share-of.ts';
+import type { Micros } from '../../../core/time.ts';
+import { compileAlerts } from '../../../scenario/compile/compile-alerts.ts';
+import type { ServiceContext } from '../../../scenario/compile/service-context.ts';
+import { quantity } from '../../../scenario/decode/quantity.ts';
+import { decodeDefault } from '../../../scenario/decode/record.ts';
+import type { Decoded } from '../../../scenario/decode/shape.ts';
+import { DEFAULTS } from '../../../scenario/defaults.ts';
+import { compileTiming } from '../../../scenario/format/timing-fields.ts';
+import type { Timing } from '../../../services/recurrence.ts';
+import type { DefectSpec, ReleaseSpec } from '../releases/release.ts';
+import { poolMessages } from './messages.ts';
+import { REVERT_AFTER, type releaseShape } from './release-shape.ts';
+
+/** Kubernetes: maxUnavailable, maxSurge. */
+const USUAL_SHARE = 0.25;
+const duration = quantity('duration');
+export const usualTimes = {
+  minReady: decodeDefault(duration, DEFAULTS.minReady.text),
+  progressDeadline: decodeDefault(duration, DEFAULTS.progressDeadline.text),
+  revertAfter: decodeDefault(duration, REVERT_AFTER.text),
+} as const;
+export const ROLLING: Extract<ReleaseSpec, { strategy: unknown }>['strategy'] = {
+  kind: 'rolling',
+  surge: { share: USUAL_SHARE },
+  unavailable: { share: USUAL_SHARE },
+};
+/** By then, callers have learned that the server is leaving. */
+export const preStopFor = (discovery: Micros): Micros => 2 * discovery;
+
+/** A recurring release would otherwise leave a bad version in place for a whole period. */
+export const revertAfterFor = ({ recurrence }: Timing): Micros =>
+  recurrence === undefined ? Number.POSITIVE_INFINITY : usualTimes.revertAfter().value;
+
+type ReleaseDraft = Decoded<typeof releaseShape>;
+
+function compileDefect(
+  { chance, revertAfter, ...defect }: NonNullable<ReleaseDraft['bad']>,
+  timing: Timing,
+): DefectSpec {
+  const delay = revertAfter ?? revertAfterFor(timing);
+  return {
+    ...defect,
+    ...(chance === undefined ? {} : { chance }),
+    ...(delay === Number.POSITIVE_INFINITY ? {} : { revertAfter: delay }),
+  };
+}
+
+export interface ReleasedPool {
+  readonly name: string;
+  readonly initial: number;
+  readonly discovery: Micros;
+}
+
+export const compileRelease = (
+  draft: ReleaseDraft,
+  { name, initial, discovery }: ReleasedPool,
+  { runPeriod, reporter }: ServiceContext,
+): ReleaseSpec => {
+  const { strategy, batch, pause, minReady, progressDeadline, preStop, analysis, bad } = draft;
+  const timing = compileTiming(draft, runPeriod, reporter);
+  const defect = bad === undefined ? {} : { bad: compileDefect(bad, timing) };
+  if (batch !== undefined || pause !== undefined) {
+    for (const guided of [strategy, minReady, progressDeadline, preStop, analysis]) {
+      if (guided !== undefined) reporter.report(guided.node.key ?? guided.node, poolMessages.batchesAndMore());
+    }
+    const amount = batch?.value ?? { share: USUAL_SHARE };
+    // Rounded down, as Kubernetes does, but never to none.
+    const servers = 'share' in amount ? Math.max(1, Math.floor(shareOf(amount.share, initial))) : amount.value;
+    return { ...timing, batch: servers, pause: pause?.value ?? 0, ...defect };
+  }
+  const watched = analysis && compileAlerts(analysis.value, undefined, [name], reporter);
+  return {
+    ...timing,
+    strategy: strategy?.value ?? ROLLING,
+    minReady: minReady?.value ?? usualTimes.minReady().value,
+    progressDeadline: progressDeadline?.value ?? usualTimes.progressDeadline().value,
+    preStop: preStop?.value ?? preStopFor(discovery),
+    ...(watched === undefined
+      ? {}
+      : { analysis: { every: watched.evaluationInterval, objective: watched.objective, alerts: watched.alerts } }),
+    ...defect,
+  };
+};

@@ -1,0 +1,47 @@
+/** Services of kind `pool` in scenario files. */
+
+import type { ServiceFormat } from '../../../scenario/service-format.ts';
+import { CACHE, cacheShape } from '../../cache/format/cache-shape.ts';
+import { allowWrites, checkCacheClient, poolMetricNames } from '../../cache/format/compile-cache.ts';
+import { configureBackends, LOAD_BALANCER, loadBalancerShape } from '../../load-balancer/load-balancer.ts';
+import { poolKind } from '../kind.ts';
+import type { PoolSpec } from '../pool.ts';
+import { isSeries } from '../releases/release.ts';
+import { checkPoolLoad, holdingTime, poolCapacity } from './check-pool-load.ts';
+import { callTargets, checkCallCycles, checkSharedNodes } from './check-pools.ts';
+import { compilePool } from './compile-pool.ts';
+import { idleInPools } from './idle-settings.ts';
+import { poolCost } from './pool-cost.ts';
+import type { PoolDraft } from './pool-shape.ts';
+import { poolShape } from './pool-shape.ts';
+import { poolNodeCount } from './pool-size.ts';
+import { printPool } from './print-pool.ts';
+
+export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
+  kind: poolKind,
+  placeholder: '<pool>',
+  distinctiveKeys: ['serviceTime', 'balancer'],
+  minimal:
+    'pool: {kind: pool, serviceTime: 1s, autoscaler: fixed, healthChecks: {}, outlierEjection: {}, circuitBreaker: {}, calls: [{target: store}]}',
+  shape: poolShape,
+  presets: { [LOAD_BALANCER]: loadBalancerShape, [CACHE]: cacheShape },
+  prepare: (drafts, reporter) => allowWrites(configureBackends(drafts, reporter)),
+  references: callTargets,
+  nodeSelections: ({ scaling }) => scaling?.value.pools?.value.length ?? 0,
+  nodeCount: poolNodeCount,
+  instances: ({ initial }) => initial,
+  compile: compilePool,
+  check(file) {
+    checkCallCycles(file);
+    checkSharedNodes(file);
+  },
+  checkClient: checkCacheClient,
+  responseTime: holdingTime,
+  capacity: poolCapacity,
+  checkLoad: checkPoolLoad,
+  idleSettings: idleInPools,
+  print: printPool,
+  failsAtRandom: ({ releases }) => releases.some(isSeries),
+  cost: poolCost,
+  metricNames: poolMetricNames,
+};

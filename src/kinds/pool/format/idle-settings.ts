@@ -1,0 +1,90 @@
+/** Settings of pools that have no effect. */
+
+import { autoscalingAlgorithms } from '../../../algorithms/autoscaling/registry.ts';
+import type { Ineffective } from '../../../scenario/compile/ineffective-settings.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { idleInCache } from '../../cache/format/compile-cache.ts';
+import type { PoolSpec } from '../pool.ts';
+import { isPool } from '../pool.ts';
+import { DISCIPLINES } from '../queues/disciplines.ts';
+
+/** Why a setting has no effect, and what would give it one. */
+const REASONS = {
+  codelOnly: ['only the codel discipline uses it', 'discipline: codel'],
+  onePriority: ['all requests have the same priority', 'priorities: {0: 90%, 1: 10%} at a client'],
+  prioritiesUnread: ['no pool uses priorities', 'queue: priority, or shedding with exempt, at a pool'],
+  slowForNoTime: ['the slow start has a length of zero', 'length: how long, such as 30s'],
+  notSlower: ['the slow start has no slowdown', 'slowdown: how much, such as 2'],
+  nothingDrains: ['no release and no autoscaler ever stops a server', 'releases or an autoscaler'],
+  checksWait: ['each check waits for the timeout of the previous one', 'a timeout that is not longer'],
+  aboveMaxTime: ['maxTime is shorter', 'a maxTime that is not shorter'],
+  alwaysAsMany: ['scaling.min equals scaling.max', 'a scaling.max above scaling.min, on as many nodes'],
+  ownLoad: [
+    'the balancer counts its own in-flight requests',
+    'load: reported, as in balancer: {NAME: {load: reported}}',
+  ],
+  firstCall: ['there is no call before it', 'parallel at the second call'],
+} as const;
+
+const looksAtPriorities = ({ queue, shedding }: PoolSpec): boolean =>
+  DISCIPLINES[queue.discipline].byPriority === true ||
+  (shedding !== undefined && shedding.exempt !== Number.POSITIVE_INFINITY);
+
+const decidesOnNumber = (algorithm: string): boolean => autoscalingAlgorithms.get(algorithm)?.decides === undefined;
+
+const idleInPool = (pool: PoolSpec, { clients, maintenance }: Scenario): Ineffective[] => {
+  const { queue, startUp, routing, scaling, releases, calls } = pool;
+  const at = (...path: readonly (string | number)[]) => ['services', pool.name, ...path];
+  const idle: Ineffective[] = [];
+  const { byWait, byPriority } = DISCIPLINES[queue.discipline];
+  if (!byWait) {
+    idle.push(
+      { path: at('queue', 'target'), why: REASONS.codelOnly },
+      { path: at('queue', 'interval'), why: REASONS.codelOnly },
+    );
+  }
+  if (byPriority && clients.every(({ priorities }) => priorities === undefined)) {
+    idle.push({ path: at('queue'), why: REASONS.onePriority });
+  }
+  if (startUp.length === 0 && startUp.slowdown > 0)
+    idle.push({ path: at('startUp', 'slowdown'), why: REASONS.slowForNoTime });
+  if (startUp.slowdown === 0 && startUp.length > 0)
+    idle.push({ path: at('startUp', 'length'), why: REASONS.notSlower });
+  if (scaling === undefined && releases.length === 0 && maintenance === undefined)
+    idle.push({ path: at('drain'), why: REASONS.nothingDrains });
+  if (routing.options.load === 'in-flight') {
+    idle.push(
+      { path: at('balancers', 'poll'), why: REASONS.ownLoad },
+      { path: at('balancers', 'propagation'), why: REASONS.ownLoad },
+    );
+  }
+  const { healthChecks, outlierEjection } = routing;
+  if (healthChecks !== undefined && healthChecks.timeout > healthChecks.every) {
+    idle.push({ path: at('healthChecks', 'every'), why: REASONS.checksWait });
+  }
+  if (
+    outlierEjection !== undefined &&
+    'baseTime' in outlierEjection &&
+    outlierEjection.baseTime > outlierEjection.maxTime
+  ) {
+    idle.push({ path: at('outlierEjection', 'baseTime'), why: REASONS.aboveMaxTime });
+  }
+  if (scaling !== undefined && scaling.min === scaling.max && decidesOnNumber(scaling.algorithm)) {
+    idle.push({ path: at('autoscaler'), why: REASONS.alwaysAsMany });
+  }
+  if (calls[0]?.parallel) idle.push({ path: at('calls', 0, 'parallel'), why: REASONS.firstCall });
+  return idle;
+};
+
+/** Parts of a pool that another part makes meaningless. */
+export const idleInPools = (scenario: Scenario): readonly Ineffective[] => {
+  const pools = scenario.services.filter(isPool);
+  const idle = pools.flatMap((pool) => [...idleInPool(pool, scenario), ...idleInCache(pool, scenario)]);
+  if (pools.some(looksAtPriorities)) return idle;
+  return [
+    ...idle,
+    ...scenario.clients.map(
+      ({ name }): Ineffective => ({ path: ['clients', name, 'priorities'], why: REASONS.prioritiesUnread }),
+    ),
+  ];
+};

@@ -1,0 +1,115 @@
+/** The messages about services of kind `pool` in scenario files. */
+import { count, list, say } from '../../../scenario/problems/phrases.ts';
+
+export const poolMessages = {
+  canarySteps: () =>
+    say('conflict', 'each step of a canary has more new servers than the one before', {
+      expected: 'shares that grow, such as [{share: 5%, for: 5min}, {share: 50%, for: 5min}]',
+    }),
+  batchesAndMore: () =>
+    say('conflict', 'a restart in batches starts no extra servers, so it cannot be combined with a strategy', {
+      expected: 'either batch and pause, or a strategy with its options',
+    }),
+  weightsUncounted: (balancer: string) =>
+    say('questionable', `${balancer} ignores weights`, {
+      expected: 'a balancer that uses them, such as round-robin or least-connections',
+    }),
+  setTwice: (key: string, backends: string, owner: string) =>
+    say('conflict', `"${key}" for the servers of ${backends} is already set by ${owner}`, {
+      expected: 'one of the two',
+    }),
+  backendsAreNoPool: (service: string, kind: string) =>
+    say('conflict', `a load balancer forwards to a pool, and ${service} is of kind ${kind}`, {
+      expected: 'a pool, or another load balancer',
+    }),
+  sparesWithoutInstances: () =>
+    say('conflict', 'only a pool with nodes of its own has spares', {
+      expected: 'instances beside spares, or more nodes than initial',
+    }),
+  initialBesideInstances: () =>
+    say('conflict', 'a pool with nodes of its own starts with `instances` servers', {
+      expected: 'instances, and spares for free nodes',
+    }),
+  noMaximum: (service: string) =>
+    say('missing-key', `${service} has an autoscaler and nodes of its own, so it needs a maximum`, {
+      expected: 'scaling: {min: 2, max: 10}',
+    }),
+  // Pools and batch clusters.
+  callCycle: (services: readonly string[]) =>
+    say('conflict', `services call each other in a cycle: ${list(services)}`, {
+      expected: 'calls without a cycle',
+    }),
+  nothingToWrite: (service: string, kind: string) =>
+    say('conflict', `${service} is a ${kind}: there is nothing to write`, {
+      expected: 'no write, or a store, a cache or the origin of a cache',
+    }),
+  initialOutside: (initial: number, least: number, most: number, scaled: boolean) =>
+    say(
+      'out-of-range',
+      `${initial === 1 ? 'one server at the start is' : `${count(initial)} servers at the start are`} too ${initial < least ? 'few' : 'many'}`,
+      {
+        expected: `${least === most ? count(least) : `${count(least)} to ${count(most)}`}, ${scaled ? 'as scaling has it' : 'one on each of its nodes at most'}`,
+      },
+    ),
+  scalingWithoutAutoscaler: () =>
+    say('conflict', 'scaling has no effect without an autoscaler', {
+      expected: 'autoscaler: its name, see fivenines list autoscalers, or none',
+    }),
+  moreThanNodes: (servers: number, nodes: number) =>
+    say(
+      'out-of-range',
+      `${count(servers)} servers do not fit on ${nodes === 1 ? 'one node' : `${count(nodes)} nodes`}`,
+      {
+        expected: `at most ${count(nodes)}, one on each node`,
+      },
+    ),
+  minAboveMax: (min: number, max: number, written: boolean) =>
+    say('out-of-range', `min (${count(min)}) lies above ${written ? 'max' : 'the number of nodes'} (${count(max)})`, {
+      expected: 'min at or below max',
+    }),
+  noServers: () => say('out-of-range', 'the pool could never have a server', { expected: 'max: 1 or more' }),
+  inNoNodePool: (nodes: readonly string[]) =>
+    say('missing-key', `${nodes.length === 1 ? `${nodes[0]} is` : `${list(nodes)} are`} in no node pool`, {
+      expected: 'every node of the service in one of them',
+    }),
+  scaledTwice: (node: string, service: string) =>
+    say('conflict', `the autoscaler of ${service} already turns ${node} on and off`, {
+      expected: 'nodes of its own for every service with an autoscaler',
+    }),
+  scaledBesideOthers: (node: string, other: string, service: string) =>
+    say(
+      'questionable',
+      `${node} runs ${other} as well: the autoscaler of ${service} counts its CPU use as that of ${service}`,
+      {
+        expected: 'nodes of its own for a service with an autoscaler',
+      },
+    ),
+  ejectsNobody: (service: string, servers: number) =>
+    say(
+      'questionable',
+      `with the ${servers} servers of ${service}, maxShare allows less than one ejection, so no server is ever ejected`,
+      {
+        expected: `a maxShare of ${Math.ceil(100 / servers)}% or more`,
+      },
+    ),
+  tooFewSlots: (
+    service: string,
+    demand: string,
+    { needed, servers, concurrency }: Readonly<Record<'needed' | 'servers' | 'concurrency', number>>,
+  ) =>
+    say(
+      'questionable',
+      `${service} needs ${needed} request slots at its peak (${demand}, including its calls), and has ${servers * concurrency}`,
+      {
+        expected: `concurrency well above ${Math.ceil(needed / servers)} (it is ${concurrency}) or more servers, unless the overload is intended`,
+      },
+    ),
+  overloaded: (service: string, rate: string, work: string, capacity: string) =>
+    say(
+      'questionable',
+      `${service} is offered ${rate} requests a second, work for ${work} cores, and can use ${capacity}`,
+      {
+        expected: 'less load, a shorter serviceTime or more machines, unless the overload is intended',
+      },
+    ),
+};

@@ -1,0 +1,217 @@
+/** A `services.<name>` of kind pool: servers that queue and serve requests, and how callers reach them. */
+
+import { algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
+import { either, optionalPart, orNone } from '../../../scenario/decode/alternatives.ts';
+import { forNodes, listOfParts } from '../../../scenario/decode/collections.ts';
+import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
+import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
+import { decodeDefault, longRecord, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
+import { choice, truth } from '../../../scenario/decode/scalars.ts';
+import { type Decoded, expectScalar, located, type Shape } from '../../../scenario/decode/shape.ts';
+import { DEFAULTS } from '../../../scenario/defaults.ts';
+import { callShape } from '../../../scenario/format/call-policy-shape.ts';
+import { placementFields } from '../../../scenario/format/placement-fields.ts';
+import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
+import type { Vocabulary } from '../../../scenario/vocabulary.ts';
+import { type CacheDraft, localCacheShape } from '../../cache/format/cache-fields.ts';
+import type { QueueSpec } from '../pool.ts';
+import { DISCIPLINES, type DisciplineName } from '../queues/disciplines.ts';
+import { releaseShape } from './release-shape.ts';
+import {
+  balancersShape,
+  circuitBreakerShape,
+  edgeShape,
+  healthChecksShape,
+  outlierEjectionShape,
+  slowStartShape,
+} from './routing-shapes.ts';
+import { scalingShape } from './scaling-shape.ts';
+
+const NAMES = Object.keys(DISCIPLINES) as DisciplineName[];
+
+const discipline = choice('discipline', NAMES);
+const limit = quantity('integer', { min: 0, max: 1e9 });
+
+const full: Shape<QueueSpec> = record('a queue such as {discipline: codel, limit: 100}', {
+  discipline: withDefault(discipline, DEFAULTS.queue, `the queueing discipline: ${NAMES.join(', ')}`),
+  limit: withDefault(
+    limit,
+    DEFAULTS.poolQueueLimit,
+    'the maximum number of queued requests; beyond it the new request is rejected (lifo: the oldest; priority: ' +
+      'the lowest)',
+  ),
+  target: withDefault(quantity('duration', { min: 1 }), DEFAULTS.codelTarget, 'codel: the acceptable queueing delay'),
+  interval: withDefault(
+    quantity('duration', { min: 1 }),
+    DEFAULTS.codelInterval,
+    'codel: requests are dropped from the head once the delay has been above the target for this long',
+  ),
+});
+
+const standard = decodeDefault(full, '{}');
+
+const short: Shape<QueueSpec> = {
+  what: `${NAMES.join(', ')} or a limit such as 100`,
+  schema: (definitions) => ({ anyOf: [discipline.schema(definitions), limit.schema(definitions)] }),
+  decode: (node, reporter) => {
+    const scalar = expectScalar(node, short.what, reporter);
+    if (scalar === undefined) return undefined;
+    if (/^[\d.+-]/.test(scalar.text)) {
+      const read = limit.decode(scalar, reporter);
+      return read === undefined ? undefined : { ...standard().value, limit: read };
+    }
+    const read = discipline.decode(scalar, reporter);
+    return read && { ...standard().value, discipline: read };
+  },
+};
+
+const queueShape: Shape<QueueSpec> = either(short, full);
+
+const count = (max = 1e6) => quantity('integer', { min: 1, max });
+const share = quantity('share', { min: 0, max: 1 });
+const duration = quantity('duration');
+
+const hiccup = record('a hiccup such as {chance: 1%, time: 100ms}', {
+  chance: required(share, 'the probability that an attempt is affected'),
+  time: required(randomDuration, 'the CPU time that is added to an affected attempt'),
+});
+
+const shedding = record('shedding such as {expectedWait: 200ms}', {
+  expectedWait: required(duration, 'a request whose expected queueing delay is longer is rejected on arrival'),
+  exempt: withDefault(
+    unlimitedOr('integer', { min: -1000, max: 1000 }),
+    DEFAULTS.exempt,
+    'requests of this priority or higher are never shed',
+  ),
+});
+
+const startUp = record('a start such as {readiness: 5s, length: 30s, slowdown: 2}', {
+  readiness: withDefault(
+    randomDuration,
+    DEFAULTS.readiness,
+    'the time from the start of a server until it accepts requests',
+  ),
+  length: withDefault(duration, DEFAULTS.now, 'the length of the warm-up after that, in which the server is slower'),
+  slowdown: withDefault(
+    quantity('number', { min: 0, max: 1000 }),
+    DEFAULTS.none,
+    'requests take 1 + slowdown times as long at first; the factor falls linearly to 1 during the warm-up',
+  ),
+});
+
+export const poolFields = (vocabulary: Vocabulary) => ({
+  kind: serviceKindField('pool', 'a group of interchangeable servers that queue and serve requests'),
+  role: optional(
+    choice('role', ['load-balancer']),
+    'what reports call the pool; it changes nothing in a run. `kind: load-balancer` sets it (default: none)',
+  ),
+  nodes: optional(nodesShape, 'machines that may run a server, one each; all nodes by default'),
+  ...placementFields,
+  spares: optional(
+    located(quantity('integer', { min: 0, max: 1e6 })),
+    'with nodes of its own: further nodes that stay free for replacements and drains (default: none)',
+  ),
+  initial: optional(
+    located(quantity('integer', { min: 0, max: 1e6 })),
+    'servers that are on at the start, ready and warm, spread over regions, zones and racks (default: all, or scaling.min with an autoscaler)',
+  ),
+  weights: optional(
+    located(forNodes(quantity('number', { min: 1e-6, max: 1e6 }), '{n1: 5}')),
+    'the weights of the servers, for balancers that use them; 1 by default',
+  ),
+  serviceTime: required(
+    randomDuration,
+    'CPU time of a request on one core of nominal speed; the same in every attempt',
+  ),
+  hiccup: optionalPart(hiccup, 'occasional extra CPU time, as from pauses or cache misses'),
+  concurrency: optional(
+    count(),
+    'the slots of a server: how many requests it has in progress at once, including those that wait for calls; ' +
+      'further ones queue (default: the cores of its largest machine)',
+  ),
+  queue: withDefault(
+    queueShape,
+    { text: DEFAULTS.queue.text, source: DEFAULTS.queue.source },
+    'the queueing discipline and the maximum queue length',
+  ),
+  shedding: optionalPart(shedding, 'load shedding: rejects requests on arrival if they would wait too long'),
+  dropExpired: withDefault(truth, DEFAULTS.dropExpired, 'drops queued requests whose caller has already timed out'),
+  startUp: withDefault(startUp, { text: '{}', source: 'see its keys' }, 'the start-up and warm-up of a new server'),
+  drain: withDefault(duration, DEFAULTS.drain, 'how long a stopping server may take to finish its requests'),
+  calls: withDefault(
+    listOfParts('a list of calls such as {target: store, timeout: 200ms}', callShape),
+    { text: '[]', source: 'none' },
+    'the services that a server calls for each request, in this order, after its own service time',
+  ),
+  cache: optionalPart(
+    located<CacheDraft>(localCacheShape(vocabulary)),
+    'a local cache on each server for one of the services that it calls; see fivenines list cache for its keys',
+  ),
+  edge: optionalPart(
+    edgeShape,
+    'makes each region with servers a site: callers use the nearest healthy one, and `balancer` chooses within it. The value is ' +
+      'the mean time for which they keep sending to a server that has failed: dns (1min), anycast (10s) or a duration',
+  ),
+  balancer: withDefault(
+    algorithmShape('balancer', vocabulary.balancing),
+    DEFAULTS.balancer,
+    'the load balancing algorithm',
+  ),
+  balancers: withDefault(
+    balancersShape,
+    { text: '{}', source: 'see its keys' },
+    'the number of balancer instances, and how current their information is',
+  ),
+  healthChecks: optionalPart(healthChecksShape, 'active health checks by the balancers; none by default'),
+  outlierEjection: optionalPart(
+    located(outlierEjectionShape),
+    'passive health checks: ejects servers whose requests keep failing; off by default',
+  ),
+  slowStart: optionalPart(
+    slowStartShape,
+    'ramps up the weight of a new server, for balancers that use weights; off by default',
+  ),
+  circuitBreaker: optionalPart(
+    circuitBreakerShape,
+    'stops sending requests to the whole pool while too many fail; off by default',
+  ),
+  autoscaler: optional(
+    located(orNone(algorithmShape('autoscaler', vocabulary.autoscaling))),
+    'the autoscaling algorithm; without one, the pool keeps its `initial` servers',
+  ),
+  scaling: optional(located(scalingShape), 'with an autoscaler: its bounds, its metrics, and the kinds of machines'),
+  price: optional(
+    quantity('number', { min: 0, max: 1e9 }),
+    'the price of one machine in US dollars an hour, charged while it is on or being provisioned (default: the highest `price` of its nodes)',
+  ),
+  releases: withDefault(
+    listOfParts('a list of releases such as {at: 1h, batch: 25%}', releaseShape),
+    { text: '[]', source: 'none' },
+    'rolling releases',
+  ),
+  transport: withDefault(
+    choice('transport', ['stream', 'datagram']),
+    DEFAULTS.transport,
+    'stream: in order, like TCP. datagram: may be lost, duplicated, reordered',
+  ),
+  requestSize: withDefault(
+    quantity('size', { max: 1e9 }),
+    DEFAULTS.messageSize,
+    'the size on the wire, without headers',
+  ),
+  responseSize: withDefault(
+    quantity('size', { max: 1e9 }),
+    DEFAULTS.messageSize,
+    'the size on the wire, without headers',
+  ),
+});
+
+export const poolShape = (vocabulary: Vocabulary) =>
+  longRecord(
+    'pool',
+    'a pool such as {kind: pool, serviceTime: {exponential: 10ms}, balancer: power-of-two}',
+    poolFields(vocabulary),
+  );
+
+/** `writable`: the services that its calls may write to although they are no stores, which are caches and their origins. */
+export type PoolDraft = Decoded<ReturnType<typeof poolShape>> & { readonly writable?: ReadonlySet<string> };

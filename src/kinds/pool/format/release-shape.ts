@@ -1,0 +1,151 @@
+/** An entry of `releases` of a pool: how a new version gets onto its servers, and what is wrong with it. */
+
+import { either, oneKey, optionalPart } from '../../../scenario/decode/alternatives.ts';
+import { listOf } from '../../../scenario/decode/collections.ts';
+import { quantity, shareOr, unlimitedOr } from '../../../scenario/decode/quantity.ts';
+import {
+  decodeDefault,
+  optional,
+  record,
+  required,
+  type WrittenDefault,
+  withDefault,
+} from '../../../scenario/decode/record.ts';
+import { choice, truth } from '../../../scenario/decode/scalars.ts';
+import { located, refine, type Shape } from '../../../scenario/decode/shape.ts';
+import { DEFAULTS } from '../../../scenario/defaults.ts';
+import { alertsShape } from '../../../scenario/format/alerts-shape.ts';
+import { timed, timingFields } from '../../../scenario/format/timing-fields.ts';
+import type { CanaryStep, ReleaseStrategy } from '../releases/release.ts';
+import { poolMessages } from './messages.ts';
+
+const duration = quantity('duration');
+const share = quantity('share', { min: 0, max: 1 });
+const amount = shareOr({ min: 0, max: 1 }, 'integer', { min: 0, max: 1e6 });
+
+const limits = {
+  surge: withDefault(
+    amount,
+    DEFAULTS.releaseSurge,
+    'the maximum number of extra servers, each on the node of an old one: a number, or a share of the servers ' +
+      'that is rounded up',
+  ),
+  unavailable: withDefault(
+    amount,
+    DEFAULTS.releaseBatch,
+    'the maximum number of unavailable servers: a number, or a share that is rounded down; 1 if both limits are zero',
+  ),
+};
+
+const steps: Shape<readonly CanaryStep[]> = refine(
+  listOf(
+    'steps such as [{share: 5%, for: 5min}]',
+    record('a step such as {share: 5%, for: 5min}', {
+      share: required(
+        quantity('share', { above: 0, max: 1 }),
+        'the share of servers that run the new version, rounded as in Argo Rollouts: each version keeps a server, ' +
+          'with one extra if surge allows it. With trafficRouting, the share of requests',
+      ),
+      for: required(duration, 'the time until the next step, unless the analysis fails'),
+    }),
+  ),
+  (value, node, reporter) => {
+    const isLess = value.some((step, index) => index > 0 && step.share <= value[index - 1].share);
+    if (value.length > 0 && !isLess) return value;
+    reporter.report(node, poolMessages.canarySteps());
+    return undefined;
+  },
+);
+
+const long: Shape<ReleaseStrategy> = oneKey<ReleaseStrategy>('strategy', {
+  rolling: refine(record('limits such as {surge: 25%, unavailable: 0}', limits), (value) => ({
+    kind: 'rolling',
+    ...value,
+  })),
+  'blue-green': refine(
+    record('a switch such as {keep: 10min}', {
+      keep: withDefault(duration, DEFAULTS.releaseKeep, 'how long the old servers are kept for an immediate rollback'),
+    }),
+    (value) => ({ kind: 'blue-green', ...value }),
+  ),
+  canary: refine(
+    record('steps such as {steps: [{share: 5%, for: 5min}]}', {
+      steps: withDefault(
+        steps,
+        DEFAULTS.canarySteps,
+        'the steps of the canary: the share of the new version, and how long each step lasts',
+      ),
+      trafficRouting: withDefault(
+        truth,
+        DEFAULTS.no,
+        'a router sends exactly the share of each step to the new servers, which run beside all old ones (Argo Rollouts: trafficRouting). Simplified: a new share applies at once, and a version without an available server passes its requests to the other',
+      ),
+      ...limits,
+    }),
+    ({ trafficRouting, ...value }) => ({ kind: 'canary', ...value, ...(trafficRouting ? { trafficRouting } : {}) }),
+  ),
+});
+
+const short: Shape<ReleaseStrategy> = refine(
+  choice('strategy', ['rolling', 'blue-green', 'canary']),
+  (name) => decodeDefault(long, `{${name}: {}}`)().value,
+);
+
+export const REVERT_AFTER: WrittenDefault = {
+  text: '1h',
+  source: 'an assumption for the time to notice a bad release, find it and decide on a rollback',
+};
+
+const defect = record('a fault such as {errors: 5%}', {
+  errors: withDefault(share, DEFAULTS.defectErrors, 'the share of the affected requests that fail'),
+  load: withDefault(
+    quantity('integer', { min: 0, max: 1e6 }),
+    DEFAULTS.none,
+    'the defect appears only while the server has at least this many requests',
+  ),
+  after: withDefault(duration, DEFAULTS.defectAfter, 'the defect appears only after the server has run for this long'),
+  keys: withDefault(share, DEFAULTS.defectKeys, 'the share of the keys that are affected'),
+  chance: optional(
+    share,
+    'the chance that a release has this defect; the same releases are bad in all variants (default: all are bad)',
+  ),
+  revertAfter: optional(
+    unlimitedOr('duration', {}),
+    `unless an analysis has caught it, an operator rolls the release back this long after its start plus \`after\`; unlimited: it stays until the next release (default unlimited, and with \`every\` ${REVERT_AFTER.text}: ${REVERT_AFTER.source})`,
+  ),
+});
+
+/** Documents the default of a key that excludes other keys, and so cannot be filled in during decoding. */
+const byDefault = ({ text, source }: WrittenDefault): string => `default ${text}; source: ${source}`;
+
+const releaseRecord = record('a release such as {at: 1h, strategy: canary}', {
+  ...timingFields,
+  strategy: optional(
+    located(either(short, long)),
+    'rolling (the default), blue-green or canary: new servers are started beside old ones, which then stop',
+  ),
+  batch: optional(
+    located(shareOr({ above: 0, max: 1 }, 'integer', { min: 1, max: 1e6 })),
+    'instead of a strategy: how many servers are restarted in place at a time; a number, or a share that is rounded down',
+  ),
+  pause: optional(located(duration), 'the pause between batches; a batch is 25% of the servers by default'),
+  minReady: optional(
+    located(duration),
+    `a new server counts as available once it has been ready for this long (${byDefault(DEFAULTS.minReady)})`,
+  ),
+  progressDeadline: optional(
+    located(quantity('duration', { min: 1 })),
+    `a release in which no new server becomes available for this long is stalled, and is rolled back if it has an analysis (${byDefault(DEFAULTS.progressDeadline)})`,
+  ),
+  preStop: optional(
+    located(duration),
+    `an old server keeps serving for this long after it has left service discovery (${byDefault(DEFAULTS.preStop)})`,
+  ),
+  analysis: optionalPart(
+    located(alertsShape),
+    "alerts on the new servers' metrics; the release is rolled back if one fires. None by default",
+  ),
+  bad: optionalPart(defect, 'the defect of the new version; none by default'),
+});
+
+export const releaseShape = timed(releaseRecord);

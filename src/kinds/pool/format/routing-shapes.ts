@@ -1,0 +1,213 @@
+/** The shapes of a pool's routing: how its balancers get their view, and which servers they avoid. */
+import { type Micros, SECOND } from '../../../core/time.ts';
+import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
+import { decodeDefault, inherited, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
+import { choice, truth } from '../../../scenario/decode/scalars.ts';
+import { expectScalar, refine, type Shape } from '../../../scenario/decode/shape.ts';
+import { DEFAULTS } from '../../../scenario/defaults.ts';
+import { entryOf } from '../../../scenario/yaml/tree.ts';
+import type { HealthCheckSpec, MaxFailsSpec, OutlierEjectionSpec } from '../pool.ts';
+
+const duration = quantity('duration');
+const positive = quantity('duration', { above: 0 });
+const inARow = quantity('integer', { min: 1, max: 1e6 });
+const share = quantity('share', { min: 0, max: 1 });
+
+export const balancersShape = record('{instances: 10, poll: 1s, propagation: 50ms, discovery: 1s}', {
+  instances: withDefault(
+    quantity('integer', { min: 1, max: 100_000 }),
+    DEFAULTS.instances,
+    'the number of balancer instances on each client machine, which share its requests; a calling server has one',
+  ),
+  poll: withDefault(
+    duration,
+    DEFAULTS.now,
+    "the interval at which balancers get the servers' load; 0s: they always know the current load",
+  ),
+  propagation: withDefault(duration, DEFAULTS.now, 'the age of the load information when it reaches the balancers'),
+  discovery: withDefault(
+    duration,
+    DEFAULTS.discovery,
+    'the delay of service discovery: the time until balancers learn that a server has joined or left',
+  ),
+  panicThreshold: optional(
+    share,
+    `if a smaller share of the servers is healthy, balancers ignore health and use all; 0%: never (default: 0%, and for Envoy's own balancers ${DEFAULTS.panicThreshold.text}: ${DEFAULTS.panicThreshold.source})`,
+  ),
+});
+
+export const slowStartShape = record('a slow start such as {window: 30s}', {
+  window: required(positive, 'the time until a new server has its full weight'),
+  aggression: withDefault(
+    quantity('number', { above: 0, max: 100 }),
+    DEFAULTS.aggression,
+    'the shape of the ramp: 1 is linear, and larger values rise faster at first',
+  ),
+  least: withDefault(share, DEFAULTS.leastWeight, 'the share of its weight that a new server starts with'),
+});
+
+const standardCheckTimeout = decodeDefault(positive, DEFAULTS.healthCheckTimeout.text);
+const standardMaxTime = decodeDefault(positive, DEFAULTS.maxEjectionTime.text);
+
+/** These defaults depend on a related duration, so that neither setting makes the other ineffective. */
+export const checkTimeoutFor = (every: Micros): Micros => Math.min(every, standardCheckTimeout().value);
+export const maxEjectionTimeFor = (baseTime: Micros): Micros => Math.max(baseTime, standardMaxTime().value);
+
+const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
+  every: withDefault(positive, DEFAULTS.healthCheckEvery, 'the interval at which each balancer checks each server'),
+  timeout: inherited(
+    positive,
+    DEFAULTS.healthCheckTimeout,
+    'a check without a response within this time fails; limited to `every`',
+  ),
+  unhealthyAfter: withDefault(
+    inARow,
+    DEFAULTS.unhealthyAfter,
+    'the number of consecutive failed checks after which a server is unhealthy',
+  ),
+  healthyAfter: withDefault(
+    inARow,
+    DEFAULTS.healthyAfter,
+    'the number of consecutive successful checks after which it is healthy again',
+  ),
+});
+
+export const healthChecksShape = refine(
+  healthChecks,
+  (written): HealthCheckSpec => ({ ...written, timeout: written.timeout ?? checkTimeoutFor(written.every) }),
+);
+
+const outlierEjection = record('outlier ejection such as {consecutiveFailures: 5}', {
+  consecutiveFailures: withDefault(
+    inARow,
+    DEFAULTS.consecutiveFailures,
+    'the number of consecutive failed requests after which a server is ejected',
+  ),
+  baseTime: withDefault(
+    positive,
+    DEFAULTS.baseEjectionTime,
+    'an ejection lasts this long, times the number of times that the server has been ejected',
+  ),
+  maxTime: inherited(positive, DEFAULTS.maxEjectionTime, 'the maximum length of an ejection, but at least baseTime'),
+  maxShare: withDefault(
+    share,
+    DEFAULTS.maxEjected,
+    'the maximum share of servers that are ejected at once; if that is less than one server, none is ejected',
+  ),
+});
+
+const envoyEjectionShape = refine(
+  outlierEjection,
+  (written): OutlierEjectionSpec => ({ ...written, maxTime: written.maxTime ?? maxEjectionTimeFor(written.baseTime) }),
+);
+
+const maxFailsShape: Shape<MaxFailsSpec> = refine(
+  record('rules of nginx such as {maxFails: 3, failTimeout: 30s}', {
+    maxFails: withDefault(
+      inARow,
+      DEFAULTS.maxFails,
+      'the number of failures, each within failTimeout of the last, that eject a server; timeouts and connection ' +
+        'errors always count',
+    ),
+    failTimeout: withDefault(
+      positive,
+      DEFAULTS.failTimeout,
+      'how long a server is ejected; then one trial request is let through. Simplified: nginx counts whole ' +
+        'seconds, so it waits up to 1s longer',
+    ),
+    http500: withDefault(
+      truth,
+      DEFAULTS.no,
+      'error replies count as failures (proxy_next_upstream http_500). Simplified: retries follow the retry policy of the caller alone',
+    ),
+    http503: withDefault(
+      truth,
+      DEFAULTS.no,
+      'refusals by an overloaded server count as failures (proxy_next_upstream http_503)',
+    ),
+  }),
+  ({ http500, http503, ...rules }) => ({ ...rules, ...(http500 ? { http500 } : {}), ...(http503 ? { http503 } : {}) }),
+);
+
+const standardMaxFails = decodeDefault(maxFailsShape, '{}');
+const NGINX = 'nginx';
+
+/** Envoy's rules, or those of nginx by that name. */
+export const outlierEjectionShape: Shape<OutlierEjectionSpec | MaxFailsSpec> = {
+  what: `${envoyEjectionShape.what}, or ${NGINX}`,
+  schema: (definitions) => ({
+    anyOf: [
+      envoyEjectionShape.schema(definitions),
+      { const: NGINX },
+      {
+        type: 'object',
+        additionalProperties: false,
+        required: [NGINX],
+        properties: { [NGINX]: { ...maxFailsShape.schema(definitions), description: 'as in nginx' } },
+      },
+    ],
+  }),
+  decode(node, reporter) {
+    if (node.type === 'scalar' && node.text === NGINX) return standardMaxFails().value;
+    const rules = node.type === 'map' && node.entries.length === 1 ? entryOf(node, NGINX) : undefined;
+    if (rules !== undefined) return maxFailsShape.decode(rules.value, reporter);
+    return envoyEjectionShape.decode(node, reporter);
+  },
+};
+
+export const circuitBreakerShape = record('a circuit breaker such as {window: 10s, failures: 50%}', {
+  window: withDefault(positive, DEFAULTS.breakerWindow, 'the sliding window over which responses are counted'),
+  minimum: withDefault(
+    inARow,
+    DEFAULTS.breakerMinimum,
+    'the minimum number of responses in the window before the breaker may open',
+  ),
+  failures: withDefault(
+    quantity('share', { above: 0, max: 1 }),
+    DEFAULTS.breakerFailures,
+    'the share of failures in the window at which the breaker opens',
+  ),
+  open: withDefault(positive, DEFAULTS.breakerOpen, 'how long the breaker stays open and rejects all requests'),
+  probes: withDefault(
+    inARow,
+    DEFAULTS.breakerProbes,
+    'the number of trial requests after that; all must succeed to close the breaker',
+  ),
+  maxInFlight: withDefault(
+    unlimitedOr('integer', { min: 1, max: 1e9 }),
+    DEFAULTS.unlimited,
+    'the maximum number of in-flight requests of one balancer',
+  ),
+});
+
+/**
+ * Clients drop an instance after three failed checks. That is between 5/6 and 7/6 of `failover` after it has failed, depending on when
+ * they last checked it.
+ */
+export const failoverChecks = (failover: Micros): HealthCheckSpec => ({
+  every: Math.round(failover / 3),
+  timeout: Math.round(failover / 6),
+  unhealthyAfter: 3,
+  healthyAfter: 2,
+});
+
+/** Assumptions. DNS: health checks take 30 s, and resolvers keep the old answer for half of a TTL of 60 s. Anycast: a route is withdrawn. */
+const FAILOVERS = new Map([
+  ['dns', 60 * SECOND],
+  ['anycast', 10 * SECOND],
+]);
+const failoverTime = quantity('duration', { min: 2 * SECOND });
+const steering = choice('way to steer users', [...FAILOVERS.keys()]);
+
+/** The time of a failover. */
+export const edgeShape: Shape<Micros> = {
+  what: 'dns, anycast or a duration such as 30s',
+  schema: (definitions) => ({ anyOf: [steering.schema(definitions), failoverTime.schema(definitions)] }),
+  decode(node, reporter) {
+    const scalar = expectScalar(node, edgeShape.what, reporter);
+    if (scalar === undefined) return undefined;
+    return /^[\d.+-]/.test(scalar.text)
+      ? failoverTime.decode(scalar, reporter)
+      : FAILOVERS.get(steering.decode(scalar, reporter) ?? '');
+  },
+};

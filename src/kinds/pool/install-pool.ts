@@ -1,0 +1,198 @@
+/**
+ * Assembles a pool of servers, which is run as a container orchestrator would run it. `slot-table.ts` maps machines to servers,
+ * `add-servers.ts` creates their processes, `server-lifecycle.ts` starts and stops them, and `machine-controls.ts` has the
+ * operations that other components call.
+ */
+
+import type { ProcessId } from '../../algorithms/environment.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { Micros } from '../../core/time.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { Trace } from '../../kernel/trace.ts';
+import type { Extrapolator, ExtrapolatorContext } from '../../services/extrapolation/extrapolator.ts';
+import { addServers } from './add-servers.ts';
+import { ServerDiagnosis } from './diagnose-server.ts';
+import type { CalledServices } from './egress/install-egresses.ts';
+import { poolExtrapolator } from './extrapolation/pool-extrapolator.ts';
+import type { CallCounts } from './extrapolation/pool-tally.ts';
+import { fillUp, moveServers } from './keep-size.ts';
+import {
+  type ControlPlaneControls,
+  controlPlaneControls,
+  type MachineControls,
+  machineControls,
+} from './machine-controls.ts';
+import type { CallWatcher } from './measure/call-log.ts';
+import { createPlacement, type ServerPlacement } from './placement.ts';
+import type { PoolSpec } from './pool.ts';
+import { PoolLedger } from './pool-ledger.ts';
+import { type PoolStatistics, poolStatistics } from './pool-statistics.ts';
+import type { PoolView } from './pool-view.ts';
+import { AnalysisFeed } from './releases/analysis-feed.ts';
+import { isGuided, routesTraffic } from './releases/release.ts';
+import { releasedPool } from './releases/released-pool.ts';
+import { ReleasesOfPool } from './releases/schedule-releases.ts';
+import type { ServerParts } from './server.ts';
+import { ServerJobs } from './server-job.ts';
+import { type PoolContext, ServerLifecycle } from './server-lifecycle.ts';
+import { isWanted } from './server-slot.ts';
+import { SlotTable } from './slot-table.ts';
+
+/**
+ * A pool as clients, faults, autoscalers and observers see it. It is also a `ServiceView` (faults/world.ts).
+ * Callers address servers (`PoolView`); all other components address machines. See `SlotTable`.
+ */
+export interface Pool extends PoolView, MachineControls, ControlPlaneControls, PoolStatistics {
+  readonly placement: ServerPlacement;
+  /** The `preStop` after which callers have learned that a server has left service discovery. */
+  readonly preStop: Micros;
+  /** Its machines: `spec.nodes`. */
+  replicas(): readonly NodeId[];
+  /** Throws a RangeError, since a pool has no leader. */
+  leader(): never;
+  /** Starts servers on free machines in place of abandoned ones. */
+  replace(): void;
+  /**
+   * Drains a machine for maintenance: its server moves to a free machine, and nothing starts there until the returned function
+   * is called. That function also restarts a server that has found no other machine.
+   */
+  vacate(machine: number): () => void;
+  /** Moves the servers of drained machines to machines that have become free since. */
+  moveDrained(): void;
+  /** Limits releases to this many unavailable servers until the returned function is called. */
+  limitMissing(servers: number): () => void;
+  /** Attaches an observer of calls; one at most. */
+  watchCalls(watcher: CallWatcher): void;
+  /** See `Service.extrapolator`. */
+  extrapolator(context: ExtrapolatorContext): Extrapolator;
+}
+
+/** Call before `cluster.boot`. Throws a RangeError for a call to an unknown service. */
+export function installPool(
+  cluster: Cluster,
+  kernel: Kernel,
+  trace: Trace,
+  spec: PoolSpec,
+  seed: number,
+  services: CalledServices,
+): Pool {
+  const { name: service } = spec;
+  const table = new SlotTable(spec.nodes.length, spec.releases.some(isGuided));
+  const context: PoolContext = { cluster, kernel, trace, spec, seed, table };
+  const lifecycle = new ServerLifecycle(context);
+  const placement = createPlacement(spec, cluster.topology.nodes);
+  const initial = new Set(placement.toStart(placement.machines, [], spec.initial));
+
+  const nodes = table.hasTwoPerMachine ? [...spec.nodes, ...spec.nodes] : spec.nodes;
+  const jobs = new ServerJobs();
+  const answered = (sojourn: Micros): void => lifecycle.autoscaler?.answered(sojourn);
+  const ledger = new PoolLedger({ service, nodes, jobs, kernel, trace, answered });
+  const analysis = new AnalysisFeed(context);
+  const callers: ProcessId[] = [];
+  const books = analysis.observer(ledger, jobs);
+  const parts: ServerParts = {
+    spec,
+    simulatedClock: kernel,
+    compute: cluster.compute,
+    callers,
+    observer: lifecycle,
+    books,
+    jobs,
+  };
+  addServers(context, { nodes, initial, parts, ledger, lifecycle, services });
+
+  const budgets = new Set<{ readonly servers: number }>();
+  const calls: CallCounts = { answered: 0, unanswered: 0 };
+  const pool: Pool = {
+    ...callerView(context, lifecycle, ledger, { callers, calls }, services.balancerZones(service)),
+    cache: services.cache,
+    ...machineControls(table, lifecycle),
+    ...controlPlaneControls(table, lifecycle),
+    ...poolStatistics(table, ledger, jobs),
+    extrapolator: (options) => poolExtrapolator(pool, { context, lifecycle, ledger, jobs, analysis, calls }, options),
+    placement,
+    preStop: 2 * spec.routing.discovery,
+    replicas: () => spec.nodes,
+    leader() {
+      throw new RangeError(`${service} is a pool of servers, none of which leads`);
+    },
+    replace: () => (lifecycle.autoscaler === undefined ? fillUp(pool) : lifecycle.autoscaler.replace()),
+    vacate: (machine) => vacate(pool, table, lifecycle, machine),
+    moveDrained: () => moveServers(pool, table.drained, lifecycle.autoscaler),
+    limitMissing(servers) {
+      const budget = { servers };
+      budgets.add(budget);
+      return () => {
+        budgets.delete(budget);
+        lifecycle.releases?.changed();
+      };
+    },
+  };
+  lifecycle.cache = services.cache;
+  const released = releasedPool(pool, table, lifecycle, budgets);
+  lifecycle.releases = new ReleasesOfPool(context, released, analysis.install(pool));
+  return pool;
+}
+
+/** The part of a pool that its callers use. `addCaller` appends to `callers`. */
+function callerView(
+  { cluster, kernel, spec, table: { slots } }: PoolContext,
+  lifecycle: ServerLifecycle,
+  ledger: PoolLedger,
+  { callers, calls }: { readonly callers: ProcessId[]; readonly calls: CallCounts },
+  balancerZones: readonly string[],
+): PoolView & Pick<Pool, 'watchCalls'> {
+  const known = new Set<ProcessId>();
+  let watcher: CallWatcher | undefined;
+  return {
+    name: spec.name,
+    spec,
+    trafficSplit: spec.releases.some(routesTraffic) ? { share: undefined, isCanary: () => false } : undefined,
+    servers: slots,
+    diagnosis: new ServerDiagnosis({ cluster, kernel, spec, slots, ledger }),
+    processes: slots.map(({ process }) => process),
+    listed: (server) => slots[server].listed,
+    onListed: lifecycle.discovery.listen,
+    load: (server) => ledger.present(server),
+    called() {
+      watcher?.called(kernel.now);
+      return kernel.now;
+    },
+    answered(madeAt) {
+      calls.answered++;
+      watcher?.answered(madeAt);
+    },
+    unanswered() {
+      calls.unanswered++;
+      lifecycle.autoscaler?.unanswered?.(1);
+    },
+    balancerShare: sharesOf(balancerZones),
+    addCaller(process) {
+      if (known.has(process)) return;
+      known.add(process);
+      callers.push(process);
+    },
+    watchCalls(next) {
+      watcher = next;
+    },
+  };
+}
+
+function vacate(pool: Pool, table: SlotTable, lifecycle: ServerLifecycle, machine: number): () => void {
+  table.drained.add(machine);
+  const servers = table.serversOf(machine);
+  for (const server of servers) if (isWanted(table.slots[server])) lifecycle.drain(server, 'vacating', pool.preStop);
+  pool.moveDrained();
+  return () => {
+    table.drained.delete(machine);
+    for (const server of servers) lifecycle.endMaintenance(server);
+  };
+}
+
+/** The relative frequency of each name. */
+function sharesOf(names: readonly string[]): (name: string) => number {
+  const counts = new Map<string, number>();
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return (name) => (counts.get(name) ?? 0) / names.length;
+}

@@ -1,0 +1,134 @@
+/** The kind `pool`: stateless servers behind load balancers. */
+
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { SlotUse } from '../../measure/causes/watch-system.ts';
+import type { Service } from '../../services/service.ts';
+import { groupOf } from '../../services/service.ts';
+import type { InstallContext, ServiceKind } from '../../services/service-kind.ts';
+import { hasRecordedRequests } from '../../workload/keys/recorded-keys.ts';
+import { cacheServiceOf, sourceOf } from '../cache/cache.ts';
+import { createCacheEgress } from '../cache/cache-egress.ts';
+import { cacheObstacle, withCache } from '../cache/cache-extrapolator.ts';
+import { cacheWorldOf } from '../cache/cache-world.ts';
+import { missShare } from '../cache/miss-share.ts';
+import { PoolCache } from '../cache/pool-cache.ts';
+import { poolControlPlaneHooks } from './control-plane-hooks.ts';
+import { createPoolEgress } from './egress/pool-egress.ts';
+import { poolRequests } from './failed-requests.ts';
+import { installCaller } from './install-caller.ts';
+import type { Pool } from './install-pool.ts';
+import { installPool } from './install-pool.ts';
+import { installPoolClient } from './install-pool-client.ts';
+import { keySpaceOfPool } from './key-space.ts';
+import { maintainPool } from './maintain-pool.ts';
+import { watchPoolHealth } from './measure/pool-health.ts';
+import { poolFamily } from './measure/pool-metrics.ts';
+import type { PoolSpec } from './pool.ts';
+import { isPool } from './pool.ts';
+import { installScaling } from './scaling/install-scaling.ts';
+
+export const poolKind: ServiceKind<PoolSpec, Pool> = {
+  name: 'pool',
+  movable: true,
+  hasLoad: true,
+  callable: {
+    connect(target, site, context) {
+      const { name, service, node, call } = site;
+      const { cluster, kernel, trace, seed } = context;
+      const pool = (): Pool => groupOf(poolKind, context.service(target.name));
+      const caller = installCaller(cluster, kernel, trace, { name, service, node, policy: call, target, pool, seed });
+      const egress = createPoolEgress(caller, target, name, seed);
+      return cacheServiceOf(target) === undefined
+        ? egress
+        : createCacheEgress(target, site, { caller, egress }, context);
+    },
+    installClient({ name, cache }, { spec, nodes, firstSession, keySpace }, { cluster, kernel, trace, seed, service }) {
+      // The specialized client only sends plain requests to the servers.
+      const isPlain = spec.kind !== 'scripted' && (spec.writeShare ?? 0) === 0 && !hasRecordedRequests(spec.keys);
+      if (cache?.mode === 'look-aside' || !isPlain) return undefined;
+      const pool = groupOf(poolKind, service(name));
+      return installPoolClient(cluster, kernel, trace, spec, nodes, pool, seed, firstSession, keySpace);
+    },
+    keySpace: keySpaceOfPool,
+    takesWrites: (spec) => cacheServiceOf(spec) !== undefined,
+  },
+  fastForward: { obstacle: cacheObstacle },
+  requests: poolRequests,
+  metrics: poolFamily,
+  nodes: ({ nodes }) => nodes,
+  dependencies: ({ calls }) => calls,
+  missShare,
+  shields: ({ cache }, { services }) => (cache === undefined ? [] : [cache.origin, sourceOf(cache, services)]),
+  label: (spec) => (cacheServiceOf(spec) === undefined ? spec.role : 'cache'),
+  plannedChanges: ({ releases }) => ({ release: releases.length }),
+  install(spec, context) {
+    const { cluster, kernel, trace, seed } = context;
+    const cache = spec.cache && new PoolCache(spec.name, spec.cache, context);
+    const pool = installPool(cluster, kernel, trace, spec, seed, {
+      connect: cacheWorldOf(context).connect,
+      cache,
+      paths: context.probePaths(spec),
+      balancerZones: () => balancerZones(spec, context),
+    });
+    return {
+      spec,
+      groups: [pool],
+      view: pool,
+      start() {
+        if (spec.scaling !== undefined) installScaling(cluster, kernel, trace, pool, spec.scaling, seed);
+      },
+      controlPlaneHooks: (node) => poolControlPlaneHooks(cluster, node, pool),
+      maintenance: maintainPool(pool, () => kernel.now),
+      monitored: monitoredPool(pool),
+      extrapolator: cache
+        ? (options) => withCache(pool.extrapolator(options), cache, context, options)
+        : pool.extrapolator,
+      health: ({ trace: observed }) => [watchPoolHealth(observed, spec.name, spec.nodes)],
+      slotUse: () => slotUseOf(pool, cluster),
+      statusOn(node, observed) {
+        const server = pool.replicas().indexOf(node);
+        // The keys that a cache has served are not those that it holds.
+        const keys = cache ? undefined : observed.keys(spec.name, node);
+        const entries = cache && (cache.servers[server]?.node.keys.entries ?? 0);
+        return [{ service: spec.name, state: pool.state(server), term: 0, load: pool.load(server), keys, entries }];
+      },
+    };
+  },
+};
+
+/** The zone of each balancer of a pool. Every machine of a client has `instances` of them, and every calling server has one. */
+const balancerZones = ({ name, routing }: PoolSpec, context: InstallContext): string[] => [
+  ...context.system.clients
+    .filter(({ target }) => target === name)
+    .flatMap(({ zones }) => zones.flatMap((zone) => new Array<string>(routing.instances).fill(zone))),
+  ...context.callerZones(name),
+  // The callers of a look-aside cache call its origin themselves.
+  ...context.system.services
+    .filter(isPool)
+    .flatMap((pool) =>
+      pool.cache?.mode === 'look-aside' && pool.cache.origin === name ? balancerZones(pool, context) : [],
+    ),
+];
+
+/** A machine has the slots of one server while it is on. */
+function slotUseOf(pool: Pool, cluster: Cluster): SlotUse {
+  let taken = 0;
+  let available = 0;
+  for (const [machine, node] of pool.spec.nodes.entries()) {
+    taken += pool.occupied(machine);
+    available +=
+      (cluster.statistics(node).available / cluster.topology.nodes[node].machine.cores) * pool.spec.concurrency;
+  }
+  return { taken, available };
+}
+
+/** Monitoring does not scrape the servers that the autoscaler has switched off. */
+function monitoredPool(pool: Pool): Service['monitored'] {
+  const nodes = pool.replicas();
+  const count = (of: (server: number) => number): number => nodes.reduce((sum, _, server) => sum + of(server), 0);
+  return {
+    machines: () => nodes.filter((_, server) => pool.wanted(server)),
+    ready: () => count((server) => (pool.state(server) === 'ready' ? 1 : 0)),
+    waited: () => count(pool.waited),
+  };
+}

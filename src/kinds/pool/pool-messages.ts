@@ -1,0 +1,82 @@
+/** The messages between callers and the servers of a pool. */
+
+import type { Message } from '../../algorithms/environment.ts';
+import type { Micros } from '../../core/time.ts';
+import type { CallFailure } from '../../kernel/call-failure.ts';
+import type { CacheCommand, CacheReply } from '../cache/cache-messages.ts';
+
+export interface PoolRequest extends Message {
+  readonly kind: 'pool/request';
+  /** Numbers the calls of the calling process: the same in every attempt. */
+  readonly call: number;
+  /** The caller's slot for the call. The response echoes it, which saves a lookup. */
+  readonly slot: number;
+  /** From 1; hedges count as attempts. */
+  readonly attempt: number;
+  /** The hash of the request's key, an integer in [0, 2³²). */
+  readonly key: number;
+  /** −1 for none. */
+  readonly session: number;
+  /** Higher is more important. */
+  readonly priority: number;
+  /** CPU time at nominal speed. */
+  readonly work: Micros;
+  /** The caller's remaining timeout for this attempt when it was sent. It is a duration because clocks differ. */
+  readonly patience: Micros;
+  /** For the server of a cache, and from a cache to its origin. */
+  readonly command?: CacheCommand;
+}
+
+export interface PoolResponse extends Message {
+  readonly kind: 'pool/response';
+  readonly call: number;
+  readonly slot: number;
+  readonly attempt: number;
+  /**
+   * `overload`: refused on arrival, or dropped from the queue; `not-ready`: starting or draining; `failed`: a service that
+   * it calls did not answer. No answer at all is the fourth way to fail.
+   */
+  readonly status: 'ok' | 'overload' | 'not-ready' | 'failed';
+  /** For `failed`. Only observers use it, and it takes no bytes on the wire. */
+  readonly failure?: ServerFailure;
+  /** From the server of a cache, with `ok`. */
+  readonly reply?: CacheReply;
+}
+
+/** What a server knows of why a request failed, or why it has no answer yet. */
+export interface ServerFailure {
+  /** The number of the release whose bad version failed it. */
+  readonly release?: number;
+  /** The call to another service that failed, or that the request is waiting for. For a request that a gate has failed, the call to this server. */
+  readonly downstream?: CallFailure;
+  /** The request ran out of time, and spent more of it in the server's queue or in its own work than on that call. */
+  readonly delay?: 'queue' | 'work';
+}
+
+/**
+ * Another attempt has answered the call, so this one may be dropped if it is still queued. An attempt that has timed
+ * out is not cancelled, because its server knows its timeout.
+ */
+export interface PoolCancel extends Message {
+  readonly kind: 'pool/cancel';
+  readonly call: number;
+  readonly attempt: number;
+}
+
+export interface PoolHealthCheck extends Message {
+  readonly kind: 'pool/health-check';
+}
+
+export interface PoolHealthy extends Message {
+  readonly kind: 'pool/healthy';
+}
+
+/** To one balancer instance, drawn at random: this server has nothing to do (Join-Idle-Queue). */
+export interface PoolIdle extends Message {
+  readonly kind: 'pool/idle';
+}
+
+export type PoolMessage = PoolRequest | PoolResponse | PoolCancel | PoolHealthCheck | PoolHealthy | PoolIdle;
+
+/** Headers of HTTP/2 and gRPC frames, compressed, and the fields above: what every message has on the wire. */
+export const ENVELOPE_BYTES = 64;

@@ -1,0 +1,188 @@
+/** A pool of servers that queue and serve requests, and how callers reach it: plain data. */
+
+import type { Transport } from '../../cluster/topology.ts';
+import type { DistributionSpec } from '../../core/distributions/distribution.ts';
+import type { ParameterValues } from '../../core/parameters.ts';
+import type { Micros } from '../../core/time.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { CallSpec } from '../../services/egress.ts';
+import type { BaseSpec } from '../../services/service.ts';
+import type { CacheSpec } from '../cache/cache.ts';
+import type { DisciplineName } from './queues/disciplines.ts';
+import type { ReleaseSpec } from './releases/release.ts';
+
+export interface PoolSpec {
+  readonly kind: 'pool';
+  readonly name: string;
+  /** What reports call it. It changes nothing in a run. */
+  readonly role?: 'load-balancer';
+  /** Machines that may run a server, one each. `initial` of them have one at the start (`placement.ts`). */
+  readonly nodes: readonly NodeId[];
+  /** The weights for balancers that use them, in the order of `nodes`; above 0. */
+  readonly weights: readonly number[];
+  readonly initial: number;
+  readonly transport: Transport;
+  /**
+   * CPU time of a request on one core of nominal speed. It belongs to the request: drawn by the caller, the same in every
+   * attempt and for every balancer (common random numbers).
+   */
+  readonly serviceTime: DistributionSpec;
+  /** Extra time that a server may add, drawn for every attempt, as for pauses and cache misses. Absent: none. */
+  readonly hiccup?: { readonly chance: number; readonly time: DistributionSpec };
+  /** Requests in progress at once on a server, computing or waiting for services that it calls; others queue. */
+  readonly concurrency: number;
+  readonly queue: QueueSpec;
+  /** Absent: only the queue's limit refuses requests. */
+  readonly shedding?: SheddingSpec;
+  /** Drops queued requests whose caller has given up by now. */
+  readonly dropExpired: boolean;
+  /**
+   * A server is ready `readiness` after its start. Requests then take `1 + slowdown` times as long at first, and the
+   * slowdown falls linearly to 0 over `length`.
+   */
+  readonly startUp: { readonly readiness: DistributionSpec; readonly length: Micros; readonly slowdown: number };
+  /** How long a stopping server may finish its requests, while it accepts no new ones. */
+  readonly drain: Micros;
+  /** Downstream calls, made in this order after the CPU work, while the request is in progress. */
+  readonly calls: readonly CallSpec[];
+  /** Absent: the servers hold nothing. */
+  readonly cache?: CacheSpec;
+  readonly routing: RoutingSpec;
+  readonly scaling?: ScalingSpec;
+  readonly releases: readonly ReleaseSpec[];
+  /** US dollars per hour for a machine that is on. With an autoscaler, the prices of its node pools apply instead. */
+  readonly pricePerHour: number;
+  /** Bytes on the wire beside the headers. */
+  readonly requestBytes: number;
+  readonly responseBytes: number;
+}
+
+export interface QueueSpec {
+  /**
+   * `fifo`, `lifo`; `priority`: highest first, then fifo; `codel`: fifo that drops from the head while the wait has been
+   * above `target` for `interval` (Nichols & Jacobson, "Controlling queue delay", ACM Queue 10, 2012).
+   */
+  readonly discipline: DisciplineName;
+  /**
+   * The maximum number of queued requests. Beyond it one request is refused (`lifo`: the oldest; `priority`: the newest
+   * of the lowest priority).
+   */
+  readonly limit: number;
+  readonly target: Micros;
+  readonly interval: Micros;
+}
+
+/**
+ * Refuses an arriving request if its estimated wait exceeds `expectedWait`. The server estimates it from its queue and
+ * past service times.
+ */
+export interface SheddingSpec {
+  readonly expectedWait: Micros;
+  /** Requests of this priority or higher are never shed. */
+  readonly exempt: number;
+}
+
+export interface RoutingSpec {
+  /** Name of the balancing algorithm in its registry. */
+  readonly balancer: string;
+  readonly options: ParameterValues;
+  /** The number of balancers on each client machine, which share its requests. A server that makes calls has one. */
+  readonly instances: number;
+  /**
+   * Balancers learn the servers' load every `poll`, as it was `propagation` earlier. With `poll` 0 they see the current
+   * load.
+   */
+  readonly view: { readonly poll: Micros; readonly propagation: Micros };
+  /** The delay until a balancer learns that a server was added or removed. */
+  readonly discovery: Micros;
+  readonly healthChecks?: HealthCheckSpec;
+  readonly outlierEjection?: OutlierEjectionSpec | MaxFailsSpec;
+  readonly circuitBreaker?: CircuitBreakerSpec;
+  /** If less than this share of the listed servers is available, all count as available. Default: 0, never. */
+  readonly panicThreshold?: number;
+  readonly slowStart?: SlowStartSpec;
+  /** The time of a failover, if the file has `edge`. The balancer, the health checks and `discovery` already follow from it. */
+  readonly edge?: Micros;
+}
+
+/** Slow start as in Envoy: a new server gets less traffic at first. */
+export interface SlowStartSpec {
+  readonly window: Micros;
+  /** With 1, the server's share grows linearly. With more, it grows faster at first. */
+  readonly aggression: number;
+  /** The minimum share of its weight, in 0..1. */
+  readonly least: number;
+}
+
+/** Active health checks: separate requests that a server answers at once if it is up and ready. */
+export interface HealthCheckSpec {
+  readonly every: Micros;
+  readonly timeout: Micros;
+  /** The number of consecutive checks. */
+  readonly unhealthyAfter: number;
+  readonly healthyAfter: number;
+}
+
+/**
+ * Outlier ejection as in Envoy: a server that fails repeatedly gets no requests for `baseTime` × the number of its
+ * ejections.
+ */
+export interface OutlierEjectionSpec {
+  readonly consecutiveFailures: number;
+  readonly baseTime: Micros;
+  readonly maxTime: Micros;
+  /** The share of the servers that may be ejected at a time, in 0..1. */
+  readonly maxShare: number;
+}
+
+/** As in nginx: a server with this many failures within the time is excluded for the same time. */
+export interface MaxFailsSpec {
+  readonly maxFails: number;
+  readonly failTimeout: Micros;
+  /** Error replies count as failures. */
+  readonly http500?: true;
+  /** Refusals by an overloaded server count as failures. */
+  readonly http503?: true;
+}
+
+/** Per instance, over the whole pool (Nygard, "Release It!", 2007, §5.2): closed → open → half-open. */
+export interface CircuitBreakerSpec {
+  readonly window: Micros;
+  /** The minimum number of responses in the window before the breaker may open. */
+  readonly minimum: number;
+  /** Share of failures in the window at which it opens. */
+  readonly failures: number;
+  /** How long it stays open. */
+  readonly open: Micros;
+  /** Requests let through half-open; all must succeed to close it. */
+  readonly probes: number;
+  /** The maximum number of requests that an instance may have in flight; Infinity for no limit. */
+  readonly maxInFlight: number;
+}
+
+export interface ScalingSpec {
+  /** Name of the autoscaling algorithm in its registry. */
+  readonly algorithm: string;
+  readonly options: ParameterValues;
+  readonly min: number;
+  readonly max: number;
+  /** How often it decides. */
+  readonly every: Micros;
+  /** Instances report every `every` an average over `window`, which arrives after `delay`. */
+  readonly metrics: { readonly every: Micros; readonly window: Micros; readonly delay: Micros };
+  /** The cores that an instance requests initially. Its usage is compared with this. */
+  readonly request: number;
+  /** Filled in this order, emptied from the end. Together all nodes of the pool. */
+  readonly nodePools: readonly NodePoolSpec[];
+}
+
+export interface NodePoolSpec {
+  readonly name: string;
+  readonly nodes: readonly NodeId[];
+  /** US dollars for a machine that is on or being provisioned. */
+  readonly pricePerHour: number;
+  /** From the decision to the start of the server. */
+  readonly provisioning: DistributionSpec;
+}
+
+export const isPool = (spec: BaseSpec): spec is PoolSpec => spec.kind === 'pool';

@@ -1,0 +1,82 @@
+/** Connects the analysis of a release to its pool: starts the analysis, and feeds it the requests that reach the new servers. */
+import type { RandomStream } from '../../../core/random/random-stream.ts';
+import type { WeightedHistogram } from '../../../core/statistics/histogram-mixture.ts';
+import type { ExpectedRequests } from '../../../services/monitoring/service-monitor.ts';
+import type { Pool } from '../install-pool.ts';
+import type { RequestObserver } from '../server.ts';
+import type { ServerJobs } from '../server-job.ts';
+import type { PoolContext } from '../server-lifecycle.ts';
+import { createAnalyst, type RunningAnalysis } from './analyse-release.ts';
+import { isGuided } from './release.ts';
+import type { Analyse } from './rollout.ts';
+
+export class AnalysisFeed {
+  private readonly context: PoolContext;
+  private readonly isNeeded: boolean;
+  private current: (RunningAnalysis & { readonly version: number }) | undefined;
+
+  constructor(context: PoolContext) {
+    this.context = context;
+    this.isNeeded = context.spec.releases.some((release) => isGuided(release) && release.analysis !== undefined);
+  }
+
+  /** The version that is being analysed, if any. */
+  get version(): number | undefined {
+    return this.current?.version;
+  }
+
+  /** Counts extrapolated requests at servers of that version. Latencies are in seconds. */
+  extrapolate(expected: ExpectedRequests, latencies: readonly WeightedHistogram[], random: RandomStream): void {
+    this.current?.extrapolate(expected, latencies, random);
+  }
+
+  /** The observer for the pool's servers. It is `ledger` itself if no release has an analysis, which keeps requests fast. */
+  observer(ledger: RequestObserver, jobs: ServerJobs): RequestObserver {
+    if (!this.isNeeded) return ledger;
+    const { kernel } = this.context;
+    const { slots } = this.context.table;
+    return {
+      present: (server) => ledger.present(server),
+      arrived: (server) => ledger.arrived(server),
+      started: (server) => ledger.started(server),
+      ended: (server, job, outcome, late) => {
+        if (this.current?.version === slots[server].version && outcome !== 'cancelled') {
+          this.current.count(outcome === 'ok' && !late, kernel.now - jobs.arrivedOn(job));
+        }
+        ledger.ended(server, job, outcome, late);
+      },
+      refused: (server, request) => {
+        const { version, living } = slots[server];
+        // Refusals by a starting or draining server do not count against the release.
+        if (this.current?.version === version && living?.state === 'ready') this.current.count(false, 0);
+        ledger.refused(server, request);
+      },
+    };
+  }
+
+  /** Returns the function that starts the analysis of a release. Call once, before the cluster boots. */
+  install(pool: Pool): Analyse {
+    if (!this.isNeeded) return () => undefined;
+    const { cluster, kernel, spec, table } = this.context;
+    const startAnalysis = createAnalyst(cluster, kernel, {
+      name: spec.name,
+      calledAs: [spec.name],
+      nodes: spec.nodes,
+      machines: () => spec.nodes.filter((_, machine) => pool.wanted(machine)),
+      ready: () => table.slots.filter(({ listed }) => listed).length,
+      waited: () => spec.nodes.reduce((sum, _, machine) => sum + pool.waited(machine), 0),
+    });
+    return ({ analysis }, version, failed) => {
+      if (analysis === undefined) return undefined;
+      const isServing = (): boolean => table.slots.some((slot) => slot.listed && slot.version === version);
+      const running = { ...startAnalysis(analysis, failed, isServing), version };
+      this.current = running;
+      return {
+        stop: () => {
+          running.stop();
+          if (this.current === running) this.current = undefined;
+        },
+      };
+    };
+  }
+}

@@ -1,0 +1,98 @@
+/** How a new software version is rolled out to the servers of a pool, and its defects: plain data. */
+import type { Micros } from '../../../core/time.ts';
+import type { AlertSpec } from '../../../services/monitoring/monitoring.ts';
+import type { Timing } from '../../../services/recurrence.ts';
+
+/** A number of servers, given as a share or as a count. */
+export type ServerAmount = { readonly share: number } | { readonly value: number };
+
+export type ReleaseSpec = BatchRelease | GuidedRelease;
+
+/**
+ * Servers are drained, restarted and awaited, `batch` at a time, with `pause` between batches. No extra servers are
+ * started.
+ */
+export interface BatchRelease extends Timing {
+  readonly batch: number;
+  readonly pause: Micros;
+  readonly bad?: DefectSpec;
+}
+
+/** The new server is started beside the old one, on the same machine, and takes over when it is available. */
+export interface GuidedRelease extends Timing {
+  readonly strategy: ReleaseStrategy;
+  /** A new server is available once it has been ready for so long. */
+  readonly minReady: Micros;
+  /**
+   * A release is stalled if no new server becomes available for this long. As in Kubernetes, that is only reported,
+   * unless there is an analysis.
+   */
+  readonly progressDeadline: Micros;
+  /**
+   * The time from a server's removal from service discovery until it refuses requests, so that callers can learn of it.
+   */
+  readonly preStop: Micros;
+  /** Absent: the release is not analysed and never rolled back. */
+  readonly analysis?: ReleaseAnalysis;
+  readonly bad?: DefectSpec;
+}
+
+export interface ReplacementLimits {
+  /** The maximum number of extra servers. */
+  readonly surge: ServerAmount;
+  /** The maximum number of unavailable servers. */
+  readonly unavailable: ServerAmount;
+}
+
+export type ReleaseStrategy =
+  | ({ readonly kind: 'rolling' } & ReplacementLimits)
+  /** All new servers are started, then all requests go to them at once; the old ones stand by for `keep`. */
+  | { readonly kind: 'blue-green'; readonly keep: Micros }
+  | CanaryStrategy;
+
+/** A rolling update that pauses at each step. After the last step all servers are updated. */
+export interface CanaryStrategy extends ReplacementLimits {
+  readonly kind: 'canary';
+  readonly steps: readonly CanaryStep[];
+  /** A router sends each step's share of the requests to the canary, and all stable servers stay until the last step is over. */
+  readonly trafficRouting?: true;
+}
+
+export interface CanaryStep {
+  /** A share in 0..1 of the servers (see `canary-size.ts`) or, with traffic routing, of the requests. */
+  readonly share: number;
+  readonly for: Micros;
+}
+
+/** Rolls the release back if one of the alerts fires for the new servers. */
+export interface ReleaseAnalysis {
+  readonly every: Micros;
+  /** The target share of successful requests, for alerts that specify none. */
+  readonly objective: number;
+  readonly alerts: readonly AlertSpec[];
+}
+
+/** Servers of a bad version fail requests when all of these conditions hold. */
+export interface DefectSpec {
+  /** The share of the affected requests that fail, in 0..1. */
+  readonly errors: number;
+  /** The server has at least this many requests, including this one. */
+  readonly load: number;
+  /** The server has run for at least this long. */
+  readonly after: Micros;
+  /** The share of the keys that are affected, in 0..1. */
+  readonly keys: number;
+  /** The chance that a release has this defect, in 0..1. Absent: it always has. */
+  readonly chance?: number;
+  /** An operator rolls the release back this long after the defect can first show, if it is still there. Absent: never. */
+  readonly revertAfter?: Micros;
+}
+
+/** Whether its occurrences are drawn, and counted in place of being listed. */
+export const isSeries = ({ recurrence, bad }: ReleaseSpec): boolean =>
+  recurrence !== undefined || bad?.chance !== undefined;
+
+export const isGuided = (release: ReleaseSpec): release is GuidedRelease => 'strategy' in release;
+
+export const routesTraffic = (release: ReleaseSpec): boolean =>
+  isGuided(release) && release.strategy.kind === 'canary' && release.strategy.trafficRouting === true;

@@ -1,0 +1,289 @@
+/**
+ * A server of a pool: queues requests, computes them on the cores of its machine, calls the services that it depends on,
+ * and answers. A request is in progress, and counts towards `concurrency`, from when it leaves the queue until it is
+ * answered. Requests in progress are not interrupted, also when their caller cancels them.
+ *
+ * Starting, it answers `not-ready` until it is ready; from then on it is slow and warms up. Draining, it answers
+ * `not-ready` and finishes what it has. The code that started it decides when it ends.
+ *
+ * A class, since there may be ten thousand of them: methods of their own would fill the caches.
+ */
+import type { Environment, Message, Process, ProcessId } from '../../algorithms/environment.ts';
+import type { Micros } from '../../core/time.ts';
+import type { AttemptObservation } from '../../kernel/observation.ts';
+import { CancelIndex } from './cancel-index.ts';
+import type { PoolSpec } from './pool.ts';
+import {
+  ENVELOPE_BYTES,
+  type PoolMessage,
+  type PoolRequest,
+  type PoolResponse,
+  type ServerFailure,
+} from './pool-messages.ts';
+import { DISCIPLINES } from './queues/disciplines.ts';
+import type { RequestQueue } from './queues/request-queue.ts';
+import type { CallsOver, ServerCalls } from './server-calls.ts';
+import { NO_JOB, type ServerJob, type ServerJobs } from './server-job.ts';
+import { createShedding, type Shedding } from './shedding.ts';
+
+export type ServerState = 'starting' | 'ready' | 'draining';
+
+/** What all servers of a pool share. */
+export interface ServerParts {
+  readonly spec: PoolSpec;
+  /** For the books: servers go by their own clocks. */
+  readonly simulatedClock: { readonly now: Micros };
+  /** On a core of the machine of the process; its `computed` answers. */
+  compute(process: ProcessId, work: Micros, token: number): void;
+  /** Balancer instances that want to hear of idle servers: one is drawn at random each time. */
+  readonly callers: readonly ProcessId[];
+  readonly observer: ServerObserver;
+  readonly books: RequestObserver;
+  readonly jobs: ServerJobs;
+}
+
+/** What a server has for itself, beside its environment. */
+export interface ServerPlan {
+  /** Its number in the pool. */
+  readonly server: number;
+  /** What a start-up takes until the server is ready, and what is added to the work of a request: drawn per call. */
+  readonly readiness: () => Micros;
+  readonly hiccup: () => Micros;
+  /** It exists when the run starts, so it is ready and warm from the beginning. */
+  readonly established?: boolean;
+  /** Makes the calls to other services; `finish` is told when those of a request are over. Absent: there are none. */
+  readonly calls?: (finish: CallsOver) => ServerCalls;
+}
+
+/** Notified at once of each change of a server, so that the code that started it can react. */
+export interface ServerObserver {
+  state(server: number, state: ServerState): void;
+  /** Draining, and nothing is left. */
+  empty(server: number): void;
+}
+
+/** Told what servers do with requests, at once; must not influence them. */
+export interface RequestObserver {
+  /** At the server: waiting and in progress. */
+  present(server: number): number;
+  arrived(server: number): void;
+  /** One has left the queue to be served. */
+  started(server: number): void;
+  /** `late`: of `ok`, its caller had given up by then. */
+  ended(server: number, job: ServerJob, outcome: Exclude<AttemptObservation['outcome'], 'lost'>, late: boolean): void;
+  /** On arrival. */
+  refused(server: number, request: PoolRequest): void;
+}
+
+const READY_TIMER = 0;
+
+export class PoolServer implements Process {
+  // In this order, so that what every request needs shares a cache line or two.
+  readonly parts: ServerParts;
+  private readonly environment: Environment<Message, unknown>;
+  readonly queue: RequestQueue;
+  state: ServerState = 'starting';
+  /** Requests that have left the queue and are not answered. */
+  inProgress = 0;
+  /** There is none before the first cancellation: most callers never cancel. */
+  private cancels: CancelIndex | undefined = undefined;
+  private readonly shedding: Shedding;
+  readonly calls: ServerCalls | undefined;
+  private readonly hiccup: () => Micros;
+  private readonly server: number;
+  private warmAt: Micros = Number.NEGATIVE_INFINITY;
+  private readonly readiness: () => Micros;
+
+  constructor(environment: Environment<Message, unknown>, parts: ServerParts, plan: ServerPlan) {
+    const { queue, shedding, concurrency } = parts.spec;
+    this.environment = environment;
+    this.parts = parts;
+    this.server = plan.server;
+    this.readiness = plan.readiness;
+    if (plan.established === true) this.state = 'ready';
+    this.hiccup = plan.hiccup;
+    this.queue = DISCIPLINES[queue.discipline].create(parts.jobs, queue, (job) => this.turnAway(job, 'dropped'));
+    this.shedding = createShedding(shedding, concurrency);
+    this.calls = plan.calls?.((job, failure) => this.finish(job, failure));
+  }
+
+  /** Requests in the queue. */
+  get waiting(): number {
+    return this.queue.length;
+  }
+
+  /** Takes no new requests from now on. */
+  drain(): void {
+    if (this.state === 'draining') return;
+    this.enter('draining');
+    if (this.inProgress === 0 && this.queue.length === 0) this.parts.observer.empty(this.server);
+  }
+
+  /** Answers a request with an error as it arrives, without queueing or work. */
+  failAtOnce(from: ProcessId, request: PoolRequest, failure: ServerFailure): void {
+    const { server } = this;
+    const { books, jobs, simulatedClock } = this.parts;
+    const now = this.environment.now();
+    const job = jobs.take(server, from, request, now, simulatedClock.now);
+    books.arrived(server);
+    jobs.start(job, now, simulatedClock.now);
+    books.started(server);
+    this.answerJob(job, 'failed', failure);
+    this.leave(job, 'failed', false);
+    if (this.inProgress === 0) this.reportIdle();
+  }
+
+  start(): void {
+    this.parts.observer.state(this.server, 'starting');
+    this.environment.setTimer(READY_TIMER, this.state === 'ready' ? 0 : this.readiness());
+  }
+
+  timeout(): void {
+    // An established server announces itself now as well, because observers and callers may be set up after its boot.
+    if (this.state === 'draining') return;
+    if (this.state === 'starting') this.warmAt = this.environment.now() + this.parts.spec.startUp.length;
+    this.enter('ready');
+  }
+
+  receive(from: ProcessId, received: Message): void {
+    const message = received as PoolMessage;
+    if (message.kind === 'pool/request') this.arrive(from, message);
+    else if (message.kind === 'pool/cancel') this.cancel(from, message.call, message.attempt);
+    else if (message.kind === 'pool/health-check' && this.state === 'ready') {
+      this.environment.send(from, { kind: 'pool/healthy' }, ENVELOPE_BYTES);
+    }
+  }
+
+  computed(token: number): void {
+    // It comes back as a double, which would make an object of every field that holds a job.
+    const job = token | 0;
+    if (this.calls === undefined) this.finish(job, undefined);
+    else this.calls.start(job);
+  }
+
+  synced(): void {}
+
+  storageFailed(): void {}
+
+  private enter(next: ServerState): void {
+    this.state = next;
+    this.parts.observer.state(this.server, next);
+    if (next === 'ready') this.reportIdle();
+  }
+
+  private reportIdle(): void {
+    const { callers } = this.parts;
+    if (callers.length === 0 || this.state !== 'ready') return;
+    const to = callers[Math.floor(this.environment.random() * callers.length)];
+    this.environment.send(to, { kind: 'pool/idle' }, ENVELOPE_BYTES);
+  }
+
+  private answer(
+    to: ProcessId,
+    call: number,
+    slot: number,
+    attempt: number,
+    status: PoolResponse['status'],
+    failure?: ServerFailure,
+    valueBytes = 0,
+  ): void {
+    const reply = status === 'ok' ? this.calls?.reply : undefined;
+    const response: PoolResponse = { kind: 'pool/response', call, slot, attempt, status, failure, reply };
+    const bytes = Math.max(this.parts.spec.responseBytes, valueBytes, reply?.bytes ?? 0);
+    this.environment.send(to, response, ENVELOPE_BYTES + bytes);
+  }
+
+  private answerJob(job: ServerJob, status: PoolResponse['status'], failure?: ServerFailure): void {
+    const { jobs } = this.parts;
+    const valueBytes = status === 'ok' ? jobs.answerBytes(job) : 0;
+    this.answer(jobs.from(job), jobs.call(job), jobs.callerSlot(job), jobs.attempt(job), status, failure, valueBytes);
+  }
+
+  private arrive(from: ProcessId, request: PoolRequest): void {
+    const { server } = this;
+    const { spec, books, jobs, simulatedClock } = this.parts;
+    const busy = this.inProgress >= spec.concurrency;
+    if (this.state !== 'ready' || (busy && this.sheds(request))) {
+      books.refused(server, request);
+      const { call, slot, attempt } = request;
+      this.answer(from, call, slot, attempt, this.state === 'ready' ? 'overload' : 'not-ready');
+      return;
+    }
+    const now = this.environment.now();
+    const job = jobs.take(server, from, request, now, simulatedClock.now);
+    books.arrived(server);
+    this.calls?.arrived?.(job, request);
+    if (!busy) {
+      this.serve(job, now);
+      return;
+    }
+    const leaving = this.queue.push(job);
+    if (leaving !== job) this.cancels?.add(job);
+    if (leaving !== NO_JOB) this.turnAway(leaving, leaving === job ? 'refused' : 'dropped');
+  }
+
+  private sheds({ priority }: PoolRequest): boolean {
+    return this.shedding.sheds(priority, this.queue);
+  }
+
+  /** It has left the queue and is not served. */
+  private turnAway(job: ServerJob, outcome: 'refused' | 'dropped'): void {
+    this.answerJob(job, 'overload');
+    this.leave(job, outcome, false);
+  }
+
+  private serve(job: ServerJob, now: Micros): void {
+    const { parts } = this;
+    this.inProgress++;
+    parts.jobs.start(job, now, parts.simulatedClock.now);
+    parts.books.started(this.server);
+    parts.compute(this.environment.self, (parts.jobs.work(job) + this.hiccup()) * this.slowness(now), job);
+  }
+
+  /** Linear from `1 + slowdown` when it got ready to 1 when it is warm. */
+  private slowness(now: Micros): number {
+    const { slowdown, length } = this.parts.spec.startUp;
+    if (slowdown === 0) return 1;
+    return now < this.warmAt ? 1 + (slowdown * (this.warmAt - now)) / length : 1;
+  }
+
+  private serveNext(now: Micros): void {
+    const { concurrency, dropExpired } = this.parts.spec;
+    while (this.inProgress < concurrency) {
+      const job = this.queue.shift(now);
+      if (job === NO_JOB) return;
+      this.cancels?.remove(job);
+      if (dropExpired && this.parts.jobs.timeLeft(job, now) <= 0) this.leave(job, 'expired', false);
+      else this.serve(job, now);
+    }
+  }
+
+  /** Computed, and all of its calls are over. */
+  protected finish(job: ServerJob, failure: ServerFailure | undefined): void {
+    const { jobs } = this.parts;
+    const now = this.environment.now();
+    this.inProgress--;
+    this.shedding.served(now - jobs.startedAt(job));
+    this.answerJob(job, failure === undefined ? 'ok' : 'failed', failure);
+    if (failure !== undefined) this.leave(job, 'failed', false);
+    else this.leave(job, 'ok', jobs.timeLeft(job, now) <= 0);
+    this.serveNext(now);
+    if (this.inProgress > 0) return;
+    if (this.state === 'draining') this.parts.observer.empty(this.server);
+    else this.reportIdle();
+  }
+
+  private leave(job: ServerJob, outcome: Exclude<AttemptObservation['outcome'], 'lost'>, late: boolean): void {
+    if (this.cancels !== undefined && this.parts.jobs.waits(job)) this.cancels.remove(job);
+    this.parts.books.ended(this.server, job, outcome, late);
+    this.parts.jobs.giveBack(job);
+  }
+
+  private cancel(from: ProcessId, call: number, attempt: number): void {
+    this.cancels ??= new CancelIndex(this.parts.jobs, this.server);
+    const job = this.cancels.find(from, call, attempt);
+    if (job === NO_JOB) return;
+    this.queue.remove(job);
+    this.leave(job, 'cancelled', false);
+  }
+}

@@ -1,0 +1,84 @@
+/** Services of kind `program` in scenario files. A file names a program, and only `--plugin` says which code that is. */
+
+import type { AlgorithmChoice } from '../../core/parameters.ts';
+import { serviceNodes } from '../../scenario/compile/service-context.ts';
+import { algorithmShape } from '../../scenario/decode/algorithm-shape.ts';
+import { quantity } from '../../scenario/decode/quantity.ts';
+import { randomDuration } from '../../scenario/decode/random-quantity.ts';
+import { optional, record, required, withDefault } from '../../scenario/decode/record.ts';
+import type { Decoded, Shape } from '../../scenario/decode/shape.ts';
+import { placementFields } from '../../scenario/format/placement-fields.ts';
+import { nodesShape, serviceKindField } from '../../scenario/format/service-fields.ts';
+import { unlessEverywhere } from '../../scenario/print/node-list.ts';
+import { printAlgorithm } from '../../scenario/print/print-algorithm.ts';
+import { printDistribution } from '../../scenario/print/print-distribution.ts';
+import { printQuantity } from '../../scenario/print/print-quantity.ts';
+import { mapping } from '../../scenario/print/yaml-layout.ts';
+import { say } from '../../scenario/problems/phrases.ts';
+import type { ServiceFormat } from '../../scenario/service-format.ts';
+import { programKind } from './kind.ts';
+import type { ProgramSpec } from './program-spec.ts';
+import { programNamed, programs } from './registry.ts';
+
+const NEEDS_PLUGIN = say('unknown-name', 'no program is registered, and a scenario file alone runs no code', {
+  expected: '--plugin with an adapter that calls registerProgram; see docs/guides/testing-your-own-code.md',
+});
+
+const programChoice: Shape<AlgorithmChoice> = {
+  what: 'the name of a program, or its name with options such as {my-raft: {heartbeat: 50ms}}',
+  schema: () => ({ type: ['string', 'object'] }),
+  decode(node, reporter) {
+    if (programs.size > 0) return algorithmShape('program', programs).decode(node, reporter);
+    reporter.report(node, NEEDS_PLUGIN);
+    return undefined;
+  },
+};
+
+const programShape = () =>
+  record('a program such as {kind: program, program: my-raft}', {
+    kind: serviceKindField('program', 'your own Node.js program, run unchanged on the virtual clock'),
+    program: required(programChoice, 'the name that its adapter registers through --plugin, with its options'),
+    nodes: optional(nodesShape, 'the nodes, with one process on each; all nodes by default'),
+    ...placementFields,
+    restartAfter: withDefault(
+      quantity('duration', { min: 1000 }),
+      { text: '1s', source: 'an assumption for a supervisor such as systemd' },
+      'the time from the end of a process, by an exit or an uncaught error, to its next start',
+    ),
+    messageCost: withDefault(
+      randomDuration,
+      { text: '50us', source: 'an assumption for a small message in Node.js' },
+      'the CPU time for each TCP segment or datagram; the code of a program itself takes no simulated time',
+    ),
+  });
+
+export const programFormat: ServiceFormat<ProgramSpec, Decoded<ReturnType<typeof programShape>>> = {
+  kind: programKind,
+  placeholder: '<program>',
+  distinctiveKeys: ['program'],
+  shape: programShape,
+  compile: ({ name, key, draft: { kind, program, nodes, restartAfter, messageCost } }, { places, reporter }) => ({
+    ...{ kind, name, nodes: serviceNodes(name, key, nodes, places, reporter), restartAfter, messageCost },
+    ...{ program: program.name, options: program.options, code: programNamed(program.name).code },
+  }),
+  checkClient({ program }, { kind, mix, hedge }, node, { reporter }) {
+    const { operations } = programNamed(program);
+    const wanted = kind === 'probe' ? ['write'] : Object.entries(mix).flatMap(([f, share]) => (share > 0 ? f : []));
+    const missing = wanted.find((f) => !operations.some((known) => known === f));
+    const expected = `${operations.join(' or ')}, or ${missing} among the adapter's operations`;
+    if (missing !== undefined)
+      reporter.report(node.key ?? node, say('conflict', `the adapter of ${program} cannot ${missing}`, { expected }));
+    if (hedge !== undefined)
+      reporter.report(node.key ?? node, say('conflict', 'calls to a program cannot be hedged', { expected: 'retry' }));
+  },
+  print: (spec, _, { servers, scope }) =>
+    mapping(
+      ['kind', spec.kind],
+      ['program', printAlgorithm('program', spec.program, spec.options, programs)],
+      ['nodes', unlessEverywhere(spec.nodes, servers, scope)],
+      ['restartAfter', printQuantity('duration', spec.restartAfter)],
+      ['messageCost', printDistribution(spec.messageCost)],
+    ),
+  // An event of a program costs about as much as 50 of the simulator's own.
+  cost: ({ nodes }) => ({ eventsPerRequest: 1000, eventsPerSecond: 2000 * nodes.length }),
+};

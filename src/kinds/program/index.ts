@@ -1,0 +1,12 @@
+import type { Kind } from '../kind.ts';
+import { programFormat } from './format.ts';
+import { programKind } from './kind.ts';
+import type { ProgramSpec } from './program-spec.ts';
+
+declare module '../../services/service.ts' {
+  interface ServiceSpecs {
+    program: ProgramSpec;
+  }
+}
+
+export const program: Kind = { ...programKind, format: programFormat };

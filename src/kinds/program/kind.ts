@@ -1,0 +1,30 @@
+/** The kind `program`. A program is a black box, so it is never known to be idle and its time is never skipped. */
+
+import { groupOf } from '../../services/service.ts';
+import type { ServiceKind } from '../../services/service-kind.ts';
+import { installClient } from '../replicated-store/install-client.ts';
+import { createStoreEgress } from '../replicated-store/store-egress.ts';
+import type { ProgramSpec } from './program-spec.ts';
+import { type ProgramGroup, programNamed } from './registry.ts';
+
+export const programKind: ServiceKind<ProgramSpec, ProgramGroup> = {
+  name: 'program',
+  hasLeader: true,
+  holdsData: true,
+  hasLoad: true,
+  isVerified: true,
+  callable: {
+    keyed: true,
+    connect: ({ name }, caller, { cluster, kernel, trace, seed, service }) =>
+      createStoreEgress({ ...caller, cluster, kernel, trace, seed, store: () => groupOf(programKind, service(name)) }),
+    installClient: ({ name }, { spec, nodes }, { cluster, kernel, trace, seed, service }) =>
+      installClient(cluster, kernel, trace, spec, nodes, [groupOf(programKind, service(name))], seed),
+  },
+  nodes: ({ nodes }) => nodes,
+  install(spec, context) {
+    const program = programNamed(spec.program);
+    if (program.code !== spec.code)
+      throw new Error(`the program ${spec.program} was changed while it was being simulated`);
+    return program.install(spec, context);
+  },
+};

@@ -1,0 +1,57 @@
+/** Services of kind `replicated-store` in scenario files. */
+
+import { replicationSchemes } from '../../../algorithms/replication/registry.ts';
+import { SECOND } from '../../../core/time.ts';
+import type { StoreFigure } from '../../../measure/replication/store-metrics.ts';
+import { STORE_METRICS } from '../../../measure/replication/store-metrics.ts';
+import type { ServiceFormat } from '../../../scenario/service-format.ts';
+import { EVENTS_PER_MESSAGE, prefixed, QUANTILE_NAMES } from '../../../scenario/service-format.ts';
+import { storeKind } from '../kind.ts';
+import type { ReplicatedStoreSpec } from '../store-spec.ts';
+import { isStore } from '../store-spec.ts';
+import { checkOperations, checkStores, idleWithoutStores } from './check-stores.ts';
+import { compileStore } from './compile-store.ts';
+import { printStore } from './print-store.ts';
+import type { StoreDraft } from './store-shape.ts';
+import { storeRecord, storeShape } from './store-shape.ts';
+
+/** A request arrives, is sent, handled and answered, with its timers. */
+const EVENTS_PER_REQUEST = 8;
+
+/** Where a protocol does not say: one heartbeat every 100 ms, as etcd has it. */
+const HEARTBEAT = 100_000;
+
+const backgroundRate = ({ voters, learners, options, consensus }: ReplicatedStoreSpec): number => {
+  // A store without a leader sends no heartbeats.
+  if (replicationSchemes.get(consensus)?.entryPoints(options) === 'all') return 0;
+  const { heartbeatInterval } = options;
+  const interval = typeof heartbeatInterval === 'number' && heartbeatInterval > 0 ? heartbeatInterval : HEARTBEAT;
+  return (2 * (voters.length + learners.length) * EVENTS_PER_MESSAGE * SECOND) / interval;
+};
+
+export const storeFormat: ServiceFormat<ReplicatedStoreSpec, StoreDraft> = {
+  kind: storeKind,
+  placeholder: '<store>',
+  minimal: 'store: {kind: replicated-store, consensus: raft}',
+  shape: storeShape,
+  listedShape: storeRecord,
+  references: ({ configuration = [] }) => configuration.slice(0, 1),
+  nodeSelections: ({ operations }) => operations.length,
+  compile: compileStore,
+  check: checkStores,
+  checkClient: checkOperations,
+  idleSettings: idleWithoutStores,
+  print: printStore,
+  cost(spec) {
+    const copies = replicationSchemes.get(spec.consensus)?.copies?.(spec.options) ?? spec.voters.length;
+    return {
+      eventsPerRequest: EVENTS_PER_REQUEST + 2 * Math.max(0, copies - 1) * EVENTS_PER_MESSAGE,
+      eventsPerSecond: (spec.shards ?? 1) * backgroundRate(spec),
+    };
+  },
+  metricNames({ name, spec }, { replication }) {
+    const hasConsensus = spec !== undefined && isStore(spec) && !replication.has(spec.consensus);
+    const metrics = hasConsensus ? (['lostWrites'] satisfies StoreFigure[]) : Object.keys(STORE_METRICS);
+    return [...prefixed(`failover.${name}`, QUANTILE_NAMES), ...prefixed(`stores.${name}`, metrics)];
+  },
+};

@@ -1,0 +1,71 @@
+/** The messages about services of kind `replicated-store` in scenario files. */
+import { anyOf, list, quote, say } from '../../../scenario/problems/phrases.ts';
+
+export const storeMessages = {
+  needsNoConfiguration: (scheme: string) => say('conflict', `${scheme} does not use a configuration store`),
+  keepsNoConfiguration: (name: string, stores: readonly string[]) =>
+    say('unknown-name', `${quote(name)} cannot be the configuration store`, {
+      expected:
+        stores.length === 0
+          ? 'a store with a consensus protocol'
+          : `a store with a consensus protocol: ${stores.join(', ')}`,
+    }),
+  onlyWithConsensus: (key: string, scheme: string) =>
+    say('conflict', `${key}: only with a consensus protocol, not with ${scheme}`),
+  staysWhereItIs: (scheme: string) =>
+    say('conflict', `${scheme} cannot move to other nodes: the replicas of each key are fixed`, {
+      expected: 'no run-on, or a store with consensus, primary-backup, chain or craq',
+    }),
+  onlyBeside: (key: string, other: string) => say('conflict', `${key} needs ${other}, which is missing`),
+  notAVersion: (version: string, protocol: string, known: readonly string[]) =>
+    say('unknown-name', `${quote(version)} is not a version of ${protocol}`, { expected: anyOf(known) }),
+  versionWithoutRestart: () =>
+    say('conflict', 'a version is installed by a restart', { expected: 'restart: n1 beside it, or finalize' }),
+  refusedByScheme: (operation: string, service: string, scheme: string, known: readonly string[]) =>
+    say(
+      'conflict',
+      `${service} does not support ${operation}: ${scheme} replication with these options cannot carry it out`,
+      {
+        expected: list(known),
+      },
+    ),
+  nodesAndVoters: () =>
+    say('conflict', 'both nodes and voters are given', {
+      expected: 'voters (who votes), or nodes (where it runs, all but learners and spares vote)',
+    }),
+  manyVoters: (count: number, service: string) =>
+    say(
+      'questionable',
+      `${count} nodes vote in ${service}: every write waits for ${Math.floor(count / 2) + 1} of them`,
+      {
+        expected: 'voters: with 3 to 9 nodes, the others as learners or not at all',
+      },
+    ),
+  callOfShards: (store: string) =>
+    say('conflict', `${store} has several shards, and only clients can call those`, {
+      expected: 'a store without shards',
+    }),
+  versionOfNothing: (version: string, known: readonly string[]) =>
+    say('unknown-name', `no store on these machines has a protocol with a version ${quote(version)}`, {
+      expected: known.length === 0 ? 'a replicated store with a consensus protocol' : anyOf(known),
+    }),
+  rollbackOfNothing: () =>
+    say('conflict', 'there is nothing to roll back', {
+      expected: 'version: the version to upgrade to, such as raft-2',
+    }),
+  rollbackTooEarly: () => say('out-of-range', 'the rollback comes before the upgrade', { expected: 'a time after at' }),
+  notAReplica: (node: string, service: string) =>
+    say('unknown-reference', `${node} runs no replica of ${service}`, {
+      expected: 'one of its voters, learners or spares',
+    }),
+  hedgeOnStore: () =>
+    say('conflict', 'a replicated store has one leader: a hedged request would go to the same node', {
+      expected: 'no hedge, or a pool as target',
+    }),
+  roleOfNoStore: (service: string) =>
+    say('bad-target', `${service} is not a replicated store: it has no leader, followers or majority`, {
+      expected: `the target "nodes of ${service}" (all at once) or "each node of ${service}" (independently)`,
+    }),
+  forPoolsOnly: (key: string) =>
+    say('conflict', `${key} do not apply to a replicated store`, { expected: 'a pool as target' }),
+};

@@ -1,0 +1,177 @@
+/** A `services.<name>` of kind replicated-store: a key-value store replicated by a consensus protocol. */
+
+import type { ConsensusProtocol } from '../../../algorithms/consensus/consensus.ts';
+import type { ReplicationScheme } from '../../../algorithms/replication/replication.ts';
+import { algorithmName, algorithmShape, parameterFields } from '../../../scenario/decode/algorithm-shape.ts';
+import { listOf } from '../../../scenario/decode/collections.ts';
+import { quantity } from '../../../scenario/decode/quantity.ts';
+import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
+import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
+import { choice, references, text } from '../../../scenario/decode/scalars.ts';
+import {
+  type Decoded,
+  type Definitions,
+  type JsonSchema,
+  located,
+  type Shape,
+} from '../../../scenario/decode/shape.ts';
+import { DEFAULTS } from '../../../scenario/defaults.ts';
+import { placementFields } from '../../../scenario/format/placement-fields.ts';
+import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
+import { messages } from '../../../scenario/messages.ts';
+import type { Reporter } from '../../../scenario/problems/reporter.ts';
+import type { Vocabulary } from '../../../scenario/vocabulary.ts';
+import { entryOf, type TreeNode } from '../../../scenario/yaml/tree.ts';
+import { RECONFIGURATION_ORDERS, type ReconfigurationOrder } from '../reconfiguration/reconfiguration.ts';
+
+const oneNode = references('the name of a node');
+
+const ORDERS = Object.keys(RECONFIGURATION_ORDERS) as ReconfigurationOrder[];
+
+const operation = record('an operation such as {at: 40s, add-voter: n6}', {
+  at: required(quantity('duration'), 'the time, counted from the end of the warm-up'),
+  for: optional(quantity('duration'), 'how long the operator keeps retrying (default: until the operation succeeds)'),
+  'add-voter': optional(oneNode, 'adds this replica as a voter, or promotes it'),
+  'add-learner': optional(oneNode, 'adds this replica as a learner, which follows the log without a vote'),
+  remove: optional(oneNode, 'a replica leaves'),
+  'transfer-leadership': optional(oneNode, 'transfers leadership to this replica'),
+  replace: optional(
+    record('a membership such as {voters: [n1, n2, n3]}', {
+      voters: required(nodesShape, 'the new set of voters'),
+      learners: optional(nodesShape, 'the new set of learners'),
+    }),
+    'replaces the whole membership at once, by joint consensus',
+  ),
+  'run-on': optional(
+    nodesShape,
+    'moves the store to exactly these nodes, step by step: missing replicas are started and added, and the ' +
+      'others are removed and stopped',
+  ),
+  order: withDefault(
+    choice('order', ORDERS),
+    DEFAULTS.reconfigurationOrder,
+    `of run-on. ${ORDERS.map((order) => `${order}: ${RECONFIGURATION_ORDERS[order]}`).join('. ')}`,
+  ),
+  restart: optional(oneNode, 'restarts this node cleanly; a node that is down still gets the new version'),
+  version: optional(
+    located(text('the name of a version')),
+    'with restart: the protocol version that the replica runs afterwards, such as raft-2 (default: unchanged)',
+  ),
+  finalize: optional(
+    located(text('the name of a version')),
+    'once all replicas run this version, they may write formats that earlier versions cannot read; no rollback ' +
+      'is possible after that',
+  ),
+});
+
+const cpu = record('CPU costs: request, message', {
+  request: withDefault(randomDuration, DEFAULTS.requestCost, 'CPU time for a client request, on any core'),
+  message: withDefault(randomDuration, DEFAULTS.messageCost, 'CPU time for a message between replicas, one at a time'),
+});
+
+/** Any value: decoded once the protocol is known. */
+const later: Shape<TreeNode> = { what: 'options', schema: () => ({ type: 'object' }), decode: (node) => node };
+
+const consensusShape = (vocabulary: Vocabulary) =>
+  algorithmName('consensus protocol', [...vocabulary.consensus.keys()]);
+
+export const storeRecord = (vocabulary: Vocabulary) =>
+  record('a service such as {kind: replicated-store, consensus: raft}', {
+    kind: serviceKindField(
+      'replicated-store',
+      'a key-value store that is replicated by a consensus protocol or a replication scheme',
+    ),
+    consensus: optional(
+      consensusShape(vocabulary),
+      'the consensus protocol that replicates it; either this or `replication` is needed',
+    ),
+    replication: optional(
+      algorithmName('replication method', [...vocabulary.replication.keys(), ...vocabulary.consensus.keys()]),
+      'the replication scheme or consensus protocol that keeps its copies',
+    ),
+    options: optional(later, 'options of the protocol or scheme'),
+    configuration: optional(
+      references('the name of a replicated store'),
+      'the store that keeps the list of members, for schemes that need one (default: a service that never fails)',
+    ),
+    stateMachine: optional(
+      algorithmShape('state machine', vocabulary.stateMachines),
+      'the state machine that applies the log and keeps the client sessions (default: key-value)',
+    ),
+    clientLibrary: optional(
+      algorithmShape('client library', vocabulary.clientLibraries),
+      'the client library, which chooses replicas, retries and keeps sessions (default: session-client)',
+    ),
+    shards: optional(
+      located(quantity('integer', { min: 1, max: 1000 })),
+      'the number of replica groups on the same nodes, each with its own leader and hash partition of the keys ' +
+        '(default: 1)',
+    ),
+    nodes: optional(nodesShape, 'the nodes that it runs on; all nodes by default'),
+    ...placementFields,
+    voters: optional(
+      located(nodesShape),
+      'replicas that vote; by default all of `nodes` that are not learners or spares',
+    ),
+    learners: optional(nodesShape, 'replicas that follow without a vote'),
+    spares: optional(nodesShape, 'replicas that are not in the initial membership and wait to be added'),
+    transport: withDefault(
+      choice('transport', ['stream', 'datagram']),
+      DEFAULTS.transport,
+      'stream: in order, like TCP. datagram: may be lost, duplicated, reordered',
+    ),
+    cpu: withDefault(cpu, { text: '{}', source: 'see its keys' }, 'the CPU cost of requests and messages'),
+    queueLimit: withDefault(
+      quantity('integer', { min: 1, max: 1e9 }),
+      DEFAULTS.queueLimit,
+      'the maximum number of requests that wait for the CPU; further ones are rejected',
+    ),
+    operations: withDefault(
+      listOf('a list of operations such as {at: 40s, add-voter: n6}', located(operation)),
+      { text: '[]', source: 'none' },
+      'admin operations: moves to other nodes, membership changes, leadership transfers, restarts and upgrades',
+    ),
+  });
+
+/** With its protocol or scheme as `consensus`, whichever key named it. */
+export const storeShape = (vocabulary: Vocabulary) => {
+  const shape = storeRecord(vocabulary);
+  /** One variant for each protocol and scheme, since the options depend on it. */
+  const schema = (definitions: Definitions): JsonSchema => {
+    const base = shape.schema(definitions);
+    const { consensus: _, replication: __, ...properties } = base.properties as JsonSchema;
+    const variant =
+      (key: string) =>
+      ({ name, summary, options }: ConsensusProtocol | ReplicationScheme): JsonSchema => ({
+        ...base,
+        properties: {
+          ...properties,
+          [key]: { const: name, description: summary },
+          options: { ...record('', parameterFields(options)).schema(definitions), description: `options of ${name}` },
+        },
+        required: [...((base.required as string[] | undefined) ?? []), key],
+      });
+    const protocols = [...vocabulary.consensus.values()];
+    const schemes = [...vocabulary.replication.values()];
+    return {
+      anyOf: [...protocols.map(variant('consensus')), ...[...schemes, ...protocols].map(variant('replication'))],
+    };
+  };
+  const decode = (node: TreeNode, reporter: Reporter) => {
+    const draft = shape.decode(node, reporter);
+    if (node.type !== 'map') return undefined;
+    const [consensus, replication] = [entryOf(node, 'consensus'), entryOf(node, 'replication')];
+    if (consensus !== undefined && replication !== undefined) {
+      reporter.report(replication.key, messages.onlyOneOf('replication method', 'consensus'));
+    } else if (consensus === undefined && replication === undefined) {
+      const place = node.key ?? { ...node, end: node.start + 1 };
+      reporter.report(place, messages.missingKey('consensus', node.path, consensusShape(vocabulary).what));
+    }
+    const named = draft?.consensus ?? draft?.replication;
+    return draft === undefined || named === undefined ? undefined : { ...draft, consensus: named };
+  };
+  return { what: shape.what, schema, decode };
+};
+
+export type StoreDraft = NonNullable<ReturnType<ReturnType<typeof storeShape>['decode']>>;
+export type OperationDraft = Decoded<typeof operation>;

@@ -1,0 +1,120 @@
+/** The kind `replicated-store`: a key-value store that is replicated by a consensus protocol or a replication scheme. */
+
+import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
+import { electionTimeoutOf } from '../../algorithms/consensus/timers.ts';
+import type { ProcessId } from '../../algorithms/environment.ts';
+import { replicationSchemes } from '../../algorithms/replication/registry.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import { storeFamily } from '../../measure/replication/store-metrics.ts';
+import { groupOf, groupsOf } from '../../services/service.ts';
+import type { ServiceKind } from '../../services/service-kind.ts';
+import type { ObservedState, ServiceStatus } from '../../services/service-status.ts';
+import { storeRequests } from './failed-requests.ts';
+import { installClient } from './install-client.ts';
+import { keySpaceOfStore } from './key-space.ts';
+import { disksOfShards } from './lost-shards.ts';
+import type { ReplicatedStore } from './replicated-store.ts';
+import { installReplicatedStore } from './replicated-store.ts';
+import { shardsOf, viewOfShards } from './shards.ts';
+import { storeSteadyState } from './steady-state.ts';
+import { storeAsDisrupted } from './store-disruption.ts';
+import { createStoreEgress } from './store-egress.ts';
+import { storeExtrapolator } from './store-extrapolator.ts';
+import { watchStoreHealth } from './store-health.ts';
+import type { StoreReplica } from './store-replica.ts';
+import type { ReplicatedStoreSpec } from './store-spec.ts';
+import { replicaNodes } from './store-spec.ts';
+
+/** The playground shows at most this many shards of a store on one machine. */
+const SHARDS_SHOWN_MAX = 4;
+
+export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
+  name: 'replicated-store',
+  hasLeader: true,
+  holdsData: true,
+  hasLoad: true,
+  callable: {
+    keyed: true,
+    viaLeader: true,
+    connect: ({ name }, caller, { cluster, kernel, trace, seed, service }) =>
+      createStoreEgress({ ...caller, cluster, kernel, trace, seed, store: () => groupOf(storeKind, service(name)) }),
+    installClient: ({ name }, { spec, nodes, keySpace }, { cluster, kernel, trace, seed, service }) =>
+      installClient(cluster, kernel, trace, spec, nodes, groupsOf(storeKind, [service(name)]), seed, keySpace),
+    keySpace: keySpaceOfStore,
+    shards: ({ shards = 1 }) => shards,
+  },
+  idle: {
+    // Shards, the agents of a configuration store and anti-entropy have periods and random draws of their own.
+    isPeriodic: ({ requestCost, messageCost, consensus, configuration, shards = 1 }) =>
+      requestCost.kind === 'constant' &&
+      messageCost.kind === 'constant' &&
+      shards === 1 &&
+      configuration === undefined &&
+      replicationSchemes.get(consensus)?.steadyCopies === undefined,
+  },
+  fastForward: {},
+  requests: storeRequests,
+  metrics: storeFamily,
+  nodes: replicaNodes,
+  auxiliaryMachine: ({ name, consensus, configuration, voters }) =>
+    configuration === undefined && replicationSchemes.get(consensus)?.configured === true
+      ? { name: `${name}/configuration`, nodes: voters, apart: true }
+      : undefined,
+  reliesOn: ({ configuration }) => (configuration === undefined ? [] : [configuration]),
+  adminOperations: ({ operations }) => operations.filter(({ type }) => type !== 'run-on'),
+  plannedChanges: ({ operations }) => ({ 'run-on': operations.filter(({ type }) => type === 'run-on').length }),
+  install(spec, context) {
+    const { cluster, kernel, trace, seed, system, auxiliaryNode, service } = context;
+    const versions = (system.maintenance ?? []).flatMap(({ version }) => version ?? []);
+    const storeOf = (name: string): ReplicatedStore => groupOf(storeKind, service(name));
+    const shards = shardsOf(spec).map((shard) =>
+      installReplicatedStore(cluster, kernel, trace, shard, seed, auxiliaryNode(shard), storeOf, versions),
+    );
+    const steadyState = storeSteadyState(context, shards);
+    return {
+      spec,
+      groups: shards,
+      view: viewOfShards(spec.name, shards),
+      steadyState,
+      disks: disksOfShards(shards, context),
+      extrapolator: storeExtrapolator(spec, shards, steadyState, { cluster, kernel, trace, system }),
+      health: (context) => shards.map((shard) => watchStoreHealth(shard, cluster, kernel.now, context)),
+      monitored: { calledAs: shards.map(({ name }) => name) },
+      maintenance: { stores: shards, disrupted: () => shards.map((shard) => storeAsDisrupted(cluster, shard)) },
+      statusOn: (node, observed) =>
+        shards.slice(0, SHARDS_SHOWN_MAX).map((shard) => replicaStatus(cluster, shard, node, observed)),
+    };
+  },
+};
+
+export function replicaStatus(
+  cluster: Cluster,
+  store: ReplicatedStore,
+  node: NodeId,
+  { logs, now }: ObservedState,
+): ServiceStatus {
+  const service = store.name;
+  const status = store.status(node);
+  if (status === undefined) return { service, state: 'does not run', term: 0 };
+  const { role, term, leader, commitIndex, appliedIndex, membership } = status;
+  const protocol = consensusProtocols.get(store.spec.consensus);
+  const nameOf = (process: ProcessId): string => cluster.topology.nodes[cluster.nodeOf(process)].name.split('@')[0];
+  const votes = protocol && membership.voters.includes(store.processOn(node));
+  const replica = cluster.processAt(store.processOn(node)) as StoreReplica | undefined;
+  const timeout = votes && role !== 'leader' ? electionTimeoutOf(replica?.consensus?.state) : undefined;
+  return {
+    service,
+    state: role,
+    term,
+    epoch: protocol?.logs === 'slots' ? 'ballot' : undefined,
+    leader: leader === undefined ? undefined : nameOf(leader),
+    votes,
+    committed: commitIndex,
+    applied: appliedIndex,
+    log: logs.endOf(store.processOn(node)),
+    waits: store.awaiting(node, nameOf),
+    timeoutAt: timeout && now() + cluster.timeUntil(node, timeout.deadline),
+    timeoutLength: timeout?.length,
+  };
+}

@@ -1,0 +1,98 @@
+/**
+ * Calls of a server to a replicated store. Its keys are `<pool>/<hash>`, apart from those of clients, whose histories are
+ * then complete without what servers write.
+ */
+
+import type { StoreOperation } from '../../algorithms/client-library/client-library.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { randomStream } from '../../core/random/random-stream.ts';
+import type { Micros } from '../../core/time.ts';
+import type { ServerWriteObservation } from '../../kernel/observation.ts';
+import type { Trace } from '../../kernel/trace.ts';
+import type { CallerSite, Egress } from '../../services/egress.ts';
+import type { SystemSpec } from '../../services/service-kind.ts';
+import type { CacheSpec } from '../cache/cache.ts';
+import type { ReplicatedStore } from './replicated-store.ts';
+import { createStoreCaller, type StoreCaller } from './store-caller.ts';
+import { StoreEvidence } from './store-evidence.ts';
+
+export interface StoreEgressPlan extends CallerSite {
+  readonly cluster: Cluster;
+  readonly kernel: { readonly now: number };
+  readonly trace: Trace;
+  readonly seed: number;
+  readonly store: () => Pick<ReplicatedStore, 'name' | 'processes' | 'createClient'>;
+}
+
+interface OpenCall {
+  readonly operation: StoreOperation;
+  readonly since: Micros;
+}
+
+const VALUE_BYTES = 100;
+
+/** The mean size of the values that other services write to a store. With several callers, it is the largest one's. */
+export function calledValueBytes(store: string, { services }: Pick<SystemSpec, 'services'>): number {
+  const sizes = services.flatMap((service) => {
+    const { cache } = service as { readonly cache?: CacheSpec };
+    return cache?.origin === store ? createDistribution(cache.entrySize).mean : [];
+  });
+  return sizes.length === 0 ? VALUE_BYTES : Math.max(...sizes);
+}
+
+export function createStoreEgress(plan: StoreEgressPlan): Egress {
+  const { cluster, kernel, trace, seed, name, service, node, index, call, store } = plan;
+  const { timeout, attemptTimeout, retry } = call;
+  const random = randomStream(seed, `retry/${name}`);
+  let caller: StoreCaller | undefined;
+  let evidence: StoreEvidence;
+
+  const process = cluster.addProcess({
+    name,
+    service,
+    node,
+    transport: 'stream',
+    create(environment) {
+      const { processes: replicas, createClient } = store();
+      const first = index % replicas.length;
+      const calls = { replicas, first, timeout, attemptTimeout, retry, valueBytes: VALUE_BYTES, random };
+      evidence = new StoreEvidence({ service: call.target, caller: node, replicas, cluster, kernel });
+      caller = createStoreCaller(createClient, environment, calls, evidence.attemptLost);
+      return caller.client;
+    },
+  });
+
+  const publishWrite = (
+    { id, f, key }: StoreOperation,
+    { type, value, position }: Pick<ServerWriteObservation, 'type' | 'value' | 'position'>,
+    invokedAt: Micros,
+  ): void => {
+    if (!call.write || !trace.wants('server-write')) return;
+    const time = kernel.now;
+    trace.publish({ kind: 'server-write', time, id, type, service: store().name, f, key, value, invokedAt, position });
+  };
+
+  return {
+    process,
+    call({ key, timeout, valueBytes }, done): OpenCall | undefined {
+      const since = kernel.now;
+      const operation = caller?.call(
+        call.write ? 'write' : 'read',
+        `${service}/${key}`,
+        { timeout, valueBytes },
+        (outcome, ended) => {
+          publishWrite(ended, outcome, since);
+          if (outcome.type === 'ok') done(true);
+          else done(false, evidence.of(ended, since, outcome.reason));
+        },
+      );
+      if (operation !== undefined) publishWrite(operation, { type: 'invoke', value: operation.value }, since);
+      return operation && { operation, since };
+    },
+    inspect(handle) {
+      const open = handle as OpenCall | undefined;
+      return open ? evidence.of(open.operation, open.since, 'timeout') : undefined;
+    },
+  };
+}

@@ -1,0 +1,64 @@
+/** A replicated store in the statistical fast-forward. */
+import { replicationSchemes } from '../../algorithms/replication/registry.ts';
+import { HOUR, type Micros } from '../../core/time.ts';
+import { fastForwardMessages } from '../../services/extrapolation/messages.ts';
+import {
+  type SteadyService,
+  type SteadyWorld,
+  steadyStateExtrapolator,
+} from '../../services/extrapolation/steady-state-extrapolator.ts';
+import type { Service } from '../../services/service.ts';
+import type { SystemSpec } from '../../services/service-kind.ts';
+import type { SteadyState } from '../../services/steady-state.ts';
+import type { ReplicatedStore } from './replicated-store.ts';
+import { calledValueBytes } from './store-egress.ts';
+import { type ReplicatedStoreSpec, replicaNodes } from './store-spec.ts';
+
+/** A scheme without a log cannot be told of writes in bulk. While a replica is down they are simulated, for this long at most. */
+const MISSED_WRITES_MAX: Micros = HOUR;
+
+export function storeExtrapolator(
+  spec: ReplicatedStoreSpec,
+  shards: readonly ReplicatedStore[],
+  steadyState: SteadyState,
+  world: SteadyWorld & { readonly system: SystemSpec },
+): NonNullable<Service['extrapolator']> {
+  const { cluster, kernel, system } = world;
+  const hasLog = replicationSchemes.get(spec.consensus)?.writeKeys === undefined;
+  const sum = (of: (shard: ReplicatedStore) => number): number => shards.reduce((total, shard) => total + of(shard), 0);
+  const users = system.clients.filter(({ kind }) => kind !== 'probe');
+  const direct = users.find(({ target }) => target === spec.name);
+  // The calls of a pool have the keys of its clients.
+  const keys = hasLog ? (direct ?? users[0])?.keys : undefined;
+  let downSince: Micros | undefined;
+  const service: SteadyService = {
+    name: spec.name,
+    nodes: replicaNodes(spec),
+    steadyState,
+    servesAs: shards.map(({ name }) => name),
+    writes: {
+      count: () => (hasLog ? sum((shard) => Math.max(0, ...logEnds(shard))) : 0),
+      like: { valueBytes: direct?.valueBytes ?? calledValueBytes(spec.name, system), keys },
+    },
+    backlog: () => sum((shard) => shard.pending() + (hasLog ? lagOf(shard) : 0)),
+    needsRequests() {
+      downSince = hasLog || spec.voters.every(cluster.isRunning) ? undefined : (downSince ?? kernel.now);
+      return kernel.now < (downSince ?? -Infinity) + MISSED_WRITES_MAX
+        ? fastForwardMessages.missingWrites(spec.name)
+        : undefined;
+    },
+  };
+  return (context) => steadyStateExtrapolator(service, world, context);
+}
+
+/** The last index of each running voter. */
+const logEnds = (shard: ReplicatedStore): number[] =>
+  shard.replicas().flatMap((node) => {
+    const status = shard.status(node);
+    return status?.membership.voters.includes(shard.processOn(node)) === true ? status.lastIndex : [];
+  });
+
+function lagOf(shard: ReplicatedStore): number {
+  const ends = logEnds(shard);
+  return ends.length === 0 ? 0 : Math.max(...ends) - Math.min(...ends);
+}

@@ -1,0 +1,200 @@
+/** A `services.<name>` of kind sharded-store. */
+import { SECOND } from '../../../core/time.ts';
+import { algorithmName, algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
+import { listOf } from '../../../scenario/decode/collections.ts';
+import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
+import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
+import { optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
+import { choice, references, text, truth } from '../../../scenario/decode/scalars.ts';
+import { type Decoded, located, type Shape } from '../../../scenario/decode/shape.ts';
+import { DEFAULTS } from '../../../scenario/defaults.ts';
+import { placementFields } from '../../../scenario/format/placement-fields.ts';
+import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
+import type { Vocabulary } from '../../../scenario/vocabulary.ts';
+import type { TreeNode } from '../../../scenario/yaml/tree.ts';
+import { RANGES_MAX } from '../sharded-spec.ts';
+
+/** The default of `replicas`. */
+export const REPLICAS = 3;
+
+const PD = "TiKV's placement driver";
+const OF_KEYS = { text: '{}', source: 'see its keys' };
+const key = text('a key such as k500');
+const count = quantity('integer', { min: 1, max: 1e6 });
+
+const split = record('thresholds such as {size: 144MiB, load: 2500/s}', {
+  size: withDefault(
+    located(quantity('size', { min: 1 })),
+    { text: '144MiB', source: 'region-max-size of TiKV with its regions of 96 MiB' },
+    'a larger range is split in the middle of its data',
+  ),
+  load: withDefault(
+    quantity('rate', { above: 0 }),
+    { text: '2500/s', source: 'a choice: a third of what one core serves with the default CPU costs' },
+    'a busier range is split in the middle of its recent requests',
+  ),
+});
+
+const merge = record('thresholds such as {size: 20MiB, after: 1h}', {
+  size: withDefault(
+    quantity('size'),
+    { text: '20MiB', source: `max-merge-region-size of ${PD}, for regions of 96 MiB` },
+    'a smaller range merges with a neighbour, if together they have at most 75 % of split.size and 50 % of split.load; 0B: never',
+  ),
+  after: withDefault(
+    quantity('duration'),
+    { text: '1h', source: 'a choice: longer than a burst of load' },
+    'the least time since either range was split or merged',
+  ),
+});
+
+const driver = record('settings such as {interval: 10s, lostAfter: 30min}', {
+  heartbeat: withDefault(
+    located(quantity('duration', { min: SECOND / 100 })),
+    { text: '1s', source: 'a choice: the shortest default election timeout' },
+    'between two heartbeats of a node; after three missed ones the followers of its ranges are woken',
+  ),
+  interval: withDefault(
+    located(quantity('duration', { min: SECOND / 100 })),
+    { text: '10s', source: 'a choice: long enough to average the load of a range' },
+    'between two reports of sizes and loads, and between two scheduling rounds; a multiple of heartbeat',
+  ),
+  lostAfter: withDefault(
+    quantity('duration'),
+    { text: '30min', source: PD },
+    'the replicas of a node that is silent for this long are replaced',
+  ),
+  moves: withDefault(
+    count,
+    { text: '4', source: `a choice: the limit of ${PD} on hot-range moves` },
+    'the most concurrent moves for balancing and draining',
+  ),
+  repairs: withDefault(count, { text: '64', source: PD }, 'the most concurrent replacements of lost replicas'),
+  copyRate: withDefault(
+    quantity('bandwidth', { min: 1 }),
+    { text: '32MiB/s', source: 'a choice: a quarter of a 1 Gbit/s link' },
+    'the highest rate at which the data of a range is copied to each new replica; copies share disks and links',
+  ),
+  storeLimit: withDefault(
+    unlimitedOr('rate', { above: 0 }),
+    { text: 'unlimited', source: `a choice: only disks and links limit moves; ${PD} has 15/min` },
+    'how many replicas a node may gain in a period, and how many balancing may take from it',
+  ),
+});
+
+const scaling = record('scaling such as {min: 3, max: 12}', {
+  min: optional(located(count), 'the minimum number of nodes (default: replicas)'),
+  max: optional(located(count), 'the maximum number of nodes; required with instances (default: all its nodes)'),
+  startup: withDefault(
+    quantity('duration'),
+    { text: '1min', source: 'a choice: the boot of a cloud machine' },
+    'from the request for a node until it runs',
+  ),
+});
+
+const operation = record('an operation such as {at: 1min, drain: n2}', {
+  at: required(quantity('duration'), 'the time, counted from the end of the warm-up'),
+  join: optional(
+    nodesShape,
+    'these nodes become members. A node whose first operation is join is switched off until then',
+  ),
+  drain: optional(nodesShape, 'the replicas of these nodes move to others, and the nodes are then switched off'),
+  split: optional(key, 'a new range begins at this key'),
+  merge: optional(key, 'the range with this key merges with the one before it, or the first range with the second'),
+  move: optional(key, 'a replica of the range with this key moves to the node `to`'),
+  to: optional(references('the name of a node'), 'with move: the node of the new replica'),
+});
+
+/** Any value. It is decoded once the protocol is known. */
+const later: Shape<TreeNode> = { what: 'options', schema: () => ({ type: 'object' }), decode: (node) => node };
+
+export const shardedShape = (vocabulary: Vocabulary) =>
+  record('a service such as {kind: sharded-store, ranges: 30}', {
+    kind: serviceKindField(
+      'sharded-store',
+      'a key-value store whose key ranges are consensus groups that split, merge and move between nodes',
+    ),
+    ranges: withDefault(
+      located(quantity('integer', { min: 1, max: RANGES_MAX })),
+      { text: '1', source: 'as a new table' },
+      'the initial number of ranges, which divide the keys evenly',
+    ),
+    partitioning: withDefault(
+      choice('partitioning', ['range', 'hash']),
+      { text: 'range', source: 'as in TiKV and CockroachDB' },
+      'range: the keys k0, k1, … stay in order. hash: ranges divide the hashes of the keys',
+    ),
+    keyCount: optional(
+      quantity('integer', { min: 1, max: 1e9 }),
+      'how many keys k0, k1, … the ranges divide (default: the most that one of its clients has)',
+    ),
+    data: optional(
+      located(quantity('size')),
+      'the data that it holds at the start, without copies (default: 64MiB for each range)',
+    ),
+    replicas: withDefault(
+      located(quantity('integer', { min: 1, max: 9 })),
+      { text: String(REPLICAS), source: 'the fewest that tolerate a failure' },
+      'the replicas of each range, and of the placement driver',
+    ),
+    spreadOver: optional(
+      located(choice('failure domain', ['region', 'zone', 'rack', 'node'])),
+      'no two replicas of a range share such a domain (default: the widest level at which its nodes differ, as evenly as possible)',
+    ),
+    consensus: withDefault(
+      algorithmName('consensus protocol', [...vocabulary.consensus.keys()]),
+      { text: 'raft', source: 'as in TiKV and CockroachDB' },
+      'the protocol of every range and of the placement driver',
+    ),
+    options: optional(later, 'options of the protocol; snapshotEvery and snapshotKeep default to 256 and 64 here'),
+    hibernate: withDefault(
+      truth,
+      { text: 'true', source: 'as in TiKV' },
+      'idle ranges send no heartbeats, and notice a failed leader a little later',
+    ),
+    placement: withDefault(
+      algorithmShape('range placement', vocabulary.rangePlacements),
+      { text: 'by-count', source: 'the simplest policy that balances' },
+      'the policy that places and balances replicas and leaders',
+    ),
+    split: withDefault(split, OF_KEYS, 'when a range is split'),
+    merge: withDefault(merge, OF_KEYS, 'when two ranges are merged'),
+    driver: withDefault(driver, OF_KEYS, 'the placement driver'),
+    autoscaler: optional(
+      located(algorithmShape('autoscaler', vocabulary.autoscaling)),
+      'adds and drains nodes; it decides once in each driver.interval',
+    ),
+    scaling: optional(located(scaling), 'the bounds of the autoscaler'),
+    nodes: optional(nodesShape, 'the nodes that it runs on; all nodes by default'),
+    ...placementFields,
+    transport: withDefault(
+      choice('transport', ['stream', 'datagram']),
+      DEFAULTS.transport,
+      'stream: in order, like TCP. datagram: may be lost, duplicated, reordered',
+    ),
+    cpu: withDefault(
+      record('CPU costs: request, message', {
+        request: withDefault(randomDuration, DEFAULTS.requestCost, 'CPU time for a client request, on any core'),
+        message: withDefault(
+          randomDuration,
+          DEFAULTS.messageCost,
+          'CPU time for a message to a replica, one at a time for each replica',
+        ),
+      }),
+      OF_KEYS,
+      'the CPU cost of requests and messages',
+    ),
+    queueLimit: withDefault(
+      quantity('integer', { min: 1, max: 1e9 }),
+      DEFAULTS.queueLimit,
+      'the most requests that wait for the CPU at one replica; further ones are rejected',
+    ),
+    operations: withDefault(
+      listOf('a list of operations such as {at: 1min, drain: n2}', located(operation)),
+      { text: '[]', source: 'none' },
+      'admin operations: nodes join or are drained, and ranges split, merge or move',
+    ),
+  });
+
+export type ShardedDraft = Decoded<ReturnType<typeof shardedShape>>;
+export type RangeOperationDraft = Decoded<typeof operation>;

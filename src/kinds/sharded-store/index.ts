@@ -1,0 +1,12 @@
+import type { Kind } from '../kind.ts';
+import { shardedStoreFormat } from './format/format.ts';
+import { shardedStoreKind } from './kind.ts';
+import type { ShardedStoreSpec } from './sharded-spec.ts';
+
+declare module '../../services/service.ts' {
+  interface ServiceSpecs {
+    'sharded-store': ShardedStoreSpec;
+  }
+}
+
+export const shardedStore: Kind = { ...shardedStoreKind, format: shardedStoreFormat };

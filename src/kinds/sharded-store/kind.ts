@@ -1,0 +1,137 @@
+/** The kind `sharded-store`: a key-value store whose ranges are consensus groups that split, merge and move. */
+
+import type { Extrapolator, ExtrapolatorContext } from '../../services/extrapolation/extrapolator.ts';
+import { steadyStateExtrapolator } from '../../services/extrapolation/steady-state-extrapolator.ts';
+import { groupOf } from '../../services/service.ts';
+import type { InstallContext, ServiceKind, SystemSpec } from '../../services/service-kind.ts';
+import type { ServiceStatus } from '../../services/service-status.ts';
+import type { SteadyState } from '../../services/steady-state.ts';
+import type { KeySpace } from '../../workload/probe-keys.ts';
+import { storeRequests } from '../replicated-store/failed-requests.ts';
+import { installClient } from '../replicated-store/install-client.ts';
+import { calledValueBytes, createStoreEgress } from '../replicated-store/store-egress.ts';
+import { keyPositions, POSITIONS } from './key-positions.ts';
+import { watchLostRanges } from './lost-ranges.ts';
+import { rangeFamily } from './measure/range-metrics.ts';
+import { observeRanges } from './observe-ranges.ts';
+import { rangeMaintenance, watchRangeHealth } from './range-health.ts';
+import { DRIVER_GROUP, type ReplicaPlace } from './range-messages.ts';
+import { ROUTER } from './range-router.ts';
+import { loadDependence, rangeSteadyState } from './range-steady-state.ts';
+import type { ShardedStoreSpec } from './sharded-spec.ts';
+import { ShardedStore } from './sharded-store.ts';
+
+/** A store with few ranges may split into more, so its probes cover at least this many parts of the key space. */
+const PROBED_PARTS_MIN = 32;
+
+export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
+  name: 'sharded-store',
+  hasLeader: true,
+  holdsData: true,
+  dataBytes: ({ data }) => data,
+  hasLoad: true,
+  callable: {
+    keyed: true,
+    viaLeader: true,
+    connect: ({ name }, caller, context) =>
+      createStoreEgress({
+        ...caller,
+        cluster: context.cluster,
+        kernel: context.kernel,
+        trace: context.trace,
+        seed: context.seed,
+        store: () => calledStore(name, context),
+      }),
+    installClient({ name }, { spec, nodes, keySpace }, context) {
+      const { cluster, kernel, trace, seed } = context;
+      return installClient(cluster, kernel, trace, spec, nodes, [calledStore(name, context)], seed, keySpace);
+    },
+    keySpace,
+  },
+  idle: { obstacle: loadDependence, isPeriodic: () => false },
+  fastForward: { obstacle: loadDependence },
+  requests: storeRequests,
+  metrics: rangeFamily,
+  nodes: ({ nodes }) => nodes,
+  adminOperations: ({ operations }) => operations,
+  install(spec, context) {
+    const store = new ShardedStore(spec, context);
+    const leader = (): number | undefined => spec.nodes[store.driver()?.place.node ?? -1];
+    const replicas = (): number[] => spec.nodes.filter((_, node) => store.catalog.nodes[node] !== 'off');
+    const steadyState = rangeSteadyState(store);
+    return {
+      spec,
+      steadyState,
+      extrapolator: (extrapolation) => rangeExtrapolator(store, steadyState, extrapolation),
+      groups: [store],
+      disks: watchLostRanges(store),
+      spreadData: { nodes: replicas, redundancy: spec.replicas, isCompleteOn: (nodes) => holdAllRanges(store, nodes) },
+      view: { name: spec.name, replicas, leader },
+      // A node that joins is a member before its machine is provisioned.
+      monitored: { machines: () => replicas().filter((node) => !context.cluster.isSwitchedOff(node)) },
+      health: (health) => [watchRangeHealth(store, health)],
+      maintenance: rangeMaintenance(store),
+      statusOn: (node) => statusOn(store, spec.nodes.indexOf(node)),
+    };
+  },
+  observe(stores, context) {
+    const results = stores.map((store) => [store.spec.name, observeRanges(store, context)] as const);
+    return () => Object.fromEntries(results.map(([name, result]) => [name, result()]));
+  },
+};
+
+function rangeExtrapolator(store: ShardedStore, steadyState: SteadyState, context: ExtrapolatorContext): Extrapolator {
+  const { name, nodes } = store.spec;
+  const writes = {
+    count: () => store.writesServed,
+    like: { valueBytes: calledValueBytes(name, store.context.system) },
+  };
+  const base = steadyStateExtrapolator({ name, nodes, steadyState, writes }, store.context, context);
+  return {
+    ...base,
+    extrapolate(estimate) {
+      const extrapolation = base.extrapolate(estimate);
+      return {
+        ...extrapolation,
+        finish(from, load) {
+          store.extrapolatedFrom = from;
+          extrapolation.finish(from, load);
+        },
+      };
+    },
+  };
+}
+
+function holdAllRanges({ spec, catalog, processes }: ShardedStore, nodes: readonly number[]): boolean {
+  const given = new Set(nodes);
+  const isUsable = (place: ReplicaPlace): boolean =>
+    given.has(spec.nodes[place.node]) && processes.running(place) !== undefined;
+  return [...catalog.ranges.values()].every(({ start, end, replicas }) => start === end || replicas.some(isUsable));
+}
+
+/** The store as its clients see it: one address, behind which their router finds the range. */
+function calledStore(name: string, { service }: InstallContext) {
+  const { createClient } = groupOf(shardedStoreKind, service(name));
+  return { name, createClient, processes: [ROUTER], processOn: () => ROUTER };
+}
+
+function keySpace(spec: ShardedStoreSpec, system: SystemSpec): KeySpace {
+  const positionOf = keyPositions(spec, system);
+  const partitions = spec.ranges * Math.ceil(PROBED_PARTS_MIN / spec.ranges);
+  const partitionOf = (key: string): number => Math.floor((positionOf(key) / POSITIONS) * partitions);
+  return { partitions, partitionOf, keysPerPartition: 1, sweep: partitions };
+}
+
+function statusOn({ spec, catalog, processes }: ShardedStore, node: number): ServiceStatus[] {
+  if (node < 0) return [];
+  if (catalog.nodes[node] === 'off') return [{ service: spec.name, state: 'is no member', term: 0 }];
+  const running = processes.runningOn(node);
+  const ranges = running.filter(({ origin }) => origin.range !== DRIVER_GROUP);
+  const led = ranges.filter(({ isLeader }) => isLeader).length;
+  const state = `${catalog.nodes[node] === 'draining' ? 'draining, ' : ''}leads ${led} of ${ranges.length} ranges`;
+  const drivers = running
+    .filter(({ origin }) => origin.range === DRIVER_GROUP)
+    .map(({ consensus }) => consensus.status())
+    .map(({ role, term }) => ({ service: `${spec.name} driver`, state: role, term }));
+  return [{ service: spec.name, state, term: 0 }, ...drivers];
+}

@@ -1,0 +1,88 @@
+/** One run of the groups of workers: a lane for each worker, who leads when, and the writes of leaders that had a successor. */
+import { type ChartMaker, ROWS, type Row } from '../../../report/chart.ts';
+import { chosenRun, onAxis, timeUnitFor, WIDTH } from '../../../report/charts/layout.ts';
+import { chooseLanes, timetableEncodings } from '../../../report/charts/timetable.ts';
+import { FAULT_COLOUR, INK, OUTCOME_COLOURS, STATE_COLOURS } from '../../../report/theme.ts';
+
+const MAX_LANES = 40;
+const STALE = 'write took effect';
+const REFUSED = 'write refused';
+
+const STATES = [
+  ['leads', STATE_COLOURS.leader],
+  ['waits', STATE_COLOURS.follower],
+  ['paused', STATE_COLOURS.paused],
+  ['down', STATE_COLOURS.down],
+  ['fault', FAULT_COLOUR],
+  [STALE, INK],
+  [REFUSED, OUTCOME_COLOURS.ok],
+] as const;
+
+export const leadersChart: ChartMaker = (_result, runs) => {
+  const run = chosenRun(runs);
+  const groups = Object.values(run?.elections ?? {}).flatMap(({ timeline }) => timeline ?? []);
+  if (run === undefined || groups.length === 0) return undefined;
+  const unit = timeUnitFor(run.virtualSeconds);
+  const row = (lane: string, state: string, from: number, to: number): Row => ({
+    lane,
+    state,
+    start_seconds: from,
+    end_seconds: to,
+    start: onAxis(from, unit),
+    end: onAxis(to, unit),
+  });
+  const drawn = groups.flatMap(({ spans }) => spans);
+  const all = new Set(drawn.map(({ node }) => node));
+  const led = new Set(drawn.filter(({ state }) => state === 'leads').map(({ node }) => node));
+  const workers = new Set(chooseLanes(all, led, MAX_LANES));
+  const faults = (run.timeline?.faults ?? []).filter(({ nodes }) => nodes.some((node) => workers.has(node)));
+  const rows = [
+    ...faults.map(({ fault, startSeconds, endSeconds }) => row(`fault: ${fault}`, 'fault', startSeconds, endSeconds)),
+    ...groups.flatMap(({ spans, writes }) => [
+      ...spans.map(({ node, state, startSeconds, endSeconds }) => row(node, state, startSeconds, endSeconds)),
+      ...writes.map(({ node, atSeconds, effect }) =>
+        row(node, effect === 'stale' ? STALE : REFUSED, atSeconds, atSeconds),
+      ),
+    ]),
+  ].filter(({ lane, state }) => state === 'fault' || workers.has(String(lane)));
+  const lanes = [...new Set(faults.map(({ fault }) => `fault: ${fault}`)), ...workers];
+  const shown = STATES.filter(([state]) => rows.some((each) => each.state === state));
+  const { x, x2, y, color } = timetableEncodings({
+    ...{ lanes, states: shown, unit, virtualSeconds: run.virtualSeconds },
+    columns: 'width < 420 ? 2 : 6',
+  });
+  const tooltip = [
+    { field: 'lane', type: 'nominal' as const, title: 'lane' },
+    { field: 'state', type: 'nominal' as const, title: 'state' },
+    { field: 'start_seconds', type: 'quantitative' as const, title: 'from, seconds', format: ',.6~f' },
+    { field: 'end_seconds', type: 'quantitative' as const, title: 'to, seconds', format: ',.6~f' },
+  ];
+  const bars = (states: readonly string[], height: number) => ({
+    transform: [{ filter: { field: 'state', oneOf: [...states] } }],
+    mark: { type: 'bar' as const, height, clip: true },
+    encoding: { x, x2, y, color, tooltip },
+  });
+  const hidden =
+    all.size > workers.size ? ` Of ${all.size} workers, the ${workers.size} that led first are drawn.` : '';
+  return {
+    name: 'leaders',
+    title: 'Workers that acted as leader',
+    caption: `The run with seed ${run.seed}. A worker's bar is tall while it acts as the leader, so overlapping tall bars mean two leaders at once. Ticks are writes of a former leader, which were either rejected by fencing or took effect.${hidden}`,
+    columns: ['lane', 'state', 'start_seconds', 'end_seconds', 'start', 'end'],
+    rows,
+    spec: {
+      data: { name: ROWS },
+      width: WIDTH,
+      height: { step: 26 },
+      layer: [
+        bars(['waits'], 3),
+        bars(['leads', 'paused', 'down', 'fault'], 14),
+        {
+          transform: [{ filter: { field: 'state', oneOf: [STALE, REFUSED] } }],
+          mark: { type: 'tick', thickness: 2, height: 24, clip: true },
+          encoding: { x, y, color, tooltip },
+        },
+      ],
+    },
+  };
+};

@@ -1,0 +1,62 @@
+/** Shrinks a failed Maelstrom test to fewer requests, faults and nodes, as long as it fails with the same property. */
+import { SECOND } from '../core/time.ts';
+import { ddmin } from '../hunt/shrink/ddmin.ts';
+import type { ProgramCode } from '../programs/bundle/program-code.ts';
+import { judgeTest } from './judge-test.ts';
+import { runTest } from './run-test.ts';
+import type { TestOptions, TestPlan } from './test-plan.ts';
+
+/** Counts, and not a time, so that the result is the same on every machine. */
+const BUDGET = { runs: 400, messages: 3_000_000 };
+
+export function shrinkTest(
+  code: ProgramCode,
+  options: TestOptions,
+  failed: { readonly plan: TestPlan; readonly property: string },
+  isStopped: () => boolean,
+): TestPlan {
+  let best = failed.plan;
+  const left = { ...BUDGET };
+  const accept = (change: Partial<TestPlan>): boolean => {
+    if (left.runs-- <= 0 || left.messages <= 0 || isStopped()) return false;
+    const plan = { ...best, ...change };
+    const run = runTest(code, options, plan);
+    left.messages -= run.messageCounts.clients + run.messageCounts.servers;
+    if (judgeTest(run, options, plan.seed).failure?.property !== failed.property) return false;
+    best = plan;
+    return true;
+  };
+  const removeSteps = (): void => {
+    if (!accept({ requests: [] })) ddmin(best.requests, (requests) => accept({ requests }));
+    if (!accept({ faults: [] })) ddmin(best.faults, (faults) => accept({ faults }));
+  };
+  // One request that fails for a good reason would show this property too, and say nothing about the bug.
+  if (failed.property === 'never-succeeds') return best;
+  removeSteps();
+  while (best.nodeCount > 1 && accept(withoutLastNode(best)));
+  accept(endingEarly(best));
+  removeSteps();
+  return best;
+}
+
+/** Its requests go to its predecessor, and its faults end. */
+function withoutLastNode({ nodeCount, requests, faults }: TestPlan): Partial<TestPlan> {
+  const last = nodeCount - 1;
+  const others = (nodes: readonly number[]): number[] => nodes.filter((node) => node !== last);
+  return {
+    nodeCount: last,
+    requests: requests.map((request) => ({ ...request, node: Math.min(request.node, last - 1) })),
+    faults: faults
+      .map((fault) => {
+        const isolatesLast = fault.type === 'partition' && fault.nodes.length === 1 && fault.nodes[0] === last;
+        return { ...fault, nodes: isolatesLast ? [last - 1] : others(fault.nodes), bridges: others(fault.bridges) };
+      })
+      .filter(({ nodes }) => nodes.length > 0),
+  };
+}
+
+function endingEarly({ timeLimit, requests, faults }: TestPlan): Partial<TestPlan> {
+  const end = Math.min(timeLimit, (requests.at(-1)?.at ?? 0) + SECOND);
+  const cut = faults.filter(({ from }) => from < end).map((fault) => ({ ...fault, to: Math.min(fault.to, end) }));
+  return { timeLimit: end, faults: cut };
+}

@@ -1,5 +1,0 @@
-/** A thread of `maelstrom test`. */
-import { serveTasks } from '../threads/serve-tasks.ts';
-import { performTestTask } from './test-tasks.ts';
-
-serveTasks(performTestTask);

@@ -1,0 +1,259 @@
+/**
+ * The client library of a program: it runs the adapter's `perform` on the client's machine, one attempt at a time per operation.
+ *
+ * A black box has no client sessions, so a write is retried only after a definite failure. Otherwise it waits until the operation's
+ * timeout and ends with an unknown outcome. A read is also retried after an error or after `attemptTimeout`.
+ */
+import type {
+  ClientObserver,
+  ClientPlan,
+  Demand,
+  FailureReason,
+  OperationName,
+  OperationOutcome,
+  StoreClient,
+  StoreOperation,
+} from '../../algorithms/client-library/client-library.ts';
+import { createLastSeen } from '../../algorithms/client-library/client-state.ts';
+import type { Environment, Message, ProcessId, TimerId } from '../../algorithms/environment.ts';
+import { createRetryBudget, deposit, type RetryBudget, withdraw } from '../../algorithms/retry/budgets.ts';
+import { fullJitter } from '../../algorithms/retry/call-policy.ts';
+import type { Value } from '../../algorithms/state-machine/key-value-command.ts';
+import type { Micros } from '../../core/time.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import { MISMATCH } from '../../verify/history/history-event.ts';
+import type { HistoryValue } from '../../verify/history/history-value.ts';
+import type { ProgramOperation } from '../adapter.ts';
+import { isolationModelOf, transactionOf } from '../transactions.ts';
+import { AdapterProcess } from './adapter-process.ts';
+import type { PerformOutcome } from './client-main.ts';
+import { type ProgramWorld, publishOutput } from './program-world.ts';
+
+interface InFlight extends StoreOperation {
+  /** As the adapter gets it. */
+  request: ProgramOperation;
+  /** Negative, because the guest has the positive ids. */
+  readonly timer: TimerId;
+  readonly deadline: Micros;
+  /** The position of the node that is asked. */
+  target: number;
+  redirects: number;
+  /** The attempt in flight; undefined during a back-off. */
+  attempt: number | undefined;
+}
+
+const SERIAL_UNIT = 1_000_000;
+
+export class ProgramClient implements StoreClient {
+  private readonly world: ProgramWorld;
+  private readonly environment: Environment;
+  private readonly plan: ClientPlan;
+  private readonly observer: ClientObserver;
+  private readonly node: NodeId;
+  private readonly adapter: AdapterProcess;
+  private readonly isTransactional: boolean;
+  private readonly budget: RetryBudget;
+  private readonly lastSeen = createLastSeen();
+  private readonly inFlight = new Map<TimerId, InFlight>();
+  /** The position of the node that gets the next operation. */
+  private preferred: number;
+  private serial = 0;
+
+  constructor(world: ProgramWorld, environment: Environment, plan: ClientPlan, observer: ClientObserver) {
+    this.world = world;
+    this.environment = environment;
+    this.plan = plan;
+    this.observer = observer;
+    this.node = world.context.cluster.nodeOf(environment.self);
+    this.adapter = new AdapterProcess(world, environment, this.node);
+    this.isTransactional = isolationModelOf(world.program.adapter) !== undefined;
+    this.budget = createRetryBudget(plan.retry.budget);
+    this.preferred = plan.first;
+  }
+
+  readonly invoke = (f: OperationName, key: string, user: number, demand: Demand = {}): void => {
+    const { environment, plan, world } = this;
+    const id = this.nextId();
+    const written = f === 'read' || f === 'delete' ? null : (demand.value ?? id);
+    const expected = (demand.expected === undefined ? this.lastSeen.get(key) : demand.expected) as HistoryValue;
+    const plain: ProgramOperation = f === 'cas' ? { f, key, value: written, expected } : { f, key, value: written };
+    const operation: InFlight = {
+      ...{
+        id,
+        user,
+        f,
+        key,
+        value: argumentOf(plain) as Value,
+        attempts: 1,
+        waited: 0,
+        redirects: 0,
+        attempt: undefined,
+      },
+      request: this.requestOf(plain),
+      timer: -++this.serial,
+      deadline: environment.now() + Math.min(plan.timeout, demand.timeout ?? plan.timeout),
+      target: demand.via === undefined ? this.preferred : world.processes.indexOf(demand.via),
+    };
+    this.inFlight.set(operation.timer, operation);
+    deposit(this.budget, environment.now());
+    this.observer.invoked(operation);
+    this.record(operation, 'invoke', argumentOf(operation.request));
+    this.attempt(operation);
+  };
+
+  pending(): number {
+    return this.inFlight.size;
+  }
+
+  waiting(): readonly StoreOperation[] {
+    return [...this.inFlight.values()];
+  }
+
+  start(): void {}
+  synced(): void {}
+  storageFailed(): void {}
+
+  receive(from: ProcessId, message: Message): void {
+    this.adapter.machine.receive(from, message);
+  }
+
+  disconnected(peer: ProcessId): void {
+    this.adapter.machine.disconnected(peer);
+  }
+
+  timeout(timer: TimerId): void {
+    const operation = this.inFlight.get(timer);
+    if (timer >= 0) this.adapter.timeout(timer);
+    else if (operation !== undefined) this.expired(operation);
+  }
+
+  private requestOf(plain: ProgramOperation): ProgramOperation {
+    const { program, nextOperation } = this.world;
+    const { adapter } = program;
+    if (this.isTransactional && adapter.translate === undefined) return transactionOf(adapter, plain, nextOperation);
+    return {
+      key: plain.key,
+      value: null,
+      ...((adapter.translate?.(plain) ?? plain) as Partial<ProgramOperation>),
+    } as ProgramOperation;
+  }
+
+  /** Each attempt at a transaction is one of its own, with new values. Otherwise a read of an aborted attempt would look valid. */
+  private reattempt(operation: InFlight): void {
+    const { f, key } = operation;
+    if (this.isTransactional && f !== 'read') {
+      this.record(operation, 'fail', argumentOf(operation.request));
+      operation.request = this.requestOf({ f, key, value: this.nextId() });
+      this.record(operation, 'invoke', argumentOf(operation.request));
+    }
+    this.attempt(operation);
+  }
+
+  private nextId(): number {
+    return this.world.nextOperation() * SERIAL_UNIT + this.environment.self;
+  }
+
+  private attempt(operation: InFlight): void {
+    const { environment, plan, world } = this;
+    environment.setTimer(operation.timer, Math.min(plan.attemptTimeout, operation.deadline - environment.now()));
+    world.allowEvents();
+    const node = world.hostnames[operation.target];
+    operation.attempt = this.adapter.perform(operation.request, node, (outcome) => this.attempted(operation, outcome));
+  }
+
+  private attempted(operation: InFlight, outcome: PerformOutcome): void {
+    const { world } = this;
+    operation.attempt = undefined;
+    if (outcome.error === undefined) {
+      this.succeed(operation, outcome.value as HistoryValue | undefined);
+      return;
+    }
+    const text = `${operation.request.f} ${operation.key} at ${world.hostnames[operation.target]}: ${outcome.error}`;
+    publishOutput(world, this.node, 'system', text);
+    const hint = outcome.definite ? world.hostnames.indexOf(outcome.leader ?? '') : -1;
+    if (hint >= 0 && hint !== operation.target && operation.redirects++ < world.hostnames.length) {
+      operation.target = hint;
+      this.reattempt(operation);
+      return;
+    }
+    this.avoid(operation.target);
+    if (outcome.definite || operation.f === 'read') this.retry(operation, 'failed');
+    else this.complete(operation, { type: 'info', value: operation.value, reason: 'failed' });
+  }
+
+  private expired(operation: InFlight): void {
+    const left = operation.deadline - this.environment.now();
+    const { attempt, f, value } = operation;
+    if (attempt === undefined) {
+      this.reattempt(operation);
+      return;
+    }
+    this.avoid(operation.target);
+    const keepsWaiting = f !== 'read' || operation.attempts >= this.plan.retry.attempts;
+    if (left > 0 && keepsWaiting) {
+      this.environment.setTimer(operation.timer, left);
+      return;
+    }
+    operation.attempt = undefined;
+    this.adapter.abandon(attempt);
+    if (f === 'read') this.retry(operation, 'timeout');
+    else this.complete(operation, { type: 'info', value, reason: 'timeout' });
+  }
+
+  private avoid(target: number): void {
+    if (this.preferred === target) this.preferred = (target + 1) % this.world.hostnames.length;
+  }
+
+  /** The operation has had no effect so far. */
+  private retry(operation: InFlight, reason: FailureReason): void {
+    const { environment, plan } = this;
+    const now = environment.now();
+    const pause = fullJitter(operation.attempts, plan.retry.backoff, plan.random);
+    const mayRetry = operation.attempts < plan.retry.attempts && now + pause < operation.deadline;
+    if (!mayRetry || !withdraw(this.budget, now)) {
+      this.complete(operation, { type: 'fail', value: operation.value, reason: mayRetry ? 'retry-budget' : reason });
+      return;
+    }
+    operation.attempts++;
+    operation.redirects = 0;
+    operation.target = (operation.target + 1) % this.world.hostnames.length;
+    environment.setTimer(operation.timer, pause);
+  }
+
+  private succeed(operation: InFlight, result: HistoryValue | undefined): void {
+    const { f, key, request, target } = operation;
+    const { judge, spec, program } = this.world;
+    this.preferred = target;
+    if (request.f === 'cas' && result === false) {
+      this.complete(operation, { type: 'fail', value: operation.value, reason: MISMATCH });
+      return;
+    }
+    if (f !== 'read') judge.acknowledged(spec.nodes[target]);
+    const value = f === 'read' ? ((result ?? null) as Value) : operation.value;
+    if (f !== 'append') this.lastSeen.set(key, f === 'read' ? value : (request.value as Value));
+    const isTranslated = program.adapter.translate !== undefined && request.f !== 'cas';
+    const hasResult = f === 'read' || this.isTransactional || (isTranslated && result !== undefined);
+    const recorded = hasResult ? (result ?? null) : argumentOf(request);
+    this.complete(operation, { type: 'ok', value }, recorded);
+  }
+
+  private complete(operation: InFlight, outcome: OperationOutcome, recorded = argumentOf(operation.request)): void {
+    this.inFlight.delete(operation.timer);
+    this.environment.cancelTimer(operation.timer);
+    this.record(operation, outcome.type, recorded, outcome.reason);
+    this.observer.completed(operation, outcome);
+  }
+
+  private record(
+    { id, request }: InFlight,
+    type: OperationOutcome['type'] | 'invoke',
+    value: HistoryValue,
+    reason?: string,
+  ): void {
+    this.world.judge.record({ process: id, type, f: request.f, key: request.key, value, ...(reason && { reason }) });
+  }
+}
+
+/** The value of an invocation in a history. */
+const argumentOf = ({ f, value, expected = null }: ProgramOperation): HistoryValue =>
+  f === 'cas' ? [expected, value] : value;

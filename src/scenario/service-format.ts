@@ -1,0 +1,163 @@
+/**
+ * The contract of a kind of service in scenario files. A kind's format is in `<kind>.ts`, and its larger parts are in the folder of
+ * the same name. Formats must not import the registry: they get what they need of other kinds from their contexts.
+ */
+
+import type { NodePlan } from '../cluster/topology.ts';
+import type { Micros } from '../core/time.ts';
+import type { QUANTILE_METRICS } from '../measure/metric-meaning.ts';
+import type { BaseSpec, ServiceSpec } from '../services/service.ts';
+import type { ServiceKind } from '../services/service-kind.ts';
+import type { ClientSpec } from '../workload/client.ts';
+import type { ClientContext } from './compile/compile-clients.ts';
+import type { Ineffective } from './compile/ineffective-settings.ts';
+import type { MeasuredService } from './compile/known-metrics.ts';
+import type { DraftOf, ServiceContext } from './compile/service-context.ts';
+import type { TopologyIndex } from './compile/topology-index.ts';
+import type { Shape } from './decode/shape.ts';
+import type { PlacementDraft } from './format/placement-fields.ts';
+import { messages } from './messages.ts';
+import type { ServiceKinds } from './print/print-call-policy.ts';
+import type { Mapping } from './print/yaml-layout.ts';
+import type { Sentence } from './problems/problem.ts';
+import type { Reporter } from './problems/reporter.ts';
+import type { Scenario } from './scenario.ts';
+import type { Vocabulary } from './vocabulary.ts';
+import type { ScalarNode, TreeNode } from './yaml/tree.ts';
+
+/** What every decoded service has. */
+export interface ServiceDraft extends Partial<PlacementDraft> {
+  readonly kind: string;
+  readonly nodes?: readonly ScalarNode[];
+}
+
+export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends ServiceDraft = ServiceDraft> {
+  readonly kind: Pick<ServiceKind<Spec>, 'name' | 'callable' | 'holdsData'>;
+  /** Stands for a service's name in `fivenines list metrics`, such as `<pool>`. */
+  readonly placeholder: string;
+  /** Keys that identify the kind where a file omits `kind`, so that the other keys can still be checked. */
+  readonly distinctiveKeys?: readonly string[];
+  /**
+   * An entry of `services` that sets as little as possible. The printer omits the values that equal those of this entry. Absent if
+   * every entry needs a plug-in: `print` then gets no `standard`.
+   */
+  readonly minimal?: string;
+  /** Decodes the service. The JSON Schema and the kind's topic in `fivenines list` are derived from it. */
+  shape(vocabulary: Vocabulary): Shape<Draft>;
+  /** The shape whose keys are listed, if that is not `shape`. */
+  listedShape?(vocabulary: Vocabulary): Shape<unknown>;
+  /** Further values of `kind`, with keys of their own, that are decoded to a draft of this kind. */
+  readonly presets?: Readonly<Record<string, (vocabulary: Vocabulary) => Shape<Draft>>>;
+  /** Lets the services of this kind change each other's drafts before they are compiled. */
+  prepare?(drafts: readonly DraftOf<Draft>[], reporter: Reporter): readonly DraftOf<Draft>[];
+  /** The places at which it names other services. */
+  references?(draft: Draft): readonly ScalarNode[];
+  /** How many further expressions it has that may each select all nodes. Files with too many are refused. */
+  nodeSelections?(draft: Draft): number;
+  /** How many nodes of its own it needs. Absent or undefined: `instances`. */
+  nodeCount?(draft: Draft): number | undefined;
+  /** The `instances` of a service with nodes of its own. Absent: the number of these nodes. */
+  instances?(spec: Spec): number;
+  compile(service: DraftOf<Draft>, context: ServiceContext): Spec | undefined;
+  /** Checks between services. Called once for each file, after all services are compiled. */
+  check?(file: CompiledServices<Draft>): void;
+  /** Checks a client that calls the service. `node` is the client's entry in the file. */
+  checkClient?(spec: Spec, client: ClientSpec, node: TreeNode, context: ClientContext): void;
+  /** The mean time in which it answers a call when it is idle. Absent: the checks of load take it as 0. */
+  responseTime?(spec: Spec, load: LoadContext): Micros;
+  /** The most requests that it can serve, and what limits them. Absent: it is taken not to saturate. */
+  capacity?(spec: Spec, load: LoadContext): { readonly perSecond: number; readonly resource: string };
+  /** Warns if the service is offered more work than it can do. */
+  checkLoad?(spec: Spec, load: OfferedLoad): void;
+  /** Settings that have no effect if the file has them. Called once for each file, even without services of this kind. */
+  idleSettings?(scenario: Scenario): readonly Ineffective[];
+  /** The error for a caller of a kind that cannot be called. Absent: a general message. */
+  refusal?(service: string, caller: 'client' | 'service'): Sentence;
+  /** The error for a fault whose target names a service of a kind without nodes. */
+  faultRefusal?(service: string): Sentence;
+  /** The inverse of `shape` and `compile`. `standard` is the compiled `minimal`. RangeError for an unknown algorithm. */
+  print(spec: Spec, standard: Spec, context: PrintContext): Mapping;
+  /** Whether it fails at random or again and again, apart from the scenario's faults. A run is then a sample, and not an experiment. */
+  failsAtRandom?(spec: Spec): boolean;
+  cost?(spec: Spec, context: CostContext): ServiceCost;
+  /** The whole names of its metrics. Absent: those that its metric family declares. */
+  metricNames?(service: MeasuredService, vocabulary: Vocabulary): readonly string[];
+}
+
+export interface CompiledServices<Draft> extends Omit<ServiceContext, 'formats'> {
+  readonly services: readonly ServiceSpec[];
+  /** The decoded services of this kind. */
+  readonly drafts: readonly DraftOf<Draft>[];
+  /** The `references` of all services in the file. */
+  readonly references: readonly ScalarNode[];
+}
+
+export interface OfferedLoad extends Pick<Scenario, 'services' | 'jobs'> {
+  /** Requests per second at the peak, from clients and through other services. */
+  readonly rate: number;
+  /** See `ServiceFormat.responseTime`. */
+  responseTimeOf(service: string): Micros;
+  /** The service's name in the file. */
+  readonly key: ScalarNode;
+  readonly places: TopologyIndex;
+  readonly reporter: Reporter;
+}
+
+export interface PrintContext {
+  readonly servers: readonly NodePlan[];
+  /** The nodes on which the service runs unless it names others: its own, or else the shared ones. */
+  readonly scope: readonly NodePlan[];
+  readonly kinds: ServiceKinds;
+  readonly vocabulary: Vocabulary;
+  /** The paths that `compare.vary` sets. If two keys exclude each other, the one that is varied must be printed. */
+  readonly varied?: readonly string[];
+}
+
+export interface CostContext extends Pick<Scenario, 'services' | 'clients'> {
+  /** The requests that reach the service in one run. */
+  readonly requests: number;
+}
+
+/** What a service costs to simulate, to an order of magnitude. Absent members count nothing, unless they name a default. */
+export interface ServiceCost {
+  /** Default: 3, as measured for a pool in which nothing is refused or retried. */
+  readonly eventsPerRequest?: number;
+  /** Events that happen with or without requests. */
+  readonly eventsPerSecond?: number;
+  readonly bytesAtStart?: number;
+  /** The memory that it takes in addition when all its queues are full. */
+  readonly bytesQueued?: number;
+}
+
+/** A message is delivered, goes through the CPU and is answered. */
+export const EVENTS_PER_MESSAGE = 3;
+
+/** The error for a client or a service that calls `service`; undefined if its kind can be called. */
+export function refusalOf(
+  { kind, refusal }: ServiceFormat,
+  service: string,
+  caller: 'client' | 'service',
+): Sentence | undefined {
+  if (kind.callable !== undefined) return undefined;
+  return refusal?.(service, caller) ?? messages.answersNoCalls(service, kind.name);
+}
+
+/** The names `<prefix>.<metric>`. */
+export const prefixed = (prefix: string, metrics: Iterable<string>): string[] =>
+  [...metrics].map((metric) => `${prefix}.${metric}`);
+
+/** The quantile names, with the most commonly used first. */
+export const QUANTILE_NAMES: readonly (keyof typeof QUANTILE_METRICS)[] = [
+  'p50',
+  'p90',
+  'p99',
+  'p999',
+  'mean',
+  'max',
+  'count',
+];
+
+/** What the arithmetic of a service's load depends on. */
+export interface LoadContext extends Pick<OfferedLoad, 'responseTimeOf'> {
+  readonly places: Pick<TopologyIndex, 'nodes'>;
+}

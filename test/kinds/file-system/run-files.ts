@@ -1,0 +1,17 @@
+/** Runs a file system named `files`, with nine data servers in three zones unless `keys` says otherwise. */
+import { type FileRun, fileFamily } from '../../../src/kinds/file-system/measure/file-metrics.ts';
+import { sectionOf } from '../../../src/measure/metric-family.ts';
+import type { RunResult } from '../../../src/measure/result.ts';
+import { runText } from '../../services/run-text.ts';
+
+export const filesText = (duration: string, keys: string, rest = '', services = ''): string => `duration: ${duration}
+topology: {zones: [a, b, c]}
+services:
+  files: {kind: file-system, ${keys}}
+  ${services}
+${rest}`;
+
+export const metricsOf = (result: RunResult, name = 'files'): Record<string, number> =>
+  Object.fromEntries(fileFamily.values(fileFamily.summarize([sectionOf(result, fileFamily)?.[name] as FileRun], [1])));
+
+export const measureFiles = (...parts: Parameters<typeof filesText>) => metricsOf(runText(filesText(...parts)));

@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest';
+import { createHistogram } from '../../../../src/core/statistics/histogram.ts';
+import { watchElections } from '../../../../src/kinds/worker-group/measure/watch-elections.ts';
+import { createScript, micros } from '../../../measure/script.ts';
+
+type Script = ReturnType<typeof createScript>;
+
+function observe(act: (script: Script) => void) {
+  const script = createScript('workers');
+  const finish = watchElections(script.trace, {
+    groups: [{ name: 'workers', nodes: [0, 1] }],
+    names: ['n1', 'n2'],
+    period: { start: 0, end: micros(100) },
+    timeline: true,
+  });
+  act(script);
+  return finish().workers;
+}
+
+const write = ({ trace }: Script, at: number, node: number, token: number, taken = true): void =>
+  trace.publish({
+    ...{
+      kind: 'storage-write',
+      time: micros(at),
+      service: 'workers',
+      process: node,
+      node,
+      token,
+      taken,
+      fence: !taken,
+    },
+  });
+
+it('counts time without an acting leader and with two, and from a crash to the next', () => {
+  const { takeover, ...election } = observe((script) => {
+    script.role(-5, 0, 'leader', 1);
+    script.node(10, 0, 'pause');
+    script.role(20, 1, 'leader', 2);
+    script.node(30, 0, 'resume');
+    script.role(34, 0, 'follower', 1);
+    script.node(50, 1, 'crash');
+    script.node(55, 1, 'restart');
+    script.role(65, 0, 'leader', 3);
+  });
+  expect(election).toMatchObject({ elections: 2, leaderlessSeconds: 25, twoLeadersSeconds: 4 });
+  expect(createHistogram(takeover)).toMatchObject({ count: 1, max: 15 });
+  const ofFirst = election.timeline?.spans.filter(({ node }) => node === 'n1').map(({ state }) => state);
+  expect(ofFirst).toEqual(['leads', 'paused', 'leads', 'waits', 'leads']);
+});
+
+it('calls a write stale if it took effect after one of a later leader', () => {
+  const election = observe((script) => {
+    write(script, 1, 0, 1);
+    write(script, 2, 1, 2);
+    write(script, 3, 0, 1);
+    write(script, 4, 0, 1, false);
+    write(script, 5, 1, 2);
+    write(script, 6, 0, 2);
+  });
+  expect(election).toMatchObject({ writes: 6, refusedWrites: 1, staleWrites: 2 });
+  expect(election.timeline?.writes.map(({ effect }) => effect)).toEqual(['stale', 'refused', 'stale']);
+});

@@ -1,0 +1,143 @@
+/** The short version of `npm run validate:programs`: the Raft example, simulated and for real. */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describe, expect, it } from 'vitest';
+// @ts-expect-error: a plain module
+import { Connection } from '../../examples/programs/raft/rpc.mjs';
+import { BrokenProgram, checkProgram } from '../../src/testing/index.ts';
+import { fivenines, folderWith, PROJECT } from '../cli/fivenines.ts';
+import { inFolder } from './simulate.ts';
+
+const RAFT = join(PROJECT, 'examples/programs/raft');
+const FIXTURES = ['--plugin', join(import.meta.dirname, 'fixtures/adapters.mjs')];
+const oneNode = (program: string): string =>
+  `name: one\nduration: 1s\ntopology: {nodes: 1}\nservices: {app: {kind: program, program: ${program}}}`;
+
+describe('the Raft example', () => {
+  const plugin = join(RAFT, 'adapter.mjs');
+
+  it('passes a short hunt', () => checkProgram({ plugin, runs: 12 }));
+
+  it.each([['--shrink-time', '1s'], ['--exclude-faults', 'crash'], ['--resume']])(
+    'refuses %s, which would have no effect',
+    (...flag) => {
+      const { status, stderr } = fivenines(
+        ['hunt', join(RAFT, 'no-fsync.yaml'), '--plugin', plugin, '--runs', '1', ...flag],
+        { cwd: folderWith({}) },
+      );
+      expect(stderr).toContain(`does not take ${flag[0]};`);
+      expect(status).toBe(2);
+    },
+  );
+
+  it('is caught without its fsync', async () => {
+    const broken = await checkProgram({ plugin, options: { fsync: false } }).catch((error) => error);
+    expect(broken).toBeInstanceOf(BrokenProgram);
+    expect(broken.message).toMatch(
+      /^(linearizability|election-safety)[\s\S]*FAULT +(crash|torn)[\s\S]*\| leader in term/,
+    );
+    expect(broken.scenario).toContain('fsync: false');
+  });
+
+  it('runs for real on loopback, and keeps a write when its leader is killed', async () => {
+    const probes = [0, 1, 2].map(() => createServer().listen(0, '127.0.0.1'));
+    await Promise.all(probes.map((probe) => once(probe, 'listening')));
+    const peers = probes.map((probe) => `127.0.0.1:${(probe.address() as AddressInfo).port}`);
+    await Promise.all(probes.map((probe) => once(probe.close(), 'close')));
+    /** Asks the nodes in turn until one leads. Repeating is safe for these commands. */
+    const perform = async (command: object): Promise<{ result: unknown; node: number }> => {
+      for (let node = 0; ; node = (node + 1) % peers.length) {
+        const connection = new Connection(peers[node]);
+        const reply = await connection.call({ type: 'command', command }, 5000).catch(() => ({ rejected: true }));
+        connection.close();
+        if (!reply.rejected) return { result: reply.result, node };
+        await sleep(50);
+      }
+    };
+    await inFolder({}, async (folder) => {
+      const nodes: ChildProcess[] = peers.map((_, id) => {
+        const args = ['--id', `${id}`, '--peers', peers.join(), '--data', join(folder, `${id}`)];
+        return spawn(process.execPath, [join(RAFT, 'server.mjs'), ...args], { stdio: 'ignore', timeout: 170_000 });
+      });
+      const exits = nodes.map((node) => once(node, 'exit'));
+      try {
+        const { node: leader } = await perform({ f: 'write', key: 'x', value: 7 });
+        nodes[leader].kill('SIGKILL');
+        await exits[leader];
+        expect((await perform({ f: 'read', key: 'x' })).result).toBe(7);
+      } finally {
+        for (const node of nodes) node.kill('SIGKILL');
+        await Promise.all(exits);
+      }
+    });
+  });
+});
+
+describe('fivenines hunt of a program', () => {
+  it('shrinks a finding that replays, and makes the same runs on any number of threads', () => {
+    const cwd = folderWith({ 'one.yaml': oneNode('{file-store: {sync: false}}') });
+    const [one, two] = ['1', '2'].map((jobs) => {
+      const { status, stdout } = fivenines(
+        ['hunt', 'one.yaml', ...FIXTURES, '--stop-after', '1', '--jobs', jobs, '--json'],
+        { cwd },
+      );
+      expect(status).toBe(1);
+      const { fingerprint, runs, findings } = JSON.parse(stdout);
+      return { fingerprint, runs, findings };
+    });
+    expect(two).toEqual(one);
+    const [{ file, property, decisions, atSeconds }] = one.findings;
+    expect(property).toBe('linearizability');
+    expect(decisions).toBeLessThanOrEqual(4);
+    expect(readFileSync(join(cwd, file.replace('.yaml', '.txt')), 'utf8')).toMatch(/n1 +\| started[\s\S]*VIOLATED/);
+    const replay = fivenines(['run', file, ...FIXTURES, '--json', '--trace', 'trace.jsonl'], { cwd });
+    expect([replay.status, replay.stderr.includes('warning')]).toEqual([1, false]);
+    expect(JSON.parse(replay.stdout).violations).toMatchObject([{ property, atSeconds }]);
+    expect(readFileSync(join(cwd, 'trace.jsonl'), 'utf8')).toContain('"stream":"stdout","text":"started"');
+  });
+
+  it('runs no code without --plugin, and says why a program cannot be tested', () => {
+    const cwd = folderWith({
+      'one.yaml': oneNode('shell'),
+      'shell.cjs': "require('node:child_process').exec('true');",
+      'plugin.mjs':
+        "export default (r) => r.registerProgram({ name: 'shell', entry: 'shell.cjs', async perform() { throw 1; } });",
+    });
+    const refusal = (...args: string[]) => fivenines(['hunt', 'one.yaml', ...args], { cwd });
+    expect(refusal()).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('a scenario file alone runs no code'),
+    });
+    expect(refusal('--plugin', 'plugin.mjs')).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('node:child_process (exec) is not simulated; shell.cjs imports it'),
+    });
+  });
+});
+
+describe('an asynchronous plug-in of the synchronous contract', () => {
+  const plugin = (start: string): string => `export default ({ registerConsensus }) => registerConsensus({
+    ...view.viewLog, name: 'late',
+    create(...args) { const replica = view.viewLog.create(...args); return Object.assign(replica, { ${start} }); },
+  });
+  import * as view from ${JSON.stringify(join(PROJECT, 'examples/your-own-protocol/view-log.js'))};`;
+
+  it.each([
+    ['hunt', 'start() { setInterval(() => {}, 10); }', 'late.mjs:3:\\d+: a plug-in sets a real timer'],
+    ['run', 'start() { Promise.resolve().then(() => {}); }', 'a plug-in creates a promise'],
+    ['run', 'async start() {}', 'start is async'],
+  ])('ends %s with a pointer to programs: %s', (command, start, message) => {
+    const cwd = folderWith({
+      'late.mjs': plugin(start),
+      'late.yaml':
+        'name: late\nduration: 1s\ntopology: {nodes: 3}\nservices: {store: {kind: replicated-store, consensus: late}}',
+    });
+    const { status, stderr } = fivenines([command, 'late.yaml', '--plugin', 'late.mjs', '--runs', '1'], { cwd });
+    expect(stderr).toMatch(new RegExp(`${message}.*kind: program`));
+    expect(status).toBe(2);
+  });
+});
