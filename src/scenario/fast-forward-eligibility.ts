@@ -1,10 +1,7 @@
 /** Which scenarios get the statistical fast-forward (`simulation/fast-forward/`). */
 
-import { alertingRules } from '../algorithms/alerting/registry.ts';
 import type { NodeId } from '../kernel/observation.ts';
-import { periodsOf } from '../kinds/batch/extrapolation/job-schedule.ts';
 import { kindOf, nodesOf } from '../services/registry.ts';
-import type { ServiceSpec } from '../services/service.ts';
 import type { ClientSpec } from '../workload/client.ts';
 import { rateCurveOf } from '../workload/rate-curve.ts';
 import { estimateCost } from './cost-estimate.ts';
@@ -21,10 +18,6 @@ const obstacles = {
   closedLoop: (client: string) => `${client} is a closed loop that calls a store directly`,
   arrivals: (client: string, kind: string) => `${client} has ${kind} arrivals, which have no steady rate`,
   diskCapacity: (service: string) => `the disks of ${service} have a limited capacity, which every write uses up`,
-  recordedJobs: (jobClass: string) => `the jobs of ${jobClass} follow a recording`,
-  periods: (service: string) => `the daily loads of ${service} have different periods`,
-  sharedNodes: (service: string, other: string) => `the tasks of ${service} compete with ${other} for the same nodes`,
-  loadAlert: (service: string, alert: string) => `the alert ${alert} reads the load of ${service}, a batch cluster`,
   noClients: 'the scenario has no clients',
   history: 'the linearizability check needs every operation',
 } as const;
@@ -38,31 +31,12 @@ export function whyNoFastForward(scenario: Scenario): string | undefined {
     const obstacle =
       fastForward === undefined ? obstacles.kind(spec.name, spec.kind) : fastForward.obstacle?.(spec, scenario);
     if (obstacle !== undefined) return obstacle;
-    const ofJobs = jobObstacle(spec, scenario);
-    if (ofJobs !== undefined) return ofJobs;
     const fillsUp = (node: NodeId): boolean => Number.isFinite(scenario.topology.nodes[node].machine.disk.capacity);
     if (holdsData === true && nodesOf(spec).some(fillsUp)) return obstacles.diskCapacity(spec.name);
   }
   if (clients.length + jobs.length === 0) return obstacles.noClients;
   if (verify.linearizability) return obstacles.history;
   return clients.map((client) => obstacleOf(client, scenario)).find((obstacle) => obstacle !== undefined);
-}
-
-/** In a gap the nodes of a batch cluster are idle, so nothing else may depend on their load. */
-function jobObstacle(spec: ServiceSpec, { services, jobs = [], monitoring }: Scenario): string | undefined {
-  const { name } = spec;
-  const own = jobs.filter(({ target }) => target === name);
-  if (own.length === 0) return undefined;
-  const recorded = own.find(({ arrivals }) => arrivals.kind === 'timestamps' || arrivals.kind === 'rates');
-  if (recorded !== undefined) return obstacles.recordedJobs(recorded.name);
-  if (new Set(periodsOf(own)).size > 1) return obstacles.periods(name);
-  const nodes = new Set(nodesOf(spec));
-  const other = services.find((each) => each !== spec && nodesOf(each).some((node) => nodes.has(node)));
-  if (other !== undefined) return obstacles.sharedNodes(name, other.name);
-  const alert = monitoring?.alerts.find(
-    ({ service = name, rule, options }) => service === name && alertingRules.get(rule)?.reads(options) === 'load',
-  );
-  return alert && obstacles.loadAlert(name, alert.name);
 }
 
 function obstacleOf(client: ClientSpec, { services }: Scenario): string | undefined {

@@ -13,6 +13,7 @@ import type { ReplicatedStoreSpec } from '../kinds/replicated-store/store-spec.t
 import type { MetricFamily } from '../measure/metric-family.ts';
 import type { MeasuredRun } from '../measure/observe-options.ts';
 import type { ClientSpec } from '../workload/client.ts';
+import type { JobClassSpec } from '../workload/job-class.ts';
 import type { KeySpace } from '../workload/probe-keys.ts';
 import type { AccessSpec } from './access/access-spec.ts';
 import type { Client } from './client.ts';
@@ -20,6 +21,7 @@ import type { ControlPlane } from './control-plane/install-control-plane.ts';
 import type { DurabilityModel } from './durability-model.ts';
 import type { CallerSite, CallSpec, Egress } from './egress.ts';
 import type { MaintenanceSpec } from './maintenance/maintenance.ts';
+import type { MonitoringSpec } from './monitoring/monitoring.ts';
 import type { SessionPath } from './probe-path.ts';
 import type { RequestGate, RequestProtocol } from './request-gate/request-gate.ts';
 import type { BaseSpec, Service, ServiceSpec } from './service.ts';
@@ -52,6 +54,10 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
   readonly fastForward?: {
     /** Why this service cannot be extrapolated, as a clause; undefined if it can. */
     obstacle?(spec: Spec, system: SystemSpec): string | undefined;
+    /** How long its callers remember their requests, as a circuit breaker does. Absent: only their retry budgets do. */
+    callerMemory?(spec: Spec): Micros;
+    /** The periods of the timers whose phase decides how soon a fault is detected, beyond those of `Service.steadyState`. */
+    timerPeriods?(spec: Spec): readonly Micros[];
   };
   /** How its servers fail a request. Absent: it takes no configuration changes, and cannot be backed up even if it `holdsData`. */
   readonly requests?: RequestProtocol;
@@ -106,6 +112,8 @@ export interface SystemSpec {
   readonly topology: Topology;
   readonly services: readonly ServiceSpec[];
   readonly clients: readonly ClientSpec[];
+  readonly jobs?: readonly JobClassSpec[];
+  readonly monitoring?: MonitoringSpec;
   readonly maintenance?: readonly MaintenanceSpec[];
   readonly faults?: readonly { readonly kind: string; readonly parameters?: Readonly<Record<string, unknown>> }[];
   readonly repair?: readonly unknown[];

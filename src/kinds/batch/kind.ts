@@ -5,6 +5,7 @@ import type { ServiceKind } from '../../services/service-kind.ts';
 import type { BatchSpec } from './batch.ts';
 import { batchControlPlaneHooks } from './control-plane-hooks.ts';
 import { batchExtrapolator } from './extrapolation/batch-extrapolator.ts';
+import { jobObstacle } from './extrapolation/job-obstacle.ts';
 import type { Batch } from './install-batch.ts';
 import { installBatch } from './install-batch.ts';
 import { batchFamily } from './measure/batch-metrics.ts';
@@ -13,7 +14,7 @@ export const batchKind: ServiceKind<BatchSpec, Batch> = {
   name: 'batch',
   movable: true,
   hasLoad: true,
-  fastForward: {},
+  fastForward: { obstacle: jobObstacle },
   metrics: batchFamily,
   nodes: ({ nodes }) => nodes,
   auxiliaryMachine: ({ name, nodes }) => ({ name: `${name}/scheduler`, nodes }),

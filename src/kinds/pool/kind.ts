@@ -52,7 +52,11 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
     keySpace: keySpaceOfPool,
     takesWrites: (spec) => cacheServiceOf(spec) !== undefined,
   },
-  fastForward: { obstacle: cacheObstacle },
+  fastForward: {
+    obstacle: cacheObstacle,
+    callerMemory: ({ routing }) => routing.circuitBreaker?.window ?? 0,
+    timerPeriods: ({ routing: { healthChecks } }) => (healthChecks === undefined ? [] : [healthChecks.every]),
+  },
   requests: poolRequests,
   metrics: poolFamily,
   nodes: ({ nodes }) => nodes,

@@ -4,15 +4,14 @@
  */
 import { budgetWindow } from '../../algorithms/retry/budgets.ts';
 import { MINUTE, type Micros } from '../../core/time.ts';
-import { isPool } from '../../kinds/pool/pool.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { dependenciesOf } from '../../services/registry.ts';
+import { dependenciesOf, kindOf } from '../../services/registry.ts';
 
 const MEMORY_MAX: Micros = 2 * MINUTE;
 
 /** The longest time for which a caller in the scenario remembers requests. */
 export function callerMemory({ clients, services }: Scenario): Micros {
   const policies = [...clients, ...services.flatMap((service) => dependenciesOf(service))];
-  const breakers = services.filter(isPool).map(({ routing }) => routing.circuitBreaker?.window ?? 0);
+  const breakers = services.map((spec) => kindOf(spec).fastForward?.callerMemory?.(spec) ?? 0);
   return Math.min(MEMORY_MAX, Math.max(0, ...policies.map(({ retry }) => budgetWindow(retry)), ...breakers));
 }

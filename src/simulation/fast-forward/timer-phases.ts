@@ -3,7 +3,7 @@
  * for a multiple of their common period in all, a fault meets them in the same phase as in a full simulation.
  */
 import { MINUTE, type Micros } from '../../core/time.ts';
-import { isPool } from '../../kinds/pool/pool.ts';
+import { kindOf } from '../../services/registry.ts';
 import type { Simulation } from '../build-simulation.ts';
 import { commonPeriod } from '../skipping/is-periodic.ts';
 
@@ -13,7 +13,7 @@ const PERIOD_MAX: Micros = MINUTE;
 /** To be called while the cluster is idle. */
 export function timerPeriod({ scenario, services, controlPlane }: Simulation): Micros {
   const periods = [
-    ...scenario.services.filter(isPool).flatMap(({ routing }) => routing.healthChecks?.every ?? []),
+    ...scenario.services.flatMap((spec) => kindOf(spec).fastForward?.timerPeriods?.(spec) ?? []),
     ...(controlPlane?.rhythms ?? []),
     ...[...services.values()].flatMap(({ steadyState }) => steadyState?.idle()?.phases ?? []),
   ];
