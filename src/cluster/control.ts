@@ -78,6 +78,8 @@ export interface ClusterControl {
   isRunning(node: NodeId): boolean;
   /** Power failure: volatile state and unsynced data are gone. `torn`: half of the first lost write is left on the disk. */
   crash(node: NodeId, options?: { readonly torn?: boolean }): void;
+  /** Ends the node's processes without warning. Its operating system resets their connections and keeps what they have written. */
+  kill(node: NodeId): void;
   /** Orderly stop: everything pending is synced first (instantly). */
   stop(node: NodeId): void;
   /** Restarts a crashed or stopped node, or the halted processes of a running one. No effect on a paused node. */

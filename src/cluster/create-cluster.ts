@@ -61,6 +61,7 @@ function nodeControl(runtime: ClusterRuntime) {
     isRunning: (id) => runtime.node(id).state === 'running',
     isSwitchedOff: (id) => switchedOff(runtime.node(id)),
     crash: (id, options) => lifecycle.crash(runtime.node(id), options?.torn ?? false),
+    kill: (id) => lifecycle.kill(runtime.node(id)),
     stop: (id) => lifecycle.stop(runtime.node(id)),
     restart: (id) => lifecycle.restart(runtime.node(id)),
     pause: (id) => lifecycle.pause(runtime.node(id)),

@@ -1,12 +1,12 @@
 /**
- * Starts and ends nodes and their processes. `stop` and `pause` ignore client machines, and so does `crash` unless they have `canCrash`.
+ * Starts and ends nodes and their processes. `kill`, `stop` and `pause` ignore client machines, and so does `crash` unless they have `canCrash`.
  *
  * When a process ends, its timers, its messages in the CPU's queue and its pending syncs end with it, so that nothing of one
  * incarnation reaches the next. The cases differ in what the machine does. After `crash` it has no power: its unsynced data are
- * lost and its peers are told nothing. After `stop` and `halt`, its operating system closes the connections.
+ * lost and its peers are told nothing. After `kill`, `stop` and `halt`, its operating system closes the connections.
  */
 import type { HandlerId } from '../kernel/kernel.ts';
-import type { NodeObservation } from '../kernel/observation.ts';
+import { KILLED, type NodeObservation } from '../kernel/observation.ts';
 import { parallelLane, serialLane } from './cpu.ts';
 import type { Delivery } from './delivery.ts';
 import type { Host } from './host.ts';
@@ -61,6 +61,12 @@ export class Lifecycle {
     this.publish(node, 'crash');
     this.powerDown(node, 'crashed');
     node.disk.crash(torn);
+  }
+
+  /** Observers see a crash, because the processes get no notice. */
+  kill(node: ClusterNode): void {
+    if (node.plan.role === 'client' || !isUp(node)) this.stop(node);
+    else this.shutDown(node, 'stopped', KILLED);
   }
 
   stop(node: ClusterNode): void {
@@ -122,8 +128,8 @@ export class Lifecycle {
     node.cpu?.setSpeed(cpuSpeed(node));
   }
 
-  private shutDown(node: ClusterNode, state: 'down' | 'stopped'): void {
-    this.publish(node, 'stop');
+  private shutDown(node: ClusterNode, state: 'down' | 'stopped', detail?: typeof KILLED): void {
+    this.publish(node, detail === KILLED ? 'crash' : 'stop', undefined, detail);
     this.powerDown(node, state);
     node.disk.flush();
   }

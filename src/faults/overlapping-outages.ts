@@ -9,7 +9,7 @@ import type { ClusterControl } from '../cluster/control.ts';
 import type { NodeId } from '../kernel/observation.ts';
 
 /** `torn` is a crash that leaves half of the first lost write on the disk. */
-export type ShutdownMode = 'crash' | 'torn' | 'stop';
+export type ShutdownMode = 'crash' | 'torn' | 'kill' | 'stop';
 
 /** Ends one hold; further calls do nothing. */
 export type Release = () => void;
@@ -41,6 +41,7 @@ export function createOutageHolds(cluster: ClusterControl): OutageHolds {
 
   const takeDown = (node: NodeId, way: ShutdownMode): void => {
     if (way === 'stop') cluster.stop(node);
+    else if (way === 'kill') cluster.kill(node);
     else cluster.crash(node, { torn: way === 'torn' });
   };
   const isPaused = (node: NodeId): boolean => cluster.isUp(node) && !cluster.isRunning(node);

@@ -23,6 +23,7 @@ import { flap } from './kinds/flap.ts';
 import { forge } from './kinds/forge.ts';
 import { heal } from './kinds/heal.ts';
 import { isolate } from './kinds/isolate.ts';
+import { kill } from './kinds/kill.ts';
 import { linkLoss } from './kinds/link-loss.ts';
 import { lostFsync } from './kinds/lost-fsync.ts';
 import { majoritiesRing } from './kinds/majorities-ring.ts';
@@ -44,7 +45,7 @@ import { wipe } from './kinds/wipe.ts';
 
 /** In the order in which lists show them: nodes, CPU, disks, clocks, network, data, large. */
 const builtIn: readonly FaultKind[] = [
-  ...[crash, stop, pause, slowCpu, overload],
+  ...[crash, kill, stop, pause, slowCpu, overload],
   ...[slowDisk, diskFull, tornWrite, lostFsync, bitRot, wipe],
   ...[clockSkew, clockDrift, clockJump, clockRush],
   ...[partition, oneWayPartition, bridge, majoritiesRing, isolate],

@@ -19,6 +19,9 @@ import type { SecurityObservations } from './security-observation.ts';
 
 export type NodeId = number;
 
+/** The `detail` of a `crash` that has ended only the processes. The machine is up, and no data is lost. */
+export const KILLED = 'killed';
+
 export interface NodeObservation {
   readonly kind: 'node';
   readonly time: Micros;

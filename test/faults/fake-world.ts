@@ -107,6 +107,13 @@ export function createFakeCluster(restarted: (node: NodeId) => void = () => {}):
   const server = (node: NodeId): void => {
     if (topology.nodes[node].role !== 'server') throw new Error(`node fault on the client machine ${name(node)}`);
   };
+  const endProcesses = (how: 'kill' | 'stop', node: NodeId): void => {
+    server(node);
+    if (down.has(node) && !halted.delete(node)) throw new Error(`${name(node)} is down already`);
+    calls.push(`${how} ${name(node)}`);
+    down.add(node);
+    paused.delete(node);
+  };
 
   return {
     topology,
@@ -120,13 +127,8 @@ export function createFakeCluster(restarted: (node: NodeId) => void = () => {}):
       down.add(node);
       paused.delete(node);
     },
-    stop(node) {
-      server(node);
-      if (down.has(node) && !halted.delete(node)) throw new Error(`${name(node)} is down already`);
-      calls.push(`stop ${name(node)}`);
-      down.add(node);
-      paused.delete(node);
-    },
+    kill: (node) => endProcesses('kill', node),
+    stop: (node) => endProcesses('stop', node),
     restart(node) {
       server(node);
       halted.delete(node);

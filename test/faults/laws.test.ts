@@ -49,7 +49,7 @@ describe.each([...faultKinds.values()].map((kind) => [kind.name, kind] as const)
     const targets = kind.targets === 'none' ? [] : ['zone a'];
     scheduleFaults(world, [faultSpec(name, targets, { parameters: requiredBy(kind) })], 0, 1e9);
     world.kernel.run(1000);
-    const takesDown = /crash|tear|stop|pause|wipe/.test(world.cluster.calls.join());
+    const takesDown = /crash|tear|kill|stop|pause|wipe/.test(world.cluster.calls.join());
     const isSilent = kind.losesData === true || kind.subject !== undefined;
     expect(takesDown || isSilent || kind.degradation !== undefined).toBe(true);
   });
@@ -92,7 +92,7 @@ describe.each([...faultKinds.values()].map((kind) => [kind.name, kind] as const)
 });
 
 describe('overlapping faults', () => {
-  const HOLD_DOWN: ReadonlySet<string> = new Set(['crash', 'stop', 'torn-write', 'wipe', 'outage']);
+  const HOLD_DOWN: ReadonlySet<string> = new Set(['crash', 'kill', 'stop', 'torn-write', 'wipe', 'outage']);
   const SELF_MOVING: ReadonlySet<string> = new Set(['bad-release', 'rolling-restart']);
 
   it('compose: healed in any order, they leave the cluster as it was', () => {

@@ -1,6 +1,6 @@
 /** Faults, upgrades, and what machines go through: crashes with what was never synced, restarts with what the disk kept. */
 import { faultKinds } from '../../faults/registry.ts';
-import type { NodeObservation, Observation } from '../../kernel/observation.ts';
+import { KILLED, type NodeObservation, type Observation } from '../../kernel/observation.ts';
 import { nameOf, ofKind, processNames, type RecordedRun } from './recorded-run.ts';
 import { formatInstant, listed, type TraceLine } from './trace-line.ts';
 
@@ -39,6 +39,7 @@ function textOf(run: RecordedRun, observation: NodeObservation, place: number): 
   const name = nameOf(run, node);
   switch (change) {
     case 'crash':
+      if (detail === KILLED) return `${name} is killed; all that it has written survives`;
       // A client has no disk.
       if (ofKind(run, 'operation').some((call) => call.node === node)) return `${name} crashes`;
       return `${name} crashes${lossOf(run, neighbours(run, observation, place))}`;

@@ -167,7 +167,7 @@ const EPISODES: readonly Episode[] = [
   {
     needs: 'disk',
     inject: (draft, at, length) =>
-      draft.fault(draft.pick(['crash', 'crash', 'torn-write', 'stop']), [draft.victim()], at, length),
+      draft.fault(draft.pick(['crash', 'crash', 'torn-write', 'stop', 'kill']), [draft.victim()], at, length),
   },
   {
     needs: 'disk',

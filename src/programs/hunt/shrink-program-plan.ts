@@ -17,7 +17,7 @@ export interface FailedPlan {
 /** Runs at most. A count, and not a time, so that the result is the same on every machine. */
 const CANDIDATES_MAX = 150;
 
-const RESTARTS: ReadonlySet<string> = new Set(['crash', 'torn-write', 'stop', 'wipe']);
+const RESTARTS: ReadonlySet<string> = new Set(['crash', 'torn-write', 'kill', 'stop', 'wipe']);
 
 /**
  * Failures with equal keys count as one bug. Without a stack trace, those that involve a restart are kept apart from the others,

@@ -33,7 +33,7 @@ const isolates: EffectOf = ([group], { clients }, topology) => {
 };
 
 const EFFECTS: ReadonlyMap<string, EffectOf> = new Map<string, EffectOf>([
-  ...['crash', 'stop', 'pause', 'torn-write', 'wipe'].map((kind) => [kind, takesDown] as const),
+  ...['crash', 'kill', 'stop', 'pause', 'torn-write', 'wipe'].map((kind) => [kind, takesDown] as const),
   ['partition', partitions],
   ['one-way-partition', partitions],
   ['isolate', isolates],

@@ -27,7 +27,7 @@ export const detectorAccuracy: Invariant = {
     const disturb = (isCrash: boolean): void => {
       for (const group of timely) if (!isCrash || group.usesStreams) timely.delete(group);
     };
-    trace.subscribe('fault', ({ fault }) => disturb(fault === 'crash' || fault === 'stop' || fault === 'heal'));
+    trace.subscribe('fault', ({ fault }) => disturb(['crash', 'kill', 'stop', 'heal'].includes(fault)));
     trace.subscribe('node', ({ node, change }) => {
       if (change === 'start') return;
       wereDown.add(node);

@@ -34,7 +34,7 @@ function watchGroup(
   let isHealthy = true;
   let changedAt: Micros = 0;
   trace.subscribe('fault', ({ fault }) => {
-    isHealthy &&= fault === 'crash' || fault === 'stop' || fault === 'heal' || fault === 'clock-jump';
+    isHealthy &&= ['crash', 'kill', 'stop', 'heal', 'clock-jump'].includes(fault);
   });
   trace.subscribe('skip', ({ time }) => {
     changedAt = time;

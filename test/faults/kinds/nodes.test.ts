@@ -8,6 +8,7 @@ describe('faults that take nodes down', () => {
     ['crash', {}, 'crash n1'],
     ['crash', { torn: true }, 'tear n1'],
     ['torn-write', {}, 'tear n1'],
+    ['kill', {}, 'kill n1'],
     ['stop', {}, 'stop n1'],
   ])('%s %j takes the leader down and brings it back', (kind, parameters, call) => {
     const { cluster, engine, observations } = injectKind(kind, ['leader of store'], parameters);

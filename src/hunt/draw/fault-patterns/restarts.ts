@@ -12,7 +12,8 @@ export const restarts: FaultPattern = {
     if (draw.chance(0.5)) builder.fault(time, 'crash', [LEADER], builder.longDelay());
     for (let i = 0; i < count; i++) {
       time += draw.between(1, timing.timeout.max);
-      const kind = draw.chance(0.15) ? 'stop' : 'crash';
+      const way = draw.integer(20);
+      const kind = way < 3 ? 'stop' : way < 6 ? 'kill' : 'crash';
       builder.fault(time, kind, [draw.chance(0.25) ? builder.target() : builder.node()], builder.mediumDelay());
     }
     return time + builder.shortDelay();

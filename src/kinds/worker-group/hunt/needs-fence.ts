@@ -14,6 +14,7 @@ function sparesWrites({ kind, groups, parameters }: PlannedFault): boolean {
   const onlyStore = parts.every((part) => part.endsWith(`of ${STORE}`));
   switch (kind) {
     case 'crash':
+    case 'kill':
     case 'slow-disk':
     case 'clock-jump':
     case 'heal':

@@ -1,0 +1,21 @@
+/** SIGKILL, or the kernel's out-of-memory killer: the processes die without warning, and their machine keeps running. */
+
+import { applyToEach } from '../apply-to-each.ts';
+import type { FaultKind } from '../fault-kind.ts';
+
+export const kill: FaultKind = {
+  name: 'kill',
+  summary: 'SIGKILL: connections are reset and new ones are refused; written data survives; restarts when healed',
+  example: '{kill: n2, at: 1h, for: 30s}',
+  targets: 'nodes',
+  groups: { min: 1, max: 1 },
+  lasting: true,
+  endedBy: 'restart',
+  toldByEffect: true,
+  simpler: 'crash',
+  inert: () => true,
+  obscurity: 5,
+  parameters: {},
+  inject: ({ servers, holds }) => applyToEach(servers, (node) => holds.down(node, 'kill')),
+  describe: ([nodes]) => `kill of ${nodes}`,
+};
