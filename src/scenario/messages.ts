@@ -243,6 +243,20 @@ export const messages = {
     say('out-of-range', 'the timeout of one attempt is longer than that of the whole request', {
       expected: 'attemptTimeout at or below timeout',
     }),
+  callCycle: (services: readonly string[]) =>
+    say('conflict', `services call each other in a cycle: ${list(services)}`, {
+      expected: 'calls without a cycle',
+    }),
+  nothingToWrite: (service: string, kind: string) =>
+    say('conflict', `${service} is a ${kind}: there is nothing to write`, {
+      expected: 'no write, or a store, a cache or the origin of a cache',
+    }),
+  hedgeOnStore: () =>
+    say('conflict', 'a replicated store has one leader: a hedged request would go to the same node', {
+      expected: 'no hedge, or a pool as target',
+    }),
+  forPoolsOnly: (key: string) =>
+    say('conflict', `${key} do not apply to a replicated store`, { expected: 'a pool as target' }),
   onlyAttempt: () =>
     say('no-effect', 'attemptTimeout has no effect: the only attempt may last until timeout', {
       expected: 'a shorter timeout, or more attempts such as retry: {attempts: 3}',

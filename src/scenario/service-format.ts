@@ -15,7 +15,9 @@ import type { MeasuredService } from './compile/known-metrics.ts';
 import type { DraftOf, ServiceContext } from './compile/service-context.ts';
 import type { TopologyIndex } from './compile/topology-index.ts';
 import type { Shape } from './decode/shape.ts';
+import type { CallDraft } from './format/call-policy-shape.ts';
 import type { PlacementDraft } from './format/placement-fields.ts';
+import type { RecordingDraft } from './format/recording-shape.ts';
 import { messages } from './messages.ts';
 import type { ServiceKinds } from './print/print-call-policy.ts';
 import type { Mapping } from './print/yaml-layout.ts';
@@ -29,6 +31,8 @@ import type { ScalarNode, TreeNode } from './yaml/tree.ts';
 export interface ServiceDraft extends Partial<PlacementDraft> {
   readonly kind: string;
   readonly nodes?: readonly ScalarNode[];
+  /** Decoded by `callsField`. */
+  readonly calls?: readonly CallDraft[];
 }
 
 export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends ServiceDraft = ServiceDraft> {
@@ -50,7 +54,7 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
   readonly presets?: Readonly<Record<string, (vocabulary: Vocabulary) => Shape<Draft>>>;
   /** Lets the services of this kind change each other's drafts before they are compiled. */
   prepare?(drafts: readonly DraftOf<Draft>[], reporter: Reporter): readonly DraftOf<Draft>[];
-  /** The places at which it names other services. */
+  /** The places at which it names other services, apart from `calls`. */
   references?(draft: Draft): readonly ScalarNode[];
   /** How many further expressions it has that may each select all nodes. Files with too many are refused. */
   nodeSelections?(draft: Draft): number;
@@ -63,6 +67,8 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
   check?(file: CompiledServices<Draft>): void;
   /** Checks a client that calls the service. `node` is the client's entry in the file. */
   checkClient?(spec: Spec, client: ClientSpec, node: TreeNode, context: ClientContext): void;
+  /** Checks the recorded keys of a client, whatever its target. `node` is the client's entry in the file. */
+  checkRecording?(draft: RecordingDraft, target: ServiceSpec, node: TreeNode, context: ClientContext): void;
   /** The mean time in which it answers a call when it is idle. Absent: the checks of load take it as 0. */
   responseTime?(spec: Spec, load: LoadContext): Micros;
   /** The most requests that it can serve, and what limits them. Absent: it is taken not to saturate. */

@@ -5,7 +5,7 @@ import type { CallPolicy } from '../algorithms/retry/call-policy.ts';
 import type { Micros } from '../core/time.ts';
 import type { CallFailure } from '../kernel/call-failure.ts';
 import type { NodeId } from '../kernel/observation.ts';
-import type { CacheExchange, RecordedRequest } from '../kinds/cache/cache-messages.ts';
+import type { RecordedRequest } from '../workload/keys/recorded-requests.ts';
 
 export interface EgressCall {
   readonly key: number;
@@ -18,8 +18,6 @@ export interface EgressCall {
   readonly write?: boolean;
   /** For a cache. */
   readonly recorded?: RecordedRequest | undefined;
-  /** From a cache to a pool or another cache. */
-  readonly exchange?: CacheExchange;
   /** From a cache to a store: the size of the value that is read or written. */
   readonly valueBytes?: number;
 }
@@ -39,7 +37,7 @@ export interface Egress {
 }
 
 export interface CallSpec extends CallPolicy {
-  /** A pool or a replicated store. */
+  /** A service of a kind that can be called. */
   readonly target: string;
   /** The share of requests that make this call, in 0..1. */
   readonly share: number;

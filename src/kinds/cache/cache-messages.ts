@@ -1,13 +1,8 @@
 /** What requests to a cache server and its responses carry in addition to those of a pool. A request without a command is a `read`. */
+
 import type { Lookup } from '../../algorithms/caching/cache-node.ts';
 import type { Micros } from '../../core/time.ts';
-
-/** What a recording says about one request, in place of the cache's settings. */
-export interface RecordedRequest {
-  /** A write that stores its value, or a delete. */
-  readonly writes?: 'through' | 'invalidate' | undefined;
-  readonly ttl?: Micros | undefined;
-}
+import type { RecordedRequest } from '../../workload/keys/recorded-requests.ts';
 
 export type CacheCommand =
   /**
@@ -40,6 +35,13 @@ export interface CacheExchange {
   /** How long the caller waits before its first attempt. */
   readonly delay?: Micros;
   reply?: CacheReply;
+}
+
+declare module '../../services/egress.ts' {
+  interface EgressCall {
+    /** From a cache to a pool or another cache. */
+    readonly exchange?: CacheExchange;
+  }
 }
 
 /** A read or write of a value of `size` bytes. A delete carries no value. */

@@ -5,17 +5,31 @@ import { createDistribution } from '../../core/distributions/create-distribution
 import { createDraw } from '../../core/distributions/create-draw.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { cachedServerCalls } from '../cache/cache-server.ts';
-import { type CalledServices, installEgresses } from './egress/install-egresses.ts';
+import { connectEach, processesOf } from '../../services/calls/connect-calls.ts';
+import { DownstreamCalls } from '../../services/calls/downstream-calls.ts';
+import type { SessionPath } from '../../services/probe-path.ts';
+import type { InstallContext } from '../../services/service-kind.ts';
+import { cachedServerCalls, callsOfServer } from '../cache/cache-server.ts';
+import type { PoolCache } from '../cache/pool-cache.ts';
 import type { PoolSpec } from './pool.ts';
 import type { PoolLedger } from './pool-ledger.ts';
 import type { ServerFailure } from './pool-messages.ts';
 import { relativeWeights } from './relative-weights.ts';
 import { DefectiveServer } from './releases/defective-server.ts';
 import { PoolServer, type ServerParts } from './server.ts';
-import { type CallsOver, DownstreamCalls } from './server-calls.ts';
+import type { CallsOver } from './server-calls.ts';
 import type { PoolContext, ServerLifecycle } from './server-lifecycle.ts';
 import { BEFORE_THE_RUN, initialState } from './server-slot.ts';
+
+/** How a pool finds the services that it calls, and its own callers. */
+export interface CalledServices extends Pick<InstallContext, 'connect'> {
+  /** Where the balancers of a pool stand: the zone of each. */
+  balancerZones(pool: string): readonly string[];
+  /** The calls that probes with a `path` make. Absent: there are no such probes. */
+  readonly paths?: readonly SessionPath[];
+  /** Required if the pool has a cache. */
+  readonly cache?: PoolCache;
+}
 
 interface ServerSetup {
   /** The node of each slot. */
@@ -69,7 +83,7 @@ function processFactory(
     const defectRandom = randomStream(seed, `defect/${name}`);
     const degraded = (): void =>
       trace.publish({ kind: 'routing', time: kernel.now, service, node, event: 'degraded', server: node });
-    const egresses = installEgresses({ spec, node, server, name, services });
+    const egresses = connectEach(callsOfServer(spec), { name, service, node, index: server }, services.connect);
     const callsPlan = {
       jobs,
       calls: spec.calls,
@@ -117,7 +131,7 @@ function processFactory(
         lifecycle.exited(server);
       },
     });
-    return [process, ...egresses.flatMap((egress) => [egress.process, ...(egress.helpers ?? [])])];
+    return [process, ...processesOf(egresses)];
   };
 }
 

@@ -13,7 +13,6 @@ import { cacheWorldOf } from '../cache/cache-world.ts';
 import { missShare } from '../cache/miss-share.ts';
 import { PoolCache } from '../cache/pool-cache.ts';
 import { poolControlPlaneHooks } from './control-plane-hooks.ts';
-import { createPoolEgress } from './egress/pool-egress.ts';
 import { poolRequests } from './failed-requests.ts';
 import { installCaller } from './install-caller.ts';
 import type { Pool } from './install-pool.ts';
@@ -25,6 +24,7 @@ import { watchPoolHealth } from './measure/pool-health.ts';
 import { poolFamily } from './measure/pool-metrics.ts';
 import type { PoolSpec } from './pool.ts';
 import { isPool } from './pool.ts';
+import { createPoolEgress } from './pool-egress.ts';
 import { installScaling } from './scaling/install-scaling.ts';
 
 export const poolKind: ServiceKind<PoolSpec, Pool> = {

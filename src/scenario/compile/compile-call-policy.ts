@@ -2,7 +2,6 @@
 
 import type { CallPolicy, HedgeSpec, RetrySpec } from '../../algorithms/retry/call-policy.ts';
 import type { Micros } from '../../core/time.ts';
-import { storeMessages } from '../../kinds/replicated-store/format/messages.ts';
 import { serviceKinds } from '../../services/registry.ts';
 import { quantity } from '../decode/quantity.ts';
 import { decodeDefault } from '../decode/record.ts';
@@ -67,10 +66,16 @@ export const compileCallPolicy = (
   }
   const { hedge } = draft;
   if (hedge !== undefined && isCalledViaLeader(target)) {
-    reporter.report(hedge.node.key ?? hedge.node, storeMessages.hedgeOnStore());
+    reporter.report(hedge.node.key ?? hedge.node, messages.hedgeOnStore());
   }
   return { timeout, attemptTimeout, retry, ...(hedge === undefined ? {} : { hedge: hedge.value }) };
 };
+
+/** The policy of a call that sets nothing, to a target without a leader. */
+export function standardCallPolicy(): CallPolicy {
+  const timeout = STANDARD.call.timeout().value;
+  return { timeout, attemptTimeout: timeout, retry: retryOf(undefined, STANDARD.call.retry().value) };
+}
 
 /** A client can try at least this many replicas within its timeout, so that a lost leader does not use all of it. */
 const REPLICAS_WITHIN_TIMEOUT = 3;

@@ -1,4 +1,5 @@
 /** Compiles `compression` and `security`, and finds the settings of theirs that have no effect. */
+
 import { compressionFamily, securityFamily } from '../../measure/channels/channel-metrics.ts';
 import { usesTls } from '../../services/channels/security-spec.ts';
 import { kindOf } from '../../services/registry.ts';
@@ -11,7 +12,7 @@ import { compileTraffic } from '../format/security/traffic.ts';
 import type { Scenario } from '../scenario.ts';
 import { hasMessageAttacks } from '../secured-services.ts';
 import { prefixed } from '../service-format.ts';
-import { formatOf } from '../service-formats.ts';
+import { referencesOf as referencesIn } from './compile-calls.ts';
 import type { Ineffective } from './ineffective-settings.ts';
 
 export interface CompiledChannels {
@@ -28,7 +29,7 @@ export function compileChannels(
   const { runPeriod, reporter, services } = context;
   const referencesOf = (name: string): string[] => {
     const service = draft.services?.find((each) => each.name === name)?.value;
-    return ((service && formatOf(service).references?.(service)) ?? []).map(({ text }) => text);
+    return (service === undefined ? [] : referencesIn(service)).map(({ text }) => text);
   };
   const compression = compileCompression(draft.compression ?? [], context);
   const traffic = compileTraffic(draft.security?.traffic ?? [], context);

@@ -1,8 +1,6 @@
 /** Clients with their kind inferred, their zones resolved and every default filled in. */
 
 import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
-import { checkRecordedRequests } from '../../kinds/cache/format/check-recorded-requests.ts';
-import { storeMessages } from '../../kinds/replicated-store/format/messages.ts';
 import { kindOf, nodesOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import { JOB_PARAMETERS } from '../../workload/arrivals/recording-parameters.ts';
@@ -19,7 +17,7 @@ import type { RecordingDraft } from '../format/recording-shape.ts';
 import { messages as commonMessages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { refusalOf } from '../service-format.ts';
-import { formatOf } from '../service-formats.ts';
+import { formatOf, serviceFormats } from '../service-formats.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { compileCallPolicy } from './compile-call-policy.ts';
@@ -99,7 +97,7 @@ const checkTarget = (
   }
   const keyOf = (key: string): TreeNode => entryOf(node, key)?.key ?? written;
   if (kindOf(service).callable?.keyed) {
-    if (draft.priorities !== undefined) reporter.report(keyOf('priorities'), storeMessages.forPoolsOnly('priorities'));
+    if (draft.priorities !== undefined) reporter.report(keyOf('priorities'), commonMessages.forPoolsOnly('priorities'));
     return;
   }
   const takesWrites = takesWritesAt(service);
@@ -120,6 +118,10 @@ const arrivalsOf = (
     if (written !== undefined) context.reporter.report(written.key, commonMessages.forJobsOnly(key));
   }
   return readArrivals(draft, context);
+};
+
+const checkRecording = (draft: RecordingDraft, target: ServiceSpec, client: TreeNode, context: ClientContext): void => {
+  for (const format of serviceFormats().values()) format.checkRecording?.(draft, target, client, context);
 };
 
 export interface ClientContext extends ArrivalsContext {
@@ -200,7 +202,7 @@ const compileClient = (client: Named<ClientDraft>, context: ClientContext): Clie
     if (!has(node, 'arrivals')) reporter.report(key, commonMessages.neededByKind('arrivals', kind, '{poisson: 200/s}'));
     const arrivals = draft.arrivals && arrivalsOf(draft.arrivals.value, context);
     const recorded = arrivals?.kind === 'timestamps' ? arrivals.keys : undefined;
-    if (recorded && service) checkRecordedRequests(draft.arrivals?.value as RecordingDraft, service, node, context);
+    if (recorded && service) checkRecording(draft.arrivals?.value as RecordingDraft, service, node, context);
     if (recorded && has(node, 'keys')) reporter.report(draft.arrivals?.node ?? key, messages.keysTwice());
     if (recorded && service && kindOf(service).callable?.keyed)
       reporter.report(draft.arrivals?.node ?? key, messages.keysNotUsed(`a client of ${service.name}`));

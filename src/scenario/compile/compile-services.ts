@@ -4,6 +4,7 @@ import type { ServiceSpec } from '../../services/service.ts';
 import type { Named } from '../decode/collections.ts';
 import type { ServiceDraft } from '../service-format.ts';
 import { formatOf, serviceFormats } from '../service-formats.ts';
+import { checkCallCycles, referencesOf } from './compile-calls.ts';
 import type { ServiceContext } from './service-context.ts';
 import { scopeOf } from './topology-index.ts';
 
@@ -30,7 +31,8 @@ export const compileServices = (
     const places = { ...context.places, scope: scopeOf(each.name, context.places.nodes) };
     return formatOf(each.draft).compile(each, { ...context, places, formats }) ?? [];
   }) as ServiceSpec[];
-  const references = decoded.flatMap(({ draft }) => formatOf(draft).references?.(draft) ?? []);
+  const references = decoded.flatMap(({ draft }) => referencesOf(draft));
+  checkCallCycles(decoded, context.reporter);
   for (const [kind, format] of serviceFormats()) {
     format.check?.({ ...context, services, references, drafts: decoded.filter(({ draft }) => draft.kind === kind) });
   }

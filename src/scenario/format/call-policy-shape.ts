@@ -1,13 +1,15 @@
-/** The policy for failed or slow attempts, for clients and for the calls that a pool makes. */
+/** The policy for failed or slow attempts, for clients and for the calls that a service makes. */
 
 import type { HedgeSpec, RetrySpec } from '../../algorithms/retry/call-policy.ts';
 import { SECOND } from '../../core/time.ts';
 import { either, optionalPart, orNone } from '../decode/alternatives.ts';
+import { listOfParts } from '../decode/collections.ts';
 import { quantity, quantityRange, type ShareOr, shareOr, unlimitedOr } from '../decode/quantity.ts';
 import { inherited, optional, record, required, withDefault } from '../decode/record.ts';
 import { references, truth } from '../decode/scalars.ts';
 import { type Decoded, located, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
+import type { Sentence } from '../problems/problem.ts';
 
 const share = quantity('share', { min: 0, max: 1 });
 
@@ -77,7 +79,7 @@ export const hedgeShape = record('hedging such as {after: 95%, budget: 5%}', {
 
 const positive = quantity('duration', { above: 0 });
 
-/** An entry of `services.<pool>.calls`: a service that servers call on the way of a request. */
+/** An entry of `services.<name>.calls`: a service that servers call on the way of a request. */
 export const callShape = located(
   record('a call such as {target: store, timeout: 200ms}', {
     target: required(references('the name of a pool, a store or an external service'), 'the service to call'),
@@ -111,4 +113,12 @@ export const callShape = located(
   }),
 );
 
-export type CallDraft = Decoded<typeof callShape>;
+/** `selfCall`: the error for a call to the caller itself, if a preset has a better one than that for a cycle. */
+export type CallDraft = Decoded<typeof callShape> & { readonly selfCall?: (service: string) => Sentence };
+
+/** The key `calls` of a service. `compileCalls` compiles it, and `printCalls` prints it. */
+export const callsField = withDefault(
+  listOfParts<CallDraft>('a list of calls such as {target: store, timeout: 200ms}', callShape),
+  { text: '[]', source: 'none' },
+  'the services that a server calls for each request, in this order, after its own service time',
+);

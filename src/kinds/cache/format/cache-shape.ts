@@ -11,6 +11,7 @@ import { serviceKindField } from '../../../scenario/format/service-fields.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import { type PoolDraft, poolFields } from '../../pool/format/pool-shape.ts';
 import { cacheFields } from './cache-fields.ts';
+import { cacheMessages } from './messages.ts';
 
 export const CACHE = 'cache';
 
@@ -75,5 +76,11 @@ export const cacheShape = (vocabulary: Vocabulary): Shape<PoolDraft> =>
   refine(cacheRecord(vocabulary), (draft, node): PoolDraft => {
     const { origin: target, timeout, attemptTimeout, retry } = draft;
     const call = { ...standardCall().value.value, target, timeout, attemptTimeout, retry };
-    return { ...draft, kind: 'pool', role: undefined, calls: [{ node, value: call }], cache: { node, value: draft } };
+    return {
+      ...draft,
+      kind: 'pool',
+      role: undefined,
+      calls: [{ node, value: call, selfCall: cacheMessages.ownOrigin }],
+      cache: { node, value: draft },
+    };
   });

@@ -1,19 +1,15 @@
 /** Pools with their servers placed, their calls checked and every default filled in. */
 
 import { shareOf } from '../../../core/maths/share-of.ts';
-import { compileCallPolicy } from '../../../scenario/compile/compile-call-policy.ts';
+import { compileCalls } from '../../../scenario/compile/compile-calls.ts';
 import {
   type DraftOf,
-  findService,
   mostCores,
   type ServiceContext,
   serviceNodes,
   valuesForNodes,
 } from '../../../scenario/compile/service-context.ts';
-import type { CallDraft } from '../../../scenario/format/call-policy-shape.ts';
 import { highestPrice } from '../../../scenario/machine-price.ts';
-import { refusalOf } from '../../../scenario/service-format.ts';
-import type { CallSpec } from '../../../services/egress.ts';
 import { compileCache } from '../../cache/format/compile-cache.ts';
 import { withEdge } from '../../load-balancer/edge.ts';
 import { isLoadBalancer } from '../../load-balancer/load-balancer.ts';
@@ -25,25 +21,11 @@ import { poolMessages } from './messages.ts';
 import type { PoolDraft } from './pool-shape.ts';
 import { initialServers } from './pool-size.ts';
 
-const compileCall = (
-  { value: draft, node }: CallDraft,
-  caller: PoolDraft,
-  context: ServiceContext,
-): CallSpec | undefined => {
-  const { formats, reporter } = context;
-  const target = findService(draft.target, [...formats.keys()], reporter);
-  const format = formats.get(target ?? '') ?? undefined;
-  const policy = compileCallPolicy(draft, 'call', format?.kind.name ?? null, node, reporter);
-  if (target === undefined) return undefined;
-  const refusal = format && refusalOf(format, target, 'service');
-  const { share, write, parallel, required } = draft;
-  if (refusal !== undefined) reporter.report(draft.target[0], refusal);
-  else if (isLoadBalancer(caller) && format !== undefined && format.kind.name !== caller.kind) {
-    reporter.report(draft.target[0], poolMessages.backendsAreNoPool(target, format.kind.name));
-  } else if (write.value && format !== undefined && !format.kind.callable?.keyed && !caller.writable?.has(target)) {
-    reporter.report(write.node.key ?? write.node, poolMessages.nothingToWrite(target, format.kind.name));
-  }
-  return { target, share, write: write.value, parallel, required, ...policy };
+const checkBackends = (draft: PoolDraft, { formats, reporter }: ServiceContext): void => {
+  const target = isLoadBalancer(draft) ? draft.calls[0].value.target[0] : undefined;
+  const kind = target && formats.get(target.text)?.kind;
+  if (target && kind?.callable !== undefined && kind.name !== draft.kind)
+    reporter.report(target, poolMessages.backendsAreNoPool(target.text, kind.name));
 };
 
 const compileRouting = (draft: PoolDraft, { vocabulary }: ServiceContext): RoutingSpec => {
@@ -95,6 +77,7 @@ const compileDraft = (service: DraftOf<PoolDraft>, context: ServiceContext): Poo
     reporter.warn(outlierEjection.node, poolMessages.ejectsNobody(name, most));
   }
   warnOfWeights(draft, context);
+  checkBackends(draft, context);
   checkReleases(draft, initial, reporter);
   const { hiccup, shedding } = draft;
   const cache = compileCache(service, nodes.length, context);
@@ -117,7 +100,7 @@ const compileDraft = (service: DraftOf<PoolDraft>, context: ServiceContext): Poo
     dropExpired: draft.dropExpired,
     startUp: draft.startUp,
     drain: draft.drain,
-    calls: draft.calls.flatMap((call) => compileCall(call, draft, context) ?? []),
+    calls: compileCalls(draft.calls, context, draft.writable),
     ...(cache === undefined ? {} : { cache }),
     routing: compileRouting(draft, context),
     ...(scaling === undefined ? {} : { scaling }),

@@ -2,13 +2,14 @@
 
 import type { ServiceFormat } from '../../../scenario/service-format.ts';
 import { CACHE, cacheShape } from '../../cache/format/cache-shape.ts';
+import { checkRecordedRequests } from '../../cache/format/check-recorded-requests.ts';
 import { allowWrites, checkCacheClient, poolMetricNames } from '../../cache/format/compile-cache.ts';
 import { configureBackends, LOAD_BALANCER, loadBalancerShape } from '../../load-balancer/load-balancer.ts';
 import { poolKind } from '../kind.ts';
 import type { PoolSpec } from '../pool.ts';
 import { isSeries } from '../releases/release.ts';
 import { checkPoolLoad, holdingTime, poolCapacity } from './check-pool-load.ts';
-import { callTargets, checkCallCycles, checkSharedNodes } from './check-pools.ts';
+import { checkSharedNodes } from './check-pools.ts';
 import { compilePool } from './compile-pool.ts';
 import { idleInPools } from './idle-settings.ts';
 import { poolCost } from './pool-cost.ts';
@@ -26,16 +27,13 @@ export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
   shape: poolShape,
   presets: { [LOAD_BALANCER]: loadBalancerShape, [CACHE]: cacheShape },
   prepare: (drafts, reporter) => allowWrites(configureBackends(drafts, reporter)),
-  references: callTargets,
   nodeSelections: ({ scaling }) => scaling?.value.pools?.value.length ?? 0,
   nodeCount: poolNodeCount,
   instances: ({ initial }) => initial,
   compile: compilePool,
-  check(file) {
-    checkCallCycles(file);
-    checkSharedNodes(file);
-  },
+  check: checkSharedNodes,
   checkClient: checkCacheClient,
+  checkRecording: checkRecordedRequests,
   responseTime: holdingTime,
   capacity: poolCapacity,
   checkLoad: checkPoolLoad,

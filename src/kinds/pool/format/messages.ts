@@ -35,14 +35,6 @@ export const poolMessages = {
       expected: 'scaling: {min: 2, max: 10}',
     }),
   // Pools and batch clusters.
-  callCycle: (services: readonly string[]) =>
-    say('conflict', `services call each other in a cycle: ${list(services)}`, {
-      expected: 'calls without a cycle',
-    }),
-  nothingToWrite: (service: string, kind: string) =>
-    say('conflict', `${service} is a ${kind}: there is nothing to write`, {
-      expected: 'no write, or a store, a cache or the origin of a cache',
-    }),
   initialOutside: (initial: number, least: number, most: number, scaled: boolean) =>
     say(
       'out-of-range',

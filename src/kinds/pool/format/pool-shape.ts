@@ -9,7 +9,7 @@ import { decodeDefault, longRecord, optional, record, required, withDefault } fr
 import { choice, truth } from '../../../scenario/decode/scalars.ts';
 import { type Decoded, expectScalar, located, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
-import { callShape } from '../../../scenario/format/call-policy-shape.ts';
+import { callsField } from '../../../scenario/format/call-policy-shape.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
@@ -138,11 +138,7 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   dropExpired: withDefault(truth, DEFAULTS.dropExpired, 'drops queued requests whose caller has already timed out'),
   startUp: withDefault(startUp, { text: '{}', source: 'see its keys' }, 'the start-up and warm-up of a new server'),
   drain: withDefault(duration, DEFAULTS.drain, 'how long a stopping server may take to finish its requests'),
-  calls: withDefault(
-    listOfParts('a list of calls such as {target: store, timeout: 200ms}', callShape),
-    { text: '[]', source: 'none' },
-    'the services that a server calls for each request, in this order, after its own service time',
-  ),
+  calls: callsField,
   cache: optionalPart(
     located<CacheDraft>(localCacheShape(vocabulary)),
     'a local cache on each server for one of the services that it calls; see fivenines list cache for its keys',

@@ -4,13 +4,11 @@ import { mostCores } from '../../../scenario/compile/service-context.ts';
 import { highestPrice } from '../../../scenario/machine-price.ts';
 import { printForNodes, unlessEverywhere } from '../../../scenario/print/node-list.ts';
 import { printAlgorithm } from '../../../scenario/print/print-algorithm.ts';
-import { printCallPolicy, type ServiceKinds } from '../../../scenario/print/print-call-policy.ts';
+import { printCalls } from '../../../scenario/print/print-calls.ts';
 import { printDistribution } from '../../../scenario/print/print-distribution.ts';
 import { printLimit, printQuantity } from '../../../scenario/print/print-quantity.ts';
-import { printText } from '../../../scenario/print/print-text.ts';
 import { differing, type Mapping, mapping, unlessEmpty, type Written } from '../../../scenario/print/yaml-layout.ts';
 import type { PrintContext } from '../../../scenario/service-format.ts';
-import type { CallSpec } from '../../../services/egress.ts';
 import { printCache, printCacheService } from '../../cache/format/print-cache.ts';
 import { withoutEdge } from '../../load-balancer/edge.ts';
 import type { PoolSpec, QueueSpec } from '../pool.ts';
@@ -36,16 +34,6 @@ const printQueue = ({ discipline, limit, target, interval }: QueueSpec, standard
   const [key, value] = first;
   return second === undefined && (key === 'discipline' || key === 'limit') ? value : { fields };
 };
-
-const printCall = (call: CallSpec, standard: CallSpec, kinds: ServiceKinds): Mapping =>
-  mapping(
-    ['target', printText(call.target)],
-    ['share', differing(call.share, standard.share, share)],
-    ['write', differing(call.write, standard.write, String)],
-    ['parallel', differing(call.parallel, standard.parallel, String)],
-    ['required', differing(call.required, standard.required, String)],
-    ...printCallPolicy(call, standard, kinds.get(call.target)),
-  );
 
 const printStartUp = (
   { readiness, length, slowdown }: PoolSpec['startUp'],
@@ -86,7 +74,6 @@ const printServers = (
   const hasOwnNodes = scope[0]?.owner === pool.name;
   const { balancer, options } = routing;
   const discovery = Math.max(routing.discovery, routing.edge ?? 0);
-  const [standardCall] = standard.calls;
   return mapping(
     ['kind', pool.kind],
     ['role', pool.role],
@@ -120,6 +107,6 @@ const printServers = (
     ['transport', differing(pool.transport, standard.transport, String)],
     ['requestSize', differing(pool.requestBytes, standard.requestBytes, size)],
     ['responseSize', differing(pool.responseBytes, standard.responseBytes, size)],
-    ['calls', calls.length === 0 ? undefined : { rows: calls.map((call) => printCall(call, standardCall, kinds)) }],
+    ['calls', printCalls(calls, kinds)],
   );
 };

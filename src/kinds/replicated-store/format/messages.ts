@@ -58,14 +58,8 @@ export const storeMessages = {
     say('unknown-reference', `${node} runs no replica of ${service}`, {
       expected: 'one of its voters, learners or spares',
     }),
-  hedgeOnStore: () =>
-    say('conflict', 'a replicated store has one leader: a hedged request would go to the same node', {
-      expected: 'no hedge, or a pool as target',
-    }),
   roleOfNoStore: (service: string) =>
     say('bad-target', `${service} is not a replicated store: it has no leader, followers or majority`, {
       expected: `the target "nodes of ${service}" (all at once) or "each node of ${service}" (independently)`,
     }),
-  forPoolsOnly: (key: string) =>
-    say('conflict', `${key} do not apply to a replicated store`, { expected: 'a pool as target' }),
 };

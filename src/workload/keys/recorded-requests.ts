@@ -1,9 +1,17 @@
-/** The operations and TTLs of a recording, in the order of its keys (`workload/keys/recorded-keys.ts`). */
-import type { KeySpec } from '../../workload/client.ts';
-import type { ClientLoadShare } from '../../workload/client-load-share.ts';
-import { hasRecordedRequests } from '../../workload/keys/recorded-keys.ts';
-import { sequentialKeys } from '../../workload/keys/sequential-keys.ts';
-import type { RecordedRequest } from './cache-messages.ts';
+/** The operations and TTLs of a recording, in the order of its keys (`recorded-keys.ts`). */
+
+import type { Micros } from '../../core/time.ts';
+import type { KeySpec } from '../client.ts';
+import type { ClientLoadShare } from '../client-load-share.ts';
+import { hasRecordedRequests } from './recorded-keys.ts';
+import { sequentialKeys } from './sequential-keys.ts';
+
+/** What a recording says about one request, in place of the cache's settings. */
+export interface RecordedRequest {
+  /** A write that stores its value, or a delete. */
+  readonly writes?: 'through' | 'invalidate' | undefined;
+  readonly ttl?: Micros | undefined;
+}
 
 const WRITES = { read: undefined, write: undefined, set: 'through', delete: 'invalidate' } as const;
 

@@ -1,10 +1,10 @@
 /** Calls of a server to a pool. The work they are is drawn here, by the stream `service-time/<process>`. */
-import { createDistribution } from '../../../core/distributions/create-distribution.ts';
-import { randomStream } from '../../../core/random/random-stream.ts';
-import type { Egress } from '../../../services/egress.ts';
-import type { CallHandle } from '../caller/in-flight-calls.ts';
-import type { InstalledCaller } from '../install-caller.ts';
-import type { PoolSpec } from '../pool.ts';
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { randomStream } from '../../core/random/random-stream.ts';
+import type { Egress } from '../../services/egress.ts';
+import type { CallHandle } from './caller/in-flight-calls.ts';
+import type { InstalledCaller } from './install-caller.ts';
+import type { PoolSpec } from './pool.ts';
 
 /** `name`: of the caller's process. */
 export function createPoolEgress(caller: InstalledCaller, target: PoolSpec, name: string, seed: number): Egress {

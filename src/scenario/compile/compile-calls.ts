@@ -1,0 +1,60 @@
+/** Compiles and checks the key `calls` of a service of any kind. */
+
+import type { CallSpec } from '../../services/egress.ts';
+import type { CallDraft } from '../format/call-policy-shape.ts';
+import { messages } from '../messages.ts';
+import type { Reporter } from '../problems/reporter.ts';
+import { refusalOf, type ServiceDraft } from '../service-format.ts';
+import { formatOf } from '../service-formats.ts';
+import type { ScalarNode } from '../yaml/tree.ts';
+import { compileCallPolicy } from './compile-call-policy.ts';
+import { type DraftOf, findService, type ServiceContext } from './service-context.ts';
+
+/** Leaves out the calls whose target is unknown. `writable`: the services that take writes although they are not keyed. */
+export function compileCalls(
+  calls: readonly CallDraft[],
+  { formats, reporter }: ServiceContext,
+  writable?: ReadonlySet<string>,
+): CallSpec[] {
+  return calls.flatMap(({ value: draft, node }) => {
+    const target = findService(draft.target, [...formats.keys()], reporter);
+    const format = formats.get(target ?? '') ?? undefined;
+    const policy = compileCallPolicy(draft, 'call', format?.kind.name ?? null, node, reporter);
+    if (target === undefined) return [];
+    const refusal = format && refusalOf(format, target, 'service');
+    const { share, write, parallel, required } = draft;
+    if (refusal !== undefined) reporter.report(draft.target[0], refusal);
+    else if (write.value && format !== undefined && !format.kind.callable?.keyed && !writable?.has(target))
+      reporter.report(write.node.key ?? write.node, messages.nothingToWrite(target, format.kind.name));
+    return { target, share, write: write.value, parallel, required, ...policy };
+  });
+}
+
+const targetsOf = ({ value }: CallDraft): readonly ScalarNode[] => value.target.slice(0, 1);
+
+/** The places at which a service names other services. */
+export const referencesOf = (draft: ServiceDraft): readonly ScalarNode[] => [
+  ...(draft.calls ?? []).flatMap(targetsOf),
+  ...(formatOf(draft).references?.(draft) ?? []),
+];
+
+/** A request to services that call each other in a cycle would never end. Reports each cycle once, at the call that closes it. */
+export function checkCallCycles(drafts: readonly DraftOf<ServiceDraft>[], reporter: Reporter): void {
+  const calls = new Map(drafts.map(({ name, draft }) => [name, draft.calls]));
+  const done = new Set<string>();
+  const path: string[] = [];
+  const visit = (name: string): void => {
+    path.push(name);
+    for (const call of calls.get(name) ?? []) {
+      for (const target of targetsOf(call)) {
+        const at = path.indexOf(target.text);
+        if (target.text === name && call.selfCall) reporter.report(target, call.selfCall(name));
+        else if (at >= 0) reporter.report(target, messages.callCycle([...path.slice(at), target.text]));
+        else if (!done.has(target.text)) visit(target.text);
+      }
+    }
+    path.pop();
+    done.add(name);
+  };
+  for (const { name } of drafts) if (!done.has(name)) visit(name);
+}

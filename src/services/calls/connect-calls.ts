@@ -1,0 +1,88 @@
+/** Connects a server of any kind to the services in its `calls:`, with one client library for each call on the server's machine. */
+
+import type { Environment, ProcessId } from '../../algorithms/environment.ts';
+import type { Micros } from '../../core/time.ts';
+import type { CallFailure } from '../../kernel/call-failure.ts';
+import type { CallerSite, CallSpec, Egress, EgressCall } from '../egress.ts';
+import type { BaseSpec } from '../service.ts';
+import type { InstallContext } from '../service-kind.ts';
+import { DownstreamCalls, type RequestFields } from './downstream-calls.ts';
+
+/** `name` is that of the server's process. */
+type ServerSite = Omit<CallerSite, 'call'>;
+
+/**
+ * Makes the calls of one request. `done` may be called at once, and is never called if the machine goes down first. A server that
+ * fails its own request should pass `failure` on, so that the downtime is attributed to the service that caused it.
+ */
+export type MakeCalls = (request: EgressCall, done: (ok: boolean, failure?: CallFailure) => void) => void;
+
+export interface ConnectedCalls {
+  /** The client libraries, for a kind that starts and stops its servers itself. */
+  readonly processes: readonly ProcessId[];
+  /** Call it in the `create` of the server's process: calls in flight end with the incarnation. */
+  create(environment: Pick<Environment, 'now'>): MakeCalls;
+}
+
+/** In the order of `calls`. RangeError for a target that cannot be called. */
+export function connectEach(
+  calls: readonly CallSpec[],
+  server: ServerSite,
+  connect: InstallContext['connect'],
+): Egress[] {
+  return calls.map((call, index) => {
+    const earlier = calls.slice(0, index).filter(({ target }) => target === call.target).length;
+    return connect({ ...server, name: `${server.name}→${call.target}${earlier === 0 ? '' : `#${earlier + 1}`}`, call });
+  });
+}
+
+export const processesOf = (egresses: readonly Egress[]): ProcessId[] =>
+  egresses.flatMap(({ process, helpers = [] }) => [process, ...helpers]);
+
+interface WaitingRequest {
+  readonly request: EgressCall;
+  readonly done: Parameters<MakeCalls>[1];
+  readonly serial: number;
+  /** On the server's clock. */
+  readonly deadline: Micros;
+  readonly since: Micros;
+}
+
+const fieldsOn = (node: number): RequestFields<WaitingRequest> => ({
+  from: () => node,
+  call: ({ serial }) => serial,
+  attempt: () => 1,
+  key: ({ request }) => request.key,
+  session: ({ request }) => request.session,
+  priority: ({ request }) => request.priority,
+  timeLeft: ({ deadline }, now) => deadline - now,
+  arrivedOn: ({ since }) => since,
+  startedOn: ({ since }) => since,
+});
+
+/** Call it in `install`, once for each server. */
+export function connectCalls(
+  spec: BaseSpec & { readonly calls: readonly CallSpec[] },
+  server: Omit<ServerSite, 'service'>,
+  context: InstallContext,
+): ConnectedCalls {
+  const { kernel, seed } = context;
+  const { name: service, calls } = spec;
+  const { node } = server;
+  const egresses = connectEach(calls, { ...server, service }, context.connect);
+  const paths = context.probePaths(spec);
+  const plan = { jobs: fieldsOn(node), calls, egresses, seed, service, node, simulatedClock: kernel, paths };
+  let serial = 0;
+  return {
+    processes: processesOf(egresses),
+    create(environment) {
+      const downstream = new DownstreamCalls(environment, plan, ({ done }, failure) =>
+        done(failure === undefined, failure?.downstream),
+      );
+      return (request, done) => {
+        const deadline = environment.now() + request.timeout;
+        downstream.start({ request, done, serial: serial++, deadline, since: kernel.now });
+      };
+    },
+  };
+}

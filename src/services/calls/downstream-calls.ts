@@ -1,0 +1,250 @@
+/**
+ * The calls of a server to other services on behalf of a request: one after the other, or together with the one before
+ * it. Which of them a request makes follows from the request alone, so that every attempt makes the same, under every
+ * balancer. None may take longer than the caller of the request still waits; with no time left, a call fails unmade.
+ * A failed required call ends the request when those that were made together with it are over.
+ */
+
+import type { Environment } from '../../algorithms/environment.ts';
+import { mix32, murmur3 } from '../../core/hash.ts';
+import type { Micros } from '../../core/time.ts';
+import type { CallFailure } from '../../kernel/call-failure.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { CallSpec, Egress } from '../../services/egress.ts';
+import type { SessionPath } from '../../services/probe-path.ts';
+
+/** An attempt of a request, as its caller identifies it. */
+export interface AttemptName {
+  readonly from: number;
+  readonly call: number;
+  readonly attempt: number;
+}
+
+/** Why the calls of a request have failed it, or have not ended yet. */
+export interface CallsFailure {
+  /** The call to another service that failed, or that the request is waiting for. */
+  readonly downstream?: CallFailure;
+  /** The request ran out of time, and spent more of it in the server's queue or in its own work than on that call. */
+  readonly delay?: 'queue' | 'work';
+}
+
+/** Reads the requests of a server, however it stores them. Times named *on* are simulated time, for observers only. */
+export interface RequestFields<Job> {
+  from(job: Job): number;
+  call(job: Job): number;
+  attempt(job: Job): number;
+  key(job: Job): number;
+  session(job: Job): number;
+  priority(job: Job): number;
+  /** How much longer its caller waits; `now` is on the server's clock. */
+  timeLeft(job: Job, now: Micros): Micros;
+  arrivedOn(job: Job): Micros;
+  startedOn(job: Job): Micros;
+}
+
+export interface CallsPlan<Job> {
+  readonly jobs: RequestFields<Job>;
+  readonly calls: readonly CallSpec[];
+  /** In the order of `calls`. */
+  readonly egresses: readonly Egress[];
+  /** Make the choice of calls the run's and the service's own. */
+  readonly seed: number;
+  readonly service: string;
+  readonly node: NodeId;
+  readonly simulatedClock: { readonly now: Micros };
+  readonly paths?: readonly SessionPath[];
+  /** Told of each request that is answered in time although an optional call has failed. */
+  degraded?(): void;
+}
+
+/** `failure`: undefined unless a required call has failed. */
+export type CallsEnd<Job> = (job: Job, failure: CallsFailure | undefined) => void;
+
+/** How far the calls of a request have got. */
+interface Progress<Job> {
+  readonly job: Job;
+  failure: CallsFailure | undefined;
+  /** The next to make, and how many have not come back. */
+  next: number;
+  open: number;
+  /** The call that has failed after the longest time, required or not. */
+  slowest: CallFailure | undefined;
+}
+
+/** A call in flight. Those of a server form a list, the oldest first. */
+interface OpenCall<Job> {
+  readonly progress: Progress<Job>;
+  /** In `calls`. */
+  readonly index: number;
+  /** In simulated time. */
+  readonly since: Micros;
+  /** What `Egress.call` returned. */
+  handle: unknown;
+  older: OpenCall<Job> | undefined;
+  newer: OpenCall<Job> | undefined;
+}
+
+/** A request that has failed, as its caller identifies it. */
+type FailedRequest = AttemptName & { readonly failure: CallsFailure };
+
+/** A caller can give up while the error reply is on its way, so the server remembers this many failed requests. */
+const FAILURES_KEPT = 8;
+
+const TWO_TO_MINUS_32 = 2.3283064365386963e-10;
+
+export class DownstreamCalls<Job> {
+  /** How many requests are waiting for calls. */
+  requests = 0;
+  private readonly environment: Pick<Environment, 'now'>;
+  private readonly plan: CallsPlan<Job>;
+  private readonly finish: CallsEnd<Job>;
+  private readonly salts: readonly number[];
+  private readonly failures: FailedRequest[] = [];
+  private oldest: OpenCall<Job> | undefined = undefined;
+  private newest: OpenCall<Job> | undefined = undefined;
+
+  constructor(environment: Pick<Environment, 'now'>, plan: CallsPlan<Job>, finish: CallsEnd<Job>) {
+    this.environment = environment;
+    this.plan = plan;
+    this.finish = finish;
+    this.salts = plan.calls.map((_, index) => murmur3(`${plan.service}/${index}`, mix32(plan.seed)));
+  }
+
+  start(job: Job): void {
+    this.requests++;
+    this.goOn({ job, failure: undefined, next: 0, open: 0, slowest: undefined });
+  }
+
+  /** Why an attempt has no answer yet; undefined if it is not waiting for a call. */
+  inspect({ from, call, attempt }: AttemptName): CallsFailure | undefined {
+    const { jobs } = this.plan;
+    for (let open = this.oldest; open !== undefined; open = open.newer) {
+      const { job, failure } = open.progress;
+      if (jobs.call(job) !== call || jobs.from(job) !== from || jobs.attempt(job) !== attempt) continue;
+      return failure ?? this.outOfTime(open.progress, open.since, this.evidenceOf(open));
+    }
+    return this.failures.find((each) => each.call === call && each.from === from && each.attempt === attempt)?.failure;
+  }
+
+  /** Why the oldest call in flight has no answer yet. */
+  inspectOldest(): CallFailure | undefined {
+    return this.oldest && this.evidenceOf(this.oldest);
+  }
+
+  private wants(job: Job, index: number): boolean {
+    const { jobs, calls, paths } = this.plan;
+    for (let i = 0; paths !== undefined && i < paths.length; i++) {
+      const session = jobs.session(job);
+      if (session >= paths[i].first && session < paths[i].end) return paths[i].makes[index];
+    }
+    return mix32(mix32(jobs.call(job) ^ this.salts[index]) ^ jobs.from(job)) * TWO_TO_MINUS_32 < calls[index].share;
+  }
+
+  private goOn(progress: Progress<Job>): void {
+    const { calls } = this.plan;
+    while (progress.failure === undefined && progress.next < calls.length) {
+      // One more, so that a call that is over at once does not go on from here a second time.
+      progress.open = 1;
+      do {
+        if (this.wants(progress.job, progress.next)) this.make(progress);
+        progress.next++;
+      } while (progress.next < calls.length && calls[progress.next].parallel);
+      progress.open--;
+      if (progress.open > 0) return;
+    }
+    this.requests--;
+    if (progress.failure !== undefined) this.remember(progress.job, progress.failure);
+    // Without a failure of the request, any call that has failed was optional.
+    else if (progress.slowest !== undefined && this.plan.jobs.timeLeft(progress.job, this.environment.now()) > 0)
+      this.plan.degraded?.();
+    this.finish(progress.job, progress.failure);
+  }
+
+  private remember(job: Job, failure: CallsFailure): void {
+    const { jobs } = this.plan;
+    const request = { from: jobs.from(job), call: jobs.call(job), attempt: jobs.attempt(job), failure };
+    if (this.failures.push(request) > FAILURES_KEPT) this.failures.shift();
+  }
+
+  private make(progress: Progress<Job>): void {
+    const { jobs, calls, egresses, simulatedClock } = this.plan;
+    const { job, next: index } = progress;
+    const { timeout, required } = calls[index];
+    const left = jobs.timeLeft(job, this.environment.now());
+    if (left <= 0) {
+      if (required) progress.failure ??= this.outOfTime(progress, simulatedClock.now, undefined);
+      return;
+    }
+    progress.open++;
+    const request = {
+      key: jobs.key(job),
+      session: jobs.session(job),
+      priority: jobs.priority(job),
+      timeout: Math.min(timeout, left),
+    };
+    const open: OpenCall<Job> = {
+      progress,
+      index,
+      since: simulatedClock.now,
+      handle: 0,
+      older: this.newest,
+      newer: undefined,
+    };
+    if (this.newest === undefined) this.oldest = open;
+    else this.newest.newer = open;
+    this.newest = open;
+    open.handle = egresses[index].call(request, (ok, failure) => {
+      this.unlink(open);
+      if (!ok) this.failed(open, failure ?? this.unanswered(open, simulatedClock.now - open.since >= request.timeout));
+      progress.open--;
+      if (progress.open === 0) this.goOn(progress);
+    });
+  }
+
+  private unlink({ older, newer }: OpenCall<Job>): void {
+    if (older === undefined) this.oldest = newer;
+    else older.newer = newer;
+    if (newer === undefined) this.newest = older;
+    else newer.older = older;
+  }
+
+  private failed({ progress, index, since }: OpenCall<Job>, downstream: CallFailure): void {
+    const { jobs, calls } = this.plan;
+    if (calls[index].required) {
+      const hasTime = jobs.timeLeft(progress.job, this.environment.now()) > 0;
+      progress.failure ??= hasTime ? { downstream } : this.outOfTime(progress, since, downstream);
+    }
+    if (lengthOf(downstream) >= lengthOf(progress.slowest)) progress.slowest = downstream;
+  }
+
+  /** Blames the longest wait of a request that has run out of time. `since`: when it made the call that `last` is about. */
+  private outOfTime({ job, slowest }: Progress<Job>, since: Micros, last: CallFailure | undefined): CallsFailure {
+    const { jobs, simulatedClock } = this.plan;
+    const queued = jobs.startedOn(job) - jobs.arrivedOn(job);
+    const worked = since - jobs.startedOn(job) - lengthOf(slowest);
+    const isLastLongest = last !== undefined && simulatedClock.now - since >= lengthOf(slowest);
+    const downstream = isLastLongest ? last : slowest;
+    const waited = isLastLongest ? simulatedClock.now - since : lengthOf(slowest);
+    if (downstream !== undefined && waited >= Math.max(queued, worked)) return { downstream };
+    return { downstream, delay: queued >= worked ? 'queue' : 'work' };
+  }
+
+  private evidenceOf(open: OpenCall<Job>): CallFailure {
+    return this.plan.egresses[open.index].inspect?.(open.handle) ?? this.unanswered(open, true);
+  }
+
+  private unanswered({ index, since }: OpenCall<Job>, timedOut: boolean): CallFailure {
+    const { calls, node, simulatedClock } = this.plan;
+    return {
+      service: calls[index].target,
+      symptom: 'no-answer',
+      caller: node,
+      since,
+      until: simulatedClock.now,
+      timedOut,
+    };
+  }
+}
+
+const lengthOf = (failure: CallFailure | undefined): Micros =>
+  failure === undefined ? 0 : failure.until - failure.since;
