@@ -4,6 +4,13 @@ import './kinds/registry.ts';
 export type { FaultInjection, FaultKind, Strike } from './faults/fault-kind.ts';
 export type { Result, RunResult, Summary } from './measure/result.ts';
 export type { Plugin, PluginRegistries } from './node/plugins/plugin.ts';
+export {
+  type ExpandedKey,
+  type Product,
+  type ProductSettings,
+  SettingsError,
+  type SettingsSection,
+} from './products/product.ts';
 export type {
   ProgramAdapter,
   ProgramAttempt,

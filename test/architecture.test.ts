@@ -15,6 +15,7 @@ const LAYERS: Record<string, number> = {
   faults: 4,
   workload: 3.5,
   services: 4,
+  products: 4.5,
   scenario: 5,
   simulation: 5.25,
   transcript: 5.5,

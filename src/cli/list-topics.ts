@@ -28,6 +28,8 @@ import { DETECTION_ALIASES } from '../measure/detection/detection-metrics.ts';
 import { CAUSES } from '../measure/incidents/causes.ts';
 import { AVAILABILITY_DEFINITIONS, metricInfo } from '../measure/metric-info.ts';
 import type { MetricMeaning } from '../measure/metric-meaning.ts';
+import type { Product } from '../products/product.ts';
+import { products } from '../products/registry.ts';
 import { channelMetrics } from '../scenario/compile/compile-channels.ts';
 import { gatedMetrics } from '../scenario/compile/compile-gated.ts';
 import { knownMetrics } from '../scenario/compile/known-metrics.ts';
@@ -96,6 +98,10 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
   ),
   clients: describeKeys('clients', 'the keys of each client'),
   jobs: describeKeys('jobs', 'the keys of each job class'),
+  products: {
+    summary: 'real products (product: haproxy), and the settings that are read from their configuration',
+    entries: () => [...products.values()].map(describeProduct),
+  },
   faults: {
     summary: 'fault kinds and their parameters',
     entries: () => [...faultKinds.values()].map((kind) => ({ ...kind, parameters: parametersOf(kind.parameters) })),
@@ -225,6 +231,17 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
     entries: () => Object.entries(CAUSES).map(([name, summary]) => ({ name, summary })),
   },
 };
+
+function describeProduct({ name, summary, source, example, settings }: Product): ListEntry {
+  const parameters = Object.entries(settings).map(([setting, info]) => ({ name: setting, ...info }));
+  return {
+    name,
+    summary,
+    source,
+    example,
+    parameters: parameters.map((each) => ({ type: 'text', optional: true, ...each })),
+  };
+}
 
 function describe(kinds: readonly (Omit<ListEntry, 'parameters'> & { parameters?: Parameters })[]): ListEntry[] {
   return kinds.map((kind) => ({ ...kind, parameters: kind.parameters && parametersOf(kind.parameters) }));

@@ -17,7 +17,7 @@ export function topicGroups(): TopicGroup[] {
       ...['balancers', 'autoscalers', 'schedulers'],
       ...['block-placements', 'block-repairs', 'cache-policies'],
     ],
-    Workload: ['clients', 'arrivals', 'keys', 'jobs', 'recordings', 'traces'],
+    Workload: ['products', 'clients', 'arrivals', 'keys', 'jobs', 'recordings', 'traces'],
     'Fault injection': ['faults', 'targets', 'timing'],
     Operations: ['control-planes', 'alerts', 'repair-actions'],
     'Checks and metrics': ['metrics', 'causes', 'invariants', 'models'],

@@ -64,6 +64,8 @@ export function readScene(source: ScenarioSource, parts: SceneParts = {}): ReadS
   const parsed = parseScenario({ ...source, readFile });
   if (!parsed.ok) return parsed;
   const { scenario, lesson, warnings } = parsed;
+  // A configuration file may hold secrets.
+  for (const [path, extract] of parsed.extracts ?? []) files[path] = extract;
   const { name: title, description, seed } = scenario;
   const planned =
     parts.lesson === true && lesson !== undefined

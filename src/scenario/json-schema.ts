@@ -9,6 +9,7 @@ import { faultTimingShape } from './format/fault-shape.ts';
 import { jobShape } from './format/job-shape.ts';
 import { scenarioShape } from './format/scenario-shape.ts';
 import { topologyShape } from './format/topology-shape.ts';
+import { withProductKeys } from './products/product-keys.ts';
 import { serviceFormats, writtenKinds } from './service-formats.ts';
 import { builtInVocabulary, type Vocabulary } from './vocabulary.ts';
 
@@ -48,7 +49,7 @@ const shapeOf = (section: FileSection, vocabulary: Vocabulary): Shape<unknown> =
   if (Object.hasOwn(SECTIONS, section)) return SECTIONS[section as keyof typeof SECTIONS](vocabulary);
   const shape = serviceFormats().get(section)?.listedShape ?? writtenKinds().get(section);
   if (shape === undefined) throw new RangeError(`unknown kind of service: ${section}`);
-  return shape(vocabulary);
+  return withProductKeys(section, shape(vocabulary));
 };
 
 /** Parts of the file that have a section of their own, or are in a registry. */

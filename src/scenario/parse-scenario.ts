@@ -1,7 +1,7 @@
 /**
  * Parses the text of a scenario file into a validated scenario, or reports all of its problems at once.
  *
- *     text ──readYaml──▶ tree ──applyOverrides──▶ tree ──scenarioShape──▶ draft ──compile──▶ scenario
+ *     text ──readYaml──▶ tree ──applyOverrides, expandProducts──▶ tree ──scenarioShape──▶ draft ──compile──▶ scenario
  *
  * Each step reports its problems and passes on a partial result, so that one mistake hides no other. Nothing here runs
  * code from the file or reads a file by itself.
@@ -15,8 +15,11 @@ import { checkLesson, type LessonStep } from './format/lesson.ts';
 import { shapeFor } from './format/scenario-shape.ts';
 import { messages } from './messages.ts';
 import type { Problem } from './problems/problem.ts';
-import { createReporter, type Reporter, tooManyProblems } from './problems/reporter.ts';
+import { createReporter, tooManyProblems } from './problems/reporter.ts';
 import { sourceText } from './problems/source-text.ts';
+import type { SettingsContext } from './products/collect-settings.ts';
+import { expandProducts, type ProductExpansion, withoutHidden } from './products/expand-products.ts';
+import { SettingsFiles } from './products/settings-files.ts';
 import type { Scenario } from './scenario.ts';
 import { builtInVocabulary, type Vocabulary } from './vocabulary.ts';
 import { applyOverrides, placeValue } from './yaml/apply-overrides.ts';
@@ -50,6 +53,10 @@ export type ParsedScenario =
       readonly metrics: ReadonlyMap<string, MetricUnit>;
       /** The steps of the file's guided lesson. Absent: it has none. */
       readonly lesson?: readonly LessonStep[];
+      /** What the products of its services have become. Absent: it names none. */
+      readonly products?: readonly ProductExpansion[];
+      /** By path: a text without secrets that must stand in for a configuration file in any output. Absent: none was read. */
+      readonly extracts?: ReadonlyMap<string, string>;
     }
   | { readonly ok: false; readonly problems: readonly Problem[]; readonly warnings: readonly Problem[] };
 
@@ -93,9 +100,17 @@ const unlessTooMany = <T>(read: () => T): T | undefined => {
   }
 };
 
-type CompiledFile = CompiledScenario & { readonly lesson?: readonly LessonStep[] };
+type CompiledFile = CompiledScenario & {
+  readonly lesson?: readonly LessonStep[];
+  readonly products: readonly ProductExpansion[];
+};
 
-const readAll = (source: ScenarioSource, options: ParseOptions, reporter: Reporter): CompiledFile | undefined => {
+const readAll = (
+  source: ScenarioSource,
+  options: ParseOptions,
+  products: SettingsContext,
+): CompiledFile | undefined => {
+  const { reporter } = products;
   const vocabulary = options.vocabulary ?? builtInVocabulary;
   const text = sourceText(source.name, source.text.replace(/^\uFEFF/, ''));
   const tree = readYaml(text, reporter);
@@ -111,17 +126,16 @@ const readAll = (source: ScenarioSource, options: ParseOptions, reporter: Report
     const compiled = unlessTooMany(() => {
       let variant: TreeNode | undefined = edited;
       for (const { key, value } of settings) variant &&= placeValue(variant, key, value, own);
+      variant &&= expandProducts(variant, { ...products, reporter: own }).tree;
       return variant && compileScenario(shape.decode(variant, own), variant, { ...context, reporter: own });
     });
     return { problems: own.problems, metrics: compiled?.metrics ?? new Map() };
   };
+  const { tree: expanded, expansions } = expandProducts(edited, products);
   // If the whole does not decode, its parts are still checked as far as possible.
-  const draft = shape.decode(edited, reporter);
-  const compiled = compileScenario(draft, edited, {
-    ...context,
-    reporter,
-    ...(options.variant === true ? {} : { tryVariant }),
-  });
+  const draft = shape.decode(expanded, reporter);
+  const variants = options.variant === true ? {} : { tryVariant };
+  const compiled = { ...compileScenario(draft, expanded, { ...context, reporter, ...variants }), products: expansions };
   // A lesson is about the file as it is written. An override may remove a node that the lesson names.
   const isAsWritten = (options.overrides ?? []).length === 0;
   if (draft?.lesson === undefined || compiled.scenario === undefined || !isAsWritten) return compiled;
@@ -132,13 +146,22 @@ const readAll = (source: ScenarioSource, options: ParseOptions, reporter: Report
 /** Never throws on any input. Deterministic: the same text gives the same scenario or problems. */
 export const parseScenario = (source: ScenarioSource, options: ParseOptions = {}): ParsedScenario => {
   const reporter = createReporter();
-  const compiled = unlessTooMany(() => readAll(source, options, reporter));
-  const warnings = settle(reporter.warnings, source.name);
+  const context: SettingsContext = { reporter, files: new SettingsFiles(source.readFile), hidden: [] };
+  const compiled = unlessTooMany(() => readAll(source, options, context));
+  const shown = (found: readonly Problem[]): Problem[] =>
+    settle(found, source.name).map((problem) => withoutHidden(problem, context.hidden));
+  const warnings = shown(reporter.warnings);
   if (compiled?.scenario !== undefined && reporter.problems.length === 0) {
-    const { scenario, metrics, lesson } = compiled;
-    return { ok: true, scenario, warnings, metrics, ...(lesson === undefined ? {} : { lesson }) };
+    const { scenario, metrics, lesson, products } = compiled;
+    const extracts = context.files.extracts();
+    return {
+      ...{ ok: true, scenario, warnings, metrics },
+      ...(lesson === undefined ? {} : { lesson }),
+      ...(products.length === 0 ? {} : { products }),
+      ...(extracts.size === 0 ? {} : { extracts }),
+    };
   }
   const foreign = foreignFormatProblem(source.name, source.text);
   if (foreign !== undefined) return { ok: false, problems: [foreign], warnings: [] };
-  return { ok: false, problems: settle(reporter.problems, source.name), warnings };
+  return { ok: false, problems: shown(reporter.problems), warnings };
 };

@@ -2,9 +2,9 @@
 
 import type { CommandModule } from 'yargs';
 import { loadScenario } from '../../node/load-scenario.ts';
-import { parseScenario } from '../../scenario/parse-scenario.ts';
-import { printScenario } from '../../scenario/print/print-scenario.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
+import { type ParsedScenario, parseScenario } from '../../scenario/parse-scenario.ts';
+import { type PrintOptions, printScenario } from '../../scenario/print/print-scenario.ts';
+import { printExpansions } from '../../scenario/products/print-expansions.ts';
 import { EXIT } from '../exit.ts';
 import { loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, SET_OPTION, settings } from '../options.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
@@ -20,12 +20,16 @@ const COMPARE_OMITTED =
   '`compare` is omitted: it sets keys that this form lacks, such as those of a load balancer, which is printed as a pool.';
 
 /** The paths of a comparison refer to the file as it was written, and may not exist in the normalized form. */
-function printValid(scenario: Scenario, file?: string): string {
+function printValid({ scenario, products = [] }: ParsedScenario & { ok: true }, file?: string): string {
+  const commented = (first?: string): PrintOptions => {
+    const lines = [...(first === undefined ? [] : [first]), ...printExpansions(products)];
+    return lines.length === 0 ? {} : { comment: lines.join('\n') };
+  };
   const parses = (text: string): boolean => parseScenario({ name: 'printed.yaml', text, sha256: '' }).ok;
-  const whole = printScenario(scenario, { comment: file });
+  const whole = printScenario(scenario, commented(file));
   if (scenario.compare === undefined || parses(whole)) return whole;
   const comment = file === undefined ? COMPARE_OMITTED : `${file}: ${COMPARE_OMITTED}`;
-  const plain = printScenario({ ...scenario, compare: undefined }, { comment });
+  const plain = printScenario({ ...scenario, compare: undefined }, commented(comment));
   return parses(plain) ? plain : whole;
 }
 
@@ -69,7 +73,7 @@ export const validateCommand: CommandModule<object, ValidateArguments> = {
                   valid: true,
                   problems: [],
                   warnings: loaded.warnings,
-                  ...(print ? { printed: printValid(loaded.scenario) } : {}),
+                  ...(print ? { printed: printValid(loaded) } : {}),
                 }
               : {
                   file,
@@ -86,7 +90,7 @@ export const validateCommand: CommandModule<object, ValidateArguments> = {
       for (const { file, loaded } of outcomes) {
         if (!('unreadable' in loaded)) reportWarnings(loaded.warnings);
         if (loaded.ok) {
-          process.stdout.write(print ? printValid(loaded.scenario, file) : `${file}: valid\n`);
+          process.stdout.write(print ? printValid(loaded, file) : `${file}: valid\n`);
         } else reportProblems(loaded);
       }
     }

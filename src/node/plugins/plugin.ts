@@ -31,6 +31,8 @@ import { registerStateMachine } from '../../algorithms/state-machine/registry.ts
 import type { MachineState, ReplicatedStateMachine } from '../../algorithms/state-machine/state-machine.ts';
 import type { FaultKind } from '../../faults/fault-kind.ts';
 import { registerFault } from '../../faults/registry.ts';
+import type { Product } from '../../products/product.ts';
+import { registerProduct } from '../../products/registry.ts';
 import type { ProgramAdapter } from '../../programs/adapter.ts';
 import { type RepairAction, registerRepairAction } from '../../services/repair/actions.ts';
 import type { HistoryValue } from '../../verify/history/history-value.ts';
@@ -58,6 +60,8 @@ export interface PluginRegistries {
   registerRepairAction(action: RepairAction): void;
   registerFault(kind: FaultKind): void;
   registerInvariant(invariant: Invariant): void;
+  /** For the key `product` of services. */
+  registerProduct(product: Product): void;
   /** For services of kind `program`. */
   registerProgram(adapter: ProgramAdapter): void;
   /** For `fivenines linearizable --model`. */
@@ -86,6 +90,7 @@ export const REGISTRIES: PluginRegistries = {
   registerFault,
   registerInvariant,
   registerModel,
+  registerProduct,
   // `loadPlugins` has its own, which knows the plug-in's file.
   registerProgram() {
     throw new Error('programs need Node.js, and cannot run in the playground');

@@ -2,6 +2,7 @@
 
 import { byKind } from '../decode/alternatives.ts';
 import type { Shape } from '../decode/shape.ts';
+import { withProductKeys } from '../products/product-keys.ts';
 import type { ServiceDraft } from '../service-format.ts';
 import { serviceFormats, writtenKinds } from '../service-formats.ts';
 import type { Vocabulary } from '../vocabulary.ts';
@@ -17,6 +18,6 @@ export const serviceShape = (vocabulary: Vocabulary): Shape<ServiceDraft> =>
   byKind<ServiceDraft, ServiceDraft['kind']>(
     'kind of service',
     'a service such as {kind: replicated-store, consensus: raft} or {kind: pool, serviceTime: {exponential: 10ms}}',
-    Object.fromEntries([...writtenKinds()].map(([name, shape]) => [name, shape(vocabulary)])),
+    Object.fromEntries([...writtenKinds()].map(([name, shape]) => [name, withProductKeys(name, shape(vocabulary))])),
     guess,
   );

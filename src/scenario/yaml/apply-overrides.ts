@@ -15,6 +15,9 @@ const segmentsOf = (path: string): readonly string[] | undefined => {
   return segments.every((segment) => segment !== '') ? segments : undefined;
 };
 
+/** The `settings` of a product. Its path is short for `{file: path}`, to which a single setting can be added. */
+const SETTINGS = /^services\.[^.]+\.settings$/;
+
 const emptyMap = (node: TreeNode): MapNode => ({ ...node, type: 'map', entries: [] });
 
 /** The tree with `value` at `segments`, or undefined after reporting why that cannot be. */
@@ -27,6 +30,10 @@ const place = (
 ): TreeNode | undefined => {
   const [segment, ...rest] = segments;
   if (segment === undefined) return { ...value, path: node.path, key: node.key ?? value.key };
+  if (node.type !== 'map' && !isNothing(node) && SETTINGS.test(node.path)) {
+    const file = { key: { ...at, text: 'file' }, value: node };
+    return place({ ...emptyMap(node), entries: [file] }, segments, value, at, reporter);
+  }
   if (node.type === 'list') {
     const index = Number(segment);
     if (!(index < node.items.length)) {

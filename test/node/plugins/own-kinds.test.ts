@@ -90,6 +90,12 @@ const OWN: Kinds = {
   registerCachePolicy: { ...sieve, name: 'own-cache-policy' },
   registerAlertingRule: fewerServers,
   registerRepairAction: { ...restart, name: 'own-action' },
+  registerProduct: {
+    ...{ name: 'own-product', summary: 'a web server', source: 'own', example: '', kinds: ['pool'] },
+    settings: { workers: { doc: 'requests in progress', default: '8' } },
+    read: (text) => [{ name: '', settings: [{ name: 'workers', value: text.trim(), line: 1 }] }],
+    expand: (settings) => [{ key: 'concurrency', value: `${settings.get('workers')}`, from: ['workers'] }],
+  },
   registerFault: raidRebuild,
   registerInvariant: rebuiltOnce,
   registerModel: { name: 'own-model', summary: 'a bell', initial: 0, operations: { ring: (n) => ({ state: n }) } },
@@ -111,7 +117,7 @@ services:
   copies: {kind: replicated-store, nodes: [n1, n2, n3], replication: own-scheme}
   ranges: {kind: sharded-store, nodes: [n4, n5, n6], placement: own-placement}
   web:
-    {kind: pool, nodes: [n4, n5], serviceTime: 1ms, balancer: own-balancer, autoscaler: own-autoscaler, scaling: {min: 1, max: 2}}
+    {kind: pool, product: own-product, nodes: [n4, n5], serviceTime: 1ms, balancer: own-balancer, autoscaler: own-autoscaler, scaling: {min: 1, max: 2}}
   grid: {kind: batch, nodes: [n6], scheduler: own-scheduler, memory: 1GiB}
   workers: {kind: worker-group, nodes: [n6], store: store, election: own-election}
   members: {kind: membership, detector: own-detector}
@@ -150,6 +156,7 @@ describe('a kind of one’s own', () => {
 
   it('is known to scenarios, and to editors', () => {
     const scenario = parsed(FILE);
+    expect(scenario.services.find(({ name }) => name === 'web')).toMatchObject({ concurrency: 8 });
     expect(parsed(printScenario(scenario))).toEqual(scenario);
     const schema = JSON.stringify(jsonSchema());
     const { registerInvariant: _, registerModel: __, ...named } = OWN;

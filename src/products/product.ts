@@ -1,0 +1,95 @@
+/**
+ * The contract of a product: a preset that turns the settings of a real program into ordinary keys of a service. A product simulates
+ * nothing itself.
+ *
+ * Configuration files hold passwords. Only the values of the settings in `Product.settings` leave the reader, so none of these may be
+ * a secret, and no message may quote other parts of a file.
+ */
+
+export interface Product {
+  readonly name: string;
+  readonly summary: string;
+  /** The documentation and version that its defaults and rules come from. */
+  readonly source: string;
+  /** An entry of `services`, in flow style. */
+  readonly example: string;
+  /** The values of `kind` that it applies to. */
+  readonly kinds: readonly string[];
+  /** The settings that it translates, in the product's own words. Nested keys of a mapping are joined with dots. */
+  readonly settings: Readonly<Record<string, SettingInfo>>;
+  /** Settings that affect availability but are not translated, each with what the model does instead. Their use is a warning. */
+  readonly notModelled?: Readonly<Record<string, string>>;
+  /** The product's word for a `SettingsSection`, such as `backend`. It is the key by which a scenario chooses one of several. */
+  readonly section?: string;
+  /** Reads a configuration file, whose lines end in LF. Returns at least one section. Throws a `SettingsError`. */
+  read(text: string): readonly SettingsSection[];
+  expand(settings: ProductSettings, scenario: WrittenService): readonly ExpandedKey[];
+}
+
+export interface SettingInfo {
+  readonly doc: string;
+  /** The product's own default, as a user would write it. Absent: it has none. */
+  readonly default?: string;
+}
+
+/** The settings of one backend, upstream or monitored primary, including those that it inherits. */
+export interface SettingsSection {
+  /** Any text if the product has no sections. */
+  readonly name: string;
+  /** A later setting replaces an earlier one of the same name. Names that the product does not declare are dropped. */
+  readonly settings: readonly FileSetting[];
+}
+
+export interface FileSetting {
+  readonly name: string;
+  readonly value: string;
+  /** From 1. */
+  readonly line: number;
+}
+
+/** The file is not a configuration of the product. `line` counts from 1. */
+export class SettingsError extends Error {
+  readonly line: number | undefined;
+
+  constructor(message: string, line?: number) {
+    super(message);
+    this.line = line;
+  }
+}
+
+/** The settings of one service: those of its files, and then those of its mapping. A list in a mapping is joined with spaces. */
+export interface ProductSettings {
+  /** The value, or else the default. */
+  get(name: string): string | undefined;
+  /** Whether the user has written it. */
+  has(name: string): boolean;
+  /** The value as `parse` reads it; undefined without value and default. If `parse` returns undefined, the expansion ends with an error. */
+  parsed<T>(name: string, expected: string, parse: (value: string) => T | undefined): T | undefined;
+  /** Ends the expansion with an error at the setting. */
+  fail(name: string, message: string): never;
+  /** Warns that this value of the setting is not modelled. `instead` says what the model does. */
+  notModelled(name: string, instead: string): void;
+}
+
+/** What the scenario itself says. */
+export interface WrittenService {
+  /** The text at a key such as `instances`, of this service or of `service`. Empty for a mapping or a list; undefined if absent. */
+  written(key: string, service?: string): string | undefined;
+}
+
+/**
+ * A key that a product sets, unless the scenario has it. To set options of an algorithm, first choose it (`consensus`: `raft`), and then
+ * set `consensus.raft.<option>`: these options are left out if the scenario chooses another.
+ */
+export interface ExpandedKey {
+  /** A path within the service: `healthChecks.every`. */
+  readonly key: string;
+  /** YAML. */
+  readonly value: string;
+  /** The names of the settings behind it. Empty for behaviour that no setting changes. */
+  readonly from: readonly string[];
+  /** A remark for `validate --print`, such as that a duration was measured. */
+  readonly note?: string;
+  /** Absent: the product's own service. */
+  readonly service?: string;
+}

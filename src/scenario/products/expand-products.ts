@@ -1,0 +1,186 @@
+/** Replaces the keys `product` and `settings` of each service in the tree of a scenario by the ordinary keys that they stand for. */
+import type { ExpandedKey, Product, ProductSettings, WrittenService } from '../../products/product.ts';
+import { products } from '../../products/registry.ts';
+import { algorithmName } from '../decode/algorithm-shape.ts';
+import type { Problem, Sentence } from '../problems/problem.ts';
+import { type Reporter, tooManyProblems } from '../problems/reporter.ts';
+import { positionAt, type Span } from '../problems/source-text.ts';
+import { entryOf, type MapNode, type TreeNode } from '../yaml/tree.ts';
+import { collectSettings, type PlacedSetting, type SettingsContext } from './collect-settings.ts';
+import { productMessages } from './messages.ts';
+import { nodeAt, withKey } from './place-keys.ts';
+
+/** What the product of one service has become. */
+export interface ProductExpansion {
+  readonly service: string;
+  readonly product: string;
+  readonly keys: readonly ExplainedKey[];
+  /** Each with its place: `maxconn (haproxy.cfg:3)`. */
+  readonly notModelled: readonly string[];
+}
+
+export interface ExplainedKey extends Omit<ExpandedKey, 'from'> {
+  /** The settings behind it, each with its value and place: `inter 2s (haproxy.cfg:12)`. */
+  readonly because: readonly string[];
+  /** The scenario has the key, so this value is not used. */
+  readonly isOverridden: boolean;
+}
+
+export interface ExpandedTree {
+  readonly tree: TreeNode;
+  readonly expansions: readonly ProductExpansion[];
+}
+
+/** Ends the expansion of one product, after its problem has been reported. */
+const reported = new Error('a setting is wrong');
+
+export function expandProducts(tree: TreeNode, context: SettingsContext): ExpandedTree {
+  const written = nodeAt(tree, 'services');
+  if (tree.type !== 'map' || written?.type !== 'map') return { tree, expansions: [] };
+  const services = new Map(written.entries.map(({ key, value }) => [key.text, value]));
+  const expansions: ProductExpansion[] = [];
+  let hasChanged = false;
+  for (const { key, value } of written.entries) {
+    if (value.type !== 'map' || !value.entries.some(isProductKey)) continue;
+    hasChanged = true;
+    const own = services.get(key.text) as MapNode;
+    services.set(key.text, { ...own, entries: own.entries.filter((entry) => !isProductKey(entry)) });
+    const expansion = expandService(key.text, written, services, context);
+    if (expansion !== undefined) expansions.push(expansion);
+  }
+  if (!hasChanged) return { tree, expansions };
+  const expanded = { ...written, entries: written.entries.map(({ key }) => ({ key, value: services.get(key.text)! })) };
+  const entries = tree.entries.map((entry) => (entry.value === written ? { ...entry, value: expanded } : entry));
+  return { tree: { ...tree, entries }, expansions };
+}
+
+const isProductKey = ({ key }: MapNode['entries'][number]): boolean =>
+  key.text === 'product' || key.text === 'settings';
+
+function productOf(service: MapNode, { reporter, hidden }: SettingsContext): Product | undefined {
+  const [named, settings, kind] = ['product', 'settings', 'kind'].map((key) => entryOf(service, key));
+  if (named === undefined) reporter.report(settings!.key, productMessages.withoutProduct());
+  const product =
+    named && products.get(algorithmName('product', [...products.keys()]).decode(named.value, reporter) ?? '');
+  if (product !== undefined && kind?.value.type === 'scalar' && product.kinds.includes(kind.value.text)) return product;
+  if (product !== undefined) reporter.report(named!.value, productMessages.wrongKind(product.name, product.kinds));
+  if (settings?.value.type === 'map') hidden.push(...settings.value.entries.map(({ value }) => value));
+  return undefined;
+}
+
+/** Adds the keys to the trees in `services`. `written` has the services as the scenario wrote them. */
+function expandService(
+  name: string,
+  written: MapNode,
+  services: Map<string, TreeNode>,
+  context: SettingsContext,
+): ProductExpansion | undefined {
+  const service = entryOf(written, name)!.value as MapNode;
+  const product = productOf(service, context);
+  if (product === undefined) return undefined;
+  const productAt = entryOf(service, 'product')!.value;
+  const scenario: WrittenService = {
+    written(key, of = name) {
+      const node = nodeAt(entryOf(written, of)?.value, key);
+      return node && (node.type === 'scalar' ? node.text : '');
+    },
+  };
+  const list = collectSettings(product, entryOf(service, 'settings')?.value, scenario.written('target'), context);
+  if (list === undefined) return undefined;
+  const settings = new ServiceSettings(product, list, productAt, context.reporter);
+  try {
+    /** The options of algorithms in place of which the scenario has chosen others. */
+    const replaced: string[] = [];
+    const keys = product.expand(settings, scenario).map(({ from, ...expanded }): ExplainedKey => {
+      const { key, value, service: owner = name } = expanded;
+      const node = services.get(owner);
+      const isReplaced = replaced.some((prefix) => `${owner}.${key}`.startsWith(prefix));
+      const at = settings.placeOf(from.find((each) => settings.has(each)));
+      const placed = node === undefined || isReplaced ? undefined : withKey(node, key.split('.'), value, at);
+      if (placed !== undefined) services.set(owner, placed);
+      const isSame = placed === undefined && chooses(nodeAt(node, key), value);
+      if (placed === undefined && !isSame) replaced.push(`${owner}.${key}.${value}.`);
+      return { ...expanded, because: from.map((each) => settings.explain(each)), isOverridden: !placed && !isSame };
+    });
+    return { service: name, product: product.name, keys, notModelled: settings.listed };
+  } catch (error) {
+    if (error === tooManyProblems) throw error;
+    const message = `the product ${product.name} has failed: ${error instanceof Error ? error.message : error}`;
+    if (error !== reported) context.reporter.report(productAt, productMessages.refused(message));
+    return undefined;
+  }
+}
+
+const chooses = (node: TreeNode | undefined, name: string): boolean =>
+  node?.type === 'scalar' ? node.text === name : node?.type === 'map' && entryOf(node, name) !== undefined;
+
+const lineOf = ({ source, start }: Span): number => (source.firstLine ?? 1) - 1 + positionAt(source, start).line;
+const placeText = (at: Span): string => `${at.source.name}:${lineOf(at)}`;
+
+class ServiceSettings implements ProductSettings {
+  /** See `ProductExpansion.notModelled`. */
+  readonly listed: string[] = [];
+  private readonly product: Product;
+  private readonly byName: ReadonlyMap<string, PlacedSetting>;
+  private readonly productAt: Span;
+  private readonly reporter: Reporter;
+
+  constructor(product: Product, list: readonly PlacedSetting[], productAt: Span, reporter: Reporter) {
+    this.product = product;
+    this.byName = new Map(list.map((setting) => [setting.name, setting]));
+    this.productAt = productAt;
+    this.reporter = reporter;
+    for (const name of this.byName.keys()) {
+      if (!Object.hasOwn(product.settings, name)) this.notModelled(name, product.notModelled![name]);
+    }
+  }
+
+  get(name: string): string | undefined {
+    return this.byName.get(name)?.value ?? this.product.settings[name]?.default;
+  }
+
+  has(name: string): boolean {
+    return this.byName.has(name);
+  }
+
+  parsed<T>(name: string, expected: string, parse: (value: string) => T | undefined): T | undefined {
+    const value = this.get(name);
+    return value === undefined ? undefined : (parse(value) ?? this.end(name, productMessages.badValue(name, expected)));
+  }
+
+  fail(name: string, message: string): never {
+    return this.end(name, productMessages.refused(message));
+  }
+
+  notModelled(name: string, instead: string): void {
+    this.reporter.warn(this.placeOf(name), productMessages.notModelled(name, instead));
+    this.listed.push(`${name} (${placeText(this.placeOf(name))}): ${instead}`);
+  }
+
+  placeOf(name = ''): Span {
+    return this.byName.get(name)?.at ?? this.productAt;
+  }
+
+  explain(name: string): string {
+    const value = this.get(name);
+    if (value === undefined) return `no ${name}`;
+    return `${`${name} ${value}`.trim()} (${this.has(name) ? placeText(this.placeOf(name)) : 'default'})`;
+  }
+
+  private end(name: string, sentence: Sentence): never {
+    this.reporter.report(this.placeOf(name), sentence);
+    throw reported;
+  }
+}
+
+/** The problem with stars in place of the `hidden` values in the line that it quotes. */
+export function withoutHidden(problem: Problem, hidden: readonly Span[]): Problem {
+  let { sourceLine } = problem;
+  for (const { source, start, end } of hidden) {
+    const lineStart = source.name === problem.file ? source.lineStarts[problem.line - 1] : undefined;
+    if (lineStart === undefined) continue;
+    const [from, to] = [start, end].map((offset) => Math.min(Math.max(offset - lineStart, 0), sourceLine.length));
+    sourceLine = sourceLine.slice(0, from) + '*'.repeat(to - from) + sourceLine.slice(to);
+  }
+  return { ...problem, sourceLine };
+}
