@@ -3,14 +3,14 @@
 import { type Micros, SECOND } from '../core/time.ts';
 import { isAnsweredOutcome } from '../kernel/is-answered.ts';
 import { isCacheHunt } from '../kinds/cache/hunt/cache-protocol.ts';
+import { membershipLivenessProblems } from '../kinds/membership/verify/membership-liveness.ts';
 import type { ReplicatedStore } from '../kinds/replicated-store/replicated-store.ts';
+import { shardedStoresOf } from '../kinds/sharded-store/verify/range-liveness.ts';
 import { leaseTerms } from '../kinds/worker-group/hunt/lease-terms.ts';
+import { electionLivenessProblems } from '../kinds/worker-group/verify/election-liveness.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Simulation } from '../simulation/build-simulation.ts';
-import { electionLivenessProblems } from '../simulation/election-liveness.ts';
 import { membershipsOf, storesOf } from '../simulation/groups.ts';
-import { membershipLivenessProblems } from '../simulation/membership-liveness.ts';
-import { shardedStoresOf } from '../simulation/range-liveness.ts';
 import { isUndisturbed } from '../simulation/skipping/idle-check.ts';
 import type { RunCheck } from '../verify/check-run.ts';
 import { endOfFaults } from './enforce-fault-model.ts';

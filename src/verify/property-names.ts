@@ -1,6 +1,7 @@
 /** The names under which `checkRun` reports violations. */
+
+import { mutualExclusion } from '../kinds/worker-group/verify/mutual-exclusion.ts';
 import { LINEARIZABILITY } from './check-history.ts';
-import { mutualExclusion } from './invariants/mutual-exclusion.ts';
 import { steadyLeader } from './invariants/steady-leader.ts';
 import { INVARIANTS } from './invariants.ts';
 

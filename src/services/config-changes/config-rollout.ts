@@ -13,12 +13,12 @@ import type { EventHandle } from '../../kernel/event-queue.ts';
 import { type HandlerId, type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { createTrace } from '../../kernel/trace.ts';
-import { createAnalyst, type RunningAnalysis } from '../../kinds/pool/releases/analyse-release.ts';
 import type { RunConfigChanges, RunRollback } from '../../measure/config-changes/config-metrics.ts';
 import { type Health, SERVING } from '../../measure/incidents/health.ts';
 import { scheduleSeries } from '../recurrence.ts';
 import { nodesOf } from '../registry.ts';
 import type { RequestGate } from '../request-gate/request-gate.ts';
+import { createAnalyst, type RunningAnalysis } from '../rollouts/analyse-release.ts';
 import type { Service } from '../service.ts';
 import type { ConfigChangeSpec, ConfigDefect } from './config-change.ts';
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { type RangesRun, rangeFamily } from '../../../src/kinds/sharded-store/measure/range-metrics.ts';
+import { shardedStoresOf } from '../../../src/kinds/sharded-store/verify/range-liveness.ts';
 import { sectionOf } from '../../../src/measure/metric-family.ts';
 import type { RunResult } from '../../../src/measure/result.ts';
 import { summarize } from '../../../src/measure/summarize.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { buildSimulation } from '../../../src/simulation/build-simulation.ts';
-import { shardedStoresOf } from '../../../src/simulation/range-liveness.ts';
 import { problemsOf, runText } from '../../services/run-text.ts';
 
 const MEBIBYTE = 1024 * 1024;

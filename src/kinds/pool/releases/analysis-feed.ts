@@ -2,11 +2,11 @@
 import type { RandomStream } from '../../../core/random/random-stream.ts';
 import type { WeightedHistogram } from '../../../core/statistics/histogram-mixture.ts';
 import type { ExpectedRequests } from '../../../services/monitoring/service-monitor.ts';
+import { createAnalyst, type RunningAnalysis } from '../../../services/rollouts/analyse-release.ts';
 import type { Pool } from '../install-pool.ts';
 import type { RequestObserver } from '../server.ts';
 import type { ServerJobs } from '../server-job.ts';
 import type { PoolContext } from '../server-lifecycle.ts';
-import { createAnalyst, type RunningAnalysis } from './analyse-release.ts';
 import { isGuided } from './release.ts';
 import type { Analyse } from './rollout.ts';
 

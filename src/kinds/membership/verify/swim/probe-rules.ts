@@ -1,8 +1,8 @@
 /** The rules of SWIM's probes: Das et al. 2002, §3.1 and §4.3, and Lifeguard's Buddy System. */
 
-import type { SwimMessage } from '../../../algorithms/detection/swim/messages.ts';
-import type { Micros } from '../../../core/time.ts';
-import type { NodeId } from '../../../kernel/observation.ts';
+import type { SwimMessage } from '../../../../algorithms/detection/swim/messages.ts';
+import type { Micros } from '../../../../core/time.ts';
+import type { NodeId } from '../../../../kernel/observation.ts';
 import { nextPeriod } from './awareness-rules.ts';
 import type { MemberView, PeerView, ProbeView, SwimGroup } from './member-view.ts';
 

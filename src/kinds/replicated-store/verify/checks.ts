@@ -1,26 +1,26 @@
 /** Describes the stores, membership groups and worker groups of a scenario to the invariants. */
-import { consensusProtocols } from '../algorithms/consensus/registry.ts';
-import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
-import { electionRecipes } from '../algorithms/election/registry.ts';
-import { replicationSchemes } from '../algorithms/replication/registry.ts';
-import type { ReplicationScheme } from '../algorithms/replication/replication.ts';
-import { keyValue } from '../algorithms/state-machine/key-value.ts';
-import { stateMachines } from '../algorithms/state-machine/registry.ts';
-import { linkBetween } from '../cluster/network/link.ts';
-import { createDistribution } from '../core/distributions/create-distribution.ts';
-import { defaultValues } from '../core/parameters.ts';
-import type { Micros } from '../core/time.ts';
-import { isMembership, type MembershipSpec } from '../kinds/membership/membership.ts';
-import { type ReplicatedStore, votesByNode } from '../kinds/replicated-store/replicated-store.ts';
-import { shardsOf } from '../kinds/replicated-store/shards.ts';
-import { isStore, type ReplicatedStoreSpec } from '../kinds/replicated-store/store-spec.ts';
-import { isWorkerGroup } from '../kinds/worker-group/worker-group.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import type { MembershipGroup } from '../services/detection/member-group.ts';
-import { kindOf } from '../services/registry.ts';
-import type { CheckedDetector, CheckedElection, CheckedKeys, CheckedService } from '../verify/checked-service.ts';
-import type { Simulation } from './build-simulation.ts';
-import { membershipsOf, storesOf } from './groups.ts';
+import { consensusProtocols } from '../../../algorithms/consensus/registry.ts';
+import { detectionAlgorithms } from '../../../algorithms/detection/registry.ts';
+import { electionRecipes } from '../../../algorithms/election/registry.ts';
+import { replicationSchemes } from '../../../algorithms/replication/registry.ts';
+import type { ReplicationScheme } from '../../../algorithms/replication/replication.ts';
+import { keyValue } from '../../../algorithms/state-machine/key-value.ts';
+import { stateMachines } from '../../../algorithms/state-machine/registry.ts';
+import { linkBetween } from '../../../cluster/network/link.ts';
+import { createDistribution } from '../../../core/distributions/create-distribution.ts';
+import { defaultValues } from '../../../core/parameters.ts';
+import type { Micros } from '../../../core/time.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import type { MembershipGroup } from '../../../services/detection/member-group.ts';
+import { kindOf } from '../../../services/registry.ts';
+import type { Simulation } from '../../../simulation/build-simulation.ts';
+import { membershipsOf, storesOf } from '../../../simulation/groups.ts';
+import type { CheckedDetector, CheckedElection, CheckedKeys, CheckedService } from '../../../verify/checked-service.ts';
+import { isMembership, type MembershipSpec } from '../../membership/membership.ts';
+import { isWorkerGroup } from '../../worker-group/worker-group.ts';
+import { type ReplicatedStore, votesByNode } from '../replicated-store.ts';
+import { shardsOf } from '../shards.ts';
+import { isStore, type ReplicatedStoreSpec } from '../store-spec.ts';
 
 /** Returns the simulation once it is built. */
 type Built = () => Simulation | undefined;

@@ -3,14 +3,14 @@
  * verdicts in the end say little. This invariant requires a reason for each verdict, and the reaction to each message.
  */
 
-import type { SwimMessage } from '../../../algorithms/detection/swim/messages.ts';
-import type { SwimOptions } from '../../../algorithms/detection/swim/swim.ts';
-import type { NodeId } from '../../../kernel/observation.ts';
-import type { Trace } from '../../../kernel/trace.ts';
-import type { CheckedDetector } from '../../checked-service.ts';
-import type { Invariant, InvariantContext } from '../../invariant.ts';
-import { isMemberMessage } from '../../is-member-message.ts';
-import { watchTimers } from '../../watch-timers.ts';
+import type { SwimMessage } from '../../../../algorithms/detection/swim/messages.ts';
+import type { SwimOptions } from '../../../../algorithms/detection/swim/swim.ts';
+import type { NodeId } from '../../../../kernel/observation.ts';
+import type { Trace } from '../../../../kernel/trace.ts';
+import type { CheckedDetector } from '../../../../verify/checked-service.ts';
+import type { Invariant, InvariantContext } from '../../../../verify/invariant.ts';
+import { isMemberMessage } from '../../../../verify/is-member-message.ts';
+import { watchTimers } from '../../../../verify/watch-timers.ts';
 import { noteHealth } from './awareness-rules.ts';
 import { createMemberView, type MemberView, type SwimGroup } from './member-view.ts';
 import { ProbeRules } from './probe-rules.ts';

@@ -2,9 +2,9 @@
  * Every key of a sharded store belongs to exactly one range, or is on its way from one to the next. The checker follows the spans
  * that replicas report when they apply a release or an adoption, or restore a snapshot.
  */
-import { getOrCreate } from '../../core/get-or-create.ts';
-import type { RangeObservation } from '../../kernel/observation.ts';
-import type { Invariant } from '../invariant.ts';
+import { getOrCreate } from '../../../core/get-or-create.ts';
+import type { RangeObservation } from '../../../kernel/observation.ts';
+import type { Invariant } from '../../../verify/invariant.ts';
 
 type Span = Pick<RangeObservation, 'start' | 'end' | 'index' | 'generation'>;
 

@@ -4,10 +4,10 @@
  *
  * Source: akka/akka, PhiAccrualFailureDetector.scala; apache/cassandra, FailureDetector.java.
  */
-import type { PhiOptions } from '../algorithms/detection/phi-accrual/phi-accrual.ts';
-import { exp } from '../core/maths/exp.ts';
-import { log10 } from '../core/maths/log10.ts';
-import type { Micros } from '../core/time.ts';
+import type { PhiOptions } from '../../../algorithms/detection/phi-accrual/phi-accrual.ts';
+import { exp } from '../../../core/maths/exp.ts';
+import { log10 } from '../../../core/maths/log10.ts';
+import type { Micros } from '../../../core/time.ts';
 
 export class PhiEstimate {
   private readonly options: PhiOptions;

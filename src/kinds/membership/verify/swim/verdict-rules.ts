@@ -3,17 +3,17 @@
  * and §4.2), and the length of a suspicion (Dadgar et al. 2018, §IV-B).
  */
 
-import type { Standing } from '../../../algorithms/detection/detector.ts';
+import type { Standing } from '../../../../algorithms/detection/detector.ts';
 import {
   HEAD_BYTES,
   type News,
   newsBytes,
   PACKET_BYTES,
   type SwimMessage,
-} from '../../../algorithms/detection/swim/messages.ts';
-import { ln } from '../../../core/maths/ln.ts';
-import { log10 } from '../../../core/maths/log10.ts';
-import { type Micros, toSeconds } from '../../../core/time.ts';
+} from '../../../../algorithms/detection/swim/messages.ts';
+import { ln } from '../../../../core/maths/ln.ts';
+import { log10 } from '../../../../core/maths/log10.ts';
+import { type Micros, toSeconds } from '../../../../core/time.ts';
 import { reportPeriod } from './awareness-rules.ts';
 import type { MemberView, PeerView, SwimGroup } from './member-view.ts';
 

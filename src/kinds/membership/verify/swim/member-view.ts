@@ -1,12 +1,12 @@
 /** What one incarnation of a SWIM member must know, reconstructed from its messages and verdicts. */
 
-import type { Standing } from '../../../algorithms/detection/detector.ts';
-import type { SwimOptions } from '../../../algorithms/detection/swim/swim.ts';
-import type { ProcessId } from '../../../algorithms/environment.ts';
-import type { Range } from '../../../core/parameters.ts';
-import type { Micros } from '../../../core/time.ts';
-import type { NodeId } from '../../../kernel/observation.ts';
-import type { TimerBounds } from '../../watch-timers.ts';
+import type { Standing } from '../../../../algorithms/detection/detector.ts';
+import type { SwimOptions } from '../../../../algorithms/detection/swim/swim.ts';
+import type { ProcessId } from '../../../../algorithms/environment.ts';
+import type { Range } from '../../../../core/parameters.ts';
+import type { Micros } from '../../../../core/time.ts';
+import type { NodeId } from '../../../../kernel/observation.ts';
+import type { TimerBounds } from '../../../../verify/watch-timers.ts';
 
 export interface PeerView {
   readonly node: NodeId;

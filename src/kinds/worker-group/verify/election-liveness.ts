@@ -3,9 +3,9 @@
  * is the leader.
  */
 
-import type { NodeId } from '../kernel/observation.ts';
-import type { Simulation } from './build-simulation.ts';
-import { storesOf, workerGroupsOf } from './groups.ts';
+import type { NodeId } from '../../../kernel/observation.ts';
+import type { Simulation } from '../../../simulation/build-simulation.ts';
+import { storesOf, workerGroupsOf } from '../../../simulation/groups.ts';
 
 /** Returns one line for each group that violates the property now. */
 export function electionLivenessProblems({ cluster, scenario, services }: Simulation): readonly string[] {

@@ -4,11 +4,11 @@
  *
  * Under any faults, a verdict must also keep the contract of `DetectorEnvironment.judge`: it is about a peer, and it is a change.
  */
-import type { Standing } from '../../algorithms/detection/detector.ts';
-import type { NodeId } from '../../kernel/observation.ts';
-import type { Trace } from '../../kernel/trace.ts';
-import type { CheckedDetector } from '../checked-service.ts';
-import type { Invariant, InvariantContext } from '../invariant.ts';
+import type { Standing } from '../../../algorithms/detection/detector.ts';
+import type { NodeId } from '../../../kernel/observation.ts';
+import type { Trace } from '../../../kernel/trace.ts';
+import type { CheckedDetector } from '../../../verify/checked-service.ts';
+import type { Invariant, InvariantContext } from '../../../verify/invariant.ts';
 
 export const detectorAccuracy: Invariant = {
   name: 'detector-accuracy',

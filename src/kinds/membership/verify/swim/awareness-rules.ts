@@ -2,8 +2,8 @@
  * The rules of Lifeguard's LHA-Probe (Dadgar et al. 2018, §IV-A): a member's health score follows its probes and refutations, and
  * stretches its probe period. Where the order of a message and a timer is not known, the score is only known to be in a range.
  */
-import type { SwimMessage } from '../../../algorithms/detection/swim/messages.ts';
-import { type Micros, toSeconds } from '../../../core/time.ts';
+import type { SwimMessage } from '../../../../algorithms/detection/swim/messages.ts';
+import { type Micros, toSeconds } from '../../../../core/time.ts';
 import type { MemberView, ProbeView, SwimGroup } from './member-view.ts';
 
 const scoreMax = ({ options }: SwimGroup): number => (options.lhaProbe ? options.maxAwareness - 1 : 0);

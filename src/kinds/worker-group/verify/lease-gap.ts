@@ -2,11 +2,11 @@
  * The order of the leaders of a worker group. Fencing hides a leader that steps down too late and a token that is too small,
  * so both are checked on the workers' own roles. A worker that was paused may act on old answers for one takeover time.
  */
-import { MILLISECOND, type Micros, toSeconds } from '../../core/time.ts';
-import type { NodeId } from '../../kernel/observation.ts';
-import type { Trace } from '../../kernel/trace.ts';
-import type { CheckedElection } from '../checked-service.ts';
-import type { Invariant, InvariantContext } from '../invariant.ts';
+import { MILLISECOND, type Micros, toSeconds } from '../../../core/time.ts';
+import type { NodeId } from '../../../kernel/observation.ts';
+import type { Trace } from '../../../kernel/trace.ts';
+import type { CheckedElection } from '../../../verify/checked-service.ts';
+import type { Invariant, InvariantContext } from '../../../verify/invariant.ts';
 
 export const leaseGap: Invariant = {
   name: 'lease-gap',

@@ -4,7 +4,7 @@
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { CacheObservation } from '../../kernel/observation.ts';
-import type { Invariant } from '../invariant.ts';
+import type { Invariant } from '../../verify/invariant.ts';
 
 interface Acknowledged extends Pick<CacheObservation, 'server' | 'version'> {
   /** Counts the acknowledged writes of all caches. */

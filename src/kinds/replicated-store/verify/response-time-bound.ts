@@ -4,23 +4,23 @@
  * leave. The probability that two steps do falls as the budgets grow. Every choice of budgets gives a valid bound, so
  * the best of several choices is used.
  */
-import { consensusProtocols } from '../algorithms/consensus/registry.ts';
-import { replicationSchemes } from '../algorithms/replication/registry.ts';
-import { linkBetween } from '../cluster/network/link.ts';
-import type { LinkSpec, Transport } from '../cluster/topology.ts';
-import { createDistribution } from '../core/distributions/create-distribution.ts';
-import type { DistributionSpec } from '../core/distributions/distribution.ts';
-import { getOrCreate } from '../core/get-or-create.ts';
-import type { ParameterValue, ParameterValues } from '../core/parameters.ts';
-import { type Micros, SECOND } from '../core/time.ts';
-import type { NodeId } from '../kernel/observation.ts';
-import type { ReplicatedStore } from '../kinds/replicated-store/replicated-store.ts';
-import { exchangedSpeeds } from '../scenario/scenario.ts';
-import type { Pace } from '../verify/invariants/bounded-response.ts';
-import type { Simulation } from './build-simulation.ts';
-import { storesOf } from './groups.ts';
-import { isLate } from './skipping/late-message.ts';
-import { isTooBusy } from './skipping/timeout-risk.ts';
+import { consensusProtocols } from '../../../algorithms/consensus/registry.ts';
+import { replicationSchemes } from '../../../algorithms/replication/registry.ts';
+import { linkBetween } from '../../../cluster/network/link.ts';
+import type { LinkSpec, Transport } from '../../../cluster/topology.ts';
+import { createDistribution } from '../../../core/distributions/create-distribution.ts';
+import type { DistributionSpec } from '../../../core/distributions/distribution.ts';
+import { getOrCreate } from '../../../core/get-or-create.ts';
+import type { ParameterValue, ParameterValues } from '../../../core/parameters.ts';
+import { type Micros, SECOND } from '../../../core/time.ts';
+import type { NodeId } from '../../../kernel/observation.ts';
+import { exchangedSpeeds } from '../../../scenario/scenario.ts';
+import type { Simulation } from '../../../simulation/build-simulation.ts';
+import { storesOf } from '../../../simulation/groups.ts';
+import { isLate } from '../../../simulation/skipping/late-message.ts';
+import { isTooBusy } from '../../../simulation/skipping/timeout-risk.ts';
+import type { Pace } from '../../../verify/invariants/bounded-response.ts';
+import type { ReplicatedStore } from '../replicated-store.ts';
 
 /** One of the steps of a call, as often as it takes it. */
 interface Step {

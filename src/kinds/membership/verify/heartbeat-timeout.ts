@@ -3,16 +3,16 @@
  * of φ accrual is the silence at which φ reaches the threshold. Silences are measured on the member's own clock, so drift and skipped
  * time do not affect the check.
  */
-import type { PhiOptions } from '../../algorithms/detection/phi-accrual/phi-accrual.ts';
-import { getOrCreate } from '../../core/get-or-create.ts';
-import type { Range } from '../../core/parameters.ts';
-import { type Micros, toSeconds } from '../../core/time.ts';
-import type { NodeId } from '../../kernel/observation.ts';
-import type { Trace } from '../../kernel/trace.ts';
-import type { CheckedDetector, CheckedMember } from '../checked-service.ts';
-import type { Invariant, InvariantContext } from '../invariant.ts';
-import { isMemberMessage } from '../is-member-message.ts';
-import { PhiEstimate } from '../phi-estimate.ts';
+import type { PhiOptions } from '../../../algorithms/detection/phi-accrual/phi-accrual.ts';
+import { getOrCreate } from '../../../core/get-or-create.ts';
+import type { Range } from '../../../core/parameters.ts';
+import { type Micros, toSeconds } from '../../../core/time.ts';
+import type { NodeId } from '../../../kernel/observation.ts';
+import type { Trace } from '../../../kernel/trace.ts';
+import type { CheckedDetector, CheckedMember } from '../../../verify/checked-service.ts';
+import type { Invariant, InvariantContext } from '../../../verify/invariant.ts';
+import { isMemberMessage } from '../../../verify/is-member-message.ts';
+import { PhiEstimate } from './phi-estimate.ts';
 
 export const heartbeatTimeout: Invariant = {
   name: 'heartbeat-timeout',

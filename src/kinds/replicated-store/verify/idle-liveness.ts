@@ -1,18 +1,18 @@
 /** Which replicas of replication schemes and which members of groups have yet to become idle, for the liveness check. */
 
-import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
-import type { ProcessId } from '../algorithms/environment.ts';
-import { replicationSchemes } from '../algorithms/replication/registry.ts';
-import type { NodeId } from '../kernel/observation.ts';
-import type { Trace } from '../kernel/trace.ts';
-import { isMembership, type MembershipSpec } from '../kinds/membership/membership.ts';
-import type { ReplicatedStore } from '../kinds/replicated-store/replicated-store.ts';
-import { shardsOf } from '../kinds/replicated-store/shards.ts';
-import { isStore, type ReplicatedStoreSpec } from '../kinds/replicated-store/store-spec.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import type { ReplicaView } from '../verify/invariants/liveness.ts';
-import type { Simulation } from './build-simulation.ts';
-import { membershipsOf, storesOf } from './groups.ts';
+import { detectionAlgorithms } from '../../../algorithms/detection/registry.ts';
+import type { ProcessId } from '../../../algorithms/environment.ts';
+import { replicationSchemes } from '../../../algorithms/replication/registry.ts';
+import type { NodeId } from '../../../kernel/observation.ts';
+import type { Trace } from '../../../kernel/trace.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import type { Simulation } from '../../../simulation/build-simulation.ts';
+import { membershipsOf, storesOf } from '../../../simulation/groups.ts';
+import type { ReplicaView } from '../../../verify/invariants/liveness.ts';
+import { isMembership, type MembershipSpec } from '../../membership/membership.ts';
+import type { ReplicatedStore } from '../replicated-store.ts';
+import { shardsOf } from '../shards.ts';
+import { isStore, type ReplicatedStoreSpec } from '../store-spec.ts';
 
 /** The latest configuration of a store that any replica has reported. */
 interface Configuration {

@@ -3,10 +3,10 @@
  * its lock, and a leader that is gone has a successor in the recipe's takeover time. It needs delays well below the recipe's
  * timeouts, which `verify.steadyLeader` asserts.
  */
-import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
-import type { Trace } from '../../kernel/trace.ts';
-import type { CheckedElection } from '../checked-service.ts';
-import type { Invariant, InvariantContext } from '../invariant.ts';
+import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
+import type { Trace } from '../../../kernel/trace.ts';
+import type { CheckedElection } from '../../../verify/checked-service.ts';
+import type { Invariant, InvariantContext } from '../../../verify/invariant.ts';
 
 /** The takeover time is approximate: the store looks for expired sessions only now and then, and watches are renewed. */
 const TAKEOVERS = 1.5;

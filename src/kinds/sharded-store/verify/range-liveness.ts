@@ -1,9 +1,9 @@
 /** What the sharded stores of a simulation have left undone, for the liveness check. */
-import { type Micros, toSeconds } from '../core/time.ts';
-import { shardedStoreKind } from '../kinds/sharded-store/kind.ts';
-import type { ShardedStore } from '../kinds/sharded-store/sharded-store.ts';
-import { groupsOf } from '../services/service.ts';
-import type { Simulation } from './build-simulation.ts';
+import { type Micros, toSeconds } from '../../../core/time.ts';
+import { groupsOf } from '../../../services/service.ts';
+import type { Simulation } from '../../../simulation/build-simulation.ts';
+import { shardedStoreKind } from '../kind.ts';
+import type { ShardedStore } from '../sharded-store.ts';
 
 export const shardedStoresOf = ({ services }: Simulation): ShardedStore[] =>
   groupsOf(shardedStoreKind, services.values());

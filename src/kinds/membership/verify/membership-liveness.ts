@@ -4,9 +4,9 @@
  * peer.
  */
 
-import type { NodeId } from '../kernel/observation.ts';
-import type { Simulation } from './build-simulation.ts';
-import { membershipsOf } from './groups.ts';
+import type { NodeId } from '../../../kernel/observation.ts';
+import type { Simulation } from '../../../simulation/build-simulation.ts';
+import { membershipsOf } from '../../../simulation/groups.ts';
 
 /** Returns one line for each pair in which one member now has a wrong verdict on the other. */
 export function membershipLivenessProblems({
