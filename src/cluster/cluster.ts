@@ -139,3 +139,7 @@ export interface Cluster extends ClusterControl, ControlWatch {
   /** Every core of the machine is busy, and more work is waiting. */
   isSaturated(node: NodeId): boolean;
 }
+
+/** Whether messages pass in both directions. */
+export const areConnected = (cluster: Pick<Cluster, 'connected'>, a: NodeId, b: NodeId): boolean =>
+  a === b || (cluster.connected(a, b) && cluster.connected(b, a));

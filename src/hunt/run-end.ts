@@ -4,13 +4,14 @@ import { type Micros, SECOND } from '../core/time.ts';
 import { isAnsweredOutcome } from '../kernel/is-answered.ts';
 import { isCacheHunt } from '../kinds/cache/hunt/cache-protocol.ts';
 import { membershipLivenessProblems } from '../kinds/membership/verify/membership-liveness.ts';
+import { storesOf } from '../kinds/replicated-store/kind.ts';
 import type { ReplicatedStore } from '../kinds/replicated-store/replicated-store.ts';
 import { shardedStoresOf } from '../kinds/sharded-store/verify/range-liveness.ts';
 import { leaseTerms } from '../kinds/worker-group/hunt/lease-terms.ts';
 import { electionLivenessProblems } from '../kinds/worker-group/verify/election-liveness.ts';
 import type { Scenario } from '../scenario/scenario.ts';
+import { membershipsOf } from '../services/service.ts';
 import type { Simulation } from '../simulation/build-simulation.ts';
-import { membershipsOf, storesOf } from '../simulation/groups.ts';
 import { isUndisturbed } from '../simulation/skipping/idle-check.ts';
 import type { RunCheck } from '../verify/check-run.ts';
 import { endOfFaults } from './enforce-fault-model.ts';
@@ -113,7 +114,7 @@ const furthestCommitOf = (store: ReplicatedStore): number =>
 
 /** Each member is right about all others and has nothing to tell. */
 const doMembersAgree = (plan: Plan, simulation: Simulation): boolean =>
-  membershipsOf(simulation.services, simulation.controlPlane).every((group) =>
+  simulation.memberships.every((group) =>
     group.replicas().every((node) => plan.healing?.without.includes(node) || group.quiescence(node) !== undefined),
   ) && membershipLivenessProblems(simulation).length === 0;
 

@@ -1,5 +1,5 @@
 /** A kind of service with the parts that each layer asks of it. */
 
-import type { FormattedKind } from '../scenario/service-formats.ts';
+import type { SimulatedKind } from '../simulation/simulated-kind.ts';
 
-export interface Kind extends FormattedKind {}
+export interface Kind extends SimulatedKind {}

@@ -368,6 +368,26 @@ export const messages = {
   nobodyWrites: (after: string) =>
     say('questionable', `no client writes after ${after}, so liveness cannot be checked`),
 
+  jobsElsewhere: (service: string, kind: string) =>
+    say('conflict', `${service} is a ${kind}: it runs no jobs`, { expected: 'a service of kind batch' }),
+  versionOfNothing: (version: string, known: readonly string[]) =>
+    say('unknown-name', `no store on these machines has a protocol with a version ${quote(version)}`, {
+      expected: known.length === 0 ? 'a replicated store with a consensus protocol' : anyOf(known),
+    }),
+  rollbackOfNothing: () =>
+    say('conflict', 'there is nothing to roll back', {
+      expected: 'version: the version to upgrade to, such as raft-2',
+    }),
+  rollbackTooEarly: () => say('out-of-range', 'the rollback comes before the upgrade', { expected: 'a time after at' }),
+  notAReplica: (node: string, service: string) =>
+    say('unknown-reference', `${node} runs no replica of ${service}`, {
+      expected: 'one of its voters, learners or spares',
+    }),
+  roleOfNoStore: (service: string) =>
+    say('bad-target', `${service} is not a replicated store: it has no leader, followers or majority`, {
+      expected: `the target "nodes of ${service}" (all at once) or "each node of ${service}" (independently)`,
+    }),
+
   // Recorded jobs. Other messages about recordings are in files/messages.ts.
   forJobsOnly: (key: string) =>
     say('conflict', `${key} does not apply to clients: only jobs have it`, { expected: `no ${key}` }),

@@ -16,6 +16,7 @@ import type { DraftOf, ServiceContext } from './compile/service-context.ts';
 import type { TopologyIndex } from './compile/topology-index.ts';
 import type { Shape } from './decode/shape.ts';
 import type { CallDraft } from './format/call-policy-shape.ts';
+import type { JobDraft } from './format/job-shape.ts';
 import type { PlacementDraft } from './format/placement-fields.ts';
 import type { RecordingDraft } from './format/recording-shape.ts';
 import { messages } from './messages.ts';
@@ -69,6 +70,8 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
   checkClient?(spec: Spec, client: ClientSpec, node: TreeNode, context: ClientContext): void;
   /** Checks the recorded keys of a client, whatever its target. `node` is the client's entry in the file. */
   checkRecording?(draft: RecordingDraft, target: ServiceSpec, node: TreeNode, context: ClientContext): void;
+  /** Checks a class of `jobs` that is submitted to the service. Absent: it runs no jobs. */
+  checkJobs?(spec: Spec, jobs: JobDraft, place: JobPlace): void;
   /** The mean time in which it answers a call when it is idle. Absent: the checks of load take it as 0. */
   responseTime?(spec: Spec, load: LoadContext): Micros;
   /** The most requests that it can serve, and what limits them. Absent: it is taken not to saturate. */
@@ -108,6 +111,8 @@ export interface OfferedLoad extends Pick<Scenario, 'services' | 'jobs'> {
   readonly places: TopologyIndex;
   readonly reporter: Reporter;
 }
+
+export type JobPlace = Pick<OfferedLoad, 'key' | 'places' | 'reporter'>;
 
 export interface PrintContext {
   readonly servers: readonly NodePlan[];

@@ -3,8 +3,10 @@
 import { addToRegistry } from '../core/add-to-registry.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import { addMetricFamily } from '../measure/metric-families.ts';
+import { registerInvariant } from '../verify/invariants.ts';
 import type { CallSpec } from './egress.ts';
 import type { CallGraph } from './probe-path.ts';
+import { registerRepairAction } from './repair/actions.ts';
 import type { BaseSpec } from './service.ts';
 import type { AuxiliaryMachine, ServiceKind } from './service-kind.ts';
 
@@ -16,6 +18,8 @@ export const serviceKinds: ReadonlyMap<string, ServiceKind> = kinds;
 export function addServiceKind(kind: ServiceKind): void {
   addToRegistry(kinds, kind, { called: 'a kind of service', needs: ['nodes(spec)', 'install(spec, context)'] });
   if (kind.metrics !== undefined) addMetricFamily(kind.metrics);
+  for (const invariant of kind.invariants ?? []) registerInvariant(invariant);
+  for (const action of kind.repairActions ?? []) registerRepairAction(action);
 }
 
 /** RangeError for an unknown kind. */

@@ -9,9 +9,9 @@ import type { Micros } from '../core/time.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
-import type { ReplicatedStoreSpec } from '../kinds/replicated-store/store-spec.ts';
 import type { MetricFamily } from '../measure/metric-family.ts';
 import type { MeasuredRun } from '../measure/observe-options.ts';
+import type { Invariant } from '../verify/invariant.ts';
 import type { ClientSpec } from '../workload/client.ts';
 import type { JobClassSpec } from '../workload/job-class.ts';
 import type { KeySpace } from '../workload/probe-keys.ts';
@@ -23,7 +23,9 @@ import type { CallerSite, CallSpec, Egress } from './egress.ts';
 import type { MaintenanceSpec } from './maintenance/maintenance.ts';
 import type { MonitoringSpec } from './monitoring/monitoring.ts';
 import type { SessionPath } from './probe-path.ts';
+import type { RepairAction } from './repair/actions.ts';
 import type { RequestGate, RequestProtocol } from './request-gate/request-gate.ts';
+import type { ReleaseAnalysis } from './rollouts/rollout-spec.ts';
 import type { BaseSpec, Service, ServiceSpec } from './service.ts';
 
 export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> {
@@ -37,8 +39,14 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
   dataBytes?(spec: Spec): number;
   /** The control plane watches its nodes, and restarts the work of a failed node on another. */
   readonly movable?: boolean;
+  /** Its leader's log decides its state, so `verify` can check liveness and linearizability. */
+  readonly isStore?: boolean;
+  /** `rareEvents` can estimate its downtime. */
+  readonly hasRareDowntime?: boolean;
   /** `verify` checks its history and its liveness although it is no store. Requires `Service.verdict`. */
   readonly isVerified?: boolean;
+  /** Its nodes run a failure detector, so repair rules may name it as their trigger. Requires `Service.members`. */
+  readonly detectsFailures?: boolean;
   /** Results include the `load.<service>` metrics. */
   readonly hasLoad?: boolean;
   /** Absent: clients and other services cannot call it. */
@@ -62,16 +70,25 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
   /** How its servers fail a request. Absent: it takes no configuration changes, and cannot be backed up even if it `holdsData`. */
   readonly requests?: RequestProtocol;
   readonly metrics?: MetricFamily;
+  /** They are registered with the kind, and checked in every run to which they apply. */
+  readonly invariants?: readonly Invariant[];
+  readonly repairActions?: readonly RepairAction[];
   /** Every node on which it may run. */
   nodes(spec: Spec): readonly NodeId[];
   /** The calls that it makes to other services for each request. */
   dependencies?(spec: Spec): readonly CallSpec[];
   /** The services that it needs, but does not call for each request. */
   reliesOn?(spec: Spec): readonly string[];
+  /** The consensus protocol whose version maintenance may change on its nodes. */
+  protocol?(spec: Spec): string;
+  /** The analyses that judge its releases. */
+  analyses?(spec: Spec): readonly ReleaseAnalysis[];
   /** Its admin operations that `plannedChanges` does not count. */
   adminOperations?(spec: Spec): readonly { readonly type: string; readonly at: Micros }[];
   /** The services whose answers it caches, each with those behind it that it shields. Losing its entries can overload them. */
   shields?(spec: Spec, system: SystemSpec): readonly string[];
+  /** The service that its callers call themselves when it has no answer, as with a look-aside cache. */
+  bypassedTo?(spec: Spec): string | undefined;
   /** What reports call it. Absent or undefined: `name`. */
   label?(spec: Spec): string | undefined;
   /** At least this share of one of its `dependencies` is really made, although it has a cache. Absent: all. */
@@ -80,8 +97,6 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
   auxiliaryMachine?(spec: Spec): AuxiliaryMachine | undefined;
   /** How many changes of each type are planned. They are reported as `changes.<service>.<type>-<number>`. */
   plannedChanges?(spec: Spec): Readonly<Record<string, number>>;
-  /** The replicated store that it runs under its own name. The invariants of stores apply to it. */
-  innerStore?(spec: Spec): ReplicatedStoreSpec;
   /** With it, `rareEvents` estimates how often the service loses data. The cluster has no processes, and has not booted yet. */
   durability?(spec: Spec, world: Pick<InstallContext, 'cluster' | 'kernel' | 'trace' | 'seed'>): DurabilityModel;
   /** Adds its processes to the cluster, which has not booted yet. */
@@ -93,6 +108,8 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
 export interface Callable<Spec extends BaseSpec> {
   /** Requests are operations on keys: read, write and so on. Otherwise every request is a `call`. */
   readonly keyed?: boolean;
+  /** A scripted client is one process, whose machine faults may crash. */
+  readonly clientsCrash?: boolean;
   /** One leader answers all requests. Callers then try the next replica early, and cannot hedge. */
   readonly viaLeader?: boolean;
   /** Adds a process to the caller's node through which it calls the service. The service may not be installed yet. */

@@ -7,7 +7,9 @@ import type { NodeId } from '../kernel/observation.ts';
 import type { SlotUse } from '../measure/causes/watch-system.ts';
 import type { HealthContext, HealthLog } from '../measure/incidents/health.ts';
 import type { HistoryVerdict, Violation } from '../measure/result.ts';
+import type { JobClassSpec } from '../workload/job-class.ts';
 import type { ManagedService } from './control-plane/managed-service.ts';
+import type { MembershipGroup } from './detection/member-group.ts';
 import type { Extrapolator, ExtrapolatorContext } from './extrapolation/extrapolator.ts';
 import type { ServiceDisks } from './lost-data.ts';
 import type { Maintainable } from './maintenance/maintainable.ts';
@@ -50,6 +52,10 @@ export interface Service<Group = unknown> {
   readonly monitored?: Partial<Pick<MonitoredTarget, 'calledAs' | 'machines' | 'ready' | 'waited'>>;
   /** How maintenance drains its nodes. */
   readonly maintenance?: Maintainable;
+  /** The failure detector that its nodes run on each other. Its verdicts can trigger repairs. */
+  readonly members?: MembershipGroup;
+  /** Starts to submit a class of jobs. Required for a kind whose format has `checkJobs`. */
+  takeJobs?(jobs: JobClassSpec): void;
   /** How backups reach its data. Absent: every node of `view.replicas` has all of it. */
   readonly spreadData?: SpreadData;
   /** Tells of the data that lost disks take with them. Required for a kind that can be backed up. */
@@ -98,3 +104,7 @@ export function groupOf<Spec extends BaseSpec, Group>(
   if (spec.kind !== kind.name) throw new RangeError(`${spec.name} is a ${spec.kind}, not a ${kind.name}`);
   return groups[0] as Group;
 }
+
+/** The services whose members run a failure detector. */
+export const membershipsOf = (services: Services): MembershipGroup[] =>
+  [...services.values()].flatMap(({ members }) => members ?? []);

@@ -6,12 +6,6 @@ import { type FaultEngine, scheduleFaults } from '../faults/schedule-faults.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import { createTrace, type Trace } from '../kernel/trace.ts';
-import type { Batch } from '../kinds/batch/install-batch.ts';
-import { batchKind } from '../kinds/batch/kind.ts';
-import { submitJobs } from '../kinds/batch/submit-jobs.ts';
-import type { Pool } from '../kinds/pool/install-pool.ts';
-import type { ReplicatedStore } from '../kinds/replicated-store/replicated-store.ts';
-import type { WorkerGroup } from '../kinds/worker-group/install-worker-group.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Client } from '../services/client.ts';
 import { type ControlPlane, installControlPlane } from '../services/control-plane/install-control-plane.ts';
@@ -22,15 +16,16 @@ import { createServiceInstaller, type ServiceInstaller } from '../services/insta
 import { installMaintenance } from '../services/maintenance/install-maintenance.ts';
 import { installMonitoring, type Monitoring } from '../services/monitoring/install-monitoring.ts';
 import { isMovable, nodesOf } from '../services/registry.ts';
+import type { RepairWorld } from '../services/repair/actions.ts';
 import { installRepair } from '../services/repair/install-repair.ts';
 import type { Services } from '../services/service.ts';
-import { groupOf, groupsOf } from '../services/service.ts';
+import { groupsOf, membershipsOf } from '../services/service.ts';
 import type { ServiceKind } from '../services/service-kind.ts';
 import { withGates } from './gated-faults.ts';
-import { membershipsOf, poolsOf, storesOf, workerGroupsOf } from './groups.ts';
 import { Channels } from './install-channels.ts';
 import { createGates, type GatedFeatures, type Gates, installGated } from './install-gated.ts';
 import { monitoredServices } from './monitored-services.ts';
+import { simulatedKinds } from './simulated-kind.ts';
 
 export interface Simulation {
   readonly scenario: Scenario;
@@ -42,14 +37,6 @@ export interface Simulation {
   readonly services: Services;
   /** By target: the calls between services. */
   readonly callCounters: ServiceInstaller['callCounters'];
-  /** @deprecated Use `services`: these are the `groups` of its replicated stores. */
-  readonly stores: readonly ReplicatedStore[];
-  /** @deprecated Use `services`: these are the `groups` of its pools. */
-  readonly pools: readonly Pool[];
-  /** @deprecated Use `services`: these are the `groups` of its batch clusters. */
-  readonly batches: readonly Batch[];
-  /** @deprecated Use `services`: these are the `groups` of its worker groups. */
-  readonly workerGroups: readonly WorkerGroup[];
   /** Undefined if nothing can make a machine unreachable, or if the scenario has no control plane. */
   readonly controlPlane: ControlPlane | undefined;
   /** @deprecated Use `services` and `controlPlane.members`: these are the groups of members of both. */
@@ -114,14 +101,15 @@ export function assembleSimulation(
     platform && watcher !== undefined
       ? installControlPlane(cluster, kernel, trace, { platform, node: watcher, managed: managed(watcher) }, seed)
       : undefined;
-  for (const spec of jobs) {
-    const { sources, submit } = groupOf(batchKind, service(spec.target));
-    sources.push(submitJobs(kernel, spec, seed, submit));
-  }
+  for (const spec of jobs) service(spec.target).takeJobs?.(spec);
   install((kind) => !isInstalledFirst(kind));
   channels?.connectAuthorizers(connectDaemon);
   const clients = installClients();
   const all = [...services.values()];
+  const memberships = membershipsOf(services);
+  const aliases = Object.fromEntries(
+    simulatedKinds().flatMap((kind) => (kind.alias === undefined ? [] : [[kind.alias, groupsOf(kind, all)]])),
+  ) as unknown as Simulation & RepairWorld;
   const start = 0;
   const end = scenario.duration;
   const gatedWorld = { cluster, kernel, trace, seed, end };
@@ -142,10 +130,10 @@ export function assembleSimulation(
         .flatMap(nodesOf),
     );
     const world = {
+      ...aliases,
       machines,
       controlPlane,
-      stores: storesOf(services),
-      memberships: membershipsOf(services),
+      memberships,
       movable,
       isRunning: cluster.isRunning,
       now: () => kernel.now,
@@ -153,14 +141,8 @@ export function assembleSimulation(
     installRepair(cluster, kernel, trace, repair, world, seed);
   }
   for (const plan of maintenance) installMaintenance(cluster, kernel, trace, plan, { machines, services }, seed);
-  const views = {
-    stores: storesOf(services),
-    pools: poolsOf(services),
-    batches: groupsOf(batchKind, all),
-    workerGroups: workerGroupsOf(services),
-    memberships: membershipsOf(services, controlPlane),
-  };
   const parts = {
+    ...aliases,
     scenario,
     seed,
     kernel,
@@ -168,7 +150,7 @@ export function assembleSimulation(
     cluster,
     services,
     callCounters,
-    ...views,
+    memberships: controlPlane?.members === undefined ? memberships : [...memberships, controlPlane.members],
     controlPlane,
     clients,
     faults,

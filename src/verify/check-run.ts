@@ -10,7 +10,6 @@ import { getOrCreate } from '../core/get-or-create.ts';
 import { type Micros, toSeconds } from '../core/time.ts';
 import type { Observation } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
-import { mutualExclusion } from '../kinds/worker-group/verify/mutual-exclusion.ts';
 import type { HistoryVerdict, Violation } from '../measure/result.ts';
 import { LINEARIZABILITY, watchHistory } from './check-history.ts';
 import type { CheckedDetector, CheckedElection, CheckedService } from './checked-service.ts';
@@ -184,7 +183,6 @@ function invariantsOf({
     ...chosen,
     ...further,
     ...(verify?.steadyLeader === true ? [steadyLeader, steadyMembers] : []),
-    ...(verify?.oneLeader === true ? [mutualExclusion] : []),
     ...(verify?.liveness === undefined
       ? []
       : [

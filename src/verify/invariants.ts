@@ -1,19 +1,9 @@
 /**
- * The registry of the invariants that runs are checked against, cheapest first. Plug-ins add theirs before a scenario
+ * The registry of the invariants that runs are checked against, cheapest first. Kinds of services and plug-ins add theirs before a scenario
  * is read.
  */
 
 import { checkMembers } from '../core/add-to-registry.ts';
-import { cacheCoherence } from '../kinds/cache/cache-coherence.ts';
-import { detectorAccuracy } from '../kinds/membership/verify/detector-accuracy.ts';
-import { heartbeatTimeout } from '../kinds/membership/verify/heartbeat-timeout.ts';
-import { swimRules } from '../kinds/membership/verify/swim/swim-rules.ts';
-import { flowConservation } from '../kinds/pool/verify/flow-conservation.ts';
-import { littlesLaw } from '../kinds/pool/verify/littles-law.ts';
-import { rangeOwnership } from '../kinds/sharded-store/verify/range-ownership.ts';
-import { fencing } from '../kinds/worker-group/verify/fencing.ts';
-import { leaseGap } from '../kinds/worker-group/verify/lease-gap.ts';
-import { leaseTakeover } from '../kinds/worker-group/verify/lease-takeover.ts';
 import type { Invariant } from './invariant.ts';
 import { acknowledgedCopies } from './invariants/acknowledged-copies.ts';
 import { acknowledgedKeysKept } from './invariants/acknowledged-keys-kept.ts';
@@ -58,8 +48,6 @@ const invariants: Invariant[] = [
   ...[sessionExactlyOnce, validity, halted],
   ...[acknowledgedWritesKept, acknowledgedKeysKept, updatePropagation, acknowledgedCopies, replicaReads],
   ...[leaseReads, writeQuorum, quorumReads, hintedHandoff],
-  ...[detectorAccuracy, heartbeatTimeout, swimRules, leaseGap, leaseTakeover],
-  ...[flowConservation, littlesLaw, fencing, rangeOwnership, cacheCoherence],
 ];
 
 export const INVARIANTS: readonly Invariant[] = invariants;

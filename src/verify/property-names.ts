@@ -1,6 +1,5 @@
 /** The names under which `checkRun` reports violations. */
 
-import { mutualExclusion } from '../kinds/worker-group/verify/mutual-exclusion.ts';
 import { LINEARIZABILITY } from './check-history.ts';
 import { steadyLeader } from './invariants/steady-leader.ts';
 import { INVARIANTS } from './invariants.ts';
@@ -8,5 +7,5 @@ import { INVARIANTS } from './invariants.ts';
 /** Includes the invariants of plug-ins. */
 export const propertyNames = (): string[] => [
   ...[LINEARIZABILITY, 'liveness', 'bounded-response'],
-  ...[...INVARIANTS, steadyLeader, mutualExclusion].map(({ name }) => name),
+  ...[...INVARIANTS, steadyLeader].map(({ name }) => name),
 ];

@@ -1,6 +1,7 @@
 import type { Kind } from '../kind.ts';
 import type { BatchSpec } from './batch.ts';
 import { batchFormat } from './format/format.ts';
+import type { Batch } from './install-batch.ts';
 import { batchKind } from './kind.ts';
 
 declare module '../../services/service.ts' {
@@ -9,4 +10,11 @@ declare module '../../services/service.ts' {
   }
 }
 
-export const batch: Kind = { ...batchKind, format: batchFormat };
+declare module '../../simulation/build-simulation.ts' {
+  interface Simulation {
+    /** @deprecated Use `services`: these are the `groups` of its batch clusters. */
+    readonly batches: readonly Batch[];
+  }
+}
+
+export const batch: Kind = { ...batchKind, format: batchFormat, alias: 'batches' };

@@ -9,6 +9,7 @@ import { jobObstacle } from './extrapolation/job-obstacle.ts';
 import type { Batch } from './install-batch.ts';
 import { installBatch } from './install-batch.ts';
 import { batchFamily } from './measure/batch-metrics.ts';
+import { submitJobs } from './submit-jobs.ts';
 
 export const batchKind: ServiceKind<BatchSpec, Batch> = {
   name: 'batch',
@@ -24,6 +25,7 @@ export const batchKind: ServiceKind<BatchSpec, Batch> = {
       spec,
       groups: [batch],
       view: batch,
+      takeJobs: (jobs) => batch.sources.push(submitJobs(kernel, jobs, seed, batch.submit)),
       controlPlaneHooks: () => batchControlPlaneHooks(batch),
       extrapolator: (context) => batchExtrapolator(batch, { cluster, kernel, trace }, context),
       maintenance: { vacate: batch.vacate, isEmpty: batch.isEmpty, evict: batch.evict },

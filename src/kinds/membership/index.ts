@@ -1,7 +1,11 @@
 import type { Kind } from '../kind.ts';
-import { membershipFormat } from './format/format.ts';
+import { membershipFormat } from './format.ts';
 import { membershipKind } from './kind.ts';
 import type { MembershipSpec } from './membership.ts';
+import { membershipChecks } from './verify/checks.ts';
+import { detectorAccuracy } from './verify/detector-accuracy.ts';
+import { heartbeatTimeout } from './verify/heartbeat-timeout.ts';
+import { swimRules } from './verify/swim/swim-rules.ts';
 
 declare module '../../services/service.ts' {
   interface ServiceSpecs {
@@ -9,4 +13,9 @@ declare module '../../services/service.ts' {
   }
 }
 
-export const membership: Kind = { ...membershipKind, format: membershipFormat };
+export const membership: Kind = {
+  ...membershipKind,
+  format: membershipFormat,
+  checks: membershipChecks,
+  invariants: [detectorAccuracy, heartbeatTimeout, swimRules],
+};

@@ -11,13 +11,14 @@ import type { MembershipSpec } from './membership.ts';
 
 export const membershipKind: ServiceKind<MembershipSpec, MembershipGroup> = {
   name: 'membership',
+  detectsFailures: true,
   // Members choose at random whom to probe.
   idle: { isPeriodic: () => false },
   metrics: detectionFamily,
   nodes: ({ nodes }) => nodes,
   install(spec, { cluster, kernel, trace, seed }) {
     const group = installMembership(cluster, kernel, trace, spec, seed);
-    return { spec, groups: [group], view: group, steadyState: membershipSteadyState(cluster, group) };
+    return { spec, groups: [group], view: group, members: group, steadyState: membershipSteadyState(cluster, group) };
   },
   observe(groups, { trace, controlPlane, isIdle, ...context }) {
     const observed: ObservedMembership[] = groups.map(({ name, replicas }) => ({ name, nodes: replicas(), isIdle }));

@@ -2,8 +2,8 @@
 
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { SlotUse } from '../../measure/causes/watch-system.ts';
-import type { Service } from '../../services/service.ts';
-import { groupOf } from '../../services/service.ts';
+import type { Service, Services } from '../../services/service.ts';
+import { groupOf, groupsOf } from '../../services/service.ts';
 import type { InstallContext, ServiceKind } from '../../services/service-kind.ts';
 import { hasRecordedRequests } from '../../workload/keys/recorded-keys.ts';
 import { cacheServiceOf, sourceOf } from '../cache/cache.ts';
@@ -25,6 +25,7 @@ import { poolFamily } from './measure/pool-metrics.ts';
 import type { PoolSpec } from './pool.ts';
 import { isPool } from './pool.ts';
 import { createPoolEgress } from './pool-egress.ts';
+import { isGuided } from './releases/release.ts';
 import { installScaling } from './scaling/install-scaling.ts';
 
 export const poolKind: ServiceKind<PoolSpec, Pool> = {
@@ -65,6 +66,8 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
   shields: ({ cache }, { services }) => (cache === undefined ? [] : [cache.origin, sourceOf(cache, services)]),
   label: (spec) => (cacheServiceOf(spec) === undefined ? spec.role : 'cache'),
   plannedChanges: ({ releases }) => ({ release: releases.length }),
+  analyses: ({ releases }) => releases.filter(isGuided).flatMap(({ analysis }) => analysis ?? []),
+  bypassedTo: ({ cache }) => (cache?.mode === 'look-aside' ? cache.origin : undefined),
   install(spec, context) {
     const { cluster, kernel, trace, seed } = context;
     const cache = spec.cache && new PoolCache(spec.name, spec.cache, context);
@@ -136,3 +139,5 @@ function monitoredPool(pool: Pool): Service['monitored'] {
     waited: () => count(pool.waited),
   };
 }
+
+export const poolsOf = (services: Services): Pool[] => groupsOf(poolKind, services.values());

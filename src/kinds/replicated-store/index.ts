@@ -1,7 +1,11 @@
+import type { BaseSpec } from '../../services/service.ts';
 import type { Kind } from '../kind.ts';
 import { storeFormat } from './format/format.ts';
 import { storeKind } from './kind.ts';
+import { failOver, reReplicate } from './repair-actions.ts';
+import type { ReplicatedStore } from './replicated-store.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
+import { storeChecks } from './verify/checks.ts';
 
 declare module '../../services/service.ts' {
   interface ServiceSpecs {
@@ -9,4 +13,24 @@ declare module '../../services/service.ts' {
   }
 }
 
-export const store: Kind = { ...storeKind, format: storeFormat };
+declare module '../../simulation/build-simulation.ts' {
+  interface Simulation {
+    /** @deprecated Use `services`: these are the `groups` of its replicated stores. */
+    readonly stores: readonly ReplicatedStore[];
+  }
+}
+
+declare module '../../services/service-kind.ts' {
+  interface ServiceKind<Spec extends BaseSpec, Group> {
+    /** The replicated store that it runs under its own name. The invariants of stores apply to it. */
+    innerStore?(spec: Spec): ReplicatedStoreSpec;
+  }
+}
+
+export const store: Kind = {
+  ...storeKind,
+  format: storeFormat,
+  checks: storeChecks,
+  repairActions: [failOver, reReplicate],
+  alias: 'stores',
+};

@@ -7,6 +7,7 @@ import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { storeFamily } from '../../measure/replication/store-metrics.ts';
+import type { Services } from '../../services/service.ts';
 import { groupOf, groupsOf } from '../../services/service.ts';
 import type { ServiceKind } from '../../services/service-kind.ts';
 import type { ObservedState, ServiceStatus } from '../../services/service-status.ts';
@@ -34,9 +35,12 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
   hasLeader: true,
   holdsData: true,
   hasLoad: true,
+  isStore: true,
+  hasRareDowntime: true,
   callable: {
     keyed: true,
     viaLeader: true,
+    clientsCrash: true,
     connect: ({ name }, caller, { cluster, kernel, trace, seed, service }) =>
       createStoreEgress({ ...caller, cluster, kernel, trace, seed, store: () => groupOf(storeKind, service(name)) }),
     installClient: ({ name }, { spec, nodes, keySpace }, { cluster, kernel, trace, seed, service }) =>
@@ -61,6 +65,7 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
     configuration === undefined && replicationSchemes.get(consensus)?.configured === true
       ? { name: `${name}/configuration`, nodes: voters, apart: true }
       : undefined,
+  protocol: ({ consensus }) => consensus,
   reliesOn: ({ configuration }) => (configuration === undefined ? [] : [configuration]),
   adminOperations: ({ operations }) => operations.filter(({ type }) => type !== 'run-on'),
   plannedChanges: ({ operations }) => ({ 'run-on': operations.filter(({ type }) => type === 'run-on').length }),
@@ -118,3 +123,6 @@ export function replicaStatus(
     timeoutLength: timeout?.length,
   };
 }
+
+/** Each shard is a store of its own. */
+export const storesOf = (services: Services): ReplicatedStore[] => groupsOf(storeKind, services.values());

@@ -2,6 +2,8 @@ import type { Kind } from '../kind.ts';
 import { shardedStoreFormat } from './format/format.ts';
 import { shardedStoreKind } from './kind.ts';
 import type { ShardedStoreSpec } from './sharded-spec.ts';
+import { shardedStoreChecks } from './verify/range-liveness.ts';
+import { rangeOwnership } from './verify/range-ownership.ts';
 
 declare module '../../services/service.ts' {
   interface ServiceSpecs {
@@ -9,4 +11,9 @@ declare module '../../services/service.ts' {
   }
 }
 
-export const shardedStore: Kind = { ...shardedStoreKind, format: shardedStoreFormat };
+export const shardedStore: Kind = {
+  ...shardedStoreKind,
+  format: shardedStoreFormat,
+  checks: shardedStoreChecks,
+  invariants: [rangeOwnership],
+};

@@ -30,6 +30,7 @@ export const shardedStoreKind: ServiceKind<ShardedStoreSpec, ShardedStore> = {
   holdsData: true,
   dataBytes: ({ data }) => data,
   hasLoad: true,
+  isStore: true,
   callable: {
     keyed: true,
     viaLeader: true,

@@ -1,6 +1,12 @@
 import type { Kind } from '../kind.ts';
 import { workerGroupFormat } from './format/format.ts';
+import type { WorkerGroup } from './install-worker-group.ts';
 import { workerGroupKind } from './kind.ts';
+import { workerGroupChecks } from './verify/checks.ts';
+import { fencing } from './verify/fencing.ts';
+import { leaseGap } from './verify/lease-gap.ts';
+import { leaseTakeover } from './verify/lease-takeover.ts';
+import { mutualExclusion } from './verify/mutual-exclusion.ts';
 import type { WorkerGroupSpec } from './worker-group.ts';
 
 declare module '../../services/service.ts' {
@@ -9,4 +15,17 @@ declare module '../../services/service.ts' {
   }
 }
 
-export const workerGroup: Kind = { ...workerGroupKind, format: workerGroupFormat };
+declare module '../../simulation/build-simulation.ts' {
+  interface Simulation {
+    /** @deprecated Use `services`: these are the `groups` of its worker groups. */
+    readonly workerGroups: readonly WorkerGroup[];
+  }
+}
+
+export const workerGroup: Kind = {
+  ...workerGroupKind,
+  format: workerGroupFormat,
+  checks: workerGroupChecks,
+  invariants: [leaseGap, leaseTakeover, fencing, mutualExclusion],
+  alias: 'workerGroups',
+};

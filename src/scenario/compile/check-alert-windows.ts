@@ -4,9 +4,8 @@ import type { MonitoredService } from '../../algorithms/alerting/alerting.ts';
 import { alertingRules } from '../../algorithms/alerting/registry.ts';
 import type { Micros } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
-import { isPool } from '../../kinds/pool/pool.ts';
-import { isGuided } from '../../kinds/pool/releases/release.ts';
 import type { AlertSpec } from '../../services/monitoring/monitoring.ts';
+import { kindOf } from '../../services/registry.ts';
 import type { Sentence } from '../problems/problem.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
@@ -25,12 +24,12 @@ export function checkAlertWindows({ monitoring, services }: Scenario, tree: Tree
       if (window < 2 * scrapeInterval) warn(['alerts', alert.name], tooShort(alert.name, window, scrapeInterval));
     }
   }
-  for (const { name, releases } of services.filter(isPool)) {
-    for (const { alerts, objective, every } of releases.filter(isGuided).flatMap(({ analysis }) => analysis ?? [])) {
+  for (const spec of services) {
+    for (const { alerts, objective, every } of kindOf(spec).analyses?.(spec) ?? []) {
       for (const alert of alerts) {
         // An analysis evaluates its rules at the moment of a sample, so any longer window holds two.
         const window = shortestRateWindow(alert, objective);
-        if (window <= every) warn(['services', name, 'releases'], tooShort(alert.name, window, every));
+        if (window <= every) warn(['services', spec.name, 'releases'], tooShort(alert.name, window, every));
       }
     }
   }

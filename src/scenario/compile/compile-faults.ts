@@ -4,7 +4,6 @@ import { nearestName } from '../../core/nearest-name.ts';
 import { checkTargets } from '../../faults/check-targets.ts';
 import type { FaultSchedule, FaultSpec } from '../../faults/fault.ts';
 import { namesNode, parseTarget, type Target, type TargetVocabulary } from '../../faults/target.ts';
-import { storeMessages } from '../../kinds/replicated-store/format/messages.ts';
 import { kindOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import { definedValues } from '../decode/algorithm-shape.ts';
@@ -70,7 +69,7 @@ const checkFaultTargets = (
       reporter.report(written, refusal);
       continue;
     }
-    if (stranger !== undefined) reporter.report(written, storeMessages.roleOfNoStore(stranger));
+    if (stranger !== undefined) reporter.report(written, messages.roleOfNoStore(stranger));
     if (result.ok) parsed.push(result.target);
     else if (level !== undefined) reporter.report(written, messages.placeWithoutLevel(level, written.text));
     else reporter.report(spanWithin(written, result.offset, result.length), messages.badTarget(result.message));

@@ -1,10 +1,6 @@
-/** Classes of jobs with their cluster found and every default filled in; a task must fit on some machine. */
+/** Classes of jobs with their cluster found and every default filled in. */
 
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
-import { formatBytes } from '../../core/units/format-quantity.ts';
-import type { BatchSpec } from '../../kinds/batch/batch.ts';
-import { isBatch } from '../../kinds/batch/batch.ts';
-import { batchMessages } from '../../kinds/batch/format/messages.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { RecordedJobs } from '../../workload/client.ts';
 import type { JobClassSpec } from '../../workload/job-class.ts';
@@ -15,7 +11,8 @@ import { type ArrivalsContext, readArrivals } from '../files/read-arrivals.ts';
 import type { JobDraft } from '../format/job-shape.ts';
 import { messages as commonMessages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
-import { entryOf, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
+import { formatOf } from '../service-formats.ts';
+import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { findService } from './service-context.ts';
 import type { TopologyIndex } from './topology-index.ts';
 
@@ -24,34 +21,6 @@ export interface JobContext extends ArrivalsContext {
   /** By name; null for one that did not decode. */
   readonly services: ReadonlyMap<string, ServiceSpec | null>;
 }
-
-/** One machine must have enough of both; the message names what is short on the best of them. */
-const checkFit = ({ cores, memory }: JobDraft, cluster: BatchSpec, places: TopologyIndex, reporter: Reporter) => {
-  const coresOf = cluster.nodes.map((id) => places.nodes[id].machine.cores);
-  if (coresOf.some((has, index) => has >= cores.value && cluster.memory[index] >= memory.value)) return;
-  const most = Math.max(0, ...coresOf);
-  const largest = Math.max(0, ...cluster.memory);
-  if (cores.value > most) reporter.report(cores.node, batchMessages.taskTooLarge(cluster.name, `${most} cores`));
-  else if (memory.value > largest) {
-    reporter.report(memory.node, batchMessages.taskTooLarge(cluster.name, formatBytes(largest)));
-  } else reporter.report(cores.node, batchMessages.taskTooLarge(cluster.name, 'both'));
-};
-
-/** Checks that all tasks of a gang can fit at once. */
-const checkGang = (
-  key: ScalarNode,
-  { gang, tasks, cores, memory }: JobDraft,
-  cluster: BatchSpec,
-  places: TopologyIndex,
-  reporter: Reporter,
-) => {
-  const room = cluster.nodes.reduce((sum, id, index) => {
-    const byCores = Math.floor(places.nodes[id].machine.cores / cores.value);
-    return sum + Math.min(byCores, Math.floor(cluster.memory[index] / memory.value));
-  }, 0);
-  if (gang && room > 0 && tasks.max > room)
-    reporter.report(key, batchMessages.gangTooLarge(cluster.name, tasks.max, room));
-};
 
 /** A class of jobs must not set a key that its recorded trace already supplies. */
 const checkRecorded = (node: TreeNode, recorded: RecordedJobs | undefined, reporter: Reporter) => {
@@ -87,11 +56,12 @@ const compileJob = (
   const { places, services, reporter } = context;
   const target = findService(draft.target, [...services.keys()], reporter);
   const cluster = services.get(target ?? '') ?? null;
-  if (cluster !== null && isBatch(cluster)) {
-    checkFit(draft, cluster, places, reporter);
-    checkGang(key, draft, cluster, places, reporter);
-  } else if (cluster !== null)
-    reporter.report(draft.target[0], batchMessages.jobsElsewhere(cluster.name, cluster.kind));
+  if (cluster !== null) {
+    const { checkJobs } = formatOf(cluster);
+    if (checkJobs === undefined)
+      reporter.report(draft.target[0], commonMessages.jobsElsewhere(cluster.name, cluster.kind));
+    else checkJobs(cluster, draft, { key, places, reporter });
+  }
   const { user } = draft;
   if (user !== undefined && !isName(user.value)) reporter.report(user.node, commonMessages.badName(user.value));
   const written = draft.arrivals.value;

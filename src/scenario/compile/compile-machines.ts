@@ -1,7 +1,7 @@
 /** Machines with every default filled in: those of the topology, of clients, of schedulers, and of the control plane. */
 import type { MachineSpec, NodePlan } from '../../cluster/topology.ts';
-import { isStore } from '../../kinds/replicated-store/store-spec.ts';
 import { CONTROL_PLANE } from '../../services/control-plane/install-control-plane.ts';
+import { kindOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { AuxiliaryMachine } from '../../services/service-kind.ts';
 import type { ClientSpec } from '../../workload/client.ts';
@@ -75,7 +75,10 @@ export const machineOfClient = (client: string, zone: string): string => `${clie
 /** The machines of the scripted clients of replicated stores. Other clients stand for many users, and never crash. */
 export const crashableMachines = (clients: readonly ClientSpec[], services: readonly ServiceSpec[]): string[] =>
   clients
-    .filter(({ kind, target }) => kind === 'scripted' && services.some((each) => each.name === target && isStore(each)))
+    .filter(
+      ({ kind, target }) =>
+        kind === 'scripted' && services.some((each) => each.name === target && kindOf(each).callable?.clientsCrash),
+    )
     .flatMap(({ name, zones }) => zones.map((zone) => machineOfClient(name, zone)));
 
 /**

@@ -2,13 +2,12 @@
 
 import { versionsOf } from '../../algorithms/consensus/versions/lineage.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { storeMessages } from '../../kinds/replicated-store/format/messages.ts';
-import { isStore } from '../../kinds/replicated-store/store-spec.ts';
 import type { MaintenanceSpec } from '../../services/maintenance/maintenance.ts';
-import { nodesOf } from '../../services/registry.ts';
+import { kindOf, nodesOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { MaintenanceDraft } from '../format/maintenance-shape.ts';
 import { compileTiming } from '../format/timing-fields.ts';
+import { messages } from '../messages.ts';
 import { say } from '../problems/phrases.ts';
 import { warnIfOutside } from './run-period.ts';
 import { type ServiceContext, serviceNodes } from './service-context.ts';
@@ -29,18 +28,18 @@ const compileVersion = (
 ): Pick<MaintenanceSpec, 'version' | 'rollback'> => {
   if (rollback !== undefined) {
     const place = rollback.node;
-    if (version === undefined) reporter.report(place.key ?? place, storeMessages.rollbackOfNothing());
+    if (version === undefined) reporter.report(place.key ?? place, messages.rollbackOfNothing());
     if (every !== undefined) reporter.report(place.key ?? place, ROLLBACK_OF_SERIES);
-    else if (rollback.value <= (at?.value ?? 0)) reporter.report(place, storeMessages.rollbackTooEarly());
+    else if (rollback.value <= (at?.value ?? 0)) reporter.report(place, messages.rollbackTooEarly());
     warnIfOutside(rollback.value, place, runPeriod, reporter);
   }
   if (version === undefined) return {};
-  const stores = services
-    .filter(isStore)
-    .filter(({ voters, learners, spares }) => [...voters, ...learners, ...spares].some((node) => nodes.includes(node)));
-  const known = [...new Set(stores.flatMap(({ consensus }) => versionsOf(consensus, vocabulary.consensus)))];
+  const protocols = services
+    .filter((spec) => nodesOf(spec).some((node) => nodes.includes(node)))
+    .flatMap((spec) => kindOf(spec).protocol?.(spec) ?? []);
+  const known = [...new Set(protocols.flatMap((protocol) => versionsOf(protocol, vocabulary.consensus)))];
   if (!known.includes(version.value)) {
-    reporter.report(version.node, storeMessages.versionOfNothing(version.value, known));
+    reporter.report(version.node, messages.versionOfNothing(version.value, known));
   }
   return { version: version.value, ...(rollback === undefined ? {} : { rollback: rollback.value }) };
 };

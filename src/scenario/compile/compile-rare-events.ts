@@ -6,7 +6,6 @@
 import type { FaultSpec } from '../../faults/fault.ts';
 import { withDefaults } from '../../faults/parameter-values.ts';
 import { faultKinds } from '../../faults/registry.ts';
-import { isStore } from '../../kinds/replicated-store/store-spec.ts';
 import { kindOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import type { ClientSpec } from '../../workload/client.ts';
@@ -27,7 +26,7 @@ export const allowsRareEvents = ({ services, clients, faults, configChanges, sec
   security === undefined &&
   configChanges === undefined &&
   !hasDataFaults({ faults }) &&
-  services.every(isStore) &&
+  services.every((spec) => kindOf(spec).hasRareDowntime) &&
   clients.some(({ kind }) => kind === 'probe') &&
   clients.every(isSteady) &&
   faults.length > 0 &&
@@ -49,7 +48,7 @@ export const compileRareEvents = (
   if (draft === undefined) return undefined;
   const at = draft.node.key ?? draft.node;
   const isAboutLoss = haveDurability(services);
-  const elsewhere = isAboutLoss ? undefined : services.find((service) => !isStore(service));
+  const elsewhere = isAboutLoss ? undefined : services.find((service) => !kindOf(service).hasRareDowntime);
   if (elsewhere !== undefined) reporter.report(at, rareEventMessages.rareEventsElsewhere(elsewhere.name));
   if (clients !== undefined && !isAboutLoss) {
     if (!clients.some(({ kind }) => kind === 'probe')) reporter.report(at, rareEventMessages.rareEventsWithoutProbe());

@@ -2,8 +2,7 @@
 
 import { nearestName } from '../../core/nearest-name.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { isMembership } from '../../kinds/membership/membership.ts';
-import { nodesOf } from '../../services/registry.ts';
+import { kindOf, nodesOf } from '../../services/registry.ts';
 import { repairPresets } from '../../services/repair/presets.ts';
 import { type RepairRule, SIGNALS } from '../../services/repair/repair.ts';
 import type { ServiceSpec } from '../../services/service.ts';
@@ -32,7 +31,11 @@ const compileRule = (
 ): RepairRule[] => {
   if (value === undefined) return [];
   const { when, service, budget, coolDown, maxBroken } = value;
-  const signals = [...Object.keys(SIGNALS), ...services.filter(isMembership).map((each) => each.name), ...alerts];
+  const signals = [
+    ...Object.keys(SIGNALS),
+    ...services.filter((each) => kindOf(each).detectsFailures).map((each) => each.name),
+    ...alerts,
+  ];
   if (!signals.includes(when.value)) {
     const near = nearestName(when.value, signals);
     reporter.report(when.node, messages.unknownName('repair trigger', when.value, near, signals));

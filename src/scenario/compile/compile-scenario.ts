@@ -6,8 +6,6 @@
 import { formatCount } from '../../core/units/format-quantity.ts';
 import { regionFamily } from '../../kinds/cache/measure/region-metrics.ts';
 import { membershipKind } from '../../kinds/membership/kind.ts';
-import { isStore } from '../../kinds/replicated-store/store-spec.ts';
-import { isShardedStore } from '../../kinds/sharded-store/sharded-spec.ts';
 import { CONTROL_PLANE } from '../../services/control-plane/install-control-plane.ts';
 import { plannedChanges } from '../../services/planned-changes.ts';
 import { auxiliaryMachineOf, isMovable, kindOf } from '../../services/registry.ts';
@@ -175,9 +173,7 @@ function checkRareEventConflicts(
   const key = rareEvents.node.key ?? rareEvents.node;
   if (repair !== undefined) reporter.report(key, rareEventMessages.rareEventsRepaired());
   if (hasMaintenance) reporter.warn(key, rareEventMessages.rareEventsUnplanned());
-  const moves = services.some(
-    (service) => isStore(service) && service.operations.some(({ type }) => type === 'run-on'),
-  );
+  const moves = services.some((service) => (kindOf(service).plannedChanges?.(service)['run-on'] ?? 0) > 0);
   if (moves) reporter.report(key, rareEventMessages.rareEventsOnTheMove());
 }
 
@@ -269,7 +265,7 @@ export const compileScenario = (
   const expect = compileExpectations(draft.expect ?? [], metrics, reporter);
   checkRareEventConflicts(draft, services ?? [], maintenance !== undefined, reporter);
   const rareEvents = compileRareEvents(draft.rareEvents, clients, services ?? [], placedFaults, faults, reporter);
-  const isStored = services?.some((service) => isStore(service) || isShardedStore(service)) !== false;
+  const isStored = services?.some((service) => kindOf(service).isStore) !== false;
   const verify = compileVerify(draft.verify, clients, isStored, runPeriod, reporter);
   if (runs !== undefined && seed !== undefined && !Number.isSafeInteger(seed + runs.value)) {
     reporter.report(runs.node, messages.tooLarge(formatCount(seed), `seeds up to ${Number.MAX_SAFE_INTEGER}`));

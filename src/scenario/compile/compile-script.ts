@@ -2,7 +2,6 @@
 
 import type { OperationName } from '../../algorithms/client-library/client-library.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { storeMessages } from '../../kinds/replicated-store/format/messages.ts';
 import type { ScriptedOperation } from '../../workload/client.ts';
 import { attempted, type Located } from '../decode/shape.ts';
 import type { ScriptDraft, ScriptedCallDraft } from '../format/client-shape.ts';
@@ -43,7 +42,7 @@ const viaOf = ({ value: { via } }: Located<ScriptedCallDraft>, context: ScriptCo
   if (ids.length > 1) reporter.report(via[0], messages.oneNodeOnly('via'));
   const [id] = ids;
   if (id !== undefined && target !== undefined && !target.replicas.has(id)) {
-    reporter.report(via[0], storeMessages.notAReplica(places.nodes[id].name, target.name));
+    reporter.report(via[0], messages.notAReplica(places.nodes[id].name, target.name));
   }
   return id;
 };

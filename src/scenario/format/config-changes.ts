@@ -1,6 +1,5 @@
 /** `configChanges`: changes of configuration, by name. Shape, compile step and printer. */
 import { nearestName } from '../../core/nearest-name.ts';
-import { REVERT_AFTER } from '../../kinds/pool/format/release-shape.ts';
 import type { ConfigChangeSpec, ConfigDefect } from '../../services/config-changes/config-change.ts';
 import { kindOf } from '../../services/registry.ts';
 import { compileAlerts } from '../compile/compile-alerts.ts';
@@ -18,7 +17,7 @@ import { differing, type Mapping, mapping, unlessEmpty, type WrittenField } from
 import { quote, say } from '../problems/phrases.ts';
 import { alertsShape } from './alerts-shape.ts';
 import type { BackupContext } from './backups.ts';
-import { compileTiming, printTiming, timed, timingFields } from './timing-fields.ts';
+import { compileTiming, printTiming, REVERT_AFTER, timed, timingFields } from './timing-fields.ts';
 
 const DEFAULT = {
   propagation: { text: '10s', source: 'an assumption: nodes watch or poll a configuration service' },

@@ -3,7 +3,6 @@
  * `off`.
  */
 
-import { detectorFields } from '../../kinds/membership/format/membership-shape.ts';
 import type { ControlPlaneSpec } from '../../services/control-plane/platform.ts';
 import { platforms } from '../../services/control-plane/platforms.ts';
 import { algorithmShape } from '../decode/algorithm-shape.ts';
@@ -12,6 +11,7 @@ import type { Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { entryOf } from '../yaml/tree.ts';
+import { detectorFields } from './detector-fields.ts';
 
 const platform = algorithmShape('control plane', platforms, { pluggable: false });
 

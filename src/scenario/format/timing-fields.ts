@@ -6,6 +6,7 @@ import type { Timing } from '../../services/recurrence.ts';
 import { type RunPeriod, warnIfOutside } from '../compile/run-period.ts';
 import { quantity } from '../decode/quantity.ts';
 import { randomDuration } from '../decode/random-quantity.ts';
+import type { WrittenDefault } from '../decode/record.ts';
 import { optional, type RecordOf } from '../decode/record.ts';
 import { attempted, located, refine, type Shape } from '../decode/shape.ts';
 import { printDistribution } from '../print/print-distribution.ts';
@@ -82,3 +83,8 @@ export const printTiming = ({ at, recurrence }: Timing): Mapping['fields'] =>
     ['every', recurrence && printDistribution(recurrence.every)],
     ['until', recurrence?.until === undefined ? undefined : printQuantity('duration', recurrence.until)],
   ).fields;
+
+export const REVERT_AFTER: WrittenDefault = {
+  text: '1h',
+  source: 'an assumption for the time to notice a bad release, find it and decide on a rollback',
+};

@@ -6,6 +6,9 @@ import { parseScenario } from '../parse-scenario.ts';
 import type { Scenario } from '../scenario.ts';
 import { serviceFormats } from '../service-formats.ts';
 
+/** `$1` is the service that runs them. */
+const MINIMAL_JOBS = 'jobs: {job: {target: $1, arrivals: {poisson: 1/s}, runtime: 1s}}';
+
 /**
  * A minimal scenario file. The defaults are read from it, so the values that the printer omits are restored on parsing.
  */
@@ -20,15 +23,14 @@ clients:
   open: {target: store, arrivals: {poisson: 1/s}}
   closed: {target: store, concurrency: 1}
   scripted: {target: store, operations: []}
-jobs:
-  job: {target: batch, arrivals: {poisson: 1/s}, runtime: 1s}
+${[...serviceFormats().values()].find(({ checkJobs }) => checkJobs)?.minimal?.replace(/^(\w+):.*/, MINIMAL_JOBS) ?? ''}
 `;
 
 let cached: Scenario | undefined;
 
 export const defaultScenario = (): Scenario => {
   if (cached === undefined) {
-    const parsed = parseScenario({ name: 'unspoken', text: minimalFile(), sha256: '' });
+    const parsed = parseScenario({ name: 'defaults', text: minimalFile(), sha256: '' });
     if (!parsed.ok) throw new Error(`no scenario: ${parsed.problems.map(({ message }) => message).join('; ')}`);
     cached = parsed.scenario;
   }

@@ -1,12 +1,10 @@
 /** Prints the control plane. */
 
-import { printDetector } from '../../kinds/membership/format/print-membership.ts';
-import { membershipKind } from '../../kinds/membership/kind.ts';
-import type { MembershipSpec } from '../../kinds/membership/membership.ts';
 import type { ControlPlaneSpec } from '../../services/control-plane/platform.ts';
 import { platforms } from '../../services/control-plane/platforms.ts';
+import { printDetector } from '../format/detector-fields.ts';
 import type { Vocabulary } from '../vocabulary.ts';
-import { defaultScenario, defaultService } from './default-values.ts';
+import { defaultScenario } from './default-values.ts';
 import { printAlgorithm } from './print-algorithm.ts';
 import type { Written } from './yaml-layout.ts';
 import { differing, mapping } from './yaml-layout.ts';
@@ -16,7 +14,7 @@ export const printControlPlane = ({ detection, ...platform }: ControlPlaneSpec, 
   const printPlatform = ({ name, options }: ControlPlaneSpec) =>
     printAlgorithm('control plane', name, options, platforms);
   if (detection === undefined) return printPlatform(platform);
-  return mapping(...printDetector(detection, defaultService<MembershipSpec>(membershipKind), vocabulary), [
+  return mapping(...printDetector(detection, vocabulary), [
     'platform',
     differing<ControlPlaneSpec>(platform, defaultScenario().controlPlane ?? platform, printPlatform),
   ]);

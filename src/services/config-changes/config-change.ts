@@ -1,7 +1,7 @@
 /** A change of configuration that is pushed to the running servers of a service: plain data. */
 import type { Micros } from '../../core/time.ts';
-import type { CanaryStep, ReleaseAnalysis } from '../../kinds/pool/releases/release.ts';
 import type { Timing } from '../recurrence.ts';
+import type { CanaryStep, ReleaseAnalysis } from '../rollouts/rollout-spec.ts';
 
 export interface ConfigChangeSpec extends Timing {
   readonly name: string;

@@ -10,7 +10,6 @@ import { type Micros, SECOND } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId, SuspicionObservation } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
-import { membershipKind } from '../../kinds/membership/kind.ts';
 import { asProcess, createMemberGroup, type MembershipGroup } from '../detection/member-group.ts';
 import { createDetectorController } from './detector-controller.ts';
 import type { MachineStatus } from './evictions.ts';
@@ -91,12 +90,7 @@ export function installControlPlane(
   const algorithm = detection && detectionAlgorithms.get(detection.detector);
   const members =
     detection &&
-    createMemberGroup(
-      cluster,
-      kernel,
-      { ...detection, kind: membershipKind.name, name: CONTROL_PLANE, nodes: [...machines, node] },
-      seed,
-    );
+    createMemberGroup(cluster, kernel, { ...detection, name: CONTROL_PLANE, nodes: [...machines, node] }, seed);
 
   const tell = (machine: number, news: (service: ManagedService) => void): void =>
     managed.filter(({ nodes }) => nodes.includes(machines[machine])).forEach(news);

@@ -4,7 +4,7 @@
  */
 import type { AlgorithmChoice, Parameter, Parameters, ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
-import type { DetectorSpec } from '../../kinds/membership/membership.ts';
+import type { DetectorSpec } from '../detection/member-group.ts';
 
 /** The control plane: a platform and its options. Plain data. */
 export interface ControlPlaneSpec extends AlgorithmChoice {

@@ -7,12 +7,30 @@ import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
 import type { Environment, Message, Process, ProcessId } from '../../algorithms/environment.ts';
 import type { Cluster, MessageCost } from '../../cluster/cluster.ts';
 import { requireSynchronous } from '../../cluster/require-synchronous.ts';
+import type { Transport } from '../../cluster/topology.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import type { DistributionSpec } from '../../core/distributions/distribution.ts';
+import type { ParameterValues } from '../../core/parameters.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { MembershipSpec } from '../../kinds/membership/membership.ts';
+
+/** A failure detector, and how its messages travel. */
+export interface DetectorSpec {
+  /** Name of the failure detector in the registry. */
+  readonly detector: string;
+  readonly options: ParameterValues;
+  readonly transport: Transport;
+  /** CPU time for a message, one at a time for each member. */
+  readonly messageCost: DistributionSpec;
+}
+
+export interface MemberGroupSpec extends DetectorSpec {
+  readonly name: string;
+  /** The nodes, each of which runs one member. */
+  readonly nodes: readonly NodeId[];
+}
 
 /** One incarnation of a member, as observers see it. */
 export interface RunningMember {
@@ -27,7 +45,7 @@ export interface RunningMember {
 /** A membership group as faults and observers see it. It is also a `ServiceView` (faults/world.ts). */
 export interface MembershipGroup {
   readonly name: string;
-  readonly spec: MembershipSpec;
+  readonly spec: MemberGroupSpec;
   replicas(): readonly NodeId[];
   /** A membership group has no leader. */
   leader(): undefined;
@@ -64,7 +82,7 @@ export interface MemberGroup extends MembershipGroup {
 }
 
 /** RangeError for an unknown detector. */
-export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: MembershipSpec, seed: number): MemberGroup {
+export function createMemberGroup(cluster: Cluster, kernel: Kernel, spec: MemberGroupSpec, seed: number): MemberGroup {
   const algorithm = detectionAlgorithms.get(spec.detector);
   if (algorithm === undefined) throw new RangeError(`unknown failure detector: ${spec.detector}`);
   let sent: (time: Micros, bytes: number) => void = () => {};

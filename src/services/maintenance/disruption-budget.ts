@@ -7,7 +7,7 @@
 
 import { shareOf } from '../../core/maths/share-of.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { ServerAmount } from '../../kinds/pool/releases/release.ts';
+import type { ServerAmount } from '../rollouts/rollout-spec.ts';
 
 /** A service as a disruption budget sees it. */
 export interface Disrupted {

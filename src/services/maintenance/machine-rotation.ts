@@ -11,11 +11,11 @@ import { createDraw } from '../../core/distributions/create-draw.ts';
 import type { Micros } from '../../core/time.ts';
 import { type HandlerId, type Kernel, PRIORITY } from '../../kernel/kernel.ts';
 import type { MaintenanceObservation, NodeId } from '../../kernel/observation.ts';
-import type { ReplicatedStore } from '../../kinds/replicated-store/replicated-store.ts';
 import type { Service } from '../service.ts';
 import { createDisruptionBudget, type Disrupted, type DisruptionBudget } from './disruption-budget.ts';
 import type { Maintainable } from './maintainable.ts';
 import type { MaintenanceSpec } from './maintenance.ts';
+import type { ReplicaGroup } from './replica-group.ts';
 import { createStoreDrain, type StoreDrain } from './store-drain.ts';
 import { createVersionUpgrade, type VersionUpgrade } from './version-upgrade.ts';
 
@@ -25,7 +25,7 @@ export interface RotationPlan {
   readonly machines: MachineRepairs;
   readonly services: readonly Service[];
   /** The stores among `services`. Only they have leaders and protocol versions. */
-  readonly stores: readonly ReplicatedStore[];
+  readonly stores: readonly ReplicaGroup[];
   /** A machine has taken a step. */
   stepped(node: NodeId, change: Extract<MaintenanceObservation, { node: NodeId }>['change']): void;
 }

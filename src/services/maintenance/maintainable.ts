@@ -1,13 +1,13 @@
 /** What maintenance asks of a service. A service without these needs nothing but running machines. */
 
 import type { NodeId } from '../../kernel/observation.ts';
-import type { ServerAmount } from '../../kinds/pool/releases/release.ts';
-import type { ReplicatedStore } from '../../kinds/replicated-store/replicated-store.ts';
+import type { ServerAmount } from '../rollouts/rollout-spec.ts';
 import type { Disrupted } from './disruption-budget.ts';
+import type { ReplicaGroup } from './replica-group.ts';
 
 export interface Maintainable {
   /** The replicated stores that it consists of. Their leaders hand over before a machine goes down. */
-  readonly stores?: readonly ReplicatedStore[];
+  readonly stores?: readonly ReplicaGroup[];
   /** The service as a disruption budget sees it; called once for each plan. Absent: it is healthy on every node that runs. */
   disrupted?(): readonly Disrupted[];
   /** Called when careful maintenance begins. The returned function is called when it ends. */

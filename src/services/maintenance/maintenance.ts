@@ -2,8 +2,8 @@
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { ServerAmount } from '../../kinds/pool/releases/release.ts';
 import type { Timing } from '../recurrence.ts';
+import type { ServerAmount } from '../rollouts/rollout-spec.ts';
 
 export const MAINTENANCE_ORDERS = {
   'leader-last':

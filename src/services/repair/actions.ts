@@ -5,14 +5,12 @@ import { constantSpec, type DistributionSpec } from '../../core/distributions/di
 import type { Parameters } from '../../core/parameters.ts';
 import { HOUR, MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { ReplicatedStore } from '../../kinds/replicated-store/replicated-store.ts';
 import type { ControlPlane } from '../control-plane/install-control-plane.ts';
 import type { MembershipGroup } from '../detection/member-group.ts';
 
 export interface RepairWorld {
   readonly machines: MachineRepairs;
   readonly controlPlane: ControlPlane;
-  readonly stores: readonly ReplicatedStore[];
   readonly memberships: readonly MembershipGroup[];
   /** The machines whose work the control plane can restart elsewhere. */
   readonly movable: ReadonlySet<NodeId>;
@@ -95,76 +93,6 @@ const evict: RepairAction = {
   },
 };
 
-/** An operator insists on an order for so long. */
-const INSISTS: Micros = 10 * MINUTE;
-
-const isLedFrom = (store: ReplicatedStore, nodes: readonly NodeId[]): boolean => {
-  const leader = store.leader();
-  return leader !== undefined && nodes.includes(leader);
-};
-
-const failOver: RepairAction = {
-  name: 'fail-over',
-  summary: 'transfers the leadership of stores that this node leads to other replicas',
-  findsMachine: true,
-  sparesMachine: true,
-  options: {},
-  applies: (nodes, { stores }) => stores.some((store) => isLedFrom(store, nodes)),
-  run({ nodes, world: { stores, isRunning, now }, done }) {
-    const led = stores.filter((store) => isLedFrom(store, nodes));
-    let left = led.length;
-    for (const store of led) {
-      const leader = store.leader();
-      const heir = store.spec.voters.find((voter) => voter !== leader && isRunning(voter));
-      const over = (): void => {
-        if (--left === 0) done();
-      };
-      if (heir === undefined) over();
-      else store.order({ type: 'transfer-leadership', node: heir, at: now(), for: INSISTS }, over);
-    }
-  },
-};
-
-/** Whether the leader's configuration has the replica of that machine. */
-const hasMember = (store: ReplicatedStore, node: NodeId): boolean | undefined => {
-  const leader = store.leader();
-  const membership = leader === undefined ? undefined : store.status(leader)?.membership;
-  if (membership === undefined || !store.replicas().includes(node)) return undefined;
-  return [...membership.voters, ...membership.learners].includes(store.processOn(node));
-};
-
-/** A machine that is ready to take a copy. */
-const spareOf = (store: ReplicatedStore, { isRunning }: RepairWorld): NodeId | undefined =>
-  store.replicas().find((node) => isRunning(node) && hasMember(store, node) === false);
-
-const reReplicate: RepairAction = {
-  name: 're-replicate',
-  summary: "replaces this node's replica of a store with a new one on a spare node",
-  sparesMachine: true,
-  options: {},
-  applies: ([node], world) =>
-    world.stores.some((store) => hasMember(store, node) === true && spareOf(store, world) !== undefined),
-  run({ nodes: [node], world, done }) {
-    const { now } = world;
-    const lacking = world.stores.filter((store) => hasMember(store, node) === true);
-    let left = lacking.length;
-    const over = (): void => {
-      if (--left === 0) done();
-    };
-    for (const store of lacking) {
-      const spare = spareOf(store, world);
-      if (spare === undefined) over();
-      else {
-        // One after the other, so that a majority of the old set is one of the new set too.
-        store.order({ type: 'add-voter', node: spare, at: now(), for: INSISTS }, () => {
-          if (hasMember(store, spare) === true) store.order({ type: 'remove', node, at: now(), for: INSISTS }, over);
-          else over();
-        });
-      }
-    }
-  },
-};
-
 const page: RepairAction = {
   name: 'page',
   summary: 'pages the on-call operator, who then ends any pause, and repairs any fault that does not end by itself',
@@ -187,9 +115,7 @@ const page: RepairAction = {
   },
 };
 
-const actions = new Map<string, RepairAction>(
-  [restart, replace, evict, failOver, reReplicate, page].map((action) => [action.name, action]),
-);
+const actions = new Map<string, RepairAction>([restart, replace, evict, page].map((action) => [action.name, action]));
 
 export const repairActions: ReadonlyMap<string, RepairAction> = actions;
 

@@ -10,8 +10,8 @@ import { alertingRules } from '../../algorithms/alerting/registry.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Micros } from '../../core/time.ts';
 import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
-import type { ReleaseAnalysis } from '../../kinds/pool/releases/release.ts';
 import { type MonitoredTarget, ServiceMonitor } from '../monitoring/service-monitor.ts';
+import type { ReleaseAnalysis } from './rollout-spec.ts';
 
 export interface RunningAnalysis {
   /** A request that reached a new server has ended after so long. */

@@ -42,14 +42,8 @@ export interface ReplicaView {
    * Records the work that is in flight now. The returned function gives a line for each item that is still unfinished.
    */
   inFlight?(): () => readonly string[];
-  /** A line for each store whose copies differ, although they should be equal after `quiet` without writes. */
-  disputed?(quiet: Micros): readonly string[];
-  /** A line for each call or operation of a sharded store that has made no progress for `quiet`. */
-  stuck?(quiet: Micros): readonly string[];
-  /** A line for each member of a group that is wrong about another. */
-  misjudged?(): readonly string[];
-  /** A line for each group of workers that has no leader, or several. */
-  misled?(): readonly string[];
+  /** A line for each other thing that should have settled after `quiet` without writes, such as copies that still differ. */
+  problems?(quiet: Micros): readonly string[];
   /** A line for each replica or member that should become idle and is not. Absent: none has to. */
   busy?(): readonly string[];
   /** Whether a store has lost so many of its members for good that it need not recover. */
@@ -101,9 +95,8 @@ export const liveness = ({ after, within }: LivenessSpec, replicas: ReplicaView,
       noteLeader();
       if (replicas.isStranded?.() === true) return;
       // There need not be any write in the second half: see above.
-      const disputed = [...(replicas.disputed?.(within / 2) ?? []), ...(replicas.stuck?.(within / 2) ?? [])];
-      const groups = [...(replicas.misjudged?.() ?? []), ...(replicas.misled?.() ?? [])];
-      const broken = [...stuck(), ...lagging(), ...(stillInFlight?.() ?? []), ...disputed, ...groups];
+      const unsettled = replicas.problems?.(within / 2) ?? [];
+      const broken = [...stuck(), ...lagging(), ...(stillInFlight?.() ?? []), ...unsettled];
       if (broken.length > 0) report(deadline, [...broken, ...replicas.describe()].join('\n'));
     };
     const noteLeader = (): void => {

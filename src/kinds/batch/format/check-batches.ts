@@ -5,8 +5,12 @@ import { SECOND } from '../../../core/time.ts';
 import { formatBytes } from '../../../core/units/format-quantity.ts';
 import type { Ineffective } from '../../../scenario/compile/ineffective-settings.ts';
 import { meanRate, rounded } from '../../../scenario/compile/mean-rate.ts';
+import type { TopologyIndex } from '../../../scenario/compile/topology-index.ts';
+import type { JobDraft } from '../../../scenario/format/job-shape.ts';
+import type { Reporter } from '../../../scenario/problems/reporter.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import type { OfferedLoad } from '../../../scenario/service-format.ts';
+import type { JobPlace, OfferedLoad } from '../../../scenario/service-format.ts';
+import type { ScalarNode } from '../../../scenario/yaml/tree.ts';
 import type { JobClassSpec } from '../../../workload/job-class.ts';
 import type { BatchSpec } from '../batch.ts';
 import { isBatch } from '../batch.ts';
@@ -61,4 +65,37 @@ export const idleInBatches = ({ services, jobs = [] }: Scenario): readonly Ineff
         }),
       ),
   ];
+};
+
+export function checkJobs(cluster: BatchSpec, draft: JobDraft, { key, places, reporter }: JobPlace): void {
+  checkFit(draft, cluster, places, reporter);
+  checkGang(key, draft, cluster, places, reporter);
+}
+
+/** One machine must have enough of both; the message names what is short on the best of them. */
+const checkFit = ({ cores, memory }: JobDraft, cluster: BatchSpec, places: TopologyIndex, reporter: Reporter) => {
+  const coresOf = cluster.nodes.map((id) => places.nodes[id].machine.cores);
+  if (coresOf.some((has, index) => has >= cores.value && cluster.memory[index] >= memory.value)) return;
+  const most = Math.max(0, ...coresOf);
+  const largest = Math.max(0, ...cluster.memory);
+  if (cores.value > most) reporter.report(cores.node, batchMessages.taskTooLarge(cluster.name, `${most} cores`));
+  else if (memory.value > largest) {
+    reporter.report(memory.node, batchMessages.taskTooLarge(cluster.name, formatBytes(largest)));
+  } else reporter.report(cores.node, batchMessages.taskTooLarge(cluster.name, 'both'));
+};
+
+/** Checks that all tasks of a gang can fit at once. */
+const checkGang = (
+  key: ScalarNode,
+  { gang, tasks, cores, memory }: JobDraft,
+  cluster: BatchSpec,
+  places: TopologyIndex,
+  reporter: Reporter,
+) => {
+  const room = cluster.nodes.reduce((sum, id, index) => {
+    const byCores = Math.floor(places.nodes[id].machine.cores / cores.value);
+    return sum + Math.min(byCores, Math.floor(cluster.memory[index] / memory.value));
+  }, 0);
+  if (gang && room > 0 && tasks.max > room)
+    reporter.report(key, batchMessages.gangTooLarge(cluster.name, tasks.max, room));
 };

@@ -7,7 +7,7 @@ import { batchKind } from '../kind.ts';
 import { BATCH_METRICS } from '../measure/batch-metrics.ts';
 import type { BatchDraft } from './batch-shape.ts';
 import { batchShape } from './batch-shape.ts';
-import { checkBatchLoad, idleInBatches } from './check-batches.ts';
+import { checkBatchLoad, checkJobs, idleInBatches } from './check-batches.ts';
 import { checkSharedMachines } from './check-shared-machines.ts';
 import { compileBatch } from './compile-batch.ts';
 import { batchMessages } from './messages.ts';
@@ -24,6 +24,7 @@ export const batchFormat: ServiceFormat<BatchSpec, BatchDraft> = {
     checkBatchLoad(spec, load);
     checkSharedMachines(spec, load);
   },
+  checkJobs,
   idleSettings: idleInBatches,
   refusal: (service, caller) =>
     caller === 'client' ? batchMessages.clientOfBatch(service) : batchMessages.callOfBatch(service),

@@ -15,8 +15,6 @@ export const batchMessages = {
     say('conflict', `${service} is a batch cluster: it runs jobs and answers no clients`, {
       expected: 'a pool or a replicated store here, or a class of jobs under jobs',
     }),
-  jobsElsewhere: (service: string, kind: string) =>
-    say('conflict', `${service} is a ${kind}: it runs no jobs`, { expected: 'a service of kind batch' }),
   taskTooLarge: (cluster: string, most: string) =>
     say(
       'out-of-range',

@@ -4,23 +4,16 @@
  * peer.
  */
 
+import { areConnected } from '../../../cluster/cluster.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
+import { membershipsOf } from '../../../services/service.ts';
 import type { Simulation } from '../../../simulation/build-simulation.ts';
-import { membershipsOf } from '../../../simulation/groups.ts';
 
 /** Returns one line for each pair in which one member now has a wrong verdict on the other. */
-export function membershipLivenessProblems({
-  cluster,
-  scenario,
-  services,
-  controlPlane,
-}: Simulation): readonly string[] {
-  const memberships = membershipsOf(services, controlPlane);
+export function membershipLivenessProblems({ cluster, scenario, services }: Simulation): readonly string[] {
   const nameOf = (node: NodeId): string => scenario.topology.nodes[node].name;
-  const hear = (a: NodeId, b: NodeId): boolean => a === b || (cluster.connected(a, b) && cluster.connected(b, a));
-  // Machines that only a control plane watches over know nothing of each other.
-  const groups = memberships.filter(({ spec }) => scenario.services.includes(spec));
-  return groups.flatMap((group) => {
+  const hear = (a: NodeId, b: NodeId): boolean => areConnected(cluster, a, b);
+  return membershipsOf(services).flatMap((group) => {
     const members = group.replicas();
     const running = members.filter((node) => cluster.isRunning(node));
     return running.flatMap((by) => {

@@ -8,11 +8,11 @@ import { quantity } from '../../../scenario/decode/quantity.ts';
 import { decodeDefault } from '../../../scenario/decode/record.ts';
 import type { Decoded } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
-import { compileTiming } from '../../../scenario/format/timing-fields.ts';
+import { compileTiming, REVERT_AFTER } from '../../../scenario/format/timing-fields.ts';
 import type { Timing } from '../../../services/recurrence.ts';
 import type { DefectSpec, ReleaseSpec } from '../releases/release.ts';
 import { poolMessages } from './messages.ts';
-import { REVERT_AFTER, type releaseShape } from './release-shape.ts';
+import { type releaseShape } from './release-shape.ts';
 
 /** Kubernetes: maxUnavailable, maxSurge. */
 const USUAL_SHARE = 0.25;

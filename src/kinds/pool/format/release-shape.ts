@@ -15,8 +15,9 @@ import { choice, truth } from '../../../scenario/decode/scalars.ts';
 import { located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { alertsShape } from '../../../scenario/format/alerts-shape.ts';
-import { timed, timingFields } from '../../../scenario/format/timing-fields.ts';
-import type { CanaryStep, ReleaseStrategy } from '../releases/release.ts';
+import { REVERT_AFTER, timed, timingFields } from '../../../scenario/format/timing-fields.ts';
+import type { CanaryStep } from '../../../services/rollouts/rollout-spec.ts';
+import type { ReleaseStrategy } from '../releases/release.ts';
 import { poolMessages } from './messages.ts';
 
 const duration = quantity('duration');
@@ -90,11 +91,6 @@ const short: Shape<ReleaseStrategy> = refine(
   choice('strategy', ['rolling', 'blue-green', 'canary']),
   (name) => decodeDefault(long, `{${name}: {}}`)().value,
 );
-
-export const REVERT_AFTER: WrittenDefault = {
-  text: '1h',
-  source: 'an assumption for the time to notice a bad release, find it and decide on a rollback',
-};
 
 const defect = record('a fault such as {errors: 5%}', {
   errors: withDefault(share, DEFAULTS.defectErrors, 'the share of the affected requests that fail'),

@@ -1,10 +1,7 @@
 /** How a new software version is rolled out to the servers of a pool, and its defects: plain data. */
 import type { Micros } from '../../../core/time.ts';
-import type { AlertSpec } from '../../../services/monitoring/monitoring.ts';
 import type { Timing } from '../../../services/recurrence.ts';
-
-/** A number of servers, given as a share or as a count. */
-export type ServerAmount = { readonly share: number } | { readonly value: number };
+import type { CanaryStep, ReleaseAnalysis, ServerAmount } from '../../../services/rollouts/rollout-spec.ts';
 
 export type ReleaseSpec = BatchRelease | GuidedRelease;
 
@@ -56,20 +53,6 @@ export interface CanaryStrategy extends ReplacementLimits {
   readonly steps: readonly CanaryStep[];
   /** A router sends each step's share of the requests to the canary, and all stable servers stay until the last step is over. */
   readonly trafficRouting?: true;
-}
-
-export interface CanaryStep {
-  /** A share in 0..1 of the servers (see `canary-size.ts`) or, with traffic routing, of the requests. */
-  readonly share: number;
-  readonly for: Micros;
-}
-
-/** Rolls the release back if one of the alerts fires for the new servers. */
-export interface ReleaseAnalysis {
-  readonly every: Micros;
-  /** The target share of successful requests, for alerts that specify none. */
-  readonly objective: number;
-  readonly alerts: readonly AlertSpec[];
 }
 
 /** Servers of a bad version fail requests when all of these conditions hold. */

@@ -5,7 +5,8 @@
  * Source: kubernetes/kubernetes, pkg/controller/deployment: `ResolveFenceposts`, `NewRSNewReplicas`, `GetProportion`, `scale`.
  */
 import { shareOf } from '../../../core/maths/share-of.ts';
-import type { ReplacementLimits, ServerAmount } from './release.ts';
+import type { ServerAmount } from '../../../services/rollouts/rollout-spec.ts';
+import type { ReplacementLimits } from './release.ts';
 
 export interface Fenceposts {
   readonly surge: number;

@@ -140,7 +140,7 @@ const compileOperation = (
     const ids = selectNodes(written, places, reporter);
     const stranger = ids.find((id) => !everyone.has(id));
     if (stranger !== undefined) {
-      reporter.report(written[0], storeMessages.notAReplica(places.nodes[stranger].name, service));
+      reporter.report(written[0], messages.notAReplica(places.nodes[stranger].name, service));
     }
     return ids;
   };

@@ -45,21 +45,4 @@ export const storeMessages = {
     say('conflict', `${store} has several shards, and only clients can call those`, {
       expected: 'a store without shards',
     }),
-  versionOfNothing: (version: string, known: readonly string[]) =>
-    say('unknown-name', `no store on these machines has a protocol with a version ${quote(version)}`, {
-      expected: known.length === 0 ? 'a replicated store with a consensus protocol' : anyOf(known),
-    }),
-  rollbackOfNothing: () =>
-    say('conflict', 'there is nothing to roll back', {
-      expected: 'version: the version to upgrade to, such as raft-2',
-    }),
-  rollbackTooEarly: () => say('out-of-range', 'the rollback comes before the upgrade', { expected: 'a time after at' }),
-  notAReplica: (node: string, service: string) =>
-    say('unknown-reference', `${node} runs no replica of ${service}`, {
-      expected: 'one of its voters, learners or spares',
-    }),
-  roleOfNoStore: (service: string) =>
-    say('bad-target', `${service} is not a replicated store: it has no leader, followers or majority`, {
-      expected: `the target "nodes of ${service}" (all at once) or "each node of ${service}" (independently)`,
-    }),
 };

@@ -1,34 +1,59 @@
-/** Describes the stores, membership groups and worker groups of a scenario to the invariants. */
+/** Describes the stores of a scenario to the invariants and to the liveness check. */
 import { consensusProtocols } from '../../../algorithms/consensus/registry.ts';
-import { detectionAlgorithms } from '../../../algorithms/detection/registry.ts';
-import { electionRecipes } from '../../../algorithms/election/registry.ts';
+import type { ProcessId } from '../../../algorithms/environment.ts';
 import { replicationSchemes } from '../../../algorithms/replication/registry.ts';
 import type { ReplicationScheme } from '../../../algorithms/replication/replication.ts';
 import { keyValue } from '../../../algorithms/state-machine/key-value.ts';
 import { stateMachines } from '../../../algorithms/state-machine/registry.ts';
-import { linkBetween } from '../../../cluster/network/link.ts';
-import { createDistribution } from '../../../core/distributions/create-distribution.ts';
 import { defaultValues } from '../../../core/parameters.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import type { MembershipGroup } from '../../../services/detection/member-group.ts';
 import { kindOf } from '../../../services/registry.ts';
-import type { Simulation } from '../../../simulation/build-simulation.ts';
-import { membershipsOf, storesOf } from '../../../simulation/groups.ts';
-import type { CheckedDetector, CheckedElection, CheckedKeys, CheckedService } from '../../../verify/checked-service.ts';
-import { isMembership, type MembershipSpec } from '../../membership/membership.ts';
-import { isWorkerGroup } from '../../worker-group/worker-group.ts';
+import type { CheckContext, KindChecks } from '../../../simulation/simulated-kind.ts';
+import type { CheckedKeys, CheckedService } from '../../../verify/checked-service.ts';
+import { watchCalm } from '../../../verify/watch-calm.ts';
+import { storesOf } from '../kind.ts';
 import { type ReplicatedStore, votesByNode } from '../replicated-store.ts';
 import { shardsOf } from '../shards.ts';
 import { isStore, type ReplicatedStoreSpec } from '../store-spec.ts';
+import { watchIdleness } from './idle-liveness.ts';
+import { responseTimeBound } from './response-time-bound.ts';
 
-/** Returns the simulation once it is built. */
-type Built = () => Simulation | undefined;
+type Built = CheckContext['built'];
 
-/** A first message on a stream waits for the handshake, and a probe for its answer. */
-const TRIPS = 4;
+export function storeChecks({ scenario, trace, built }: CheckContext): KindChecks {
+  const nodes = scenario.topology.nodes.map(({ name }) => name);
+  const stores = (): readonly ReplicatedStore[] => storesOf(built()?.services ?? new Map());
+  const isSteady = scenario.verify.steadyLeader === true ? watchCalm(trace) : undefined;
+  // Beside pools nothing is known of queues, and records of all their calls would slow them down.
+  // Nor does the bound know the time of handshakes, of compression and of access checks.
+  const isPaced = scenario.services.every(isStore) && !scenario.compression && !scenario.security;
+  return {
+    services: checkedStores(scenario, built),
+    pace: isPaced ? responseTimeBound(built, isSteady) : undefined,
+    liveness: {
+      describe: () => stores().flatMap((store) => describeReplicas(store, nodes)),
+      behind: (service, index) =>
+        stores()
+          .filter(({ name }) => name === service)
+          .flatMap((store) => store.behind(requiredIndexOf(store, index)).map((node) => `${service}@${nodes[node]}`)),
+      inFlight() {
+        const all = stores().map((store) => inFlightIn(store, nodes, scenario.verify.liveness?.after ?? 0));
+        return () => all.flatMap((left) => left());
+      },
+      problems: (quiet) =>
+        stores().flatMap(({ name, disputed }) => {
+          const found = disputed(quiet);
+          if (found === undefined) return [];
+          const [a, b] = found.between.map((node) => `${name}@${nodes[node]}`);
+          return [`${a} and ${b} are connected but have different values of ${found.key}`];
+        }),
+      ...watchIdleness(scenario, trace, built),
+    },
+  };
+}
 
-export const checkedStores = (scenario: Scenario, built: Built): CheckedService[] =>
+const checkedStores = (scenario: Scenario, built: Built): CheckedService[] =>
   scenario.services
     .flatMap((spec) => (isStore(spec) ? shardsOf(spec) : (kindOf(spec).innerStore?.(spec) ?? [])))
     .map((spec) => {
@@ -76,43 +101,51 @@ function checkedScheme(
   };
 }
 
-export const checkedDetectors = (scenario: Scenario, built: Built): CheckedDetector[] =>
-  scenario.services.filter(isMembership).flatMap((spec) => {
-    const { name, nodes, detector, options, transport } = spec;
-    const guarantees = detectionAlgorithms.get(detector)?.guarantees?.(options, nodes.length);
-    if (guarantees === undefined || scenario.verify.liveness === undefined) return [];
-    let found: MembershipGroup | undefined;
-    const group = (): MembershipGroup | undefined =>
-      (found ??= membershipsOf(built()?.services ?? new Map()).find((each) => each.name === name));
-    return {
-      ...{
-        name,
-        nodes,
-        ...guarantees,
-        usesStreams: transport === 'stream',
-        longestDelay: longestDelay(scenario, spec),
-        drift: Math.max(...nodes.map((node) => scenario.topology.nodes[node].machine.clock.drift)) / 1e6,
-      },
-      nodeOfMember: (process: number) => group()?.nodeOfMember(process),
-      memberOn: (node: number) => group()?.memberOn(node),
-    };
-  });
-
-/** Infinity unless the group has its machines to itself and its links are bounded and lossless. */
-function longestDelay({ topology, services }: Scenario, { nodes, messageCost }: MembershipSpec): Micros {
-  if (services.length > 1) return Number.POSITIVE_INFINITY;
-  const machines = nodes.map((node) => topology.nodes[node]);
-  const links = new Set(machines.flatMap((from) => machines.map((to) => linkBetween(topology.links, from, to))));
-  const delays = [...links].map(({ latency, loss, bandwidth }) =>
-    loss > 0 || Number.isFinite(bandwidth) ? Number.POSITIVE_INFINITY : createDistribution(latency).quantile(1),
-  );
-  const slowest = Math.min(...machines.map(({ machine }) => machine.speed));
-  return TRIPS * (Math.max(...delays) + (nodes.length * createDistribution(messageCost).quantile(1)) / slowest);
+/** See `ReplicaView.inFlight`. Admin operations count if they were due by `dueBy`. */
+function inFlightIn(store: ReplicatedStore, nodes: readonly string[], dueBy: Micros): () => string[] {
+  const taken = new Set(store.unanswered().map(({ request }) => request));
+  return () => {
+    const calls = store
+      .unanswered()
+      .filter(({ request }) => taken.has(request))
+      .map(
+        ({ node, request: { command } }) =>
+          `${store.name}@${nodes[node]} has never answered a ${command.op} of ${command.key} that it had accepted`,
+      );
+    const change = store.outstanding(dueBy);
+    return [
+      ...new Set(calls),
+      ...(change === undefined ? [] : [`${store.name} has not carried out the admin operation ${change.type}`]),
+    ];
+  };
 }
 
-export const checkedElections = ({ services, topology }: Scenario): CheckedElection[] =>
-  services.filter(isWorkerGroup).flatMap(({ name, nodes, election, options }) => {
-    const guarantees = electionRecipes.get(election)?.guarantees?.(options);
-    const drift = Math.max(...topology.nodes.map(({ machine }) => machine.clock.drift)) / 1e6;
-    return guarantees === undefined ? [] : { name, nodes, drift, ...guarantees };
+/**
+ * A store that does not guarantee durability may lose acknowledged writes. Only the remaining ones are required then.
+ */
+function requiredIndexOf(store: ReplicatedStore, acknowledged: number): number {
+  const { consensus, options } = store.spec;
+  if (replicationSchemes.get(consensus)?.guarantees(options).durable !== false) return acknowledged;
+  return Math.min(acknowledged, furthestOf(store));
+}
+
+const furthestOf = (store: ReplicatedStore): number =>
+  Math.max(...store.replicas().map((node) => store.status(node)?.commitIndex ?? 0));
+
+function describeReplicas(store: ReplicatedStore, nodes: readonly string[]): string[] {
+  const furthest = furthestOf(store);
+  const nameOf = (process: ProcessId): string =>
+    nodes[store.replicas()[store.processes.indexOf(process)]] ?? `process ${process}`;
+  return store.replicas().map((node) => {
+    const name = `${store.name}@${nodes[node]}`;
+    const status = store.status(node);
+    if (status === undefined) return `${name} does not run`;
+    const { role, term, leader, lastIndex, commitIndex } = status;
+    const follows = leader === undefined ? 'knows no leader' : `its leader is ${nameOf(leader)}`;
+    const log = `log up to ${lastIndex}, committed up to ${commitIndex}`;
+    // One that lacks entries need not know it.
+    const next = commitIndex < furthest ? `index ${commitIndex + 1}` : 'nothing';
+    const waits = `waits for ${store.awaiting(node, nameOf) ?? next}`;
+    return `${name} is ${role} in term ${term}, ${role === 'leader' ? log : `${follows}, ${log}`}; ${waits}`;
   });
+}

@@ -1,15 +1,14 @@
-/** Which replicas of replication schemes and which members of groups have yet to become idle, for the liveness check. */
+/** Which replicas of replication schemes have yet to become idle, for the liveness check. */
 
-import { detectionAlgorithms } from '../../../algorithms/detection/registry.ts';
 import type { ProcessId } from '../../../algorithms/environment.ts';
 import { replicationSchemes } from '../../../algorithms/replication/registry.ts';
+import { areConnected } from '../../../cluster/cluster.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
 import type { Trace } from '../../../kernel/trace.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { Simulation } from '../../../simulation/build-simulation.ts';
-import { membershipsOf, storesOf } from '../../../simulation/groups.ts';
 import type { ReplicaView } from '../../../verify/invariants/liveness.ts';
-import { isMembership, type MembershipSpec } from '../../membership/membership.ts';
+import { storesOf } from '../kind.ts';
 import type { ReplicatedStore } from '../replicated-store.ts';
 import { shardsOf } from '../shards.ts';
 import { isStore, type ReplicatedStoreSpec } from '../store-spec.ts';
@@ -23,9 +22,6 @@ interface Configuration {
 const storeBecomesIdle = ({ consensus, options }: ReplicatedStoreSpec): boolean =>
   replicationSchemes.get(consensus)?.guarantees(options).becomesIdle === true;
 
-const groupBecomesIdle = ({ detector }: MembershipSpec): boolean =>
-  detectionAlgorithms.get(detector)?.guarantees !== undefined;
-
 /** To be called before the simulation boots. Empty if nothing in the scenario has to become idle. */
 export function watchIdleness(
   { services, verify }: Scenario,
@@ -33,10 +29,7 @@ export function watchIdleness(
   built: () => Simulation | undefined,
 ): Pick<ReplicaView, 'busy' | 'isStranded'> {
   if (verify.liveness === undefined) return {};
-  // Other services may call a store for ever, and the time that stores get to recover is too short for detectors.
-  if (services.every((spec) => isMembership(spec) && groupBecomesIdle(spec))) {
-    return { busy: () => (built() === undefined ? [] : busyMembers(built()!)) };
-  }
+  // Other services may call a store for ever.
   const names = services.every(isStore)
     ? services
         .filter(storeBecomesIdle)
@@ -70,23 +63,10 @@ export function watchIdleness(
   };
 }
 
-const areConnected = ({ cluster }: Simulation, a: NodeId, b: NodeId): boolean =>
-  a === b || (cluster.connected(a, b) && cluster.connected(b, a));
-
-/** A member that cannot reach all others may go on doubting itself. */
-function busyMembers(simulation: Simulation): string[] {
-  return membershipsOf(simulation.services).flatMap(({ name, replicas, quiescence }) => {
-    const nodes = replicas();
-    if (!nodes.every((node) => areConnected(simulation, nodes[0], node))) return [];
-    const busy = nodes.filter((node) => quiescence(node) === undefined);
-    return busy.map((node) => `${name}@${simulation.scenario.topology.nodes[node].name}`);
-  });
-}
-
 function busyReplicas(simulation: Simulation, store: ReplicatedStore): string[] {
   const started = store.replicas().filter(store.isStarted);
   const leader = store.leader();
-  const reachable = started.filter((node) => areConnected(simulation, leader ?? started[0], node));
+  const reachable = started.filter((node) => areConnected(simulation.cluster, leader ?? started[0], node));
   // A leader keeps shipping to a replica that was cut off while it joined. Without a leader, all replicas keep looking for it.
   const mayRetry = (node: NodeId): boolean => reachable.length < started.length && node === (leader ?? node);
   const committed = (node: NodeId | undefined) => (node === undefined ? 0 : store.status(node)?.commitIndex);
@@ -109,7 +89,7 @@ function isStranded(
   const clients = simulation.scenario.topology.nodes.filter(({ role }) => role === 'client');
   const isUsable = (member: ProcessId): boolean => {
     const node = simulation.cluster.nodeOf(member);
-    return !isBlank(node) && clients.some(({ id }) => areConnected(simulation, id, node));
+    return !isBlank(node) && clients.some(({ id }) => areConnected(simulation.cluster, id, node));
   };
   if (isUsable(members[0])) return false;
   const needed = scheme.membersNeeded?.(spec.options, members.length).toFailOver ?? 1;

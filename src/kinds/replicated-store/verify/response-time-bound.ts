@@ -16,10 +16,10 @@ import { type Micros, SECOND } from '../../../core/time.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
 import { exchangedSpeeds } from '../../../scenario/scenario.ts';
 import type { Simulation } from '../../../simulation/build-simulation.ts';
-import { storesOf } from '../../../simulation/groups.ts';
 import { isLate } from '../../../simulation/skipping/late-message.ts';
 import { isTooBusy } from '../../../simulation/skipping/timeout-risk.ts';
 import type { Pace } from '../../../verify/invariants/bounded-response.ts';
+import { storesOf } from '../kind.ts';
 import type { ReplicatedStore } from '../replicated-store.ts';
 
 /** One of the steps of a call, as often as it takes it. */

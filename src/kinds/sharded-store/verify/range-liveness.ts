@@ -2,14 +2,26 @@
 import { type Micros, toSeconds } from '../../../core/time.ts';
 import { groupsOf } from '../../../services/service.ts';
 import type { Simulation } from '../../../simulation/build-simulation.ts';
+import type { CheckContext, KindChecks } from '../../../simulation/simulated-kind.ts';
 import { shardedStoreKind } from '../kind.ts';
+import { isShardedStore } from '../sharded-spec.ts';
 import type { ShardedStore } from '../sharded-store.ts';
 
 export const shardedStoresOf = ({ services }: Simulation): ShardedStore[] =>
   groupsOf(shardedStoreKind, services.values());
 
+export const shardedStoreChecks = ({ scenario, built }: CheckContext): KindChecks => ({
+  linearizable: scenario.services.filter(isShardedStore).map(({ name }) => name),
+  liveness: {
+    problems(quiet) {
+      const simulation = built();
+      return simulation === undefined ? [] : rangeLivenessProblems(simulation, quiet);
+    },
+  },
+});
+
 /** A line for each call and each operation that has made no progress for `quiet`. A copy that moves bytes is progress. */
-export function rangeLivenessProblems(simulation: Simulation, quiet: Micros): string[] {
+function rangeLivenessProblems(simulation: Simulation, quiet: Micros): string[] {
   const since = simulation.kernel.now - quiet;
   return shardedStoresOf(simulation).flatMap(({ spec, catalog, changedAt, adminDue, copies }) => {
     const calls = simulation.clients

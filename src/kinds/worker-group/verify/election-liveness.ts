@@ -3,17 +3,20 @@
  * is the leader.
  */
 
+import { areConnected } from '../../../cluster/cluster.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
+import { groupsOf } from '../../../services/service.ts';
 import type { Simulation } from '../../../simulation/build-simulation.ts';
-import { storesOf, workerGroupsOf } from '../../../simulation/groups.ts';
+import { storesOf } from '../../replicated-store/kind.ts';
+import { workerGroupKind } from '../kind.ts';
 
 /** Returns one line for each group that violates the property now. */
 export function electionLivenessProblems({ cluster, scenario, services }: Simulation): readonly string[] {
-  const workerGroups = workerGroupsOf(services);
+  const workerGroups = groupsOf(workerGroupKind, services.values());
   const stores = storesOf(services);
   const names = (nodes: readonly NodeId[]): string =>
     nodes.map((node) => scenario.topology.nodes[node].name).join(', ');
-  const hear = (a: NodeId, b: NodeId): boolean => a === b || (cluster.connected(a, b) && cluster.connected(b, a));
+  const hear = (a: NodeId, b: NodeId): boolean => areConnected(cluster, a, b);
   return workerGroups.flatMap(({ name, spec, leads }) => {
     const replicas = stores.find((store) => store.name === spec.store)?.replicas() ?? [];
     const able = spec.nodes.filter(

@@ -12,5 +12,6 @@ export const mutualExclusion: Invariant = {
     'Where pauses and delays are bounded, no write of a leader reaches the storage after one of a later leader.',
   source: 'Gray & Cheriton, Leases (SOSP 1989)',
   cost: 'always',
+  appliesTo: ({ verify }) => verify.oneLeader === true,
   watch: watchStaleWrites({ fence: false }),
 };

@@ -1,6 +1,5 @@
 /** `security.access`: who may do what at each service, and which service decides. Shape, compile step and printer. */
 import { nearestName } from '../../../core/nearest-name.ts';
-import { isPool } from '../../../kinds/pool/pool.ts';
 import type { AccessAction, AccessGrant, AccessSpec, AuthorizerSpec } from '../../../services/access/access-spec.ts';
 import { kindOf } from '../../../services/registry.ts';
 import type { ServiceSpec } from '../../../services/service.ts';
@@ -117,8 +116,7 @@ function identitiesAt(name: string, calleesOf: (name: string) => string[], conte
     for (const client of clients) if (client.target === callee) identities.add(client.name);
     for (const [other, spec] of services) {
       if (other === name || !calleesOf(other).includes(callee)) continue;
-      const cache = spec !== null && isPool(spec) ? spec.cache : undefined;
-      (cache?.mode === 'look-aside' && cache.origin === callee ? called : identities).add(other);
+      (spec !== null && kindOf(spec).bypassedTo?.(spec) === callee ? called : identities).add(other);
     }
   }
   return identities;

@@ -1,0 +1,58 @@
+/** The keys of a failure detector, which a control plane or a service may run. */
+
+import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
+import { SECOND } from '../../core/time.ts';
+import type { DetectorSpec, MemberGroupSpec } from '../../services/detection/member-group.ts';
+import { algorithmShape } from '../decode/algorithm-shape.ts';
+import { randomDuration } from '../decode/random-quantity.ts';
+import { decodeDefault, required, withDefault } from '../decode/record.ts';
+import { choice } from '../decode/scalars.ts';
+import { DEFAULTS } from '../defaults.ts';
+import { printAlgorithm } from '../print/print-algorithm.ts';
+import { printDistribution } from '../print/print-distribution.ts';
+import type { Written } from '../print/yaml-layout.ts';
+import { differing } from '../print/yaml-layout.ts';
+import { EVENTS_PER_MESSAGE } from '../service-format.ts';
+import type { Vocabulary } from '../vocabulary.ts';
+
+/** A failure detector, and how its messages travel. */
+export const detectorFields = (vocabulary: Vocabulary) => ({
+  detector: required(
+    algorithmShape('failure detector', vocabulary.detection),
+    'the failure detector that the members run',
+  ),
+  transport: withDefault(
+    choice('transport', ['stream', 'datagram']),
+    DEFAULTS.memberTransport,
+    'datagram: may be lost, duplicated, reordered. stream: in order, like TCP, and late instead of lost',
+  ),
+  messageCost: withDefault(
+    randomDuration,
+    DEFAULTS.memberMessageCost,
+    'the CPU time for each message; a member handles one at a time, so messages queue on a slow node',
+  ),
+});
+
+/** RangeError if the vocabulary does not know the detector. */
+export const printDetector = (
+  { detector, options, transport, messageCost }: DetectorSpec,
+  vocabulary: Vocabulary,
+): (readonly [string, Written | undefined])[] => [
+  ['detector', printAlgorithm('failure detector', detector, options, vocabulary.detection)],
+  ['transport', differing<string>(transport, DEFAULTS.memberTransport.text, String)],
+  [
+    'messageCost',
+    differing(messageCost, decodeDefault(randomDuration, DEFAULTS.memberMessageCost.text)().value, printDistribution),
+  ],
+];
+
+/** Heartbeats go to every member. A probe goes to one member and back. */
+export const watchRate = ({
+  nodes,
+  detector,
+  options,
+}: Pick<MemberGroupSpec, 'nodes' | 'detector' | 'options'>): number => {
+  const algorithm = detectionAlgorithms.get(detector);
+  const messages = algorithm?.pairwise ? nodes.length - 1 : 2;
+  return (nodes.length * messages * EVENTS_PER_MESSAGE * SECOND) / (algorithm?.rhythm?.(options) ?? SECOND);
+};

@@ -1,0 +1,33 @@
+/** What a simulation asks of a kind of service, besides installing it. */
+
+import type { Trace } from '../kernel/trace.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import type { FormattedKind } from '../scenario/service-formats.ts';
+import { serviceKinds } from '../services/registry.ts';
+import type { RunCheckOptions } from '../verify/check-run.ts';
+import type { ReplicaView } from '../verify/invariants/liveness.ts';
+import type { Simulation } from './build-simulation.ts';
+
+export interface SimulatedKind extends FormattedKind {
+  /** Tells the invariants and the liveness check about the services of this kind. Called once for each run, even without any. */
+  checks?(context: CheckContext): KindChecks;
+  /** @deprecated The member of `Simulation` that holds its groups, for released programs. */
+  readonly alias?: string;
+}
+
+export interface CheckContext {
+  readonly scenario: Scenario;
+  readonly trace: Trace;
+  /** Undefined until the simulation is built. */
+  built(): Simulation | undefined;
+}
+
+export interface KindChecks
+  extends Pick<
+    RunCheckOptions,
+    'services' | 'detectors' | 'elections' | 'linearizable' | 'pace' | 'flows' | 'further'
+  > {
+  readonly liveness?: Partial<ReplicaView>;
+}
+
+export const simulatedKinds = (): SimulatedKind[] => [...serviceKinds.values()] as SimulatedKind[];
