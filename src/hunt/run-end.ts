@@ -10,7 +10,6 @@ import { shardedStoresOf } from '../kinds/sharded-store/verify/range-liveness.ts
 import { leaseTerms } from '../kinds/worker-group/hunt/lease-terms.ts';
 import { electionLivenessProblems } from '../kinds/worker-group/verify/election-liveness.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { membershipsOf } from '../services/service.ts';
 import type { Simulation } from '../simulation/build-simulation.ts';
 import { isUndisturbed } from '../simulation/skipping/idle-check.ts';
 import type { RunCheck } from '../verify/check-run.ts';
