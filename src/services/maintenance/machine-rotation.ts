@@ -14,8 +14,8 @@ import type { MaintenanceObservation, NodeId } from '../../kernel/observation.ts
 import type { Service } from '../service.ts';
 import { createDisruptionBudget, type Disrupted, type DisruptionBudget } from './disruption-budget.ts';
 import type { Maintainable } from './maintainable.ts';
+import type { MaintainedReplicas } from './maintained-replicas.ts';
 import type { MaintenanceSpec } from './maintenance.ts';
-import type { ReplicaGroup } from './replica-group.ts';
 import { createStoreDrain, type StoreDrain } from './store-drain.ts';
 import { createVersionUpgrade, type VersionUpgrade } from './version-upgrade.ts';
 
@@ -25,7 +25,7 @@ export interface RotationPlan {
   readonly machines: MachineRepairs;
   readonly services: readonly Service[];
   /** The stores among `services`. Only they have leaders and protocol versions. */
-  readonly stores: readonly ReplicaGroup[];
+  readonly stores: readonly MaintainedReplicas[];
   /** A machine has taken a step. */
   stepped(node: NodeId, change: Extract<MaintenanceObservation, { node: NodeId }>['change']): void;
 }

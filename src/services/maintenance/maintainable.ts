@@ -3,11 +3,11 @@
 import type { NodeId } from '../../kernel/observation.ts';
 import type { ServerAmount } from '../rollouts/rollout-spec.ts';
 import type { Disrupted } from './disruption-budget.ts';
-import type { ReplicaGroup } from './replica-group.ts';
+import type { MaintainedReplicas } from './maintained-replicas.ts';
 
 export interface Maintainable {
   /** The replicated stores that it consists of. Their leaders hand over before a machine goes down. */
-  readonly stores?: readonly ReplicaGroup[];
+  readonly stores?: readonly MaintainedReplicas[];
   /** The service as a disruption budget sees it; called once for each plan. Absent: it is healthy on every node that runs. */
   disrupted?(): readonly Disrupted[];
   /** Called when careful maintenance begins. The returned function is called when it ends. */

@@ -7,7 +7,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { ReplicaGroup } from './replica-group.ts';
+import type { MaintainedReplicas } from './maintained-replicas.ts';
 
 /** How long a transfer order waits for a leader that can take it. */
 const TRANSFER_TIMEOUT: Micros = MINUTE;
@@ -23,7 +23,7 @@ export interface MaintenanceProgress {
 
 export interface StoreDrain {
   /** The stores that the node must hand over. A store with a single voter has no other leader, so it simply goes down. */
-  ledFrom(node: NodeId): readonly ReplicaGroup[];
+  ledFrom(node: NodeId): readonly MaintainedReplicas[];
   /** Requests a leadership transfer for each store that the node leads, unless such a request is still queued. */
   handOver(node: NodeId): void;
   /** Takes the next step for a node that leads nothing. Returns true once the node may be switched off. */
@@ -33,14 +33,15 @@ export interface StoreDrain {
 export function createStoreDrain(
   cluster: Cluster,
   kernel: Kernel,
-  stores: readonly ReplicaGroup[],
+  stores: readonly MaintainedReplicas[],
   { isOut, isDone }: MaintenanceProgress,
 ): StoreDrain {
-  const ordered = new Set<ReplicaGroup>();
+  const ordered = new Set<MaintainedReplicas>();
   const leavingSince = new Map<NodeId, Micros>();
   const announced = new Set<NodeId>();
-  const hasOneVoter = (store: ReplicaGroup): boolean => store.spec.voters.length < 2 && votersOf(store).length < 2;
-  const ledFrom = (node: NodeId): readonly ReplicaGroup[] =>
+  const hasOneVoter = (store: MaintainedReplicas): boolean =>
+    store.spec.voters.length < 2 && votersOf(store).length < 2;
+  const ledFrom = (node: NodeId): readonly MaintainedReplicas[] =>
     stores.filter((store) => store.leader() === node && !hasOneVoter(store));
 
   function handOver(node: NodeId): void {
@@ -78,7 +79,7 @@ export function createStoreDrain(
 }
 
 /** The current voters according to the leader; without a leader, those of the scenario. */
-function votersOf(store: ReplicaGroup): readonly NodeId[] {
+function votersOf(store: MaintainedReplicas): readonly NodeId[] {
   const leader = store.leader();
   const voters = leader === undefined ? undefined : store.status(leader)?.membership.voters;
   return voters === undefined

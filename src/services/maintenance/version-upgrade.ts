@@ -1,7 +1,7 @@
 /** The protocol version that a maintenance brings to stores: installs it machine by machine, then finalizes it or rolls it back. */
 import { MINUTE, type Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { ReplicaGroup } from './replica-group.ts';
+import type { MaintainedReplicas } from './maintained-replicas.ts';
 
 /** How long an operator tries to finalize a version. */
 const FINALIZE_TIMEOUT = MINUTE;
@@ -17,10 +17,10 @@ export interface VersionUpgrade {
 }
 
 /** Does nothing if `version` is undefined. */
-export function createVersionUpgrade(all: readonly ReplicaGroup[], version: string | undefined): VersionUpgrade {
+export function createVersionUpgrade(all: readonly MaintainedReplicas[], version: string | undefined): VersionUpgrade {
   if (version === undefined) return { install() {}, isUpgraded: () => false, rollBack() {}, finalize() {} };
   const stores = all.filter(({ versions }) => versions?.has(version));
-  let previous: { readonly store: ReplicaGroup; readonly node: NodeId; readonly version: string }[] = [];
+  let previous: { readonly store: MaintainedReplicas; readonly node: NodeId; readonly version: string }[] = [];
   let isRolledBack = false;
   /** Later occurrences of a recurring maintenance only restart the replicas that have the version. */
   let isFinalized = false;

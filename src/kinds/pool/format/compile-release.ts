@@ -12,7 +12,7 @@ import { compileTiming, REVERT_AFTER } from '../../../scenario/format/timing-fie
 import type { Timing } from '../../../services/recurrence.ts';
 import type { DefectSpec, ReleaseSpec } from '../releases/release.ts';
 import { poolMessages } from './messages.ts';
-import { type releaseShape } from './release-shape.ts';
+import type { releaseShape } from './release-shape.ts';
 
 /** Kubernetes: maxUnavailable, maxSurge. */
 const USUAL_SHARE = 0.25;

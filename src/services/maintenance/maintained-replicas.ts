@@ -5,7 +5,7 @@ import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 
-export interface ReplicaGroup {
+export interface MaintainedReplicas {
   readonly name: string;
   readonly spec: { readonly voters: readonly NodeId[] };
   replicas(): readonly NodeId[];
