@@ -14,6 +14,7 @@ import type { Ineffective } from './compile/ineffective-settings.ts';
 import type { MeasuredService } from './compile/known-metrics.ts';
 import type { DraftOf, ServiceContext } from './compile/service-context.ts';
 import type { TopologyIndex } from './compile/topology-index.ts';
+import type { KeyValues } from './decode/record.ts';
 import type { Shape } from './decode/shape.ts';
 import type { CallDraft } from './format/call-policy-shape.ts';
 import type { JobDraft } from './format/job-shape.ts';
@@ -42,10 +43,7 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
   readonly placeholder: string;
   /** Keys that identify the kind where a file omits `kind`, so that the other keys can still be checked. */
   readonly distinctiveKeys?: readonly string[];
-  /**
-   * An entry of `services` that sets as little as possible. The printer omits the values that equal those of this entry. Absent if
-   * every entry needs a plug-in: `print` then gets no `standard`.
-   */
+  /** An entry of `services` that sets as little as possible, for `print` and for hunts. */
   readonly minimal?: string;
   /** Decodes the service. The JSON Schema and the kind's topic in `fivenines list` are derived from it. */
   shape(vocabulary: Vocabulary): Shape<Draft>;
@@ -84,8 +82,10 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
   refusal?(service: string, caller: 'client' | 'service'): Sentence;
   /** The error for a fault whose target names a service of a kind without nodes. */
   faultRefusal?(service: string): Sentence;
-  /** The inverse of `shape` and `compile`. `standard` is the compiled `minimal`. RangeError for an unknown algorithm. */
-  print(spec: Spec, standard: Spec, context: PrintContext): Mapping;
+  /** Printing follows from `shape`, `nodes` and `calls`. These are the other keys that the specification does not hold as they are written. */
+  written?(spec: Spec, context: PrintContext): KeyValues;
+  /** Replaces the printing by `shape`. `standard` is the compiled `minimal`. RangeError for an unknown algorithm. */
+  print?(spec: Spec, standard: Spec, context: PrintContext): Mapping;
   /** Whether it fails at random or again and again, apart from the scenario's faults. A run is then a sample, and not an experiment. */
   failsAtRandom?(spec: Spec): boolean;
   cost?(spec: Spec, context: CostContext): ServiceCost;

@@ -11,9 +11,6 @@ import { longRecord, record, required, withDefault } from '../../scenario/decode
 import { choice } from '../../scenario/decode/scalars.ts';
 import { type Decoded, located } from '../../scenario/decode/shape.ts';
 import { serviceKindField } from '../../scenario/format/service-fields.ts';
-import { printDistribution } from '../../scenario/print/print-distribution.ts';
-import { printQuantity } from '../../scenario/print/print-quantity.ts';
-import { differing, type Mapping, mapping } from '../../scenario/print/yaml-layout.ts';
 import { say } from '../../scenario/problems/phrases.ts';
 import type { ServiceFormat } from '../../scenario/service-format.ts';
 import { dependenciesOf } from '../../services/registry.ts';
@@ -83,30 +80,10 @@ const cannotHedge = (service: string) =>
     expected: 'retry, with attemptTimeout',
   });
 
-const printShare = (value: number): string => printQuantity('share', value);
-const printDuration = (value: number): string => printQuantity('duration', value);
-
-const printExternal = (spec: ExternalSpec, standard: ExternalSpec): Mapping =>
-  mapping(
-    ['kind', spec.kind],
-    ['availability', differing(spec.availability, standard.availability, printShare)],
-    ['meanOutage', differing(spec.meanOutage, standard.meanOutage, printDuration)],
-    [
-      'outages',
-      differing(spec.outages, [], (all) =>
-        all.map(({ at, length }) => mapping(['at', printDuration(at)], ['for', printDuration(length)])),
-      ),
-    ],
-    ['duringOutage', differing(spec.duringOutage, standard.duringOutage, String)],
-    ['errors', differing(spec.errors, standard.errors, printShare)],
-    ['latency', differing(spec.latency, standard.latency, printDistribution)],
-  );
-
 export const externalFormat: ServiceFormat<ExternalSpec, ExternalDraft> = {
   kind: externalKind,
   placeholder: '<external>',
   distinctiveKeys: ['availability', 'meanOutage'],
-  minimal: 'provider: {kind: external}',
   shape: externalShape,
   nodeCount: () => 0,
   compile: compileExternal,
@@ -127,6 +104,6 @@ export const externalFormat: ServiceFormat<ExternalSpec, ExternalDraft> = {
   },
   failsAtRandom: ({ availability }) => availability > 0 && availability < 1,
   responseTime: ({ latency }) => createDistribution(latency).mean,
-  print: printExternal,
+  written: ({ outages }) => ({ outages: outages.map(({ at, length }) => ({ at, for: length })) }),
   cost: () => ({ eventsPerRequest: 1 }),
 };

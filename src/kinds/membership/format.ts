@@ -4,11 +4,9 @@ import { DETECTION_METRICS, DETECTION_TIMES } from '../../measure/detection/dete
 import { serviceNodes } from '../../scenario/compile/service-context.ts';
 import { optional, record } from '../../scenario/decode/record.ts';
 import type { Decoded } from '../../scenario/decode/shape.ts';
-import { detectorFields, printDetector, watchRate } from '../../scenario/format/detector-fields.ts';
+import { detectorFields, watchRate } from '../../scenario/format/detector-fields.ts';
 import { placementFields } from '../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../scenario/format/service-fields.ts';
-import { unlessEverywhere } from '../../scenario/print/node-list.ts';
-import { mapping } from '../../scenario/print/yaml-layout.ts';
 import { say } from '../../scenario/problems/phrases.ts';
 import type { ServiceFormat } from '../../scenario/service-format.ts';
 import { prefixed, QUANTILE_NAMES } from '../../scenario/service-format.ts';
@@ -41,12 +39,7 @@ export const membershipFormat: ServiceFormat<MembershipSpec, Decoded<ReturnType<
     say('conflict', `${service} is a membership group: it cannot be called`, {
       expected: 'a pool or a replicated store',
     }),
-  print: (spec, _, { servers, scope, vocabulary }) =>
-    mapping(
-      ['kind', spec.kind],
-      ['nodes', unlessEverywhere(spec.nodes, servers, scope)],
-      ...printDetector(spec, vocabulary),
-    ),
+  written: ({ detector, options }) => ({ detector: { name: detector, options } }),
   cost: (spec) => ({
     eventsPerSecond: watchRate(spec),
     bytesAtStart: spec.nodes.length * spec.nodes.length * BYTES_PER_PEER,

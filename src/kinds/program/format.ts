@@ -9,11 +9,6 @@ import { optional, record, required, withDefault } from '../../scenario/decode/r
 import type { Decoded, Shape } from '../../scenario/decode/shape.ts';
 import { placementFields } from '../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../scenario/format/service-fields.ts';
-import { unlessEverywhere } from '../../scenario/print/node-list.ts';
-import { printAlgorithm } from '../../scenario/print/print-algorithm.ts';
-import { printDistribution } from '../../scenario/print/print-distribution.ts';
-import { printQuantity } from '../../scenario/print/print-quantity.ts';
-import { mapping } from '../../scenario/print/yaml-layout.ts';
 import { say } from '../../scenario/problems/phrases.ts';
 import type { ServiceFormat } from '../../scenario/service-format.ts';
 import { programKind } from './kind.ts';
@@ -71,14 +66,7 @@ export const programFormat: ServiceFormat<ProgramSpec, Decoded<ReturnType<typeof
     if (hedge !== undefined)
       reporter.report(node.key ?? node, say('conflict', 'calls to a program cannot be hedged', { expected: 'retry' }));
   },
-  print: (spec, _, { servers, scope }) =>
-    mapping(
-      ['kind', spec.kind],
-      ['program', printAlgorithm('program', spec.program, spec.options, programs)],
-      ['nodes', unlessEverywhere(spec.nodes, servers, scope)],
-      ['restartAfter', printQuantity('duration', spec.restartAfter)],
-      ['messageCost', printDistribution(spec.messageCost)],
-    ),
+  written: ({ program, options }) => ({ program: { name: program, options } }),
   // An event of a program costs about as much as 50 of the simulator's own.
   cost: ({ nodes }) => ({ eventsPerRequest: 1000, eventsPerSecond: 2000 * nodes.length }),
 };

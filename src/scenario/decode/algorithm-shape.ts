@@ -11,13 +11,15 @@ import type {
   Range,
 } from '../../core/parameters.ts';
 import { messages } from '../messages.ts';
+import { printAlgorithm } from '../print/print-algorithm.ts';
+import { same } from '../print/yaml-layout.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { childPath, entryOf, isNothing, type MapNode, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 import { quantity, quantityKinds, quantityRange } from './quantity.ts';
 import { randomDuration, randomQuantity } from './random-quantity.ts';
 import { type Field, record } from './record.ts';
 import { choice, text, truth } from './scalars.ts';
-import { type JsonSchema, type JsonValue, reportWrongType, type Shape } from './shape.ts';
+import { type JsonSchema, type JsonValue, printWith, reportWrongType, type Shape } from './shape.ts';
 
 /** The shape of one option's value, from the descriptor with which an algorithm or a fault declares it (`core/parameters.ts`). */
 const parameterShape = (parameter: Parameter): Shape<ParameterValue> => {
@@ -73,6 +75,7 @@ const parameterField = (parameter: Parameter): Field<ParameterValue | undefined>
   return {
     what: shape.what,
     required,
+    print: (value) => (same(value, parameter.default) ? undefined : printWith(shape, value)),
     schema: (definitions): { readonly [keyword: string]: JsonValue } => {
       const schema = shape.schema(definitions);
       const described = '$ref' in schema ? { allOf: [schema] } : schema;
@@ -169,6 +172,7 @@ export const algorithmShape = (
 
   return {
     what: expected,
+    print: ({ name, options }: AlgorithmChoice) => printAlgorithm(what, name, options, algorithms),
     schema: (definitions) => ({
       oneOf: [...algorithms.values()].flatMap((algorithm): JsonSchema[] => [
         { const: algorithm.name, description: algorithm.summary },

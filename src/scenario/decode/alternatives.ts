@@ -4,7 +4,7 @@ import { messages } from '../messages.ts';
 import { entryOf, isNothing } from '../yaml/tree.ts';
 import { type Field, optional } from './record.ts';
 import { choice } from './scalars.ts';
-import { expectMap, type JsonSchema, reportWrongType, type Shape } from './shape.ts';
+import { expectMap, type JsonSchema, printWith, reportWrongType, type Shape } from './shape.ts';
 
 /** A short form (a scalar) or a long one (a mapping or list): `short` decodes scalars, `long` everything else. */
 export const either = <A, B>(short: Shape<A>, long: Shape<B>): Shape<A | B> => {
@@ -61,6 +61,7 @@ export const kindField = <const K extends string>(kind: K, kinds: readonly strin
   what: `one of ${kinds.join(', ')}`,
   required: true,
   schema: () => ({ const: kind, description: doc }),
+  print: () => kind,
   decode: (node) => (node === undefined ? undefined : { value: kind }),
 });
 
@@ -104,6 +105,7 @@ export const byKind = <T, K extends string>(
 export const orNone = <T>(shape: Shape<T>): Shape<T | 'none'> => ({
   what: `${shape.what}, or none`,
   schema: (definitions) => ({ anyOf: [{ const: 'none' }, shape.schema(definitions)] }),
+  print: (value) => (value === 'none' ? value : printWith(shape, value)),
   decode: (node, reporter) =>
     node.type === 'scalar' && node.text === 'none' ? node.text : shape.decode(node, reporter),
 });

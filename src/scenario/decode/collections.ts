@@ -5,12 +5,13 @@ import type { Reporter } from '../problems/reporter.ts';
 import { childPath, isNothing, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 import { orNone } from './alternatives.ts';
 import { isName, NAME_PATTERN } from './scalars.ts';
-import { expectList, expectMap, expectScalar, refine, reportWrongType, type Shape } from './shape.ts';
+import { expectList, expectMap, expectScalar, printWith, refine, reportWrongType, type Shape } from './shape.ts';
 
 /** Items that do not decode are reported and left out. */
 export const listOf = <T>(what: string, item: Shape<T>): Shape<readonly T[]> => ({
   what,
   schema: (definitions) => ({ type: 'array', items: item.schema(definitions) }),
+  print: (items: readonly unknown[]) => items.map((each) => printWith(item, each)),
   decode: (node, reporter: Reporter) => {
     const list = expectList(node, what, reporter);
     return list?.items.map((child) => item.decode(child, reporter)).filter((value) => value !== undefined);

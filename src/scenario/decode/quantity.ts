@@ -7,6 +7,7 @@ import { parseSignedDuration } from '../../core/units/parse-duration.ts';
 import { type QuantityKind as CoreKind, parseQuantity } from '../../core/units/parse-quantity.ts';
 import { plainNumber } from '../../core/units/split-quantity.ts';
 import { messages } from '../messages.ts';
+import { printLimit, printQuantity } from '../print/print-quantity.ts';
 import type { Sentence } from '../problems/problem.ts';
 import { spanWithin } from '../yaml/tree.ts';
 import { expectScalar, type JsonSchema, type Shape } from './shape.ts';
@@ -155,6 +156,7 @@ export const quantity = (kind: FileQuantityKind, bounds: Bounds = {}): Shape<num
   return {
     what,
     schema: () => ({ ...schema, ...boundsSchema(kind, bounds) }),
+    print: (value: number) => printQuantity(kind, value),
     decode: (node, reporter) => {
       const scalar = expectScalar(node, what, reporter);
       if (scalar === undefined) return undefined;
@@ -174,6 +176,7 @@ export const quantityRange = (kind: FileQuantityKind, bounds: Bounds = {}): Shap
   return {
     what,
     schema: () => ({ type: 'string', pattern: '\\.\\.', examples: [example] }),
+    print: ({ min, max }: Range) => `${printQuantity(kind, min)}..${printQuantity(kind, max)}`,
     decode: (node, reporter) => {
       const scalar = expectScalar(node, what, reporter);
       if (scalar === undefined) return undefined;
@@ -211,6 +214,8 @@ export const shareOr = (shareBounds: Bounds, kind: FileQuantityKind, bounds: Bou
   return {
     what,
     schema: () => ({ type: ['string', 'number'], pattern: '\\d' }),
+    print: (amount: ShareOr) =>
+      'share' in amount ? printQuantity('share', amount.share) : printQuantity(kind, amount.value),
     decode: (node, reporter) => {
       const scalar = expectScalar(node, what, reporter);
       if (scalar === undefined) return undefined;
@@ -230,6 +235,7 @@ export const unlimitedOr = (kind: FileQuantityKind, bounds: Bounds): Shape<numbe
   return {
     what: `${limited.what} or "unlimited"`,
     schema: (definitions) => ({ anyOf: [{ enum: ['unlimited'] }, limited.schema(definitions)] }),
+    print: (value: number) => printLimit(kind, value),
     decode: (node, reporter) =>
       node.type === 'scalar' && node.text === 'unlimited' ? Number.POSITIVE_INFINITY : limited.decode(node, reporter),
   };

@@ -7,6 +7,8 @@ import type { DistributionSpec } from '../../core/distributions/distribution.ts'
 import { MILLISECOND, YEAR } from '../../core/time.ts';
 import { parseShare } from '../../core/units/parse-quantity.ts';
 import { messages } from '../messages.ts';
+import { printRandom } from '../print/print-distribution.ts';
+import type { Written } from '../print/yaml-layout.ts';
 import type { Sentence } from '../problems/problem.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { TreeNode } from '../yaml/tree.ts';
@@ -154,7 +156,8 @@ export const randomQuantity = (name: string, kind: FileQuantityKind, bounds: Bou
   const what = `${quantity(kind, bounds).what} or a distribution such as {exponential: …}`;
   const self: Shape<DistributionSpec> = definition(name, what, () => {
     const shapes = variants(kind, bounds, self);
-    return either(shapes.constant, oneKey('distribution', shapes));
+    const print = (spec: DistributionSpec): Written => printRandom(kind, spec);
+    return { ...either(shapes.constant, oneKey('distribution', shapes)), print };
   });
   return self;
 };

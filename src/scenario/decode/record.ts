@@ -1,11 +1,13 @@
 /** A mapping with known keys. Unknown and missing keys are reported with the nearest known name. */
 import { nearestName } from '../../core/nearest-name.ts';
 import { messages } from '../messages.ts';
+import type { Mapping, Written } from '../print/yaml-layout.ts';
+import { mapping, same, unlessEmpty } from '../print/yaml-layout.ts';
 import { createReporter, type Reporter } from '../problems/reporter.ts';
 import { sourceText } from '../problems/source-text.ts';
 import { readYaml } from '../yaml/read-yaml.ts';
 import { entryOf, type MapNode, type TreeNode } from '../yaml/tree.ts';
-import { type Definitions, expectMap, type JsonSchema, type JsonValue, type Shape } from './shape.ts';
+import { type Definitions, expectMap, type JsonSchema, type JsonValue, printWith, type Shape } from './shape.ts';
 
 export type Fields = Readonly<Record<string, Field<unknown>>>;
 export type RecordOf<F extends Fields> = { readonly [K in keyof F]: F[K] extends Field<infer T> ? T : never };
@@ -53,6 +55,35 @@ const decodeFields = (map: MapNode, fields: Fields, reporter: Reporter, topic: s
   return { values, complete };
 };
 
+/** The text of a key whose value does not follow from its shape, such as a list of nodes. Undefined leaves the key out. */
+export class Resolved {
+  readonly written: Written | undefined;
+  constructor(written: Written | undefined) {
+    this.written = written;
+  }
+}
+
+/** Keys that are printed already. */
+export const resolved = (fields: readonly (readonly [string, Written | undefined])[]): KeyValues =>
+  Object.fromEntries(fields.map(([key, written]) => [key, new Resolved(written)]));
+
+/** By key: its value, or its `Resolved` text. Other members are ignored. */
+export type KeyValues = Readonly<Record<string, unknown>>;
+
+const printFields = (fields: Fields, values: KeyValues): Mapping =>
+  mapping(
+    ...Object.entries(fields).map(([key, field]) => {
+      const value = values[key];
+      return [
+        key,
+        value instanceof Resolved ? value.written : value === undefined ? value : field.print(value),
+      ] as const;
+    }),
+  );
+
+/** Prints the keys of a record that differ from their defaults. */
+export const printRecord = (shape: Shape<unknown>, values: KeyValues): Mapping => printWith(shape, values) as Mapping;
+
 /**
  * A shape for mappings with these keys. A required key that is missing or wrong makes the whole undefined; an optional
  * one that is wrong is reported and taken as absent.
@@ -68,6 +99,7 @@ export const longRecord = <F extends Fields>(
 ): Shape<RecordOf<F>> => ({
   what,
   schema: (definitions) => schemaOf(fields, definitions),
+  print: (values: KeyValues) => printFields(fields, values),
   decode: (node, reporter) => {
     const map = expectMap(node, what, reporter);
     if (map === undefined) return undefined;
@@ -127,6 +159,8 @@ export interface Field<T> {
   schema(definitions: Definitions): JsonSchema;
   /** `node` is undefined where the key is absent; the outcome is undefined where a required value is missing or wrong. */
   decode(node: TreeNode | undefined, reporter: Reporter): { readonly value: T } | undefined;
+  /** Undefined for the default. */
+  print(value: unknown): Written | undefined;
 }
 
 const describe = (schema: JsonSchema, doc: string): JsonSchema =>
@@ -138,6 +172,7 @@ export const required = <T>(shape: Shape<T>, doc: string): Field<T> => ({
   what: shape.what,
   required: true,
   schema: (definitions) => describe(shape.schema(definitions), doc),
+  print: (value) => printWith(shape, value),
   decode: (node, reporter) => {
     const value = node === undefined ? undefined : shape.decode(node, reporter);
     return value === undefined ? undefined : { value };
@@ -149,6 +184,7 @@ export const optional = <T>(shape: Shape<T>, doc: string): Field<T | undefined> 
   what: shape.what,
   required: false,
   schema: (definitions) => describe(shape.schema(definitions), doc),
+  print: (value) => printWith(shape, value),
   decode: (node, reporter) => ({ value: node === undefined ? undefined : shape.decode(node, reporter) }),
 });
 
@@ -156,6 +192,13 @@ export const optional = <T>(shape: Shape<T>, doc: string): Field<T | undefined> 
 export interface WrittenDefault {
   readonly text: string;
   readonly source: string;
+}
+
+function withoutPlaces(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(withoutPlaces);
+  if ('node' in value && 'value' in value) return withoutPlaces(value.value);
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, withoutPlaces(each)]));
 }
 
 /** A key whose value defaults to `fallback`. */
@@ -168,6 +211,11 @@ export const withDefault = <T>(shape: Shape<T>, fallback: WrittenDefault, doc: s
       ...describe(shape.schema(definitions), `${doc} (default ${fallback.text}; source: ${fallback.source})`),
       default: decoded().json,
     }),
+    print: (value) => {
+      if (same(value, withoutPlaces(decoded().value))) return undefined;
+      const written = printWith(shape, value);
+      return fallback.text === '{}' ? unlessEmpty(written as Mapping) : written;
+    },
     decode: (node, reporter) => ({
       value: (node === undefined ? undefined : shape.decode(node, reporter)) ?? decoded().value,
     }),

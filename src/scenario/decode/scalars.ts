@@ -3,6 +3,8 @@ import type { Scalar } from '../../algorithms/state-machine/key-value-command.ts
 import { nearestName } from '../../core/nearest-name.ts';
 import { parseNumber } from '../../core/units/parse-quantity.ts';
 import { messages } from '../messages.ts';
+import { printText } from '../print/print-text.ts';
+import { oneOrMore } from '../print/yaml-layout.ts';
 import { isNothing, type ScalarNode } from '../yaml/tree.ts';
 import { expectScalar, reportWrongType, type Shape } from './shape.ts';
 
@@ -10,6 +12,7 @@ export const text = (what: string): Shape<string> => ({
   what,
   // Unquoted `2026` or `true` is text here, and a number or boolean to a schema validator.
   schema: () => ({ type: ['string', 'number', 'boolean'] }),
+  print: printText,
   decode: (node, reporter) => expectScalar(node, what, reporter)?.text,
 });
 
@@ -17,6 +20,7 @@ export const text = (what: string): Shape<string> => ({
 export const truth: Shape<boolean> = {
   what: 'true or false',
   schema: () => ({ type: 'boolean' }),
+  print: String,
   decode: (node, reporter) => {
     const scalar = expectScalar(node, 'true or false', reporter);
     if (scalar === undefined) return undefined;
@@ -31,6 +35,7 @@ export const truth: Shape<boolean> = {
 export const choice = <const T extends string>(what: string, names: readonly T[]): Shape<T> => ({
   what: names.length === 1 ? names[0] : `one of ${names.join(', ')}`,
   schema: () => ({ enum: names }),
+  print: printText,
   decode: (node, reporter) => {
     const scalar = expectScalar(node, names.length === 1 ? names[0] : `one of ${names.join(', ')}`, reporter);
     if (scalar === undefined) return undefined;
@@ -61,6 +66,7 @@ export const references = (what: string): Shape<readonly ScalarNode[]> => ({
     const one = { type: ['string', 'number'] };
     return { anyOf: [one, { type: 'array', items: one }] };
   },
+  print: (names: string | readonly string[]) => oneOrMore([names].flat().map(printText)),
   decode: (node, reporter) => {
     if (node.type === 'map' || isNothing(node)) return reportWrongType(node, what, reporter);
     if (node.type === 'scalar') return [node];

@@ -1,9 +1,10 @@
 /**
- * A shape describes one part of the file format, once: how it is decoded (with every problem reported at its place) and
- * its JSON Schema. The format is composed of shapes in `format/`, so editors and the decoder cannot disagree.
+ * A shape describes one part of the file format, once: how it is decoded (with every problem reported at its place), how
+ * it is printed, and its JSON Schema. The format is composed of shapes in `format/`, so editors and the decoder cannot disagree.
  */
 import { nearestName } from '../../core/nearest-name.ts';
 import { messages } from '../messages.ts';
+import type { Written } from '../print/yaml-layout.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { isNothing, type ListNode, type MapNode, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 
@@ -19,6 +20,14 @@ export interface Shape<T> {
   schema(definitions: Definitions): JsonSchema;
   /** Returns undefined if the node does not decode, after reporting the problem. */
   decode(node: TreeNode, reporter: Reporter): T | undefined;
+  /** Writes a value as a compiled scenario holds it: what `decode` gives, without places. Absent: the key needs resolving. */
+  print?(value: unknown): Written;
+}
+
+/** RangeError for a shape that cannot print. */
+export function printWith(shape: Shape<unknown>, value: unknown): Written {
+  if (shape.print === undefined) throw new RangeError(`${shape.what} cannot be printed`);
+  return shape.print(value);
 }
 
 /** What `shape` decodes to. */
@@ -58,6 +67,7 @@ export interface Located<T> {
 export const located = <T>(shape: Shape<T>): Shape<Located<T>> => ({
   what: shape.what,
   schema: shape.schema,
+  print: shape.print,
   decode: (node, reporter) => {
     const value = shape.decode(node, reporter);
     return value === undefined ? undefined : { value, node };
@@ -74,6 +84,7 @@ export const refine = <T, U>(
 ): Shape<U> => ({
   what: shape.what,
   schema: shape.schema,
+  print: shape.print,
   decode: (node, reporter) => {
     const value = shape.decode(node, reporter);
     return value === undefined ? undefined : check(value, node, reporter);
@@ -100,6 +111,7 @@ export const definition = <T>(name: string, what: string, shape: () => Shape<T>)
       return { $ref: `#/definitions/${name}` };
     },
     decode: (node, reporter) => get().decode(node, reporter),
+    print: (value) => printWith(get(), value),
   };
 };
 

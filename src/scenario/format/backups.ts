@@ -12,13 +12,12 @@ import type { TopologyIndex } from '../compile/topology-index.ts';
 import { optionalPart, orNone } from '../decode/alternatives.ts';
 import { mapOf } from '../decode/collections.ts';
 import { quantity } from '../decode/quantity.ts';
-import { decodeDefault, optional, record, required, withDefault } from '../decode/record.ts';
+import { optional, printRecord, Resolved, record, required, withDefault } from '../decode/record.ts';
 import { text, truth } from '../decode/scalars.ts';
 import { type Decoded, type Located, located } from '../decode/shape.ts';
 import { messages as commonMessages } from '../messages.ts';
 import { printQuantity } from '../print/print-quantity.ts';
-import { printText } from '../print/print-text.ts';
-import { differing, type Mapping, mapping, unlessEmpty, type WrittenField } from '../print/yaml-layout.ts';
+import { type Mapping, mapping, type WrittenField } from '../print/yaml-layout.ts';
 import { count, quote, say } from '../problems/phrases.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';
@@ -175,32 +174,11 @@ export function compileBackups(draft: Decoded<typeof backupsShape>, context: Bac
   });
 }
 
-const defaults = decodeDefault(backupRecord, '{size: 1B}');
-const duration = (value: number): string => printQuantity('duration', value);
-const rate = (value: number): string => printQuantity('bandwidth', value);
-
-export function printBackups(backups: readonly BackupSpec[]): Mapping {
-  const usual = defaults().value;
-  return mapping(
-    ...backups.map(({ service, restore, ...spec }): WrittenField => {
-      const restoring = mapping(
-        ['decide', differing(restore.decide, usual.restore.decide, duration)],
-        ['bandwidth', differing(restore.bandwidth, spec.bandwidth, rate)],
-        ['replay', differing(restore.replay, usual.restore.replay, rate)],
-        ['online', differing(restore.online, usual.restore.online, String)],
-      );
-      const fields = mapping(
-        ['size', printQuantity('size', spec.size)],
-        ['dailyChange', differing(spec.dailyChange, usual.dailyChange, (share) => printQuantity('share', share))],
-        ['full', differing(spec.full, usual.full, duration)],
-        ['incremental', spec.incremental === undefined ? undefined : duration(spec.incremental)],
-        ['retention', differing(spec.retention, usual.retention, duration)],
-        ['to', printText(`zone ${spec.zone}`)],
-        ['bandwidth', differing(spec.bandwidth, usual.bandwidth, rate)],
-        ['compression', spec.compression && printCodec(spec.compression)],
-        ['restore', unlessEmpty(restoring)],
-      );
-      return [service, fields];
+export const printBackups = (backups: readonly BackupSpec[]): Mapping =>
+  mapping(
+    ...backups.map(({ service, restore, zone, compression, ...spec }): WrittenField => {
+      const bandwidth = restore.bandwidth === spec.bandwidth ? undefined : restore.bandwidth;
+      const written = { to: `zone ${zone}`, compression: new Resolved(compression && printCodec(compression)) };
+      return [service, printRecord(backupRecord, { ...spec, ...written, restore: { ...restore, bandwidth } })];
     }),
   );
-}

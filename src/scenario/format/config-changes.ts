@@ -1,19 +1,17 @@
 /** `configChanges`: changes of configuration, by name. Shape, compile step and printer. */
 import { nearestName } from '../../core/nearest-name.ts';
-import type { ConfigChangeSpec, ConfigDefect } from '../../services/config-changes/config-change.ts';
+import type { ConfigChangeSpec } from '../../services/config-changes/config-change.ts';
 import { kindOf } from '../../services/registry.ts';
 import { compileAlerts } from '../compile/compile-alerts.ts';
 import { optionalPart, orNone } from '../decode/alternatives.ts';
 import { listOf, mapOf } from '../decode/collections.ts';
 import { quantity } from '../decode/quantity.ts';
-import { decodeDefault, record, required, withDefault } from '../decode/record.ts';
+import { printRecord, record, required, resolved, withDefault } from '../decode/record.ts';
 import { text } from '../decode/scalars.ts';
 import { type Decoded, located, refine } from '../decode/shape.ts';
 import { messages as commonMessages } from '../messages.ts';
 import { printAlerts } from '../print/print-alerts.ts';
-import { printQuantity } from '../print/print-quantity.ts';
-import { printText } from '../print/print-text.ts';
-import { differing, type Mapping, mapping, unlessEmpty, type WrittenField } from '../print/yaml-layout.ts';
+import { type Mapping, mapping, unlessEmpty, type WrittenField } from '../print/yaml-layout.ts';
 import { quote, say } from '../problems/phrases.ts';
 import { alertsShape } from './alerts-shape.ts';
 import type { BackupContext } from './backups.ts';
@@ -120,36 +118,12 @@ export function compileConfigChanges(
   });
 }
 
-const defaults = decodeDefault(changeRecord, '{target: any, at: 0s}');
-const defectDefaults = decodeDefault(defectShape, '{}');
-const printTime = (value: number): string => printQuantity('duration', value);
-const printShare = (value: number): string => printQuantity('share', value);
-
-function printDefect({ errors, after, chance, revertAfter }: ConfigDefect): Mapping {
-  const usual = defectDefaults().value;
-  return mapping(
-    ['errors', printShare(errors)],
-    ['after', differing(after, usual.after, printTime)],
-    ['chance', differing(chance, usual.chance, printShare)],
-    ['revertAfter', differing(revertAfter, usual.revertAfter, printTime)],
-  );
-}
-
-export function printConfigChanges(changes: readonly ConfigChangeSpec[]): Mapping {
-  const usual = defaults().value;
-  return mapping(
-    ...changes.map(({ name, target, stages, propagation, analysis, bake, bad, ...timing }): WrittenField => {
-      const written = stages.map((stage) => mapping(['share', printShare(stage.share)], ['for', printTime(stage.for)]));
-      const fields = mapping(
-        ['target', printText(target)],
-        ...printTiming(timing),
-        ['stages', written.length === 0 ? undefined : written],
-        ['propagation', differing(propagation, usual.propagation, printTime)],
-        ['analysis', analysis && unlessEmpty(printAlerts(analysis))],
-        ['bake', differing(bake, usual.bake, printTime)],
-        ['bad', bad && printDefect(bad)],
-      );
-      return [name, fields];
+export const printConfigChanges = (changes: readonly ConfigChangeSpec[]): Mapping =>
+  mapping(
+    ...changes.map((change): WrittenField => {
+      const analysis = change.analysis && unlessEmpty(printAlerts(change.analysis));
+      const stages = change.stages.length === 0 ? undefined : change.stages;
+      const written = resolved([...printTiming(change), ['analysis', analysis]]);
+      return [change.name, printRecord(changeRecord, { ...change, stages, ...written })];
     }),
   );
-}

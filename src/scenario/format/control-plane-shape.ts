@@ -15,8 +15,8 @@ import { detectorFields } from './detector-fields.ts';
 
 const platform = algorithmShape('control plane', platforms, { pluggable: false });
 
-export const controlPlaneShape = (vocabulary: Vocabulary): Shape<ControlPlaneSpec | 'off'> => {
-  const detected = record('a control plane such as {detector: swim}', {
+export const detectedControlPlane = (vocabulary: Vocabulary) =>
+  record('a control plane such as {detector: swim}', {
     ...detectorFields(vocabulary),
     platform: withDefault(
       platform,
@@ -24,6 +24,9 @@ export const controlPlaneShape = (vocabulary: Vocabulary): Shape<ControlPlaneSpe
       'the platform that supplies the other delays, such as the time until work is rescheduled',
     ),
   });
+
+export const controlPlaneShape = (vocabulary: Vocabulary): Shape<ControlPlaneSpec | 'off'> => {
+  const detected = detectedControlPlane(vocabulary);
   return {
     what: `${platform.what}; or {detector: …}, or off`,
     schema: (definitions) => ({

@@ -2,16 +2,12 @@
 
 import { detectionAlgorithms } from '../../algorithms/detection/registry.ts';
 import { SECOND } from '../../core/time.ts';
-import type { DetectorSpec, MemberGroupSpec } from '../../services/detection/member-group.ts';
+import type { MemberGroupSpec } from '../../services/detection/member-group.ts';
 import { algorithmShape } from '../decode/algorithm-shape.ts';
 import { randomDuration } from '../decode/random-quantity.ts';
-import { decodeDefault, required, withDefault } from '../decode/record.ts';
+import { required, withDefault } from '../decode/record.ts';
 import { choice } from '../decode/scalars.ts';
 import { DEFAULTS } from '../defaults.ts';
-import { printAlgorithm } from '../print/print-algorithm.ts';
-import { printDistribution } from '../print/print-distribution.ts';
-import type { Written } from '../print/yaml-layout.ts';
-import { differing } from '../print/yaml-layout.ts';
 import { EVENTS_PER_MESSAGE } from '../service-format.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 
@@ -32,19 +28,6 @@ export const detectorFields = (vocabulary: Vocabulary) => ({
     'the CPU time for each message; a member handles one at a time, so messages queue on a slow node',
   ),
 });
-
-/** RangeError if the vocabulary does not know the detector. */
-export const printDetector = (
-  { detector, options, transport, messageCost }: DetectorSpec,
-  vocabulary: Vocabulary,
-): (readonly [string, Written | undefined])[] => [
-  ['detector', printAlgorithm('failure detector', detector, options, vocabulary.detection)],
-  ['transport', differing<string>(transport, DEFAULTS.memberTransport.text, String)],
-  [
-    'messageCost',
-    differing(messageCost, decodeDefault(randomDuration, DEFAULTS.memberMessageCost.text)().value, printDistribution),
-  ],
-];
 
 /** Heartbeats go to every member. A probe goes to one member and back. */
 export const watchRate = ({

@@ -14,6 +14,7 @@ const one = quantity('integer', BOUNDS);
 const range = quantityRange('integer', BOUNDS);
 
 const tasksShape: Shape<Range> = {
+  print: ({ min, max }: Range) => (min === max ? `${min}` : `${min}..${max}`),
   what: `${one.what}, or ${range.what}`,
   schema: (definitions) => ({ anyOf: [one.schema(definitions), range.schema(definitions)] }),
   decode: (node, reporter) => {

@@ -6,9 +6,6 @@ import { parseScenario } from '../parse-scenario.ts';
 import type { Scenario } from '../scenario.ts';
 import { serviceFormats } from '../service-formats.ts';
 
-/** `$1` is the service that runs them. */
-const MINIMAL_JOBS = 'jobs: {job: {target: $1, arrivals: {poisson: 1/s}, runtime: 1s}}';
-
 /**
  * A minimal scenario file. The defaults are read from it, so the values that the printer omits are restored on parsing.
  */
@@ -23,7 +20,6 @@ clients:
   open: {target: store, arrivals: {poisson: 1/s}}
   closed: {target: store, concurrency: 1}
   scripted: {target: store, operations: []}
-${[...serviceFormats().values()].find(({ checkJobs }) => checkJobs)?.minimal?.replace(/^(\w+):.*/, MINIMAL_JOBS) ?? ''}
 `;
 
 let cached: Scenario | undefined;

@@ -1,5 +1,6 @@
 /** A random duration or size as a file has it. */
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
+import type { FileQuantityKind } from '../decode/quantity.ts';
 import { printQuantity } from './print-quantity.ts';
 import { type Mapping, mapping, type Written } from './yaml-layout.ts';
 
@@ -24,7 +25,7 @@ const empirical = (
 
 export const printDistribution = (spec: DistributionSpec): Written => printRandom('duration', spec);
 
-export const printRandom = (kind: 'duration' | 'size', spec: DistributionSpec): Written => {
+export const printRandom = (kind: FileQuantityKind, spec: DistributionSpec): Written => {
   const print = (value: number): string => printQuantity(kind, value);
   switch (spec.kind) {
     case 'constant':

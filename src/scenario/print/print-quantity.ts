@@ -3,6 +3,7 @@
  * exact, because a candidate counts only if it parses back to the same number.
  */
 import { BYTE_UNITS, parseQuantity, type QuantityKind } from '../../core/units/parse-quantity.ts';
+import type { FileQuantityKind } from '../decode/quantity.ts';
 
 interface Unit {
   readonly name: string;
@@ -80,7 +81,8 @@ const significant = (text: string): number =>
     .replace(/^0+|0+$/g, '').length;
 
 /** `value` may be negative. RangeError if the format cannot express it, such as a fraction of a microsecond. */
-export const printQuantity = (kind: QuantityKind, value: number): string => {
+export const printQuantity = (written: FileQuantityKind, value: number): string => {
+  const kind = written === 'signed-duration' ? 'duration' : written;
   if (value < 0) return `-${printQuantity(kind, -value)}`;
   if (value === 0) return ZERO[kind];
   let best: string | undefined;
@@ -106,5 +108,5 @@ export const printQuantity = (kind: QuantityKind, value: number): string => {
 };
 
 /** Infinity is a word of the format. */
-export const printLimit = (kind: QuantityKind, value: number): string =>
+export const printLimit = (kind: FileQuantityKind, value: number): string =>
   value === Number.POSITIVE_INFINITY ? 'unlimited' : printQuantity(kind, value);

@@ -5,12 +5,14 @@
 
 import type { Topology } from '../../cluster/topology.ts';
 import { SECOND } from '../../core/time.ts';
+import type { NodeId } from '../../kernel/observation.ts';
 import { metricInfo } from '../../measure/metric-info.ts';
-import { isMovable } from '../../services/registry.ts';
-import type { ServiceSpec } from '../../services/service.ts';
+import { dependenciesOf, isMovable } from '../../services/registry.ts';
+import type { BaseSpec, ServiceSpec } from '../../services/service.ts';
 import type { VerifySpec } from '../../verify/verify-spec.ts';
 import type { CompareAxis, CompareSpec, CompareUntil } from '../compare-spec.ts';
 import { scopeOf } from '../compile/topology-index.ts';
+import { printRecord, Resolved } from '../decode/record.ts';
 import { printBackups } from '../format/backups.ts';
 import { printCompression } from '../format/compression.ts';
 import { printConfigChanges } from '../format/config-changes.ts';
@@ -21,7 +23,9 @@ import type { PrintContext } from '../service-format.ts';
 import { formatOf } from '../service-formats.ts';
 import { builtInVocabulary, type Vocabulary } from '../vocabulary.ts';
 import { defaultScenario, defaultService } from './default-values.ts';
+import { unlessEverywhere } from './node-list.ts';
 import { printAlerts, printMonitoring } from './print-alerts.ts';
+import { printCalls } from './print-calls.ts';
 import { printClient } from './print-clients.ts';
 import { printControlPlane } from './print-control-plane.ts';
 import { printFault } from './print-fault.ts';
@@ -81,11 +85,24 @@ const printCompare = ({ vary, changes, metrics, text, until }: CompareSpec): Map
 const printRareEvents = (spec: RareEventsSpec | undefined): Mapping =>
   mapping(['cycles', spec && String(spec.cycles)], ['bias', spec && printQuantity('share', spec.bias)]);
 
+function printByShape(service: BaseSpec & { readonly nodes?: readonly NodeId[] }, context: PrintContext): Mapping {
+  const { shape, written } = formatOf(service);
+  const { servers, scope, kinds, vocabulary } = context;
+  return printRecord(shape(vocabulary), {
+    ...service,
+    nodes: new Resolved(service.nodes && unlessEverywhere(service.nodes, servers, scope)),
+    calls: new Resolved(printCalls(dependenciesOf(service), kinds)),
+    ...written?.(service, context),
+  });
+}
+
 /** Prints a service. RangeError if the vocabulary does not know one of its algorithms. */
 const printService = (service: ServiceSpec, topology: Topology, context: Omit<PrintContext, 'scope'>): Mapping => {
   const format = formatOf(service);
   const scope = scopeOf(service.name, context.servers);
-  const printed = format.print(service, defaultService(format.kind), { ...context, scope });
+  const printed =
+    format.print?.(service, defaultService(format.kind), { ...context, scope }) ??
+    printByShape(service, { ...context, scope });
   if (scope[0]?.owner !== service.name) return printed;
   const [kind, ...others] = printed.fields;
   const instances = String(format.instances?.(service) ?? scope.length);

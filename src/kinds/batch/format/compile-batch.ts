@@ -12,7 +12,7 @@ import { DEFAULTS } from '../../../scenario/defaults.ts';
 import type { BatchSpec } from '../batch.ts';
 import type { BatchDraft } from './batch-shape.ts';
 
-const standardMemory = decodeDefault(quantity('size'), DEFAULTS.memory.text);
+export const standardMemory = decodeDefault(quantity('size'), DEFAULTS.memory.text);
 
 export const compileBatch = (
   { name, key, draft }: DraftOf<BatchDraft>,

@@ -1,5 +1,8 @@
 /** Services of kind `batch` in scenario files. */
 
+import { Resolved } from '../../../scenario/decode/record.ts';
+import { printForNodes } from '../../../scenario/print/node-list.ts';
+import { printQuantity } from '../../../scenario/print/print-quantity.ts';
 import type { ServiceFormat } from '../../../scenario/service-format.ts';
 import { prefixed, QUANTILE_NAMES } from '../../../scenario/service-format.ts';
 import type { BatchSpec } from '../batch.ts';
@@ -9,15 +12,13 @@ import type { BatchDraft } from './batch-shape.ts';
 import { batchShape } from './batch-shape.ts';
 import { checkBatchLoad, checkJobs, idleInBatches } from './check-batches.ts';
 import { checkSharedMachines } from './check-shared-machines.ts';
-import { compileBatch } from './compile-batch.ts';
+import { compileBatch, standardMemory } from './compile-batch.ts';
 import { batchMessages } from './messages.ts';
-import { printBatch } from './print-batch.ts';
 
 export const batchFormat: ServiceFormat<BatchSpec, BatchDraft> = {
   kind: batchKind,
   placeholder: '<batch>',
   distinctiveKeys: ['scheduler'],
-  minimal: 'batch: {kind: batch, scheduler: random, speculation: {}}',
   shape: batchShape,
   compile: compileBatch,
   checkLoad(spec, load) {
@@ -28,7 +29,12 @@ export const batchFormat: ServiceFormat<BatchSpec, BatchDraft> = {
   idleSettings: idleInBatches,
   refusal: (service, caller) =>
     caller === 'client' ? batchMessages.clientOfBatch(service) : batchMessages.callOfBatch(service),
-  print: printBatch,
+  written: ({ nodes, memory, scheduler, options }, { servers }) => ({
+    memory: new Resolved(
+      printForNodes(memory, nodes, servers, standardMemory().value, (size) => printQuantity('size', size)),
+    ),
+    scheduler: { name: scheduler, options },
+  }),
   metricNames: ({ name, jobs }) =>
     prefixed(`batches.${name}`, [
       ...Object.keys(BATCH_METRICS),

@@ -6,7 +6,7 @@ import { rangeFamily } from '../measure/range-metrics.ts';
 import type { ShardedStoreSpec } from '../sharded-spec.ts';
 import { compileSharded } from './compile-sharded.ts';
 import { shardedMessages } from './messages.ts';
-import { printSharded } from './print-sharded.ts';
+import { writtenSharded } from './print-sharded.ts';
 import { type ShardedDraft, shardedShape } from './sharded-shape.ts';
 
 /** A request arrives, is sent, handled and answered, with its timers. */
@@ -33,7 +33,7 @@ export const shardedStoreFormat: ServiceFormat<ShardedStoreSpec, ShardedDraft> =
     if (client.kind === 'scripted' && client.operations.some(({ via }) => via !== undefined))
       reporter.report(node.key ?? node, shardedMessages.noVia(name));
   },
-  print: printSharded,
+  written: writtenSharded,
   metricNames: ({ name }) => [
     ...prefixed(`${rangeFamily.section}.${name}`, Object.keys(rangeFamily.metrics)),
     `stores.${name}.lostWrites`,

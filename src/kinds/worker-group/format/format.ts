@@ -11,7 +11,6 @@ import { isWorkerGroup } from '../worker-group.ts';
 import { lockProblem } from './check-locks.ts';
 import { compileWorkerGroup } from './compile-worker-group.ts';
 import { workerGroupMessages } from './messages.ts';
-import { printWorkerGroup } from './print-worker-group.ts';
 import type { WorkerGroupDraft } from './worker-group-shape.ts';
 import { workerGroupShape } from './worker-group-shape.ts';
 
@@ -22,7 +21,6 @@ export const workerGroupFormat: ServiceFormat<WorkerGroupSpec, WorkerGroupDraft>
   kind: workerGroupKind,
   placeholder: '<group>',
   distinctiveKeys: ['election'],
-  minimal: 'workers: {kind: worker-group, store: store, election: client-go}',
   shape: workerGroupShape,
   references: ({ store }) => store.slice(0, 1),
   compile: compileWorkerGroup,
@@ -38,7 +36,7 @@ export const workerGroupFormat: ServiceFormat<WorkerGroupSpec, WorkerGroupDraft>
       ? []
       : [{ path: ['verify', 'oneLeader'], why: ['it applies to worker groups, and there is none', 'a worker-group'] }],
   refusal: workerGroupMessages.callOfWorkers,
-  print: printWorkerGroup,
+  written: ({ election, options }) => ({ election: { name: election, options } }),
   cost({ nodes, election, options, writeEvery }) {
     const renewEvery = electionRecipes.get(election)?.renewals?.(options).every ?? SECOND;
     const writes = SECOND / Math.max(1, createDistribution(writeEvery).mean);

@@ -6,11 +6,11 @@ import { type RunPeriod, warnIfOutside } from '../../compile/run-period.ts';
 import { optionalPart, orNone } from '../../decode/alternatives.ts';
 import { listOfParts } from '../../decode/collections.ts';
 import { quantity } from '../../decode/quantity.ts';
-import { decodeDefault, optional, record, required, withDefault } from '../../decode/record.ts';
+import { decodeDefault, optional, printRecord, record, required, withDefault } from '../../decode/record.ts';
 import { choice } from '../../decode/scalars.ts';
 import { type Decoded, located } from '../../decode/shape.ts';
 import { printQuantity } from '../../print/print-quantity.ts';
-import { differing, type Mapping, mapping } from '../../print/yaml-layout.ts';
+import type { Mapping } from '../../print/yaml-layout.ts';
 import type { Reporter } from '../../problems/reporter.ts';
 import { securityMessages } from './messages.ts';
 
@@ -94,22 +94,10 @@ export function compileCertificates(
   return { lifetime, age, spread, backdate, ...renewal, rotations: compiled };
 }
 
-export function printCertificates(spec: CertificateSpec): Mapping {
-  const usual = defaults().value.value;
-  const { lifetime, renewAt = 'none', replaceAfter } = spec;
-  const rotations = spec.rotations.map(({ at, order, rollout }) =>
-    mapping(['at', printTime(at)], ['order', order], ['rollout', printTime(rollout)]),
-  );
-  return mapping(
-    ['lifetime', differing(lifetime, usual.lifetime, printTime)],
-    ['age', differing(spec.age, usualAge(lifetime), printTime)],
-    ['spread', differing(spec.spread, usual.spread, printTime)],
-    ['backdate', differing(spec.backdate, usual.backdate, printTime)],
-    [
-      'renewAt',
-      differing(renewAt, usual.renewAt, (share) => (typeof share === 'string' ? share : printQuantity('share', share))),
-    ],
-    ['replaceAfter', replaceAfter === undefined ? undefined : printTime(replaceAfter)],
-    ['rotations', rotations.length === 0 ? undefined : rotations],
-  );
+export function printCertificates({ age, renewAt, rotations, ...spec }: CertificateSpec): Mapping {
+  const written = {
+    age: age === usualAge(spec.lifetime) ? undefined : age,
+    rotations: rotations.length === 0 ? undefined : rotations,
+  };
+  return printRecord(certificatesShape, { ...spec, ...written, renewAt: renewAt ?? 'none' });
 }
