@@ -20,6 +20,7 @@ import type { Client } from './client.ts';
 import type { ControlPlane } from './control-plane/install-control-plane.ts';
 import type { DurabilityModel } from './durability-model.ts';
 import type { CallerSite, CallSpec, Egress } from './egress.ts';
+import type { FailureModel } from './failure-model.ts';
 import type { MaintenanceSpec } from './maintenance/maintenance.ts';
 import type { MonitoringSpec } from './monitoring/monitoring.ts';
 import type { SessionPath } from './probe-path.ts';
@@ -97,6 +98,8 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
   auxiliaryMachine?(spec: Spec): AuxiliaryMachine | undefined;
   /** How many changes of each type are planned. They are reported as `changes.<service>.<type>-<number>`. */
   plannedChanges?(spec: Spec): Readonly<Record<string, number>>;
+  /** Absent: it has no disturbances of its own, its nodes are alike, and it has no memory of earlier incidents. */
+  readonly failures?: FailureModel<Spec>;
   /** With it, `rareEvents` estimates how often the service loses data. The cluster has no processes, and has not booted yet. */
   durability?(spec: Spec, world: Pick<InstallContext, 'cluster' | 'kernel' | 'trace' | 'seed'>): DurabilityModel;
   /** Adds its processes to the cluster, which has not booted yet. */

@@ -27,6 +27,17 @@ export const externalKind: ServiceKind<ExternalSpec, Outages> = {
       downtime: means('seconds', 'lower'),
     },
   }),
+  failures: {
+    needs: ({ name }) => ({ kind: 'outside', name }),
+    outages: ({ availability, meanOutage }) =>
+      availability > 0 && availability < 1 ? { availability, meanOutage } : undefined,
+    only: (spec, occurrences) => ({
+      ...spec,
+      availability: spec.availability === 0 ? 0 : 1,
+      outages: occurrences.filter(({ id }) => id === spec.name).map(({ at, length }) => ({ at, length })),
+    }),
+    historyDependence: ({ name, outages }) => (outages.length > 0 ? `${name} has outages at set times` : undefined),
+  },
   nodes: () => [],
   install(spec, { kernel, seed }) {
     const outages = new Outages(kernel, spec, seed);

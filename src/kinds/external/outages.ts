@@ -3,10 +3,10 @@
  * variants of a comparison. A run starts in an outage with the chance 1 − availability, so that runs of any length have the right mean.
  */
 
-import { createDistribution } from '../../core/distributions/create-distribution.ts';
-import { type RandomStream, randomStream } from '../../core/random/random-stream.ts';
+import { randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
 import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
+import { outageStream, randomOutages } from '../../services/random-outages.ts';
 import type { ExternalSpec } from './external.ts';
 
 interface ExternalOutage {
@@ -14,22 +14,6 @@ interface ExternalOutage {
   /** Infinity while it lasts. */
   end: Micros;
 }
-
-export const outageStream = (service: string): string => `external/${service}/outages`;
-
-/** The random outages of a service whose availability is above 0 and below 1. */
-export function randomOutages(
-  { availability, meanOutage }: Pick<ExternalSpec, 'availability' | 'meanOutage'>,
-  random: RandomStream,
-): { readonly startsDown: boolean; nextLength(isDown: boolean): Micros } {
-  const meanUptime = (meanOutage * availability) / (1 - availability);
-  return {
-    startsDown: random() >= availability,
-    nextLength: (isDown) => Math.max(1, Math.round(UNIT.sample(random) * (isDown ? meanOutage : meanUptime))),
-  };
-}
-
-const UNIT = createDistribution({ kind: 'exponential', mean: 1 });
 
 export class Outages {
   readonly name: string;

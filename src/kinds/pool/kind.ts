@@ -25,6 +25,7 @@ import { poolFamily } from './measure/pool-metrics.ts';
 import type { PoolSpec } from './pool.ts';
 import { isPool } from './pool.ts';
 import { createPoolEgress } from './pool-egress.ts';
+import { poolFailures } from './pool-failures.ts';
 import { isGuided } from './releases/release.ts';
 import { installScaling } from './scaling/install-scaling.ts';
 
@@ -60,6 +61,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
   },
   requests: poolRequests,
   metrics: poolFamily,
+  failures: poolFailures,
   nodes: ({ nodes }) => nodes,
   dependencies: ({ calls }) => calls,
   missShare,

@@ -22,6 +22,7 @@ import { storeSteadyState } from './steady-state.ts';
 import { storeAsDisrupted } from './store-disruption.ts';
 import { createStoreEgress } from './store-egress.ts';
 import { storeExtrapolator } from './store-extrapolator.ts';
+import { storeFailures } from './store-failures.ts';
 import { watchStoreHealth } from './store-health.ts';
 import type { StoreReplica } from './store-replica.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
@@ -60,6 +61,7 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
   fastForward: {},
   requests: storeRequests,
   metrics: storeFamily,
+  failures: storeFailures,
   nodes: replicaNodes,
   auxiliaryMachine: ({ name, consensus, configuration, voters }) =>
     configuration === undefined && replicationSchemes.get(consensus)?.configured === true

@@ -3,12 +3,11 @@
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import { SECOND } from '../../core/time.ts';
 import type { FaultSpec } from '../../faults/fault.ts';
-import { isExternal } from '../../kinds/external/external.ts';
 import type { IntervalContext } from '../../measure/intervals/fault-survey.ts';
 import type { AvailabilityMeasure } from '../../measure/intervals/run-losses.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { formatOf } from '../../scenario/service-formats.ts';
-import { nodesOf } from '../../services/registry.ts';
+import { kindOf, nodesOf } from '../../services/registry.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import { leastProbeShares } from '../probe-coverage.ts';
 import type { WeightedCaller } from './outage-of.ts';
@@ -29,10 +28,10 @@ const isDrawn = ({ length, targets, burst }: FaultSpec): boolean =>
   isRandom(length) || burst !== undefined || targets.some((target) => /\brandom\b/.test(target));
 
 const externalsOf = ({ services }: Scenario): ScheduleInput['externals'] =>
-  services
-    .filter(isExternal)
-    .filter(({ availability }) => availability > 0 && availability < 1)
-    .map(({ name, availability, meanOutage }) => ({ name, availability, meanOutage }));
+  services.flatMap((spec) => {
+    const outages = kindOf(spec).failures?.outages?.(spec);
+    return outages === undefined ? [] : [{ name: spec.name, ...outages }];
+  });
 
 /** Whether no fault recurs. A run is then an experiment, and not a sample of a year. */
 export const isScripted = (scenario: Scenario): boolean =>

@@ -1,10 +1,10 @@
 /** The releases, configuration changes and maintenance of a scenario that are bad by chance or come at random times, as plain data. */
+
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { MINUTE, type Micros } from '../../core/time.ts';
-import { isPool } from '../../kinds/pool/pool.ts';
-import { isSeries } from '../../kinds/pool/releases/release.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Timing } from '../../services/recurrence.ts';
+import { kindOf } from '../../services/registry.ts';
 import { stateNames } from './messages.ts';
 
 /** The state that an occurrence begins. Only a simulation can tell its cost, so the length and the share are upper estimates. */
@@ -35,26 +35,26 @@ const hasRandomTimes = ({ recurrence }: Timing): boolean => (recurrence?.every.k
 const lasting = (state: string, length: Micros): Exposure => ({ state, after: 0, length, share: 1 });
 
 export function randomChanges(scenario: Scenario): RandomChange[] {
-  return [...releasesOf(scenario), ...configChangesOf(scenario), ...maintenanceOf(scenario)].filter(
+  return [...changesOfServices(scenario), ...configChangesOf(scenario), ...maintenanceOf(scenario)].filter(
     (change) => (change.chance > 0 && (change.chance < 1 || hasRandomTimes(change))) || change.harmless !== undefined,
   );
 }
 
-function releasesOf({ services }: Scenario): RandomChange[] {
-  return services.filter(isPool).flatMap(({ name, releases }) =>
-    releases.flatMap((release, index): RandomChange[] => {
-      if (!isSeries(release)) return [];
-      const { at, recurrence, bad } = release;
-      const state = stateNames.badRelease(name);
-      return [
-        {
-          ...{ id: `${name}.release-${index + 1}`, at, recurrence, chance: bad === undefined ? 0 : (bad.chance ?? 1) },
-          bad: bad && { state, after: bad.after, length: bad.revertAfter ?? null, share: bad.errors * bad.keys },
-          harmless: hasRandomTimes(release) ? lasting(stateNames.release(name), NOMINAL_LENGTH) : undefined,
-        },
-      ];
-    }),
-  );
+function changesOfServices({ services }: Scenario): RandomChange[] {
+  return services
+    .flatMap((spec) => kindOf(spec).failures?.changes?.(spec) ?? [])
+    .map(({ id, type, subject, at, recurrence, defect }) => ({
+      ...{ id, at, recurrence, chance: defect?.chance ?? 0 },
+      bad: defect && {
+        state: stateNames.badChange(type, subject),
+        after: defect.after,
+        length: defect.length,
+        share: defect.share,
+      },
+      harmless: hasRandomTimes({ at, recurrence })
+        ? lasting(stateNames.change(type, subject), NOMINAL_LENGTH)
+        : undefined,
+    }));
 }
 
 function configChangesOf({ configChanges = [] }: Scenario): RandomChange[] {

@@ -13,7 +13,8 @@ import type { Target } from '../../faults/target.ts';
 import { targetVocabularyOf } from '../../faults/target-vocabulary.ts';
 import type { ServiceView } from '../../faults/world.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import { outageStream, randomOutages } from '../../kinds/external/outages.ts';
+import type { ServiceNeeds } from '../../services/failure-model.ts';
+import { outageStream, randomOutages } from '../../services/random-outages.ts';
 import { createChangeDrawer } from './draw-changes.ts';
 import {
   createOccurrenceDrawer,
@@ -26,7 +27,6 @@ import { exposeInstantFaults } from './instant-faults.ts';
 import { stateNames } from './messages.ts';
 import { failoverRisks, type Outage, outageOf, type WeightedCaller } from './outage-of.ts';
 import type { RandomChange } from './random-changes.ts';
-import type { ServiceNeeds } from './service-needs.ts';
 
 /** Plain data: equal inputs have equal models. */
 export interface ScheduleInput {

@@ -9,8 +9,6 @@
 
 import { randomInteger, randomStream } from '../../core/random/random-stream.ts';
 import { type Micros, YEAR } from '../../core/time.ts';
-import { enoughRunning } from '../../kinds/replicated-store/store-needs.ts';
-import { isStore } from '../../kinds/replicated-store/store-spec.ts';
 import {
   addMoments,
   type Cycle,
@@ -20,6 +18,7 @@ import {
 } from '../../measure/rare-events/cycle-moments.ts';
 import type { Incident, Violation } from '../../measure/result.ts';
 import type { RareEventsSpec, Scenario } from '../../scenario/scenario.ts';
+import { kindOf } from '../../services/registry.ts';
 import { checkRun, type RunCheck } from '../../verify/check-run.ts';
 import { buildSimulation, type Simulation } from '../build-simulation.ts';
 import { observeSimulation } from '../observe-simulation.ts';
@@ -163,7 +162,7 @@ interface Built {
 
 function build(scenario: Scenario, seed: number, { bias }: RareEventsSpec): Built {
   const { topology } = scenario;
-  const services = scenario.services.filter(isStore);
+  const redundancies = scenario.services.flatMap((spec) => kindOf(spec).failures?.redundancy?.(spec, scenario) ?? []);
   let faults: BiasedFaults | undefined;
   let check: RunCheck | undefined;
   const simulation = buildSimulation(
@@ -174,11 +173,10 @@ function build(scenario: Scenario, seed: number, { bias }: RareEventsSpec): Buil
     },
     (world, specs) => {
       const { cluster } = world;
-      const checks = services.map((service) => enoughRunning(service, topology.nodes));
       faults = biasFaults(world, specs, {
         bias,
-        failuresMax: Math.max(...services.map(({ voters }) => voters.length)),
-        reached: () => checks.some((areEnough) => !areEnough((node) => cluster.isRunning(node))),
+        failuresMax: Math.max(...redundancies.map(({ nodes }) => nodes)),
+        reached: () => redundancies.some(({ isEnough }) => !isEnough((node) => cluster.isRunning(node))),
       });
       return faults;
     },

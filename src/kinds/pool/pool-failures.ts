@@ -1,0 +1,93 @@
+/** The failure model of a pool: its capacity, the roles of its machines, and its releases. */
+
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { HOUR, MINUTE, SECOND } from '../../core/time.ts';
+import type {
+  ChangeSeries,
+  FailureModel,
+  NodeRole,
+  PlannedOccurrence,
+  PoolNeeds,
+} from '../../services/failure-model.ts';
+import type { SystemSpec } from '../../services/service-kind.ts';
+import { isCached } from '../cache/miss-share.ts';
+import type { PoolSpec } from './pool.ts';
+import type { ReleaseSpec } from './releases/release.ts';
+import { isGuided } from './releases/release.ts';
+
+export const poolFailures: FailureModel<PoolSpec> = {
+  needs(spec, system, shareOf) {
+    // Requests may succeed without a look-aside cache, and without the origin of any cache.
+    if (spec.cache?.mode === 'look-aside') return undefined;
+    const calls = spec.calls.filter((call) => !isCached(spec, call)).map((call) => ({ ...call, share: shareOf(call) }));
+    return poolNeeds({ ...spec, calls }, system);
+  },
+  roles: poolRoles,
+  changes: (spec) => spec.releases.map((release, index) => releaseSeries(spec, release, index)),
+  only: (spec, occurrences) => ({
+    ...spec,
+    releases: occurrences.flatMap((occurrence) => {
+      const release = spec.releases.find((_, index) => releaseId(spec, index) === occurrence.id);
+      return release === undefined ? [] : [singleRelease(release, occurrence)];
+    }),
+  }),
+  historyDependence({ name, scaling }) {
+    // Only a duration can be as large as an hour in microseconds.
+    const remembers = Object.values(scaling?.options ?? {}).some((value) => typeof value === 'number' && value >= HOUR);
+    return remembers || scaling?.algorithm === 'scheduled'
+      ? `the autoscaler of ${name} depends on the clock or on the load of earlier hours`
+      : undefined;
+  },
+};
+
+function poolRoles({ name, nodes, initial }: PoolSpec): NodeRole[] | undefined {
+  if (initial >= nodes.length) return undefined;
+  return [
+    { name: `a node of ${name}`, type: 'node', count: initial, members: nodes.slice(0, initial) },
+    { name: `a spare node of ${name}`, type: 'spare', count: nodes.length - initial, members: nodes.slice(initial) },
+  ];
+}
+
+const releaseId = ({ name }: PoolSpec, index: number): string => `${name}.release-${index + 1}`;
+
+function releaseSeries(spec: PoolSpec, release: ReleaseSpec, index: number): ChangeSeries {
+  const { at, recurrence, bad } = release;
+  const steps = isGuided(release) && release.strategy.kind === 'canary' ? release.strategy.steps : [];
+  return {
+    ...{ id: releaseId(spec, index), type: 'release', subject: spec.name, at, recurrence },
+    length: steps.reduce((sum, step) => sum + step.for, 5 * MINUTE),
+    defect: bad && {
+      chance: bad.chance ?? 1,
+      after: bad.after,
+      length: bad.revertAfter ?? null,
+      share: bad.errors * bad.keys,
+    },
+  };
+}
+
+function singleRelease({ recurrence, bad, ...release }: ReleaseSpec, { at, isBad }: PlannedOccurrence): ReleaseSpec {
+  if (bad === undefined || !isBad) return { ...release, at };
+  const { chance, ...defect } = bad;
+  return { ...release, at, bad: defect };
+}
+
+function poolNeeds({ name, nodes, calls, serviceTime }: PoolSpec, { clients, topology }: SystemSpec): PoolNeeds {
+  const rates = clients.map((client) => {
+    if (client.target !== name || client.kind !== 'open') return 0;
+    return client.arrivals.kind === 'poisson' || client.arrivals.kind === 'constant' ? client.arrivals.rate : 0;
+  });
+  const busyCores = (rates.reduce((sum, rate) => sum + rate, 0) * createDistribution(serviceTime).mean) / SECOND;
+  const capacities = nodes.map((node) => {
+    const { cores, speed } = topology.nodes[node].machine;
+    return (cores * speed) / busyCores;
+  });
+  // A pool that is overloaded without any fault needs no fault schedule to show it.
+  const suffices = capacities.reduce((sum, capacity) => sum + capacity, 0) >= 1;
+  return {
+    kind: 'servers',
+    name,
+    nodes,
+    capacities: capacities.map((capacity) => (suffices ? Math.min(1, capacity) : 1)),
+    calls: calls.filter(({ required }) => required).map(({ target, share }) => ({ target, share })),
+  };
+}

@@ -1,0 +1,58 @@
+/** The failure model of a replicated store: its quorums, and the roles of its replicas. */
+
+import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { FailureModel, NodeRole, StoreNeeds, VoteQuorum } from '../../services/failure-model.ts';
+import type { SystemSpec } from '../../services/service-kind.ts';
+import { votesByNode } from './replicated-store.ts';
+import { enoughRunning, needsOf } from './store-needs.ts';
+import type { ReplicatedStoreSpec } from './store-spec.ts';
+import { replicaNodes } from './store-spec.ts';
+
+export const storeFailures: FailureModel<ReplicatedStoreSpec> = {
+  needs: storeNeeds,
+  redundancy: (spec, { topology }) => ({ nodes: spec.voters.length, isEnough: enoughRunning(spec, topology.nodes) }),
+  roles: storeRoles,
+  historyDependence: ({ name, operations }) =>
+    operations.length > 0 ? `${name} has admin operations at set times` : undefined,
+};
+
+/** Undefined unless one replica leads and all others follow it. */
+function storeRoles(spec: ReplicatedStoreSpec, { topology }: SystemSpec): NodeRole[] | undefined {
+  const { name, voters, shards = 1 } = spec;
+  const hasQuorums = needsOf(spec, topology.nodes).writeQuorums !== undefined;
+  if (hasQuorums || shards > 1 || voters.length < 2 || voters.length < replicaNodes(spec).length) return undefined;
+  return [
+    { name: `the leader of ${name}`, type: 'leader', count: 1, members: `leader of ${name}` },
+    { name: `a follower of ${name}`, type: 'follower', count: voters.length - 1, members: `a follower of ${name}` },
+  ];
+}
+
+const oneVoteEach = (nodes: readonly NodeId[], needed: number): VoteQuorum => ({
+  nodes,
+  votes: nodes.map(() => 1),
+  needed,
+});
+
+function storeNeeds(spec: ReplicatedStoreSpec, { topology }: SystemSpec): StoreNeeds {
+  const { name, voters, options, operations } = spec;
+  const nodes = replicaNodes(spec);
+  const store = { kind: 'store', name, nodes, isSufficient: false } as const;
+  if (operations.some(({ type }) => !KEEPS_VOTERS.has(type))) return { ...store, quorums: [oneVoteEach(nodes, 1)] };
+  const { writeQuorums, membersNeeded } = needsOf(spec, topology.nodes);
+  if (writeQuorums !== undefined)
+    return { ...store, quorums: writeQuorums.map(({ among, count }) => oneVoteEach(among, count)) };
+  if (membersNeeded !== undefined) {
+    const { toServe, toFailOver } = membersNeeded(voters.length);
+    const failover = toFailOver > toServe ? oneVoteEach(voters, toFailOver) : undefined;
+    return { ...store, quorums: [oneVoteEach(voters, toServe)], failover };
+  }
+  const votes = voters.map(votesByNode(spec) ?? (() => 1));
+  const all = votes.reduce((sum, each) => sum + each, 0);
+  const needed = consensusProtocols.get(spec.consensus)?.slotRule?.(options).quorum(all) ?? Math.floor(all / 2) + 1;
+  // The quorum of an election must intersect every quorum of a write.
+  const failover = all - needed + 1 > needed ? { nodes: voters, votes, needed: all - needed + 1 } : undefined;
+  return { ...store, quorums: [{ nodes: voters, votes, needed }], failover, isSufficient: true };
+}
+
+const KEEPS_VOTERS: ReadonlySet<string> = new Set(['transfer-leadership', 'restart', 'finalize', 'add-learner']);

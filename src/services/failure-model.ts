@@ -1,0 +1,115 @@
+/**
+ * What a kind of service says about its failures, apart from the faults of the scenario: its own sources of disturbances, the roles of
+ * its nodes, and what it needs in order to answer. The estimate by incidents (`simulation/incidents/`), the survey of failure states and
+ * rare-event cycles know kinds only through this record.
+ */
+
+import type { Micros } from '../core/time.ts';
+import type { NodeId } from '../kernel/observation.ts';
+import type { CallSpec } from './egress.ts';
+import type { OutageRates } from './random-outages.ts';
+import type { Timing } from './recurrence.ts';
+import type { SystemSpec } from './service-kind.ts';
+
+export interface FailureModel<Spec> {
+  /** Necessary conditions for answering a request. Absent or undefined: none are known. `shareOf`: the requests that make a call. */
+  needs?(spec: Spec, system: SystemSpec, shareOf: (call: CallSpec) => number): ServiceNeeds | undefined;
+  /** Whether the running nodes can both serve and fail over. Rare-event cycles bias failures until they cannot. */
+  redundancy?(spec: Spec, system: SystemSpec): Redundancy;
+  /** A partition of its nodes by what the failure of one costs. Absent or undefined: all are alike. */
+  roles?(spec: Spec, system: SystemSpec): readonly NodeRole[] | undefined;
+  /** Its planned changes. */
+  changes?(spec: Spec): readonly ChangeSeries[];
+  /** The random outages of the whole service, drawn as in `random-outages.ts`. Their id is the name of the service. */
+  outages?(spec: Spec): OutageRates | undefined;
+  /** The service with these occurrences in place of its `changes` and `outages`. Required with either. */
+  only?(spec: Spec, occurrences: readonly PlannedOccurrence[]): Spec;
+  /** Why a short run cannot stand for any moment of a long one, as a clause; undefined if it can. */
+  historyDependence?(spec: Spec): string | undefined;
+}
+
+export interface NodeRole {
+  /** Completes "crash of …". */
+  readonly name: string;
+  /** Roles of the same type in different services are expected to cost about the same. */
+  readonly type: string;
+  readonly count: number;
+  /** The nodes, or a fault target that selects one of them when the fault is injected. */
+  readonly members: readonly NodeId[] | string;
+}
+
+/** A planned change that happens once or recurs. */
+export interface ChangeSeries extends Timing {
+  /** See `Series.id`. */
+  readonly id: string;
+  /** A noun such as `release`, and what is changed. */
+  readonly type: string;
+  readonly subject: string;
+  /** About how long a harmless occurrence takes. */
+  readonly length: Micros;
+  /** Absent: every occurrence is harmless. */
+  readonly defect?: ChangeDefect;
+}
+
+export interface ChangeDefect {
+  /** That an occurrence has the defect, in 0..1. */
+  readonly chance: number;
+  /** From the occurrence until the defect can show. */
+  readonly after: Micros;
+  /** How long it lasts at most. Null: until the next occurrence. */
+  readonly length: Micros | null;
+  /** The share of the requests that it can fail. */
+  readonly share: number;
+}
+
+export interface PlannedOccurrence {
+  /** The id of a `ChangeSeries`, or of the outages of a service. */
+  readonly id: string;
+  readonly at: Micros;
+  readonly isBad: boolean;
+  /** The length of an outage. A change takes as long as it takes. */
+  readonly length: Micros;
+}
+
+export interface Redundancy {
+  readonly nodes: number;
+  isEnough(isRunning: (node: NodeId) => boolean): boolean;
+}
+
+/** `needed` of the votes of these machines must be running and connected. */
+export interface VoteQuorum {
+  readonly nodes: readonly NodeId[];
+  readonly votes: readonly number[];
+  readonly needed: number;
+}
+
+export interface StoreNeeds {
+  readonly kind: 'store';
+  readonly name: string;
+  /** Every machine that hosts a replica. */
+  readonly nodes: readonly NodeId[];
+  /** One for each equal part of the key space. */
+  readonly quorums: readonly VoteQuorum[];
+  /** What replacing a leader needs, if that is more than serving does. */
+  readonly failover?: VoteQuorum;
+  /** Whether the quorums are enough as well, apart from the time that failovers take. */
+  readonly isSufficient: boolean;
+}
+
+export interface PoolNeeds {
+  readonly kind: 'servers';
+  readonly name: string;
+  readonly nodes: readonly NodeId[];
+  /** The share of the clients' steady load that each machine can serve at most. */
+  readonly capacities: readonly number[];
+  /** The required calls to other services, and the share of the requests that make each. */
+  readonly calls: readonly { readonly target: string; readonly share: number }[];
+}
+
+/** An external service needs only to be outside its own outages. */
+export interface ExternalNeeds {
+  readonly kind: 'outside';
+  readonly name: string;
+}
+
+export type ServiceNeeds = StoreNeeds | PoolNeeds | ExternalNeeds;
