@@ -26,6 +26,7 @@ import { TARGET_FORMS } from '../faults/target-forms.ts';
 import { isZeroIfAbsent } from '../measure/causes/cause-metrics.ts';
 import { DETECTION_ALIASES } from '../measure/detection/detection-metrics.ts';
 import { CAUSES } from '../measure/incidents/causes.ts';
+import { findMetric } from '../measure/metric-families.ts';
 import { AVAILABILITY_DEFINITIONS, metricInfo } from '../measure/metric-info.ts';
 import type { MetricMeaning } from '../measure/metric-meaning.ts';
 import type { Product } from '../products/product.ts';
@@ -248,8 +249,7 @@ function describe(kinds: readonly (Omit<ListEntry, 'parameters'> & { parameters?
 }
 
 const QUANTILES = ['mean', 'p50', 'p90', 'p99', 'p999', 'max'];
-const TIMES =
-  /^(failover|latency|pools\.<pool>\.(wait|sojourn)|batches\.<batch>\.(wait|response)|elections\.<group>\.takeover|detection\.<members>\.(firstSuspicion|timeToFullDetection|everybodyKnows)|alerts\.(<alert>\.)?timeTo(Detect|Reset)|repair\.timeToRepair)\./;
+const TIMES = /^(failover|latency|alerts\.(<alert>\.)?timeTo(Detect|Reset)|repair\.timeToRepair)\./;
 
 const WAYS: Readonly<Record<MetricMeaning['better'], string>> = {
   lower: 'lower is better',
@@ -297,7 +297,8 @@ function placeholders(name: string): string {
   const parts = name.split('.');
   const [first, second] = parts;
   const last = parts[parts.length - 1];
-  if (TIMES.test(name) && QUANTILES.includes(last)) return [...parts.slice(0, -1), '<quantile>'].join('.');
+  if ((TIMES.test(name) || findMetric(name)?.quantile !== undefined) && QUANTILES.includes(last))
+    return [...parts.slice(0, -1), '<quantile>'].join('.');
   if (first === 'load') return `load.<service>.${last}`;
   if (isZeroIfAbsent(name) && first !== 'errors') return `${first}.${second}.<${second}>.${last}`;
   if (first === 'services') return `services.<service>.${last}`;

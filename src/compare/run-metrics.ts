@@ -3,6 +3,7 @@
  * that mean nothing for a single run (confidence intervals), aliases (`availability.time.mean`), and those that are
  * infinite without downtime (`nines`), whose mean over seeds would be infinite or cover only the bad seeds.
  */
+import { findMetric } from '../measure/metric-families.ts';
 import { metricsOf } from '../measure/metrics.ts';
 import type { RunResult } from '../measure/result.ts';
 import { summarize } from '../measure/summarize.ts';
@@ -26,20 +27,16 @@ export function runMetrics(run: RunResult): Record<string, number> {
 /** By its name, whatever the run: there is no comparing by it. */
 export const isLeftOut = (name: string): boolean => LEFT_OUT.test(name) || LEFT_OUT_MEAN.test(name);
 
-const USUAL: readonly RegExp[] = [
-  /^availability\.time$/,
-  /^availability\.requests$/,
-  /^latency\..+\.p99$/,
-  /^pools\..+\.goodput$/,
-  /^batches\..+\.response\..+\.p50$/,
-  /^elections\..+\.(leaderless|staleWrites)$/,
-  /^detection\..+\.(timeToFullDetection\.mean|falsePositives)$/,
-];
+const USUAL: readonly RegExp[] = [/^availability\.time$/, /^availability\.requests$/, /^latency\..+\.p99$/];
 /** More would bury the question. */
 const MOST = 4;
 
-/** The default metrics for ranking, chosen from `names`: availability and p99 latency. Falls back to the first name. */
+/** The default metrics for ranking, chosen from `names`: availability, p99 latency, and those that declare `ranks`. Falls back to the first name. */
 export function usualMetrics(names: readonly string[]): string[] {
   const usual = USUAL.flatMap((pattern) => names.filter((name) => pattern.test(name)));
+  for (const name of names) {
+    const { metric, quantile = true } = findMetric(name) ?? {};
+    if (metric?.ranks === quantile) usual.push(name);
+  }
   return (usual.length === 0 ? names.slice(0, 1) : usual).slice(0, MOST);
 }

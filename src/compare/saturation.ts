@@ -1,4 +1,5 @@
 /** Finds the axis of a comparison that raises the load, and the variants in which a service no longer keeps up with it. */
+import { findMetric } from '../measure/metric-families.ts';
 import type { Comparison } from './comparison.ts';
 import { linesOf } from './grid.ts';
 
@@ -67,7 +68,8 @@ export function serviceOfLatency({ scenario: { targets = {} } }: Comparison, met
   if (!/\.(mean|p\d+|max)$/.test(metric)) return undefined;
   const client = /^latency\.(.+)\.[^.]+\.\w+$/.exec(metric)?.[1];
   if (client !== undefined) return Object.hasOwn(targets, client) ? targets[client] : undefined;
-  return /^(?:pools|batches)\.(.+?)\.(?:sojourn|wait|response)\./.exec(metric)?.[1];
+  const declared = findMetric(metric);
+  return declared?.metric.risesWithLoad ? declared.service : undefined;
 }
 
 function meansOf({ metrics, variants }: Comparison, metric: string): (number | undefined)[] {

@@ -1,5 +1,8 @@
 /** A kind of service with the parts that each layer asks of it. */
 
+import type { KindReport } from '../report/kind-report.ts';
 import type { SimulatedKind } from '../simulation/simulated-kind.ts';
 
-export interface Kind extends SimulatedKind {}
+export interface Kind extends SimulatedKind {
+  readonly report?: KindReport;
+}

@@ -1,43 +1,125 @@
 /**
- * The metric families that summaries, expectations and comparisons know. Registering a kind of service adds its family. The families
- * that are defined in this layer are listed here, so that stored results can be read without loading the services.
+ * The metric families that summaries, expectations and comparisons know: those of features, which are listed here, and those that
+ * the kinds of services add when they are registered.
  */
 
-import { batchFamily } from '../kinds/batch/measure/batch-metrics.ts';
-import { cacheFamily } from '../kinds/cache/measure/cache-metrics.ts';
-import { regionFamily } from '../kinds/cache/measure/region-metrics.ts';
-import { poolFamily } from '../kinds/pool/measure/pool-metrics.ts';
-import { electionFamily } from '../kinds/worker-group/measure/election-metrics.ts';
 import { backupFamily } from './backups/backup-metrics.ts';
 import { compressionFamily, securityFamily } from './channels/channel-metrics.ts';
 import { configFamily } from './config-changes/config-metrics.ts';
 import { detectionFamily } from './detection/detection-metrics.ts';
-import type { MetricFamily } from './metric-family.ts';
+import { type DeclaredMetric, type MetricFamily, sectionOf, WITHOUT_TOTALS } from './metric-family.ts';
+import { QUANTILE_METRICS } from './metric-meaning.ts';
 import { storeFamily } from './replication/store-metrics.ts';
+import type { RunResult, Summary } from './result.ts';
 
 const families = new Map<string, MetricFamily>();
 
 /** By section, in the order of the sections in a summary. */
 export const metricFamilies: ReadonlyMap<string, MetricFamily> = families;
 
-/** Throws if another family has the same section. */
-export function addMetricFamily(family: MetricFamily): void {
-  const { section } = family;
-  if ((families.get(section) ?? family) !== family) throw new Error(`the metric section "${section}" is taken`);
-  families.set(section, family);
+/** The other keys of `RunResult` and `Summary`, and the first parts of the other metrics' names. */
+const RESERVED =
+  `alerts availability causes changes cost downtime errors errorsByService events extrapolatedSeconds failover
+  failoverByStore failovers fastForward fingerprint histories incidents latency latencyOverTime latencySimulated load lostRequests
+  objective rareEvents repair seed services skippedSeconds system timeline unanswered violations virtualSeconds
+  windowedUserUptime`.split(/\s+/);
+
+const CHOICES = {
+  unit: ['seconds', 'share', 'bytes', 'count', 'per second', 'money', 'number'],
+  better: ['lower', 'higher', 'neither'],
+  over: ['mean', 'sum', 'max', 'quantiles'],
+} as const;
+
+const isName = (name: unknown): boolean => typeof name === 'string' && /^[a-z][A-Za-z\d]*$/.test(name) && !(name in {});
+
+function problemOf({ section, metrics, title = '' }: MetricFamily): string | undefined {
+  if (!isName(section)) return 'needs a name of letters and digits, such as "locks"';
+  if (families.has(section) || RESERVED.includes(section)) return 'is taken: choose another name';
+  if (typeof title !== 'string') return 'needs a text as its title';
+  if (typeof metrics !== 'object' || metrics === null) return 'needs `metrics`, by name';
+  for (const [name, metric] of Object.entries(metrics)) {
+    if (!isName(name) || name === 'series' || name === WITHOUT_TOTALS)
+      return `cannot have a metric called "${name}": choose another name of letters and digits`;
+    if (typeof (metric?.title ?? '') !== 'string') return `needs a text as the title of ${name}`;
+    const given = { ...metric, over: metric?.over ?? 'mean' };
+    for (const [key, choices] of Object.entries<readonly unknown[]>(CHOICES)) {
+      if (!choices.includes(given[key as keyof typeof CHOICES]))
+        return `needs \`${key}\` of ${name} to be one of ${choices.join(', ')}`;
+    }
+  }
+  return undefined;
 }
 
-for (const family of [
-  poolFamily,
-  cacheFamily,
-  regionFamily,
-  batchFamily,
-  storeFamily,
-  electionFamily,
-  detectionFamily,
-  backupFamily,
-  configFamily,
-  compressionFamily,
-  securityFamily,
-])
+/** RangeError if the declaration is invalid, or if another family has the same section. */
+export function addMetricFamily(family: MetricFamily): void {
+  if (families.get(family.section) === family) return;
+  const problem = problemOf(family);
+  if (problem !== undefined) throw new RangeError(`the metric section "${family.section}" ${problem}`);
+  const positionOf = ({ position = Number.MAX_VALUE }: MetricFamily): number => position;
+  const all = [...families.values(), family].sort((a, b) => positionOf(a) - positionOf(b));
+  families.clear();
+  for (const each of all) families.set(each.section, each);
+}
+
+for (const family of [storeFamily, detectionFamily, backupFamily, configFamily, compressionFamily, securityFamily])
   addMetricFamily(family);
+
+export interface MeasuredBy {
+  readonly family: MetricFamily;
+  readonly service: string;
+  /** The family's `Run` or `Summarized`. */
+  readonly measured: unknown;
+}
+
+/** What the families have measured of each service. */
+export const measurementsOf = (result: RunResult | Summary): MeasuredBy[] =>
+  [...families.values()].flatMap((family) =>
+    Object.entries(sectionOf(result, family) ?? {}).map(([service, measured]) => ({ family, service, measured })),
+  );
+
+export interface FoundMetric {
+  readonly family: MetricFamily;
+  readonly service: string;
+  readonly metric: DeclaredMetric;
+  /** Present if the metric has quantiles. */
+  readonly quantile?: keyof typeof QUANTILE_METRICS;
+}
+
+/** The declaration behind a whole name; undefined if no family has it. Names of services, classes and users may contain dots. */
+export function findMetric(name: string): FoundMetric | undefined {
+  const [section, ...parts] = name.split('.');
+  const family = families.get(section);
+  const last = parts.at(-1) as keyof typeof QUANTILE_METRICS;
+  for (let i = 1; family !== undefined && i < parts.length; i++) {
+    if (!Object.hasOwn(family.metrics, parts[i])) continue;
+    const metric = family.metrics[parts[i]];
+    const quantile = metric.over === 'quantiles' ? last : undefined;
+    const keyParts = parts.length - 1 - i - (quantile === undefined ? 0 : 1);
+    const fits = metric.by === undefined ? keyParts === 0 : keyParts > 0;
+    if (fits && (quantile === undefined || Object.hasOwn(QUANTILE_METRICS, quantile)))
+      return { family, service: parts.slice(0, i).join('.'), metric, quantile };
+  }
+  return undefined;
+}
+
+/** The declarations that a report of the summary needs where their plug-ins are not loaded, as plain data. */
+export const storedFamilies = (summary: Summary): MetricFamily[] =>
+  [...families.values()]
+    .filter((family) => family.position === undefined && sectionOf(summary, family) !== undefined)
+    .map(({ section, title, metrics, needsNoClients }) =>
+      JSON.parse(JSON.stringify({ section, title, metrics, needsNoClients })),
+    );
+
+/** The first answer that a family gives about the service. */
+export function askFamilies<T>(
+  result: RunResult | Summary,
+  service: string,
+  ask: (family: MetricFamily, measured: unknown) => T | undefined,
+): T | undefined {
+  for (const family of families.values()) {
+    const section = sectionOf(result, family) ?? {};
+    const answer = Object.hasOwn(section, service) ? ask(family, section[service]) : undefined;
+    if (answer !== undefined) return answer;
+  }
+  return undefined;
+}

@@ -1,35 +1,83 @@
-/** The metrics of one kind of service, named `<section>.<service>.<metric>`. */
+/**
+ * The metrics `<section>.<service>.<metric>` of one kind of service or one feature. Each metric is declared once. Its aggregation over
+ * runs, its names in expectations, `list` and `compare`, and its rows in CSV files and tables follow from the declaration.
+ */
 
-import { groupByName, meanOverRuns } from './aggregate-runs.ts';
-import type { MetricMeaning } from './metric-meaning.ts';
-import { QUANTILE_METRICS } from './metric-meaning.ts';
-import type { MeanOverRuns, RunResult, Summary } from './result.ts';
+import { createHistogram, type HistogramData } from '../core/statistics/histogram.ts';
+import { groupByName, meanOverRuns, quantilesOf } from './aggregate-runs.ts';
+import { type MetricMeaning, type QUANTILE_METRICS, QUANTILE_NAMES } from './metric-meaning.ts';
+import type { MeanOverRuns, Quantiles, RunResult, Summary } from './result.ts';
+
+type Values = Readonly<Record<string, unknown>>;
+
+export interface DeclaredMetric<Run = never, Summarized = never> extends MetricMeaning {
+  /** What reports call it. Absent: its name. */
+  readonly title?: string;
+  /**
+   * How the runs are aggregated. The default, `mean`, has a 95 % interval and covers the runs that have the metric. With `quantiles`, a
+   * run measures a histogram, all runs are pooled, and the metrics are `<name>.p50` and so on.
+   */
+  readonly over?: 'mean' | 'sum' | 'max' | 'quantiles';
+  /** The largest possible value, at which the interval of a mean ends. Default: none. */
+  readonly most?: number;
+  /** A `MetricMeter` also keeps it over time, and the report draws that series. */
+  readonly series?: boolean;
+  /** The kind itself accounts for skipped and fast-forwarded time. Otherwise a `MetricMeter` leaves it out of a run that has such time. */
+  readonly coversSkippedTime?: boolean;
+  /** It follows single keys or sessions, so the statistical fast-forward omits it. */
+  readonly perKey?: boolean;
+  /** `compare` ranks by it unless metrics are named. Quantiles name the one to rank by. */
+  readonly ranks?: true | keyof typeof QUANTILE_METRICS;
+  /** It is a time that rises when the service saturates. */
+  readonly risesWithLoad?: boolean;
+  /** There is one for each class or user of the service's jobs: `<name>.<class>`. */
+  readonly by?: 'class' | 'user';
+  /** Computes its value in a run of `seconds`. Absent: the run has a field of its name. */
+  of?(run: Run, seconds: number): number | undefined;
+  /** Reads it from the summary, which has no field of its name. */
+  from?(summary: Summarized): number | MeanOverRuns | Quantiles;
+}
 
 /** `Run` is what one run measured of one service, and `Summarized` the same over all runs. Both are stored as JSON. */
 export interface MetricFamily<Run = unknown, Summarized = unknown> {
   /** The first part of the metrics' names, and their key in `RunResult` and `Summary`. */
   readonly section: string;
-  /** The metrics that every service of the kind may have. */
-  readonly metrics: Readonly<Record<string, DeclaredMetric>>;
+  /** In the order of tables and lists. */
+  readonly metrics: Readonly<Record<string, DeclaredMetric<Run, Summarized>>>;
   /** The heading of a table of `metrics` in the reports. Absent if the reports have a layout of their own for this family. */
   readonly title?: string;
-  /** `seconds`: the simulated time of each run. */
-  summarize(runs: readonly Run[], seconds: readonly number[]): Summarized;
-  /** The values by name, without section and service. */
-  values(summary: Summarized): Iterable<readonly [string, number]>;
-  /** For a kind that takes work other than calls, such as jobs: how many arrived and how many were completed in the measured period. */
-  work?(run: Run): { readonly offered: number; readonly completed: number };
-  /** The meaning of a whole name that does not end in a key of `metrics`, such as that of a quantile. */
-  meaning?(name: string): MetricMeaning | undefined;
+  /** The place of a built-in family among the others. A family without one comes last, and results store its declaration. */
+  readonly position?: number;
+  /** Its services are of interest without clients, so the summary does not say that availability was not measured. */
+  readonly needsNoClients?: boolean;
+  /** What its services spread over their nodes, in the plural. The report draws their Lorenz curves. */
+  readonly spreads?: string;
+  /** For a kind that takes work other than calls. */
+  readonly work?: {
+    /** In the plural, such as `jobs`. */
+    readonly name: string;
+    /** How many arrived and how many were completed in the measured period. */
+    count(run: Run): { readonly offered: number; readonly completed: number };
+  };
+  /** Absent: `aggregateMetrics`. `seconds` has the simulated time of each run. */
+  summarize?(runs: readonly Run[], seconds: readonly number[]): Summarized;
+  /** Completes the stored summary of an earlier version, in place. */
+  upgrade?(summary: Summarized): void;
+  /** The share of the service's CPU in use. Absent: the mean over its nodes. */
+  utilization?(summary: Summarized): number;
+  /** US dollars in the measured period, for a service that is billed by its use. */
+  cost?(run: Run): number;
+  /** For servers whose callers retry: the attempts completed per run, and the share of retries among all attempts. */
+  attempts?(summary: Summarized): { readonly completed: number; readonly retryShare: number };
   /** Sentences for the reports, below the table of `title`: what a reader must not miss about a service. */
   notes?(service: string, summary: Summarized): readonly string[];
-  /** The charts of one service in the run that the report draws. */
+  /** Further charts of one service in the run that the report draws. */
   charts?(run: Run): readonly DeclaredChart[];
 }
 
 /** A line chart over simulated time. */
 export interface DeclaredChart {
-  /** The name of the chart's files: `[a-z-]+`. */
+  /** The name of the chart's files: `[a-z0-9-]+`. */
   readonly name: string;
   readonly title: string;
   /** What the chart shows and how to read it, in one or two sentences. */
@@ -39,29 +87,87 @@ export interface DeclaredChart {
   readonly points: readonly { readonly series: string; readonly seconds: number; readonly value: number }[];
 }
 
-export interface DeclaredMetric extends MetricMeaning {
-  /** What reports call it. Absent: its name. */
-  readonly title?: string;
-}
-
-/** A family in which a run measures one number for each metric. The summary has their means with 95 % intervals. */
-export const scalarFamily = (
-  declaration: Pick<MetricFamily<Readonly<Record<string, number>>>, 'section' | 'metrics' | 'title' | 'charts'>,
-): MetricFamily<Readonly<Record<string, number>>, Readonly<Record<string, MeanOverRuns>>> => ({
-  ...declaration,
-  summarize: (runs) => Object.fromEntries([...groupByName(runs)].map(([name, values]) => [name, meanOverRuns(values)])),
-  values: (summary) => Object.entries(summary).map(([name, { mean }]) => [name, mean]),
+export const titled = (title: string, unit: MetricMeaning['unit'], better: MetricMeaning['better']) => ({
+  title,
+  unit,
+  better,
 });
 
-/** The meaning of the quantile that `pattern` captures from a name; undefined if it captures none. */
-export function quantileMeaning(pattern: RegExp, name: string): MetricMeaning | undefined {
-  const quantile = pattern.exec(name)?.[1];
-  return Object.entries(QUANTILE_METRICS).find(([known]) => known === quantile)?.[1];
+/** Marks a run, and then its summary, in which metrics were left out because time was skipped. It is no metric. */
+export const WITHOUT_TOTALS = 'withoutTotals';
+
+export const summaryOf = <Run, Summarized>(
+  family: MetricFamily<Run, Summarized>,
+  runs: readonly Run[],
+  seconds: readonly number[],
+): Summarized => family.summarize?.(runs, seconds) ?? aggregateMetrics(family.metrics, runs, seconds);
+
+/** The summary that follows from the declarations. It lacks the metrics that no run has, and the sums and maxima that some run lacks. */
+export function aggregateMetrics<Run, Summarized = Values>(
+  metrics: Readonly<Record<string, DeclaredMetric<Run>>>,
+  runs: readonly Run[],
+  seconds: readonly number[],
+): Summarized {
+  const summary: Record<string, unknown> = {};
+  for (const [name, metric] of Object.entries(metrics)) {
+    const { of, from, by, over } = metric;
+    const measured = runs
+      .map((run, i) => (of === undefined ? (run as Values)[name] : of(run, seconds[i])))
+      .filter((value) => value !== undefined);
+    const needed = over === 'sum' || over === 'max' ? runs.length : 1;
+    if (from !== undefined || measured.length < needed) continue;
+    summary[name] =
+      by === undefined
+        ? aggregate(metric, measured)
+        : Object.fromEntries([...groupByName(measured as Values[])].map(([key, all]) => [key, aggregate(metric, all)]));
+  }
+  const marks = runs.filter((run) => WITHOUT_TOTALS in (run as Values)).map(() => 1);
+  if (marks.length > 0) summary[WITHOUT_TOTALS] = meanOverRuns(marks);
+  return summary as Summarized;
 }
+
+function aggregate({ over, most = Infinity }: DeclaredMetric, measured: readonly unknown[]) {
+  if (over === 'quantiles') {
+    const pooled = createHistogram();
+    for (const histogram of measured) pooled.merge(histogram as HistogramData);
+    return quantilesOf(pooled);
+  }
+  const values = measured as readonly number[];
+  if (over === 'sum') return values.reduce((sum, value) => sum + value);
+  if (over === 'max') return values.reduce((max, value) => Math.max(max, value));
+  return meanOverRuns(values, [values.some((value) => value < 0) ? -Infinity : 0, most]);
+}
+
+/** The metrics that one service has in a summary, without section and service. An empty histogram has only its count. */
+export function valuesOf({ metrics }: MetricFamily, summary: unknown): Map<string, number> {
+  const values = new Map<string, number>();
+  for (const [name, { over, by, from }] of Object.entries(metrics)) {
+    const found = from === undefined ? (summary as Values)[name] : from(summary);
+    if (found === undefined) continue;
+    for (const [key, value] of by === undefined ? [['', found] as const] : Object.entries(found as Values)) {
+      const prefix = by === undefined ? name : `${name}.${key}`;
+      if (over !== 'quantiles') values.set(prefix, typeof value === 'number' ? value : (value as MeanOverRuns).mean);
+      else if ((value as Quantiles).count === 0) values.set(`${prefix}.count`, 0);
+      else for (const [quantile, at] of Object.entries(value as Quantiles)) values.set(`${prefix}.${quantile}`, at);
+    }
+  }
+  return values;
+}
+
+/** The whole names of all metrics that a service may have. */
+export const namesOf = (
+  { section, metrics }: MetricFamily,
+  service: string,
+  jobs: readonly { readonly name: string; readonly user: string }[] = [],
+): string[] =>
+  Object.entries(metrics).flatMap(([name, { over, by }]) =>
+    (by === undefined ? [name] : jobs.map((job) => `${name}.${by === 'user' ? job.user : job.name}`))
+      .flatMap((each) => (over === 'quantiles' ? QUANTILE_NAMES.map((quantile) => `${each}.${quantile}`) : each))
+      .map((each) => `${section}.${service}.${each}`),
+  );
 
 /** A family's part of a run's result or of a summary, by service; undefined without such services. */
 export const sectionOf = (
   result: RunResult | Summary,
-  { section }: MetricFamily,
-): Readonly<Record<string, unknown>> | undefined =>
-  (result as unknown as Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>>)[section];
+  { section }: Pick<MetricFamily, 'section'>,
+): Values | undefined => (result as unknown as Readonly<Record<string, Values | undefined>>)[section];

@@ -4,8 +4,8 @@ import { nearestName } from '../core/nearest-name.ts';
 import { ALERT_METRICS } from './alerts/alert-metrics.ts';
 import { SERVICE_METRICS } from './causes/cause-metrics.ts';
 import { CHANGE_METRICS } from './changes/change-metrics.ts';
-import { metricFamilies } from './metric-families.ts';
-import { type MetricMeaning, means } from './metric-meaning.ts';
+import { findMetric } from './metric-families.ts';
+import { type MetricMeaning, means, QUANTILE_METRICS } from './metric-meaning.ts';
 import { OBJECTIVE_METRICS } from './objective/objective.ts';
 import { REPAIR_METRICS } from './repair/repair-metrics.ts';
 
@@ -51,8 +51,12 @@ const figureOf = (name: string, known: Readonly<Record<string, MetricMeaning>>):
 
 /** An unknown name is a plain number with no better direction. */
 export function metricInfo(name: string): MetricMeaning {
-  const family = metricFamilies.get(name.split('.')[0]);
-  if (family !== undefined) return family.meaning?.(name) ?? figureOf(name, family.metrics) ?? NUMBER;
+  const declared = findMetric(name);
+  if (declared?.quantile === 'count') return QUANTILE_METRICS.count;
+  if (declared !== undefined) {
+    const { unit, better, unbounded } = declared.metric;
+    return { unit, better, ...(unbounded && { unbounded }) };
+  }
   if (name.startsWith('services.')) return figureOf(name, SERVICE_METRICS) ?? NUMBER;
   if (name.startsWith('alerts.')) return figureOf(name, ALERT_METRICS) ?? NUMBER;
   if (name.startsWith('objective.')) return figureOf(name, OBJECTIVE_METRICS) ?? NUMBER;

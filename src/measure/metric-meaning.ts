@@ -23,3 +23,9 @@ export const QUANTILE_METRICS = {
   p999: means('seconds', 'lower'),
   max: means('seconds', 'lower'),
 } as const satisfies Readonly<Record<string, MetricMeaning>>;
+
+/** The quantile names, with the most commonly used first. */
+export const QUANTILE_NAMES = ['p50', 'p90', 'p99', 'p999', 'mean', 'max', 'count'] as const;
+
+/** Declares a distribution of times. */
+export const TIMES = { unit: 'seconds', better: 'lower', over: 'quantiles' } as const;

@@ -8,12 +8,7 @@
  * | `windowedUserUptime.<seconds>` | MCR of that window |
  * | `failover.<quantile>`, `failover.<store>.<quantile>`, `latency.<client>.<operation>.<quantile>` | `count`, `mean`, `p50`, `p90`, `p99`, `p999`, `max`; of latencies also `unanswered`, the requests that are missing from them |
  * | `load.<service>.<measure>` | `mean`, `stddev`, `cv`, `peakToMean`, `jain`, `gini` |
- * | `pools.<service>.<metric>` | see `pools/pool-metrics.ts`; means over runs |
- * | `batches.<service>.<metric>` | see `batches/batch-metrics.ts`; means over runs |
- * | `stores.<service>.<metric>` | see `replication/store-metrics.ts`; means over runs |
- * | `elections.<service>.<metric>` | see `elections/election-metrics.ts`; means over runs |
- * | `detection.<service>.<metric>` | see `detection/detection-metrics.ts`; means over runs |
- * | `<section>.<service>.<metric>` | of any other kind of service; see `metric-family.ts` |
+ * | `<section>.<service>.<metric>` | declared by a kind of service or a feature; see `metric-family.ts` |
  * | `alerts.<metric>`, `alerts.<alert>.<metric>` | see `alerts/alert-metrics.ts`; of all that page, and of each |
  * | `repair.<metric>`, `repair.<action>.<metric>` | see `repair/repair-metrics.ts`; downtime over all runs |
  * | `objective.<metric>` | see `objective/objective.ts`; counts are means over runs |
@@ -31,8 +26,8 @@ import { alertMetrics } from './alerts/alert-metrics.ts';
 import { causeMetrics, isZeroIfAbsent } from './causes/cause-metrics.ts';
 import { changeMetrics } from './changes/change-metrics.ts';
 import { CAUSES } from './incidents/causes.ts';
-import { metricFamilies } from './metric-families.ts';
-import { sectionOf } from './metric-family.ts';
+import { measurementsOf } from './metric-families.ts';
+import { valuesOf } from './metric-family.ts';
 import { objectiveMetrics } from './objective/objective.ts';
 import type { RareDowntime } from './rare-events/rare-events-summary.ts';
 import { repairMetrics } from './repair/repair-metrics.ts';
@@ -72,10 +67,8 @@ export function metricsOf(summary: Summary): ReadonlyMap<string, number> {
   for (const [service, { mean, stddev, cv, peakToMean, jain, gini }] of Object.entries(summary.load)) {
     addAll(metrics, `load.${service}`, { mean, stddev, cv, peakToMean, jain, gini });
   }
-  for (const family of metricFamilies.values()) {
-    for (const [service, summarized] of Object.entries(sectionOf(summary, family) ?? {})) {
-      for (const [name, value] of family.values(summarized)) metrics.set(`${family.section}.${service}.${name}`, value);
-    }
+  for (const { family, service, measured } of measurementsOf(summary)) {
+    for (const [name, value] of valuesOf(family, measured)) metrics.set(`${family.section}.${service}.${name}`, value);
   }
   if (summary.alerts !== undefined) {
     for (const [name, value] of alertMetrics(summary.alerts)) metrics.set(`alerts.${name}`, value);

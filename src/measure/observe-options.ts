@@ -3,10 +3,6 @@
 import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
-import type { ObservedBatch } from '../kinds/batch/measure/watch-batches.ts';
-import type { CallWatcher } from '../kinds/pool/measure/call-log.ts';
-import type { ServerUse } from '../kinds/pool/measure/server-use-log.ts';
-import type { ObservedPool } from '../kinds/pool/measure/watch-pools.ts';
 import type { ObservedAlerts } from './alerts/watch-alerts.ts';
 import type { ObservedService } from './causes/watch-system.ts';
 import type { DegradationOf } from './incidents/fault-log.ts';
@@ -41,14 +37,10 @@ export interface ObserveRunOptions {
   readonly nodes: readonly string[];
   /** All services, whatever their kind. */
   readonly system: readonly ObservedService[];
-  readonly services: readonly ObservedStore[];
   /** By store: its lost writes, given those that the observers have counted. Absent for a store that has nothing to add. */
   readonly lostWrites?: ReadonlyMap<string, (counted: number) => number>;
-  /** Absent: none. */
-  readonly pools?: readonly ObservedPool[];
-  readonly batches?: readonly ObservedBatch[];
-  /** Starts further observers of services. The returned function gives their sections of the result. */
-  readonly observeServices?: (run: MeasuredRun) => () => Readonly<Record<string, unknown>>;
+  /** Starts the observers of the services. */
+  readonly observeServices?: (run: MeasuredRun) => readonly ServiceObserver[];
   /** Absent if the scenario has no alerts. */
   readonly alerts?: ObservedAlerts;
   readonly clients: readonly ObservedClient[];
@@ -65,22 +57,31 @@ export interface ObserveRunOptions {
   readonly timeline: boolean;
   /** The latencies of the steady states in which time is skipped. */
   readonly steady?: SteadyStateLatencies;
-  /** What the servers of a pool have counted so far, numbered as in its `nodes`. Without it pools have no busy shares and queues. */
-  readonly use?: (pool: string, server: number) => ServerUse;
-  /** Subscribes a watcher to the calls to a pool. Without it pools have no goodput. */
-  readonly watchCalls?: (pool: string, watcher: CallWatcher) => void;
-  /** When the requests that are at a server of a pool have arrived. Without it none are. */
-  readonly arrivals?: (pool: string, server: number) => readonly Micros[];
 }
 
 /** What an observer of a kind of service is given. */
 export interface MeasuredRun {
   /** The observations until the end of the measured period. */
   readonly trace: ReturnType<typeof observeUntil>;
+  /** All observations, including the outcomes of the requests that were in flight at the end. */
+  readonly wholeTrace: Trace;
   /** Node names by id. */
   readonly names: readonly string[];
   readonly period: { readonly start: Micros; readonly end: Micros };
   /** Whether this run keeps a timeline for the charts. */
   readonly timeline: boolean;
   readonly degradationOf: DegradationOf;
+}
+
+/** Observes services, and never influences the run. */
+export interface ServiceObserver {
+  /** Its groups of replicas, whose lost writes, copies and leaders the shared observers then follow. */
+  readonly stores?: readonly ObservedStore[];
+  /** See `RunObserver`. */
+  readonly nextLook?: Micros;
+  look?(now: Micros): void;
+  /** Called once, at the end of the run. What it has measured, by section and then by service. */
+  finish?(): Readonly<Record<string, unknown>>;
+  /** After `finish`: the load of a node, if the service counts it itself. Undefined for another service. */
+  load?(service: string, node: NodeId): { readonly requests: number; readonly queueMean?: number } | undefined;
 }

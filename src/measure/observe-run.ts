@@ -16,7 +16,7 @@ import { watchLatency } from './latency.ts';
 import { watchLoad } from './load.ts';
 import { observeUntil } from './measured-requests.ts';
 import { watchObjective } from './objective/watch-objective.ts';
-import type { MeasuredRun, ObserveRunOptions } from './observe-options.ts';
+import type { MeasuredRun, ObservedStore, ObserveRunOptions } from './observe-options.ts';
 import { type NodeUses, observeServices } from './observe-services.ts';
 import { watchRepairs } from './repair/watch-repairs.ts';
 import type { HistoryVerdict, RunResult, Violation } from './result.ts';
@@ -65,15 +65,15 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
   const services = observeServices(options, within);
   const alerts = options.alerts && watchAlerts(within, options.alerts);
   const repairs = options.repairs && watchRepairs(within, options.repairs, period);
-  const timeline = options.timeline ? observeTimeline(options, within) : undefined;
+  const timeline = options.timeline ? observeTimeline(options, services.stores, within) : undefined;
   const costs = options.changes === true ? watchCosts(trace, clients, period, downtime.causes) : undefined;
 
   return {
     get nextLook() {
-      return services.pools.nextLook;
+      return services.nextLook();
     },
     look(now) {
-      services.pools.look(now);
+      services.look(now);
       downtime.look(now);
       throughput.look(now);
     },
@@ -138,10 +138,11 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
 
 /** The timeline of the first store that has a leader, with the planned changes of all services. */
 function observeTimeline(
-  { services, nodes: names, start, end }: ObserveRunOptions,
+  { nodes: names, start, end }: ObserveRunOptions,
+  stores: readonly ObservedStore[],
   trace: MeasuredRun['trace'],
 ): (places: readonly ProbePlace[], faults: FaultLog['faults']) => Timeline {
-  const store = services.find(({ writesNeed }) => writesNeed === undefined);
+  const store = stores.find(({ writesNeed }) => writesNeed === undefined);
   const timeline = watchTimeline(trace, { service: store?.name ?? '', names, nodes: store?.voters ?? [], start, end });
   const watchedChanges = watchChanges(trace, names, end);
   return (places, faults) => {

@@ -1,15 +1,13 @@
 /**
  * The result of one run (`RunResult`, plain data that crosses threads) and of a set of runs (`Result`, the contents of
- * result.json). Times are in seconds and shares in 0..1. Each kind of service and each feature defines its own section.
+ * result.json). Times are in seconds and shares in 0..1. Each feature defines its own section, and each kind of
+ * service adds its own in its `index.ts`.
  *
  * A request counts if it was made in the measured period, at the time when it was made and with its final outcome: the run
  * continues until the last such request has ended. Jobs count with the state that they have at that time.
  */
 
 import type { HistogramData } from '../core/statistics/histogram.ts';
-import type { BatchSummary, RunBatch } from '../kinds/batch/measure/batch-result.ts';
-import type { PoolSummary, RunPool } from '../kinds/pool/measure/pool-result.ts';
-import type { ElectionSummary, RunElection } from '../kinds/worker-group/measure/election-result.ts';
 import type { AlertsSummary, RunAlerts } from './alerts/alert-result.ts';
 import type { AvailabilityEstimate, RequestCounts, WindowedUptime } from './availability/availability-result.ts';
 import type { ProbeCoverage } from './availability/probe-coverage.ts';
@@ -18,6 +16,7 @@ import type { ChangeSummary, RunChange } from './changes/change-result.ts';
 import type { DetectionSummary, RunDetection } from './detection/detection-result.ts';
 import type { FastForwardSummary, RunFastForward } from './fast-forward/fast-forward-result.ts';
 import type { Failover, Incident } from './incidents/incident-result.ts';
+import type { MetricFamily } from './metric-family.ts';
 import type { ObjectiveSummary, RunObjective } from './objective/objective.ts';
 import type { CycleMoments } from './rare-events/cycle-moments.ts';
 import type { RareEventsSummary } from './rare-events/rare-events-summary.ts';
@@ -118,12 +117,8 @@ export interface RunResult {
   /** The same requests by service, cause and fault source. This and `system` are absent in runs of version 0.1.0. */
   readonly lostRequests?: readonly LostRequestCount[];
   readonly system?: RunSystem;
-  /** By service; absent without any. */
-  readonly pools?: Readonly<Record<string, RunPool>>;
-  readonly batches?: Readonly<Record<string, RunBatch>>;
   /** By replicated store. A store with consensus has only its lost writes here. Absent without stores. */
   readonly stores?: Readonly<Record<string, StoreFigures>>;
-  readonly elections?: Readonly<Record<string, RunElection>>;
   readonly detection?: Readonly<Record<string, RunDetection>>;
   /** Absent if the scenario has no alerts. */
   readonly alerts?: RunAlerts;
@@ -193,11 +188,7 @@ export interface Summary {
   readonly causes?: CauseTables;
   readonly system?: SystemSummary;
   readonly violations: number;
-  /** By service; absent without any. */
-  readonly pools?: Readonly<Record<string, PoolSummary>>;
-  readonly batches?: Readonly<Record<string, BatchSummary>>;
   readonly stores?: Readonly<Record<string, StoreSummary>>;
-  readonly elections?: Readonly<Record<string, ElectionSummary>>;
   readonly detection?: Readonly<Record<string, DetectionSummary>>;
   readonly alerts?: AlertsSummary;
   /** Absent if the scenario has no repair rules. */
@@ -273,6 +264,8 @@ export interface Result {
     readonly histories?: readonly HistoryVerdict[];
   }[];
   readonly summary: Summary;
+  /** The declarations of the sections that plug-ins added to the summary. Absent if there are none. */
+  readonly metricFamilies?: readonly MetricFamily[];
   readonly violations: readonly Violation[];
   readonly expectations: readonly ExpectationOutcome[];
   /** Present if runs were added until the number of nines was known well enough. */

@@ -9,7 +9,7 @@
  * - rare events: cycles of all runs together, see `rare-events/`.
  * - load: nodes and measures of imbalance averaged over runs; averaging nodes first would hide a hot spot that moves.
  *   Servers of a pool are compared by what they served per time that they were on.
- * - pools and batch clusters: see `pools/summarize-pool.ts` and `batches/summarize-batch.ts`.
+ * - the metrics of services: as their families declare; see `metric-family.ts`.
  */
 
 import { getOrCreate } from '../core/get-or-create.ts';
@@ -26,7 +26,7 @@ import { estimateAvailability } from './intervals/estimate-availability.ts';
 import { type IntervalContext, NO_SCENARIO } from './intervals/fault-survey.ts';
 import { AVAILABILITY_MEASURES, runLosses } from './intervals/run-losses.ts';
 import { metricFamilies } from './metric-families.ts';
-import { sectionOf } from './metric-family.ts';
+import { sectionOf, summaryOf } from './metric-family.ts';
 import { summarizeObjective } from './objective/objective.ts';
 import { addMoments } from './rare-events/cycle-moments.ts';
 import { estimateRareEvents } from './rare-events/estimate-rare-events.ts';
@@ -75,7 +75,7 @@ function serviceSections(runs: readonly RunResult[]): Record<string, unknown> {
     const seconds = measured.map(({ virtualSeconds }) => virtualSeconds);
     const services = [...groupByName(measured.map((run) => sectionOf(run, family)))];
     if (services.length === 0) continue;
-    sections[family.section] = Object.fromEntries(services.map(([name, of]) => [name, family.summarize(of, seconds)]));
+    sections[family.section] = Object.fromEntries(services.map(([name, of]) => [name, summaryOf(family, of, seconds)]));
   }
   return sections;
 }

@@ -1,9 +1,11 @@
 /** Reads the result.json or comparison.json of any released version, and the runs that belong to a result. It writes nothing. */
+
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { readRecords } from '../campaigns/journal/journal.ts';
 import type { Comparison } from '../compare/comparison.ts';
 import { withPlaces } from '../compare/rank.ts';
+import { addMetricFamily, measurementsOf, metricFamilies } from '../measure/metric-families.ts';
 import type { Result, RunResult } from '../measure/result.ts';
 import { isSameBuild } from './build.ts';
 import { decodeText, explain } from './input.ts';
@@ -43,7 +45,7 @@ export function readStoredReport(path: string, version: string): StoredReport {
     );
   }
   const isComparison = basename(file) === 'comparison.json' || 'variants' in stored;
-  if (!isComparison) addUnfinishedJobs(stored as Partial<Result>);
+  if (!isComparison) adoptMetrics(file, stored as Partial<Result>);
   const damage = isComparison ? comparisonDamage(stored) : resultDamage(stored);
   if (damage !== undefined) throw damaged(file, damage);
   if (!isComparison) return { file, result: stored as unknown as Result };
@@ -52,13 +54,16 @@ export function readStoredReport(path: string, version: string): StoredReport {
   return { file, comparison: withPlaces(comparison as unknown as Comparison) };
 }
 
-/** The first release did not store them. They are the jobs that neither finished nor failed. */
-function addUnfinishedJobs({ summary }: Partial<Result>): void {
-  for (const batch of Object.values(summary?.batches ?? {})) {
-    if (!batch?.submitted || batch.unfinished !== undefined) continue;
-    const mean = batch.submitted.mean - batch.finished?.mean - batch.failed?.mean;
-    Object.assign(batch, { unfinished: { ...batch.submitted, mean, ci95: null } });
+/** Registers the metrics of the plug-ins that are not loaded, and completes the sections of earlier versions. */
+function adoptMetrics(file: string, { metricFamilies: declared = [], summary }: Partial<Result>): void {
+  try {
+    for (const { section, title, metrics, needsNoClients } of declared) {
+      if (!metricFamilies.has(section)) addMetricFamily({ section, title, metrics, needsNoClients });
+    }
+  } catch (error) {
+    throw damaged(file, `metricFamilies is invalid (${(error as Error).message})`);
   }
+  for (const { family, measured } of summary ? measurementsOf(summary) : []) if (measured) family.upgrade?.(measured);
 }
 
 function locate(path: string): string {

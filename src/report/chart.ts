@@ -6,8 +6,10 @@ export type CellValue = string | number | boolean | null;
 export type Row = Readonly<Record<string, CellValue>>;
 
 export interface Chart {
-  /** Safe as the name of a file: `[a-z-]+`. */
+  /** Safe as the name of a file: `[a-z0-9-]+`. */
   readonly name: string;
+  /** For the chart of a kind of service: the heading under which the page shows it. */
+  readonly section?: string;
   readonly title: string;
   /** What it shows and how to read it, in one or two sentences. */
   readonly caption: string;

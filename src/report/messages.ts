@@ -1,13 +1,11 @@
 /** The notes that accompany the metrics of a result, on the page and in the terminal. */
 
 import { formatShare } from '../core/units/format-quantity.ts';
-import { degradedShare } from '../kinds/pool/measure/pool-metrics.ts';
-import type { PoolSummary } from '../kinds/pool/measure/pool-result.ts';
 import { EFFECTIVE_CYCLES_MIN } from '../measure/rare-events/estimate-rare-events.ts';
 import type { RareEventsSummary, RareEventsWarning } from '../measure/rare-events/rare-events-summary.ts';
-import type { LoadSummary, RepairPhases, Result, Summary } from '../measure/result.ts';
+import type { RepairPhases, Result, Summary } from '../measure/result.ts';
 import { extrapolationClause } from './fast-forward-messages.ts';
-import { formatCount, formatRate, formatSeconds } from './format.ts';
+import { formatCount, formatSeconds } from './format.ts';
 
 /** One sentence on how much simulated time a result covers, and how much of it was skipped. */
 export function coverageSentence(result: Result): string {
@@ -115,54 +113,6 @@ export function unansweredSentence(summary: Summary): string | undefined {
 export function simulatedSentence(summary: Summary): string | undefined {
   const simulated = named(summary, (quantiles) => quantiles.simulated);
   return simulated && `Simulated requests: ${simulated}. The other latencies are extrapolated from them.`;
-}
-
-/** Imbalance below this is not worth a sentence. */
-const EVEN = 1.01;
-
-/**
- * Notes on a pool, as sentences without a full stop and with plain spaces. Empty if nothing happened. Counts are means
- * per run.
- */
-export function poolSentences(pool: PoolSummary, load: LoadSummary | undefined): string[] {
-  const { counts, lateShare, cost, serverHours, scalingDecisions, keysMoved, affinity } = pool;
-  const count = (value: number): string => formatRate(value, ' ');
-  const list = (...entries: readonly (readonly [value: number, text: string])[]): string =>
-    entries
-      .filter(([value]) => value > 0)
-      .map(([value, text]) => `${count(value)} ${text}`)
-      .join(', ');
-  return [
-    list(
-      [counts.refused, 'refused'],
-      [counts.dropped, 'dropped'],
-      [counts.expired, 'expired in the queue'],
-      [counts.failed, 'failed with an error reply'],
-      [counts.lost, 'lost with their server'],
-      [counts.noBackend, 'without an available server'],
-      [counts.unfinished, 'still at a server at the end'],
-    ),
-    counts.degraded === undefined
-      ? ''
-      : `${count(counts.degraded)} responses (${formatShare(degradedShare(counts))}) were degraded by a failed optional call`,
-    lateShare.mean > 0 ? `${formatShare(lateShare.mean)} of the responses arrived after the caller had timed out` : '',
-    list(
-      [counts.retries, 'retries'],
-      [counts.hedges, 'hedges'],
-      [counts.breakerOpened, 'times a circuit breaker opened'],
-      [counts.breakerRefused, 'refused by it'],
-      [counts.ejections, 'ejections'],
-    ),
-    load !== undefined && load.nodes.length > 1 && load.peakToMean >= EVEN
-      ? `the busiest server got ${load.peakToMean.toFixed(2)} times the mean, Jain’s index ${load.jain.toFixed(3)}`
-      : '',
-    scalingDecisions.mean > 0
-      ? `${count(scalingDecisions.mean)} scaling ${scalingDecisions.mean === 1 ? 'decision' : 'decisions'}; ${count(serverHours.mean)} server hours${cost.mean > 0 ? ` for $${Number(cost.mean.toPrecision(3))}` : ''}`
-      : '',
-    keysMoved !== undefined && affinity !== undefined && affinity.mean > 0.5
-      ? `${formatShare(keysMoved.mean)} of the keys moved when the list of servers changed`
-      : '',
-  ].filter((sentence) => sentence !== '');
 }
 
 const WARNINGS: Readonly<Record<RareEventsWarning, string>> = {

@@ -1,5 +1,5 @@
 /** The names of metrics and axes in words, for the titles of charts. */
-import { metricFamilies } from '../measure/metric-families.ts';
+import { findMetric, metricFamilies } from '../measure/metric-families.ts';
 
 const QUANTILES: Readonly<Record<string, string>> = {
   mean: 'mean',
@@ -98,14 +98,18 @@ export function metricTitle(metric: string, all: readonly string[]): string {
     const match = pattern.exec(metric);
     if (match !== null) return capitalized(title(match.slice(1), of));
   }
-  const family = metricFamilies.get(section);
-  if (family === undefined) return capitalized(inWords(section) + (rest.length > 0 ? `: ${withQuantile(rest)}` : ''));
+  if (!metricFamilies.has(section))
+    return capitalized(inWords(section) + (rest.length > 0 ? `: ${withQuantile(rest)}` : ''));
   const [service, ...parts] = rest;
-  return capitalized((family.metrics[parts.join('.')]?.title ?? withQuantile(parts)) + of(service));
+  const title = findMetric(metric)?.metric.title;
+  const words = title === undefined ? withQuantile(parts) : withQuantile(parts.with(0, title), (part) => part);
+  return capitalized(words + of(service));
 }
 
-function withQuantile(parts: readonly string[]): string {
+function withQuantile(parts: readonly string[], inTerms = term): string {
   const last = parts.at(-1) ?? '';
-  const words = Object.hasOwn(QUANTILES, last) ? [QUANTILES[last], ...parts.slice(0, -1).map(term)] : parts.map(term);
+  const words = Object.hasOwn(QUANTILES, last)
+    ? [QUANTILES[last], ...parts.slice(0, -1).map(inTerms)]
+    : parts.map(inTerms);
   return words.join(' ');
 }

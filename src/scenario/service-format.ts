@@ -5,7 +5,6 @@
 
 import type { NodePlan } from '../cluster/topology.ts';
 import type { Micros } from '../core/time.ts';
-import type { QUANTILE_METRICS } from '../measure/metric-meaning.ts';
 import type { BaseSpec, ServiceSpec } from '../services/service.ts';
 import type { ServiceKind } from '../services/service-kind.ts';
 import type { ClientSpec } from '../workload/client.ts';
@@ -89,7 +88,7 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
   /** Whether it fails at random or again and again, apart from the scenario's faults. A run is then a sample, and not an experiment. */
   failsAtRandom?(spec: Spec): boolean;
   cost?(spec: Spec, context: CostContext): ServiceCost;
-  /** The whole names of its metrics. Absent: those that its metric family declares. */
+  /** The whole names of its metrics, if they depend on the service or lie in several families. Absent: `namesOf` its family. */
   metricNames?(service: MeasuredService, vocabulary: Vocabulary): readonly string[];
 }
 
@@ -156,17 +155,6 @@ export function refusalOf(
 /** The names `<prefix>.<metric>`. */
 export const prefixed = (prefix: string, metrics: Iterable<string>): string[] =>
   [...metrics].map((metric) => `${prefix}.${metric}`);
-
-/** The quantile names, with the most commonly used first. */
-export const QUANTILE_NAMES: readonly (keyof typeof QUANTILE_METRICS)[] = [
-  'p50',
-  'p90',
-  'p99',
-  'p999',
-  'mean',
-  'max',
-  'count',
-];
 
 /** What the arithmetic of a service's load depends on. */
 export interface LoadContext extends Pick<OfferedLoad, 'responseTimeOf'> {

@@ -5,6 +5,8 @@ import type { NodePlan } from '../cluster/topology.ts';
 import { getOrCreate } from '../core/get-or-create.ts';
 import type { Micros } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
+import type { Period } from '../measure/measured-requests.ts';
+import { MetricMeter } from '../measure/meter.ts';
 import type { KeySpace } from '../workload/probe-keys.ts';
 import { ONE_PARTITION } from '../workload/probe-keys.ts';
 import { coveringDeletions } from './backups/damaged-keys.ts';
@@ -23,6 +25,8 @@ export interface InstallerOptions
   readonly callEnded?: (service: string, answered: boolean, took: Micros) => void;
   /** The cluster with which a service is installed, if that is not the plain one. */
   readonly host?: (service: string, cluster: Cluster) => Cluster;
+  /** The measured period. */
+  readonly period: Period;
 }
 
 export interface ServiceInstaller extends Pick<InstallContext, 'service'> {
@@ -30,6 +34,8 @@ export interface ServiceInstaller extends Pick<InstallContext, 'service'> {
   readonly services: Services;
   /** By target: the calls between services. A service that only clients call has no entry. */
   readonly callCounters: ReadonlyMap<string, CallCounter>;
+  /** By service, for those that have asked for one. */
+  readonly meters: ReadonlyMap<string, MetricMeter>;
   /** Installs the services of the selected kinds, in the order of the registry. */
   install(select: (kind: ServiceKind) => boolean): void;
   /** In the order of the scenario. Their targets must be installed. */
@@ -38,12 +44,18 @@ export interface ServiceInstaller extends Pick<InstallContext, 'service'> {
   connectDaemon(caller: CallerSite): Egress;
 }
 
-export function createServiceInstaller({ callEnded, host, ...world }: InstallerOptions): ServiceInstaller {
+export function createServiceInstaller({ callEnded, host, period, ...world }: InstallerOptions): ServiceInstaller {
   const { kernel, system, gates } = world;
   const services = new Map<string, Service>();
   const callCounters = new Map<string, CallCounter>();
+  const meters = new Map<string, MetricMeter>();
   const context: InstallContext & { connect(caller: CallerSite, cluster: Cluster): Egress } = {
     auxiliaryNode: (spec) => auxiliaryNode(system.topology.nodes, spec),
+    meter(spec) {
+      const { metrics } = kindOf(spec);
+      if (metrics === undefined) throw new RangeError(`the kind ${spec.kind} declares no metrics`);
+      return getOrCreate(meters, spec.name, () => new MetricMeter(metrics, kernel, period));
+    },
     service(name) {
       const service = services.get(name);
       if (service === undefined) throw new RangeError(`unknown service ${name}`);
@@ -81,6 +93,7 @@ export function createServiceInstaller({ callEnded, host, ...world }: InstallerO
   return {
     services,
     callCounters,
+    meters,
     service: context.service,
     install(select) {
       for (const kind of [...serviceKinds.values()].filter(select)) {

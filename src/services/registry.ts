@@ -17,7 +17,7 @@ export const serviceKinds: ReadonlyMap<string, ServiceKind> = kinds;
 /** Must be called before the first scenario is parsed. Throws if the name is taken. */
 export function addServiceKind(kind: ServiceKind): void {
   addToRegistry(kinds, kind, { called: 'a kind of service', needs: ['nodes(spec)', 'install(spec, context)'] });
-  if (kind.metrics !== undefined) addMetricFamily(kind.metrics);
+  for (const family of [kind.metrics ?? [], kind.moreMetrics ?? []].flat()) addMetricFamily(family);
   for (const invariant of kind.invariants ?? []) registerInvariant(invariant);
   for (const action of kind.repairActions ?? []) registerRepairAction(action);
 }

@@ -9,15 +9,15 @@ import type { Micros } from '../core/time.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
+import type { MetricMeter } from '../measure/meter.ts';
 import type { MetricFamily } from '../measure/metric-family.ts';
-import type { MeasuredRun } from '../measure/observe-options.ts';
+import type { MeasuredRun, ServiceObserver } from '../measure/observe-options.ts';
 import type { Invariant } from '../verify/invariant.ts';
 import type { ClientSpec } from '../workload/client.ts';
 import type { JobClassSpec } from '../workload/job-class.ts';
 import type { KeySpace } from '../workload/probe-keys.ts';
 import type { AccessSpec } from './access/access-spec.ts';
 import type { Client } from './client.ts';
-import type { ControlPlane } from './control-plane/install-control-plane.ts';
 import type { DurabilityModel } from './durability-model.ts';
 import type { CallerSite, CallSpec, Egress } from './egress.ts';
 import type { FailureModel } from './failure-model.ts';
@@ -70,7 +70,12 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
   };
   /** How its servers fail a request. Absent: it takes no configuration changes, and cannot be backed up even if it `holdsData`. */
   readonly requests?: RequestProtocol;
+  /** Its metrics, which a `MetricMeter` or `observe` measures. */
   readonly metrics?: MetricFamily;
+  /** Further families that its `ServiceObserver` measures. */
+  readonly moreMetrics?: readonly MetricFamily[];
+  /** US dollars for each of its nodes. `metered`: the `cost` of its metric family. Absent: the price of the machine. */
+  pricePerHour?(spec: Spec): number | 'metered';
   /** They are registered with the kind, and checked in every run to which they apply. */
   readonly invariants?: readonly Invariant[];
   readonly repairActions?: readonly RepairAction[];
@@ -104,8 +109,11 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
   durability?(spec: Spec, world: Pick<InstallContext, 'cluster' | 'kernel' | 'trace' | 'seed'>): DurabilityModel;
   /** Adds its processes to the cluster, which has not booted yet. */
   install(spec: Spec, context: InstallContext): Service<Group>;
-  /** Starts to observe the services of this kind. The returned function gives what the run measured for `metrics`, by service. */
-  observe?(groups: readonly Group[], context: ObserveContext): () => Readonly<Record<string, unknown>>;
+  /** Starts to observe the services of this kind. A returned function gives what the run measured for `metrics`, by service. */
+  observe?(
+    groups: readonly Group[],
+    context: ObserveContext,
+  ): ServiceObserver | (() => Readonly<Record<string, unknown>>);
 }
 
 export interface Callable<Spec extends BaseSpec> {
@@ -121,6 +129,8 @@ export interface Callable<Spec extends BaseSpec> {
   installClient?(spec: Spec, client: ClientSite, context: InstallContext): Client | undefined;
   /** Whether it tells reads from writes, although it is not `keyed`. Absent: it does not. */
   takesWrites?(spec: Spec): boolean;
+  /** Why its calls fail, besides the reasons of client libraries. Each is a metric `errors.<reason>`. */
+  readonly failureReasons?: readonly string[];
   /** The keys that a probe has to cover. Absent: one key. */
   keySpace?(spec: Spec, system: SystemSpec): KeySpace;
   /** How many shards it has. Each is probed separately. Absent: one. */
@@ -152,6 +162,8 @@ export interface InstallContext {
   readonly gates?: ReadonlyMap<string, RequestGate>;
   /** The node of the service's `auxiliaryMachine`; undefined if it has none. */
   auxiliaryNode(spec: BaseSpec): NodeId | undefined;
+  /** Records the `metrics` that the kind declares, for one service. RangeError if it declares none. */
+  meter(spec: BaseSpec): MetricMeter;
   /** RangeError unless it is installed. All services are installed by the time that processes start. */
   service(name: string): Service;
   /** Connects a service to the target of `caller.call`, whatever its kind. Monitoring counts these calls. */
@@ -174,7 +186,8 @@ export interface ClientSite {
 }
 
 export interface ObserveContext extends MeasuredRun {
-  readonly controlPlane: ControlPlane | undefined;
+  readonly cluster: Cluster;
+  readonly system: SystemSpec;
   /** The simulated time that has been skipped so far. */
   skipped(): Micros;
   /** Whether the cluster is in a steady state in which time may be skipped. */

@@ -1,4 +1,5 @@
 /** Assembles the contents of result.json from finished runs. */
+import { storedFamilies } from '../measure/metric-families.ts';
 import { lookUpMetric } from '../measure/metrics.ts';
 import { summarizeRepairs } from '../measure/repair/repair-metrics.ts';
 import type { Result, RunResult, ScenarioText, Summary } from '../measure/result.ts';
@@ -28,6 +29,7 @@ export function assembleResult(
 ): Result {
   const runs = finished.map(({ result }) => result);
   const summary = summarizeRuns(scenario, finished);
+  const metricFamilies = storedFamilies(summary);
   const probes = probeCoverage(scenario);
   return {
     schema: 1,
@@ -57,6 +59,7 @@ export function assembleResult(
       ...(result.histories === undefined ? {} : { histories: result.histories }),
     })),
     summary,
+    ...(metricFamilies.length === 0 ? {} : { metricFamilies }),
     violations: runs.flatMap(({ violations }) => violations),
     expectations: scenario.expect.map((expectation) => {
       const measure = measureOfMetric(expectation.metric);

@@ -37,6 +37,7 @@ export interface Simulation {
   readonly services: Services;
   /** By target: the calls between services. */
   readonly callCounters: ServiceInstaller['callCounters'];
+  readonly meters: ServiceInstaller['meters'];
   /** Undefined if nothing can make a machine unreachable, or if the scenario has no control plane. */
   readonly controlPlane: ControlPlane | undefined;
   /** @deprecated Use `services` and `controlPlane.members`: these are the groups of members of both. */
@@ -86,8 +87,9 @@ export function assembleSimulation(
   const watcher = platform && scenario.topology.nodes.find(({ role }) => role === 'control-plane')?.id;
   const gates = createGates(scenario, kernel);
   channels?.start(gates, { cluster, kernel, trace, seed, end: scenario.duration });
-  const { services, callCounters, service, install, installClients, connectDaemon } = createServiceInstaller({
+  const { services, callCounters, meters, service, install, installClients, connectDaemon } = createServiceInstaller({
     ...{ cluster, kernel, trace, seed, gates, system: scenario, hasControlPlane: watcher !== undefined },
+    period: { start: 0, end: scenario.duration },
     host: channels && ((name, plain) => channels.host(name, plain)),
     callEnded: scenario.monitoring && ((name, answered, took) => monitoring?.countCall(name, answered, took)),
   });
@@ -150,6 +152,7 @@ export function assembleSimulation(
     cluster,
     services,
     callCounters,
+    meters,
     memberships: controlPlane?.members === undefined ? memberships : [...memberships, controlPlane.members],
     controlPlane,
     clients,

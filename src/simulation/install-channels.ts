@@ -1,8 +1,10 @@
 /** Installs compression, message authentication, certificates and access control. A scenario without them gets none of this. */
+
 import { type Channel, type ChannelCounts, type ChannelPlan, newChannelCounts } from '../cluster/channels/channel.ts';
 import type { Cluster, ProcessPlan } from '../cluster/cluster.ts';
 import { type Micros, toSeconds } from '../core/time.ts';
-import { compressionFamily, securityFamily, WITHOUT_TOTALS } from '../measure/channels/channel-metrics.ts';
+import { compressionFamily, securityFamily } from '../measure/channels/channel-metrics.ts';
+import { WITHOUT_TOTALS } from '../measure/metric-family.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { hasMessageAttacks, securedServices } from '../scenario/secured-services.ts';
 import { AccessControl, type AccessWorld } from '../services/access/access-control.ts';

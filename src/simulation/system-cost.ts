@@ -1,36 +1,34 @@
 /**
  * What the machines of a whole system cost in one run. Every server is paid for all the time, whether it works, stands by or is
- * down. The exception is an autoscaled pool, which pays for its instances only while it has them. Clients and the control plane
+ * down. The exception is a metered service, such as an autoscaled pool, which pays for its instances only while it has them. Clients and the control plane
  * are free, and neither traffic nor storage nor labour is priced.
  */
 import { HOUR } from '../core/time.ts';
 import type { NodeId } from '../kernel/observation.ts';
-import { isPool } from '../kinds/pool/pool.ts';
+import { askFamilies } from '../measure/metric-families.ts';
 import type { RunResult } from '../measure/result.ts';
 import { priceOf } from '../scenario/machine-price.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { kindOf } from '../services/registry.ts';
-import type { ServiceSpec } from '../services/service.ts';
-
-const isAutoscaled = (service: ServiceSpec): boolean => isPool(service) && service.scaling !== undefined;
-const nodesOf = (service: ServiceSpec): readonly NodeId[] => kindOf(service).nodes(service);
+import { kindOf, nodesOf } from '../services/registry.ts';
 
 /** US dollars. */
-export function systemCost({ topology, services, duration }: Scenario, { pools }: Pick<RunResult, 'pools'>): number {
-  const autoscaled = services.filter(isAutoscaled);
-  const onDemand = new Set(autoscaled.flatMap(nodesOf));
-  const poolPrices = new Map<NodeId, number>();
-  for (const service of services) {
-    if (isAutoscaled(service)) continue;
-    for (const node of nodesOf(service)) {
+export function systemCost({ topology, services, duration }: Scenario, run: RunResult): number {
+  const metered = services.filter((spec) => kindOf(spec).pricePerHour?.(spec) === 'metered');
+  const onDemand = new Set(metered.flatMap(nodesOf));
+  const prices = new Map<NodeId, number>();
+  for (const spec of services) {
+    const price = kindOf(spec).pricePerHour?.(spec);
+    if (price === 'metered') continue;
+    for (const node of nodesOf(spec)) {
       onDemand.delete(node);
-      if (isPool(service)) poolPrices.set(node, Math.max(poolPrices.get(node) ?? 0, service.pricePerHour));
+      if (price !== undefined) prices.set(node, Math.max(prices.get(node) ?? 0, price));
     }
   }
   let perHour = 0;
   for (const { id, role, machine } of topology.nodes) {
     if (role !== 'server' || onDemand.has(id)) continue;
-    perHour += poolPrices.get(id) ?? priceOf(machine);
+    perHour += prices.get(id) ?? priceOf(machine);
   }
-  return autoscaled.reduce((sum, { name }) => sum + (pools?.[name]?.cost ?? 0), (perHour * duration) / HOUR);
+  const costOf = (name: string): number => askFamilies(run, name, (family, measured) => family.cost?.(measured)) ?? 0;
+  return metered.reduce((sum, { name }) => sum + costOf(name), (perHour * duration) / HOUR);
 }

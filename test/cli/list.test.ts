@@ -5,7 +5,8 @@ import { electionRecipes } from '../../src/algorithms/election/registry.ts';
 import { schedulingAlgorithms } from '../../src/algorithms/scheduling/registry.ts';
 import { TOPICS } from '../../src/cli/list-topics.ts';
 import { findTopic } from '../../src/cli/topic-index.ts';
-import { BATCH_METRICS } from '../../src/kinds/batch/measure/batch-metrics.ts';
+import { batchFamily } from '../../src/kinds/batch/measure/batch-metrics.ts';
+import { namesOf } from '../../src/measure/metric-family.ts';
 import { fivenines, folderWith } from './fivenines.ts';
 
 const ALGORITHMS = [
@@ -47,7 +48,7 @@ describe('fivenines list', () => {
     const { stdout } = fivenines(['list', 'metrics']);
     expect(stdout).toMatch(/\n {2}latency\.<client>\.<operation>\.<quantile> +seconds, lower is better; mean, p50/);
     expect(stdout).toMatch(/\n {2}availability\.time +share, higher is better; the share of simulated time in which/);
-    for (const name of Object.keys(BATCH_METRICS)) expect(stdout).toContain(`batches.<batch>.${name} `);
+    for (const name of namesOf(batchFamily, '<batch>')) expect(stdout).toContain(`${name} `);
     const names = [...stdout.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name);
     expect(new Set(names).size).toBe(names.length);
     const json = JSON.parse(fivenines(['list', 'metrics', '--json']).stdout) as Record<string, string>[];

@@ -38,7 +38,7 @@ function run(faults: readonly FaultSpec[], observed = true) {
     ? observeRun({
         trace,
         nodes,
-        services: [{ name: 'store', voters: [0, 1, 2] }],
+        observeServices: () => [{ stores: [{ name: 'store', voters: [0, 1, 2] }] }],
         clients: [
           { name: 'probes', zones: ZONES, users: 3, probe: { every: EVERY, timeout: EVERY } },
           { name: 'web', zones: ZONES, users: 100 },

@@ -1,9 +1,11 @@
 /** Names and units that the format knows are those that results have. */
+
 import { describe, expect, it } from 'vitest';
-import { BATCH_METRICS } from '../../src/kinds/batch/measure/batch-metrics.ts';
-import { POOL_METRICS } from '../../src/kinds/pool/measure/pool-metrics.ts';
-import { ELECTION_METRICS } from '../../src/kinds/worker-group/measure/election-metrics.ts';
-import { DETECTION_METRICS } from '../../src/measure/detection/detection-metrics.ts';
+import { batchFamily } from '../../src/kinds/batch/measure/batch-metrics.ts';
+import { poolFamily } from '../../src/kinds/pool/measure/pool-metrics.ts';
+import { electionFamily } from '../../src/kinds/worker-group/measure/election-metrics.ts';
+import { detectionFamily } from '../../src/measure/detection/detection-metrics.ts';
+import { namesOf } from '../../src/measure/metric-family.ts';
 import { metricInfo } from '../../src/measure/metric-info.ts';
 import { knownMetrics } from '../../src/scenario/compile/known-metrics.ts';
 
@@ -23,23 +25,19 @@ const metrics = knownMetrics(
 );
 
 describe('known metrics', () => {
-  it('have the figures that the kind of service has', () => {
-    for (const name of Object.keys(POOL_METRICS)) {
-      const has = ['store', 'site', 'grid', 'broken'].filter((service) => metrics.has(`pools.${service}.${name}`));
-      expect(has).toEqual(['site', 'broken']);
+  it.each([
+    ['site', poolFamily],
+    ['grid', batchFamily],
+    ['workers', electionFamily],
+    ['members', detectionFamily],
+  ])('have the metrics of the kind of %s', (owner, family) => {
+    for (const service of ['store', 'site', 'grid', 'workers', 'members', 'broken']) {
+      const isKnown = new Set(namesOf(family, service).map((name) => metrics.has(name)));
+      expect([...isKnown], service).toEqual([service === owner || service === 'broken']);
     }
-    for (const name of Object.keys(BATCH_METRICS)) {
-      const has = ['store', 'site', 'grid', 'broken'].filter((service) => metrics.has(`batches.${service}.${name}`));
-      expect(has).toEqual(['grid', 'broken']);
-    }
-    for (const name of Object.keys(ELECTION_METRICS)) {
-      const has = ['store', 'workers', 'broken'].filter((service) => metrics.has(`elections.${service}.${name}`));
-      expect(has).toEqual(['workers', 'broken']);
-    }
-    for (const name of Object.keys(DETECTION_METRICS)) {
-      const has = ['store', 'members', 'broken'].filter((service) => metrics.has(`detection.${service}.${name}`));
-      expect(has).toEqual(['members', 'broken']);
-    }
+  });
+
+  it('have quantiles, and the names of classes, users and operations', () => {
     expect(metrics.get('detection.members.everybodyKnows.p99')).toBe('duration');
     expect(metrics.get('elections.workers.takeover.p99')).toBe('duration');
     expect(metrics.get('batches.grid.response.reports.p99')).toBe('duration');

@@ -7,7 +7,6 @@ import type { Environment, Message, ProcessId } from '../../src/algorithms/envir
 import type { Micros } from '../../src/core/time.ts';
 import type { NodeId } from '../../src/kernel/observation.ts';
 import { SERVING, sampleHealth } from '../../src/measure/incidents/health.ts';
-import { scalarFamily } from '../../src/measure/metric-family.ts';
 import { means } from '../../src/measure/metric-meaning.ts';
 import { serviceNodes } from '../../src/scenario/compile/service-context.ts';
 import { quantity } from '../../src/scenario/decode/quantity.ts';
@@ -35,7 +34,6 @@ interface EchoSpec {
 interface Echo {
   readonly name: string;
   readonly process: ProcessId;
-  echoes: number;
 }
 
 interface Ping extends Message {
@@ -92,35 +90,41 @@ const echoKind: ServiceKind<EchoSpec, Echo> = {
   hasLeader: true,
   callable: { connect },
   idle: { isPeriodic: () => true },
-  metrics: scalarFamily({
+  metrics: {
     section: 'echoes',
     title: 'Echo services',
-    metrics: { answered: { title: 'pings answered', ...means('count', 'higher') } },
-    charts: ({ answered }) => [
-      {
-        ...{ name: 'echoes', title: 'Pings answered', caption: 'The total of the run.', yTitle: 'pings' },
-        points: [0, 1].map((seconds) => ({ series: 'answered', seconds, value: answered })),
-      },
-    ],
-  }),
+    metrics: {
+      answered: { title: 'pings answered', ...means('count', 'higher'), series: true },
+      waiting: { title: 'pings waiting', ...means('number', 'lower'), series: true },
+      delay: { title: 'time to answer', ...means('seconds', 'lower'), over: 'quantiles' },
+    },
+  },
   nodes: ({ nodes }) => nodes,
-  install(spec, { cluster }) {
+  install(spec, context) {
+    const { cluster } = context;
+    const meter = context.meter(spec);
     const { name, nodes, delay } = spec;
     const process = cluster.addProcess({
       ...{ name, service: name, node: nodes[0], transport: 'datagram' },
       create(environment) {
+        let waiting = 0;
         const received: [ProcessId, Message][] = [];
         return {
           ...PASSIVE,
-          receive: (from, ping) => environment.setTimer(received.push([from, ping]) - 1, delay),
+          receive(from, ping) {
+            environment.setTimer(received.push([from, ping]) - 1, delay);
+            meter.set('waiting', ++waiting);
+          },
           timeout(index) {
-            echo.echoes++;
+            meter.add('answered');
+            meter.set('waiting', --waiting);
+            meter.record('delay', delay / 1e6);
             environment.send(...received[index], BYTES);
           },
         };
       },
     });
-    const echo: Echo = { name, process, echoes: 0 };
+    const echo: Echo = { name, process };
     return {
       spec,
       groups: [echo],
@@ -135,7 +139,6 @@ const echoKind: ServiceKind<EchoSpec, Echo> = {
       statusOn: (node) => [{ service: name, state: node === nodes[0] ? 'echoes' : 'stands by', term: 0 }],
     };
   },
-  observe: (groups) => () => Object.fromEntries(groups.map(({ name, echoes }) => [name, { answered: echoes }])),
 };
 
 const echoShape = () =>

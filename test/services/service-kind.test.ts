@@ -1,15 +1,20 @@
 // The kind must be registered before the topics of `list` are loaded.
 import './echo-kind.ts';
 
-import { describe, expect, it } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { TOPICS } from '../../src/cli/list-topics.ts';
 import { assembleComparison } from '../../src/compare/assemble-comparison.ts';
 import { runMetrics } from '../../src/compare/run-metrics.ts';
 import { lookUpMetric } from '../../src/measure/metrics.ts';
 import type { Result, RunResult } from '../../src/measure/result.ts';
+import { readStoredReport } from '../../src/node/stored-report.ts';
 import { createMachineViewer } from '../../src/playground/engine/machine-view.ts';
 import { allCharts } from '../../src/report/charts/all-charts.ts';
 import { renderPage } from '../../src/report/html/render-page.ts';
+import { metricTitle } from '../../src/report/metric-title.ts';
 import { renderSummary } from '../../src/report/text/summary.ts';
 import type { CompareSpec } from '../../src/scenario/compare-spec.ts';
 import { jsonSchema } from '../../src/scenario/json-schema.ts';
@@ -112,7 +117,7 @@ describe('a newly registered kind of service', () => {
   );
 
   it('has its idle time skipped', () => {
-    const { metric } = run(`name: Echo
+    const { metric, result } = run(`name: Echo
 duration: 1y
 topology: {nodes: 1}
 services: {wall: {kind: echo, delay: 20ms}}
@@ -125,6 +130,9 @@ faults: [{crash: n1, at: 100d, for: 1min}]
     expect(metric('skippedSeconds')).toBeGreaterThan(0.999 * year);
     expect((1 - (metric('availability.time') ?? 0)) * year).toBeCloseTo(60, -1);
     expect(metric('latency.direct.call.p50')).toBeCloseTo(0.021, 2);
+    // The meter has seen only the pings that were simulated.
+    expect(metric('echoes.wall.answered')).toBeUndefined();
+    expect(renderSummary(result, { color: false, width: 100 })).toContain('wall: totals are left out');
   });
 
   it('has its metrics checked by expectations', () => {
@@ -169,9 +177,35 @@ faults: [{crash: n1, at: 100d, for: 1min}]
 
   it('has its own charts in the report', () => {
     const runs = [runScenario(scenarioOf(FILE), 1, { timeline: true }) as RunResult];
-    const chart = allCharts(run(FILE).result, runs).find(({ name }) => name === 'echoes');
-    expect(chart?.title).toBe('Pings answered: wall');
-    expect(chart?.rows[0].value).toBeGreaterThan(190);
+    const charts = allCharts(run(FILE).result, runs).filter(({ name }) => name.startsWith('echoes'));
+    expect(charts.map(({ name, title }) => [name, title])).toEqual([
+      ['echoes-answered', 'Pings answered: wall'],
+      ['echoes-waiting', 'Pings waiting: wall'],
+    ]);
+    // Ten pings a second wait for 20 ms each.
+    expect(charts.map(({ rows }) => rows[100].value)).toEqual([expect.closeTo(10), expect.closeTo(0.2)]);
+  });
+
+  it('has the quantiles of its histograms', () => {
+    const { result } = run(`${FILE}expect:\n  - echoes.wall.delay.p99 <= 20ms\n`);
+    expect(result.expectations).toMatchObject([{ pass: true, value: 0.02 }]);
+    expect(renderSummary(result, { color: false, width: 100 })).toMatch(/wall time to answer, p99 +20 ms/);
+    expect(TOPICS.metrics.entries().map(({ name }) => name)).toContain('echoes.<echo>.delay.<quantile>');
+    expect(metricTitle('echoes.wall.delay.p50', [])).toBe('Median time to answer');
+  });
+
+  it('has its table in the report of a stored result, where it is not registered', () => {
+    const folder = mkdtempSync(join(tmpdir(), 'stored-kind-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const store = (text: string) => {
+      writeFileSync(join(folder, 'result.json'), text);
+      return readStoredReport(folder, '9.0.0') as { result: Result };
+    };
+    const text = JSON.stringify(run(FILE).result).replaceAll('"echoes"', '"ghosts"');
+    expect(() => store(text.replace('"unit":"count"', '"unit":"feet"'))).toThrow(/damaged.*`unit` of answered/);
+    const { result } = store(text);
+    expect(renderSummary(result, { color: false, width: 100 })).toMatch(/wall pings answered +(199|200)/);
+    expect(lookUpMetric(result.summary, 'ghosts.wall.delay.p50')).toBe(0.02);
   });
 
   it('is shown in the playground', () => {

@@ -4,13 +4,14 @@
  * The mean time to data loss of n fragments, which fail at the rate λ each, is that of a birth-death chain: the sum of
  * h_i = (1 + U_i·h_{i−1}) / ((n − i)λ) over the states before the loss. U_i = iμ if all are repaired at once, and μ with one repairman.
  */
+
 import { randomStream } from '../../../src/core/random/random-stream.ts';
 import { HOUR, MINUTE, SECOND } from '../../../src/core/time.ts';
 import { shuffled } from '../../../src/faults/shuffled.ts';
 import { BlockLayer } from '../../../src/kinds/file-system/blocks/block-layer.ts';
 import type { FileSystemSpec } from '../../../src/kinds/file-system/file-system.ts';
 import { type FileRun, fileFamily } from '../../../src/kinds/file-system/measure/file-metrics.ts';
-import { sectionOf } from '../../../src/measure/metric-family.ts';
+import { sectionOf, summaryOf, valuesOf } from '../../../src/measure/metric-family.ts';
 import type { Override } from '../../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import type { Check, Measured } from '../check.ts';
@@ -22,7 +23,7 @@ const WITHIN = { kind: 'sigma', by: 3 } as const;
 /** The metrics of the service `files` in one run. */
 function measure(file: string, overrides: readonly Override[]): Record<string, number> {
   const run = sectionOf(runScenario(loadScenario(file, overrides), 1), fileFamily)?.files as FileRun;
-  return Object.fromEntries(fileFamily.values(fileFamily.summarize([run], [1])));
+  return Object.fromEntries(valuesOf(fileFamily, summaryOf(fileFamily, [run], [1])));
 }
 
 /** The block layer of block-losses.yaml by itself. */

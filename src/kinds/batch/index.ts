@@ -3,6 +3,8 @@ import type { BatchSpec } from './batch.ts';
 import { batchFormat } from './format/format.ts';
 import type { Batch } from './install-batch.ts';
 import { batchKind } from './kind.ts';
+import type { BatchSummary, RunBatch } from './measure/batch-result.ts';
+import { batchReport } from './report/report.ts';
 
 declare module '../../services/service.ts' {
   interface ServiceSpecs {
@@ -17,4 +19,13 @@ declare module '../../simulation/build-simulation.ts' {
   }
 }
 
-export const batch: Kind = { ...batchKind, format: batchFormat, alias: 'batches' };
+declare module '../../measure/result.ts' {
+  interface RunResult {
+    readonly batches?: Readonly<Record<string, RunBatch>>;
+  }
+  interface Summary {
+    readonly batches?: Readonly<Record<string, BatchSummary>>;
+  }
+}
+
+export const batch: Kind = { ...batchKind, format: batchFormat, report: batchReport, alias: 'batches' };

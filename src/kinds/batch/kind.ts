@@ -9,6 +9,7 @@ import { jobObstacle } from './extrapolation/job-obstacle.ts';
 import type { Batch } from './install-batch.ts';
 import { installBatch } from './install-batch.ts';
 import { batchFamily } from './measure/batch-metrics.ts';
+import { watchBatches } from './measure/watch-batches.ts';
 import { submitJobs } from './submit-jobs.ts';
 
 export const batchKind: ServiceKind<BatchSpec, Batch> = {
@@ -17,6 +18,20 @@ export const batchKind: ServiceKind<BatchSpec, Batch> = {
   hasLoad: true,
   fastForward: { obstacle: jobObstacle },
   metrics: batchFamily,
+  observe(groups, { trace, names, period, timeline, cluster }) {
+    const batches = groups.map(({ spec: { name, nodes, memory } }) => ({
+      ...{ name, nodes, cores: nodes.map((node) => cluster.topology.nodes[node].machine.cores) },
+      memory: memory.reduce((sum, bytes) => sum + bytes, 0),
+    }));
+    const watch = watchBatches(trace, { batches, names, period, heat: timeline });
+    return {
+      finish: () => ({ batches: watch.finish() }),
+      load(service, node) {
+        const requests = watch.started(service, node);
+        return requests === undefined ? undefined : { requests };
+      },
+    };
+  },
   nodes: ({ nodes }) => nodes,
   auxiliaryMachine: ({ name, nodes }) => ({ name: `${name}/scheduler`, nodes }),
   install(spec, { cluster, kernel, trace, seed, auxiliaryNode, hasControlPlane }) {

@@ -4,7 +4,6 @@ import { createDistribution } from '../../core/distributions/create-distribution
 import { randomStream } from '../../core/random/random-stream.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
 import { type Health, SERVING, sampleHealth } from '../../measure/incidents/health.ts';
-import { scalarFamily } from '../../measure/metric-family.ts';
 import { means } from '../../measure/metric-meaning.ts';
 import type { CallerSite, Egress } from '../../services/egress.ts';
 import { groupOf } from '../../services/service.ts';
@@ -18,15 +17,16 @@ export const externalKind: ServiceKind<ExternalSpec, Outages> = {
   name: 'external',
   callable: { connect },
   fastForward: {},
-  metrics: scalarFamily({
+  metrics: {
     section: 'external',
+    position: 120,
     title: 'External services',
     metrics: {
       uptime: means('share', 'higher'),
       outages: means('count', 'lower'),
       downtime: means('seconds', 'lower'),
     },
-  }),
+  },
   failures: {
     needs: ({ name }) => ({ kind: 'outside', name }),
     outages: ({ availability, meanOutage }) =>

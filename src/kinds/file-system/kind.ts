@@ -18,7 +18,7 @@ import { allNodes, type FileSystemSpec } from './file-system.ts';
 import { type FileSystem, installFileSystem } from './install-file-system.ts';
 import { watchLostFiles } from './lost-files.ts';
 import { fileFamily } from './measure/file-metrics.ts';
-import { measureFiles } from './measure-files.ts';
+import { measureFiles } from './measure/measure-files.ts';
 import { fileSteadyState } from './steady-state.ts';
 
 export const fileSystemKind: ServiceKind<FileSystemSpec, FileSystem> = {

@@ -1,6 +1,5 @@
 /** Services of kind `membership` in scenario files. */
 
-import { DETECTION_METRICS, DETECTION_TIMES } from '../../measure/detection/detection-metrics.ts';
 import { serviceNodes } from '../../scenario/compile/service-context.ts';
 import { optional, record } from '../../scenario/decode/record.ts';
 import type { Decoded } from '../../scenario/decode/shape.ts';
@@ -9,7 +8,6 @@ import { placementFields } from '../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../scenario/format/service-fields.ts';
 import { say } from '../../scenario/problems/phrases.ts';
 import type { ServiceFormat } from '../../scenario/service-format.ts';
-import { prefixed, QUANTILE_NAMES } from '../../scenario/service-format.ts';
 import type { Vocabulary } from '../../scenario/vocabulary.ts';
 import { membershipKind } from './kind.ts';
 import type { MembershipSpec } from './membership.ts';
@@ -44,9 +42,4 @@ export const membershipFormat: ServiceFormat<MembershipSpec, Decoded<ReturnType<
     eventsPerSecond: watchRate(spec),
     bytesAtStart: spec.nodes.length * spec.nodes.length * BYTES_PER_PEER,
   }),
-  metricNames: ({ name }) =>
-    prefixed(`detection.${name}`, [
-      ...Object.keys(DETECTION_METRICS),
-      ...DETECTION_TIMES.flatMap((times) => prefixed(times, QUANTILE_NAMES)),
-    ]),
 };

@@ -3,7 +3,9 @@ import type { Kind } from '../kind.ts';
 import { poolFormat } from './format/format.ts';
 import type { Pool } from './install-pool.ts';
 import { poolKind, poolsOf } from './kind.ts';
+import type { PoolSummary, RunPool } from './measure/pool-result.ts';
 import type { PoolSpec } from './pool.ts';
+import { poolReport } from './report/report.ts';
 import { flowConservation } from './verify/flow-conservation.ts';
 import { littlesLaw } from './verify/littles-law.ts';
 
@@ -20,9 +22,19 @@ declare module '../../simulation/build-simulation.ts' {
   }
 }
 
+declare module '../../measure/result.ts' {
+  interface RunResult {
+    readonly pools?: Readonly<Record<string, RunPool>>;
+  }
+  interface Summary {
+    readonly pools?: Readonly<Record<string, PoolSummary>>;
+  }
+}
+
 export const pool: Kind = {
   ...poolKind,
   format: poolFormat,
+  report: poolReport,
   checks: ({ built }) => ({ flows: () => poolsOf(built()?.services ?? new Map()).flatMap((pool) => pool.flows()) }),
   invariants: [flowConservation, littlesLaw, cacheCoherence],
   alias: 'pools',

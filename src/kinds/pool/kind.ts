@@ -10,8 +10,11 @@ import { cacheServiceOf, sourceOf } from '../cache/cache.ts';
 import { createCacheEgress } from '../cache/cache-egress.ts';
 import { cacheObstacle, withCache } from '../cache/cache-extrapolator.ts';
 import { cacheWorldOf } from '../cache/cache-world.ts';
+import { cacheFamily } from '../cache/measure/cache-metrics.ts';
+import { regionFamily } from '../cache/measure/region-metrics.ts';
 import { missShare } from '../cache/miss-share.ts';
 import { PoolCache } from '../cache/pool-cache.ts';
+import { POOL_OUTCOMES } from './caller/pool-call.ts';
 import { poolControlPlaneHooks } from './control-plane-hooks.ts';
 import { poolRequests } from './failed-requests.ts';
 import { installCaller } from './install-caller.ts';
@@ -20,6 +23,7 @@ import { installPool } from './install-pool.ts';
 import { installPoolClient } from './install-pool-client.ts';
 import { keySpaceOfPool } from './key-space.ts';
 import { maintainPool } from './maintain-pool.ts';
+import { observePools } from './measure/observe-pools.ts';
 import { watchPoolHealth } from './measure/pool-health.ts';
 import { poolFamily } from './measure/pool-metrics.ts';
 import type { PoolSpec } from './pool.ts';
@@ -51,6 +55,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       const pool = groupOf(poolKind, service(name));
       return installPoolClient(cluster, kernel, trace, spec, nodes, pool, seed, firstSession, keySpace);
     },
+    failureReasons: POOL_OUTCOMES.filter((outcome) => outcome !== 'ok'),
     keySpace: keySpaceOfPool,
     takesWrites: (spec) => cacheServiceOf(spec) !== undefined,
   },
@@ -61,6 +66,9 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
   },
   requests: poolRequests,
   metrics: poolFamily,
+  moreMetrics: [cacheFamily, regionFamily],
+  observe: observePools,
+  pricePerHour: ({ scaling, pricePerHour }) => (scaling === undefined ? pricePerHour : 'metered'),
   failures: poolFailures,
   nodes: ({ nodes }) => nodes,
   dependencies: ({ calls }) => calls,

@@ -2,6 +2,7 @@ import type { Kind } from '../kind.ts';
 import { programFormat } from './format.ts';
 import { programKind } from './kind.ts';
 import type { ProgramSpec } from './program-spec.ts';
+import { programReport } from './report.ts';
 
 declare module '../../services/service.ts' {
   interface ServiceSpecs {
@@ -9,4 +10,4 @@ declare module '../../services/service.ts' {
   }
 }
 
-export const program: Kind = { ...programKind, format: programFormat };
+export const program: Kind = { ...programKind, format: programFormat, report: programReport };

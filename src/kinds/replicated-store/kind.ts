@@ -15,6 +15,7 @@ import { storeRequests } from './failed-requests.ts';
 import { installClient } from './install-client.ts';
 import { keySpaceOfStore } from './key-space.ts';
 import { disksOfShards } from './lost-shards.ts';
+import { observedStore } from './measure/observed-store.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
 import { installReplicatedStore } from './replicated-store.ts';
 import { shardsOf, viewOfShards } from './shards.ts';
@@ -61,6 +62,7 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
   fastForward: {},
   requests: storeRequests,
   metrics: storeFamily,
+  observe: (stores, { cluster }) => ({ stores: stores.map((store) => observedStore(store, cluster)) }),
   failures: storeFailures,
   nodes: replicaNodes,
   auxiliaryMachine: ({ name, consensus, configuration, voters }) =>

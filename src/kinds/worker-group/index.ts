@@ -2,6 +2,8 @@ import type { Kind } from '../kind.ts';
 import { workerGroupFormat } from './format/format.ts';
 import type { WorkerGroup } from './install-worker-group.ts';
 import { workerGroupKind } from './kind.ts';
+import type { ElectionSummary, RunElection } from './measure/election-metrics.ts';
+import { workerGroupReport } from './report/report.ts';
 import { workerGroupChecks } from './verify/checks.ts';
 import { fencing } from './verify/fencing.ts';
 import { leaseGap } from './verify/lease-gap.ts';
@@ -22,9 +24,19 @@ declare module '../../simulation/build-simulation.ts' {
   }
 }
 
+declare module '../../measure/result.ts' {
+  interface RunResult {
+    readonly elections?: Readonly<Record<string, RunElection>>;
+  }
+  interface Summary {
+    readonly elections?: Readonly<Record<string, ElectionSummary>>;
+  }
+}
+
 export const workerGroup: Kind = {
   ...workerGroupKind,
   format: workerGroupFormat,
+  report: workerGroupReport,
   checks: workerGroupChecks,
   invariants: [leaseGap, leaseTakeover, fencing, mutualExclusion],
   alias: 'workerGroups',

@@ -1,6 +1,5 @@
 /** The metrics `backups.<store>.*`: what the backups of a store cost, and how it recovered from damage to its data. */
-import type { DeclaredMetric, MetricFamily } from '../metric-family.ts';
-import { means } from '../metric-meaning.ts';
+import { type MetricFamily, titled } from '../metric-family.ts';
 
 /** One restore that has ended. All values are seconds. `rto` is the sum of the four phases. */
 export interface RunRestore {
@@ -43,36 +42,30 @@ export interface RunBackups {
   readonly restores: readonly RunRestore[];
 }
 
-const seconds = (title: string): DeclaredMetric => ({ ...means('seconds', 'lower'), title });
-const count = (title: string, better: 'lower' | 'neither' = 'lower'): DeclaredMetric => ({
-  ...means('count', better),
-  title,
-});
-
 const METRICS = {
-  damages: count('data damaged'),
-  lostForGood: count('data lost for good'),
-  unresolved: count('damage left at the end'),
-  restores: count('restores', 'neither'),
-  unusable: count('unusable backups found'),
-  lackedRoom: count('restores that did not fit'),
-  rpo: seconds('RPO, mean'),
-  maxRpo: seconds('RPO, worst'),
-  rolledBack: seconds('work rolled back, mean'),
-  rto: seconds('RTO, mean'),
-  detecting: seconds('RTO: detecting'),
-  deciding: seconds('RTO: deciding'),
-  transferring: seconds('RTO: transferring'),
-  replaying: seconds('RTO: replaying'),
-  maxRto: seconds('RTO, worst'),
-  completed: count('backups completed', 'neither'),
-  skipped: count('backups skipped'),
-  duration: seconds('time per backup'),
-  meanAge: seconds('age of last backup, mean'),
-  maxAge: seconds('age of last backup, worst'),
-  transferredBytes: { ...means('bytes', 'lower'), title: 'bytes backed up' },
-  storedBytes: { ...means('bytes', 'lower'), title: 'bytes stored, peak' },
-} as const satisfies Readonly<Record<string, DeclaredMetric>>;
+  damages: titled('data damaged', 'count', 'lower'),
+  lostForGood: titled('data lost for good', 'count', 'lower'),
+  unresolved: titled('damage left at the end', 'count', 'lower'),
+  restores: titled('restores', 'count', 'neither'),
+  unusable: titled('unusable backups found', 'count', 'lower'),
+  lackedRoom: titled('restores that did not fit', 'count', 'lower'),
+  rpo: titled('RPO, mean', 'seconds', 'lower'),
+  maxRpo: titled('RPO, worst', 'seconds', 'lower'),
+  rolledBack: titled('work rolled back, mean', 'seconds', 'lower'),
+  rto: titled('RTO, mean', 'seconds', 'lower'),
+  detecting: titled('RTO: detecting', 'seconds', 'lower'),
+  deciding: titled('RTO: deciding', 'seconds', 'lower'),
+  transferring: titled('RTO: transferring', 'seconds', 'lower'),
+  replaying: titled('RTO: replaying', 'seconds', 'lower'),
+  maxRto: titled('RTO, worst', 'seconds', 'lower'),
+  completed: titled('backups completed', 'count', 'neither'),
+  skipped: titled('backups skipped', 'count', 'lower'),
+  duration: titled('time per backup', 'seconds', 'lower'),
+  meanAge: titled('age of last backup, mean', 'seconds', 'lower'),
+  maxAge: titled('age of last backup, worst', 'seconds', 'lower'),
+  transferredBytes: titled('bytes backed up', 'bytes', 'lower'),
+  storedBytes: titled('bytes stored, peak', 'bytes', 'lower'),
+} as const;
 
 type BackupSummary = Partial<Record<keyof typeof METRICS, number>>;
 
@@ -121,6 +114,7 @@ function notes(
 /** Counts are totals over all runs. Times are over all restores, and are absent without one. */
 export const backupFamily: MetricFamily<RunBackups, BackupSummary> = {
   section: 'backups',
+  position: 80,
   title: 'Backups',
   metrics: METRICS,
   summarize(runs) {
@@ -137,6 +131,5 @@ export const backupFamily: MetricFamily<RunBackups, BackupSummary> = {
       ...summarizeJobs(runs.flatMap(({ job }) => job ?? [])),
     };
   },
-  values: (summary) => Object.entries(summary),
   notes,
 };

@@ -1,7 +1,6 @@
 /** The tables of causes and the summary of the services, over all runs. */
 import { getOrCreate } from '../../core/get-or-create.ts';
-import { metricFamilies } from '../metric-families.ts';
-import { sectionOf } from '../metric-family.ts';
+import { askFamilies } from '../metric-families.ts';
 import type { RunResult, Summary } from '../result.ts';
 import type { Throughput } from '../throughput.ts';
 import {
@@ -129,33 +128,28 @@ function meanThroughput(name: string, runs: readonly RunResult[]): Partial<Throu
 }
 
 function throughputOf(name: string, run: RunResult): Partial<Throughput> {
-  for (const family of metricFamilies.values()) {
-    const section = sectionOf(run, family) ?? {};
-    const work = Object.hasOwn(section, name) ? family.work?.(section[name]) : undefined;
-    if (work === undefined) continue;
-    return { offeredLoad: work.offered / run.virtualSeconds, throughput: work.completed / run.virtualSeconds };
-  }
-  return run.system?.services[name] ?? {};
+  const work = askFamilies(run, name, (family, measured) => family.work?.count(measured));
+  if (work === undefined) return run.system?.services[name] ?? {};
+  return { offeredLoad: work.offered / run.virtualSeconds, throughput: work.completed / run.virtualSeconds };
 }
 
-function utilizationOf(name: string, { pools = {}, batches = {}, load }: Summary): number | undefined {
-  if (Object.hasOwn(pools, name)) return pools[name].utilization.mean;
-  if (Object.hasOwn(batches, name)) return batches[name].cores.mean;
-  return Object.hasOwn(load, name) ? mean(load[name].nodes.map(({ busyShare }) => busyShare)) : undefined;
-}
+const utilizationOf = (name: string, summary: Summary): number | undefined =>
+  askFamilies(summary, name, (family, measured) => family.utilization?.(measured)) ??
+  (Object.hasOwn(summary.load, name) ? mean(summary.load[name].nodes.map(({ busyShare }) => busyShare)) : undefined);
 
-/** The capacity of a pool is what its servers completed, in time or not, divided by the share of their CPU that this took. */
+/** The capacity of a service is what its servers completed, in time or not, divided by the share of their CPU that this took. */
 function saturatingRetries(
   name: string,
   { offeredLoad = Number.POSITIVE_INFINITY }: Partial<Throughput>,
-  { pools = {}, virtualSeconds }: Summary,
+  summary: Summary,
   runs: number,
 ): Pick<ServiceSummary, 'saturatingRetries'> {
-  if (!Object.hasOwn(pools, name)) return {};
-  const { counts, utilization, retryShare } = pools[name];
-  const capacity = (counts.ok * runs) / virtualSeconds / utilization.mean;
+  const attempts = askFamilies(summary, name, (family, measured) => family.attempts?.(measured));
+  if (attempts === undefined) return {};
+  const { completed, retryShare } = attempts;
+  const capacity = (completed * runs) / summary.virtualSeconds / (utilizationOf(name, summary) ?? 1);
   const areFirstAttemptsServed = offeredLoad < SATURATED * capacity;
-  return areFirstAttemptsServed && retryShare.mean >= RETRIES_MIN ? { saturatingRetries: retryShare.mean } : {};
+  return areFirstAttemptsServed && retryShare >= RETRIES_MIN ? { saturatingRetries: retryShare } : {};
 }
 
 function bottleneckOf(

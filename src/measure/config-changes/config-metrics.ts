@@ -1,6 +1,5 @@
 /** The metrics `configChanges.<name>.*`: how often a configuration was changed, and what became of the bad changes. */
-import type { DeclaredMetric, MetricFamily } from '../metric-family.ts';
-import { means } from '../metric-meaning.ts';
+import { type MetricFamily, titled } from '../metric-family.ts';
 
 export interface RunRollback {
   readonly by: 'analysis' | 'operator';
@@ -20,15 +19,15 @@ export interface RunConfigChanges {
 }
 
 const METRICS = {
-  begun: { ...means('count', 'neither'), title: 'changes begun' },
-  skipped: { ...means('count', 'lower'), title: 'changes skipped' },
-  bad: { ...means('count', 'lower'), title: 'bad changes' },
-  caught: { ...means('count', 'higher'), title: 'rolled back by analysis' },
-  reverted: { ...means('count', 'lower'), title: 'rolled back by operator' },
-  rolloutTime: { ...means('seconds', 'lower'), title: 'time to all nodes' },
-  timeToRollBack: { ...means('seconds', 'lower'), title: 'time until rolled back' },
-  reach: { ...means('share', 'lower'), title: 'nodes that got a bad one' },
-} as const satisfies Readonly<Record<string, DeclaredMetric>>;
+  begun: titled('changes begun', 'count', 'neither'),
+  skipped: titled('changes skipped', 'count', 'lower'),
+  bad: titled('bad changes', 'count', 'lower'),
+  caught: titled('rolled back by analysis', 'count', 'higher'),
+  reverted: titled('rolled back by operator', 'count', 'lower'),
+  rolloutTime: titled('time to all nodes', 'seconds', 'lower'),
+  timeToRollBack: titled('time until rolled back', 'seconds', 'lower'),
+  reach: titled('nodes that got a bad one', 'share', 'lower'),
+} as const;
 
 type ConfigSummary = Partial<Record<keyof typeof METRICS, number>>;
 
@@ -38,6 +37,7 @@ const mean = (values: readonly number[]): number => total(values) / values.lengt
 /** Counts are totals over all runs. The others are means, and are absent without a case. */
 export const configFamily: MetricFamily<RunConfigChanges, ConfigSummary> = {
   section: 'configChanges',
+  position: 90,
   title: 'Configuration changes',
   metrics: METRICS,
   summarize(runs) {
@@ -55,5 +55,4 @@ export const configFamily: MetricFamily<RunConfigChanges, ConfigSummary> = {
       }),
     };
   },
-  values: (summary) => Object.entries(summary),
 };

@@ -1,3 +1,4 @@
+import { measurementsOf } from '../metric-families.ts';
 import type { RunResult } from '../result.ts';
 import type { FastForwardSummary, JobFastForward, RunFastForward } from './fast-forward-result.ts';
 import { addSamplings, backgroundBound, boundOf } from './sampling-error.ts';
@@ -45,11 +46,10 @@ function sumJobs(runs: readonly RunFastForward[]): Record<string, JobFastForward
   return Object.fromEntries(Object.keys(runs[0].jobs ?? {}).map((service) => [service, sumOf(service)]));
 }
 
-function omittedMetrics({ pools, stores }: RunResult): Record<string, string> {
+function omittedMetrics(run: RunResult): Record<string, string> {
   const reason = 'single keys and sessions are not followed through extrapolated time';
-  const names = [
-    ...(pools === undefined ? [] : ['pools.*.keysMoved', 'pools.*.sessionAffinity']),
-    ...(stores === undefined ? [] : ['stores.*.staleReads']),
-  ];
+  const names = measurementsOf(run).flatMap(({ family: { section, metrics } }) =>
+    Object.keys(metrics).flatMap((name) => (metrics[name].perKey ? `${section}.*.${name}` : [])),
+  );
   return Object.fromEntries(names.map((name) => [name, reason]));
 }

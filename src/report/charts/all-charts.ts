@@ -1,16 +1,9 @@
 /** Every chart that a result has data for, in the order in which a reader wants them. */
 
-import { batchHeatChart } from '../../kinds/batch/report/batch-heat.ts';
-import { batchUseChart } from '../../kinds/batch/report/batch-use.ts';
-import { batchWaitChart } from '../../kinds/batch/report/batch-wait.ts';
-import { jobResponseChart } from '../../kinds/batch/report/job-response.ts';
-import { poolGoodputChart } from '../../kinds/pool/report/pool-goodput.ts';
-import { poolBusyChart, poolQueuesChart } from '../../kinds/pool/report/pool-heat.ts';
-import { poolServersChart } from '../../kinds/pool/report/pool-servers.ts';
-import { poolSojournChart } from '../../kinds/pool/report/pool-sojourn.ts';
-import { leadersChart } from '../../kinds/worker-group/report/leaders.ts';
 import type { Result, RunResult } from '../../measure/result.ts';
 import type { Chart, ChartMaker } from '../chart.ts';
+import { serviceSections } from '../kind-report.ts';
+import { LATENCY_POSITION } from '../table.ts';
 import { availabilityChart } from './availability.ts';
 import { declaredCharts } from './declared-charts.ts';
 import { downtimeChart } from './downtime.ts';
@@ -21,35 +14,24 @@ import { latencyOverTimeChart } from './latency-over-time.ts';
 import { loadChart } from './load.ts';
 import { lorenzChart } from './lorenz.ts';
 import { repairChart } from './repair.ts';
-import { suspicionsChart } from './suspicions.ts';
 import { timelineChart } from './timeline.ts';
 import { userUptimeChart } from './user-uptime.ts';
 
-const MAKERS: readonly ChartMaker[] = [
-  repairChart,
-  availabilityChart,
-  userUptimeChart,
-  downtimeChart,
-  incidentsChart,
-  timelineChart,
-  leadersChart,
-  suspicionsChart,
-  failoverChart,
-  latencyChart,
-  latencyOverTimeChart,
-  poolGoodputChart,
-  poolSojournChart,
-  poolServersChart,
-  poolBusyChart,
-  poolQueuesChart,
-  lorenzChart,
-  jobResponseChart,
-  batchWaitChart,
-  batchUseChart,
-  batchHeatChart,
-  loadChart,
-];
+const LORENZ_POSITION = 45;
 
 export function allCharts(result: Result, runs: readonly RunResult[]): Chart[] {
-  return [...MAKERS.flatMap((make) => make(result, runs) ?? []), ...declaredCharts(runs)];
+  const draw = (...makers: readonly ChartMaker[]): Chart[] => makers.flatMap((make) => make(result, runs) ?? []);
+  const positioned = [
+    {
+      position: 0,
+      charts: draw(repairChart, availabilityChart, userUptimeChart, downtimeChart, incidentsChart, timelineChart),
+    },
+    { position: LATENCY_POSITION, charts: draw(failoverChart, latencyChart, latencyOverTimeChart) },
+    { position: LORENZ_POSITION, charts: draw(lorenzChart) },
+    ...serviceSections().map(({ position, heading, charts = [] }) => ({
+      position,
+      charts: draw(...charts).map((chart) => ({ section: heading, ...chart })),
+    })),
+  ].sort((a, b) => a.position - b.position);
+  return [...positioned.flatMap(({ charts }) => charts), ...draw(loadChart), ...declaredCharts(runs)];
 }

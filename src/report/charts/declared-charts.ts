@@ -1,8 +1,11 @@
 /** Draws the charts that kinds of services declare in their metric families. */
+
+import type { MeteredRun } from '../../measure/meter.ts';
 import { metricFamilies } from '../../measure/metric-families.ts';
-import { type DeclaredChart, sectionOf } from '../../measure/metric-family.ts';
+import { type DeclaredChart, type MetricFamily, sectionOf } from '../../measure/metric-family.ts';
 import type { RunResult } from '../../measure/result.ts';
 import { type Chart, ROWS } from '../chart.ts';
+import { capitalized, inWords } from '../metric-title.ts';
 import { CATEGORY_COLOURS } from '../theme.ts';
 import { chosenRun, legendColumns, lineStyles, onAxis, timeUnitFor, WIDTH } from './layout.ts';
 
@@ -33,6 +36,38 @@ function draw({ title, caption, yTitle, points }: DeclaredChart, name: string, s
   };
 }
 
+const AXIS_UNITS = {
+  seconds: 's',
+  share: 'share',
+  bytes: 'bytes',
+  money: '$',
+  'per second': 'per second',
+  count: '',
+  number: '',
+};
+
+const CAPTIONS = {
+  counter: 'The rate in each interval of one run.',
+  gauge: 'The mean in each interval of one run.',
+  histogram: 'The median and the 99th percentile in each interval of one run that has any values.',
+};
+
+/** A chart for each series that a `MetricMeter` has kept. */
+const meteredCharts = ({ section, metrics }: MetricFamily, run: MeteredRun): DeclaredChart[] =>
+  Object.entries(metrics).flatMap(([name, { title = inWords(name), unit, series }]) => {
+    const kept = series ? run.series?.[name] : undefined;
+    if (kept === undefined) return [];
+    const perSecond = kept.type === 'counter' && unit !== 'per second' ? ' per second' : '';
+    const units = `${AXIS_UNITS[unit]}${perSecond}`.trim();
+    return {
+      name: `${section}-${name}`.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`),
+      title: capitalized(title),
+      caption: CAPTIONS[kept.type],
+      yTitle: units === '' ? title : `${title} (${units})`,
+      points: kept.points,
+    };
+  });
+
 export function declaredCharts(runs: readonly RunResult[]): Chart[] {
   const run = chosenRun(runs);
   if (run === undefined) return [];
@@ -40,7 +75,7 @@ export function declaredCharts(runs: readonly RunResult[]): Chart[] {
     Object.entries(sectionOf(run, family) ?? {})
       .slice(0, SERVICES_MAX)
       .flatMap(([service, measured], index) =>
-        (family.charts?.(measured) ?? [])
+        [...meteredCharts(family, measured as MeteredRun), ...(family.charts?.(measured) ?? [])]
           .filter(({ points }) => points.length > 0)
           // The name becomes a file name, so it has a letter in place of the service's name.
           .map((chart) => draw(chart, index === 0 ? chart.name : `${chart.name}-${'abcd'[index]}`, service)),

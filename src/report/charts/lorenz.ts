@@ -1,4 +1,5 @@
-/** The Lorenz curve of each pool and batch cluster: how unevenly its machines share the requests or tasks. */
+/** The Lorenz curve of each service that spreads requests or tasks: how unevenly its machines share them. */
+import { measurementsOf } from '../../measure/metric-families.ts';
 import { type ChartMaker, ROWS, type Row } from '../chart.ts';
 import { INK } from '../theme.ts';
 import { legendColumns, lineStyles } from './layout.ts';
@@ -7,9 +8,9 @@ const MAX_CURVES = 8;
 const EVEN = 'even';
 
 export const lorenzChart: ChartMaker = (result) => {
-  const { pools: ofPools = {}, batches = {} } = result.summary;
-  const services = [...Object.keys(ofPools), ...Object.keys(batches)]
-    .flatMap((name) => {
+  const spreading = measurementsOf(result.summary).filter(({ family }) => family.spreads !== undefined);
+  const services = spreading
+    .flatMap(({ service: name }) => {
       const load = result.summary.load[name];
       return load === undefined || load.nodes.length < 2 || load.mean === 0 ? [] : [{ name, load }];
     })
@@ -22,8 +23,7 @@ export const lorenzChart: ChartMaker = (result) => {
       load: 100 * share,
     })),
   );
-  const [some, others] = [Object.keys(ofPools).length > 0, Object.keys(batches).length > 0];
-  const what = some && others ? 'requests or tasks' : some ? 'requests' : 'tasks';
+  const what = [...new Set(spreading.map(({ family }) => family.spreads))].join(' or ');
   const several = services.length > 1;
   const words = several
     ? ''

@@ -1,6 +1,8 @@
 /** The charts of a comparison for print. Unlike those of the page, they show every axis at once. */
+
 import type { Comparison } from '../../compare/comparison.ts';
 import { type LoadSweep, loadSweep, SERVED_SHARE_MIN, serviceOfLatency } from '../../compare/saturation.ts';
+import { findMetric } from '../../measure/metric-families.ts';
 import type { Row } from '../chart.ts';
 import { metricTitle } from '../metric-title.ts';
 import type { FigurePoint, PrintFigure, Quantity } from '../print/figure.ts';
@@ -20,9 +22,10 @@ export function quantityOfMetric({ metrics }: Comparison, metric: number): Quant
   const all = metrics.map((each) => each.name);
   const title = metricTitle(name, all);
   if (name.endsWith('.nines')) return { title, unit, unitName: 'nines' };
-  const service = /^(?:services|pools)\.(.+)\.(throughput|offeredLoad|goodput)$/.exec(name)?.[1];
+  const service = /^\w+\.(.+)\.(throughput|offeredLoad|goodput)$/.exec(name)?.[1];
   if (service === undefined) return { title, unit };
-  return { title, unit, unitName: all.includes(`batches.${service}.finished`) ? 'jobs/s' : 'requests/s' };
+  const work = all.map(findMetric).find((found) => found?.service === service && found.family.work)?.family.work;
+  return { title, unit, unitName: `${work?.name ?? 'requests'}/s` };
 }
 
 /** Only a response time rises at saturation, which is what the arrow shows. */

@@ -2,7 +2,9 @@
  * A tagged template for HTML: what is interpolated is escaped, unless it is itself `Html`. Everything that a scenario's
  * author wrote reaches the page through here, so that forgetting to escape is not possible.
  */
+
 import { replaceHidden } from '../../core/sanitize-text.ts';
+import type { ReportBlock } from '../table.ts';
 
 export interface Html {
   readonly html: string;
@@ -63,3 +65,17 @@ export function renderTable(
     (column, i) => html`<th scope="col" class="${kindOf(i)}">${column.title}</th>`,
   )}</tr></thead><tbody>${rows.map(cells)}</tbody>${footer && html`<tfoot>${cells(footer)}</tfoot>`}</table></div>`;
 }
+
+/** A table without rows is left out. */
+export const renderBlocks = (blocks: readonly ReportBlock[]): Html[] =>
+  blocks.flatMap((block) => {
+    if (!block) return [];
+    if ('rows' in block) {
+      const { columns, rows, hasTotal } = block;
+      if (rows.length === 0) return [];
+      return hasTotal ? renderTable(columns, rows.slice(1), rows[0]) : renderTable(columns, rows);
+    }
+    const { text, tone, subject } = block;
+    const style = (tone === 'quiet' || tone === 'warning') && html` class="${tone}"`;
+    return html`<p${style}>${subject !== undefined && html`<strong>${subject}</strong>: `}${text}</p>`;
+  });

@@ -5,26 +5,25 @@
 
 import type { Result, RunResult } from '../../measure/result.ts';
 import type { Chart } from '../chart.ts';
+import { serviceSections } from '../kind-report.ts';
 import { resultMethods } from '../methods.ts';
-import { metricTables } from '../metric-tables.ts';
 import { probeSentences } from '../probe-messages.ts';
+import { alertsSection } from '../sections/alerts.ts';
+import { changesSection } from '../sections/changes.ts';
+import { declaredSections } from '../sections/declared.ts';
+import { objectiveSection } from '../sections/objective.ts';
+import { repairSection } from '../sections/repair.ts';
 import { DIAGRAM_STYLE, systemDiagram } from '../system/system-diagram.ts';
-import { alertsTable } from './alerts-table.ts';
+import { LATENCY_POSITION, PAGE, type ReportSection } from '../table.ts';
 import { downtimeTables, lostRequestTables } from './cause-tables.ts';
-import { changesTable } from './changes-table.ts';
-import { detectionTable } from './detection-table.ts';
 import { interpreterAsClassicScript, type PageAssets, renderDocument } from './document.ts';
-import { electionsTable } from './elections-table.ts';
 import { type Figure, renderFigure } from './figure.ts';
 import { renderHeader } from './header.ts';
-import { type Html, html, numbers, type Part, renderTable, trusted } from './html.ts';
-import { batchesTable, poolsTable, storesTable } from './load-sections.ts';
+import { type Html, html, type Part, renderBlocks, trusted } from './html.ts';
 import { methodsSection } from './methods-section.ts';
-import { objectiveTable } from './objective-table.ts';
 import { PAGE_SCRIPT } from './page-script.ts';
 import { PAGE_STYLE } from './page-style.ts';
 import { playLink } from './play-link.ts';
-import { repairTable } from './repair-table.ts';
 import {
   downtimeTable,
   errorsTable,
@@ -74,10 +73,15 @@ export async function renderPage(input: PageInput): Promise<string> {
       placed.add(name);
       return figures.filter((figure) => figure.name === name).map((figure) => figure.html);
     });
+  const chartsUnder = (heading: string): Html[] =>
+    chart(...charts.filter((each) => each.section === heading && !placed.has(each.name)).map(({ name }) => name));
+  const render = ({ heading, blocks }: ReportSection): Html | undefined =>
+    section(heading, renderBlocks(blocks(result, PAGE)), chartsUnder(heading));
+  const ofServices = serviceSections();
   const noDowntime = result.summary.downtime.length === 0 && result.summary.availability.time !== undefined;
   const sections = [
     section('Services and calls', systemDiagram(result.summary)),
-    section('Waiting for repair', chart('repair'), repairTable(result)),
+    section(repairSection.heading, chart('repair'), renderBlocks(repairSection.blocks(result, PAGE))),
     section('Violations', violationsTable(result)),
     section('Expectations', expectationsTable(result)),
     section(
@@ -86,7 +90,7 @@ export async function renderPage(input: PageInput): Promise<string> {
       probeSentences(result).map((text) => html`<p>${text}</p>`),
       chart('availability', 'user-uptime'),
     ),
-    section('Error budget', objectiveTable(result)),
+    render(objectiveSection),
     section(
       'Downtime',
       noDowntime ? html`<p>None was seen.</p>` : undefined,
@@ -94,23 +98,14 @@ export async function renderPage(input: PageInput): Promise<string> {
       chart('downtime', 'incidents'),
       incidentsTable(result),
     ),
-    section('Alerts', alertsTable(result)),
-    section('Changes', changesTable(result)),
+    render(alertsSection),
+    render(changesSection),
     section('One run in detail', chart('timeline')),
-    section('Elections', electionsTable(result), chart('leaders')),
-    section('Failure detection', detectionTable(result), chart('suspicions')),
+    ...ofServices.filter(({ position }) => position < LATENCY_POSITION).map(render),
     section('Failover and latency', timesTable(result), chart('failover', 'latency', 'latency-over-time')),
-    section('Pools', poolsTable(result), chart('pool-goodput', 'pool-sojourn', 'pool-servers')),
-    section('Jobs', batchesTable(result), chart('job-response', 'batch-wait', 'batch-use', 'batch-held')),
-    section('Copies', storesTable(result)),
-    ...metricTables(result).map(({ title, rows, notes }) =>
-      section(
-        title,
-        renderTable([{ title: 'service' }, { title: 'metric' }, ...numbers('over all runs')], rows),
-        notes.map((note) => html`<p>${note}</p>`),
-      ),
-    ),
-    section('Load', loadTables(result), chart('lorenz', 'pool-busy', 'pool-queues', 'load')),
+    ...ofServices.filter(({ position }) => position >= LATENCY_POSITION).map(render),
+    ...declaredSections().map(render),
+    section('Load', loadTables(result), chart('lorenz'), chartsUnder('Load'), chart('load')),
     section('Lost requests', lostRequestTables(result.summary, errorsTable(result))),
     section(
       'More',

@@ -1,6 +1,8 @@
 /** The services of a system, and its downtime and lost requests by service, cause and fault source, in a terminal. */
+
 import { formatShare } from '../../core/units/format-quantity.ts';
 import type { CauseGroup, CauseTable } from '../../measure/causes/attribution.ts';
+import { measurementsOf } from '../../measure/metric-families.ts';
 import type { Incident, Result, Summary } from '../../measure/result.ts';
 import { formatAvailability, formatCount, formatSeconds } from '../format.ts';
 import { downtimeSentence } from '../messages.ts';
@@ -118,7 +120,8 @@ const WHILE_DOWN = new Set(['timeout', 'not-leader', 'leadership-lost', 'disconn
 export function lostRequestsSection({ summary }: Result, paint: Paint, width: number): Section {
   const table = summary.causes?.lostRequests;
   const isTiered = table !== undefined && hasSeveralCalledServices(summary);
-  const isExplained = !isTiered && summary.pools === undefined && summary.downtime.length > 0;
+  const hasServers = measurementsOf(summary).some(({ family }) => family.attempts !== undefined);
+  const isExplained = !isTiered && !hasServers && summary.downtime.length > 0;
   if (isExplained && Object.keys(summary.errors).every((reason) => WHILE_DOWN.has(reason))) return [];
   const errors = lostRequests(summary).map(({ reason, requests }) => ({ name: plain(reason, 40), amount: requests }));
   if (errors.length === 0) return [];

@@ -5,6 +5,7 @@
  */
 
 import { failoverRows } from '../../measure/failover.ts';
+import { measurementsOf } from '../../measure/metric-families.ts';
 import type { RareDowntime } from '../../measure/rare-events/rare-events-summary.ts';
 import type {
   AvailabilityEstimate,
@@ -24,6 +25,7 @@ import {
   quantileTexts,
 } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
+import { serviceSections } from '../kind-report.ts';
 import {
   coverageSentence,
   rareEventsSentences,
@@ -31,18 +33,16 @@ import {
   simulatedSentence,
   unansweredSentence,
 } from '../messages.ts';
-import { metricTables } from '../metric-tables.ts';
 import { probeSentences } from '../probe-messages.ts';
+import { alertsSection } from '../sections/alerts.ts';
+import { changesSection } from '../sections/changes.ts';
+import { declaredSections } from '../sections/declared.ts';
+import { objectiveSection } from '../sections/objective.ts';
+import { repairSection } from '../sections/repair.ts';
+import { type ReportSection, TERMINAL } from '../table.ts';
 import { undecidedHistories, verdictOf } from '../verdict.ts';
-import { alertsSection } from './alerts-section.ts';
 import { downtimeSection, lostRequestsSection, servicesSection } from './cause-sections.ts';
-import { changesSection } from './changes-section.ts';
-import { detectionSection } from './detection-section.ts';
-import { electionsSection } from './elections-section.ts';
-import { batchesSections, poolsSection, storesSection } from './load-sections.ts';
-import { objectiveSection } from './objective-section.ts';
-import { repairSection } from './repair-section.ts';
-import { align, createPaint, type Paint, plain, type Section, tableSection, wrap } from './typeset.ts';
+import { align, createPaint, type Paint, plain, type Section, tableSection, typesetBlocks, wrap } from './typeset.ts';
 
 export interface SummaryOptions {
   /** ANSI colours. */
@@ -81,8 +81,7 @@ function availabilitySection(result: Result, paint: Paint, width: number): Secti
     ];
   };
   const rows = [...row('by time', time), ...row('by request', requests), ...row('by user', userUptime)];
-  const { batches, elections, detection } = result.summary;
-  if (rows.length === 0 && (batches ?? elections ?? detection) !== undefined) return [];
+  if (rows.length === 0 && measurementsOf(result.summary).some(({ family }) => family.needsNoClients)) return [];
   if (rows.length === 0) return [paint('bold', 'Availability'), '  not measured: no client and no probe'];
   const titles = ['Availability', 'mean', '95 % interval', 'nines', 'downtime a year'].slice(0, columns);
   const remarks = intervalNotes(result).flatMap(({ text, isWarning }) =>
@@ -211,35 +210,24 @@ export function renderSummary(result: Result, options: SummaryOptions): string {
   const paint = createPaint(options.color);
   const verdict = verdictOf(result);
   const colour = verdict === 'failed' ? 'red' : verdict === 'undecided' ? 'yellow' : 'green';
+  const typeset = ({ blocks }: ReportSection): Section[] =>
+    typesetBlocks(blocks(result, TERMINAL), paint, options.width);
   const sections: Section[] = [
     [
       `${paint('bold', plain(result.scenario.name, options.width - 12))}  ${paint(colour, verdict)}`,
       ...wrap(coverageSentence(result).replaceAll('\u202f', ' '), options.width).map((line) => paint('dim', line)),
     ],
-    repairSection(result, paint, options.width),
+    ...typeset(repairSection),
     availabilitySection(result, paint, options.width),
-    objectiveSection(result, paint, options.width),
+    ...typeset(objectiveSection),
     servicesSection(result.summary, paint, options.width),
     downtimeSection(result, paint, options.width),
-    alertsSection(result, paint, options.width),
-    changesSection(result, paint, options.width),
+    ...typeset(alertsSection),
+    ...typeset(changesSection),
     lostRequestsSection(result, paint, options.width),
     rareEventsSection(result, paint, options.width),
     timesSection(result, paint, options.width),
-    electionsSection(result, paint),
-    detectionSection(result, paint),
-    poolsSection(result, paint, options.width),
-    ...batchesSections(result, paint, options.width),
-    storesSection(result, paint),
-    ...metricTables(result).map(({ title, rows, notes }) => [
-      ...tableSection(
-        paint,
-        [title, 'over all runs'],
-        rows.map(([service, metric, value]) => [plain(`${service} ${metric}`, 40), value]),
-        ['left', 'right'],
-      ),
-      ...notes.flatMap((note) => wrap(plain(note, 400), options.width - 2).map((line) => paint('yellow', `  ${line}`))),
-    ]),
+    ...[...serviceSections(), ...declaredSections()].flatMap(typeset),
     expectationSection(result, paint),
     violationSection(result, paint, options.width),
   ];

@@ -1,7 +1,9 @@
 /** Text in a terminal: its colours, how long it may be, lines and columns. */
+
 import stringWidth from 'string-width';
 import { replaceHidden } from '../../core/sanitize-text.ts';
 import { holdNumbers, releaseNumbers } from '../format.ts';
+import type { ReportBlock, ReportTable } from '../table.ts';
 
 const CODES = { bold: 1, dim: 2, red: 31, green: 32, yellow: 33 } as const;
 
@@ -85,4 +87,38 @@ export function tableSection(
   const [first, ...rest] = align([heading, ...indented], alignments);
   const name = heading[0];
   return [paint('bold', name) + paint('dim', first.slice(name.length)), ...rest];
+}
+
+/** Each table with its notes is one section. */
+export function typesetBlocks(blocks: readonly ReportBlock[], paint: Paint, width: number): Section[] {
+  const sections: string[][] = [];
+  let nameWidth: number | undefined;
+  for (const block of blocks) {
+    if (!block) continue;
+    if ('rows' in block) {
+      nameWidth = block.nameWidth;
+      sections.push([...typesetTable(block, paint)]);
+      continue;
+    }
+    const { text, tone, subject } = block;
+    const whole = `${subject === undefined ? '' : `${plain(subject, nameWidth)}: `}${plain(text, NOTE_WIDTH)}`;
+    const style = tone === 'notice' || tone === 'warning' ? 'yellow' : 'dim';
+    sections.at(-1)?.push(...wrap(whole, width - 2).map((line) => paint(style, `  ${line}`)));
+  }
+  return sections;
+}
+
+const NOTE_WIDTH = 800;
+
+function typesetTable({ columns, rows, nameWidth, rowsMax = rows.length }: ReportTable, paint: Paint): Section {
+  const titles = columns.map(({ title }) => plain(title));
+  if (rows.length === 0) return [paint('bold', titles[0])];
+  const shown = rows.slice(0, rowsMax).map(([name, ...cells]) => [plain(name, nameWidth), ...cells]);
+  if (rows.length > rowsMax) shown.push([`… ${rows.length - rowsMax} more`]);
+  return tableSection(
+    paint,
+    titles,
+    shown,
+    columns.map(({ kind }) => (kind === 'text' ? 'left' : 'right')),
+  );
 }

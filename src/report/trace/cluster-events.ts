@@ -1,11 +1,7 @@
 /** Perfetto events for what is done to the cluster: faults, alerts, repairs and planned changes. */
 import type { ObservationOf } from '../../kernel/observation.ts';
 import type { OpenSlices, TraceEvent } from './slices.ts';
-import { CLUSTER_PID, MAIN_TID, pidOf, type Tracks } from './tracks.ts';
-
-const CLUSTER = { pid: CLUSTER_PID, tid: MAIN_TID };
-/** An instant that viewers draw across all tracks. */
-export const GLOBAL_INSTANT = { ph: 'i', s: 'g', ...CLUSTER };
+import { CLUSTER, CLUSTER_PID, GLOBAL_INSTANT, MAIN_TID, pidOf, type Tracks } from './tracks.ts';
 
 export function faultEvents(observation: ObservationOf<'fault'>, ts: number, open: OpenSlices): TraceEvent[] {
   const { id, phase, fault, description, nodes } = observation;
@@ -59,16 +55,6 @@ export function maintenanceEvents(
   const key = `maintenance/${name}/${node}`;
   const slice = { pid: pidOf(node), tid: MAIN_TID, name: `${name}: ${change}`, cat, id: key, ts };
   return [...open.end(key, ts), ...(change === 'done' ? [] : open.beginAsync(key, slice))];
-}
-
-export function releaseEvent({ service, release, change, detail }: ObservationOf<'release'>, ts: number): TraceEvent {
-  return {
-    ...GLOBAL_INSTANT,
-    name: `release ${release} of ${service}: ${change}`,
-    cat: 'release',
-    ts,
-    args: { detail },
-  };
 }
 
 export function reconfigurationEvent(observation: ObservationOf<'reconfiguration'>, ts: number): TraceEvent {

@@ -90,28 +90,6 @@ export class NodeEvents {
     return [...this.tracks.nameThread(node, DISK_TID, 'disk'), instant];
   }
 
-  storageWrite({ node, service, token, taken }: ObservationOf<'storage-write'>, ts: number): TraceEvent[] {
-    const tid = this.tracks.serviceTid(service) + 1;
-    const name = taken ? 'writes' : 'write refused';
-    const instant = { ph: 'i', s: 't', pid: pidOf(node), tid, cat: 'storage', ts, args: { token }, name };
-    return [...this.tracks.nameThread(node, tid, `${service}: role`), instant];
-  }
-
-  output({ node, service, stream, text }: ObservationOf<'output'>, ts: number): TraceEvent[] {
-    const [name] = text.slice(0, 80).split('\n');
-    const instant = {
-      ph: 'i',
-      s: 't',
-      pid: pidOf(node),
-      tid: MAIN_TID,
-      name,
-      cat: 'output',
-      ts,
-      args: { service, stream, text },
-    };
-    return [...this.tracks.nameMainThread(node), instant];
-  }
-
   suspicion({ node, by, service, change }: ObservationOf<'suspicion'>, ts: number): TraceEvent[] {
     const args = { by: service, from: this.nodeNames[by] };
     const instant = { ph: 'i', s: 'p', pid: pidOf(node), tid: MAIN_TID, name: change, cat: 'suspicion', ts, args };

@@ -1,6 +1,6 @@
 /**
  * A trace in the Chrome trace-event format (Google, "Trace Event Format", 2016), which ui.perfetto.dev opens. Each node is a
- * process (`node-events.ts`, `message-events.ts`, `load-events.ts`). One more process shows faults, planned changes
+ * process (`node-events.ts`, `message-events.ts`, `kind-trace.ts`). One more process shows faults, planned changes
  * (`cluster-events.ts`) and skipped time. Timestamps are microseconds of simulated time. The warm-up lies before time zero, so a
  * trace that includes it counts from its own start.
  *
@@ -10,29 +10,25 @@
 
 import type { Micros } from '../../core/time.ts';
 import type { Observation, ObservationOf } from '../../kernel/observation.ts';
+import { kindReports } from '../kind-report.ts';
 import {
   alertEvents,
   faultEvents,
-  GLOBAL_INSTANT,
   maintenanceEvents,
   reconfigurationEvent,
-  releaseEvent,
   repairEvents,
   upgradeEvent,
 } from './cluster-events.ts';
-import { createLoadEvents } from './load-events.ts';
+import type { KindTrace, TraceParts } from './kind-trace.ts';
 import { createMessageEvents } from './message-events.ts';
 import { NodeEvents } from './node-events.ts';
 import { securityEvent } from './security-events.ts';
 import { createOpenSlices, type OpenSlices, type TraceEvent } from './slices.ts';
 import { beginOf, isWithin, type TraceFormat, type TraceOptions } from './trace-format.ts';
-import { CLUSTER_PID, MAIN_TID, pidOf, SKIPPED_TID, Tracks } from './tracks.ts';
+import { CLUSTER_PID, GLOBAL_INSTANT, SKIPPED_TID, Tracks } from './tracks.ts';
 
 /** Observations that can open a slice, and so must be followed before the window begins. */
-const LASTING: ReadonlySet<Observation['kind']> = new Set<Observation['kind']>([
-  ...(['node', 'fault', 'protocol', 'operation', 'alert', 'repair', 'maintenance'] as const),
-  ...(['scaling', 'release', 'instance', 'task', 'job'] as const),
-]);
+const LASTING = ['node', 'fault', 'protocol', 'operation', 'alert', 'repair', 'maintenance'] as const;
 
 /** Maps simulated time to the trace's timestamps, which viewers require to be non-negative. */
 interface TraceClock {
@@ -47,7 +43,9 @@ export function createPerfetto({ nodes, window = {} }: TraceOptions): TraceForma
   const tracks = new Tracks(nodes);
   const open = createOpenSlices();
   const clock: TraceClock = { shift: 0, start: undefined };
-  const eventsOf = createTranslator(nodes, tracks, open, clock);
+  const ofKinds = kindReports().flatMap(({ trace }) => trace ?? []);
+  const lasting = new Set([...LASTING, ...ofKinds.flatMap((trace) => trace.lasting ?? [])]);
+  const eventsOf = createTranslator(nodes, tracks, open, clock, ofKinds);
   let lastTimestamp = 0;
   let isPastWindow = false;
 
@@ -71,7 +69,7 @@ export function createPerfetto({ nodes, window = {} }: TraceOptions): TraceForma
         return '';
       }
       if (!isWithin(window, observation)) {
-        if (LASTING.has(observation.kind)) eventsOf(observation, observation.time);
+        if (lasting.has(observation.kind)) eventsOf(observation, observation.time);
         return '';
       }
       const first = begin(opening ?? observation.time);
@@ -95,10 +93,19 @@ function createTranslator(
   tracks: Tracks,
   open: OpenSlices,
   clock: TraceClock,
+  ofKinds: readonly KindTrace[],
 ): (observation: Observation, ts: number) => TraceEvent[] {
   const nodeEvents = new NodeEvents(tracks, open, nodes);
   const messageEvents = createMessageEvents(tracks);
-  const loadEvents = loadEventsOn(tracks, open, clock);
+  const kindEvents = Object.assign({}, ...ofKinds.map(({ events }) => events));
+  let ids = 0;
+  const parts: TraceParts = {
+    ...{ tracks, open, nextId: () => ids++, start: () => clock.start ?? 0 },
+    serviceThread(node, service) {
+      const tid = tracks.serviceTid(service);
+      return { tid, names: tracks.nameThread(node, tid, service) };
+    },
+  };
   return (observation, ts) => {
     switch (observation.kind) {
       case 'node':
@@ -109,12 +116,8 @@ function createTranslator(
         return nodeEvents.operation(observation, ts);
       case 'disk':
         return nodeEvents.disk(observation, ts);
-      case 'storage-write':
-        return nodeEvents.storageWrite(observation, ts);
       case 'suspicion':
         return nodeEvents.suspicion(observation, ts);
-      case 'output':
-        return nodeEvents.output(observation, ts);
       case 'message':
         return messageEvents(observation, ts);
       case 'fault':
@@ -125,8 +128,6 @@ function createTranslator(
         return repairEvents(observation, ts, open, tracks);
       case 'maintenance':
         return maintenanceEvents(observation, ts, open);
-      case 'release':
-        return [releaseEvent(observation, ts)];
       case 'reconfiguration':
         return [reconfigurationEvent(observation, ts)];
       case 'upgrade':
@@ -137,44 +138,11 @@ function createTranslator(
         return [securityEvent(observation, ts, (node) => nodes[node])];
       case 'skip':
         return skipEvents(observation, ts, tracks, clock);
-      case 'attempt':
-      case 'routing':
-      case 'scaling':
-      case 'instance':
-      case 'task':
-      case 'job':
-        return loadEvents(observation, ts);
-      case 'extrapolation':
-      case 'extrapolated-attempts':
-      case 'extrapolated-jobs':
-      case 'apply':
-      case 'log':
-      case 'grounds':
-      case 'proposal':
-      case 'range':
-      case 'copy':
-      case 'cache':
-      case 'served':
-      case 'server-write':
-      case 'skipped-writes':
-      case 'defect':
-      case 'series':
-        return [];
+      default:
+        return kindEvents[observation.kind]?.(observation, ts, parts) ?? [];
     }
   };
 }
-
-const loadEventsOn = (tracks: Tracks, open: OpenSlices, clock: TraceClock) =>
-  createLoadEvents({
-    cluster: { pid: CLUSTER_PID, tid: MAIN_TID },
-    pidOf,
-    serviceThread(node, service) {
-      const tid = tracks.serviceTid(service);
-      return { tid, names: tracks.nameThread(node, tid, service) };
-    },
-    open,
-    start: () => clock.start ?? 0,
-  });
 
 function skipEvents(
   { from, time }: ObservationOf<'skip'>,

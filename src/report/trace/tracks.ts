@@ -9,6 +9,9 @@ export const pidOf = (node: NodeId): number => node + 2;
 
 /** The main thread of every process. */
 export const MAIN_TID = 1;
+export const CLUSTER = { pid: CLUSTER_PID, tid: MAIN_TID };
+/** An instant that viewers draw across all tracks. */
+export const GLOBAL_INSTANT = { ph: 'i', s: 'g', ...CLUSTER };
 export const DISK_TID = 3;
 /** The thread of the cluster's process that shows skipped time. */
 export const SKIPPED_TID = 2;

@@ -1,6 +1,7 @@
 /** Compiles `compression` and `security`, and finds the settings of theirs that have no effect. */
 
 import { compressionFamily, securityFamily } from '../../measure/channels/channel-metrics.ts';
+import { namesOf } from '../../measure/metric-family.ts';
 import { usesTls } from '../../services/channels/security-spec.ts';
 import { kindOf } from '../../services/registry.ts';
 import { compileCompression } from '../format/compression.ts';
@@ -11,7 +12,6 @@ import { IDLE_SECURITY, securityMessages } from '../format/security/messages.ts'
 import { compileTraffic } from '../format/security/traffic.ts';
 import type { Scenario } from '../scenario.ts';
 import { hasMessageAttacks } from '../secured-services.ts';
-import { prefixed } from '../service-format.ts';
 import { referencesOf as referencesIn } from './compile-calls.ts';
 import type { Ineffective } from './ineffective-settings.ts';
 
@@ -55,10 +55,8 @@ export function compileChannels(
 }
 
 export const channelMetrics = (compressed: readonly string[], secured: readonly string[]): string[] => [
-  ...compressed.flatMap((name) =>
-    prefixed(`${compressionFamily.section}.${name}`, Object.keys(compressionFamily.metrics)),
-  ),
-  ...secured.flatMap((name) => prefixed(`${securityFamily.section}.${name}`, Object.keys(securityFamily.metrics))),
+  ...compressed.flatMap((name) => namesOf(compressionFamily, name)),
+  ...secured.flatMap((name) => namesOf(securityFamily, name)),
 ];
 
 export function idleInChannels({ topology, services, faults, compression = [], security }: Scenario): Ineffective[] {

@@ -1,13 +1,14 @@
 /** Compiles the parts of a file that act through request gates: backups and configuration changes. */
+
 import { backupFamily } from '../../measure/backups/backup-metrics.ts';
 import { configFamily } from '../../measure/config-changes/config-metrics.ts';
+import { namesOf } from '../../measure/metric-family.ts';
 import { repositoryOf } from '../../services/backups/backup-spec.ts';
 import { type BackupContext, compileBackups } from '../format/backups.ts';
 import { compileConfigChanges } from '../format/config-changes.ts';
 import type { ScenarioDraft } from '../format/scenario-shape.ts';
 import { hasDataFaults, recoverableStores } from '../recoverable-stores.ts';
 import type { Scenario } from '../scenario.ts';
-import { prefixed } from '../service-format.ts';
 import { rareEventMessages } from './rare-event-messages.ts';
 
 export interface CompiledGated {
@@ -40,6 +41,6 @@ export function compileGated(draft: ScenarioDraft, faults: Scenario['faults'], c
 }
 
 export const gatedMetrics = (stores: readonly string[], changes: readonly string[]): string[] => [
-  ...stores.flatMap((name) => prefixed(`${backupFamily.section}.${name}`, Object.keys(backupFamily.metrics))),
-  ...changes.flatMap((name) => prefixed(`${configFamily.section}.${name}`, Object.keys(configFamily.metrics))),
+  ...stores.flatMap((name) => namesOf(backupFamily, name)),
+  ...changes.flatMap((name) => namesOf(configFamily, name)),
 ];

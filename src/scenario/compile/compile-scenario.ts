@@ -5,7 +5,8 @@
 
 import { formatCount } from '../../core/units/format-quantity.ts';
 import { regionFamily } from '../../kinds/cache/measure/region-metrics.ts';
-import { membershipKind } from '../../kinds/membership/kind.ts';
+import { detectionFamily } from '../../measure/detection/detection-metrics.ts';
+import { namesOf } from '../../measure/metric-family.ts';
 import { CONTROL_PLANE } from '../../services/control-plane/install-control-plane.ts';
 import { plannedChanges } from '../../services/planned-changes.ts';
 import { auxiliaryMachineOf, isMovable, kindOf } from '../../services/registry.ts';
@@ -23,7 +24,6 @@ import type { ScenarioDraft } from '../format/scenario-shape.ts';
 import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
-import { prefixed } from '../service-format.ts';
 import { formatOf } from '../service-formats.ts';
 import { userRegions } from '../user-regions.ts';
 import type { Vocabulary } from '../vocabulary.ts';
@@ -108,7 +108,7 @@ const measuredClients = (
 const regionMetrics = (system: Parameters<typeof userRegions>[0]): string[] =>
   [...userRegions(system).values()]
     .flatMap((byZone) => [...byZone.values()])
-    .flatMap((region) => prefixed(`${regionFamily.section}.${region}`, Object.keys(regionFamily.metrics)));
+    .flatMap((region) => namesOf(regionFamily, region));
 
 /** What each service does; one that did not decode may be anything. */
 const measuredServices = (
@@ -123,7 +123,7 @@ const measuredServices = (
     jobs: jobs.filter(({ target }) => target === name),
   })),
   ...(typeof controlPlane === 'object' && controlPlane.detection !== undefined
-    ? [{ name: CONTROL_PLANE, kind: membershipKind.name, jobs: [] }]
+    ? [{ name: CONTROL_PLANE, kind: CONTROL_PLANE, metrics: detectionFamily, jobs: [] }]
     : []),
 ];
 

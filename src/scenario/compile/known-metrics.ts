@@ -5,14 +5,14 @@ import { SECOND } from '../../core/time.ts';
 import type { Parsed } from '../../core/units/messages.ts';
 import { parseRatio } from '../../core/units/parse-quantity.ts';
 import { plainNumber } from '../../core/units/split-quantity.ts';
-import { POOL_OUTCOMES } from '../../kinds/pool/caller/pool-call.ts';
 import { ALERT_METRICS } from '../../measure/alerts/alert-metrics.ts';
 import { OTHER_SOURCE_KINDS } from '../../measure/causes/attribution.ts';
 import { CAUSE_GROUPINGS, SERVICE_METRICS, THROUGHPUT_METRICS } from '../../measure/causes/cause-metrics.ts';
 import { CHANGE_METRICS } from '../../measure/changes/change-metrics.ts';
 import { CAUSES } from '../../measure/incidents/causes.ts';
+import { type MetricFamily, namesOf } from '../../measure/metric-family.ts';
 import { metricInfo } from '../../measure/metric-info.ts';
-import type { MetricMeaning } from '../../measure/metric-meaning.ts';
+import { type MetricMeaning, QUANTILE_NAMES } from '../../measure/metric-meaning.ts';
 import { OBJECTIVE_METRICS } from '../../measure/objective/objective.ts';
 import { REPAIR_COUNTS, REPAIR_METRICS } from '../../measure/repair/repair-metrics.ts';
 import { serviceKinds } from '../../services/registry.ts';
@@ -20,7 +20,6 @@ import type { ServiceSpec } from '../../services/service.ts';
 import type { ServiceKind } from '../../services/service-kind.ts';
 import type { JobClassSpec } from '../../workload/job-class.ts';
 import { quantityKinds } from '../decode/quantity.ts';
-import { prefixed, QUANTILE_NAMES } from '../service-format.ts';
 import { formatOf } from '../service-formats.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { builtInVocabulary } from '../vocabulary.ts';
@@ -40,6 +39,8 @@ export interface MeasuredService {
   readonly kind: string | null;
   /** Absent: any service of the kind. */
   readonly spec?: ServiceSpec;
+  /** For what is measured like a service but is of no kind, such as the control plane. */
+  readonly metrics?: MetricFamily;
   /** The job classes that it runs. */
   readonly jobs: readonly Pick<JobClassSpec, 'name' | 'user'>[];
 }
@@ -62,8 +63,6 @@ const RARE_EVENTS = [
 ];
 const COUNTS = ['attempted', 'ok', 'failed', 'unknown'];
 const LOAD = ['mean', 'stddev', 'cv', 'peakToMean', 'jain', 'gini'];
-/** Why calls fail, of stores and of pools. */
-const REASONS = new Set([...FAILURE_REASONS, ...POOL_OUTCOMES.filter((outcome) => outcome !== 'ok')]);
 /** Powers of two of a second, as `measure/availability/by-user.ts` takes them; up to a year and beyond. */
 const WINDOWS: number[] = [];
 for (let seconds = 1; seconds < 2e10; seconds *= 2) WINDOWS.push(seconds);
@@ -74,7 +73,7 @@ const metricNamesOf = (
   vocabulary: Vocabulary,
 ): readonly string[] =>
   formatOf({ kind }).metricNames?.(service, vocabulary) ??
-  (family === undefined ? [] : prefixed(`${family.section}.${service.name}`, Object.keys(family.metrics)));
+  (family === undefined ? [] : namesOf(family, service.name, service.jobs));
 
 /**
  * The metrics in listing order. `repairs` has the names of the repair actions, and is empty without repair rules. For
@@ -107,6 +106,7 @@ export const knownMetrics = (
   for (const service of services) {
     const kinds = [...serviceKinds.values()].filter(({ name }) => service.kind === null || name === service.kind);
     if (kinds.some(({ hasLoad }) => hasLoad)) addAll(`load.${service.name}`, LOAD);
+    if (service.metrics !== undefined) names.push(...namesOf(service.metrics, service.name));
     for (const kind of kinds) for (const name of metricNamesOf(kind, service, vocabulary)) names.push(name);
   }
   for (const prefix of alerts.length === 0 ? [] : ['alerts', ...alerts.map((alert) => `alerts.${alert}`)]) {
@@ -137,7 +137,10 @@ export const knownMetrics = (
   }
   addAll('rareEvents', RARE_EVENTS);
   for (const cause of causes) addAll(`rareEvents.${cause}`, RARE_EVENTS);
-  addAll('errors', REASONS);
+  addAll('errors', [
+    ...FAILURE_REASONS,
+    ...[...serviceKinds.values()].flatMap(({ callable }) => callable?.failureReasons ?? []),
+  ]);
   addAll('windowedUserUptime', WINDOWS.map(String));
   names.push('cost.perYear', 'virtualSeconds', 'skippedSeconds', 'extrapolatedSeconds');
   return new Map(names.map((name) => [name, unitOf(metricInfo(name))]));

@@ -1,6 +1,7 @@
 /** Runs a file system named `files`, with nine data servers in three zones unless `keys` says otherwise. */
+
 import { type FileRun, fileFamily } from '../../../src/kinds/file-system/measure/file-metrics.ts';
-import { sectionOf } from '../../../src/measure/metric-family.ts';
+import { sectionOf, summaryOf, valuesOf } from '../../../src/measure/metric-family.ts';
 import type { RunResult } from '../../../src/measure/result.ts';
 import { runText } from '../../services/run-text.ts';
 
@@ -12,6 +13,8 @@ services:
 ${rest}`;
 
 export const metricsOf = (result: RunResult, name = 'files'): Record<string, number> =>
-  Object.fromEntries(fileFamily.values(fileFamily.summarize([sectionOf(result, fileFamily)?.[name] as FileRun], [1])));
+  Object.fromEntries(
+    valuesOf(fileFamily, summaryOf(fileFamily, [sectionOf(result, fileFamily)?.[name] as FileRun], [1])),
+  );
 
 export const measureFiles = (...parts: Parameters<typeof filesText>) => metricsOf(runText(filesText(...parts)));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type RangesRun, rangeFamily } from '../../../src/kinds/sharded-store/measure/range-metrics.ts';
 import { shardedStoresOf } from '../../../src/kinds/sharded-store/verify/range-liveness.ts';
-import { sectionOf } from '../../../src/measure/metric-family.ts';
+import { sectionOf, summaryOf } from '../../../src/measure/metric-family.ts';
 import type { RunResult } from '../../../src/measure/result.ts';
 import { summarize } from '../../../src/measure/summarize.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
@@ -167,7 +167,7 @@ describe('the placement driver', () => {
     const { values, result } = run(text);
     expect(values).toMatchObject({ moves: 3, replicasWithoutRoom: 3, converged: 0 });
     expect(values.fullestDisk).toBeCloseTo((7 * 64) / 500, 2);
-    expect(rangeFamily.notes?.('db', rangeFamily.summarize([rangesOf(result)], [40]))).toEqual([
+    expect(rangeFamily.notes?.('db', summaryOf(rangeFamily, [rangesOf(result)], [40]))).toEqual([
       expect.stringContaining('no disk had room'),
     ]);
   });

@@ -5,7 +5,7 @@ import type { Candidate, CandidateEnvironment } from '../../../src/algorithms/el
 import { withElection } from '../../../src/algorithms/election/registry.ts';
 import type { ParameterValues } from '../../../src/core/parameters.ts';
 import { SECOND } from '../../../src/core/time.ts';
-import type { RunElection } from '../../../src/kinds/worker-group/measure/election-result.ts';
+import type { RunElection } from '../../../src/kinds/worker-group/measure/election-metrics.ts';
 import type { RunResult } from '../../../src/measure/result.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';

@@ -18,7 +18,7 @@ function begin(options: Partial<ObserveRunOptions> = {}) {
     trace: script.trace,
     nodes: ['n1', 'n2', 'n3'],
     system: [observedRaft()],
-    services: [{ name: 'store', voters: [0, 1, 2] }],
+    observeServices: () => [{ stores: [{ name: 'store', voters: [0, 1, 2] }] }],
     clients: [{ name: 'probes', zones: ['a', 'b'], users: 1, probe: { every: micros(1), timeout: micros(1) } }],
     start: micros(START),
     end: micros(END),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { LeaderSpan } from '../../../src/kinds/worker-group/measure/election-result.ts';
+import type { LeaderSpan } from '../../../src/kinds/worker-group/measure/election-metrics.ts';
 import { leadersChart } from '../../../src/kinds/worker-group/report/leaders.ts';
 import type { Result, RunResult } from '../../../src/measure/result.ts';
 import { chooseLanes } from '../../../src/report/charts/timetable.ts';

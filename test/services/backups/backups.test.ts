@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { backupFamily, type RunBackups } from '../../../src/measure/backups/backup-metrics.ts';
-import { sectionOf } from '../../../src/measure/metric-family.ts';
+import { sectionOf, summaryOf } from '../../../src/measure/metric-family.ts';
 import type { RunResult } from '../../../src/measure/result.ts';
 import { openRecorder } from '../../../src/playground/engine/recorder.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
@@ -155,7 +155,7 @@ describe('a restore', () => {
   ])('does not end if the backup does not fit: %s', (store) => {
     const run = measured({ duration: '20s', store, faults: corruption('1s', '0s'), clients: '' });
     expect(run).toMatchObject({ lackedRoom: 1, unresolved: 1, restores: [] });
-    expect(backupFamily.notes?.('db', backupFamily.summarize([run], [20])).at(-1)).toContain(
+    expect(backupFamily.notes?.('db', summaryOf(backupFamily, [run], [20])).at(-1)).toContain(
       'too small for the backup',
     );
   });
@@ -181,7 +181,7 @@ describe('data is lost for good', () => {
   ])('%s', (_, backups, faults) => {
     const run = measured({ backups, faults });
     expect(run).toMatchObject({ lostForGood: 1, unresolved: 0, restores: [] });
-    const summary = backupFamily.summarize([run], [400]);
+    const summary = summaryOf(backupFamily, [run], [400]);
     expect(summary).not.toHaveProperty('rpo');
     expect(backupFamily.notes?.('db', summary)[0]).toContain('Data of db was lost for good in 1 of 1 cases');
   });

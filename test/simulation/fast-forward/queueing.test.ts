@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { summarize } from '../../../src/measure/summarize.ts';
-import { nearThresholdSentence } from '../../../src/report/alert-table.ts';
+import { nearThresholdSentence } from '../../../src/report/sections/alerts.ts';
 import { runText } from '../run-text.ts';
 import { extrapolatedShare, fastForwarded, pairedRuns } from './paired-runs.ts';
 

@@ -4,10 +4,8 @@ import { Resolved } from '../../../scenario/decode/record.ts';
 import { printForNodes } from '../../../scenario/print/node-list.ts';
 import { printQuantity } from '../../../scenario/print/print-quantity.ts';
 import type { ServiceFormat } from '../../../scenario/service-format.ts';
-import { prefixed, QUANTILE_NAMES } from '../../../scenario/service-format.ts';
 import type { BatchSpec } from '../batch.ts';
 import { batchKind } from '../kind.ts';
-import { BATCH_METRICS } from '../measure/batch-metrics.ts';
 import type { BatchDraft } from './batch-shape.ts';
 import { batchShape } from './batch-shape.ts';
 import { checkBatchLoad, checkJobs, idleInBatches } from './check-batches.ts';
@@ -35,13 +33,4 @@ export const batchFormat: ServiceFormat<BatchSpec, BatchDraft> = {
     ),
     scheduler: { name: scheduler, options },
   }),
-  metricNames: ({ name, jobs }) =>
-    prefixed(`batches.${name}`, [
-      ...Object.keys(BATCH_METRICS),
-      ...jobs.flatMap((job) => [
-        ...prefixed(`wait.${job.name}`, QUANTILE_NAMES),
-        ...prefixed(`response.${job.name}`, QUANTILE_NAMES),
-        `dominantShare.${job.user}`,
-      ]),
-    ]),
 };

@@ -2,12 +2,12 @@
 
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
 import { formatBytes } from '../../../core/units/format-quantity.ts';
+import { namesOf } from '../../../measure/metric-family.ts';
 import type { Ineffective } from '../../../scenario/compile/ineffective-settings.ts';
 import type { MeasuredService } from '../../../scenario/compile/known-metrics.ts';
 import type { DraftOf, ServiceContext } from '../../../scenario/compile/service-context.ts';
 import type { Reporter } from '../../../scenario/problems/reporter.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { prefixed } from '../../../scenario/service-format.ts';
 import { entryOf, type TreeNode } from '../../../scenario/yaml/tree.ts';
 import type { ClientSpec } from '../../../workload/client.ts';
 import type { PoolDraft } from '../../pool/format/pool-shape.ts';
@@ -43,7 +43,7 @@ export function allowWrites(pools: readonly DraftOf<PoolDraft>[]): DraftOf<PoolD
 export function poolMetricNames({ name, spec }: MeasuredService): string[] {
   const families =
     spec !== undefined && isPool(spec) && spec.cache === undefined ? [poolFamily] : [poolFamily, cacheFamily];
-  return families.flatMap(({ section, metrics }) => prefixed(`${section}.${name}`, Object.keys(metrics)));
+  return families.flatMap((family) => namesOf(family, name));
 }
 
 export function compileCache(

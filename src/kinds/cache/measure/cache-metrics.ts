@@ -1,6 +1,5 @@
 /** The metrics `caches.<name>.*` of a cache, or of the local caches of a pool. */
-import type { DeclaredChart, DeclaredMetric, MetricFamily } from '../../../measure/metric-family.ts';
-import { type MetricMeaning, means } from '../../../measure/metric-meaning.ts';
+import { type DeclaredChart, type MetricFamily, titled } from '../../../measure/metric-family.ts';
 
 /** `sourceCalls` reach the first service behind the cache that is no cache. `staleSeconds` adds up the ages of the stale reads. */
 export const CACHE_COUNTS = [
@@ -25,26 +24,21 @@ export interface RunCache {
   readonly timeline?: readonly Readonly<Record<'seconds' | 'length' | 'reads' | 'hits' | 'originCalls', number>>[];
 }
 
-const metric = (title: string, unit: MetricMeaning['unit'], better: MetricMeaning['better']): DeclaredMetric => ({
-  ...means(unit, better),
-  title,
-});
-
 const METRICS = {
-  hitRate: metric('hit rate', 'share', 'higher'),
-  offload: metric('kept from the origin', 'share', 'higher'),
-  readRate: metric('reads', 'per second', 'neither'),
-  originRate: metric('origin load', 'per second', 'lower'),
-  originPeak: metric('origin load, peak', 'per second', 'lower'),
-  coalesced: metric('coalesced misses', 'share', 'neither'),
-  evictionRate: metric('evictions', 'per second', 'lower'),
-  expiredReads: metric('served after expiry', 'share', 'neither'),
-  staleReads: metric('stale reads', 'share', 'lower'),
-  staleAge: metric('staleness, mean', 'seconds', 'lower'),
-  maxStaleAge: metric('staleness, worst', 'seconds', 'lower'),
-  coldStarts: metric('cold starts', 'count', 'lower'),
-  warmUp: metric('time to warm up', 'seconds', 'lower'),
-  stillCold: metric('still cold at the end', 'count', 'lower'),
+  hitRate: titled('hit rate', 'share', 'higher'),
+  offload: titled('kept from the origin', 'share', 'higher'),
+  readRate: titled('reads', 'per second', 'neither'),
+  originRate: titled('origin load', 'per second', 'lower'),
+  originPeak: titled('origin load, peak', 'per second', 'lower'),
+  evictionRate: titled('evictions', 'per second', 'lower'),
+  coalesced: titled('coalesced misses', 'share', 'neither'),
+  expiredReads: titled('served after expiry', 'share', 'neither'),
+  staleReads: titled('stale reads', 'share', 'lower'),
+  staleAge: titled('staleness, mean', 'seconds', 'lower'),
+  maxStaleAge: titled('staleness, worst', 'seconds', 'lower'),
+  coldStarts: titled('cold starts', 'count', 'lower'),
+  warmUp: titled('time to warm up', 'seconds', 'lower'),
+  stillCold: titled('still cold at the end', 'count', 'lower'),
 } as const;
 
 type CacheSummary = Partial<Record<keyof typeof METRICS, number>> & { readonly isPartlyWarm?: true };
@@ -103,10 +97,10 @@ function charts({ timeline = [] }: RunCache): DeclaredChart[] {
 /** Shares and rates are over all runs, counts are means per run, and peaks are those of the worst run. */
 export const cacheFamily: MetricFamily<RunCache, CacheSummary> = {
   section: 'caches',
+  position: 20,
   title: 'Caches',
   metrics: METRICS,
   summarize,
-  values: ({ isPartlyWarm: _, ...values }) => Object.entries(values),
   notes: (cache, { stillCold = 0, isPartlyWarm }) => [
     ...(stillCold > 0
       ? [`A server of ${cache} was still warming up at the end, so the time to warm up is a lower bound.`]

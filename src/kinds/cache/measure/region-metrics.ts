@@ -6,8 +6,7 @@ import { toSeconds } from '../../../core/time.ts';
 import { ANSWERED, type Caller, INVOKED } from '../../../kernel/observation-columns.ts';
 import type { Trace } from '../../../kernel/trace.ts';
 import { isMeasured, type Period } from '../../../measure/measured-requests.ts';
-import type { MetricFamily } from '../../../measure/metric-family.ts';
-import { means } from '../../../measure/metric-meaning.ts';
+import { type MetricFamily, titled } from '../../../measure/metric-family.ts';
 
 export interface RunRegion {
   readonly requests: number;
@@ -17,18 +16,19 @@ export interface RunRegion {
 }
 
 const METRICS = {
-  requests: { ...means('count', 'neither'), title: 'requests' },
-  availability: { ...means('share', 'higher'), title: 'answered' },
-  p50: { ...means('seconds', 'lower'), title: 'latency, p50' },
-  p90: { ...means('seconds', 'lower'), title: 'latency, p90' },
-  p99: { ...means('seconds', 'lower'), title: 'latency, p99' },
-  p999: { ...means('seconds', 'lower'), title: 'latency, p99.9' },
-  max: { ...means('seconds', 'lower'), title: 'latency, worst' },
+  requests: titled('requests', 'count', 'neither'),
+  availability: titled('answered', 'share', 'higher'),
+  p50: titled('latency, p50', 'seconds', 'lower'),
+  p90: titled('latency, p90', 'seconds', 'lower'),
+  p99: titled('latency, p99', 'seconds', 'lower'),
+  p999: titled('latency, p99.9', 'seconds', 'lower'),
+  max: titled('latency, worst', 'seconds', 'lower'),
 } as const;
 
 /** All runs are pooled. */
 export const regionFamily: MetricFamily<RunRegion, Partial<Record<keyof typeof METRICS, number>>> = {
   section: 'regions',
+  position: 30,
   title: 'Users by region',
   metrics: METRICS,
   summarize(runs) {
@@ -42,7 +42,6 @@ export const regionFamily: MetricFamily<RunRegion, Partial<Record<keyof typeof M
       ...(latency.count > 0 && { p999: latency.quantile(0.999), max: latency.max }),
     };
   },
-  values: (summary) => Object.entries(summary),
 };
 
 /** `regionOf`: the region of a client's machine; undefined if its requests do not count. */

@@ -1,7 +1,5 @@
 /** The metrics of file systems: `files.<service>.<metric>`. */
-import { groupByName, meanOverRuns } from '../../../measure/aggregate-runs.ts';
-import type { DeclaredChart, DeclaredMetric, MetricFamily } from '../../../measure/metric-family.ts';
-import { means } from '../../../measure/metric-meaning.ts';
+import { aggregateMetrics, type DeclaredChart, type MetricFamily, titled } from '../../../measure/metric-family.ts';
 import { addMoments, type CycleMoments } from '../../../measure/rare-events/cycle-moments.ts';
 import { estimateRareEvents } from '../../../measure/rare-events/estimate-rare-events.ts';
 import type { MeanOverRuns } from '../../../measure/result.ts';
@@ -24,16 +22,11 @@ export interface FileRun {
   readonly losses?: CycleMoments;
 }
 
-const titled = (title: string, ...meaning: Parameters<typeof means>): DeclaredMetric => ({
-  title,
-  ...means(...meaning),
-});
-
 const METRICS = {
   blocksLost: titled('blocks lost', 'count', 'lower'),
   lossEvents: titled('failures that lost blocks', 'count', 'lower'),
-  readAvailability: titled('read availability', 'share', 'higher'),
-  writeAvailability: titled('write availability', 'share', 'higher'),
+  readAvailability: { ...titled('read availability', 'share', 'higher'), most: 1 },
+  writeAvailability: { ...titled('write availability', 'share', 'higher'), most: 1 },
   mostUnreadable: titled('most blocks unreadable', 'count', 'lower'),
   fullDisks: titled('most disks full', 'count', 'lower'),
   underReplicatedTime: titled('time under-replicated', 'seconds', 'lower'),
@@ -95,17 +88,18 @@ function chartsOf({ samples = [] }: FileRun): DeclaredChart[] {
   return [blocks, traffic].filter((chart) => chart.points.some(({ value }) => value > 0));
 }
 
-export const fileFamily: MetricFamily<FileRun, Readonly<Record<string, MeanOverRuns>>> = {
+export const fileFamily: MetricFamily<FileRun> = {
   section: 'files',
+  position: 140,
   title: 'File systems',
   metrics: METRICS,
-  summarize(runs) {
-    const plain = [...groupByName(runs.map(({ values }) => values))].map(([name, values]) => {
-      const isShare = METRICS[name as keyof typeof METRICS].unit === 'share';
-      return [name, meanOverRuns(values, isShare ? [0, 1] : undefined)];
-    });
-    return { ...Object.fromEntries(plain), ...durabilityOf(runs) };
-  },
-  values: (summary) => Object.entries(summary).map(([name, { mean }]) => [name, mean]),
+  summarize: (runs, seconds) => ({
+    ...aggregateMetrics<FileRun['values']>(
+      METRICS,
+      runs.map(({ values }) => values),
+      seconds,
+    ),
+    ...durabilityOf(runs),
+  }),
   charts: chartsOf,
 };

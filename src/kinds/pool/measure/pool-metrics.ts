@@ -1,26 +1,11 @@
-/** The metrics of a pool by name (`pools.<service>.<name>`), over runs: means, quantiles of all runs together. */
-import type { MetricFamily } from '../../../measure/metric-family.ts';
-import { type MetricMeaning, means, QUANTILE_METRICS } from '../../../measure/metric-meaning.ts';
-import type { MeanOverRuns, Quantiles } from '../../../measure/result.ts';
-import type { PoolCounts, PoolSummary, RunPool } from './pool-result.ts';
-import { summarizePool } from './summarize-pool.ts';
+/** The metrics of a pool, named `pools.<service>.<name>`. */
 
-const ESTIMATES = {
-  goodput: means('per second', 'higher'),
-  unanswered: means('per second', 'lower'),
-  failures: means('per second', 'lower'),
-  retryShare: means('share', 'lower'),
-  lateShare: means('share', 'lower'),
-  utilization: means('share', 'neither'),
-  readyMean: means('number', 'lower'),
-  queueMean: means('number', 'lower'),
-  cost: means('money', 'lower'),
-  serverHours: means('number', 'lower'),
-  scalingDecisions: means('count', 'lower'),
-  keysMoved: means('share', 'lower'),
-  affinity: means('share', 'higher'),
-  sessionAffinity: means('share', 'higher'),
-} as const satisfies Readonly<Record<string, MetricMeaning>>;
+import { aggregateMetrics, type DeclaredMetric, type MetricFamily } from '../../../measure/metric-family.ts';
+import { type MetricMeaning, means, TIMES } from '../../../measure/metric-meaning.ts';
+import { countFailedAttempts } from './failed-attempts.ts';
+import type { PoolCounts, PoolSummary, RunPool } from './pool-result.ts';
+
+type PoolMetric = DeclaredMetric<RunPool, PoolSummary>;
 
 const COUNTS: Readonly<Record<keyof PoolCounts, MetricMeaning>> = {
   calls: means('count', 'neither'),
@@ -44,43 +29,88 @@ const COUNTS: Readonly<Record<keyof PoolCounts, MetricMeaning>> = {
   degraded: means('count', 'lower'),
 };
 
-const TIMES = ['wait', 'sojourn'] as const;
+const COUNT_NAMES = Object.keys(COUNTS) as (keyof PoolCounts)[];
 
-/** Every name that a pool may have, and what it means. */
-export const POOL_METRICS: Readonly<Record<string, MetricMeaning>> = {
-  ...ESTIMATES,
-  ...COUNTS,
-  degradedShare: means('share', 'lower'),
-  ...Object.fromEntries(
-    TIMES.flatMap((time) => Object.entries(QUANTILE_METRICS).map(([name, meaning]) => [`${time}.${name}`, meaning])),
-  ),
-};
+const ratio = (part: number, whole: number): number => (whole > 0 ? part / whole : 0);
 
-/** Those that this pool has: no quantiles where nothing was answered, no share of keys where no list changed. */
-export function poolMetrics(pool: PoolSummary): Map<string, number> {
-  const metrics = new Map<string, number>();
-  for (const name of Object.keys(ESTIMATES) as (keyof typeof ESTIMATES)[]) {
-    const value: MeanOverRuns | undefined = pool[name];
-    if (value !== undefined) metrics.set(name, value.mean);
-  }
-  for (const name of Object.keys(COUNTS) as (keyof PoolCounts)[]) metrics.set(name, pool.counts[name] ?? 0);
-  metrics.set('degradedShare', degradedShare(pool.counts));
-  for (const time of TIMES) addQuantiles(metrics, time, pool[time]);
-  return metrics;
-}
+/** A run in which no list of servers changed, or no key or session returned, has no such share. */
+const shareOfKeys = (
+  better: MetricMeaning['better'],
+  count: (run: RunPool) => readonly [part: number, whole: number],
+): PoolMetric => ({
+  ...means('share', better),
+  most: 1,
+  of(run) {
+    const [part, whole] = count(run);
+    return whole > 0 ? part / whole : undefined;
+  },
+});
+
+/** The attempts that callers made. A retry counts also if it never arrived, so those that arrived may be far fewer. */
+const attemptsOf = ({ calls, retries, hedges, arrived }: PoolCounts): number =>
+  Math.max(arrived, calls + retries + hedges);
 
 /** The degraded share of the responses that were in time. */
 export const degradedShare = ({ degraded = 0, ok, late }: PoolCounts): number =>
   degraded === 0 ? 0 : degraded / Math.max(degraded, ok - late);
 
-function addQuantiles(metrics: Map<string, number>, name: string, quantiles: Quantiles): void {
-  if (quantiles.count === 0) metrics.set(`${name}.count`, 0);
-  else for (const [figure, value] of Object.entries(quantiles)) metrics.set(`${name}.${figure}`, value);
+const METRICS: Readonly<Record<string, PoolMetric>> = {
+  goodput: {
+    ...means('per second', 'higher'),
+    ranks: true,
+    of: ({ counts }, seconds) => ratio(counts.answered, seconds),
+  },
+  unanswered: {
+    ...means('per second', 'lower'),
+    of: ({ counts }, seconds) => ratio(Math.max(0, counts.calls - counts.answered), seconds),
+  },
+  failures: {
+    ...means('per second', 'lower'),
+    of: ({ counts }, seconds) => ratio(countFailedAttempts(counts), seconds),
+  },
+  retryShare: { ...means('share', 'lower'), of: ({ counts }) => ratio(counts.retries, attemptsOf(counts)) },
+  lateShare: { ...means('share', 'lower'), most: 1, of: ({ counts }) => ratio(counts.late, counts.ok) },
+  utilization: { ...means('share', 'neither'), most: 1 },
+  readyMean: means('number', 'lower'),
+  queueMean: means('number', 'lower'),
+  cost: means('money', 'lower'),
+  serverHours: means('number', 'lower'),
+  scalingDecisions: { ...means('count', 'lower'), of: ({ decisionCount }) => decisionCount },
+  keysMoved: { ...shareOfKeys('lower', ({ keys }) => [keys.moved, keys.followed]), perKey: true },
+  affinity: shareOfKeys('higher', ({ keys }) => [keys.same, keys.repeated]),
+  sessionAffinity: { ...shareOfKeys('higher', ({ sessions }) => [sessions.same, sessions.repeated]), perKey: true },
+  ...Object.fromEntries(
+    COUNT_NAMES.map((name): [string, PoolMetric] => [
+      name,
+      { ...COUNTS[name], from: ({ counts }) => counts[name] ?? 0 },
+    ]),
+  ),
+  degradedShare: { ...means('share', 'lower'), from: ({ counts }) => degradedShare(counts) },
+  wait: { ...TIMES, risesWithLoad: true },
+  sojourn: { ...TIMES, risesWithLoad: true },
+};
+
+/** `seconds`: the measured period of each run. */
+export function summarizePool(stored: readonly RunPool[], seconds: readonly number[]): PoolSummary {
+  // The journal of an earlier version lacks the calls.
+  const runs = stored.map((run) => ({
+    ...run,
+    counts: { ...run.counts, calls: run.counts.calls ?? run.counts.answered },
+  }));
+  const counts = COUNT_NAMES.flatMap((name) => {
+    const mean = runs.reduce((sum, run) => sum + (run.counts[name] ?? 0), 0) / runs.length;
+    return name === 'degraded' && mean === 0 ? [] : [[name, mean]];
+  });
+  return { ...aggregateMetrics<RunPool, PoolSummary>(METRICS, runs, seconds), counts: Object.fromEntries(counts) };
 }
 
 export const poolFamily: MetricFamily<RunPool, PoolSummary> = {
   section: 'pools',
-  metrics: POOL_METRICS,
+  position: 10,
+  spreads: 'requests',
+  metrics: METRICS,
   summarize: summarizePool,
-  values: poolMetrics,
+  utilization: ({ utilization }) => utilization.mean,
+  cost: ({ cost }) => cost,
+  attempts: ({ counts, retryShare }) => ({ completed: counts.ok, retryShare: retryShare.mean }),
 };

@@ -2,10 +2,11 @@
 
 import { replicationSchemes } from '../../../algorithms/replication/registry.ts';
 import { SECOND } from '../../../core/time.ts';
+import { QUANTILE_NAMES } from '../../../measure/metric-meaning.ts';
 import type { StoreFigure } from '../../../measure/replication/store-metrics.ts';
 import { STORE_METRICS } from '../../../measure/replication/store-metrics.ts';
 import type { ServiceFormat } from '../../../scenario/service-format.ts';
-import { EVENTS_PER_MESSAGE, prefixed, QUANTILE_NAMES } from '../../../scenario/service-format.ts';
+import { EVENTS_PER_MESSAGE, prefixed } from '../../../scenario/service-format.ts';
 import { storeKind } from '../kind.ts';
 import type { ReplicatedStoreSpec } from '../store-spec.ts';
 import { isStore } from '../store-spec.ts';

@@ -1,6 +1,8 @@
 /** Services of kind `sharded-store` in scenario files. */
+
 import { SECOND } from '../../../core/time.ts';
-import { EVENTS_PER_MESSAGE, prefixed, type ServiceFormat } from '../../../scenario/service-format.ts';
+import { namesOf } from '../../../measure/metric-family.ts';
+import { EVENTS_PER_MESSAGE, type ServiceFormat } from '../../../scenario/service-format.ts';
 import { shardedStoreKind } from '../kind.ts';
 import { rangeFamily } from '../measure/range-metrics.ts';
 import type { ShardedStoreSpec } from '../sharded-spec.ts';
@@ -34,10 +36,7 @@ export const shardedStoreFormat: ServiceFormat<ShardedStoreSpec, ShardedDraft> =
       reporter.report(node.key ?? node, shardedMessages.noVia(name));
   },
   written: writtenSharded,
-  metricNames: ({ name }) => [
-    ...prefixed(`${rangeFamily.section}.${name}`, Object.keys(rangeFamily.metrics)),
-    `stores.${name}.lostWrites`,
-  ],
+  metricNames: ({ name }) => [...namesOf(rangeFamily, name), `stores.${name}.lostWrites`],
   cost({ nodes, ranges, replicas, hibernate, options, driver }) {
     const beats = ((hibernate ? 1 : ranges + 1) * 2 * (replicas - 1)) / Number(options.heartbeatInterval ?? HEARTBEAT);
     return {

@@ -1,29 +1,27 @@
 /** The metrics and charts of sharded stores, named `ranges.<store>.<metric>`. */
-import { groupByName, meanOverRuns } from '../../../measure/aggregate-runs.ts';
-import type { DeclaredChart, DeclaredMetric, MetricFamily } from '../../../measure/metric-family.ts';
-import { means } from '../../../measure/metric-meaning.ts';
+import { aggregateMetrics, type DeclaredChart, type MetricFamily, titled } from '../../../measure/metric-family.ts';
 import type { MeanOverRuns } from '../../../measure/result.ts';
 
 const METRICS = {
-  count: { title: 'ranges at the end', ...means('count', 'neither') },
-  nodes: { title: 'member nodes at the end', ...means('count', 'neither') },
-  splits: { title: 'splits', ...means('count', 'neither') },
-  merges: { title: 'merges', ...means('count', 'neither') },
-  moves: { title: 'replicas moved or replaced', ...means('count', 'lower') },
-  leaderTransfers: { title: 'leader transfers ordered', ...means('count', 'lower') },
-  bytesMoved: { title: 'data moved', ...means('bytes', 'lower') },
-  leastBytesMoved: { title: 'least data that had to move', ...means('bytes', 'neither') },
-  movedOverLeast: { title: 'data moved ÷ least', ...means('number', 'lower') },
-  timeToConverge: { title: 'longest time to converge', ...means('seconds', 'lower') },
-  converged: { title: 'runs that ended converged', ...means('share', 'higher') },
-  thrashing: { title: 'operations that undid a recent one', ...means('count', 'lower') },
-  replicaImbalance: { title: 'replicas on the fullest member ÷ mean, at the end', ...means('number', 'lower') },
-  loadImbalance: { title: 'requests at the busiest node ÷ mean, over time', ...means('number', 'lower') },
-  hottestRange: { title: "busiest range's share of the requests, over time", ...means('share', 'lower') },
-  fullestDisk: { title: 'use of the fullest disk, at the end', ...means('share', 'lower') },
-  replicasWithoutRoom: { title: 'replicas to replace that fit on no disk, at the end', ...means('count', 'lower') },
-  refusedOperations: { title: 'admin operations refused', ...means('count', 'lower') },
-} satisfies Record<string, DeclaredMetric>;
+  count: titled('ranges at the end', 'count', 'neither'),
+  nodes: titled('member nodes at the end', 'count', 'neither'),
+  splits: titled('splits', 'count', 'neither'),
+  merges: titled('merges', 'count', 'neither'),
+  leaderTransfers: titled('leader transfers ordered', 'count', 'lower'),
+  refusedOperations: titled('admin operations refused', 'count', 'lower'),
+  moves: titled('replicas moved or replaced', 'count', 'lower'),
+  bytesMoved: titled('data moved', 'bytes', 'lower'),
+  leastBytesMoved: titled('least data that had to move', 'bytes', 'neither'),
+  movedOverLeast: titled('data moved ÷ least', 'number', 'lower'),
+  timeToConverge: titled('longest time to converge', 'seconds', 'lower'),
+  converged: titled('runs that ended converged', 'share', 'higher'),
+  thrashing: titled('operations that undid a recent one', 'count', 'lower'),
+  replicaImbalance: titled('replicas on the fullest member ÷ mean, at the end', 'number', 'lower'),
+  fullestDisk: titled('use of the fullest disk, at the end', 'share', 'lower'),
+  replicasWithoutRoom: titled('replicas to replace that fit on no disk, at the end', 'count', 'lower'),
+  loadImbalance: titled('requests at the busiest node ÷ mean, over time', 'number', 'lower'),
+  hottestRange: titled("busiest range's share of the requests, over time", 'share', 'lower'),
+};
 
 export type RangeMetric = keyof typeof METRICS;
 export type SeriesPoints = DeclaredChart['points'];
@@ -84,13 +82,15 @@ function notes(
 
 export const rangeFamily: MetricFamily<RangesRun, Readonly<Record<string, MeanOverRuns>>> = {
   section: 'ranges',
+  position: 130,
   title: 'Sharded stores',
   metrics: METRICS,
-  summarize: (runs) =>
-    Object.fromEntries(
-      [...groupByName(runs.map(({ values }) => values))].map(([name, values]) => [name, meanOverRuns(values)]),
+  summarize: (runs, seconds) =>
+    aggregateMetrics(
+      METRICS,
+      runs.map(({ values }) => values),
+      seconds,
     ),
-  values: (summary) => Object.entries(summary).map(([name, { mean }]) => [name, mean]),
   notes,
   charts: ({ series }) =>
     Object.entries(CHARTS)

@@ -3,9 +3,8 @@ import { electionRecipes } from '../../../algorithms/election/registry.ts';
 import { createDistribution } from '../../../core/distributions/create-distribution.ts';
 import { SECOND } from '../../../core/time.ts';
 import type { ServiceFormat } from '../../../scenario/service-format.ts';
-import { EVENTS_PER_MESSAGE, prefixed, QUANTILE_NAMES } from '../../../scenario/service-format.ts';
+import { EVENTS_PER_MESSAGE } from '../../../scenario/service-format.ts';
 import { workerGroupKind } from '../kind.ts';
-import { ELECTION_METRICS } from '../measure/election-metrics.ts';
 import type { WorkerGroupSpec } from '../worker-group.ts';
 import { isWorkerGroup } from '../worker-group.ts';
 import { lockProblem } from './check-locks.ts';
@@ -42,6 +41,4 @@ export const workerGroupFormat: ServiceFormat<WorkerGroupSpec, WorkerGroupDraft>
     const writes = SECOND / Math.max(1, createDistribution(writeEvery).mean);
     return { eventsPerSecond: (nodes.length * EVENTS_PER_RENEWAL * SECOND) / renewEvery + writes * EVENTS_PER_MESSAGE };
   },
-  metricNames: ({ name }) =>
-    prefixed(`elections.${name}`, [...Object.keys(ELECTION_METRICS), ...prefixed('takeover', QUANTILE_NAMES)]),
 };

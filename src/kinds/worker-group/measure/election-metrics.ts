@@ -1,55 +1,69 @@
-/** The metrics of a group of workers by name (`elections.<service>.<name>`), over runs. */
+/** The metrics of a worker group, named `elections.<service>.<name>`, and how results store them. */
 
-import { createHistogram } from '../../../core/statistics/histogram.ts';
-import { meanOverRuns, quantilesOf } from '../../../measure/aggregate-runs.ts';
+import type { HistogramData } from '../../../core/statistics/histogram.ts';
 import type { MetricFamily } from '../../../measure/metric-family.ts';
-import { quantileMeaning } from '../../../measure/metric-family.ts';
-import { type MetricMeaning, means } from '../../../measure/metric-meaning.ts';
-import type { MeanOverRuns } from '../../../measure/result.ts';
-import type { ElectionSummary, RunElection } from './election-result.ts';
+import { means, TIMES } from '../../../measure/metric-meaning.ts';
+import type { MeanOverRuns, Quantiles } from '../../../measure/result.ts';
 
-/** Every name that a group has; further `takeover.<quantile>`. */
-export const ELECTION_METRICS = {
-  elections: means('count', 'lower'),
-  leaderless: means('seconds', 'lower'),
-  twoLeaders: means('seconds', 'lower'),
-  writes: means('count', 'higher'),
-  refusedWrites: means('count', 'neither'),
-  staleWrites: means('count', 'lower'),
-} as const satisfies Readonly<Record<string, MetricMeaning>>;
-
-/** Without quantiles where no leader crashed. */
-export function electionMetrics(election: ElectionSummary): Map<string, number> {
-  const metrics = new Map<string, number>();
-  for (const name of Object.keys(ELECTION_METRICS) as (keyof typeof ELECTION_METRICS)[]) {
-    metrics.set(name, election[name].mean);
-  }
-  const { takeover } = election;
-  if (takeover.count === 0) metrics.set('takeover.count', 0);
-  else for (const [name, value] of Object.entries(takeover)) metrics.set(`takeover.${name}`, value);
-  return metrics;
+/** An interval in the state of a worker. `waits`: it does not lead. `leads`: it believes that it is the leader. */
+export interface LeaderSpan {
+  readonly node: string;
+  readonly state: 'waits' | 'leads' | 'paused' | 'down';
+  readonly startSeconds: number;
+  readonly endSeconds: number;
 }
 
-/** Means over independent runs with their 95 % intervals, take-overs of all runs together. */
-export function summarizeElection(runs: readonly RunElection[]): ElectionSummary {
-  const over = (of: (run: RunElection) => number): MeanOverRuns => meanOverRuns(runs.map(of));
-  const takeover = createHistogram();
-  for (const run of runs) takeover.merge(run.takeover);
-  return {
-    elections: over(({ elections }) => elections),
-    leaderless: over(({ leaderlessSeconds }) => leaderlessSeconds),
-    twoLeaders: over(({ twoLeadersSeconds }) => twoLeadersSeconds),
-    writes: over(({ writes }) => writes),
-    refusedWrites: over(({ refusedWrites }) => refusedWrites),
-    staleWrites: over(({ staleWrites }) => staleWrites),
-    takeover: quantilesOf(takeover),
+/** A group of workers in one run: see `watch-elections.ts`. */
+export interface RunElection {
+  /** Leaders elected in the measured period. */
+  readonly elections: number;
+  /** Seconds of the measured period without an acting leader, and with more than one. */
+  readonly leaderlessSeconds: number;
+  readonly twoLeadersSeconds: number;
+  /**
+   * The writes of acting leaders that reached the storage; those that the storage rejected; and those that took effect
+   * although a later leader had already written.
+   */
+  readonly writes: number;
+  readonly refusedWrites: number;
+  readonly staleWrites: number;
+  /** Seconds from the crash of the acting leader to the next leader. */
+  readonly takeover: HistogramData;
+  /** Kept for the run with the timeline. */
+  readonly timeline?: {
+    readonly spans: readonly LeaderSpan[];
+    readonly writes: readonly {
+      readonly node: string;
+      readonly atSeconds: number;
+      readonly effect: 'stale' | 'refused';
+    }[];
   };
+}
+
+/** A worker group over all runs. The metrics of `RunElection` are means per run. */
+export interface ElectionSummary {
+  readonly elections: MeanOverRuns;
+  /** Seconds. */
+  readonly leaderless: MeanOverRuns;
+  readonly twoLeaders: MeanOverRuns;
+  readonly writes: MeanOverRuns;
+  readonly refusedWrites: MeanOverRuns;
+  readonly staleWrites: MeanOverRuns;
+  /** Pooled over all runs. */
+  readonly takeover: Quantiles;
 }
 
 export const electionFamily: MetricFamily<RunElection, ElectionSummary> = {
   section: 'elections',
-  metrics: ELECTION_METRICS,
-  summarize: summarizeElection,
-  values: electionMetrics,
-  meaning: (name) => quantileMeaning(/\.takeover\.(\w+)$/, name),
+  position: 60,
+  needsNoClients: true,
+  metrics: {
+    elections: means('count', 'lower'),
+    leaderless: { ...means('seconds', 'lower'), ranks: true, of: ({ leaderlessSeconds }) => leaderlessSeconds },
+    twoLeaders: { ...means('seconds', 'lower'), of: ({ twoLeadersSeconds }) => twoLeadersSeconds },
+    writes: means('count', 'higher'),
+    refusedWrites: means('count', 'neither'),
+    staleWrites: { ...means('count', 'lower'), ranks: true },
+    takeover: TIMES,
+  },
 };

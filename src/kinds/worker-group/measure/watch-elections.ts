@@ -19,7 +19,7 @@ import type {
 import type { Trace } from '../../../kernel/trace.ts';
 import { coarsen } from '../../../measure/coarsen.ts';
 import { isMeasured, type Period } from '../../../measure/measured-requests.ts';
-import type { LeaderSpan, RunElection } from './election-result.ts';
+import type { LeaderSpan, RunElection } from './election-metrics.ts';
 
 export interface ObservedGroup {
   readonly name: string;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createHistogram, type HistogramData } from '../../../../src/core/statistics/histogram.ts';
-import { POOL_METRICS, poolMetrics } from '../../../../src/kinds/pool/measure/pool-metrics.ts';
+import { poolFamily, summarizePool } from '../../../../src/kinds/pool/measure/pool-metrics.ts';
 import type { PoolCounts, RunPool } from '../../../../src/kinds/pool/measure/pool-result.ts';
-import { summarizePool } from '../../../../src/kinds/pool/measure/summarize-pool.ts';
+import { namesOf, valuesOf } from '../../../../src/measure/metric-family.ts';
 
 const NONE: PoolCounts = {
   calls: 0,
@@ -93,19 +93,23 @@ describe('summarizePool', () => {
   });
 });
 
-describe('poolMetrics', () => {
+describe('the metrics of a pool', () => {
   it('names only what is known to have a meaning', () => {
     const keys = { followed: 8, moved: 2, repeated: 4, same: 4 };
     const sessions = { repeated: 4, same: 2 };
     const times = { wait: histogram(1), sojourn: histogram(2) };
-    const metrics = poolMetrics(summarizePool([run({ ok: 5 }, { ...times, keys, sessions })], [10]));
-    expect([...metrics.keys()].sort()).toEqual(Object.keys(POOL_METRICS).sort());
+    const metrics = valuesOf(poolFamily, summarizePool([run({ ok: 5 }, { ...times, keys, sessions })], [10]));
+    expect([...metrics.keys()].sort()).toEqual(
+      namesOf(poolFamily, 'web')
+        .map((name) => name.replace('pools.web.', ''))
+        .sort(),
+    );
     expect(metrics.get('sojourn.p99')).toBeCloseTo(2, 1);
     expect(metrics.get('keysMoved')).toBe(0.25);
   });
 
   it('has no quantiles of nothing', () => {
-    const metrics = poolMetrics(summarizePool([run({})], [10]));
+    const metrics = valuesOf(poolFamily, summarizePool([run({})], [10]));
     expect(metrics.get('wait.count')).toBe(0);
     expect(metrics.has('wait.p99')).toBe(false);
   });

@@ -1,21 +1,14 @@
 /** Feeds the measurements of `kinds/sharded-store/measure/` from a running sharded store. */
-import { type Micros, toSeconds } from '../../core/time.ts';
-import type { ObserveContext } from '../../services/service-kind.ts';
-import { type CatalogEvent, rangeOf, routingTable } from './driver/catalog.ts';
-import { POSITIONS } from './key-positions.ts';
-import {
-  type LoadWindow,
-  LoadWindows,
-  loadMetrics,
-  nodeSeries,
-  perSecond,
-  rangeSeries,
-} from './measure/load-windows.ts';
-import type { RangesRun } from './measure/range-metrics.ts';
-import { RebalancingLog } from './measure/rebalancing-log.ts';
-import { DRIVER_GROUP } from './range-messages.ts';
-import type { RangeReplica } from './replica/range-replica.ts';
-import type { ShardedStore } from './sharded-store.ts';
+import { type Micros, toSeconds } from '../../../core/time.ts';
+import type { ObserveContext } from '../../../services/service-kind.ts';
+import { type CatalogEvent, rangeOf, routingTable } from '../driver/catalog.ts';
+import { POSITIONS } from '../key-positions.ts';
+import { DRIVER_GROUP } from '../range-messages.ts';
+import type { RangeReplica } from '../replica/range-replica.ts';
+import type { ShardedStore } from '../sharded-store.ts';
+import { type LoadWindow, LoadWindows, loadMetrics, nodeSeries, perSecond, rangeSeries } from './load-windows.ts';
+import type { RangesRun } from './range-metrics.ts';
+import { RebalancingLog } from './rebalancing-log.ts';
 
 const MEBIBYTE = 1024 * 1024;
 /** The driver needs up to two reports to see that a part of a split is still too busy, and a round to split it again. */

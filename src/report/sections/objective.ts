@@ -1,26 +1,41 @@
-/** The objective and its error budget, the same in the terminal and on the page. */
-import { formatShare } from '../core/units/format-quantity.ts';
-import { isUndecided, type ObjectiveSummary } from '../measure/objective/objective.ts';
-import { formatAvailability, formatCount, formatRate, formatSeconds } from './format.ts';
+/** The section on the objective and its error budget. */
 
-export const OBJECTIVE_COLUMNS = ['attained', 'budget', 'bad requests', 'budget used'] as const;
+import { formatShare } from '../../core/units/format-quantity.ts';
+import { isUndecided, type ObjectiveSummary } from '../../measure/objective/objective.ts';
+import { formatAvailability, formatCount, formatRate, formatSeconds } from '../format.ts';
+import { note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
 
 const NEGLIGIBLE = 0.05;
 
 /** With the digits that the scenario gives. */
 const formatTarget = (share: number): string => `${Number((share * 100).toPrecision(12))} %`;
 
-/** The objective, followed by `OBJECTIVE_COLUMNS`. */
-export function objectiveRow(objective: ObjectiveSummary, separator?: string): string[] {
-  const { share, withinSeconds, attained, budgetRequests, unanswered, slow, budgetUsed } = objective;
-  return [
-    `${formatTarget(share)} ${withinSeconds === undefined ? 'answered' : `within ${formatSeconds(withinSeconds)}`}`,
-    formatAvailability(attained),
-    formatRate(budgetRequests, separator),
-    formatRate(unanswered + slow, separator),
-    formatShare(budgetUsed),
-  ];
-}
+const LEGEND =
+  'The budget is the number of requests that may be bad in one run. Skipped and extrapolated requests count.';
+
+export const objectiveSection: ReportSection = {
+  heading: 'Error budget',
+  blocks({ summary: { objective } }, medium) {
+    if (objective === undefined) return [];
+    const { share, withinSeconds, runs, runsMet } = objective;
+    const target = `${formatTarget(share)} ${withinSeconds === undefined ? 'answered' : `within ${formatSeconds(withinSeconds)}`}`;
+    const columns: TableColumn<ObjectiveSummary>[] = [
+      ['Objective', 'objective', () => target],
+      ['attained', 'attained', ({ attained }) => formatAvailability(attained)],
+      ['budget', 'budget', ({ budgetRequests }) => medium.rate(budgetRequests)],
+      ['bad requests', 'bad requests', ({ unanswered, slow }) => medium.rate(unanswered + slow)],
+      ['budget used', 'budget used', ({ budgetUsed }) => formatShare(budgetUsed)],
+    ];
+    return [
+      tableOf(medium, [objective], columns),
+      note(
+        objectiveSentence(objective, medium.separator),
+        runsMet < runs || isUndecided(objective) ? 'notice' : undefined,
+      ),
+      medium.isPage && note(LEGEND, 'quiet'),
+    ];
+  },
+};
 
 export const objectiveSentence = (objective: ObjectiveSummary, separator?: string): string =>
   [verdictSentence(objective, separator), ...estimateSentence(objective, separator)].join(' ');

@@ -1,8 +1,8 @@
 /** Measures a file system from the state of its blocks, so that the values are exact and need no clients. */
-import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
-import { COMPLETE, LOST } from './blocks/block-state.ts';
-import type { FileSystem } from './install-file-system.ts';
-import type { FileRun, FileSample } from './measure/file-metrics.ts';
+import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
+import { COMPLETE, LOST } from '../blocks/block-state.ts';
+import type { FileSystem } from '../install-file-system.ts';
+import type { FileRun, FileSample } from './file-metrics.ts';
 
 /** The points of a chart. Each has the highest values of its interval. */
 const SAMPLES = 400;

@@ -1,20 +1,36 @@
-/** The table of the cost of planned changes, for the terminal and the page. */
-import type { ChangeSummary, Result } from '../measure/result.ts';
-import { formatRate, formatSeconds } from './format.ts';
+/** The section on the cost of planned changes. */
 
-export const CHANGE_COLUMNS = ['took', 'lost requests', 'downtime', 'machine hours'] as const;
+import type { ChangeSummary, Result } from '../../measure/result.ts';
+import { formatRate, formatSeconds } from '../format.ts';
+import { capitalized } from '../metric-title.ts';
+import { note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
 
-/** One row per change, with its name first. Empty if there were no changes. */
-export function changeRows({ summary: { changes = {} } }: Result, separator?: string): string[][] {
-  return Object.values(changes).map(({ what, outcomes, seconds, lostRequests, downSeconds, machineHours }) => [
-    what,
-    // It would have taken longer.
-    `${outcomes['not over'] === undefined ? '' : '> '}${formatSeconds(seconds.mean)}`,
-    formatRate(lostRequests.mean, separator),
-    downSeconds === undefined ? '' : formatSeconds(downSeconds.mean),
-    formatRate(machineHours.mean, separator),
-  ]);
-}
+/** The changes that a terminal shows. */
+const ROWS_MAX = 6;
+
+export const changesSection: ReportSection = {
+  heading: 'Changes',
+  blocks(result, medium) {
+    const changes = Object.values(result.summary.changes ?? {});
+    if (changes.length === 0) return [];
+    const columns: TableColumn<ChangeSummary>[] = [
+      ['Changes', 'change', ({ what }) => what],
+      // A change that is not over would have taken longer.
+      [
+        'took',
+        'took',
+        ({ outcomes, seconds }) => `${'not over' in outcomes ? '> ' : ''}${formatSeconds(seconds.mean)}`,
+      ],
+      ['lost requests', 'lost requests', ({ lostRequests }) => medium.rate(lostRequests.mean)],
+      ['downtime', 'downtime', ({ downSeconds }) => (downSeconds === undefined ? '' : formatSeconds(downSeconds.mean))],
+      ['machine hours', 'machine hours', ({ machineHours }) => medium.rate(machineHours.mean)],
+    ];
+    const table = tableOf(medium, changes, columns, { nameWidth: 26, rowsMax: ROWS_MAX });
+    const undone = undoneSentences(result).map((text) => note(text));
+    if (medium.isPage) return [table, ...undone, note(CHANGE_NOTE, 'quiet')];
+    return [table, result.runs.length > 1 && note(CHANGE_MEANS), ...undone.slice(0, ROWS_MAX)];
+  },
+};
 
 /** Such as "Releases of web: 52 per run, 5.2 bad, 5.2 rolled back (1.4 by an operator)." */
 function seriesSentence({ what, occurrences }: ChangeSummary, runs: number): string[] {
@@ -30,7 +46,7 @@ function seriesSentence({ what, occurrences }: ChangeSummary, runs: number): str
 }
 
 /** The counts of each series, and what became of each change that was not done in all runs. */
-export function undoneSentences({ summary: { changes = {} }, runs }: Result): string[] {
+function undoneSentences({ summary: { changes = {} }, runs }: Result): string[] {
   const series = Object.values(changes).flatMap((change) => seriesSentence(change, runs.length));
   const undone = Object.values(changes).flatMap(({ what, outcomes, waitsFor }: ChangeSummary) =>
     Object.entries(outcomes).flatMap(([outcome, times]) => {
@@ -43,10 +59,8 @@ export function undoneSentences({ summary: { changes = {} }, runs }: Result): st
   return [...series, ...undone];
 }
 
-const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
-export const CHANGE_NOTE =
+const CHANGE_NOTE =
   'Means per run. Lost requests and downtime are those during the change, whatever their cause. Failures of a bad version count for its release, also after it. Machine hours: of extra servers and replicas, or of machines out of service.';
 
 /** The summary's tables of downtime and lost requests add up all runs, so it says that this one does not. */
-export const CHANGE_MEANS = 'Means per run. Losses are those during the change, whatever their cause.';
+const CHANGE_MEANS = 'Means per run. Losses are those during the change, whatever their cause.';

@@ -1,0 +1,92 @@
+/** Batch clusters in reports: a row for each cluster, and one for each class of its jobs. */
+import { formatShare } from '../../../core/units/format-quantity.ts';
+import { timeText } from '../../../report/format.ts';
+import type { KindReport } from '../../../report/kind-report.ts';
+import {
+  type Medium,
+  named,
+  quantileTable,
+  type ReportBlock,
+  type TableColumn,
+  tableOf,
+} from '../../../report/table.ts';
+import { plain } from '../../../report/text/typeset.ts';
+import type { BatchSummary } from '../measure/batch-result.ts';
+import { batchHeatChart } from './batch-heat.ts';
+import { batchUseChart } from './batch-use.ts';
+import { batchWaitChart } from './batch-wait.ts';
+import { jobResponseChart } from './job-response.ts';
+import { batchTrace } from './trace.ts';
+
+type NamedBatch = BatchSummary & { readonly name: string };
+
+function clusterTable(batches: readonly NamedBatch[], medium: Medium): ReportBlock {
+  const { count } = medium;
+  const columns: TableColumn<NamedBatch>[] = [
+    ['Batch clusters', 'cluster', ({ name }) => name],
+    ['jobs', 'jobs', ({ submitted }) => count(submitted.mean)],
+    ['finished', 'finished', ({ finished }) => count(finished.mean)],
+    ['failed', 'failed', ({ failed }) => count(failed.mean)],
+    [null, 'not over', ({ unfinished }) => count(unfinished.mean)],
+    ['late', 'late', ({ late }) => count(late.mean)],
+    ['cores', 'cores allocated', ({ cores }) => formatShare(cores.mean)],
+    ['memory', 'memory allocated', ({ memory }) => formatShare(memory.mean)],
+    ['wasted', 'core time wasted', ({ wasted }) => formatShare(wasted.mean)],
+    [null, 'preemptions', ({ preemptions }) => count(preemptions.mean)],
+    [null, 'copies', ({ copies }) => count(copies.mean)],
+  ];
+  return tableOf(medium, batches, columns, { nameWidth: 16 });
+}
+
+/** What a terminal has no columns for. Empty if nothing happened. */
+function remarks(batch: BatchSummary, { count }: Medium): string {
+  const counts = [
+    [batch.unfinished.mean, 'unfinished at the end'],
+    [batch.preemptions.mean, 'preemptions'],
+    [batch.copies.mean, 'speculative copies'],
+    [batch.taskFailures.mean, 'tasks lost with their machine'],
+  ] as const;
+  const said = counts.filter(([mean]) => mean > 0).map(([mean, text]) => `${count(mean)} ${text}`);
+  if (Object.keys(batch.dominantShare).length > 1)
+    said.push(`Jain’s index of the users’ dominant shares ${batch.fairness.mean.toFixed(3)}`);
+  return said.join(', ');
+}
+
+function classTable(batches: readonly NamedBatch[], medium: Medium): ReportBlock {
+  const several = batches.length > 1;
+  const classes = batches.flatMap(({ name, response, wait }) =>
+    Object.entries(response).map(([jobClass, times]) => ({ name, jobClass, times, wait: wait[jobClass] })),
+  );
+  if (medium.isPage || classes.length === 0) {
+    const rows = classes.map(
+      ({ name, jobClass, times }) => [several ? `${name} ${jobClass}` : jobClass, times] as const,
+    );
+    return quantileTable(medium, 'jobs', rows, 'finished');
+  }
+  type Column = TableColumn<(typeof classes)[number]>;
+  const columns: Column[] = [
+    ['Jobs', null, ({ name, jobClass }) => (several ? `${plain(name, 6)} ${plain(jobClass, 6)}` : plain(jobClass, 10))],
+    ['finished', null, ({ times }) => medium.count(times.count)],
+    ['wait p50', null, ({ wait }) => (wait === undefined ? '' : timeText(wait, 'p50'))],
+    ...(['p50', 'p90', 'p99', 'max'] as const).map((at): Column => [at, null, ({ times }) => timeText(times, at)]),
+  ];
+  return tableOf(medium, classes, columns, { rowsMax: 8 });
+}
+
+export const batchReport: KindReport = {
+  section: {
+    heading: 'Jobs',
+    position: 50,
+    charts: [jobResponseChart, batchWaitChart, batchUseChart, batchHeatChart],
+    blocks({ summary }, medium) {
+      const batches = named(summary.batches);
+      if (batches.length === 0) return [];
+      const notes = batches.map((batch) => {
+        const text = medium.isPage ? '' : remarks(batch, medium);
+        return text !== '' && { text, subject: batches.length > 1 ? batch.name : undefined };
+      });
+      return [clusterTable(batches, medium), ...notes, classTable(batches, medium)];
+    },
+  },
+  trace: batchTrace,
+};

@@ -1,0 +1,48 @@
+/** The observers of pools, of their caches, and of the users of an edge. */
+import type { ServiceObserver } from '../../../measure/observe-options.ts';
+import { userRegions } from '../../../scenario/user-regions.ts';
+import type { ObserveContext } from '../../../services/service-kind.ts';
+import { watchRegions } from '../../cache/measure/region-metrics.ts';
+import type { Pool } from '../install-pool.ts';
+import { watchPools } from './watch-pools.ts';
+
+export function observePools(
+  pools: readonly Pool[],
+  { wholeTrace: trace, names, period, timeline, cluster, system }: ObserveContext,
+): ServiceObserver {
+  const byName = new Map(pools.map((pool) => [pool.name, pool]));
+  const poolOf = (name: string): Pool => byName.get(name) as Pool;
+  const watch = watchPools(trace, {
+    ...{ pools: pools.map(({ spec }) => spec), names, period, heat: timeline },
+    watchCalls: (name, watcher) => poolOf(name).watchCalls(watcher),
+    arrivals: (name, server) => poolOf(name).arrivals(server),
+    use(name, server) {
+      const pool = poolOf(name);
+      const { busy, available } = cluster.statistics(pool.servers[server].node);
+      return { busy, available, waited: pool.waited(server) };
+    },
+  });
+  const caches = pools.flatMap(({ cache }) => cache ?? []);
+  for (const { meter } of caches) meter.measure(period);
+  const regions = userRegions(system);
+  const byRegion =
+    regions.size === 0 ? undefined : watchRegions(trace, period, ({ client, zone }) => regions.get(client)?.get(zone));
+  return {
+    get nextLook() {
+      return watch.nextLook;
+    },
+    look: watch.look,
+    finish: () => ({
+      pools: watch.finish(),
+      caches: Object.fromEntries(
+        caches.map(({ name, meter, isPartlyWarm }) => [
+          name,
+          { ...meter.result(timeline), ...(isPartlyWarm && { isPartlyWarm }) },
+        ]),
+      ),
+      regions: byRegion?.() ?? {},
+    }),
+    load: (name, node) =>
+      byName.has(name) ? { requests: watch.arrived(name, node), queueMean: watch.queueMean(name, node) } : undefined,
+  };
+}

@@ -1,0 +1,108 @@
+/** Pools in reports: a row for each, and notes on what happened to it. */
+import { formatShare } from '../../../core/units/format-quantity.ts';
+import type { LoadSummary } from '../../../measure/result.ts';
+import { formatRate, holdNumbers, timeText } from '../../../report/format.ts';
+import type { KindReport } from '../../../report/kind-report.ts';
+import { named, quantileTable, type TableColumn, tableOf } from '../../../report/table.ts';
+import { degradedShare } from '../measure/pool-metrics.ts';
+import type { PoolSummary } from '../measure/pool-result.ts';
+import { poolGoodputChart } from './pool-goodput.ts';
+import { poolBusyChart, poolQueuesChart } from './pool-heat.ts';
+import { poolServersChart } from './pool-servers.ts';
+import { poolSojournChart } from './pool-sojourn.ts';
+import { poolTrace } from './trace.ts';
+
+/** The pools that a terminal shows. */
+const ROWS_MAX = 6;
+
+export const poolReport: KindReport = {
+  section: {
+    heading: 'Pools',
+    position: 40,
+    charts: [poolGoodputChart, poolSojournChart, poolServersChart, poolBusyChart, poolQueuesChart],
+    blocks({ summary, runs }, medium) {
+      const pools = named(summary.pools);
+      if (pools.length === 0) return [];
+      const { estimate, rate, isPage } = medium;
+      const columns: TableColumn<(typeof pools)[number]>[] = [
+        ['Pools', 'pool', ({ name }) => name],
+        ['good/s', 'good', ({ goodput }) => estimate(goodput, rate)],
+        // The first release did not count them.
+        ['lost/s', 'lost', ({ unanswered }) => (unanswered === undefined ? '—' : estimate(unanswered, rate))],
+        [null, 'failed attempts', ({ failures }) => estimate(failures, rate)],
+        ['retries', 'retries per attempt', ({ retryShare }) => estimate(retryShare, formatShare)],
+        ['busy', 'cores busy', ({ utilization }) => estimate(utilization, formatShare)],
+        ['ready', 'servers ready', ({ readyMean }) => rate(readyMean.mean)],
+        ['wait p99', null, ({ wait }) => timeText(wait, 'p99')],
+        ['total p99', null, ({ sojourn }) => timeText(sojourn, 'p99')],
+      ];
+      const intervals = runs.length > 1 ? ' Means over runs, with their 95 % intervals.' : '';
+      const times = pools.flatMap(({ name, wait, sojourn }) => [
+        [`${name}, waiting`, wait] as const,
+        [`${name}, at the server`, sojourn] as const,
+      ]);
+      const notes = pools.slice(0, isPage ? undefined : ROWS_MAX).map((pool) => {
+        const text = poolSentences(pool, summary.load[pool.name]).join('; ');
+        const subject = isPage || pools.length > 1 ? pool.name : undefined;
+        return text !== '' && { subject, text: isPage ? `${holdNumbers(text)}.` : text };
+      });
+      return [
+        isPage && {
+          text: `Calls answered in time, calls that were not, and attempts that came to nothing, per second.${intervals}`,
+        },
+        tableOf(medium, pools, columns, { nameWidth: 14, rowsMax: ROWS_MAX }),
+        quantileTable(medium, 'pool, time', times),
+        ...notes,
+      ];
+    },
+  },
+  trace: poolTrace,
+};
+
+/** Imbalance below this is not worth a sentence. */
+const EVEN = 1.01;
+
+/**
+ * Notes on a pool, as sentences without a full stop and with plain spaces. Empty if nothing happened. Counts are means
+ * per run.
+ */
+function poolSentences(pool: PoolSummary, load: LoadSummary | undefined): string[] {
+  const { counts, lateShare, cost, serverHours, scalingDecisions, keysMoved, affinity } = pool;
+  const count = (value: number): string => formatRate(value, ' ');
+  const list = (...entries: readonly (readonly [value: number, text: string])[]): string =>
+    entries
+      .filter(([value]) => value > 0)
+      .map(([value, text]) => `${count(value)} ${text}`)
+      .join(', ');
+  return [
+    list(
+      [counts.refused, 'refused'],
+      [counts.dropped, 'dropped'],
+      [counts.expired, 'expired in the queue'],
+      [counts.failed, 'failed with an error reply'],
+      [counts.lost, 'lost with their server'],
+      [counts.noBackend, 'without an available server'],
+      [counts.unfinished, 'still at a server at the end'],
+    ),
+    counts.degraded === undefined
+      ? ''
+      : `${count(counts.degraded)} responses (${formatShare(degradedShare(counts))}) were degraded by a failed optional call`,
+    lateShare.mean > 0 ? `${formatShare(lateShare.mean)} of the responses arrived after the caller had timed out` : '',
+    list(
+      [counts.retries, 'retries'],
+      [counts.hedges, 'hedges'],
+      [counts.breakerOpened, 'times a circuit breaker opened'],
+      [counts.breakerRefused, 'refused by it'],
+      [counts.ejections, 'ejections'],
+    ),
+    load !== undefined && load.nodes.length > 1 && load.peakToMean >= EVEN
+      ? `the busiest server got ${load.peakToMean.toFixed(2)} times the mean, Jain’s index ${load.jain.toFixed(3)}`
+      : '',
+    scalingDecisions.mean > 0
+      ? `${count(scalingDecisions.mean)} scaling ${scalingDecisions.mean === 1 ? 'decision' : 'decisions'}; ${count(serverHours.mean)} server hours${cost.mean > 0 ? ` for $${Number(cost.mean.toPrecision(3))}` : ''}`
+      : '',
+    keysMoved !== undefined && affinity !== undefined && affinity.mean > 0.5
+      ? `${formatShare(keysMoved.mean)} of the keys moved when the list of servers changed`
+      : '',
+  ].filter((sentence) => sentence !== '');
+}

@@ -1,0 +1,47 @@
+/** Worker groups in reports: a row for each, and their writes to the storage in a Perfetto trace. */
+import { formatSeconds } from '../../../report/format.ts';
+import type { KindReport } from '../../../report/kind-report.ts';
+import { named, quantileTable, type TableColumn, tableOf } from '../../../report/table.ts';
+import { pidOf } from '../../../report/trace/tracks.ts';
+import { leadersChart } from './leaders.ts';
+
+export const workerGroupReport: KindReport = {
+  section: {
+    heading: 'Elections',
+    position: 10,
+    charts: [leadersChart],
+    blocks({ summary }, medium) {
+      const groups = named(summary.elections);
+      if (groups.length === 0) return [];
+      const { count, isPage } = medium;
+      const columns: TableColumn<(typeof groups)[number]>[] = [
+        ['Leaders', 'group', ({ name }) => name],
+        ['elected', 'elections', ({ elections }) => count(elections.mean)],
+        ['none', 'without a leader', ({ leaderless }) => formatSeconds(leaderless.mean)],
+        ['two', 'two leaders', ({ twoLeaders }) => formatSeconds(twoLeaders.mean)],
+        ['after crash', null, ({ takeover }) => (takeover.count === 0 ? '' : formatSeconds(takeover.mean))],
+        ['writes', 'writes', ({ writes }) => count(writes.mean)],
+        ['refused', 'rejected by fencing', ({ refusedWrites }) => count(refusedWrites.mean)],
+        ['stale', 'stale writes', ({ staleWrites }) => count(staleWrites.mean)],
+      ];
+      const takeovers = groups.flatMap(({ name, takeover }) => (takeover.count > 0 ? [[name, takeover] as const] : []));
+      return [
+        isPage && {
+          text: 'Means over runs. A write is stale if it took effect after one of a later leader, which it overwrote.',
+        },
+        tableOf(medium, groups, columns, { nameWidth: 14, rowsMax: 6 }),
+        quantileTable(medium, 'crash to next leader', takeovers),
+      ];
+    },
+  },
+  trace: {
+    events: {
+      'storage-write'({ node, service, token, taken }, ts, { tracks }) {
+        const tid = tracks.serviceTid(service) + 1;
+        const name = taken ? 'writes' : 'write refused';
+        const instant = { ph: 'i', s: 't', pid: pidOf(node), tid, cat: 'storage', ts, args: { token }, name };
+        return [...tracks.nameThread(node, tid, `${service}: role`), instant];
+      },
+    },
+  },
+};

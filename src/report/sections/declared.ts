@@ -1,0 +1,47 @@
+/** The sections of the metric families that have no layout of their own. */
+import { findMetric, metricFamilies } from '../../measure/metric-families.ts';
+import { type MetricFamily, sectionOf, valuesOf, WITHOUT_TOTALS } from '../../measure/metric-family.ts';
+import { formatFigure } from '../format.ts';
+import { note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
+
+type Row = Readonly<Record<'service' | 'metric' | 'value', string>>;
+
+const COLUMNS: readonly TableColumn<Row>[] = [
+  [null, 'service', ({ service }) => service],
+  [null, 'metric', ({ metric }) => metric, 'text'],
+  ['over all runs', 'over all runs', ({ value }) => value],
+];
+
+const SHOWN_QUANTILES: readonly (string | undefined)[] = [undefined, 'p50', 'p99', 'max'];
+
+const rowsOf = (family: MetricFamily, service: string, summary: unknown): Row[] =>
+  [...valuesOf(family, summary)].flatMap(([path, value]) => {
+    if (!SHOWN_QUANTILES.includes(findMetric(`${family.section}.service.${path}`)?.quantile)) return [];
+    const [name, ...rest] = path.split('.');
+    const { title = name, unit } = family.metrics[name];
+    return [{ service, metric: [title, ...rest].join(', '), value: formatFigure(unit, value) }];
+  });
+
+const notesOf = (family: MetricFamily, service: string, summary: unknown): string[] => [
+  ...(family.notes?.(service, summary) ?? []),
+  ...(WITHOUT_TOTALS in (summary as object)
+    ? [`${service}: totals are left out, because time was skipped; --no-skip measures them.`]
+    : []),
+];
+
+const sectionOfFamily = (family: MetricFamily, heading: string): ReportSection => ({
+  heading,
+  blocks({ summary }, medium) {
+    const services = Object.entries(sectionOf(summary, family) ?? {});
+    const rows = services.flatMap((each) => rowsOf(family, ...each));
+    const notes = services.flatMap((each) => notesOf(family, ...each)).map((text) => note(text, 'notice'));
+    if (rows.length + notes.length === 0) return [];
+    const first: TableColumn<Row> = [heading, null, ({ service, metric }) => `${service} ${metric}`];
+    return [tableOf(medium, rows, [first, ...COLUMNS], { nameWidth: 40 }), ...notes];
+  },
+});
+
+export const declaredSections = (): ReportSection[] =>
+  [...metricFamilies.values()].flatMap((family) =>
+    family.title === undefined ? [] : sectionOfFamily(family, family.title),
+  );

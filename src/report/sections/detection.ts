@@ -1,0 +1,45 @@
+/** The section on failure detection: a row for each group of members that monitor each other. */
+import type { MeanOverRuns, Quantiles } from '../../measure/result.ts';
+import { suspicionsChart } from '../charts/suspicions.ts';
+import { formatSeconds } from '../format.ts';
+import { named, quantileTable, type ServiceSection, type TableColumn, tableOf } from '../table.ts';
+
+const INTRODUCTION =
+  'Means over runs. A false alarm is a member that holds another for failed which is well; it counts once for each who believes it. Messages and bytes are those that a member sends in a second.';
+
+const meanTime = (times: Quantiles): string => (times.count === 0 ? '' : formatSeconds(times.mean));
+
+export const detectionSection: ServiceSection = {
+  heading: 'Failure detection',
+  position: 20,
+  charts: [suspicionsChart],
+  blocks({ summary }, medium) {
+    const groups = named(summary.detection);
+    if (groups.length === 0) return [];
+    const count = ({ mean }: MeanOverRuns): string => medium.count(Math.round(mean * 10) / 10);
+    const columns: TableColumn<(typeof groups)[number]>[] = [
+      ['Failures', 'group', ({ name }) => name],
+      ['suspected', null, ({ firstSuspicion }) => meanTime(firstSuspicion)],
+      ['known to all', null, ({ everybodyKnows }) => meanTime(everybodyKnows)],
+      ['missed', null, ({ undetected }) => count(undetected)],
+      ['false alarms', 'false alarms', ({ falsePositives }) => count(falsePositives)],
+      ['by healthy', 'of healthy members', ({ falsePositivesByHealthy }) => count(falsePositivesByHealthy)],
+      [null, 'their duration in seconds', ({ wrongedSeconds }) => count(wrongedSeconds)],
+      ['flaps', 'flaps', ({ flaps }) => count(flaps)],
+      [null, 'crashes missed', ({ undetected }) => count(undetected)],
+      ['messages/s', 'messages', ({ messages }) => count(messages)],
+      [null, 'bytes', ({ bytes }) => count(bytes)],
+    ];
+    const times = groups
+      .filter(({ firstSuspicion, everybodyKnows }) => firstSuspicion.count + everybodyKnows.count > 0)
+      .flatMap(({ name, firstSuspicion, everybodyKnows }) => [
+        [`${name}: crash to the first suspicion`, firstSuspicion] as const,
+        [`${name}: crash to detection by all members`, everybodyKnows] as const,
+      ]);
+    return [
+      medium.isPage && { text: INTRODUCTION },
+      tableOf(medium, groups, columns, { nameWidth: 14, rowsMax: 6 }),
+      quantileTable(medium, 'time', times),
+    ];
+  },
+};

@@ -1,0 +1,51 @@
+/** The section on repairs: what the downtime waited for, and what was done. */
+
+import type { RepairPhases, RepairSummary } from '../../measure/result.ts';
+import { formatSeconds } from '../format.ts';
+import { type Medium, note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
+
+const time = (seconds: number): string => (seconds === 0 ? '' : formatSeconds(seconds));
+
+type Wait = RepairPhases & { readonly name: string; readonly otherwise: number };
+
+const COLUMNS: readonly TableColumn<Wait>[] = [
+  ['Waiting for repair', '', ({ name }) => name],
+  ['noticing', 'noticing', ({ noticing }) => time(noticing)],
+  ['deciding', 'deciding', ({ deciding }) => time(deciding)],
+  ['doing', 'doing', ({ doing }) => time(doing)],
+  ['no repair', 'no repair', ({ otherwise }) => time(otherwise)],
+  ['all', 'all', ({ noticing, deciding, doing, otherwise }) => formatSeconds(noticing + deciding + doing + otherwise)],
+];
+
+const LEGEND =
+  'Noticing: the failure was not yet detected. Deciding: it was detected, but the repair waited for a grace period, a budget or the ' +
+  "operator's response. Doing: the repair was in progress. No repair: a leader was being elected, or no node was broken.";
+
+export const repairSection: ReportSection = {
+  heading: 'Waiting for repair',
+  blocks({ summary: { repair }, runs }, medium) {
+    if (repair === undefined) return [];
+    const { downtime, timeToRepair, phases } = repair;
+    const isDown = downtime !== undefined && Object.values(downtime).some((seconds) => seconds > 0);
+    const waits = [
+      ...(isDown ? [{ ...downtime, name: runs.length > 1 ? 'downtime of all runs' : 'downtime' }] : []),
+      ...(timeToRepair.count > 0 ? [{ ...phases, name: 'mean time to repair', otherwise: 0 }] : []),
+    ];
+    return [
+      tableOf(medium, waits, COLUMNS),
+      note(actionsSentence(repair, medium)),
+      medium.isPage && note(LEGEND, 'quiet'),
+    ];
+  },
+};
+
+/** The mean number of actions per run, and how many of them were applied to healthy machines. */
+function actionsSentence({ actions, unrepaired }: RepairSummary, { rate: count }: Medium): string {
+  const done = Object.entries(actions).map(([action, { needed, needless }]) => {
+    const all = needed.mean + needless.mean;
+    const vain = needless.mean > 0 ? ` (${count(needless.mean)} unnecessary: the machine was healthy)` : '';
+    return `${count(all)} × ${action}${vain}`;
+  });
+  const left = unrepaired.mean > 0 ? `; ${count(unrepaired.mean)} broken at the end` : '';
+  return `Mean per run: ${done.length === 0 ? 'nothing was repaired' : done.join(', ')}${left}.`;
+}

@@ -1,0 +1,36 @@
+/** The section on the copies of stores. A single store is not named, and a store with consensus has a row only if it has lost writes. */
+import { STORE_METRICS, type StoreFigure } from '../../measure/replication/store-metrics.ts';
+import { formatFigure } from '../format.ts';
+import { type ServiceSection, type TableColumn, tableOf } from '../table.ts';
+
+export const storesSection: ServiceSection = {
+  heading: 'Copies',
+  position: 60,
+  blocks({ summary, runs }, medium) {
+    const stores = Object.entries(summary.stores ?? {}).filter(
+      ([, metrics]) => 'singleCopySeconds' in metrics || (metrics.lostWrites?.mean ?? 0) > 0,
+    );
+    const rows = stores.flatMap(([store, metrics]) =>
+      Object.entries(metrics).map(([name, { mean, ci95 }]) => {
+        const { title, unit } = STORE_METRICS[name as StoreFigure];
+        const format = (value: number): string =>
+          unit === 'count' ? medium.count(Math.round(10 * value) / 10) : formatFigure(unit, value);
+        return {
+          store: stores.length > 1 ? store : '',
+          title,
+          mean: format(mean),
+          interval: ci95?.map(format).join(' … ') ?? '',
+        };
+      }),
+    );
+    const interval = runs.length > 1 ? '95 % interval' : null;
+    const columns: TableColumn<(typeof rows)[number]>[] = [
+      ['Copies', null, ({ store, title }) => `${store} ${title}`.trim()],
+      [null, 'store', ({ store }) => store],
+      [null, 'figure', ({ title }) => title, 'text'],
+      ['mean', 'mean over runs', ({ mean }) => mean],
+      [interval, interval, (row) => row.interval],
+    ];
+    return rows.length === 0 ? [] : [tableOf(medium, rows, columns, { nameWidth: 40 })];
+  },
+};

@@ -1,0 +1,127 @@
+/** The tables and notes of a report's section, as values. `text/typeset.ts` renders them for a terminal, and `html/html.ts` for the page. */
+
+import type { MeanOverRuns, Quantiles, Result } from '../measure/result.ts';
+import type { ChartMaker } from './chart.ts';
+import { formatCount, formatRate, quantileTexts, timeText } from './format.ts';
+
+/** Where a report is shown, and how numbers are written there. A terminal has 80 columns, so it shows less than the page. */
+export interface Medium {
+  readonly isPage: boolean;
+  /** Between thousands. */
+  readonly separator: string;
+  count(value: number): string;
+  rate(value: number): string;
+  /** A mean over runs. The page adds its interval. */
+  estimate(value: MeanOverRuns, format: (value: number) => string): string;
+}
+
+export const TERMINAL: Medium = {
+  isPage: false,
+  separator: ' ',
+  count: (value) => formatCount(Math.round(value * 10) / 10, ' '),
+  rate: (value) => formatRate(value, ' '),
+  estimate: ({ mean }, format) => format(mean),
+};
+
+export const PAGE: Medium = {
+  isPage: true,
+  separator: '\u202f',
+  count: (value) => formatCount(value),
+  rate: (value) => formatRate(value),
+  estimate: ({ mean, ci95 }, format) =>
+    ci95 === null
+      ? format(mean)
+      : `${format(mean)} (${ci95.map((end) => format(end).replace(' %', '')).join('\u2009…\u2009')})`,
+};
+
+/** A column has a title for each medium that shows it. Columns after the first hold numbers, unless they are `text`. */
+export type TableColumn<Item> = readonly [
+  terminal: string | null,
+  page: string | null,
+  cell: (item: Item) => string,
+  kind?: 'text',
+];
+
+export interface ReportTableLayout {
+  /** A terminal cuts the first column to this width. Default: 60. */
+  readonly nameWidth?: number;
+  /** A terminal shows this many rows, and counts the others. Default: all. */
+  readonly rowsMax?: number;
+  /** The first row is about all others together. The page shows it as the footer. */
+  readonly hasTotal?: boolean;
+}
+
+/** In a terminal, the title of the first column is the heading, and it stands alone if there are no rows. */
+export interface ReportTable extends ReportTableLayout {
+  readonly columns: readonly { readonly title: string; readonly kind: 'text' | 'number' }[];
+  readonly rows: readonly (readonly string[])[];
+}
+
+export interface TableNote {
+  readonly text: string;
+  /** The page sets `quiet` and `warning` apart. A terminal highlights `notice` and `warning`, and dims the others. */
+  readonly tone?: 'quiet' | 'notice' | 'warning';
+  /** The service that the note is about, if `text` does not name it. */
+  readonly subject?: string;
+}
+
+/** `false` and undefined are left out. In a terminal, notes must follow their table. */
+export type ReportBlock = ReportTable | TableNote | false | undefined;
+
+export interface ReportSection {
+  /** The heading on the page. */
+  readonly heading: string;
+  /** Empty if the result has nothing for this section. */
+  blocks(result: Result, medium: Medium): readonly ReportBlock[];
+}
+
+/** The section of a kind of service. */
+export interface ServiceSection extends ReportSection {
+  /** Its place among the sections of services. The page shows those below `LATENCY_POSITION` before the latencies. */
+  readonly position: number;
+  readonly charts?: readonly ChartMaker[];
+}
+
+export const LATENCY_POSITION = 30;
+
+/** A table with one row for each item. */
+export function tableOf<Item>(
+  { isPage }: Medium,
+  items: readonly Item[],
+  columns: readonly TableColumn<Item>[],
+  layout: ReportTableLayout = {},
+): ReportTable {
+  const shown = columns.flatMap(([terminal, page, cell, kind]) => {
+    const title = isPage ? page : terminal;
+    return title === null ? [] : [{ title, cell, kind }];
+  });
+  return {
+    ...layout,
+    columns: shown.map(({ title, kind }, i) => ({ title, kind: kind ?? (i === 0 ? 'text' : 'number') })),
+    rows: items.map((item) => shown.map(({ cell }) => cell(item))),
+  };
+}
+
+/** The summaries of a section as items of a table, each with the name of its service. */
+export const named = <T extends object>(section: Readonly<Record<string, T>> = {}): (T & { readonly name: string })[] =>
+  Object.entries(section).map(([name, summary]) => ({ ...summary, name }));
+
+/** The distributions of times, which only the page has room for. `counted`: the title of the column of counts. */
+export const quantileTable = (
+  { isPage }: Medium,
+  title: string,
+  times: readonly (readonly [name: string, times: Quantiles])[],
+  counted = 'count',
+): ReportBlock =>
+  isPage &&
+  times.length > 0 && {
+    columns: [title, counted, 'mean', 'p50', 'p90', 'p99', 'p99.9', 'longest'].map((each, i) => ({
+      title: each,
+      kind: i === 0 ? 'text' : 'number',
+    })),
+    rows: times.map(([name, of]) => [name, formatCount(of.count), timeText(of, 'mean'), ...quantileTexts(of)]),
+  };
+
+/** Undefined without a text. */
+export const note = (text: string | undefined, tone?: TableNote['tone']): ReportBlock =>
+  text === undefined ? undefined : { text, tone };
