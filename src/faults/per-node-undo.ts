@@ -25,6 +25,7 @@ export function createPerNodeUndo(cluster: ClusterControl, holds: OutageHolds): 
       isUp: (node) => cluster.isUp(node),
       isRunning: (node) => cluster.isRunning(node),
       crash: (node, options) => cluster.crash(node, options),
+      kill: (node) => cluster.kill(node),
       stop: (node) => cluster.stop(node),
       restart: (node) => cluster.restart(node),
       pause: (node) => cluster.pause(node),
