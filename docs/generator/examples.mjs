@@ -273,7 +273,7 @@ export const EXAMPLES = {
       '1min',
       nodes(4),
       pool(),
-      users('web', POISSON, 'timeout: 2s', 'retry: {attempts: 2, budget: 10%}'),
+      users('web', POISSON, 'timeout: 2s', 'attemptTimeout: 1s', 'retry: {attempts: 2, budget: 10%}'),
     ),
   },
   arrivals: {

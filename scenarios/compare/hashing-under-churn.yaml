@@ -24,7 +24,7 @@ services:
     releases: [{at: 5s, batch: 1, pause: 2s}]
 
 clients:
-  users: {target: web, arrivals: {poisson: 800/s}, keys: {zipf: 0.8, count: 2000}, timeout: 2s, retry: {attempts: 3, backoff: 10ms..100ms}}
+  users: {target: web, arrivals: {poisson: 800/s}, keys: {zipf: 0.8, count: 2000}, timeout: 2s, attemptTimeout: 2s, retry: {attempts: 3, backoff: 10ms..100ms}}
 
 compare:
   vary:

@@ -22,7 +22,7 @@ services:
     releases: [{at: 20s, batch: 1, pause: 1s}]
 
 clients:
-  users: {target: web, arrivals: {poisson: 1100/s}, keys: {uniform: 2000}, users: 2000, timeout: 2s, retry: {attempts: 3, backoff: 10ms..100ms}}
+  users: {target: web, arrivals: {poisson: 1100/s}, keys: {uniform: 2000}, users: 2000, timeout: 2s, attemptTimeout: 2s, retry: {attempts: 3, backoff: 10ms..100ms}}
 
 compare:
   vary:

@@ -15,9 +15,9 @@ export function topicGroups(): TopicGroup[] {
     Algorithms: [
       ...['consensus', 'replication', 'state-machines', 'client-libraries', 'election-recipes', 'detection'],
       ...['balancers', 'autoscalers', 'schedulers'],
-      ...['block-placements', 'block-repairs', 'cache-policies'],
+      ...['block-placements', 'block-repairs', 'cache-policies', 'products'],
     ],
-    Workload: ['products', 'clients', 'arrivals', 'keys', 'jobs', 'recordings', 'traces'],
+    Workload: ['clients', 'arrivals', 'keys', 'jobs', 'recordings', 'traces'],
     'Fault injection': ['faults', 'targets', 'timing'],
     Operations: ['control-planes', 'alerts', 'repair-actions'],
     'Checks and metrics': ['metrics', 'causes', 'invariants', 'models'],

@@ -100,6 +100,8 @@ export interface Cluster extends ClusterControl, ControlWatch {
   clockError(node: NodeId): Micros;
   /** The running process, or undefined while its node is down. For observers and tests; never for algorithms. */
   processAt(process: ProcessId): Process | undefined;
+  /** False after a crash. A machine whose processes have ended still has power, and refuses connections. */
+  hasPower(node: NodeId): boolean;
   /** Whether a message sent now from one node to the other could arrive: neither is down, no partition between them. */
   connected(from: NodeId, to: NodeId): boolean;
   /** Whether the network blocks all traffic from one machine to the other, regardless of whether they are up. */

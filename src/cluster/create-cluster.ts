@@ -59,6 +59,7 @@ function nodeControl(runtime: ClusterRuntime) {
     boot: () => lifecycle.boot(runtime.nodes),
     isUp: (id) => isUp(runtime.node(id)),
     isRunning: (id) => runtime.node(id).state === 'running',
+    hasPower: (id) => runtime.node(id).state !== 'crashed',
     isSwitchedOff: (id) => switchedOff(runtime.node(id)),
     crash: (id, options) => lifecycle.crash(runtime.node(id), options?.torn ?? false),
     kill: (id) => lifecycle.kill(runtime.node(id)),

@@ -1,9 +1,11 @@
 /** The products by name. Plug-ins add theirs before a scenario is read. */
 
 import { addToRegistry } from '../core/add-to-registry.ts';
+import { haproxy } from './haproxy/haproxy.ts';
+import { nginx } from './nginx/nginx.ts';
 import type { Product } from './product.ts';
 
-const builtIn: readonly Product[] = [];
+const builtIn: readonly Product[] = [haproxy, nginx];
 
 const registered = new Map(builtIn.map((product) => [product.name, product]));
 

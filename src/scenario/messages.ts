@@ -261,6 +261,10 @@ export const messages = {
     say('no-effect', 'attemptTimeout has no effect: the only attempt may last until timeout', {
       expected: 'a shorter timeout, or more attempts such as retry: {attempts: 3}',
     }),
+  timeoutNeverRetried: () =>
+    say('questionable', 'a request that gets no answer is never retried: its first attempt may use the whole timeout', {
+      expected: 'an attemptTimeout below timeout, or equal to it if only errors are to be retried',
+    }),
   notForScripts: (key: string) =>
     say('conflict', `${key} does not apply to a scripted client: its operations say what it does`),
   notForOperation: (key: string, operation: string) =>

@@ -98,6 +98,7 @@ const drawPoolCalls = (draw: Draw): Mapping => ({
   priorities: draw.maybe(0.15, () => ({ 0: '50%', 1: '50%' })),
   hedge: draw.maybe(0.15, () => ({})),
   attemptTimeout: draw.maybe(0.2, () => '2s'),
+  connectTimeout: draw.maybe(0.15, () => '1s'),
 });
 
 function drawStoreCalls(draw: Draw, { hasLeader }: Service): Mapping {

@@ -16,6 +16,12 @@ export function addLoadBalancer(draw: Draw, system: System, { redundant }: Const
     ),
     balancer: draw.maybe(backends.entry.balancer === undefined ? 0.5 : 0, () => 'least-connections'),
     ...draw.maybe(0.4, () => ({ timeout: '4s', attemptTimeout: '2s', retry: { attempts: 2 } })),
+    ...draw.maybe(0.3, () =>
+      draw.pick([
+        { product: 'haproxy', settings: { inter: '1s', 'option redispatch': true, 'timeout server': '2s' } },
+        { product: 'nginx', settings: { proxy_connect_timeout: '1s', proxy_read_timeout: '2s' } },
+      ]),
+    ),
     ...draw.maybe(0.3, () => ({ serviceTime: '1ms', maxConnections: 200, price: 0.5 })),
   };
   system.services.push({ name: 'lb', kind: 'pool', nodes, entry, hasLeader: false });

@@ -27,6 +27,7 @@ export function addPool(draw: Draw, system: System, name: string, constraints: C
     kind: 'pool',
     ...placement,
     serviceTime: draw.pick(['5ms', { exponential: '5ms' }, { lognormal: { median: '3ms', p99: '30ms' } }]),
+    waitTime: draw.maybe(0.15, () => ({ exponential: '3ms' })),
     transport: draw.maybe(0.15, () => 'datagram'),
     queue: draw.maybe(0.3, () => ({ discipline: draw.pick(Object.keys(DISCIPLINES)) })),
     startUp: draw.maybe(0.3, () => ({ readiness: draw.seconds(1, 8), length: '10s', slowdown: 1 })),
@@ -49,13 +50,26 @@ const drawCall = (draw: Draw, { name, kind, entry }: Service, index: number): Ma
   parallel: index > 0 ? draw.chance(0.5) : undefined,
   required: draw.maybe(0.15, () => false),
   retry: draw.maybe(0.3, () => ({ attempts: 3 })),
+  ...draw.maybe(kind === 'pool' ? 0.2 : 0, () => drawConnections(draw)),
   hedge: draw.maybe(kind === 'pool' ? 0.15 : 0, () => ({ after: '20ms' })),
+});
+
+const OWN_SCHEDULES = { every: '2s', countFrom: 'end', failWhenRefused: true, everyInTransition: '1s' };
+
+/** The keys of a caller that tells failed connections from failed requests. */
+const drawConnections = (draw: Draw): Mapping => ({
+  connectTimeout: '300ms',
+  retry: {
+    ...{ attempts: 3, jitter: draw.chance(0.5), limitLast: draw.chance(0.5) },
+    on: draw.pick([['refused'], ['refused', 'reset', 'error']]),
+    server: draw.pick(['other', 'same', 'untried']),
+  },
 });
 
 const drawRouting = (draw: Draw): Mapping => ({
   balancer: draw.maybe(0.7, () => drawAlgorithm(draw, balancingAlgorithms, { maglev: { tableSize: 1009 } })),
   balancers: draw.maybe(0.2, () => ({ instances: 2, poll: '1s', propagation: '100ms' })),
-  healthChecks: draw.maybe(0.3, () => ({ every: '3s' })),
+  healthChecks: draw.maybe(0.3, () => draw.pick([{ every: '3s' }, { every: '3s' }, OWN_SCHEDULES])),
   outlierEjection: draw.maybe(0.25, () =>
     draw.pick([{ baseTime: '10s', maxShare: '50%' }, { nginx: { http500: draw.chance(0.5) } }]),
   ),

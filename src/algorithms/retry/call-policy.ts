@@ -11,6 +11,8 @@ export interface CallPolicy {
   readonly timeout: Micros;
   /** Time given to one attempt before the next is made. */
   readonly attemptTimeout: Micros;
+  /** How long an attempt waits for a machine that does not answer its connection. Absent: as for a response. For calls to pools only. */
+  readonly connectTimeout?: Micros;
   readonly retry: RetrySpec;
   /** For calls to pools only. */
   readonly hedge?: HedgeSpec;
@@ -20,10 +22,31 @@ export interface RetrySpec {
   /** The total number of attempts; 1 means no retries. */
   readonly attempts: number;
   /** Exponential back-off from min to max, with full jitter (AWS architecture blog, "Exponential Backoff And Jitter"). */
-  readonly backoff: { readonly min: Micros; readonly max: Micros };
+  readonly backoff: Backoff;
   /** A number is its `share`: 0 for no retries at all, Infinity for no budget. */
   readonly budget: number | RetryBudgetSpec;
+  /** The failures that are retried. Absent: all. For calls to pools only, like the next two. */
+  readonly on?: readonly RetryCondition[];
+  /** `untried`: the call ends when every available server has failed it. Absent: another than the last, if there is one. */
+  readonly server?: 'same' | 'untried';
+  /** `attemptTimeout` also ends the last attempt. Absent: that gets all the time left. */
+  readonly limitLast?: true;
 }
+
+export interface Backoff {
+  readonly min: Micros;
+  readonly max: Micros;
+  /** Each back-off is its upper bound. Absent: full jitter. */
+  readonly jitter?: false;
+}
+
+/**
+ * `refused`: no connection could be made, so the server has not seen the request. `reset`: the connection broke later. `error`: any
+ * error reply. `overload`: only the reply of a server that sheds load.
+ */
+export const RETRY_CONDITIONS = ['refused', 'reset', 'timeout', 'error', 'overload'] as const;
+
+export type RetryCondition = (typeof RETRY_CONDITIONS)[number];
 
 /** Limits the number of retries (`budgets.ts`). */
 export interface RetryBudgetSpec {
@@ -51,12 +74,8 @@ export interface HedgeSpec {
  * Source: M. Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog (2015). How long to wait after attempt number
  * `attempt` (from 1) failed. One draw.
  */
-export function fullJitter(
-  attempt: number,
-  backoff: { readonly min: Micros; readonly max: Micros },
-  random: RandomStream,
-): Micros {
+export function fullJitter(attempt: number, backoff: Backoff, random: RandomStream): Micros {
   let ceiling = backoff.min;
   for (let i = 1; i < attempt && ceiling > 0 && ceiling < backoff.max; i++) ceiling *= 2;
-  return Math.floor(random() * Math.min(ceiling, backoff.max));
+  return Math.floor((backoff.jitter === false ? 1 : random()) * Math.min(ceiling, backoff.max));
 }

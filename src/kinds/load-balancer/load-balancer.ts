@@ -13,7 +13,7 @@ import { randomDuration } from '../../scenario/decode/random-quantity.ts';
 import { decodeDefault, longRecord, optional, required, withDefault } from '../../scenario/decode/record.ts';
 import { references } from '../../scenario/decode/scalars.ts';
 import { type Decoded, located, refine, type Shape } from '../../scenario/decode/shape.ts';
-import { attemptTimeoutField, retryShape } from '../../scenario/format/call-policy-shape.ts';
+import { attemptTimeoutField, connectTimeoutField, retryShape } from '../../scenario/format/call-policy-shape.ts';
 import { placementFields } from '../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../scenario/format/service-fields.ts';
 import type { Reporter } from '../../scenario/problems/reporter.ts';
@@ -22,7 +22,7 @@ import { entryOf } from '../../scenario/yaml/tree.ts';
 import { poolMessages } from '../pool/format/messages.ts';
 import { type PoolDraft, poolShape } from '../pool/format/pool-shape.ts';
 import { releaseShape } from '../pool/format/release-shape.ts';
-import { failoverChecks, healthChecksShape } from '../pool/format/routing-shapes.ts';
+import { failoverChecks, healthChecksShape, outlierEjectionShape } from '../pool/format/routing-shapes.ts';
 
 export const LOAD_BALANCER = 'load-balancer';
 
@@ -52,12 +52,17 @@ const balancerRecord = (vocabulary: Vocabulary) =>
       located(orNone(healthChecksShape)),
       'how it checks its backends: sets `healthChecks` of the target (default: those of the target, or else {})',
     ),
+    outlierEjection: optional(
+      located(orNone(located(outlierEjectionShape))),
+      'how it ejects backends whose requests fail: sets `outlierEjection` of the target',
+    ),
     timeout: withDefault(
       quantity('duration', { above: 0 }),
       { text: '1min', source: 'an assumption; the timeout of the client is usually shorter, and ends the call first' },
       'how long it waits for a backend, over all attempts',
     ),
     attemptTimeout: attemptTimeoutField,
+    connectTimeout: connectTimeoutField,
     retry: optional(retryShape, 'what it does after a backend has failed a request (default: none)'),
     serviceTime: withDefault(
       randomDuration,
@@ -81,7 +86,10 @@ const balancerRecord = (vocabulary: Vocabulary) =>
   });
 
 /** What a load balancer says about its backends. */
-type BackendSettings = Pick<Decoded<ReturnType<typeof balancerRecord>>, 'balancer' | 'healthChecks'>;
+type BackendSettings = Pick<
+  Decoded<ReturnType<typeof balancerRecord>>,
+  'balancer' | 'healthChecks' | 'outlierEjection'
+>;
 
 type ProxyDraft = PoolDraft & { readonly backends?: BackendSettings };
 
@@ -95,7 +103,9 @@ export function loadBalancerShape(vocabulary: Vocabulary): Shape<ProxyDraft> {
       balancer,
       healthChecks,
       timeout,
+      outlierEjection,
       attemptTimeout,
+      connectTimeout,
       retry,
       maxConnections,
       ...same
@@ -106,11 +116,11 @@ export function loadBalancerShape(vocabulary: Vocabulary): Shape<ProxyDraft> {
       ...same,
       role: LOAD_BALANCER,
       concurrency: maxConnections,
-      calls: [{ node, value: { ...pool.calls[0].value, target, timeout, attemptTimeout, retry } }],
+      calls: [{ node, value: { ...pool.calls[0].value, target, timeout, attemptTimeout, connectTimeout, retry } }],
       // What the control plane knows reaches clients no sooner than what the checks find.
       balancers: { ...pool.balancers, discovery: failover },
       healthChecks: failoverChecks(failover),
-      backends: { balancer, healthChecks },
+      backends: { balancer, healthChecks, outlierEjection },
     };
   });
 }
@@ -139,13 +149,15 @@ export function configureBackends(pools: readonly DraftOf<ProxyDraft>[], reporte
         reporter.report(setting.node.key ?? written, poolMessages.setTwice(key, target.name, owner));
       setBy.set(`${target.name}.${key}`, name);
     }
-    const { balancer, healthChecks } = draft.backends;
+    const { balancer, healthChecks, outlierEjection } = draft.backends;
+    const ejection = outlierEjection?.value ?? target.draft.outlierEjection;
     const checks =
       healthChecks?.value ??
       (ownerOf('healthChecks') === undefined ? standardChecks().value : target.draft.healthChecks);
     const settings = {
       balancer: balancer?.value ?? target.draft.balancer,
       healthChecks: checks === 'none' ? undefined : checks,
+      outlierEjection: ejection === 'none' ? undefined : ejection,
     };
     byName.set(target.name, { ...target, draft: { ...target.draft, ...settings } });
   }

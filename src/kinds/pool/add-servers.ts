@@ -77,8 +77,10 @@ function processFactory(
   const { jobs } = parts;
   const { cache, paths } = services;
   const readinessTime = createDistribution(spec.startUp.readiness);
+  const waits = spec.waitTime && createDistribution(spec.waitTime);
   return (server, node, name) => {
     const readiness = createDraw(readinessTime, seed, `readiness/${name}`);
+    const waitTime = waits && createDraw(waits, seed, `wait/${name}`);
     const hiccup = createHiccups(spec, seed, name);
     const defectRandom = randomStream(seed, `defect/${name}`);
     const degraded = (): void =>
@@ -109,7 +111,7 @@ function processFactory(
             ? new DownstreamCalls(environment, callsPlan, finish)
             : cachedServerCalls(cache, server, environment, callsPlan, finish);
         const calls = egresses.length === 0 && cache === undefined ? undefined : createCalls;
-        const plan = { server, readiness, hiccup, calls, established };
+        const plan = { server, readiness, hiccup, waitTime, calls, established };
         const { version: release } = slot;
         const defect = lifecycle.releases?.defectOf(release);
         const publishDefect = (session: number): ServerFailure => {

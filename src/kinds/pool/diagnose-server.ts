@@ -104,7 +104,7 @@ export class ServerDiagnosis implements PoolDiagnosis {
     if (living === undefined) return undefined;
     const { recent } = this.sample(server);
     const isFull = living.waiting >= QUEUE_SATURATED * spec.concurrency || (recent?.slots ?? 0) >= SLOTS_SATURATED;
-    const computing = living.inProgress - (living.calls?.requests ?? 0);
+    const computing = living.inProgress - (living.calls?.requests ?? 0) - (living.waits?.length ?? 0);
     const lacksCpu =
       recent === undefined
         ? cluster.isSaturated(node) || computing >= cluster.topology.nodes[node].machine.cores

@@ -58,6 +58,11 @@ export function installCaller(cluster: Cluster, kernel: Kernel, trace: Trace, pl
           zone,
           distance: distancesFrom(cluster.topology, zone),
           reachable: (server) => cluster.connected(node, nodeOf(server)),
+          connect(server) {
+            const to = nodeOf(server);
+            if (!cluster.hasPower(to) || cluster.isCutOff(node, to) || cluster.isCutOff(to, node)) return 'unanswered';
+            return pool.isListening(server) ? 'accepted' : 'refused';
+          },
           random,
         },
         {

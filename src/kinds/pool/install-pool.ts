@@ -154,6 +154,7 @@ function callerView(
     processes: slots.map(({ process }) => process),
     listed: (server) => slots[server].listed,
     onListed: lifecycle.discovery.listen,
+    isListening: (server) => slots[server].living?.state === 'ready',
     load: (server) => ledger.present(server),
     called() {
       watcher?.called(kernel.now);

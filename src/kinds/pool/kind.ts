@@ -38,6 +38,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
   movable: true,
   hasLoad: true,
   callable: {
+    hasConnections: true,
     connect(target, site, context) {
       const { name, service, node, call } = site;
       const { cluster, kernel, trace, seed } = context;

@@ -71,15 +71,18 @@ function singleRelease({ recurrence, bad, ...release }: ReleaseSpec, { at, isBad
   return { ...release, at, bad: defect };
 }
 
-function poolNeeds({ name, nodes, calls, serviceTime }: PoolSpec, { clients, topology }: SystemSpec): PoolNeeds {
+function poolNeeds(pool: PoolSpec, { clients, topology }: SystemSpec): PoolNeeds {
+  const { name, nodes, calls, serviceTime, waitTime, concurrency } = pool;
   const rates = clients.map((client) => {
     if (client.target !== name || client.kind !== 'open') return 0;
     return client.arrivals.kind === 'poisson' || client.arrivals.kind === 'constant' ? client.arrivals.rate : 0;
   });
-  const busyCores = (rates.reduce((sum, rate) => sum + rate, 0) * createDistribution(serviceTime).mean) / SECOND;
+  const total = rates.reduce((sum, rate) => sum + rate, 0);
+  const busyCores = (total * createDistribution(serviceTime).mean) / SECOND;
+  const busySlots = waitTime === undefined ? 0 : busyCores + (total * createDistribution(waitTime).mean) / SECOND;
   const capacities = nodes.map((node) => {
     const { cores, speed } = topology.nodes[node].machine;
-    return (cores * speed) / busyCores;
+    return Math.min((cores * speed) / busyCores, concurrency / busySlots);
   });
   // A pool that is overloaded without any fault needs no fault schedule to show it.
   const suffices = capacities.reduce((sum, capacity) => sum + capacity, 0) >= 1;

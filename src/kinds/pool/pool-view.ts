@@ -67,6 +67,8 @@ export interface PoolView {
    * caller subscribes again, which replaces the previous callback of its process.
    */
   onListed(caller: ProcessId, changed: (server: number) => void): void;
+  /** Whether the server is ready for requests, even if it is paused. */
+  isListening(server: number): boolean;
   /** Requests at the server now, waiting and in progress; 0 while it is down. */
   load(server: number): number;
   /** Must be called for every call. Returns the current simulated time. */

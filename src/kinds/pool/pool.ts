@@ -27,6 +27,8 @@ export interface PoolSpec {
    * attempt and for every balancer (common random numbers).
    */
   readonly serviceTime: DistributionSpec;
+  /** Time in a slot without a core, after the CPU work. The server draws it for each attempt. Absent: none. */
+  readonly waitTime?: DistributionSpec;
   /** Extra time that a server may add, drawn for every attempt, as for pauses and cache misses. Absent: none. */
   readonly hiccup?: { readonly chance: number; readonly time: DistributionSpec };
   /** Requests in progress at once on a server, computing or waiting for services that it calls; others queue. */
@@ -121,6 +123,15 @@ export interface HealthCheckSpec {
   /** The number of consecutive checks. */
   readonly unhealthyAfter: number;
   readonly healthyAfter: number;
+  /** The interval counts from the end of a check. Absent: from its start. */
+  readonly countFrom?: 'end';
+  /** Absent: a refused check fails only at its timeout. */
+  readonly failWhenRefused?: true;
+  /** A check only opens a connection, so a paused server passes it. */
+  readonly connectOnly?: true;
+  /** The intervals after a check that has contradicted the server's state, and for an unhealthy server. Absent: `every`. */
+  readonly everyInTransition?: Micros;
+  readonly everyWhileUnhealthy?: Micros;
 }
 
 /**
@@ -143,6 +154,8 @@ export interface MaxFailsSpec {
   readonly http500?: true;
   /** Refusals by an overloaded server count as failures. */
   readonly http503?: true;
+  /** An attempt that its request's deadline cuts short says nothing about the server. */
+  readonly ignoreAborts?: true;
 }
 
 /** Per instance, over the whole pool (Nygard, "Release It!", 2007, §5.2): closed → open → half-open. */

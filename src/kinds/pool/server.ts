@@ -1,5 +1,5 @@
 /**
- * A server of a pool: queues requests, computes them on the cores of its machine, calls the services that it depends on,
+ * A server of a pool: queues requests, computes them on the cores of its machine, waits for `waitTime`, calls the services that it depends on,
  * and answers. A request is in progress, and counts towards `concurrency`, from when it leaves the queue until it is
  * answered. Requests in progress are not interrupted, also when their caller cancels them.
  *
@@ -25,6 +25,7 @@ import type { RequestQueue } from './queues/request-queue.ts';
 import type { CallsOver, ServerCalls } from './server-calls.ts';
 import { NO_JOB, type ServerJob, type ServerJobs } from './server-job.ts';
 import { createShedding, type Shedding } from './shedding.ts';
+import { WaitingJobs } from './waiting-jobs.ts';
 
 export type ServerState = 'starting' | 'ready' | 'draining';
 
@@ -49,6 +50,8 @@ export interface ServerPlan {
   /** What a start-up takes until the server is ready, and what is added to the work of a request: drawn per call. */
   readonly readiness: () => Micros;
   readonly hiccup: () => Micros;
+  /** Draws the `waitTime` of a request. Absent: there is none. */
+  readonly waitTime?: (() => Micros) | undefined;
   /** It exists when the run starts, so it is ready and warm from the beginning. */
   readonly established?: boolean;
   /** Makes the calls to other services; `finish` is told when those of a request are over. Absent: there are none. */
@@ -89,6 +92,7 @@ export class PoolServer implements Process {
   private cancels: CancelIndex | undefined = undefined;
   private readonly shedding: Shedding;
   readonly calls: ServerCalls | undefined;
+  readonly waits: WaitingJobs | undefined;
   private readonly hiccup: () => Micros;
   private readonly server: number;
   private warmAt: Micros = Number.NEGATIVE_INFINITY;
@@ -102,6 +106,7 @@ export class PoolServer implements Process {
     this.readiness = plan.readiness;
     if (plan.established === true) this.state = 'ready';
     this.hiccup = plan.hiccup;
+    this.waits = plan.waitTime && new WaitingJobs(environment, READY_TIMER + 1, plan.waitTime);
     this.queue = DISCIPLINES[queue.discipline].create(parts.jobs, queue, (job) => this.turnAway(job, 'dropped'));
     this.shedding = createShedding(shedding, concurrency);
     this.calls = plan.calls?.((job, failure) => this.finish(job, failure));
@@ -138,7 +143,12 @@ export class PoolServer implements Process {
     this.environment.setTimer(READY_TIMER, this.state === 'ready' ? 0 : this.readiness());
   }
 
-  timeout(): void {
+  timeout(timer: number = READY_TIMER): void {
+    if (timer === READY_TIMER || this.waits === undefined) this.becomeReady();
+    else this.callOrFinish(this.waits.take(timer));
+  }
+
+  private becomeReady(): void {
     // An established server announces itself now as well, because observers and callers may be set up after its boot.
     if (this.state === 'draining') return;
     if (this.state === 'starting') this.warmAt = this.environment.now() + this.parts.spec.startUp.length;
@@ -157,6 +167,11 @@ export class PoolServer implements Process {
   computed(token: number): void {
     // It comes back as a double, which would make an object of every field that holds a job.
     const job = token | 0;
+    if (this.waits === undefined) this.callOrFinish(job);
+    else this.waits.add(job, this.slowness(this.environment.now()));
+  }
+
+  private callOrFinish(job: ServerJob): void {
     if (this.calls === undefined) this.finish(job, undefined);
     else this.calls.start(job);
   }

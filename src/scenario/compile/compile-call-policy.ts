@@ -35,14 +35,21 @@ const STANDARD = {
 interface PolicyDraft {
   readonly timeout: number | undefined;
   readonly attemptTimeout: Located<number> | undefined;
+  readonly connectTimeout?: number | undefined;
   readonly retry: RetryDraft | undefined;
   readonly hedge: Located<HedgeSpec> | undefined;
 }
 
 const retryOf = (draft: RetryDraft | undefined, fallback: RetryDraft): RetrySpec => ({
   attempts: draft?.attempts ?? fallback.attempts ?? 1,
-  backoff: draft?.backoff ?? fallback.backoff ?? { min: 0, max: 0 },
+  backoff: {
+    ...(draft?.backoff ?? fallback.backoff ?? { min: 0, max: 0 }),
+    ...(draft?.jitter === false ? { jitter: false } : {}),
+  },
   budget: draft?.budget ?? fallback.budget ?? Number.POSITIVE_INFINITY,
+  ...(draft?.on === undefined ? {} : { on: draft.on }),
+  ...(draft?.server === undefined || draft.server === 'other' ? {} : { server: draft.server }),
+  ...(draft?.limitLast === true ? { limitLast: true } : {}),
 });
 
 const isCalledViaLeader = (kind: string | null | undefined): boolean =>
@@ -61,14 +68,31 @@ export const compileCallPolicy = (
   const timeout = draft.timeout ?? standard.timeout().value;
   const attemptTimeout = draft.attemptTimeout?.value ?? standardAttemptTimeout(timeout, retry.attempts, target);
   if (attemptTimeout > timeout) reporter.report(draft.attemptTimeout?.node ?? at, messages.attemptBeyondTimeout());
-  if (draft.attemptTimeout !== undefined && retry.attempts === 1 && attemptTimeout < timeout) {
+  if (draft.attemptTimeout !== undefined && retry.attempts === 1 && !retry.limitLast && attemptTimeout < timeout) {
     reporter.warn(draft.attemptTimeout.node, messages.onlyAttempt());
   }
-  const { hedge } = draft;
+  const wantsRetries =
+    draft.retry?.on === undefined ? (draft.retry?.attempts ?? 1) > 1 : draft.retry.on.includes('timeout');
+  if (
+    wantsRetries &&
+    retry.attempts > 1 &&
+    draft.attemptTimeout === undefined &&
+    target !== null &&
+    attemptTimeout === timeout
+  ) {
+    reporter.warn(at, messages.timeoutNeverRetried());
+  }
+  const { hedge, connectTimeout } = draft;
   if (hedge !== undefined && isCalledViaLeader(target)) {
     reporter.report(hedge.node.key ?? hedge.node, messages.hedgeOnStore());
   }
-  return { timeout, attemptTimeout, retry, ...(hedge === undefined ? {} : { hedge: hedge.value }) };
+  return {
+    timeout,
+    attemptTimeout,
+    ...(connectTimeout === undefined ? {} : { connectTimeout }),
+    retry,
+    ...(hedge === undefined ? {} : { hedge: hedge.value }),
+  };
 };
 
 /** The policy of a call that sets nothing, to a target without a leader. */

@@ -25,6 +25,7 @@ const REASONS = {
   noRoundTrips: ['it applies to the times in round-trips, and there are none', 'round-trips: {eu: {us: 68ms}}'],
   nobodyWatched: ['it applies to pools and batch clusters, and there is none', 'a pool or a batch cluster'],
   oneAttempt: ['there is only one attempt', 'attempts: 2 or more'],
+  poolsOnly: ['only calls to a pool use it', 'a pool as the target'],
   tooLate: ['the attempt has timed out by then', 'a time below the timeout of an attempt'],
   noAlerts: ['it evaluates alerts, and there are none', 'alerts: sre-workbook, for example'],
   neverCalled: ['no client calls such a service, so no request can fail', 'a service that clients call'],
@@ -81,6 +82,10 @@ const idleInPolicy = (
   if (retry.attempts === 1) {
     idle.push({ path: [...path, 'retry', 'backoff'], why: REASONS.oneAttempt });
     idle.push({ path: [...path, 'retry', 'budget'], why: REASONS.oneAttempt });
+  }
+  if (target !== undefined && kindOf(target).callable?.hasConnections !== true) {
+    for (const keys of [['connectTimeout'], ['retry', 'on'], ['retry', 'server'], ['retry', 'limitLast']])
+      idle.push({ path: [...path, ...keys], why: REASONS.poolsOnly });
   }
   if (hedge === undefined) return idle;
   // The last attempt has all the time that is left.

@@ -1,12 +1,12 @@
 /** The policy for failed or slow attempts, for clients and for the calls that a service makes. */
 
-import type { HedgeSpec, RetrySpec } from '../../algorithms/retry/call-policy.ts';
+import { type HedgeSpec, RETRY_CONDITIONS, type RetrySpec } from '../../algorithms/retry/call-policy.ts';
 import { SECOND } from '../../core/time.ts';
 import { either, optionalPart, orNone } from '../decode/alternatives.ts';
-import { listOfParts } from '../decode/collections.ts';
+import { listOf, listOfParts } from '../decode/collections.ts';
 import { quantity, quantityRange, type ShareOr, shareOr, unlimitedOr } from '../decode/quantity.ts';
 import { inherited, optional, record, required, withDefault } from '../decode/record.ts';
-import { references, truth } from '../decode/scalars.ts';
+import { choice, references, truth } from '../decode/scalars.ts';
 import { type Decoded, located, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
 import type { Sentence } from '../problems/problem.ts';
@@ -41,15 +41,27 @@ const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, b
     DEFAULTS.backoff,
     'the initial and the maximum backoff; it doubles with each retry, with full jitter',
   ),
+  jitter: optional(truth, 'false: each backoff is its full length (default: true)'),
   budget: inherited(budget, DEFAULTS.budget, 'limits the retries of each client machine to a share of its requests'),
+  on: optional(
+    listOf('a list of conditions such as [refused, reset]', choice('condition', RETRY_CONDITIONS)),
+    'for a pool: the failures that are retried. refused: no connection could be made; reset: it broke later; timeout; error: any ' +
+      'error reply; overload: only the reply of a server that sheds load (default: all)',
+  ),
+  server: optional(
+    choice('choice of a server', ['other', 'same', 'untried']),
+    'for a pool: where a retry goes. other: not to the last server, if there is another; same; untried: to each server at most ' +
+      'once (default: other)',
+  ),
+  limitLast: optional(truth, 'for a pool: attemptTimeout also ends the last attempt (default: false)'),
 });
 
-export type RetryDraft = Decoded<typeof policy>;
+export type RetryDraft = Partial<Decoded<typeof policy>>;
 
 /** `none`: one attempt. */
 export const retryShape: Shape<RetryDraft> = refine(
   orNone(policy),
-  (written): RetryDraft => (written === 'none' ? { attempts: 1, backoff: undefined, budget: undefined } : written),
+  (written): RetryDraft => (written === 'none' ? { attempts: 1 } : written),
 );
 
 /** The last attempt is not cut short: nothing would come after it. */
@@ -57,6 +69,12 @@ export const attemptTimeoutField = optional(
   located(quantity('duration', { above: 0 })),
   'the timeout of each attempt but the last, which gets the rest of timeout. By default every attempt gets ' +
     'the rest of timeout, and a client of a store also asks the next replica after a third of timeout',
+);
+
+export const connectTimeoutField = optional(
+  quantity('duration', { above: 0 }),
+  'for a pool: how long an attempt waits for a connection to a machine that is silent, as after a crash. It then counts as refused. ' +
+    'attemptTimeout counts from the connection (default: no limit of its own)',
 );
 
 const after = refine(
@@ -105,6 +123,7 @@ export const callShape = located(
       "the timeout over all attempts; the call ends earlier if the request's own deadline passes",
     ),
     attemptTimeout: attemptTimeoutField,
+    connectTimeout: connectTimeoutField,
     retry: optional(
       retryShape,
       `the retry policy (default ${DEFAULTS.callRetry.text}; source: ${DEFAULTS.callRetry.source})`,

@@ -13,7 +13,7 @@ import { type Decoded, expectMap, located, refine, type Shape } from '../decode/
 import { DEFAULTS } from '../defaults.ts';
 import { messages } from '../messages.ts';
 import { arrivalsShape } from './arrivals-shape.ts';
-import { attemptTimeoutField, hedgeShape, retryShape } from './call-policy-shape.ts';
+import { attemptTimeoutField, connectTimeoutField, hedgeShape, retryShape } from './call-policy-shape.ts';
 import { keysShape } from './keys-shape.ts';
 
 type Priorities = NonNullable<ClientSpec['priorities']>;
@@ -130,6 +130,7 @@ export const clientShape = longRecord('clients', 'a client such as {target: stor
   operations: optional(located(scriptShape), 'scripted: the calls and their times; calls may overlap'),
   timeout: inherited(positive, DEFAULTS.clientTimeout, 'the timeout of a request over all attempts; 1 s for a probe'),
   attemptTimeout: attemptTimeoutField,
+  connectTimeout: connectTimeoutField,
   retry: optional(
     retryShape,
     `the retry policy (default ${DEFAULTS.attempts.text} attempts; a probe retries until its timeout)`,

@@ -25,11 +25,18 @@ const printBudget = (budget: RetrySpec['budget']): Written => {
   );
 };
 
-const printRetry = ({ attempts, backoff, budget }: RetrySpec, standard: RetrySpec): Mapping =>
+const printRetry = (
+  { attempts, backoff: { jitter, ...backoff }, budget, on, server, limitLast }: RetrySpec,
+  standard: RetrySpec,
+): Mapping =>
   mapping(
     ['attempts', differing(attempts, standard.attempts, (value) => printQuantity('integer', value))],
     ['backoff', differing(backoff, standard.backoff, ({ min, max }) => `${duration(min)}..${duration(max)}`)],
+    ['jitter', jitter?.toString()],
     ['budget', differing(budget, standard.budget, printBudget)],
+    ['on', on],
+    ['server', server],
+    ['limitLast', limitLast?.toString()],
   );
 
 /** A share with its %, which tells it from a time. RangeError if that does not give the same number again. */
@@ -52,12 +59,13 @@ const printHedge = ({ after, budget }: HedgeSpec): Mapping => {
 
 /** `target`: what is called. */
 export const printCallPolicy = (
-  { timeout, attemptTimeout, retry, hedge }: CallPolicy,
+  { timeout, attemptTimeout, connectTimeout, retry, hedge }: CallPolicy,
   standard: CallPolicy,
   target: ServiceSpec['kind'] | undefined,
 ): [string, Written | undefined][] => [
   ['timeout', differing(timeout, standard.timeout, duration)],
   ['attemptTimeout', differing(attemptTimeout, standardAttemptTimeout(timeout, retry.attempts, target), duration)],
+  ['connectTimeout', connectTimeout === undefined ? undefined : duration(connectTimeout)],
   ['retry', unlessEmpty(printRetry(retry, standard.retry))],
   ['hedge', hedge && printHedge(hedge)],
 ];

@@ -7,7 +7,10 @@ const NAMES_SHOWN = 12;
 const oneOf = (name: string | undefined, names: readonly string[], more = ''): Partial<Sentence> => {
   const suggestion = name === undefined ? undefined : nearestName(name, names);
   const shown = names.length > NAMES_SHOWN ? [...names.slice(0, NAMES_SHOWN), '…'] : names;
-  return { expected: `one of ${shown.join(', ')}${more}`, ...(suggestion === undefined ? {} : { suggestion }) };
+  return {
+    expected: `one of ${shown.join(', ')}${more}`,
+    ...(suggestion === undefined ? {} : { suggestion: `"${suggestion}"` }),
+  };
 };
 
 export const productMessages = {

@@ -7,7 +7,7 @@ import { type Span, sourceText } from '../problems/source-text.ts';
 import type { ScalarNode } from '../yaml/tree.ts';
 import { productMessages } from './messages.ts';
 
-const LENGTH_MAX = 4_000_000;
+const LENGTH_MAX = 4 * 1024 * 1024;
 /** Begins an extract. JSON follows: the sections by the name of the product. */
 const EXTRACT = '# Settings extracted by fivenines\n';
 

@@ -25,6 +25,7 @@ import { createEjector, type Ejector } from './ejector.ts';
 import { countCheck, createHealthChecks, forgetChecks, type HealthChecks, takeAnswer } from './health-checks.ts';
 import { awaken, createLoadView, isAwake, type LoadView, loadOf, poll, takeReports } from './load-view.ts';
 import type { PoolOutcome } from './pool-call.ts';
+import { hasOwnSchedules, ServerChecks } from './server-checks.ts';
 import { serverIndexLookup } from './server-index-lookup.ts';
 import { createSlowStart, type SlowStart } from './slow-start.ts';
 import { createSplitBalancer } from './split-balancer.ts';
@@ -36,12 +37,15 @@ const POLL = 0;
 const CHECK = 1;
 const JUDGE_CHECKS = 2;
 const RETURN = 3;
+/** Health checks with a schedule for each server use further timers, from this one on. */
 export const INSTANCE_TIMERS = 4;
 const NEVER = Number.POSITIVE_INFINITY;
 
 export class BalancerInstance {
   /** −1 if the process is none. */
   readonly serverOf: (process: ProcessId) => number;
+  /** It uses the timers below this one. */
+  readonly timers: number;
   private readonly environment: Environment<Message, unknown>;
   private readonly observer: CallerObserver;
   private readonly pool: PoolView;
@@ -52,11 +56,15 @@ export class BalancerInstance {
   private readonly availability: Availability;
   private readonly view: LoadView;
   private readonly checks: HealthChecks | undefined;
+  /** Undefined if all servers are checked together. */
+  private readonly serverChecks: ServerChecks | undefined;
   private readonly ejector: Ejector | undefined;
   private readonly slowStart: SlowStart | undefined;
   private readonly balancer: Balancer;
   /** A server that the current pick must skip; −1 for none. */
   private excepted = -1;
+  /** Further such servers. */
+  private tried: readonly number[] | undefined = undefined;
   private bornAt: Micros = 0;
   /** News of the list or reports of loads may be on their way. */
   private expectsNews = false;
@@ -75,6 +83,9 @@ export class BalancerInstance {
     this.availability = createAvailability(servers, routing.panicThreshold);
     this.view = createLoadView(pool, routing.view, plan.reachable);
     this.checks = healthChecks && createHealthChecks(healthChecks, servers);
+    this.serverChecks =
+      this.checks && hasOwnSchedules(this.checks.spec) ? this.checkEach(this.checks, plan) : undefined;
+    this.timers = INSTANCE_TIMERS + (this.serverChecks === undefined ? 0 : servers);
     this.ejector = outlierEjection && createEjector(outlierEjection, servers);
     this.slowStart = slowStart && createSlowStart(slowStart, servers);
     this.serverOf = serverIndexLookup(pool.servers);
@@ -91,7 +102,8 @@ export class BalancerInstance {
       this.expectsNews = true;
     });
     this.adopt();
-    if (healthChecks) environment.setTimer(CHECK, Math.floor(this.checkPhase * healthChecks.every));
+    if (this.serverChecks) this.serverChecks.start(this.checkPhase);
+    else if (healthChecks) environment.setTimer(CHECK, Math.floor(this.checkPhase * healthChecks.every));
   }
 
   /** The server for a request, other than `except` (−1: any), by what is known now; −1 if there is none. */
@@ -101,6 +113,19 @@ export class BalancerInstance {
     const position = this.balancer.pick(request);
     this.excepted = -1;
     return position < 0 ? -1 : (this.list.servers[position] ?? this.refusePick(position));
+  }
+
+  /** Like `choose`, among the servers that are not in `tried`. */
+  chooseUntried(request: BalancedRequest, tried: readonly number[], now: Micros): number {
+    this.tried = tried;
+    const server = this.choose(request, -1, now);
+    this.tried = undefined;
+    return server;
+  }
+
+  isListed(server: number): boolean {
+    this.refresh(this.environment.now());
+    return this.list.positions[server] >= 0;
   }
 
   /** A request is about to be sent; answers its `departures`. */
@@ -121,7 +146,9 @@ export class BalancerInstance {
   /** `process` has answered a health check. */
   healthy(process: ProcessId): void {
     const server = this.serverOf(process);
-    if (this.checks && server >= 0 && takeAnswer(this.checks, server)) this.check(server, true);
+    if (!this.checks || server < 0 || !takeAnswer(this.checks, server)) return;
+    if (this.serverChecks) this.serverChecks.end(server, true);
+    else this.check(server, true);
   }
 
   /** `process` has nothing to do. */
@@ -131,7 +158,7 @@ export class BalancerInstance {
     if (server >= 0 && this.list.positions[server] >= 0) this.balancer.idle?.(this.list.positions[server]);
   }
 
-  /** One of its timers, which are those below `INSTANCE_TIMERS`. */
+  /** One of its timers, which are those below `timers`. */
   timeout(timer: number): void {
     const { environment } = this;
     const { healthChecks, view } = this.routing;
@@ -140,8 +167,23 @@ export class BalancerInstance {
       this.expectsNews = true;
       environment.setTimer(POLL, view.poll);
     } else if (timer === RETURN) this.takeBack(environment.now());
+    else if (timer >= INSTANCE_TIMERS) this.serverChecks?.timeout(timer);
     else if (healthChecks && timer === CHECK) this.startChecks(healthChecks);
     else if (healthChecks && timer === JUDGE_CHECKS) this.judgeChecks(healthChecks);
+  }
+
+  private checkEach(checks: HealthChecks, { connect }: CallerPlan): ServerChecks {
+    const servers = {
+      connect,
+      isListed: (server: number) => this.isListed(server),
+      ask: (server: number) => this.ask(server),
+      count: (server: number, passed: boolean) => this.check(server, passed),
+    };
+    return new ServerChecks(this.environment, checks, servers, INSTANCE_TIMERS);
+  }
+
+  private ask(server: number): void {
+    this.environment.send(this.pool.processes[server], { kind: 'pool/health-check' }, ENVELOPE_BYTES);
   }
 
   private createBalancer({ zone, random, distance }: CallerPlan): Balancer {
@@ -157,7 +199,9 @@ export class BalancerInstance {
       random: random.balancer,
       available: (backend) => {
         const server = list.servers[backend];
-        return server !== this.excepted && mayGetRequests(availability, server);
+        return (
+          server !== this.excepted && this.tried?.includes(server) !== true && mayGetRequests(availability, server)
+        );
       },
       reportedLoad: (backend) => {
         if (!isAwake(view)) this.startPolling();
@@ -230,7 +274,7 @@ export class BalancerInstance {
     this.refresh(this.environment.now());
     for (const server of this.list.servers) {
       if (this.checks) this.checks.due[server] = 1;
-      this.environment.send(this.pool.processes[server], { kind: 'pool/health-check' }, ENVELOPE_BYTES);
+      this.ask(server);
     }
     this.environment.setTimer(JUDGE_CHECKS, timeout);
   }

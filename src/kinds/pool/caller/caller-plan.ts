@@ -6,6 +6,9 @@ import type { RoutingObservation } from '../../../kernel/observation.ts';
 import type { RoutingSpec } from '../pool.ts';
 import type { PoolView } from '../pool-view.ts';
 
+/** What becomes of a new connection: nothing answers for a machine that has no power or is cut off. A paused server accepts it. */
+export type ConnectionAttempt = 'accepted' | 'refused' | 'unanswered';
+
 export interface CallerPlan {
   readonly pool: PoolView;
   readonly routing: RoutingSpec;
@@ -16,6 +19,8 @@ export interface CallerPlan {
   readonly distance?: (zone: string) => number;
   /** Whether what a server says about its load gets here now: neither is down, no partition between them. */
   reachable(server: number): boolean;
+  /** Stands for the handshake of TCP, which the network does not model. */
+  connect(server: number): ConnectionAttempt;
   readonly random: {
     /** For the balancing algorithm alone. */
     readonly balancer: RandomStream;

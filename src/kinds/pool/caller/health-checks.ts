@@ -5,6 +5,7 @@
  *
  * Answers carry no number: one that comes late, to the check before, counts for the present one.
  */
+import type { Micros } from '../../../core/time.ts';
 import type { HealthCheckSpec } from '../pool.ts';
 
 export interface HealthChecks {
@@ -22,6 +23,13 @@ export const createHealthChecks = (spec: HealthCheckSpec, servers: number): Heal
   unhealthy: new Uint8Array(servers),
   due: new Uint8Array(servers),
 });
+
+/** An upper bound on the time from a change of a server until its checks have followed. */
+export function longestReaction(spec: HealthCheckSpec): Micros {
+  const { every, timeout, everyInTransition = 0, everyWhileUnhealthy = 0 } = spec;
+  const period = Math.max(every, everyInTransition, everyWhileUnhealthy) + (spec.countFrom === 'end' ? timeout : 0);
+  return Math.max(spec.unhealthyAfter, spec.healthyAfter) * period + timeout;
+}
 
 /** Its answer is here; false if none was due. */
 export function takeAnswer(checks: HealthChecks, server: number): boolean {

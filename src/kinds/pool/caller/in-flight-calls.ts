@@ -31,6 +31,10 @@ export const REFUSED = 3;
 /** The `number` of a hedge that its call has not yet had the chance to send. */
 export const NOT_HEDGED_YET = -1;
 
+/** Values of `connectBy` for an attempt that has been sent. */
+export const CONNECTED = -1;
+export const CONNECTION_REFUSED = -2;
+
 /** Times are machine time, except `calledAt`. */
 export class CallFields {
   /** Per attempt: its server, or −1 if it is not in flight; its number within the call, from 1; */
@@ -60,6 +64,8 @@ export class CallFields {
   readonly expiresAt: Float64Array;
   /** When the attempt gets a hedge, if it may have one. */
   readonly hedgeAt: Float64Array;
+  /** Kept only for a policy that asks about connections: until when the attempt waits for its connection, unsent. */
+  readonly connectBy: Float64Array;
 
   /** Copied from the `PoolCall`. */
   readonly key: Float64Array;
@@ -90,8 +96,9 @@ export class CallFields {
     this.session = doubles.subarray(5);
     this.work = doubles.subarray(6);
     this.tag = doubles.subarray(7);
-    // A second line, which only hedges touch.
+    // A second line, which only hedges and connections touch.
     this.hedgeAt = doubles.subarray(9);
+    this.connectBy = doubles.subarray(10);
   }
 }
 

@@ -6,7 +6,7 @@
  * second request, to another server, when the first takes long. The first good answer ends the call, and the other
  * request is cancelled. An attempt fails when all of its requests have failed, or when its time is over; then comes the
  * next, after a back-off, while attempts, retry budget and deadline allow, on another server if there is one (Envoy's
- * `previous_hosts`). The last attempt has all the time left. A call has at most one hedge, on top of the attempts that the
+ * `previous_hosts`) unless the policy says otherwise. The last attempt has all the time left. A call has at most one hedge, on top of the attempts that the
  * policy allows.
  *
  * Servers are told how long the caller waits for an attempt (deadlines are passed on), so that giving up needs no
@@ -27,8 +27,8 @@ import {
   spendHedge,
   withdraw,
 } from '../../../algorithms/retry/budgets.ts';
-import { type CallPolicy, fullJitter } from '../../../algorithms/retry/call-policy.ts';
-import type { Micros } from '../../../core/time.ts';
+import { type CallPolicy, fullJitter, type RetryCondition } from '../../../algorithms/retry/call-policy.ts';
+import { type Micros, SECOND } from '../../../core/time.ts';
 import type { CallFailure } from '../../../kernel/call-failure.ts';
 import type { CacheExchange } from '../../cache/cache-messages.ts';
 import {
@@ -39,7 +39,7 @@ import {
   type ServerFailure,
 } from '../pool-messages.ts';
 import type { PoolView } from '../pool-view.ts';
-import { BalancerInstance, INSTANCE_TIMERS, type Verdict } from './balancer-instance.ts';
+import { BalancerInstance, type Verdict } from './balancer-instance.ts';
 import type { CallerObserver, CallerPlan } from './caller-plan.ts';
 import { admits, type CircuitBreaker, createCircuitBreaker, giveBack, record } from './circuit-breaker.ts';
 import { FailedAttempts } from './failed-attempts.ts';
@@ -48,6 +48,8 @@ import {
   type Attempt,
   BACKING_OFF,
   type CallHandle,
+  CONNECTED,
+  CONNECTION_REFUSED,
   callInSlot,
   FREE,
   hedgeOf,
@@ -64,6 +66,8 @@ import { POOL_OUTCOMES, type PoolCall, type PoolCallEnd, type PoolOutcome } from
  * call again at once would otherwise stop the clock.
  */
 const REFUSAL_TIME: Micros = 100;
+/** How often an unanswered connection is tried again: the initial retransmission timeout of RFC 6298 §2.1, without its doubling. */
+const SYN_INTERVAL: Micros = SECOND;
 const NEVER: Micros = Number.POSITIVE_INFINITY;
 
 export class PoolCaller implements Process {
@@ -87,6 +91,11 @@ export class PoolCaller implements Process {
   private calls: number;
   private inFlight = 0;
   private readonly failures: FailedAttempts;
+  /** Undefined unless the policy distinguishes a failed connection from a failed request. */
+  private readonly connect: CallerPlan['connect'] | undefined;
+  private readonly ignoresAborts: boolean;
+  /** For `retry.server: untried`: the servers that have failed a call. */
+  private readonly tried: Map<CallHandle, number[]> | undefined;
   /** By slot; undefined until a call has had one. */
   private exchanges: (CacheExchange | undefined)[] | undefined = undefined;
 
@@ -107,6 +116,10 @@ export class PoolCaller implements Process {
     this.latencies = hedge && 'quantile' in hedge.after ? createLatencyWindow(hedge.after.quantile) : undefined;
     this.hedgeTime = hedge && 'time' in hedge.after ? hedge.after.time : NEVER;
     this.requestBytes = plan.pool.spec.requestBytes;
+    const { outlierEjection } = plan.routing;
+    this.connect = retry.on === undefined && plan.policy.connectTimeout === undefined ? undefined : plan.connect;
+    this.ignoresAborts = outlierEjection !== undefined && 'ignoreAborts' in outlierEjection;
+    this.tried = retry.server === 'untried' ? new Map() : undefined;
     this.failures = new FailedAttempts(plan.pool, this.flights, environment.self);
   }
 
@@ -133,7 +146,7 @@ export class PoolCaller implements Process {
     if (why === undefined) return flight;
     phase[flight] = REFUSED;
     refusal[flight] = POOL_OUTCOMES.indexOf(why);
-    this.environment.setTimer(timerOf(flight), REFUSAL_TIME);
+    this.environment.setTimer(this.timerOf(flight), REFUSAL_TIME);
     return flight;
   }
 
@@ -159,8 +172,8 @@ export class PoolCaller implements Process {
   }
 
   timeout(timer: number): void {
-    if (timer < INSTANCE_TIMERS) this.instance.timeout(timer);
-    else this.callTimeout(callInSlot(timer - INSTANCE_TIMERS));
+    if (timer < this.instance.timers) this.instance.timeout(timer);
+    else this.callTimeout(callInSlot(timer - this.instance.timers));
   }
 
   /** The requests in flight on the connection are lost. */
@@ -171,8 +184,8 @@ export class PoolCaller implements Process {
       const { fields } = this.flights;
       // Its two requests are never at the same server; the end of one may end the call.
       const attempt = fields.server[hedgeOf(flight)] === server ? hedgeOf(flight) : flight;
-      if (fields.server[attempt] !== server) continue;
-      fields.lost[flight] = 1;
+      if (fields.server[attempt] !== server || this.isConnecting(attempt)) continue;
+      if (this.conditionOf(attempt, 'disconnected') === 'reset') fields.lost[flight] = 1;
       this.fail(flight, attempt, 'disconnected', this.environment.now());
     }
   }
@@ -183,15 +196,14 @@ export class PoolCaller implements Process {
 
   /** Begins an attempt, or says why not. */
   private attempt(flight: CallHandle, request: BalancedRequest, now: Micros): PoolOutcome | undefined {
-    const { breaker, instance, policy } = this;
+    const { breaker, instance } = this;
     if (breaker !== undefined && (this.inFlight >= this.maxInFlight || !admits(breaker, now))) {
       this.observer.event('breaker-refused');
       return 'breaker-open';
     }
     const { fields } = this.flights;
-    const failedServer = fields.failedServer[flight];
-    let server = instance.choose(request, failedServer, now);
-    if (server < 0 && failedServer >= 0) server = instance.choose(request, -1, now);
+    const server =
+      fields.failedServer[flight] < 0 ? instance.choose(request, -1, now) : this.chooseAgain(flight, request, now);
     if (server < 0) {
       if (breaker) giveBack(breaker);
       this.observer.event('no-backend');
@@ -200,30 +212,83 @@ export class PoolCaller implements Process {
     fields.phase[flight] = ATTEMPTING;
     const tries = ++fields.tries[flight];
     if (tries > 1) this.observer.event('retry');
-    const deadline = fields.deadline[flight];
-    fields.expiresAt[flight] =
-      tries >= policy.retry.attempts ? deadline : Math.min(deadline, now + policy.attemptTimeout);
+    fields.expiresAt[flight] = this.endOfAttempt(flight, now);
     if (this.mayHedge(flight)) fields.hedgeAt[flight] = now + (this.latencies?.value ?? this.hedgeTime);
     this.transmit(flight, flight, server, now);
     this.arm(flight, now);
     return undefined;
   }
 
+  private endOfAttempt(flight: CallHandle, now: Micros): Micros {
+    const { tries, deadline } = this.flights.fields;
+    const { retry, attemptTimeout } = this.policy;
+    const isUnlimited = tries[flight] >= retry.attempts && retry.limitLast === undefined;
+    return isUnlimited ? deadline[flight] : Math.min(deadline[flight], now + attemptTimeout);
+  }
+
+  private chooseAgain(flight: CallHandle, request: BalancedRequest, now: Micros): number {
+    const { instance } = this;
+    const failed = this.flights.fields.failedServer[flight];
+    if (this.tried !== undefined) return instance.chooseUntried(request, this.tried.get(flight) ?? [], now);
+    if (this.policy.retry.server === 'same' && instance.isListed(failed)) return failed;
+    const other = instance.choose(request, failed, now);
+    return other < 0 ? instance.choose(request, -1, now) : other;
+  }
+
   private transmit(flight: CallHandle, attempt: Attempt, server: number, now: Micros): void {
     const { fields } = this.flights;
-    const number = ++fields.sent[flight];
     this.inFlight++;
-    fields.number[attempt] = number;
+    fields.number[attempt] = ++fields.sent[flight];
     fields.server[attempt] = server;
     fields.departures[attempt] = this.instance.sent(server);
     fields.sentAt[attempt] = now;
     if (this.breaker !== undefined) fields.era[attempt] = this.breaker.era;
+    if (this.connect === undefined || attempt !== flight) this.send(flight, attempt, now);
+    else {
+      fields.connectBy[flight] = now + (this.policy.connectTimeout ?? 0);
+      this.sendIfConnected(flight, now);
+    }
+  }
+
+  /** Without a `connectTimeout` the request is sent anyway, and fails like any other that gets no answer. */
+  private sendIfConnected(flight: CallHandle, now: Micros): void {
+    const { server, connectBy, expiresAt, deadline } = this.flights.fields;
+    const connection = this.connect?.(server[flight]);
+    const keepsWaiting = connection === 'unanswered' && this.policy.connectTimeout !== undefined;
+    expiresAt[flight] = keepsWaiting ? deadline[flight] : this.endOfAttempt(flight, now);
+    if (keepsWaiting) return;
+    connectBy[flight] = connection === 'accepted' ? CONNECTED : CONNECTION_REFUSED;
+    this.send(flight, flight, now);
+  }
+
+  /** Only the first request of an attempt waits for its connection. A hedge does not. */
+  private isConnecting(attempt: Attempt): boolean {
+    return (
+      this.connect !== undefined &&
+      isFirst(attempt) &&
+      this.isInFlight(attempt) &&
+      this.flights.fields.connectBy[attempt] >= 0
+    );
+  }
+
+  private conditionOf(attempt: Attempt, failure: PoolOutcome): RetryCondition {
+    if (failure === 'overload') return failure;
+    if (failure === 'failed') return 'error';
+    if (failure === 'not-ready' || this.isConnecting(attempt)) return 'refused';
+    if (failure === 'timeout') return failure;
+    const wasRefused =
+      this.connect !== undefined && isFirst(attempt) && this.flights.fields.connectBy[attempt] !== CONNECTED;
+    return wasRefused ? 'refused' : 'reset';
+  }
+
+  private send(flight: CallHandle, attempt: Attempt, now: Micros): void {
+    const { fields } = this.flights;
     const exchange = this.exchanges?.[slotOf(flight)];
     const message: PoolRequest = {
       kind: 'pool/request',
       call: fields.call[flight],
       slot: slotOf(flight),
-      attempt: number,
+      attempt: fields.number[attempt],
       key: fields.key[flight],
       session: fields.session[flight],
       priority: fields.priority[flight],
@@ -232,7 +297,7 @@ export class PoolCaller implements Process {
       command: exchange?.command,
     };
     this.environment.send(
-      this.pool.processes[server],
+      this.pool.processes[fields.server[attempt]],
       message,
       ENVELOPE_BYTES + Math.max(this.requestBytes, exchange?.bytes ?? 0),
     );
@@ -242,8 +307,9 @@ export class PoolCaller implements Process {
   private arm(flight: CallHandle, now: Micros): void {
     const { fields } = this.flights;
     const expiresAt = fields.expiresAt[flight];
-    const due = this.mayHedge(flight) ? Math.min(expiresAt, fields.hedgeAt[flight]) : expiresAt;
-    this.environment.setTimer(timerOf(flight), due - now);
+    let due = this.mayHedge(flight) ? Math.min(expiresAt, fields.hedgeAt[flight]) : expiresAt;
+    if (this.isConnecting(flight)) due = Math.min(due, fields.connectBy[flight], now + SYN_INTERVAL);
+    this.environment.setTimer(this.timerOf(flight), due - now);
   }
 
   private mayHedge(flight: CallHandle): boolean {
@@ -313,10 +379,23 @@ export class PoolCaller implements Process {
   /** One request of the attempt has failed. The attempt fails if it has no other request in flight. */
   private fail(flight: CallHandle, failed: Attempt, failure: PoolOutcome, now: Micros, reply?: ServerFailure): void {
     const { failedServer, server } = this.flights.fields;
+    const condition = this.conditionOf(failed, failure);
     this.failures.add(flight, failed, failure, now, reply);
     failedServer[flight] = server[failed];
-    this.end(failed, failure, now);
-    if (!this.isInFlight(flight) && !this.isInFlight(hedgeOf(flight))) this.tryAgain(flight, failure, now);
+    this.tried?.set(flight, [...(this.tried.get(flight) ?? []), server[failed]]);
+    this.end(failed, failure === 'timeout' && this.isAborted(flight, failed, now) ? 'cancelled' : failure, now);
+    if (this.isInFlight(flight) || this.isInFlight(hedgeOf(flight))) return;
+    const { on } = this.policy.retry;
+    const isRetried = on === undefined || on.includes(condition) || (condition === 'overload' && on.includes('error'));
+    if (isRetried) this.tryAgain(flight, failure, now);
+    else this.finish(flight, failure);
+  }
+
+  /** Whether the deadline of the call has ended the attempt before one of its own timeouts. */
+  private isAborted(flight: CallHandle, attempt: Attempt, now: Micros): boolean {
+    const { sentAt, connectBy, deadline } = this.flights.fields;
+    if (!this.ignoresAborts || now < deadline[flight]) return false;
+    return now < (this.isConnecting(attempt) ? connectBy[attempt] : sentAt[attempt] + this.policy.attemptTimeout);
   }
 
   private expire(flight: CallHandle, now: Micros): void {
@@ -340,14 +419,15 @@ export class PoolCaller implements Process {
 
   private backOff(flight: CallHandle, delay: Micros): void {
     this.flights.fields.phase[flight] = BACKING_OFF;
-    this.environment.setTimer(timerOf(flight), delay);
+    this.environment.setTimer(this.timerOf(flight), delay);
   }
 
   private finish(flight: CallHandle, outcome: PoolOutcome): void {
     const { fields, done } = this.flights;
     const { sent, lost, calledAt, session, tag } = fields;
-    this.environment.cancelTimer(timerOf(flight));
+    this.environment.cancelTimer(this.timerOf(flight));
     this.flights.giveBack(flight);
+    this.tried?.delete(flight);
     if (outcome !== 'ok') this.pool.unanswered?.();
     const why =
       outcome === 'ok'
@@ -366,8 +446,21 @@ export class PoolCaller implements Process {
       if (why !== undefined) this.finish(flight, why);
     } else if (expiresAt[flight] <= now) this.expire(flight, now);
     else if (this.mayHedge(flight) && hedgeAt[flight] <= now) this.hedge(flight, now);
+    else if (this.isConnecting(flight)) this.keepConnecting(flight, now);
     else this.arm(flight, now);
+  }
+
+  private keepConnecting(flight: CallHandle, now: Micros): void {
+    const isLate = this.flights.fields.connectBy[flight] <= now;
+    const isHedged = this.isInFlight(hedgeOf(flight));
+    if (isLate) this.fail(flight, flight, 'timeout', now);
+    else this.sendIfConnected(flight, now);
+    if (!isLate || isHedged) this.arm(flight, now);
+  }
+
+  private timerOf(flight: CallHandle): TimerId {
+    return this.instance.timers + slotOf(flight);
   }
 }
 
-const timerOf = (flight: CallHandle): TimerId => INSTANCE_TIMERS + slotOf(flight);
+const isFirst = (attempt: Attempt): boolean => attempt === callInSlot(slotOf(attempt));

@@ -10,6 +10,7 @@ import type { Extrapolation, Extrapolator, ExtrapolatorContext } from '../../../
 import { fastForwardMessages } from '../../../services/extrapolation/messages.ts';
 import { noisyCount, standardNoise } from '../../../services/extrapolation/sampling-noise.ts';
 import { type Estimate, quantileOf, Rounder } from '../../../services/extrapolation/tally.ts';
+import { longestReaction } from '../caller/health-checks.ts';
 import type { Pool } from '../install-pool.ts';
 import type { PoolLedger } from '../pool-ledger.ts';
 import type { AnalysisFeed } from '../releases/analysis-feed.ts';
@@ -64,7 +65,7 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
   const { mean, standardDeviation } = createDistribution(spec.serviceTime);
   const variation = mean > 0 ? Math.min(VARIATION_MAX, standardDeviation / mean) || 0 : 0;
   const step = pool.preStop + discovery + view.poll + view.propagation;
-  const checking = checks && Math.max(checks.unhealthyAfter, checks.healthyAfter) * checks.every + checks.timeout;
+  const checking = checks && longestReaction(checks);
   let stepVariant = '';
   trace.subscribe('release', ({ service, release: version, change }) => {
     const release =

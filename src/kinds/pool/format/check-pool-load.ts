@@ -24,7 +24,7 @@ const workOf = ({ serviceTime, hiccup }: PoolSpec): Micros =>
  */
 export function holdingTime(pool: PoolSpec, { places, responseTimeOf }: LoadContext): Micros {
   const speed = machinesOf(pool).reduce((fastest, id) => Math.max(fastest, places.nodes[id].machine.speed), 0);
-  let total = workOf(pool) / speed;
+  let total = workOf(pool) / speed + (pool.waitTime === undefined ? 0 : createDistribution(pool.waitTime).mean);
   let group = 0;
   for (const { target, share, timeout, parallel } of pool.calls.filter((call) => !isCached(pool, call))) {
     if (!parallel) {
@@ -36,6 +36,8 @@ export function holdingTime(pool: PoolSpec, { places, responseTimeOf }: LoadCont
   return total + group;
 }
 
+const waitsInSlots = ({ calls, waitTime }: PoolSpec): boolean => calls.length > 0 || waitTime !== undefined;
+
 /** The cores of nominal speed that it can use at most. */
 const coresOf = (pool: PoolSpec, { places }: LoadContext): number =>
   machinesOf(pool).reduce(
@@ -46,7 +48,7 @@ const coresOf = (pool: PoolSpec, { places }: LoadContext): number =>
 export function poolCapacity(pool: PoolSpec, load: LoadContext): { perSecond: number; resource: string } {
   const ofCores = (coresOf(pool, load) * SECOND) / workOf(pool);
   const ofSlots = (machinesOf(pool).length * pool.concurrency * SECOND) / holdingTime(pool, load);
-  return pool.calls.length > 0 && ofSlots < ofCores
+  return waitsInSlots(pool) && ofSlots < ofCores
     ? { perSecond: ofSlots, resource: 'slots' }
     : { perSecond: ofCores, resource: 'cores' };
 }
@@ -64,7 +66,7 @@ export function checkPoolLoad(pool: PoolSpec, load: OfferedLoad): void {
   const held = holdingTime(pool, load);
   const needed = (rate * held) / SECOND;
   const slots = machines.length * pool.concurrency;
-  if (pool.calls.length === 0 || needed <= slots) return;
+  if (!waitsInSlots(pool) || needed <= slots) return;
   const demand = `${rounded(rate)}/s × ${rounded(held / MILLISECOND)} ms`;
   const numbers = { needed: Math.ceil(needed), servers: machines.length, concurrency: pool.concurrency };
   reporter.warn(key, poolMessages.tooFewSlots(pool.name, demand, numbers));

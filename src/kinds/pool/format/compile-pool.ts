@@ -1,5 +1,6 @@
 /** Pools with their servers placed, their calls checked and every default filled in. */
 
+import { constantSpec } from '../../../core/distributions/distribution.ts';
 import { shareOf } from '../../../core/maths/share-of.ts';
 import { compileCalls } from '../../../scenario/compile/compile-calls.ts';
 import {
@@ -92,7 +93,8 @@ const compileDraft = (service: DraftOf<PoolDraft>, context: ServiceContext): Poo
         : valuesForNodes(draft.weights, 'weights', nodes, 1, places, reporter),
     initial,
     transport: draft.transport,
-    serviceTime: draft.serviceTime,
+    serviceTime: draft.serviceTime ?? constantSpec(0),
+    ...(draft.waitTime === undefined ? {} : { waitTime: draft.waitTime }),
     ...(hiccup === undefined ? {} : { hiccup }),
     concurrency: draft.concurrency ?? mostCores(nodes, places),
     queue: draft.queue,

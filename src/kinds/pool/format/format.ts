@@ -21,7 +21,7 @@ import { printPool } from './print-pool.ts';
 export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
   kind: poolKind,
   placeholder: '<pool>',
-  distinctiveKeys: ['serviceTime', 'balancer'],
+  distinctiveKeys: ['serviceTime', 'waitTime', 'balancer'],
   minimal:
     'pool: {kind: pool, serviceTime: 1s, autoscaler: fixed, healthChecks: {}, outlierEjection: {}, circuitBreaker: {}, calls: [{target: store}]}',
   shape: poolShape,

@@ -59,7 +59,7 @@ const idleInPool = (pool: PoolSpec, { clients, maintenance }: Scenario): Ineffec
     );
   }
   const { healthChecks, outlierEjection } = routing;
-  if (healthChecks !== undefined && healthChecks.timeout > healthChecks.every) {
+  if (healthChecks !== undefined && healthChecks.countFrom === undefined && healthChecks.timeout > healthChecks.every) {
     idle.push({ path: at('healthChecks', 'every'), why: REASONS.checksWait });
   }
   if (

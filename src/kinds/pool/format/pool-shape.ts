@@ -7,11 +7,12 @@ import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { decodeDefault, longRecord, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, truth } from '../../../scenario/decode/scalars.ts';
-import { type Decoded, expectScalar, located, type Shape } from '../../../scenario/decode/shape.ts';
+import { attempted, type Decoded, expectScalar, located, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { callsField } from '../../../scenario/format/call-policy-shape.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
+import { messages } from '../../../scenario/messages.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import { type CacheDraft, localCacheShape } from '../../cache/format/cache-fields.ts';
 import type { QueueSpec } from '../pool.ts';
@@ -119,14 +120,18 @@ export const poolFields = (vocabulary: Vocabulary) => ({
     located(forNodes(quantity('number', { min: 1e-6, max: 1e6 }), '{n1: 5}')),
     'the weights of the servers, for balancers that use them; 1 by default',
   ),
-  serviceTime: required(
+  serviceTime: optional(
     randomDuration,
-    'CPU time of a request on one core of nominal speed; the same in every attempt',
+    'CPU time of a request on one core of nominal speed; the same in every attempt. A pool needs serviceTime, waitTime or both',
+  ),
+  waitTime: optional(
+    randomDuration,
+    'time for which a request then holds its slot but no core, as when it waits for I/O; drawn for each attempt (default: none)',
   ),
   hiccup: optionalPart(hiccup, 'occasional extra CPU time, as from pauses or cache misses'),
   concurrency: optional(
     count(),
-    'the slots of a server: how many requests it has in progress at once, including those that wait for calls; ' +
+    'the slots of a server: how many requests it has in progress at once, including those that wait; ' +
       'further ones queue (default: the cores of its largest machine)',
   ),
   queue: withDefault(
@@ -202,11 +207,29 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   ),
 });
 
+const TIMES = ['serviceTime', 'waitTime'];
+
+/** Also reports a pool that has none of `TIMES`, whatever else is wrong with it. */
+const needingTime = <T>(shape: Shape<T>): Shape<T> => ({
+  ...shape,
+  decode(node, reporter) {
+    const draft = shape.decode(node, reporter);
+    if (node.type !== 'map' || attempted(node, TIMES)) return draft;
+    reporter.report(
+      node.key ?? node,
+      messages.missingKey(TIMES[0], node.path, `${TIMES.join(', ')} or both: ${randomDuration.what}`),
+    );
+    return undefined;
+  },
+});
+
 export const poolShape = (vocabulary: Vocabulary) =>
-  longRecord(
-    'pool',
-    'a pool such as {kind: pool, serviceTime: {exponential: 10ms}, balancer: power-of-two}',
-    poolFields(vocabulary),
+  needingTime(
+    longRecord(
+      'pool',
+      'a pool such as {kind: pool, serviceTime: {exponential: 10ms}, balancer: power-of-two}',
+      poolFields(vocabulary),
+    ),
   );
 
 /** `writable`: the services that its calls may write to although they are no stores, which are caches and their origins. */

@@ -83,6 +83,7 @@ const printServers = (
       : ['initial', differing(pool.initial, initial, count)],
     ['weights', printForNodes(pool.weights, nodes, servers, 1, number)],
     ['serviceTime', printDistribution(pool.serviceTime)],
+    ['waitTime', pool.waitTime && printDistribution(pool.waitTime)],
     ['hiccup', hiccup && mapping(['chance', share(hiccup.chance)], ['time', printDistribution(hiccup.time)])],
     ['concurrency', differing(pool.concurrency, cores, count)],
     ['queue', printQueue(pool.queue, standard.queue)],

@@ -29,7 +29,7 @@ const printEjection = (
   standard: RoutingSpec['outlierEjection'],
 ): Written => {
   if ('maxFails' in ejection) {
-    const { maxFails, failTimeout, http500, http503 } = ejection;
+    const { maxFails, failTimeout, http500, http503, ignoreAborts } = ejection;
     return mapping([
       'nginx',
       mapping(
@@ -37,6 +37,7 @@ const printEjection = (
         ['failTimeout', duration(failTimeout)],
         ['http500', http500 && 'true'],
         ['http503', http503 && 'true'],
+        ['ignoreAborts', ignoreAborts && 'true'],
       ),
     ]);
   }
@@ -74,6 +75,11 @@ export const printRouting = (routing: RoutingSpec, standard: RoutingSpec): [stri
             timeout: duration,
             unhealthyAfter: count,
             healthyAfter: count,
+            countFrom: String,
+            failWhenRefused: String,
+            connectOnly: String,
+            everyInTransition: duration,
+            everyWhileUnhealthy: duration,
           },
         ),
     ],

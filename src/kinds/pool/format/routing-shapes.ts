@@ -70,11 +70,41 @@ const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
     DEFAULTS.healthyAfter,
     'the number of consecutive successful checks after which it is healthy again',
   ),
+  countFrom: optional(
+    choice('moment', ['start', 'end']),
+    'whether the interval counts from the start of a check or, as in HAProxy, from its end (default: start)',
+  ),
+  failWhenRefused: withDefault(
+    truth,
+    DEFAULTS.no,
+    'a check fails at once if its connection is refused, and not at its timeout',
+  ),
+  connectOnly: withDefault(truth, DEFAULTS.no, 'a check only opens a TCP connection, so a paused server passes it'),
+  everyInTransition: optional(
+    positive,
+    "the interval after a check that has contradicted the server's state (default: `every`)",
+  ),
+  everyWhileUnhealthy: optional(positive, 'the interval for an unhealthy server (default: `every`)'),
 });
 
 export const healthChecksShape = refine(
   healthChecks,
-  (written): HealthCheckSpec => ({ ...written, timeout: written.timeout ?? checkTimeoutFor(written.every) }),
+  ({
+    countFrom,
+    failWhenRefused,
+    connectOnly,
+    everyInTransition,
+    everyWhileUnhealthy,
+    ...written
+  }): HealthCheckSpec => ({
+    ...written,
+    timeout: written.timeout ?? checkTimeoutFor(written.every),
+    ...(countFrom === 'end' ? { countFrom } : {}),
+    ...(failWhenRefused ? { failWhenRefused } : {}),
+    ...(connectOnly ? { connectOnly } : {}),
+    ...(everyInTransition === undefined ? {} : { everyInTransition }),
+    ...(everyWhileUnhealthy === undefined ? {} : { everyWhileUnhealthy }),
+  }),
 );
 
 const outlierEjection = record('outlier ejection such as {consecutiveFailures: 5}', {
@@ -125,8 +155,18 @@ const maxFailsShape: Shape<MaxFailsSpec> = refine(
       DEFAULTS.no,
       'refusals by an overloaded server count as failures (proxy_next_upstream http_503)',
     ),
+    ignoreAborts: withDefault(
+      truth,
+      DEFAULTS.no,
+      "an attempt that ends before its own timeout, because the request's deadline has passed, is no failure (status 499)",
+    ),
   }),
-  ({ http500, http503, ...rules }) => ({ ...rules, ...(http500 ? { http500 } : {}), ...(http503 ? { http503 } : {}) }),
+  ({ http500, http503, ignoreAborts, ...rules }) => ({
+    ...rules,
+    ...(http500 ? { http500 } : {}),
+    ...(http503 ? { http503 } : {}),
+    ...(ignoreAborts ? { ignoreAborts } : {}),
+  }),
 );
 
 const standardMaxFails = decodeDefault(maxFailsShape, '{}');

@@ -208,6 +208,7 @@ export function createCallerWorld(script: Script, options: WorldOptions = {}) {
     onListed(_caller, tell) {
       changed = tell;
     },
+    isListening: () => true,
     load: (server) => loads[server],
     called: () => now,
     answered() {},
@@ -221,6 +222,7 @@ export function createCallerWorld(script: Script, options: WorldOptions = {}) {
       routing,
       policy,
       zone: 'a',
+      connect: (server) => (unreachable.has(server) ? 'unanswered' : 'accepted'),
       reachable: (server) => !unreachable.has(server),
       random: {
         balancer: randomStream(seed, 'balancer'),

@@ -1,0 +1,36 @@
+/** The requests of one server that hold a slot but no core (`waitTime`), each with a timer of its own. */
+import type { Environment, TimerId } from '../../algorithms/environment.ts';
+import type { Micros } from '../../core/time.ts';
+import type { ServerJob } from './server-job.ts';
+
+export class WaitingJobs {
+  private readonly environment: Pick<Environment, 'setTimer'>;
+  private readonly firstTimer: TimerId;
+  private readonly draw: () => Micros;
+  /** By timer, counted from `firstTimer`. */
+  private readonly jobs: ServerJob[] = [];
+  private readonly free: number[] = [];
+
+  constructor(environment: Pick<Environment, 'setTimer'>, firstTimer: TimerId, draw: () => Micros) {
+    this.environment = environment;
+    this.firstTimer = firstTimer;
+    this.draw = draw;
+  }
+
+  get length(): number {
+    return this.jobs.length - this.free.length;
+  }
+
+  /** `slowness` multiplies the time that is drawn. */
+  add(job: ServerJob, slowness: number): void {
+    const index = this.free.pop() ?? this.jobs.length;
+    this.jobs[index] = job;
+    this.environment.setTimer(this.firstTimer + index, Math.round(this.draw() * slowness));
+  }
+
+  /** The job whose timer has fired. */
+  take(timer: TimerId): ServerJob {
+    this.free.push(timer - this.firstTimer);
+    return this.jobs[timer - this.firstTimer];
+  }
+}

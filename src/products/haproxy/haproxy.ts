@@ -1,0 +1,153 @@
+/** HAProxy as a load balancer. Each request counts as the first of a new connection to its server. */
+import { DAY, HOUR, MILLISECOND, MINUTE, type Micros, SECOND } from '../../core/time.ts';
+import type { ExpandedKey, Product, ProductSettings } from '../product.ts';
+import {
+  durationText,
+  isOn,
+  NO_TIMEOUT,
+  type ProxyRetries,
+  retryKeys,
+  routingKeys,
+  wholeNumber,
+} from '../proxy-keys.ts';
+import { readHaproxy } from './read-haproxy.ts';
+import { HAPROXY_NOT_MODELLED, HAPROXY_SETTINGS, REQUEST_CHECKS } from './settings.ts';
+
+const UNITS: Readonly<Record<string, Micros>> = { us: 1, ms: MILLISECOND, s: SECOND, m: MINUTE, h: HOUR, d: DAY };
+
+/** Undefined if the setting is absent or 0, which switches a timeout off. */
+function time(settings: ProductSettings, name: string): Micros | undefined {
+  const read = (value: string): Micros | undefined => {
+    const [, digits, unit = 'ms'] = /^(\d{1,10})(us|ms|s|m|h|d)?$/.exec(value) ?? [];
+    return digits === undefined ? undefined : Number(digits) * UNITS[unit];
+  };
+  return settings.parsed(name, 'a whole number of milliseconds, or a time such as 2s', read) || undefined;
+}
+
+const HASHES = ['source', 'uri', 'url_param', 'hdr', 'rdp-cookie', 'hash'];
+const BALANCERS = new Map([
+  ['roundrobin', 'smooth-weighted-round-robin'],
+  ['static-rr', 'smooth-weighted-round-robin'],
+  ['leastconn', 'least-connections'],
+  ['random', 'power-of-two'],
+  ['random(1)', 'weighted-random'],
+  ['first', 'least-connections'],
+  ...HASHES.map((name) => [name, 'ring-hash'] as const),
+]);
+
+function balancerKey(settings: ProductSettings): ExpandedKey {
+  const read = (value: string) => BALANCERS.get(value) ?? BALANCERS.get(value.split(/[ (]/)[0]);
+  const value = settings.parsed('balance', `one of ${[...BALANCERS.keys()].join(', ')}`, read)!;
+  if (settings.get('balance') === 'first')
+    settings.notModelled('balance', 'the server with the fewest requests is chosen');
+  if (value === 'ring-hash') settings.notModelled('balance', "the request's key is hashed, consistently");
+  return { key: 'balancer', value, from: ['balance'] };
+}
+
+function checkKeys(settings: ProductSettings): ExpandedKey[] {
+  const timing = ['inter', 'fastinter', 'downinter', 'fall', 'rise', 'timeout check'];
+  const isImplied = [...timing, ...REQUEST_CHECKS].some((name) => settings.has(name));
+  if (!(settings.has('check') ? isOn(settings, 'check') : isImplied))
+    return [{ key: 'healthChecks', value: 'none', from: ['check'] }];
+  const inter = time(settings, 'inter') ?? settings.fail('inter', 'inter must be above 0');
+  const timeout = time(settings, 'timeout check');
+  const request = REQUEST_CHECKS.find((name) => isOn(settings, name));
+  const key = (name: string, value: unknown, ...from: string[]) => ({
+    key: `healthChecks.${name}`,
+    value: String(value),
+    from,
+  });
+  const interval = (name: string, from: string): ExpandedKey[] => {
+    const value = time(settings, from);
+    return value === undefined ? [] : [key(name, durationText(value), from)];
+  };
+  // `timeout check` begins only once the connection is made.
+  const usesTimeout = timeout !== undefined && request !== undefined;
+  return [
+    ...interval('every', 'inter'),
+    ...interval('everyInTransition', 'fastinter'),
+    ...interval('everyWhileUnhealthy', 'downinter'),
+    usesTimeout ? key('timeout', durationText(timeout), 'timeout check') : key('timeout', durationText(inter), 'inter'),
+    key('unhealthyAfter', wholeNumber(settings, 'fall', 1), 'fall'),
+    key('healthyAfter', wholeNumber(settings, 'rise', 1), 'rise'),
+    key('connectOnly', request === undefined, request ?? REQUEST_CHECKS[0]),
+    key('countFrom', 'end'),
+    key('failWhenRefused', true),
+  ];
+}
+
+/** The failures of the model that each keyword of `retry-on` covers. The others never happen in it. */
+const CONDITIONS = new Map<string, readonly string[]>([
+  ['conn-failure', ['refused']],
+  ['empty-response', ['reset']],
+  ['response-timeout', ['timeout']],
+  ['503', ['overload']],
+  ['all-retryable-errors', ['refused', 'reset', 'timeout', 'error']],
+  ...['500', '502', '504'].map((status) => [status, ['error']] as const),
+  ...'none junk-response 0rtt-rejected 401 403 404 408 421 425 429 501'.split(' ').map((word) => [word, []] as const),
+]);
+
+function conditions(settings: ProductSettings): ProxyRetries['on'] {
+  if (settings.get('mode') === 'tcp') return { value: ['refused'], from: ['mode'] };
+  const read = (value: string): string[] | undefined => {
+    const words = value.split(/\s+/);
+    return words.every((word) => CONDITIONS.has(word))
+      ? [...new Set(words.flatMap((word) => CONDITIONS.get(word)!))]
+      : undefined;
+  };
+  return {
+    value: settings.parsed('retry-on', `some of ${[...CONDITIONS.keys()].join(', ')}`, read)!,
+    from: ['retry-on'],
+  };
+}
+
+/** Linux gives a connection up after six retransmissions (`tcp_syn_retries`). */
+const SYN_TIMEOUT: Micros = 127 * SECOND;
+
+function retries(settings: ProductSettings): ProxyRetries {
+  const on = conditions(settings);
+  const connect = time(settings, 'timeout connect');
+  const response = time(settings, 'timeout server');
+  // The interval does not matter unless the choice is sticky: `stream_choose_redispatch` in include/haproxy/stream.h.
+  const interval = settings.get('option redispatch') ?? '';
+  const redispatches = /^-?\d+$/.test(interval) ? Number(interval) !== 0 : isOn(settings, 'option redispatch');
+  return {
+    attempts:
+      on.value.length === 0
+        ? { ...on, value: 1 }
+        : { value: wholeNumber(settings, 'retries', 0) + 1, from: ['retries'] },
+    on,
+    server: { value: redispatches ? 'other' : 'same', from: ['option redispatch'] },
+    pause: redispatches
+      ? { value: 0, from: ['option redispatch'] }
+      : { value: Math.min(connect ?? SECOND, SECOND), from: ['timeout connect'], note: 'the turn-around timer' },
+    connectTimeout: { value: connect ?? SYN_TIMEOUT, from: ['timeout connect'] },
+    responseTimeout: { value: response ?? NO_TIMEOUT, from: ['timeout server'] },
+  };
+}
+
+export const haproxy: Product = {
+  name: 'haproxy',
+  summary: 'HAProxy: the balancing, health checks, timeouts and retries of one backend',
+  source: 'HAProxy 2.6, configuration manual',
+  example:
+    '{kind: load-balancer, instances: 2, target: web, product: haproxy, settings: {inter: 1s, option redispatch: true}}',
+  kinds: ['load-balancer'],
+  settings: HAPROXY_SETTINGS,
+  notModelled: HAPROXY_NOT_MODELLED,
+  section: 'backend',
+  read: readHaproxy,
+  expand: (settings, scenario) => [
+    ...routingKeys([balancerKey(settings), ...checkKeys(settings)], settings, scenario),
+    ...retryKeys(retries(settings), scenario),
+    ...(settings.has('maxconn')
+      ? [
+          {
+            key: 'maxConnections',
+            value: String(Math.min(1e6, wholeNumber(settings, 'maxconn', 1))),
+            from: ['maxconn'],
+          },
+        ]
+      : []),
+  ],
+};

@@ -1,0 +1,57 @@
+/** The settings of HAProxy that fivenines knows. Defaults are those of the configuration manual of version 2.6. */
+import type { SettingInfo } from '../product.ts';
+
+/** With one of these a check needs an answer from the server's process, and not only from its operating system. */
+export const REQUEST_CHECKS = [
+  ...['httpchk', 'mysql-check', 'pgsql-check', 'redis-check', 'ldap-check', 'smtpchk', 'ssl-hello-chk'].map(
+    (name) => `option ${name}`,
+  ),
+  ...['tcp-check expect', 'check-ssl'],
+];
+
+export const HAPROXY_SETTINGS: Readonly<Record<string, SettingInfo>> = {
+  mode: { doc: 'tcp ignores retry-on. It is the default of a file, and http is that of a mapping' },
+  balance: { doc: 'the algorithm', default: 'roundrobin' },
+  maxconn: { doc: 'the smallest of the limits in global, defaults and listen' },
+  retries: { doc: 'further attempts after the first', default: '3' },
+  'retry-on': { doc: 'the failures that are retried', default: 'conn-failure' },
+  'option redispatch': { doc: 'a retry goes to another server, without the pause of up to 1s' },
+  'timeout connect': { doc: 'for a connection to a server' },
+  'timeout server': { doc: 'for its response' },
+  check: { doc: 'switches health checks on. In a mapping, any setting of checks does so too' },
+  inter: { doc: 'the time from the end of a check to the next', default: '2s' },
+  fastinter: { doc: 'the same while a server is going down or up' },
+  downinter: { doc: 'the same while it is down' },
+  fall: { doc: 'failed checks until a server is down', default: '3' },
+  rise: { doc: 'passed checks until it is up', default: '2' },
+  'timeout check': { doc: 'for the answer to a check; without it, inter' },
+  ...Object.fromEntries(
+    REQUEST_CHECKS.map((name) => [name, { doc: 'a check needs an answer, so a paused server fails it' }]),
+  ),
+};
+
+const NO_QUEUE = 'requests queue at their server, and not in the proxy';
+const NO_STICKINESS = 'each request is balanced anew';
+const ONLY_CHECKS = 'only health checks take a server out';
+
+export const HAPROXY_NOT_MODELLED: Readonly<Record<string, string>> = {
+  'server maxconn': NO_QUEUE,
+  maxqueue: NO_QUEUE,
+  'timeout queue': NO_QUEUE,
+  backup: 'all servers of the target get requests',
+  weight: 'servers have the `weights` of the target',
+  slowstart: 'a server gets its full share at once',
+  observe: ONLY_CHECKS,
+  'agent-check': ONLY_CHECKS,
+  track: 'the server has no checks',
+  'option external-check': 'a check only opens a connection',
+  'on-marked-down': 'requests in flight continue',
+  cookie: NO_STICKINESS,
+  stick: NO_STICKINESS,
+  'use-server': NO_STICKINESS,
+  resolvers: 'servers come from the service discovery of the target',
+  'rate-limit': 'all requests are admitted',
+  'differing servers': 'all servers have the check settings of the first',
+  '.if': 'all branches are read, and the last value wins',
+  include: 'the included file is not read',
+};

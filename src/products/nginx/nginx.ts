@@ -1,0 +1,150 @@
+/** Open-source nginx as a load balancer. All requests count as idempotent, so they may be passed to the next server. */
+import { DAY, HOUR, MILLISECOND, MINUTE, type Micros, SECOND } from '../../core/time.ts';
+import type { ExpandedKey, Product, ProductSettings, WrittenService } from '../product.ts';
+import { durationText, isOn, type ProxyRetries, retryKeys, routingKeys, wholeNumber } from '../proxy-keys.ts';
+import { readNginx } from './read-nginx.ts';
+
+const UNITS: Readonly<Record<string, Micros>> = {
+  ...{ ms: MILLISECOND, s: SECOND, m: MINUTE, h: HOUR, d: DAY, w: 7 * DAY, M: 30 * DAY, y: 365 * DAY },
+};
+const PART = /(\d{1,9})(ms|[smhdwMy]|$) */g;
+
+/** A time such as `90`, `500ms` or `1m 30s`. The setting must have a default. */
+function time(settings: ProductSettings, name: string): Micros {
+  const read = (value: string): Micros | undefined =>
+    value === '' || value.replace(PART, '') !== ''
+      ? undefined
+      : [...value.matchAll(PART)].reduce((sum, [, digits, unit]) => sum + Number(digits) * UNITS[unit || 's'], 0);
+  return settings.parsed(name, 'a whole number of seconds, or a time such as 500ms', read)!;
+}
+
+const NEXT = 'proxy_next_upstream';
+
+/** The failures of the model that each keyword covers. `on` is the stream module's, which repeats only connections. */
+const CONDITIONS = new Map<string, readonly string[]>([
+  ['error', ['refused', 'reset']],
+  ['timeout', ['timeout']],
+  ['http_503', ['overload']],
+  ['on', ['refused']],
+  ...['http_500', 'http_502', 'http_504'].map((status) => [status, ['error']] as const),
+  ...'off invalid_header denied non_idempotent http_403 http_404 http_429'
+    .split(' ')
+    .map((word) => [word, []] as const),
+]);
+
+function conditions(settings: ProductSettings): readonly string[] {
+  const read = (value: string): string[] | undefined => {
+    const words = value.split(/\s+/);
+    if (!words.every((word) => CONDITIONS.has(word))) return undefined;
+    return words.includes('off') ? [] : [...new Set(words.flatMap((word) => CONDITIONS.get(word)!))];
+  };
+  return settings.parsed(NEXT, `some of ${[...CONDITIONS.keys()].join(', ')}`, read)!;
+}
+
+function balancerKey(settings: ProductSettings): ExpandedKey {
+  const chosen = (value: string, name: string): ExpandedKey => ({ key: 'balancer', value, from: [name] });
+  if (isOn(settings, 'least_conn')) return chosen('least-connections', 'least_conn');
+  if (isOn(settings, 'least_time')) return chosen('least-response-time', 'least_time');
+  if (settings.get('random') === 'two') return chosen('power-of-two', 'random');
+  if (isOn(settings, 'random')) return chosen('weighted-random', 'random');
+  const hash = ['ip_hash', 'hash'].find((name) => isOn(settings, name));
+  if (hash === undefined) return chosen('smooth-weighted-round-robin', 'least_conn');
+  settings.notModelled(hash, "the request's key is hashed, consistently");
+  return chosen('ring-hash', hash);
+}
+
+function ejectionKeys(settings: ProductSettings, on: readonly string[]): ExpandedKey[] {
+  const maxFails = wholeNumber(settings, 'max_fails', 0);
+  const failTimeout = time(settings, 'fail_timeout');
+  const from = ['max_fails', 'fail_timeout'];
+  if (maxFails === 0 || failTimeout === 0) return [{ key: 'outlierEjection', value: 'none', from }];
+  const key = (name: string, value: unknown, ...behind: string[]) => ({
+    key: `outlierEjection.nginx.${name}`,
+    value: String(value),
+    from: behind,
+  });
+  return [
+    { key: 'outlierEjection', value: 'nginx', from: [] },
+    key('maxFails', maxFails, 'max_fails'),
+    key('failTimeout', durationText(failTimeout), 'fail_timeout'),
+    key('http500', on.includes('error'), NEXT),
+    key('http503', on.includes('overload'), NEXT),
+    key('ignoreAborts', true),
+  ];
+}
+
+/** Stands for the number of servers where the scenario does not give it. No server is tried twice. */
+const SERVERS_ASSUMED = 10;
+
+function retries(settings: ProductSettings, scenario: WrittenService, on: readonly string[]): ProxyRetries {
+  const servers = Number(scenario.written('instances', scenario.written('target'))) || SERVERS_ASSUMED;
+  const tries = wholeNumber(settings, `${NEXT}_tries`, 0) || servers;
+  if (time(settings, `${NEXT}_timeout`) > 0)
+    settings.notModelled(`${NEXT}_timeout`, 'only the number of tries limits retries');
+  const timeout = (name: string) => ({ value: time(settings, name), from: [name] });
+  return {
+    attempts: on.length === 0 ? { value: 1, from: [NEXT] } : { value: tries, from: [`${NEXT}_tries`] },
+    on: { value: on, from: [NEXT] },
+    server: { value: 'untried', from: [] },
+    pause: { value: 0, from: [] },
+    connectTimeout: timeout('proxy_connect_timeout'),
+    responseTimeout: timeout('proxy_read_timeout'),
+  };
+}
+
+const ALL_ADMITTED = 'all requests are admitted';
+const NO_CHECKS = 'there are no active health checks; write healthChecks';
+
+export const nginx: Product = {
+  name: 'nginx',
+  summary: 'nginx: the balancing, passive health checks, timeouts and retries of one upstream',
+  source: 'nginx 1.22, ngx_http_upstream_module and ngx_http_proxy_module',
+  example:
+    '{kind: load-balancer, instances: 2, target: web, product: nginx, settings: {proxy_read_timeout: 2s, max_fails: 3}}',
+  kinds: ['load-balancer'],
+  settings: {
+    [NEXT]: { doc: 'the failures after which the next server is tried', default: 'error timeout' },
+    [`${NEXT}_tries`]: { doc: 'attempts in all; 0: one for each server', default: '0' },
+    [`${NEXT}_timeout`]: { doc: 'only 0, no limit, is modelled', default: '0' },
+    proxy_connect_timeout: { doc: 'for a connection to a server', default: '60s' },
+    proxy_read_timeout: { doc: 'for its response', default: '60s' },
+    max_fails: { doc: 'failures that take a server out; 0: none do', default: '1' },
+    fail_timeout: { doc: 'how long it stays out', default: '10s' },
+    least_conn: { doc: 'chooses the server with the fewest requests, instead of round robin' },
+    least_time: { doc: 'chooses by response time' },
+    random: { doc: 'chooses at random; `two`: the better of two' },
+    hash: { doc: 'chooses by a hash' },
+    ip_hash: { doc: 'the same' },
+  },
+  notModelled: {
+    include: 'the included file is not read; list it under settings.file',
+    worker_processes: 'without a zone each worker counts failures by itself; the model has one count for each instance',
+    backup: 'all servers of the target get requests',
+    weight: 'servers have the `weights` of the target',
+    max_conns: 'a server gets any number of requests',
+    queue: 'requests queue at their server, and not in the proxy',
+    slow_start: 'a server gets its full share at once',
+    resolve: 'servers come from the service discovery of the target',
+    health_check: NO_CHECKS,
+    check: NO_CHECKS,
+    sticky: 'each request is balanced anew',
+    limit_req: ALL_ADMITTED,
+    limit_conn: ALL_ADMITTED,
+    proxy_cache: 'every request reaches a server; put a service of kind cache before it',
+    balancer_by_lua_block: 'the code is not run',
+    'differing servers': 'all servers have the max_fails and fail_timeout of the first',
+    'differing locations': 'all requests have the timeouts and retries of the first location',
+    'variable address': 'the timeouts and retries of this location are not used',
+  },
+  section: 'upstream',
+  read: readNginx,
+  expand(settings, scenario) {
+    const on = conditions(settings);
+    const routing = [
+      balancerKey(settings),
+      { key: 'healthChecks', value: 'none', from: [] },
+      ...ejectionKeys(settings, on),
+    ];
+    return [...routingKeys(routing, settings, scenario), ...retryKeys(retries(settings, scenario, on), scenario)];
+  },
+};

@@ -1,0 +1,139 @@
+/** Reads nginx.conf, or a part that it includes: the settings of each `upstream`, with those of the location that passes requests to it. */
+import type { FileSetting, SettingsSection } from '../product.ts';
+import { type NginxDirective, parseDirectives } from './parse-directives.ts';
+
+/** The modules for other protocols have the same directives as the proxy module. */
+const MODULE =
+  /^(proxy|fastcgi|uwsgi|scgi|grpc)_(pass|next_upstream(?:_tries|_timeout)?|connect_timeout|read_timeout)$/;
+const METHODS = ['least_conn', 'ip_hash', 'hash', 'random', 'least_time'];
+const NOT_MODELLED = [
+  'health_check',
+  'check',
+  'sticky',
+  'queue',
+  'limit_req',
+  'limit_conn',
+  'proxy_cache',
+  'balancer_by_lua_block',
+];
+const SERVER_NOT_MODELLED = ['backup', 'max_conns', 'slow_start', 'resolve'];
+
+/** A place that passes requests to a group of servers. */
+interface Pass {
+  readonly group: string;
+  readonly line: number;
+  readonly settings: readonly FileSetting[];
+}
+
+const flag = (name: string, line: number): FileSetting => ({ name, value: '', line });
+
+const everyDirective = (block: readonly NginxDirective[]): NginxDirective[] =>
+  block.flatMap((directive) => [directive, ...everyDirective(directive.block ?? [])]);
+
+/** The host of an address such as `http://user:password@web/path`. */
+const hostOf = (address: string): string =>
+  address
+    .replace(/^\w+:\/\//, '')
+    .replace(/^.*@/, '')
+    .replace(/[/?]\S*|(?<=.)\$\S*/, '');
+
+function settingsIn(block: readonly NginxDirective[], module: string): FileSetting[] {
+  return block.flatMap(({ name, values, line }) => {
+    const [, own, rest] = MODULE.exec(name) ?? [];
+    if (own === module && rest !== 'pass') return [{ name: `proxy_${rest}`, value: values.join(' '), line }];
+    // The stream module's name for it.
+    if (name === 'proxy_timeout') return [{ name: 'proxy_read_timeout', value: values.join(' '), line }];
+    return NOT_MODELLED.includes(name) && values[0] !== 'off' ? [flag(name, line)] : [];
+  });
+}
+
+/** A directive applies to its whole block, wherever it stands in it. `above` has the blocks around `block`, from the outside in. */
+function passesIn(block: readonly NginxDirective[], above: readonly (readonly NginxDirective[])[]): Pass[] {
+  const scope = [...above, block];
+  return block.flatMap(({ name, values, line, block: inner }): Pass[] => {
+    if (inner !== undefined) return passesIn(inner, name === 'stream' ? [...scope, streamDefaults(line)] : scope);
+    const [, module, rest] = MODULE.exec(name) ?? [];
+    if (rest !== 'pass') return [];
+    return [{ group: hostOf(values[0] ?? ''), line, settings: scope.flatMap((each) => settingsIn(each, module)) }];
+  });
+}
+
+const streamDefaults = (line: number): NginxDirective[] => [
+  { name: 'proxy_next_upstream', values: ['on'], line },
+  { name: 'proxy_timeout', values: ['10m'], line },
+];
+
+function upstreamSettings(block: readonly NginxDirective[]): FileSetting[] {
+  const servers = block.filter(({ name, values }) => name === 'server' && !values.includes('down'));
+  const parameter = ({ values }: NginxDirective, name: string): string | undefined =>
+    values
+      .slice(1)
+      .map((value) => value.split('='))
+      .find(([key]) => key === name)
+      ?.slice(1)
+      .join('=');
+  const active = servers.filter((server) => parameter(server, 'backup') === undefined);
+  const differing = (name: string, keys: readonly string[]): FileSetting[] =>
+    active
+      .filter((server) => keys.some((key) => parameter(server, key) !== parameter(active[0], key)))
+      .slice(0, 1)
+      .map(({ line }) => flag(name, line));
+  const from = (among: readonly NginxDirective[], name: string): FileSetting[] =>
+    among
+      .filter((server) => parameter(server, name) !== undefined)
+      .slice(0, 1)
+      .map((server) => ({ name, value: parameter(server, name)!, line: server.line }));
+  return [
+    ...settingsIn(block, ''),
+    ...block
+      .filter(({ name }) => METHODS.includes(name))
+      .map(({ name, values, line }) => ({ name, value: name === 'random' && values[0] === 'two' ? 'two' : '', line })),
+    ...['max_fails', 'fail_timeout'].flatMap((name) => from(active.slice(0, 1), name)),
+    ...SERVER_NOT_MODELLED.flatMap((name) => from(servers, name)),
+    ...differing('weight', ['weight']),
+    ...differing('differing servers', ['max_fails', 'fail_timeout']),
+  ];
+}
+
+/** The first place counts, and the first that has other timeouts or retries is listed. */
+function passSettings([first, ...others]: readonly Pass[]): FileSetting[] {
+  const effective = ({ settings }: Pass): string =>
+    [...new Map(settings.filter(({ value }) => value !== '').map(({ name, value }) => [name, value]))].sort().join();
+  const other = others.find((pass) => effective(pass) !== effective(first));
+  return [...first.settings, ...(other === undefined ? [] : [flag('differing locations', other.line)])];
+}
+
+export function readNginx(text: string): SettingsSection[] {
+  const top = parseDirectives(text);
+  const all = everyDirective(top);
+  const passes = passesIn(top, []);
+  const includes = all
+    .filter(({ name, values }) => name === 'include' && !/mime\.types$/.test(values[0] ?? ''))
+    .map(({ line }) => flag('include', line));
+  const workers = top.filter(({ name, values }) => name === 'worker_processes' && values[0] !== '1');
+  const upstreams = all.filter(({ name, block }) => name === 'upstream' && block !== undefined);
+  const blocks = new Map(upstreams.map(({ values, block }) => [values[0] ?? '', block!]));
+  // Without upstream blocks, the addresses of a host name form a group.
+  const groups = [...new Set(blocks.size > 0 ? blocks.keys() : passes.map(({ group }) => group))];
+  const outermost = [top, ...top.filter(({ name }) => name === 'http').map(({ block }) => block ?? [])];
+  const general = outermost.flatMap((block) => settingsIn(block, 'proxy'));
+  if (groups.length === 0)
+    return includes.length + general.length === 0 ? [] : [{ name: '', settings: [...includes, ...general] }];
+  return groups.map((name) => {
+    const block = blocks.get(name) ?? [];
+    const own = passes.filter(({ group }) => group === name);
+    const isShared = block.some((directive) => directive.name === 'zone');
+    return {
+      name,
+      settings: [
+        ...includes,
+        ...(isShared ? [] : workers.map(({ line }) => flag('worker_processes', line))),
+        ...(own.length > 0 ? passSettings(own) : general),
+        ...(own.length === 0 && passes.some(({ group }) => group.includes('$'))
+          ? [flag('variable address', passes[0].line)]
+          : []),
+        ...upstreamSettings(block),
+      ],
+    };
+  });
+}

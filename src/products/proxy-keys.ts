@@ -1,0 +1,97 @@
+/** The keys of a load balancer that all reverse proxies set in the same way. */
+import { HOUR, MILLISECOND, type Micros, SECOND } from '../core/time.ts';
+import { parseDuration } from '../core/units/parse-duration.ts';
+import type { ExpandedKey, ProductSettings, WrittenService } from './product.ts';
+
+/** A value with the names of the settings behind it. */
+export interface Derived<T> {
+  readonly value: T;
+  readonly from: readonly string[];
+  readonly note?: string;
+}
+
+export interface ProxyRetries {
+  readonly attempts: Derived<number>;
+  /** Names of `retry.on`. */
+  readonly on: Derived<readonly string[]>;
+  readonly server: Derived<'other' | 'same' | 'untried'>;
+  /** The time between two attempts. */
+  readonly pause: Derived<Micros>;
+  readonly connectTimeout: Derived<Micros>;
+  readonly responseTimeout: Derived<Micros>;
+}
+
+/** Stands for a timeout that is switched off. */
+export const NO_TIMEOUT: Micros = HOUR;
+
+export const durationText = (time: Micros): string => {
+  if (time % SECOND === 0) return `${time / SECOND}s`;
+  return time % MILLISECOND === 0 ? `${time / MILLISECOND}ms` : `${time}us`;
+};
+
+const FLAGS = new Map([
+  ...['', 'true', 'on', 'yes'].map((word) => [word, true] as const),
+  ...['false', 'off', 'no'].map((word) => [word, false] as const),
+]);
+
+/** A setting that a file writes as a bare word, and a mapping as true or false. Absent: false. */
+export const isOn = (settings: ProductSettings, name: string): boolean =>
+  settings.parsed(name, 'true or false', (value) => FLAGS.get(value)) ?? false;
+
+/** The setting must have a value or a default. */
+export const wholeNumber = (settings: ProductSettings, name: string, min: number): number =>
+  settings.parsed(name, `a whole number from ${min}`, (value) =>
+    /^\d{1,9}$/.test(value) && +value >= min ? +value : undefined,
+  )!;
+
+export function retryKeys(rules: ProxyRetries, scenario: WrittenService): ExpandedKey[] {
+  const { on, server, pause, connectTimeout } = rules;
+  const written = (key: string): Micros | undefined => {
+    const parsed = parseDuration(scenario.written(key) ?? '');
+    return parsed.ok ? parsed.value : undefined;
+  };
+  const key = <T>(name: string, derived: Derived<T>, print: (value: T) => string): ExpandedKey => ({
+    ...derived,
+    key: name,
+    value: print(derived.value),
+  });
+  const connecting = key('connectTimeout', connectTimeout, durationText);
+  const response = key('attemptTimeout', rules.responseTimeout, durationText);
+  if (scenario.written('retry') === 'none') return [connecting, { ...response, key: 'timeout' }];
+  const attempts = Number(scenario.written('retry.attempts')) || rules.attempts.value;
+  const responding = written('attemptTimeout') ?? rules.responseTimeout.value;
+  const longest = (written('connectTimeout') ?? connectTimeout.value) + responding + pause.value;
+  const repeating = [
+    key('retry.on', on, (names) => `[${names.join(', ')}]`),
+    key('retry.server', server, String),
+    key('retry.backoff', pause, (time) => `${durationText(time)}..${durationText(time)}`),
+    { key: 'retry.jitter', value: 'false', from: [] },
+    { key: 'retry.budget', value: 'unlimited', from: [] },
+  ];
+  return [
+    connecting,
+    ...((written('timeout') ?? responding) < responding ? [] : [response]),
+    { key: 'timeout', value: durationText(attempts * longest), from: [], note: 'long enough for all attempts' },
+    key('retry.attempts', rules.attempts, String),
+    ...(attempts > 1 ? repeating : []),
+    { key: 'retry.limitLast', value: 'true', from: [] },
+  ];
+}
+
+/**
+ * Places the keys that say how backends are chosen. A key that the target pool has written goes there, so that the written parts win.
+ * A target that is a load balancer has its own `failover` in place of these keys.
+ */
+export function routingKeys(
+  keys: readonly ExpandedKey[],
+  settings: ProductSettings,
+  scenario: WrittenService,
+): ExpandedKey[] {
+  const target = scenario.written('target') ?? '';
+  if (scenario.written('kind', target) === 'load-balancer') {
+    settings.notModelled('the choice of a backend', `${target} is a load balancer, whose failover applies`);
+    return [];
+  }
+  const isAtTarget = ({ key }: ExpandedKey): boolean => scenario.written(key.split('.')[0], target) !== undefined;
+  return keys.map((key) => (isAtTarget(key) ? { ...key, service: target } : key));
+}

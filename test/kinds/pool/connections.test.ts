@@ -1,0 +1,104 @@
+/** The mechanisms that real proxies need, each against a count that follows from its definition. */
+import { describe, expect, it } from 'vitest';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
+import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
+import { compiled, messagesOf } from '../../scenario/describe-system.ts';
+import { runText } from '../../services/run-text.ts';
+
+/** Ten requests a second for each of two servers, each of which has one request in progress at any time. */
+const system = (client: string, fault: string, pool = ''): string => `duration: 40s
+controlPlane: off
+services:
+  web: {kind: pool, instances: 2, waitTime: 100ms, balancer: round-robin, startUp: {readiness: 0s}, ${pool}}
+clients: {users: {target: web, arrivals: {constant: 20/s}, timeout: 3s, ${client}}}
+faults: [${fault === '' ? '' : `{${fault}: web-1, at: 10020ms, for: 20s}`}]`;
+
+function lost(...parts: Parameters<typeof system>): number {
+  const { attempted, ok } = runText(system(...parts), 1, { skip: false }).availability.counts;
+  return attempted - ok;
+}
+
+const retry = (keys: string): string => `retry: {attempts: 2, backoff: 0s..0s, budget: unlimited, ${keys}}`;
+const warningsOf = (text: string): string[] =>
+  parseScenario({ name: 'test', text, sha256: '' }).warnings.map(({ message }) => message);
+
+describe('waitTime', () => {
+  it('holds a slot but no core', () => {
+    const run = (slots: number) =>
+      runText(system('retry: none', '', `concurrency: ${slots}`).replace('100ms', '1s'), 1, { skip: false })
+        .availability.counts;
+    expect(run(11).ok).toBe(run(11).attempted);
+    expect(run(5).ok).toBeLessThan(run(5).attempted / 5);
+  });
+
+  it('counts in the warning about too few slots, and can stand in for serviceTime only', () => {
+    expect(warningsOf(system('retry: none', '').replace('100ms', '1s')).join()).toMatch(/slots|concurrency/);
+    expect(messagesOf(system('retry: none', '').replace('waitTime: 100ms,', '')).join()).toContain(
+      'needs the key "serviceTime"',
+    );
+  });
+});
+
+describe('conditions of retries', () => {
+  it.each([
+    ['kill', 'on: [refused, reset]', 0],
+    ['kill', 'on: [refused]', 1],
+    ['kill', 'on: [reset]', 200],
+    ['kill', 'on: [refused, reset], server: same', 201],
+    ['kill', 'server: untried', 0],
+    ['pause', 'on: [timeout]', 0],
+  ])('after a %s, %s loses %i requests', (fault, keys, expected) => {
+    expect(lost(`attemptTimeout: 1s, ${retry(keys)}`, fault, 'concurrency: 1000')).toBeCloseTo(
+      expected,
+      expected > 100 ? -1 : 0,
+    );
+  });
+
+  it('retries a silent machine after connectTimeout, but not a paused server, which accepts the connection', () => {
+    const client = `connectTimeout: 200ms, ${retry('on: [refused]')}`;
+    expect(lost(client, 'crash')).toBe(1);
+    expect(lost(client, 'pause')).toBeGreaterThan(150);
+  });
+
+  it('connects to a machine that is reachable again within connectTimeout', () => {
+    const text = system('connectTimeout: 1min, retry: none', 'partition').replace('for: 20s', 'for: 1200ms');
+    const { attempted, ok } = runText(text, 1, { skip: false }).availability.counts;
+    expect(attempted - ok).toBe(0);
+  });
+
+  it('ends the last attempt at attemptTimeout only with limitLast', () => {
+    expect(lost(`attemptTimeout: 50ms, ${retry('limitLast: false')}`, '')).toBe(0);
+    expect(lost(`attemptTimeout: 50ms, ${retry('limitLast: true')}`, '')).toBeGreaterThan(790);
+  });
+
+  it('warns if a timeout can never be retried', () => {
+    expect(warningsOf(system(retry(''), '')).join()).toContain('never retried');
+    for (const client of [`attemptTimeout: 3s, ${retry('')}`, retry('on: [refused]'), ''])
+      expect(warningsOf(system(client, ''))).toEqual([]);
+  });
+});
+
+describe('health checks with a schedule for each server', () => {
+  const checks = (keys: string): string => `healthChecks: {every: 1s, timeout: 1s, unhealthyAfter: 4, ${keys}}`;
+
+  // The seconds until the server is left out, with up to one interval before the first check.
+  it.each([
+    ['kill', 'countFrom: end', 7],
+    ['kill', 'countFrom: end, failWhenRefused: true', 3],
+    ['kill', 'countFrom: end, failWhenRefused: true, everyInTransition: 100ms', 0.3],
+    ['kill', 'connectOnly: true', 4],
+    ['pause', 'countFrom: end, failWhenRefused: true', 7],
+    ['pause', 'connectOnly: true', 16.5],
+  ])('after a %s, %s loses requests for %d s', (fault, keys, seconds) => {
+    const found = lost('retry: none', fault, `concurrency: 1000, ${checks(keys)}`) / 10;
+    expect(found).toBeGreaterThanOrEqual(seconds);
+    expect(found).toBeLessThanOrEqual(seconds + 1.2);
+  });
+
+  it('is printed, like the keys of retries', () => {
+    const client = `attemptTimeout: 1s, connectTimeout: 1s, ${retry('on: [reset], server: same, jitter: false, limitLast: true')}`;
+    const pool = `${checks('countFrom: end, connectOnly: true, everyWhileUnhealthy: 9s')}, outlierEjection: {nginx: {ignoreAborts: true}}`;
+    const scenario = compiled(system(client, 'kill', pool));
+    expect(compiled(printScenario(scenario).replace(/^name:.*\n/, ''))).toEqual(scenario);
+  });
+});

@@ -1,0 +1,81 @@
+import { describe, expect, it } from 'vitest';
+import { keysOf, parse, shown } from './expand.ts';
+
+const LB = 'product: haproxy, settings: h.cfg';
+const read = (text: string) => keysOf(LB, { files: { 'h.cfg': text } });
+const messages = (text: string) => shown(parse(LB, { files: { 'h.cfg': text } }));
+
+const CONFIG = `# A comment with a ' in it
+global
+\tmaxconn 4000
+defaults
+\tmode http
+\tretries 9
+defaults base
+\tmode http
+\toption redispatch
+\ttimeout connect 500   # milliseconds
+\ttimeout server "\${TIMEOUT-1m}"
+\tdefault-server check inter 5s
+listen stats
+\tbind :8404
+backend app from base
+\tbalance leastconn
+\tretry-on conn-failure 503
+\toption httpchk GET /a\\ b#c
+\tdefault-server fall 2
+\tserver a a:80 inter 1500 fastinter 250ms
+\tserver b b:80 inter 1500 fastinter 250ms
+`;
+
+describe('haproxy', () => {
+  it('by default has no checks, and retries a failed connection at the same server after a second', () => {
+    expect(keysOf('product: haproxy')).toMatchObject({
+      ...{ healthChecks: 'none', 'retry.attempts': '4', 'retry.on': '[refused]' },
+      ...{ 'retry.server': 'same', 'retry.backoff': '1s..1s' },
+    });
+  });
+
+  it.each([
+    ['as it is', CONFIG],
+    ['with CRLF and a byte order mark', `\uFEFF${CONFIG.replaceAll('\n', '\r\n')}`],
+  ])('reads a file %s', (_, text) => {
+    expect(read(text)).toMatchObject({
+      ...{ balancer: 'least-connections', maxConnections: '4000', connectTimeout: '500ms', attemptTimeout: '60s' },
+      ...{ 'retry.attempts': '4', 'retry.on': '[refused, overload]', 'retry.server': 'other' },
+      ...{
+        'healthChecks.every': '1500ms',
+        'healthChecks.timeout': '1500ms',
+        'healthChecks.everyInTransition': '250ms',
+      },
+      ...{ 'healthChecks.unhealthyAfter': '2', 'healthChecks.connectOnly': 'false' },
+    });
+    expect(messages(text)).toBe('');
+  });
+
+  it.each([
+    ['\tbalance', '\tno option redispatch\n\tbalance', 'retry.server', 'same'],
+    ['\tbalance', '\tmode tcp\n\tbalance', 'retry.on', '[refused]'],
+    ['\tbalance', '\ttimeout check 1s\n\tbalance', 'healthChecks.timeout', '1s'],
+    ['option redispatch', 'option redispatch 0', 'retry.backoff', '500ms..500ms'],
+    ['conn-failure 503', 'none', 'retry.attempts', '1'],
+    ['option httpchk', '# option httpchk', 'healthChecks.connectOnly', 'true'],
+    ['default-server check', 'default-server', 'healthChecks', 'none'],
+    ['from base', '', 'connectTimeout', '500ms'],
+  ])('with %j as %j has %s: %s', (before, after, key, value) => {
+    expect(read(CONFIG.replace(before, after))[key]).toBe(value);
+  });
+
+  it('lists what is not modelled, each at its line', () => {
+    const listed = messages(`${CONFIG}\tserver c c:80 weight 5 maxconn 10\n\tserver d d:80 backup\n`);
+    for (const line of ['22:1: weight', '22:1: server maxconn', '22:1: differing servers', '23:1: backup'])
+      expect(listed).toContain(`h.cfg:${line} is not modelled`);
+  });
+
+  it.each([
+    ['server a a:80\n', 'h.cfg:1:1: cannot be read as a configuration of haproxy: expected a section'],
+    ['backend a\n log "open\n', 'h.cfg:2:1: cannot be read as a configuration of haproxy: a quote is not closed'],
+    ['backend a\n server a a:80 check inter\n', 'h.cfg:2:1: the value of inter cannot be read'],
+    ['backend a\n balance fastest\n', 'h.cfg:2:1: the value of balance cannot be read'],
+  ])('refuses %j', (text, message) => expect(messages(text)).toContain(message));
+});

@@ -1,0 +1,85 @@
+import { describe, expect, it } from 'vitest';
+import { runScenario } from '../../src/simulation/run-scenario.ts';
+import { keysOf, parse, shown, valid } from './expand.ts';
+
+const LB = 'product: nginx, settings: n.conf';
+const read = (text: string) => keysOf(LB, { files: { 'n.conf': text } });
+const messages = (text: string) => shown(parse(LB, { files: { 'n.conf': text } }));
+
+const CONFIG = `events {}
+http {
+  include mime.types;
+  log_format main '$request { ; # "' "\\"";
+  upstream app { least_conn; server a:80 max_fails=3 fail_timeout=1m30s; server b:80 max_fails=3 fail_timeout=1m30s; }
+  server {
+    location ~ "^/a{2}" { content_by_lua_block { ngx.say("}") -- it's {
+    } }
+    location / { proxy_pass http://app/\${prefix}x; proxy_read_timeout 500ms; }
+    proxy_read_timeout 9;
+    proxy_connect_timeout 2; # seconds
+  }
+  proxy_next_upstream error http_503;
+}
+`;
+
+describe('nginx', () => {
+  it('reads an upstream with the settings of its location and of the blocks around that', () => {
+    expect(read(CONFIG)).toMatchObject({
+      ...{ balancer: 'least-connections', healthChecks: 'none', connectTimeout: '2s', attemptTimeout: '500ms' },
+      ...{
+        'outlierEjection.nginx.maxFails': '3',
+        'outlierEjection.nginx.failTimeout': '90s',
+        'outlierEjection.nginx.http503': 'true',
+      },
+      ...{ 'retry.on': '[refused, reset, overload]', 'retry.attempts': '3', 'retry.server': 'untried' },
+    });
+    expect(messages(CONFIG)).toBe('');
+  });
+
+  it.each([
+    ['error http_503', 'off', 'retry.attempts', '1'],
+    ['max_fails=3', 'max_fails=0', 'outlierEjection', 'none'],
+    ['proxy_pass http://app', 'grpc_pass grpc://app', 'attemptTimeout', '60s'],
+    ['least_conn', 'random two least_conn', 'balancer', 'power-of-two'],
+  ])('with %j as %j has %s: %s', (before, after, key, value) => {
+    expect(read(CONFIG.replaceAll(before, after))[key]).toBe(value);
+  });
+
+  it('reports includes, and reads the files that the scenario lists', () => {
+    const files = {
+      'n.conf': 'http {\n include conf.d/*.conf;\n proxy_read_timeout 3s; }',
+      'app.conf': 'upstream app { server a; }',
+    };
+    const both = 'product: nginx, settings: {file: [n.conf, app.conf]}';
+    expect(shown(valid(both, { files }))).toContain('n.conf:2:1: include is not modelled');
+    expect(keysOf(both, { files }).attemptTimeout).toBe('3s');
+  });
+
+  it('keeps the password of an address to itself', () => {
+    const text =
+      'server { location /a { proxy_pass http://u:hunter2@a/; } location /b { proxy_pass http://b/?key=hunter2; } }';
+    expect(messages(text)).toMatch(/one of a, b$/);
+  });
+
+  it.each([
+    [
+      'http {\n upstream a {\n server a;\n}',
+      '1:1: cannot be read as a configuration of nginx: this block is not closed',
+    ],
+    ['upstream a {\n server a\n}', '2:1: cannot be read as a configuration of nginx: this directive does not end'],
+    ['upstream a {\n server a fail_timeout=soon;\n}', '2:1: the value of fail_timeout cannot be read'],
+    ['a {'.repeat(1000), 'nested more than'],
+  ])('refuses a malformed file %#', (text, message) => expect(messages(text)).toContain(message));
+
+  it('leaves a paused server out only if its own timeout ends before the client gives up', () => {
+    const lost = (timeout: string): number => {
+      const rest = 'controlPlane: off\nfaults: [{pause: web-1, at: 5s, for: 20s}]';
+      const { scenario } = valid(`product: nginx, settings: {proxy_read_timeout: ${timeout}}`, { rest });
+      const { attempted, ok } = runScenario(scenario, 1).availability.counts;
+      return attempted - ok;
+    };
+    expect(lost('1s')).toBe(0);
+    // A third of 30 requests a second, except those of the last two seconds, which are answered in time.
+    expect(lost('60s')).toBeGreaterThanOrEqual(180);
+  });
+});
