@@ -11,7 +11,7 @@ import { affectedTests } from './test/affected-tests.ts';
  */
 const ALONE = [
   'test/cli/{exit,tell-journal}.test.ts',
-  'test/hunt/run-plan.test.ts',
+  'test/hunt/{run-plan,general-space}.test.ts',
   'test/{node/plugins,campaigns/threads}/**/*.test.ts',
   'test/programs/{hunt,service}.test.ts',
   'test/services/{broken-algorithms,service-kind}.test.ts',

@@ -18,7 +18,6 @@ const THREADS = [
   'src/campaigns/compare/compare-worker.ts',
   'src/campaigns/determinism/lockstep-worker.ts',
   'src/campaigns/hunt/hunt-worker.ts',
-  'src/programs/hunt/program-hunt-worker.ts',
   'src/maelstrom/maelstrom-worker.ts',
   'src/node/lock-heartbeat.ts',
   'src/node/plugins/typescript-hooks.ts',

@@ -16,7 +16,6 @@ export const ENGINE_ROOTS = [
   'src/campaigns/run/simulate-worker.ts',
   'src/campaigns/compare/compare-worker.ts',
   'src/campaigns/hunt/hunt-worker.ts',
-  'src/programs/hunt/program-hunt-worker.ts',
   'src/maelstrom/maelstrom-worker.ts',
   // The main thread of a hunt chooses the runs and the findings to shrink.
   'src/campaigns/hunt/hunt-all.ts',

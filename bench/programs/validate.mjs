@@ -32,15 +32,15 @@ const published = (name, expected, seconds) => ({
   seconds,
 });
 const ROWS = [
-  published('gaggle', /VIOLATED +state-machine-agreement/, 60),
+  published('gaggle', /^state-machine-agreement is violated/, 60),
   // A read during a partition, and not the write that antietcd can lose in a power failure.
-  published('antietcd', /partition: .* starts\n(?:(?!.*partition: .* ends).*\n)*.*VIOLATED +linearizability/, 60),
-  published('liferaft', /VIOLATED +linearizability/, 120),
+  published('antietcd', / s: partition: .*\n(?:(?!.*end of partition).*\n)*.*linearizability is violated/, 60),
+  published('liferaft', /^linearizability is violated/, 120),
   {
     name: 'raft-no-fsync',
     folder: RAFT,
     file: 'no-fsync.yaml',
-    expected: /VIOLATED +(linearizability|election-safety)/,
+    expected: /^(linearizability|election-safety) is violated/,
     seconds: 60,
   },
   { name: 'raft', folder: RAFT, file: 'raft.yaml' },

@@ -2,25 +2,28 @@
 
 import { findingPages, type HuntFinding, type HuntResult } from '../campaigns/hunt/hunt-files.ts';
 import { formatCount } from '../core/units/format-quantity.ts';
+import type { HuntSpace } from '../hunt/hunt-space.ts';
 import { replayCommand } from '../node/command-text.ts';
+import { formatPace } from './terminal.ts';
 
 /** `plugins`: as given on the command line. */
-export async function huntSummary(result: HuntResult, plugins: readonly string[]): Promise<string> {
+export async function huntSummary(result: HuntResult, plugins: readonly string[], space: HuntSpace): Promise<string> {
   const { runs, seconds, runsPerSecond, states, protocol, upgrade = [protocol], failures, findings } = result;
-  const pace = `${Math.round(seconds)} s (${Math.round(runsPerSecond)} runs/s)`;
+  const pace = `${formatPace(seconds)} s (${formatPace(runsPerSecond)} runs/s)`;
   const lines = [
     `${formatCount(runs)} runs of ${upgrade.join(' to ')} in ${pace}, ${formatCount(states)} states covered`,
   ];
+  if (result.undecided) lines.push(`The histories of ${formatCount(result.undecided)} runs were too hard to check`);
   if (findings.length === 0) lines.push('No violations found');
-  for (const finding of findings) lines.push('', ...(await findingLines(finding, plugins)));
+  for (const finding of findings) lines.push('', ...(await findingLines(finding, plugins, space)));
   const broken = Object.entries(failures).map(([property, count]) => `${property} in ${formatCount(count)}`);
   if (broken.length > 0) lines.push('', `Runs with a violation: ${broken.join(', ')}`);
   return `${lines.join('\n')}\n`;
 }
 
-async function findingLines(finding: HuntFinding, plugins: readonly string[]): Promise<string[]> {
+async function findingLines(finding: HuntFinding, plugins: readonly string[], space: HuntSpace): Promise<string[]> {
   const { property, detail, file, decisions, shape, replayProblem, fullyShrunk } = finding;
-  const { page, playground } = await findingPages(finding, plugins);
+  const { page, playground } = await findingPages(finding, plugins, space);
   return [
     `${property}  ${detail.split('\n')[0]}`,
     `  shape   ${shape}; ${decisions} step${decisions === 1 ? '' : 's'} (faults and operations)${fullyShrunk === false ? '; not fully shrunk' : ''}`,
@@ -36,11 +39,15 @@ const notReplayed = (problem: string): string =>
   'if none does, please report it';
 
 /** One line per finding without a playground or a replay, for `--json`, which prints no summary. */
-export async function missingPlaygrounds({ findings }: HuntResult, plugins: readonly string[]): Promise<string> {
+export async function missingPlaygrounds(
+  { findings }: HuntResult,
+  plugins: readonly string[],
+  space: HuntSpace,
+): Promise<string> {
   let text = '';
   for (const finding of findings) {
     if (finding.replayProblem !== undefined) text += `${finding.file}: ${notReplayed(finding.replayProblem)}\n`;
-    const { playground } = await findingPages(finding, plugins);
+    const { playground } = await findingPages(finding, plugins, space);
     if ('missing' in playground) text += `${finding.file}: no playable page was written: ${playground.missing}\n`;
   }
   return text;

@@ -115,11 +115,14 @@ export function createHuntTicker(label: string, stream: NodeJS.WriteStream = pro
   };
 }
 
+/** Seconds or runs per second: a whole number, but two digits below 1, so that a short or slow hunt does not show 0. */
+export const formatPace = (value: number): number => (value < 1 ? Number(value.toPrecision(2)) : Math.round(value));
+
 function describeHunt({ runs, runsPerSecond, states, failures, shrinking = 0 }: TickedHunt): string {
   const broken = Object.entries(failures).map(([property, count]) => `${property} ×${count}`);
   return [
     `${formatCount(runs)} runs`,
-    `${Math.round(runsPerSecond)}/s`,
+    `${formatPace(runsPerSecond)}/s`,
     ...(states === undefined ? [] : [`${formatCount(states)} states`]),
     ...(broken.length === 0 ? ['nothing found'] : broken),
     ...(shrinking === 0 ? [] : [`shrinking ${shrinking}`]),

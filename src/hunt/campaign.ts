@@ -9,6 +9,7 @@
  * Every `STAGE` runs, the corpus is discarded. That bounds the history on which a run depends, so resuming a campaign
  * needs only the states reached in its last stage.
  */
+import { murmur3 } from '../core/hash.ts';
 import { randomStream } from '../core/random/random-stream.ts';
 import { createCorpus, nameOf, timeOfMark } from './coverage/corpus.ts';
 import { createDraw } from './draw/draw.ts';
@@ -44,6 +45,19 @@ export interface Trial extends PlanSource {
   readonly run: number;
 }
 
+/** Sums over runs, which can be added in any order. Absent in journals of version 0.2.0. */
+export interface RunTally {
+  /** Runs whose history was too hard to check. */
+  readonly undecided?: number;
+  /** The sum of the hashes of the runs' numbers and fingerprints, modulo 2³². */
+  readonly digest?: number;
+}
+
+export const addTallies = (a: RunTally, b: RunTally): RunTally => ({
+  undecided: (a.undecided ?? 0) + (b.undecided ?? 0),
+  digest: ((a.digest ?? 0) + (b.digest ?? 0)) >>> 0,
+});
+
 export interface Campaign {
   /** The next run; undefined until outcomes that it depends on have been fed. */
   next(): Trial | undefined;
@@ -58,6 +72,8 @@ export interface Campaign {
   readonly completed: number;
   /** Distinct states among them. */
   readonly states: number;
+  /** Their sums, without the runs of `past`. */
+  readonly tally: RunTally;
   /** The last stage: its first run, and the states that its completed runs reached. */
   readonly stage: { readonly firstRun: number; readonly met: readonly MetStates[] };
 }
@@ -97,6 +113,7 @@ export function createCampaign(space: HuntSpace, options: CampaignOptions): Camp
   let completed = firstRun;
   /** Runs before this one have gone into the corpus. */
   let learned = firstRun;
+  let tally: RunTally = {};
 
   const learnUpTo = (run: number): void => {
     for (; learned < run; learned++) {
@@ -149,6 +166,11 @@ export function createCampaign(space: HuntSpace, options: CampaignOptions): Camp
       for (const mark of outcome.states) states.add(nameOf(mark));
       // The run belongs to an earlier stage than the one being proposed.
       if (completed < learned) known.delete(completed);
+      if (outcome.events > 0)
+        tally = addTallies(tally, {
+          undecided: Number(outcome.isUndecided === true),
+          digest: murmur3(`${completed} ${outcome.fingerprint}`),
+        });
       completed++;
       certain.push(each);
     }
@@ -174,6 +196,9 @@ export function createCampaign(space: HuntSpace, options: CampaignOptions): Camp
     },
     get states() {
       return states.size;
+    },
+    get tally() {
+      return tally;
     },
     get stage() {
       return completedStage;

@@ -1,5 +1,7 @@
 /** What a hunt may draw from: plain data. */
+
 import type { AlgorithmChoice, ParameterValues } from '../core/parameters.ts';
+import type { HuntedScenario } from './general/hunted-scenario.ts';
 import type { Restrictions } from './restrictions.ts';
 
 export type Upgrade = readonly [from: string, to: string];
@@ -13,8 +15,8 @@ export interface HuntSpace {
   readonly stateMachine?: AlgorithmChoice;
   /** The clients' library. Absent: the default. */
   readonly clientLibrary?: AlgorithmChoice;
-  /** Present if the store is sharded: the placement policies to draw from. */
-  readonly rangePlacements?: readonly AlgorithmChoice[];
+  /** Present in the general space. */
+  readonly scenario?: HuntedScenario;
   /** The protocol, and its next version, which machines are brought to and back from. Absent: there is no upgrade. */
   readonly upgrade?: Upgrade;
   /** The message kinds that may be dropped, delayed or duplicated individually; see `discoverMessageKinds`. */

@@ -6,7 +6,7 @@ import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
 import { electionRecipes } from '../algorithms/election/registry.ts';
 import { replicationSchemes, withReplication } from '../algorithms/replication/registry.ts';
 import type { ReplicationScheme } from '../algorithms/replication/replication.ts';
-import { cacheProtocol, isCacheHunt } from '../kinds/cache/hunt/cache-protocol.ts';
+import { kindSpaces } from './search-space.ts';
 
 export type HuntedAlgorithm = Pick<ConsensusProtocol, 'name' | 'options' | 'check'> &
   Partial<Pick<ReplicationScheme, 'refuses' | 'configured' | 'writesNeed'>>;
@@ -33,7 +33,7 @@ export const findHunted = (name: string): HuntedAlgorithm | undefined =>
   replicationSchemes.get(name) ??
   detectionAlgorithms.get(name) ??
   electionRecipes.get(name) ??
-  (isCacheHunt(name) ? cacheProtocol : undefined);
+  kindSpaces().find(({ algorithm }) => algorithm?.name === name)?.algorithm;
 
 /** Whether the name is that of a failure detector, whose members monitor each other and serve no calls. */
 export const isDetector = (name: string): boolean =>

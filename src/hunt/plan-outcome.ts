@@ -8,4 +8,6 @@ export interface PlanOutcome {
   readonly states: readonly number[];
   readonly fingerprint: string;
   readonly events: number;
+  /** Present if the check of a history ran out of steps. */
+  readonly isUndecided?: true;
 }

@@ -5,14 +5,12 @@
 
 import { randomInteger, randomStream } from '../core/random/random-stream.ts';
 import type { Micros } from '../core/time.ts';
-import { isCacheHunt } from '../kinds/cache/hunt/cache-protocol.ts';
-import { drawCachePlan } from '../kinds/cache/hunt/draw-cache-plan.ts';
-import { drawRangePlan } from '../kinds/sharded-store/hunt/draw-range-plan.ts';
 import { drawPlan } from './draw-plan.ts';
 import type { HuntSpace } from './hunt-space.ts';
 import { mutatePlan } from './mutate-plan.ts';
 import type { Plan } from './plan.ts';
 import { restrict, satisfiesRestrictions } from './restrictions.ts';
+import { searchSpaceOf } from './search-spaces.ts';
 
 export interface MutationBase {
   readonly plan: Plan;
@@ -55,7 +53,7 @@ export function buildPlan(space: HuntSpace, source: PlanSource): Plan {
 const countFaults = ({ faults }: Plan): number => faults.filter(({ kind }) => kind !== 'heal').length;
 
 function buildAny(space: HuntSpace, { seed, near }: PlanSource): Plan {
-  if (isCacheHunt(space.protocol)) return drawCachePlan(space, seed, near);
-  if (space.rangePlacements !== undefined) return drawRangePlan(space, seed, near);
+  const { draw } = searchSpaceOf(space);
+  if (draw !== undefined) return draw(space, seed, near);
   return near === undefined ? drawPlan(space, seed) : mutatePlan(space, near, seed);
 }

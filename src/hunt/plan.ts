@@ -10,17 +10,15 @@ import type { OperationName } from '../algorithms/client-library/client-library.
 import type { Transport } from '../cluster/topology.ts';
 import type { AlgorithmChoice, ParameterValues, Range } from '../core/parameters.ts';
 import type { Micros } from '../core/time.ts';
-import type { PlannedRanges } from '../kinds/sharded-store/hunt/range-plan.ts';
-import type { RangeAdminOperation } from '../kinds/sharded-store/sharded-spec.ts';
 import type { ScriptedOperation } from '../workload/client.ts';
+import type { HuntedScenario } from './general/hunted-scenario.ts';
 
-/** The name of the run's service: a store or, in hunts of a failure detector, a group of members. */
+/** The name of the run's store. */
 export const STORE = 'store';
 /** The store that keeps the configuration of a replication scheme, if the plan has `keepers`. */
 export const KEEPER = 'keeper';
-export const MEMBERS = 'members';
-/** In hunts of an election recipe the voters are workers, and the lock store runs on the machines after them. */
-export const WORKERS = 'workers';
+/** The client that calls after the healing, and does nothing else. */
+export const HEALED_CLIENT = 'healed';
 /** The machine of client 0, as a fault target. It is the only client machine that plans name. */
 export const FIRST_CLIENT_MACHINE = 'c1@a';
 
@@ -37,8 +35,8 @@ export interface Plan {
   readonly machineOptions?: ParameterValues;
   /** The library that clients use. Absent: the default. */
   readonly clientLibrary?: AlgorithmChoice;
-  /** Present if the store is sharded. `voters` and `spares` then count its nodes. */
-  readonly ranges?: PlannedRanges;
+  /** Present in the general space. The machines are then the scenario's, and `protocol` is only a title. */
+  readonly scenario?: HuntedScenario;
   readonly voters: number;
   /** Replicas outside the first membership. */
   readonly spares: number;
@@ -81,7 +79,7 @@ export interface PlannedAdminOperation {
     | 'replace'
     | 'restart'
     | 'finalize'
-    | RangeAdminOperation['type'];
+    | ('split' | 'merge' | 'move' | 'join' | 'drain');
   /** For `split`, `merge` and `move` in a sharded store: selects the range. */
   readonly key?: string;
   /** One machine; for `replace`, the new voters; for `finalize`, none. */

@@ -1,19 +1,14 @@
 /**
  * Runs a plan and checks all properties, without measuring anything. The run ends at its first violation. Otherwise it
- * ends when nothing new can happen (`run-end.ts`).
+ * ends when nothing new can happen, which its search space decides.
  */
 
-import { replicationSchemes } from '../algorithms/replication/registry.ts';
+import { defaultValues } from '../core/parameters.ts';
 import { MILLISECOND, type Micros, toSeconds } from '../core/time.ts';
 import { faultKinds } from '../faults/registry.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
-import { isCacheHunt } from '../kinds/cache/hunt/cache-protocol.ts';
-import { isMembership } from '../kinds/membership/membership.ts';
-import { isStore } from '../kinds/replicated-store/store-spec.ts';
-import { isShardedStore } from '../kinds/sharded-store/sharded-spec.ts';
-import { isWorkerGroup } from '../kinds/worker-group/worker-group.ts';
 import type { Violation } from '../measure/result.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { assembleSimulation, type Simulation } from '../simulation/build-simulation.ts';
@@ -22,17 +17,15 @@ import { stormViolation } from '../simulation/event-limit.ts';
 import type { RunCheck } from '../verify/check-run.ts';
 import { markOf } from './coverage/corpus.ts';
 import { watchingBranches } from './coverage/watch-branches.ts';
-import { watchCaches } from './coverage/watch-caches.ts';
-import { watchCopies } from './coverage/watch-copies.ts';
-import { watchStates } from './coverage/watch-states.ts';
-import { watchSuspicions } from './coverage/watch-suspicions.ts';
 import { timingOf } from './draw/protocol-timing.ts';
 import { endOfFaults } from './enforce-fault-model.ts';
-import { isDetector } from './hunted-algorithm.ts';
+import { huntedAlgorithm } from './hunted-algorithm.ts';
 import type { Plan } from './plan.ts';
 import type { PlanOutcome } from './plan-outcome.ts';
 import { planToScenario } from './plan-to-scenario.ts';
-import { type RunEnd, watchRunEnd } from './run-end.ts';
+import type { RunEnd } from './search-space.ts';
+import { NOT_YET } from './search-space.ts';
+import { searchSpaceOf } from './search-spaces.ts';
 
 export interface RunPlanOptions {
   /** Attaches further observers, which cannot change the run. */
@@ -78,7 +71,7 @@ export function runPlan(plan: Plan, options: RunPlanOptions = {}): PlanOutcome {
   const scenario = planToScenario(plan);
   const run = prepare(plan, scenario, options);
   const { kernel, check, counts } = run;
-  const { storm = stormOf(plan, scenario) } = options;
+  const { storm = stormOf(plan) } = options;
   const thrown = advance(run, plan, storm);
   const aborted = (): Violation[] => {
     if (kernel.events <= storm) return [];
@@ -93,6 +86,7 @@ export function runPlan(plan: Plan, options: RunPlanOptions = {}): PlanOutcome {
     states: [...run.met.values()],
     fingerprint: kernel.fingerprint.toString(),
     events: kernel.events,
+    ...(check.histories.some(({ verdict }) => verdict === 'unknown') && { isUndecided: true }),
   };
 }
 
@@ -106,6 +100,8 @@ interface Run {
   /** Marks of what was met first, by its hash. */
   readonly met: ReadonlyMap<number, number>;
   readonly settled: RunEnd;
+  /** The run is not looked at before this time. */
+  readonly firstLook: Micros;
   /** Whether violations of a property count, as things stand. */
   readonly counts: (property: string) => boolean;
   /** Some violation counts. */
@@ -115,6 +111,7 @@ interface Run {
 
 function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
   const { seed } = plan;
+  const space = searchSpaceOf(plan);
   let built: Simulation | undefined;
   let check: RunCheck | undefined;
   const met = new Map<number, number>();
@@ -134,7 +131,7 @@ function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
       now = () => kernel.now;
       check = checkScenario(scenario, seed, trace, {
         simulation: () => built,
-        historySteps: HISTORY_STEPS,
+        historySteps: space.limits?.(plan).historySteps ?? HISTORY_STEPS,
         onViolation: ({ property }) => {
           if (!counts(property)) return;
           broken = true;
@@ -148,10 +145,7 @@ function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
           else if (change === 'restart') givenUp.delete(node);
         });
       }
-      if (isDetector(plan.protocol)) watchSuspicions(trace, note);
-      else if (isCacheHunt(plan.protocol)) watchCaches(trace, note);
-      else watchStates(trace, note);
-      if (replicationSchemes.get(plan.protocol)?.left !== undefined) watchCopies(trace, () => built, note);
+      space.cover({ plan, trace, simulation: () => built }, note);
       options.watch?.(trace, kernel);
     });
   const versions = new Set([plan.protocol, ...plan.orders.flatMap(({ version }) => version ?? [])]);
@@ -171,30 +165,33 @@ function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
       advancing = false;
     }
   };
-  const settled = watchRunEnd(plan, simulation, check);
-  return { kernel, boot: cluster.boot, run, check, met, settled, counts, broken: () => broken, seed };
+  const { isPending } = check;
+  const watched = space.watchEnd?.(plan, simulation);
+  const settled = (): Micros => {
+    const time = watched?.() ?? NOT_YET;
+    return time === NOT_YET || isPending() ? NOT_YET : time;
+  };
+  // Only a violation ends a run before its faults do.
+  const firstLook = space.hasFailed === undefined ? endOfFaults(plan) : 0;
+  const isBroken = (): boolean => broken || space.hasFailed?.(plan, simulation, counts) === true;
+  return { kernel, boot: cluster.boot, run, check, met, settled, firstLook, counts, broken: isBroken, seed };
 }
 
 /** The default of `RunPlanOptions.storm`. */
-export function stormOf(plan: Plan, { services }: Scenario): number {
-  if (isCacheHunt(plan.protocol)) return STORM;
-  const [{ options }] = [
-    ...services.filter(isWorkerGroup),
-    ...services.filter(isStore),
-    ...services.filter(isShardedStore),
-    ...services.filter(isMembership),
-  ];
+export function stormOf(plan: Plan): number {
+  const own = searchSpaceOf(plan).limits?.(plan).events;
+  if (own !== undefined) return Math.max(STORM, own);
+  const options = defaultValues(huntedAlgorithm(plan.protocol).options, plan.options);
   return Math.max(STORM, (EVENTS_A_BEAT * plan.duration) / timingOf(options, plan).heartbeat);
 }
 
 /** To the end, to the first violation or to what the protocol threw. */
 function advance(prepared: Run, plan: Plan, storm: number): Violation | undefined {
-  const { kernel, boot, run, broken, settled, seed } = prepared;
+  const { kernel, boot, run, broken, settled, firstLook, seed } = prepared;
   const { duration } = plan;
   try {
     boot();
-    // No run ends before its faults do.
-    if (!broken()) run(Math.min(duration, endOfFaults(plan)), storm + 1);
+    if (!broken()) run(Math.min(duration, firstLook), storm + 1);
     for (;;) {
       const end = Math.min(duration, settled());
       if (kernel.now >= end || kernel.events > storm || broken()) return undefined;

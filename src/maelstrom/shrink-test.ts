@@ -1,6 +1,7 @@
 /** Shrinks a failed Maelstrom test to fewer requests, faults and nodes, as long as it fails with the same property. */
+
 import { SECOND } from '../core/time.ts';
-import { ddmin } from '../hunt/shrink/ddmin.ts';
+import { createSearch, leaveOut } from '../hunt/shrink/search.ts';
 import type { ProgramCode } from '../programs/bundle/program-code.ts';
 import { judgeTest } from './judge-test.ts';
 import { runTest } from './run-test.ts';
@@ -15,28 +16,29 @@ export function shrinkTest(
   failed: { readonly plan: TestPlan; readonly property: string },
   isStopped: () => boolean,
 ): TestPlan {
-  let best = failed.plan;
-  const left = { ...BUDGET };
-  const accept = (change: Partial<TestPlan>): boolean => {
-    if (left.runs-- <= 0 || left.messages <= 0 || isStopped()) return false;
-    const plan = { ...best, ...change };
-    const run = runTest(code, options, plan);
-    left.messages -= run.messageCounts.clients + run.messageCounts.servers;
-    if (judgeTest(run, options, plan.seed).failure?.property !== failed.property) return false;
-    best = plan;
-    return true;
-  };
-  const removeSteps = (): void => {
-    if (!accept({ requests: [] })) ddmin(best.requests, (requests) => accept({ requests }));
-    if (!accept({ faults: [] })) ddmin(best.faults, (faults) => accept({ faults }));
-  };
   // One request that fails for a good reason would show this property too, and say nothing about the bug.
-  if (failed.property === 'never-succeeds') return best;
+  if (failed.property === 'never-succeeds') return failed.plan;
+  let messages = 0;
+  const search = createSearch(failed.plan, {
+    budget: BUDGET.runs,
+    shouldStop: () => messages >= BUDGET.messages || isStopped(),
+    fails(plan) {
+      const run = runTest(code, options, plan);
+      messages += run.messageCounts.clients + run.messageCounts.servers;
+      return judgeTest(run, options, plan.seed).failure?.property === failed.property;
+    },
+  });
+  const change = (parts: (plan: TestPlan) => Partial<TestPlan>): boolean =>
+    search.take({ ...search.plan, ...parts(search.plan) });
+  const removeSteps = (): void => {
+    leaveOut(search, 'requests');
+    leaveOut(search, 'faults');
+  };
   removeSteps();
-  while (best.nodeCount > 1 && accept(withoutLastNode(best)));
-  accept(endingEarly(best));
+  while (search.plan.nodeCount > 1 && change(withoutLastNode));
+  change(endingEarly);
   removeSteps();
-  return best;
+  return search.plan;
 }
 
 /** Its requests go to its predecessor, and its faults end. */

@@ -1,4 +1,5 @@
 /** Checks an adapter, bundles its program and its client, and registers the result. */
+
 import { createHash } from 'node:crypto';
 import { dirname, resolve } from 'node:path';
 import type { OperationName } from '../algorithms/client-library/client-library.ts';
@@ -11,6 +12,7 @@ import type { ProgramAdapter } from './adapter.ts';
 import { bundleProgram } from './bundle/bundle-program.ts';
 import type { ProgramCode } from './bundle/program-code.ts';
 import { guestScript } from './guest-script.ts';
+import { programHunt } from './program-hunt.ts';
 import { CLIENT_MAIN } from './service/client-main.ts';
 import { installProgram } from './service/install-program.ts';
 import { isolationModelOf } from './transactions.ts';
@@ -45,7 +47,7 @@ export async function loadProgram(adapter: ProgramAdapter, plugin: string): Prom
   const program = { adapter, plugin, server, client };
   const code = createHash('sha256').update(`${server.digest} ${client.digest} ${guestScript().digest}`).digest('hex');
   addProgram({
-    ...{ name, options, operations, code, summary: entry },
+    ...{ name, options, operations, code, summary: entry, hunt: programHunt(adapter, operations) },
     install: (spec, context) => installProgram(program, spec, context),
   });
   loaded.set(name, program);

@@ -16,8 +16,5 @@ export const programMessages = {
     `message storm: more than ${events.toLocaleString('en-US')} messages and timers within one second ` +
     '(if that is intended, raise limits.eventsPerSecond in the adapter)',
   exit: (code: number) => `the process exited with code ${code}`,
-  neverWrites: (program: string, why: string) =>
-    `${program} acknowledged no write, even without faults, so there is nothing to test yet. ${why}`,
-  needsReadAndWrite: (program: string) => `a hunt needs read and write among the operations of ${program}`,
   blockingSyncFailed: 'ENOSPC: no space left on device, in a synchronous fsync',
 };

@@ -14,6 +14,7 @@ import { inFolder } from './simulate.ts';
 
 const RAFT = join(PROJECT, 'examples/programs/raft');
 const FIXTURES = ['--plugin', join(import.meta.dirname, 'fixtures/adapters.mjs')];
+const RUNS = '8';
 const oneNode = (program: string): string =>
   `name: one\nduration: 1s\ntopology: {nodes: 1}\nservices: {app: {kind: program, program: ${program}}}`;
 
@@ -22,24 +23,17 @@ describe('the Raft example', () => {
 
   it('passes a short hunt', () => checkProgram({ plugin, runs: 12 }));
 
-  it.each([['--shrink-time', '1s'], ['--exclude-faults', 'crash'], ['--resume']])(
-    'refuses %s, which would have no effect',
-    (...flag) => {
-      const { status, stderr } = fivenines(
-        ['hunt', join(RAFT, 'no-fsync.yaml'), '--plugin', plugin, '--runs', '1', ...flag],
-        { cwd: folderWith({}) },
-      );
-      expect(stderr).toContain(`does not take ${flag[0]};`);
-      expect(status).toBe(2);
-    },
-  );
+  it('refuses an option that would have no effect', () => {
+    const command = ['hunt', join(RAFT, 'no-fsync.yaml'), '--plugin', plugin, '--runs', '1', '--voters', '5'];
+    const { status, stderr } = fivenines(command, { cwd: folderWith({}) });
+    expect(stderr).toContain('does not take --voters;');
+    expect(status).toBe(2);
+  });
 
   it('is caught without its fsync', async () => {
     const broken = await checkProgram({ plugin, options: { fsync: false } }).catch((error) => error);
     expect(broken).toBeInstanceOf(BrokenProgram);
-    expect(broken.message).toMatch(
-      /^(linearizability|election-safety)[\s\S]*FAULT +(crash|torn)[\s\S]*\| leader in term/,
-    );
+    expect(broken.message).toMatch(/^(linearizability|election-safety)[\s\S]* s: n\d crashes[\s\S]*\| leader in term/);
     expect(broken.scenario).toContain('fsync: false');
   });
 
@@ -78,26 +72,61 @@ describe('the Raft example', () => {
 });
 
 describe('fivenines hunt of a program', () => {
-  it('shrinks a finding that replays, and makes the same runs on any number of threads', () => {
+  it('shrinks a finding that replays, and makes the same runs on any threads, resumed or as a shard', () => {
     const cwd = folderWith({ 'one.yaml': oneNode('{file-store: {sync: false}}') });
-    const [one, two] = ['1', '2'].map((jobs) => {
-      const { status, stdout } = fivenines(
-        ['hunt', 'one.yaml', ...FIXTURES, '--stop-after', '1', '--jobs', jobs, '--json'],
-        { cwd },
-      );
-      expect(status).toBe(1);
-      const { fingerprint, runs, findings } = JSON.parse(stdout);
-      return { fingerprint, runs, findings };
-    });
-    expect(two).toEqual(one);
-    const [{ file, property, decisions, atSeconds }] = one.findings;
-    expect(property).toBe('linearizability');
+    const hunt = (...args: string[]) => fivenines(['hunt', 'one.yaml', ...FIXTURES, ...args], { cwd });
+    const summary = ({ status, stdout }: { status: number | null; stdout: string }) => {
+      const { fingerprint, runs, states, failures, findings } = JSON.parse(stdout);
+      return { status, fingerprint, runs, states, failures, findings };
+    };
+    hunt('--runs', '3', '--jobs', '1', '--shrink-time', '0s');
+    const resumed = summary(hunt('--runs', RUNS, '--jobs', '2', '--resume', '--shrink-time', '0s', '--json'));
+    expect(resumed).toMatchObject({ status: 1, runs: Number(RUNS) });
+    expect(resumed.states).toBeGreaterThan(20);
+    expect(hunt('--runs', RUNS, '--jobs', '1', '--shard', '1/1', '--out', 'shard').status).toBe(0);
+    const merged = summary(fivenines(['merge', 'shard', '--json'], { cwd }));
+    expect({ ...merged, findings: [] }).toEqual({ ...resumed, findings: [] });
+    const [{ file, property, decisions, atSeconds, replayed }] = merged.findings;
+    expect([property, replayed]).toEqual(['linearizability', true]);
     expect(decisions).toBeLessThanOrEqual(4);
-    expect(readFileSync(join(cwd, file.replace('.yaml', '.txt')), 'utf8')).toMatch(/n1 +\| started[\s\S]*VIOLATED/);
+    const beside = (ending: string): string => readFileSync(join(cwd, file.replace('.yaml', ending)), 'utf8');
+    expect(beside('.txt')).toMatch(/n1 \| started[\s\S]*calls n1: write[\s\S]*linearizability is violated/);
+    expect(beside('.html')).toContain('<svg');
     const replay = fivenines(['run', file, ...FIXTURES, '--json', '--trace', 'trace.jsonl'], { cwd });
     expect([replay.status, replay.stderr.includes('warning')]).toEqual([1, false]);
     expect(JSON.parse(replay.stdout).violations).toMatchObject([{ property, atSeconds }]);
     expect(readFileSync(join(cwd, 'trace.jsonl'), 'utf8')).toContain('"stream":"stdout","text":"started"');
+  });
+
+  it('starts all services of the scenario, and finds that the one behind the called one forgets its data', () => {
+    const cwd = folderWith({
+      'two.yaml': `name: two
+duration: 1s
+topology: {nodes: 1}
+services:
+  back: {kind: program, program: back, instances: 1}
+  front: {kind: program, program: front}
+clients: {users: {target: front, arrivals: {poisson: 1/s}}}`,
+      'front.cjs': `require('node:http').createServer((request, response) =>
+        fetch('http://back' + request.url).then((answer) => answer.text()).then(
+          (text) => response.end(text), () => response.writeHead(503).end())).listen(80);`,
+      'back.cjs': `const values = {};
+        require('node:http').createServer(({ url }, response) => {
+          const [, key, value] = url.split('/');
+          response.end(value ? (values[key] = value) : (values[key] ?? 'null'));
+        }).listen(80);`,
+      'plugin.mjs': `const perform = async ({ f, key, value }, { node, signal }) =>
+          (await fetch('http://' + node + '/' + key + (f === 'write' ? '/' + value : ''), { signal })).json();
+        export default ({ registerProgram }) => {
+          for (const name of ['front', 'back']) registerProgram({ name, entry: name + '.cjs', perform });
+        };`,
+    });
+    const only = ['--faults', 'crash', '--stop-after', '1', '--jobs', '1', '--json'];
+    const { protocol, findings } = JSON.parse(
+      fivenines(['hunt', 'two.yaml', '--plugin', 'plugin.mjs', ...only], { cwd }).stdout,
+    );
+    expect([protocol, findings]).toMatchObject(['front', [{ property: 'linearizability', replayed: true }]]);
+    expect(readFileSync(join(cwd, findings[0].file), 'utf8')).toMatch(/crash: (back-1|.* of back)/);
   });
 
   it('runs no code without --plugin, and says why a program cannot be tested', () => {

@@ -4,9 +4,11 @@
  * one behind the same property still has its chance. The first may become any smaller plan that breaks its property; the
  * others stay what they were, lest two bugs become one.
  */
+
 import type { Finding } from '../../hunt/finding.ts';
+import { bugKeyOf } from '../../hunt/general/shrink-general-plan.ts';
 import { comparePlans } from '../../hunt/shrink/plan-cost.ts';
-import type { ShrinkAnswer } from './hunt-worker.ts';
+import type { ShrinkAnswer } from './hunt-tasks.ts';
 
 export interface FindingGroup {
   readonly property: string;
@@ -22,34 +24,39 @@ export interface FindingGroup {
 }
 
 export interface FindingGroups {
-  /** Counts a failure; whether it is worth shrinking. */
-  note(property: string): boolean;
+  /** Counts a failure; whether it is worth shrinking. `bugKey` identifies the bug before shrinking, where the search space can. */
+  note(property: string, bugKey?: string): boolean;
   /** The group, if it is new or has a smaller plan now. Where there are as many as are wanted, none is new. */
   add(finding: Finding, answer: ShrinkAnswer): FindingGroup | undefined;
   /** There are as many as are wanted. */
   readonly full: boolean;
   /** Takes up the counts of an earlier call. */
-  restore(failures: Readonly<Record<string, number>>): void;
+  restore(failures: Readonly<Record<string, number>>, shrunk?: readonly Finding[]): void;
   readonly failures: Readonly<Record<string, number>>;
   readonly list: readonly FindingGroup[];
 }
 
 /** The 1st, 2nd, 4th, 8th … failures of a property are shrunk, up to this number. */
 export const SHRUNK_UP_TO = 64;
+/** Shrinking can change a failure's key, by removing its restarts. The original key is then tried again, up to this limit. */
+const SHRINKS_PER_KEY = 2;
 
 /** `wanted` is the maximum number of groups. */
 export function createFindingGroups(wanted = Number.POSITIVE_INFINITY): FindingGroups {
   const failures: Record<string, number> = {};
   const list: FindingGroup[] = [];
+  const keys = new Map<string, number>();
+  const countKey = (key: string): number => keys.set(key, (keys.get(key) ?? 0) + 1).get(key) as number;
   return {
     failures,
     list,
     get full() {
       return list.length >= wanted;
     },
-    note(property) {
+    note(property, bugKey) {
       const count = (failures[property] ?? 0) + 1;
       failures[property] = count;
+      if (bugKey !== undefined) return countKey(bugKey) <= SHRINKS_PER_KEY;
       return Number.isInteger(Math.log2(count)) && count <= SHRUNK_UP_TO;
     },
     add({ violation, run }, answer) {
@@ -67,8 +74,9 @@ export function createFindingGroups(wanted = Number.POSITIVE_INFINITY): FindingG
       group.best = answer;
       return group;
     },
-    restore(known) {
+    restore(known, shrunk = []) {
       Object.assign(failures, known);
+      for (const key of shrunk.flatMap((finding) => bugKeyOf(finding) ?? [])) countKey(key);
     },
   };
 }

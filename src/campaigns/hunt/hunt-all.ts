@@ -2,16 +2,20 @@
  * Hunts on worker threads. Which runs are made depends on the space, the seed and their number alone: see `campaign.ts`.
  * Each thread takes a handful of runs at a time, and now and then a finding to shrink, which goes before.
  */
+
 import { performance } from 'node:perf_hooks';
-import { createCampaign, type Trial } from '../../hunt/campaign.ts';
+import type { RunTally } from '../../hunt/campaign.ts';
+import { addTallies, createCampaign, type Trial } from '../../hunt/campaign.ts';
 import type { Finding } from '../../hunt/finding.ts';
+import { bugKeyOf } from '../../hunt/general/shrink-general-plan.ts';
 import type { HuntSpace } from '../../hunt/hunt-space.ts';
 import { comparePlans } from '../../hunt/shrink/plan-cost.ts';
 import type { HuntJournal, HuntPast } from '../journal/hunt-journal.ts';
-import { createConditionVariable } from './condition-variable.ts';
+import type { RunDriver } from './drive-runs.ts';
+import { driveRuns } from './drive-runs.ts';
 import { createFindingGroups, type FindingGroup, type FindingGroups } from './finding-groups.ts';
-import { type HuntThreads, openHuntThreads } from './hunt-threads.ts';
-import { HANDFUL, runTrials } from './run-trials.ts';
+import { type HuntThreads, hangTimeoutOf, openHuntThreads } from './hunt-threads.ts';
+import { feedCampaign, HANDFUL, runTrials } from './run-trials.ts';
 import { shrinkFinding } from './shrink-finding.ts';
 
 export interface HuntOptions {
@@ -33,7 +37,7 @@ export interface HuntOptions {
   readonly threads?: HuntThreads;
   /**
    * A run that takes this many milliseconds counts as a hang: a handler of the protocol is in an endless loop. Default:
-   * 10 000; most runs take a few. See `runWithHangLimit` for how they are counted.
+   * `hangTimeoutOf`. See `runWithHangLimit` for how they are counted.
    */
   readonly hangTimeoutMs?: number;
   /** Absolute paths of modules that register algorithms, loaded in every worker. */
@@ -49,7 +53,7 @@ export interface HuntOptions {
   readonly signal?: AbortSignal;
 }
 
-export interface HuntProgress {
+export interface HuntProgress extends RunTally {
   readonly runs: number;
   /** Those of earlier calls included. */
   readonly seconds: number;
@@ -68,12 +72,11 @@ export interface Hunted extends Omit<HuntProgress, 'shrinking'> {
 
 const PROGRESS_INTERVAL_MS = 200;
 const JOURNAL_INTERVAL_MS = 1000;
-export const HANG_TIMEOUT_MS = 10_000;
 /** What is being shrunk when the time is up has so long to get done. */
 const GRACE_MS = 10_000;
 
 export async function huntAll(options: HuntOptions): Promise<Hunted> {
-  const { space, plugins, journal, signal, jobs, hangTimeoutMs = HANG_TIMEOUT_MS } = options;
+  const { space, plugins, journal, signal, jobs, hangTimeoutMs = hangTimeoutOf(space) } = options;
   const groups = createFindingGroups(options.stopAfter);
   const shrinks: Finding[] = [];
   /** The run that broke a property first, by property: the one to be shrunk from scratch. */
@@ -90,23 +93,22 @@ export async function huntAll(options: HuntOptions): Promise<Hunted> {
   };
   const begin = performance.now();
   const passed = () => (performance.now() - begin) / 1000;
-  const runsFinished = createConditionVariable();
   let shrinking = 0;
-  let proposed = earlier.runs;
   let graced: NodeJS.Timeout | undefined;
 
   const enough = () => stopped || passed() >= (options.seconds ?? Number.POSITIVE_INFINITY) || groups.full;
   const progress = (): HuntProgress => ({
     runs: campaign.completed,
     seconds: earlier.seconds + passed(),
-    runsPerSecond: passed() > 0 ? (campaign.completed - earlier.runs) / passed() : 0,
+    runsPerSecond: campaign.completed / (earlier.seconds + passed()),
+    ...addTallies(earlier, campaign.tally),
     states: campaign.states,
     failures: { ...groups.failures },
     shrinking: shrinking + shrinks.length,
   });
   const keepProgress = () => {
-    const { runs, seconds, failures } = progress();
-    journal?.progress({ runs, seconds, failures }, campaign.stage);
+    const { runs, seconds, failures, undecided, digest } = progress();
+    journal?.progress({ runs, seconds, failures, undecided, digest }, campaign.stage);
   };
 
   const hangLimit = { hangTimeoutMs, threads: jobs };
@@ -115,7 +117,7 @@ export async function huntAll(options: HuntOptions): Promise<Hunted> {
     const { property } = finding.violation;
     options.onFinding?.(finding);
     if (!firsts.has(property)) firsts.set(property, finding.run);
-    if (!groups.note(property)) return;
+    if (!groups.note(property, bugKeyOf(finding))) return;
     journal?.finding(finding);
     shrinks.push(finding);
   };
@@ -132,38 +134,19 @@ export async function huntAll(options: HuntOptions): Promise<Hunted> {
     const group = groups.add(finding, answer);
     if (group !== undefined) await options.onGroup?.(group);
   };
-  const takeTrials = (): Trial[] => {
-    const trials: Trial[] = [];
+  const driver: RunDriver<Trial> = {
+    lanes: jobs,
+    limit: runsMax - earlier.runs,
     // The first runs are slow, since nothing is compiled yet, and a finding waits for the rest of its task.
-    const most = Math.min(HANDFUL, 1 + ((proposed - earlier.runs) >> 2));
-    while (trials.length < most && proposed < runsMax) {
-      const trial = campaign.next();
-      if (trial === undefined) break;
-      proposed++;
-      trials.push(trial);
-    }
-    return trials;
-  };
-  const lane = async () => {
-    for (;;) {
+    handful: (proposed) => Math.min(HANDFUL, 1 + (proposed >> 2)),
+    next: campaign.next,
+    run: async (trials) => feedCampaign(campaign, trials, await runTrials(threads, space, trials, hangLimit), note),
+    urgent() {
       // What is left to shrink is for a call that goes on.
       const finding = groups.full ? undefined : shrinks.shift();
-      if (finding !== undefined) {
-        await shrink(finding);
-        continue;
-      }
-      if (enough()) return;
-      const trials = takeTrials();
-      if (trials.length === 0) {
-        if (proposed >= runsMax) return;
-        // Another thread has the runs that the next ones depend on.
-        await runsFinished.wait();
-        continue;
-      }
-      const ran = await runTrials(threads, space, trials, hangLimit);
-      for (const [i, { outcome, plan }] of ran.entries()) campaign.feed(trials[i], outcome, plan).forEach(note);
-      runsFinished.notifyAll();
-    }
+      return finding && shrink(finding);
+    },
+    isOver: enough,
   };
 
   const ticker = setInterval(() => {
@@ -174,7 +157,7 @@ export async function huntAll(options: HuntOptions): Promise<Hunted> {
   if (signal?.aborted) halt();
   signal?.addEventListener('abort', halt, { once: true });
   try {
-    await Promise.all(Array.from({ length: jobs }, lane));
+    await driveRuns(driver);
     campaign.flush().forEach(note);
     for (let next = shrinks.shift(); next !== undefined && !groups.full; next = shrinks.shift()) await shrink(next);
   } finally {
@@ -197,7 +180,7 @@ function takeUp(
   shrinks: Finding[],
   firsts: Map<string, number>,
 ): void {
-  groups.restore(failures);
+  groups.restore(failures, findings);
   for (const finding of findings) {
     const { property } = finding.violation;
     firsts.set(property, Math.min(finding.run, firsts.get(property) ?? finding.run));

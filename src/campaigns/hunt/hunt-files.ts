@@ -1,10 +1,12 @@
 /** What a hunt leaves in its folder: hunt.json, and for each finding the scenario that replays it, its annotated trace and its pages. */
+
 import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { SECOND } from '../../core/time.ts';
 import { type FindingToRender, printFinding, renderFinding } from '../../hunt/explain/render-finding.ts';
 import type { Finding } from '../../hunt/finding.ts';
-import type { Upgrade } from '../../hunt/hunt-space.ts';
+import { scenarioOf } from '../../hunt/general/hunted-scenario.ts';
+import type { HuntSpace, Upgrade } from '../../hunt/hunt-space.ts';
 import type { Restrictions } from '../../hunt/restrictions.ts';
 import type { RunPlanOptions } from '../../hunt/run-plan.ts';
 import { describeShape } from '../../hunt/shrink/describe-shape.ts';
@@ -54,7 +56,11 @@ export function openFindingFiles(folder: string, options: FindingFilesOptions): 
   const replayProblems = new Map<string, string>();
   /** Returns whether the file reproduces the violation. */
   const replay = async (file: string, { property, best }: FindingGroup): Promise<boolean> => {
-    const problem = await options.replayer.problemOf(file, { property, atSeconds: best.atSeconds });
+    const problem = await options.replayer.problemOf(file, {
+      // A verdict may be dated at the end of the run, and `fivenines run` goes on until the last request has ended.
+      property,
+      ...(best.plan.scenario === undefined && { atSeconds: best.atSeconds }),
+    });
     if (problem === undefined) replayProblems.delete(file);
     else replayProblems.set(file, problem);
     return problem === undefined;
@@ -122,7 +128,8 @@ async function writePages(
   plugins: readonly string[],
 ): Promise<void> {
   const playground = sibling(file, PLAY);
-  const canPlay = replays && property !== MESSAGE_STORM && (await whyNotBundled(plugins)) === undefined;
+  const canPlay =
+    replays && property !== MESSAGE_STORM && !usesVm(best.plan) && (await whyNotBundled(plugins)) === undefined;
   try {
     const rendered = await renderFinding({ ...finding, play: canPlay ? basename(playground) : undefined });
     writeFileWhole(sibling(file, '.txt'), rendered.text);
@@ -141,6 +148,9 @@ async function writePages(
     plugins: absolute(plugins),
   });
 }
+
+export const usesVm = (subject: Pick<HuntSpace, 'scenario'>): boolean =>
+  subject.scenario !== undefined && scenarioOf(subject).services.some((service) => service.usesVm);
 
 const absolute = (paths: readonly string[]): string[] => paths.map((path) => resolve(path));
 
@@ -162,11 +172,16 @@ export interface FindingPages {
 }
 
 /** The pages that exist for a finding, or the reason why it has no playground. */
-export async function findingPages(finding: HuntFinding, plugins: readonly string[]): Promise<FindingPages> {
+export async function findingPages(
+  finding: HuntFinding,
+  plugins: readonly string[],
+  space: HuntSpace,
+): Promise<FindingPages> {
   const { file, property, replayed } = finding;
   if (property === HANG) return { playground: { missing: 'the run never ends' } };
   const [page, playground] = [sibling(file, '.html'), sibling(file, PLAY)];
   const missing = async (): Promise<string> => {
+    if (usesVm(space)) return 'a browser cannot run Node.js programs';
     if (property === MESSAGE_STORM) return 'the storm would freeze the page';
     if (replayed === false) return 'the file does not replay';
     return (await whyNotBundled(plugins)) ?? '`fivenines play` on the scenario file can try again';
@@ -210,6 +225,9 @@ export interface HuntResult {
   readonly runsPerSecond: number;
   /** Distinct abstract states of the cluster. */
   readonly states: number;
+  /** For the general space: the runs whose history was too hard to check, and a hash of the fingerprints of all runs. */
+  readonly undecided?: number;
+  readonly fingerprint?: string;
   readonly interrupted: boolean;
   /** Runs that broke a property first, by property. */
   readonly failures: Readonly<Record<string, number>>;
@@ -242,7 +260,16 @@ export function huntResult(
   hunted: Hunted,
   about: Pick<
     HuntResult,
-    'version' | 'engine' | 'scenario' | 'protocol' | 'upgrade' | 'seed' | 'plugins' | 'restrictions'
+    | 'version'
+    | 'engine'
+    | 'scenario'
+    | 'protocol'
+    | 'upgrade'
+    | 'seed'
+    | 'plugins'
+    | 'restrictions'
+    | 'undecided'
+    | 'fingerprint'
   >,
   folder: string,
   replayProblems: ReadonlyMap<string, string>,

@@ -1,15 +1,20 @@
 /** What a shard of a hunt does: its own chunks, one after the other. And what all shards' chunks come to. */
+
 import { performance } from 'node:perf_hooks';
+import type { RunTally } from '../../hunt/campaign.ts';
+import { addTallies } from '../../hunt/campaign.ts';
 import type { Finding } from '../../hunt/finding.ts';
+import { bugKeyOf } from '../../hunt/general/shrink-general-plan.ts';
 import type { HuntSpace } from '../../hunt/hunt-space.ts';
 import { comparePlans } from '../../hunt/shrink/plan-cost.ts';
 import type { HuntJournal } from '../journal/hunt-journal.ts';
 import type { Shard } from '../shards/shard.ts';
 import { createFindingGroups, type FindingGroup, SHRUNK_UP_TO } from './finding-groups.ts';
-import { HANG_TIMEOUT_MS, type Hunted, type HuntProgress } from './hunt-all.ts';
+import type { Hunted, HuntProgress } from './hunt-all.ts';
 import { CHUNK_RUNS, type HuntedChunk, huntChunk } from './hunt-chunk.ts';
+import type { ShrinkAnswer } from './hunt-tasks.ts';
 import type { HuntThreads } from './hunt-threads.ts';
-import type { ShrinkAnswer } from './hunt-worker.ts';
+import { hangTimeoutOf } from './hunt-threads.ts';
 import { shrinkFinding } from './shrink-finding.ts';
 
 export interface ChunksOptions {
@@ -42,8 +47,16 @@ export function createTally() {
   const found = new Map<string, number[]>();
   let runs = 0;
   let seconds = 0;
+  let tally: RunTally = {};
   return {
-    sum: (): Sum => ({ runs, seconds, runsPerSecond: seconds > 0 ? runs / seconds : 0, states: states.size, failures }),
+    sum: (): Sum => ({
+      runs,
+      seconds,
+      runsPerSecond: seconds > 0 ? runs / seconds : 0,
+      states: states.size,
+      failures,
+      ...tally,
+    }),
     /**
      * Adds a chunk, and returns what is new in it: the states that no earlier chunk had, and the findings that may be
      * worth shrinking. A journal that has the earlier chunks needs no more, so weeks of hunting stay small.
@@ -51,12 +64,14 @@ export function createTally() {
     add(chunk: HuntedChunk): HuntedChunk {
       runs += chunk.runs;
       seconds += chunk.seconds;
+      tally = addTallies(tally, chunk);
       for (const [property, count] of Object.entries(chunk.failures)) {
         failures[property] = (failures[property] ?? 0) + count;
       }
-      const findings = chunk.findings.filter(({ violation: { property } }) => {
-        const lowest = [...(found.get(property) ?? []), chunk.chunk].sort((a, b) => a - b).slice(0, SHRUNK_UP_TO);
-        found.set(property, lowest);
+      const findings = chunk.findings.filter((finding) => {
+        const key = bugKeyOf(finding) ?? finding.violation.property;
+        const lowest = [...(found.get(key) ?? []), chunk.chunk].sort((a, b) => a - b).slice(0, SHRUNK_UP_TO);
+        found.set(key, lowest);
         return lowest.includes(chunk.chunk);
       });
       const fresh = chunk.states.filter((state) => !states.has(state));
@@ -80,7 +95,7 @@ export async function huntShard(options: ChunksOptions & { readonly shard: Shard
     }
     if (signal?.aborted || performance.now() - begin >= seconds * 1000) break;
     const sum = tally.sum();
-    const hangLimit = { hangTimeoutMs: HANG_TIMEOUT_MS, threads: jobs, signal };
+    const hangLimit = { hangTimeoutMs: hangTimeoutOf(space), threads: jobs, signal };
     const hunted = await huntChunk(task, threads, hangLimit, (made) =>
       options.onProgress?.({ ...sum, runs: sum.runs + made, shrinking: 0 }),
     );
@@ -102,7 +117,7 @@ export async function concludeChunks(
   const { space, jobs, threads, journal, signal } = options;
   const groups = createFindingGroups();
   const found = chunks.flatMap(({ findings }) => findings);
-  const worthy = found.filter(({ violation }) => groups.note(violation.property));
+  const worthy = found.filter((finding) => groups.note(finding.violation.property, bugKeyOf(finding)));
   const isFirst = ({ run, violation }: Finding) =>
     worthy.find((each) => each.violation.property === violation.property)?.run === run;
   const answers = new Map<Finding, ShrinkAnswer>();
@@ -116,7 +131,7 @@ export async function concludeChunks(
   const lane = async (): Promise<void> => {
     for (let finding = left.shift(); finding !== undefined; finding = left.shift()) {
       options.onProgress?.({ ...sum, shrinking: worthy.length - answers.size });
-      const hangLimit = { hangTimeoutMs: HANG_TIMEOUT_MS, threads: jobs };
+      const hangLimit = { hangTimeoutMs: hangTimeoutOf(space), threads: jobs };
       const task = { finding, fromScratch: isFirst(finding), seconds: options.shrinkSeconds };
       answers.set(finding, await shrinkFinding(threads, space, task, hangLimit));
     }

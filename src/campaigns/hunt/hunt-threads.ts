@@ -3,11 +3,14 @@
  * set of threads serves all that a hunt does, learning included: what V8 has compiled on one thread it compiles anew on every
  * other, which takes longer than hundreds of runs.
  */
-import { type DiscoveredMessages, NO_MESSAGES } from '../../hunt/discover-message-kinds.ts';
+
+import { NO_MESSAGES } from '../../hunt/discover-message-kinds.ts';
+import { CannotHunt } from '../../hunt/general/hunted-scenario.ts';
+import type { HuntSpace } from '../../hunt/hunt-space.ts';
 import type { PlanOutcome } from '../../hunt/plan-outcome.ts';
 import { OutOfMemory } from '../../node/memory.ts';
 import { openWorkerPool, type WorkerPool, type WorkerPoolOptions } from '../threads/worker-pool.ts';
-import type { HuntAnswer, HuntAnswers, HuntTask, LearnTask } from './hunt-worker.ts';
+import type { HuntAnswer, HuntAnswers, HuntTask, LearnTask } from './hunt-tasks.ts';
 
 export type HuntThreads = WorkerPool<HuntTask, HuntAnswer>;
 
@@ -70,26 +73,34 @@ export async function awaitWithHangLimit<Task, Answer>(
 /** Progress checks per timeout. */
 const LOOKS = 8;
 
-/** Most protocols take a second, nearly all of it for compiling. */
-const LEARNING_MS = 20_000;
+/** Milliseconds after which a run counts as a hang. Runs of an algorithm take a few, and those of a whole scenario may take seconds. */
+export const hangTimeoutOf = ({ scenario }: Pick<HuntSpace, 'scenario'>): number =>
+  scenario === undefined ? 10_000 : 60_000;
 
 /**
- * Runs `discoverMessageKinds` on a worker thread. If that takes too long, it returns no kinds, and the hunt tampers
- * with messages of any kind.
+ * Completes a space from some runs on a thread. If they take too long for an algorithm, the hunt tampers with messages of any kind.
+ * Rejects with a `CannotHunt`.
  */
-export async function learnInThread(
+export async function learnSpace(
   pool: HuntThreads,
   space: LearnTask['space'],
-  signal: AbortSignal,
-): Promise<DiscoveredMessages> {
-  const hangLimit = { hangTimeoutMs: LEARNING_MS, threads: 1, signal };
+  signal?: AbortSignal,
+): Promise<HuntSpace> {
+  const hangLimit = { hangTimeoutMs: 2 * hangTimeoutOf(space), threads: 1, signal };
   const learnt = await runWithHangLimit(
     pool,
     { type: 'learn', space },
-    `discovering the message types of ${space.protocol}`,
+    `the first runs of ${space.protocol}`,
     hangLimit,
   );
-  return 'answer' in learnt ? learnt.answer : NO_MESSAGES;
+  if ('hungAt' in learnt) {
+    if (space.scenario === undefined || signal?.aborted) return { ...space, ...NO_MESSAGES };
+    throw new CannotHunt(
+      `a run of ${space.protocol} without faults did not end within ${hangLimit.hangTimeoutMs / 1000} s of CPU time`,
+    );
+  }
+  if ('problem' in learnt.answer) throw new CannotHunt(learnt.answer.problem);
+  return { ...space, ...learnt.answer };
 }
 
 /** The property that a run breaks which does not end. */

@@ -11,7 +11,8 @@ import type { SimulateAnswer, SimulateTask } from '../run/simulate-worker.ts';
 import { openWorkerPool, type WorkerPool } from '../threads/worker-pool.ts';
 import { awaitWithHangLimit, HANG, type HangLimit } from './hunt-threads.ts';
 
-export type ExpectedViolation = Pick<Violation, 'property' | 'atSeconds'>;
+/** Without `atSeconds`, any time will do. */
+export type ExpectedViolation = Pick<Violation, 'property'> & Partial<Pick<Violation, 'atSeconds'>>;
 
 export interface Replayer {
   /** Returns undefined if the file reproduces the violation, and otherwise what happens instead. */
@@ -52,7 +53,7 @@ export function openReplayer(plugins: readonly string[], hangLimit: HangLimit): 
 
 function difference(violations: readonly Violation[], { property, atSeconds }: ExpectedViolation): string | undefined {
   const same = violations.filter((violation) => violation.property === property);
-  if (same.some((violation) => violation.atSeconds === atSeconds)) return undefined;
+  if (same.some((violation) => violation.atSeconds === (atSeconds ?? violation.atSeconds))) return undefined;
   if (same.length > 0) return `its run violates ${property} at ${same[0].atSeconds} s, not at ${atSeconds} s`;
   return violations.length === 0
     ? 'its run violates no property'

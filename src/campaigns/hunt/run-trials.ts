@@ -1,8 +1,11 @@
 /** A handful of trials on the threads of a hunt, whatever becomes of them. */
-import type { Trial } from '../../hunt/campaign.ts';
+
+import type { Campaign, Trial } from '../../hunt/campaign.ts';
+import type { Finding } from '../../hunt/finding.ts';
+import { CannotHunt, scenarioOf } from '../../hunt/general/hunted-scenario.ts';
 import type { HuntSpace } from '../../hunt/hunt-space.ts';
+import type { RanTrial } from './hunt-tasks.ts';
 import { type HangLimit, type HuntThreads, hungOutcome, runWithHangLimit } from './hunt-threads.ts';
-import type { RanTrial } from './hunt-worker.ts';
 
 /** Runs that a thread takes at a time: some 50 ms. */
 export const HANDFUL = 8;
@@ -22,4 +25,19 @@ export async function runTrials(
   const before = await runTrials(pool, space, trials.slice(0, place), hangLimit);
   const hung = { outcome: hungOutcome(trials[place].seed, hangLimit.hangTimeoutMs) };
   return [...before, hung, ...(await runTrials(pool, space, trials.slice(place + 1), hangLimit))];
+}
+
+/** Passes the findings that are now final to `note`. Throws a `CannotHunt` if one of them says that the subject cannot be tested. */
+export function feedCampaign(
+  campaign: Campaign,
+  trials: readonly Trial[],
+  ran: readonly RanTrial[],
+  note: (finding: Finding) => void,
+): void {
+  for (const finding of ran.flatMap(({ outcome, plan }, i) => campaign.feed(trials[i], outcome, plan))) {
+    const { plan, violation } = finding;
+    if (plan.scenario && scenarioOf(plan).services.some(({ unusable }) => unusable?.includes(violation.property)))
+      throw new CannotHunt(violation.detail);
+    note(finding);
+  }
 }

@@ -1,8 +1,8 @@
 /** Shrinks a finding on a thread of the hunt; candidates may never end, as any run may. */
 import type { Finding } from '../../hunt/finding.ts';
 import type { HuntSpace } from '../../hunt/hunt-space.ts';
+import type { ShrinkAnswer } from './hunt-tasks.ts';
 import { HANG, type HangLimit, type HuntThreads, runWithHangLimit } from './hunt-threads.ts';
-import type { ShrinkAnswer } from './hunt-worker.ts';
 
 /** Where more candidates never end than that, shrinking stops before the last of them. */
 const ENDLESS_MAX = 4;

@@ -2,13 +2,14 @@
  * What a hunt has done so far, in the journal of its folder: runs that are made and findings, each as soon as it is known. A
  * hunt that goes on from there makes the runs that it would have made anyway, so several calls may write the same hunt.
  */
+
 import { createHash } from 'node:crypto';
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
-import type { Campaign, CampaignOptions, MetStates } from '../../hunt/campaign.ts';
+import type { Campaign, CampaignOptions, MetStates, RunTally } from '../../hunt/campaign.ts';
 import type { Finding } from '../../hunt/finding.ts';
 import type { Build } from '../../node/build.ts';
 import type { HuntedChunk } from '../hunt/hunt-chunk.ts';
-import type { ShrinkAnswer } from '../hunt/hunt-worker.ts';
+import type { ShrinkAnswer } from '../hunt/hunt-tasks.ts';
 import {
   type ForeignWork,
   isWrittenBy,
@@ -29,7 +30,7 @@ export interface HuntKey extends Build {
 }
 
 /** The number of finished runs, their violations by property, and the seconds spent. */
-export interface HuntTotals {
+export interface HuntTotals extends RunTally {
   readonly runs: number;
   readonly seconds: number;
   readonly failures: Readonly<Record<string, number>>;
@@ -190,9 +191,9 @@ function createReader() {
   let campaign: { firstRun: number; past: MetStates[] } = { firstRun: 0, past: [] };
   const findings = new Map<number, Finding>();
   const answers = new Map<number, ShrinkAnswer>();
-  const progress = ({ runs, seconds, failures, firstRun, met }: Progress): void => {
+  const progress = ({ runs, seconds, failures, undecided, digest, firstRun, met }: Progress): void => {
     if (runs < totals.runs) return;
-    totals = { runs, seconds, failures };
+    totals = { runs, seconds, failures, undecided, digest };
     if (firstRun !== campaign.firstRun) campaign = { firstRun, past: [] };
     campaign.past.push(...unpack(met));
     // A line in between is missing: the campaign begins a stage where it should not, and nothing else is lost.

@@ -2,12 +2,12 @@
  * Runs the tasks of a campaign on long-lived worker threads, so that the main thread is free to renew the locks of its
  * chunks.
  */
+
 import { CANARY } from '../../hunt/canary.ts';
 import { compareModule } from '../compare/compare-all.ts';
 import type { CompareAnswer, CompareTask } from '../compare/compare-worker.ts';
-import { HANG_TIMEOUT_MS } from '../hunt/hunt-all.ts';
 import { huntChunk } from '../hunt/hunt-chunk.ts';
-import { openHuntThreads } from '../hunt/hunt-threads.ts';
+import { hangTimeoutOf, openHuntThreads } from '../hunt/hunt-threads.ts';
 import { simulateModule } from '../run/simulate-all.ts';
 import type { SimulateAnswer, SimulateTask } from '../run/simulate-worker.ts';
 import { openWorkerPool, type WorkerPoolOptions } from '../threads/worker-pool.ts';
@@ -62,7 +62,7 @@ function openVariantMaker({ scenarios, skip }: Runs, options: WorkerPoolOptions)
 function openChunkMaker({ space, seed }: Hunt, options: WorkerPoolOptions): TaskRunner {
   const threads = openHuntThreads(options);
   const interrupt = new AbortController();
-  const hangLimit = { hangTimeoutMs: HANG_TIMEOUT_MS, threads: options.threads, signal: interrupt.signal };
+  const hangLimit = { hangTimeoutMs: hangTimeoutOf(space), threads: options.threads, signal: interrupt.signal };
   return {
     async make(piece) {
       const { chunk, runs, canary: isCanary } = piece as ChunkPiece;

@@ -1,12 +1,12 @@
 /** `fivenines hunt FILE`: coverage-guided fuzzing of fault schedules. Checks every run and shrinks the failures. */
+
 import type { CommandModule } from 'yargs';
 import { NO_MESSAGES } from '../../hunt/discover-message-kinds.ts';
-import { isProgram } from '../../kinds/program/program-spec.ts';
 import { loadScenario } from '../../node/load-scenario.ts';
 import { usedPlugins } from '../../node/plugins/plugin-files.ts';
 import { EXIT } from '../exit.ts';
-import { runAlgorithmHunt } from '../hunt/hunt-algorithm.ts';
-import { HUNT_OPTIONS, type HuntArguments, readHuntRequest, refuseForPrograms } from '../hunt/hunt-arguments.ts';
+import { HUNT_OPTIONS, type HuntArguments, readHuntRequest } from '../hunt/hunt-arguments.ts';
+import { runHunt } from '../hunt/run-hunt.ts';
 import { spaceOf } from '../hunt/space-of.ts';
 import { checkRestrictions, readRestrictions } from '../hunt-restrictions.ts';
 import { loadNamedPlugins } from '../options.ts';
@@ -45,18 +45,8 @@ async function hunt(args: HuntArguments): Promise<void> {
   }
   reportWarnings(loaded.warnings);
   const scenario = loaded.scenario.name;
-  const [service] = loaded.scenario.services.filter(isProgram);
-  if (service !== undefined) {
-    refuseForPrograms(args);
-    const { runProgramHunt } = await import('../hunt-program.ts');
-    const { file, beyond, json } = args;
-    const { seed, runs, seconds, stopAfter, jobs, out } = request;
-    return runProgramHunt({
-      ...{ service, scenario, file, seed, beyond, runs, seconds, stopAfter, jobs, out, json, plugins, used },
-    });
-  }
   const known = { ...spaceOf(loaded.scenario, args), ...readRestrictions(args) };
   const warning = checkRestrictions({ ...known, ...NO_MESSAGES }, args);
   if (warning !== undefined) process.stderr.write(`warning: ${warning}\n`);
-  process.exitCode = await runAlgorithmHunt({ ...request, args, scenario, known, plugins, used });
+  process.exitCode = await runHunt({ ...request, args, scenario, known, plugins, used });
 }

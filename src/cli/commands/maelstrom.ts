@@ -1,7 +1,9 @@
 /** `fivenines maelstrom test`: runs a Maelstrom node, written in JavaScript or TypeScript, on the virtual clock. */
+
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { CommandModule } from 'yargs';
+import { driveRuns } from '../../campaigns/hunt/drive-runs.ts';
 import { openWorkerPool } from '../../campaigns/threads/worker-pool.ts';
 import type { TestResult } from '../../maelstrom/judge-test.ts';
 import type { RecordedTest, TestAnswer, TestTask } from '../../maelstrom/test-tasks.ts';
@@ -89,27 +91,24 @@ async function runSeeds(
   signal: AbortSignal,
 ): Promise<Pick<TestReport, 'results' | 'shown' | 'recorded'>> {
   const progress = createProgress('maelstrom test', count);
-  const results: TestResult[] = [];
-  const inFlight: Promise<Answer>[] = [];
-  let shown: Answer | undefined;
+  const answers: Answer[] = [];
+  let [next, done, hasFailed] = [0, 0, false];
   try {
-    for (let next = 0; shown === undefined || (results.length < count && !signal.aborted); ) {
-      for (; inFlight.length < 2 * threads && next < count; next++) {
-        inFlight.push(perform(first + next, next === 0));
-        // The loop may end before it awaits this one.
-        inFlight.at(-1)?.catch(() => {});
-      }
-      const answer = await (inFlight.shift() as Promise<Answer>);
-      results.push(answer.result);
-      progress.update(results.length / count, results.length);
-      shown ??= answer;
-      if (answer.result.valid !== false) continue;
-      progress.beside('shrinking');
-      shown = answer.recorded === undefined ? await perform(answer.result.seed, true) : answer;
-      break;
-    }
+    await driveRuns<number>({
+      ...{ lanes: threads, limit: count, handful: () => 1, next: () => next++ },
+      async run([test]) {
+        answers[test] = await perform(first + test, test === 0);
+        hasFailed ||= answers[test].result.valid === false;
+        progress.update(++done / count, done);
+      },
+      isOver: () => hasFailed || (signal.aborted && next > 0),
+    });
+    const failed = answers.findIndex(({ result }) => result.valid === false);
+    const results = answers.slice(0, failed < 0 ? count : failed + 1).map(({ result }) => result);
+    if (failed > 0) progress.beside('shrinking');
+    const shown = failed > 0 ? await perform(first + failed, true) : answers[0];
+    return { results, shown: shown.result, recorded: shown.recorded as RecordedTest };
   } finally {
     progress.end();
   }
-  return { results, shown: shown.result, recorded: shown.recorded as RecordedTest };
 }

@@ -1,9 +1,9 @@
 /** Chooses the protocol to explore, and its options, from the scenario file and `--protocol`. */
 import { readFileSync } from 'node:fs';
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
-import { fixedOptions } from '../../campaigns/hunt/fixed-options.ts';
 import { nearestName } from '../../core/nearest-name.ts';
 import type { ExplorationRequest } from '../../explore/explore.ts';
+import { fixedOptions } from '../../hunt/fixed-options.ts';
 import { isStore } from '../../kinds/replicated-store/store-spec.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { UsageError } from '../exit.ts';
@@ -21,7 +21,6 @@ export function exploredStore(scenario: Scenario, file: string, wanted: string |
       nearest === undefined ? `explore takes ${names.join(', ')}, or one from --plugin` : `did you mean ${nearest}?`;
     throw new UsageError(`"${name}" is not a consensus protocol: ${hint}`);
   }
-  const written = fixedOptions(readFileSync(file, 'utf8'), store.name).filter((option) => option in protocol.options);
-  const options = Object.fromEntries(written.map((option) => [option, store.options[option]]));
+  const options = fixedOptions(readFileSync(file, 'utf8'), store, protocol);
   return { protocol, options, transport: store.transport, bounds: { replicas: store.voters.length } };
 }

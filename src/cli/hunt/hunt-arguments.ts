@@ -85,17 +85,6 @@ export function readHuntRequest(args: HuntArguments) {
   return { runs, seconds, shrinkSeconds, jobs, seed, stopAfter, out, shard, queue };
 }
 
-/** Throws a UsageError if an option is given that only hunts of algorithms have. */
-export function refuseForPrograms(args: HuntArguments): void {
-  const given: Record<string, unknown> = { ...args, resume: args.resume || undefined };
-  const names = ['protocol', 'upgrade', 'resume', 'shard', 'queue', 'shrink-time', ...Object.keys(RESTRICTION_OPTIONS)];
-  const name = names.find((each) => given[each] !== undefined);
-  if (name === undefined) return;
-  throw new UsageError(
-    `a hunt of a program does not take --${name}; it takes --runs, --time, --seed, --jobs, --stop-after and --beyond`,
-  );
-}
-
 function secondsOf(option: string, text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   const parsed = parseDuration(text);

@@ -32,8 +32,6 @@ import { replicationSchemes, withReplication } from '../../algorithms/replicatio
 import type { ReplicationScheme, SchemeReplica } from '../../algorithms/replication/replication.ts';
 import { mixIn, murmur3 } from '../../core/hash.ts';
 import type { Micros } from '../../core/time.ts';
-import { isCacheHunt } from '../../kinds/cache/hunt/cache-protocol.ts';
-import { isDetector } from '../hunted-algorithm.ts';
 import { watchCandidates } from './watch-candidates.ts';
 
 /** What has happened to a replica, or what it has done. */
@@ -58,18 +56,15 @@ const CLOSE = 0.1;
 
 /**
  * Calls `act` while the protocol, scheme or recipe of that name is watched. `met`: told a number for each branch, whenever one is
- * taken. RangeError if there is none.
+ * taken. Other subjects have only the coverage of their search space.
  */
 export function watchingBranches<T>(name: string, met: (branch: number) => void, act: () => T): T {
   const protocol = consensusProtocols.get(name);
   const scheme = replicationSchemes.get(name);
   if (protocol !== undefined) return withConsensus(watchBranches(protocol, met), act);
   if (scheme !== undefined) return withReplication(watchScheme(scheme, met), act);
-  // For a detector, the members' verdicts are a better coverage signal than their messages.
-  if (isDetector(name) || isCacheHunt(name)) return act();
   const recipe = electionRecipes.get(name);
-  if (recipe !== undefined) return withElection(watchCandidates(recipe, met), act);
-  throw new RangeError(`unknown consensus protocol, replication scheme, failure detector or election recipe: ${name}`);
+  return recipe === undefined ? act() : withElection(watchCandidates(recipe, met), act);
 }
 
 /** The same protocol, watched. */

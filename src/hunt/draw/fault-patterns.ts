@@ -3,7 +3,7 @@
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import { addedFaults } from '../../faults/registry.ts';
 import type { HuntSpace } from '../hunt-space.ts';
-import { isDetector, isElection } from '../hunted-algorithm.ts';
+import { kindSpaceOf } from '../search-space.ts';
 import type { FaultPattern } from './fault-pattern.ts';
 import { badDisk } from './fault-patterns/bad-disk.ts';
 import { blankDisk } from './fault-patterns/blank-disk.ts';
@@ -12,7 +12,6 @@ import { clocks } from './fault-patterns/clocks.ts';
 import { concurrentWrites } from './fault-patterns/concurrent-writes.ts';
 import { configurationStoreOutage } from './fault-patterns/configuration-store-outage.ts';
 import { crashAfterAppend } from './fault-patterns/crash-after-append.ts';
-import { delayedLockGrant } from './fault-patterns/delayed-lock-grant.ts';
 import { delayedProposal } from './fault-patterns/delayed-proposal.ts';
 import { delayedReplies } from './fault-patterns/delayed-replies.ts';
 import { deposedLeader } from './fault-patterns/deposed-leader.ts';
@@ -22,7 +21,6 @@ import { divergentLogTails } from './fault-patterns/divergent-log-tails.ts';
 import { doubleVote } from './fault-patterns/double-vote.ts';
 import { exchangedVoters } from './fault-patterns/exchanged-voters.ts';
 import { withFailedFirstAttempts } from './fault-patterns/failed-first-attempts.ts';
-import { failedWorkers } from './fault-patterns/failed-workers.ts';
 import { failoverToStaleReplica } from './fault-patterns/failover-to-stale-replica.ts';
 import { faultFreePeriod } from './fault-patterns/fault-free-period.ts';
 import { flakyNetwork } from './fault-patterns/flaky-network.ts';
@@ -35,7 +33,6 @@ import { leaderChurn } from './fault-patterns/leader-churn.ts';
 import { logGaps } from './fault-patterns/log-gaps.ts';
 import { lostAnswers } from './fault-patterns/lost-answers.ts';
 import { lostHintedHandoff } from './fault-patterns/lost-hinted-handoff.ts';
-import { lostLease } from './fault-patterns/lost-lease.ts';
 import { lostMessages } from './fault-patterns/lost-messages.ts';
 import { membershipChanges } from './fault-patterns/membership-changes.ts';
 import { missedWrites } from './fault-patterns/missed-writes.ts';
@@ -66,7 +63,6 @@ import { staleConfiguration } from './fault-patterns/stale-configuration.ts';
 import { staleIncarnation } from './fault-patterns/stale-incarnation.ts';
 import { staleLease } from './fault-patterns/stale-lease.ts';
 import { staleRound } from './fault-patterns/stale-round.ts';
-import { unansweredTakeover } from './fault-patterns/unanswered-takeover.ts';
 import { unequalQuorums } from './fault-patterns/unequal-quorums.ts';
 import { unflushedWrites } from './fault-patterns/unflushed-writes.ts';
 import { unnoticedRemoval } from './fault-patterns/unnoticed-removal.ts';
@@ -140,36 +136,14 @@ const OF_LEADERLESS: readonly FaultPattern[] = [
   ...withFailedFirstAttempts([missedWrites]),
 ];
 
-/** Patterns for failure detectors, which have no leader, no writes and no disk state. */
-const OF_DETECTORS: readonly FaultPattern[] = [
-  ...[deposedLeader, restarts, powerFailure, split, partialMesh, lostMessages, flakyNetwork, faultFreePeriod],
-  ...withReplayedMessages([deposedLeader, restarts]),
-];
-
-/** Patterns for election recipes. They target workers by machine name, and the lock store by role. */
-const OF_ELECTIONS: readonly FaultPattern[] = [
-  ...[
-    lostLease,
-    failedWorkers,
-    unansweredTakeover,
-    delayedLockGrant,
-    deposedLeader,
-    restarts,
-    powerFailure,
-    split,
-    lostMessages,
-    lostAnswers,
-    flakyNetwork,
-  ],
-];
-
 function defaultPatterns(protocol: string): readonly FaultPattern[] {
-  if (isElection(protocol)) return OF_ELECTIONS;
+  const own = kindSpaceOf({ protocol })?.patterns;
+  if (own !== undefined) return own;
   const scheme = replicationSchemes.get(protocol);
   if (scheme?.configured === true) return OF_CONFIGURED;
   if (scheme?.writesNeed !== undefined) return OF_LEADERLESS;
   if (scheme !== undefined) return [...FAULT_PATTERNS, failoverToStaleReplica, readsDuringWrites, blankDisk];
-  return isDetector(protocol) ? OF_DETECTORS : FAULT_PATTERNS;
+  return FAULT_PATTERNS;
 }
 
 /** Includes a pattern for each plug-in fault. `beyond` adds the patterns outside the fault model. */

@@ -7,9 +7,8 @@
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { ParameterValue, ParameterValues, Range } from '../../core/parameters.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
-import { leaseTerms } from '../../kinds/worker-group/hunt/lease-terms.ts';
-import { isElection } from '../hunted-algorithm.ts';
 import type { Plan, PlannedAdminOperation } from '../plan.ts';
+import { kindSpaceOf } from '../search-space.ts';
 
 export interface ProtocolTiming {
   /** How long a leader may be silent before other nodes act. */
@@ -32,16 +31,8 @@ export function timingOf(
   { latency, fsync, protocol }: Pick<Plan, 'latency' | 'fsync'> & Partial<Pick<Plan, 'protocol'>>,
 ): ProtocolTiming {
   const roundTrip = 2 * latency.max + fsync.max;
-  if (protocol !== undefined && isElection(protocol)) {
-    const { takeover, shortest } = leaseTerms({ protocol, options });
-    // A leader is in doubt long before it has a successor.
-    return {
-      timeout: { min: takeover / 4, max: takeover },
-      heartbeat: Math.min(shortest, takeover / 20),
-      tick: 0,
-      roundTrip,
-    };
-  }
+  const own = protocol === undefined ? undefined : kindSpaceOf({ protocol })?.timing?.(protocol, options);
+  if (own !== undefined) return { ...own, roundTrip };
   const timeout = timeoutOf(options);
   return {
     timeout,

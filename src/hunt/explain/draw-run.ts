@@ -10,7 +10,7 @@ import type { TraceLine } from './trace-line.ts';
 
 /** Kinds of which a run has no more than this are drawn in full. */
 const RARE = 24;
-/** The maximum number of arrows of either sort. More would be unreadable. */
+/** The maximum number of calls, and of arrows of either sort. More would be unreadable. */
 const ARROWS = 600;
 const LATE = 5;
 
@@ -39,6 +39,7 @@ export function drawRun(run: RecordedRun, lines: readonly TraceLine[], command?:
 
 const replicasOf = (run: RecordedRun): ReadonlySet<NodeId> =>
   new Set([
+    ...(run.servers ?? []),
     ...ofKind(run, 'protocol').map(({ node }) => node),
     ...ofKind(run, 'suspicion').flatMap(({ by, node }) => [by, node]),
   ]);
@@ -97,6 +98,7 @@ function callsOf(run: RecordedRun, end: number, laneOf: (node: NodeId) => number
   const operations = ofKind(run, 'operation').filter(({ time }) => time <= end);
   return operations
     .filter(({ type }) => type === 'invoke')
+    .slice(-ARROWS)
     .map((invocation) => {
       const { id, node, time } = invocation;
       const answer = operations.find((other) => other.id === id && other.type !== 'invoke');

@@ -8,35 +8,28 @@ import { type Micros, SECOND } from '../../core/time.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import { withoutRoutineElections } from './routine-elections.ts';
 import { tellAnswers } from './tell-answers.ts';
-import { tellCaches } from './tell-caches.ts';
 import { tellConfigurations, withoutRepeatedConfigurations } from './tell-configurations.ts';
 import { tellElections } from './tell-elections.ts';
 import { tellIncarnations } from './tell-incarnations.ts';
-import { tellLocks } from './tell-locks.ts';
 import { tellLogs } from './tell-logs.ts';
 import { tellMachines } from './tell-machines.ts';
 import { tellMessages } from './tell-messages.ts';
 import { tellOperations } from './tell-operations.ts';
-import { tellRanges } from './tell-ranges.ts';
 import { tellStorm } from './tell-storm.ts';
-import { tellSuspicions } from './tell-suspicions.ts';
 import { tellVersions } from './tell-versions.ts';
-import { tellWorkers } from './tell-workers.ts';
 import { formatInstant, type TraceLine } from './trace-line.ts';
 
 /** Lines that are read to the end. */
 const ENOUGH = 60;
 
 /** What decides the outcome in each family of algorithms. */
-const DETAILS = [
-  ...[tellSuspicions, tellRanges, tellVersions, tellConfigurations, tellAnswers, tellLocks],
-  ...[tellCaches, tellIncarnations, tellStorm],
-];
+const DETAILS = [tellVersions, tellConfigurations, tellAnswers, tellIncarnations, tellStorm];
 
 export function narrate(run: RecordedRun): readonly TraceLine[] {
   const end = Math.round(run.violation.atSeconds * SECOND);
-  const lines = annotatedTraceOf(run, { until: end, others: DETAILS });
-  return [...thinned(withoutRoutineElections(run, withoutRepeatedConfigurations(run, lines))), conclusion(run, end)];
+  const lines = annotatedTraceOf(run, { until: end, others: [...(run.tellers ?? []), ...DETAILS] });
+  const told = withoutRoutineElections(run, withoutRepeatedConfigurations(run, lines));
+  return [...thinned(told, run.linesMax ?? ENOUGH), conclusion(run, end)];
 }
 
 export interface AnnotatedTraceOptions {
@@ -50,7 +43,7 @@ export function annotatedTraceOf(
   run: RecordedRun,
   { until = Infinity, others = [] }: AnnotatedTraceOptions = {},
 ): TraceLine[] {
-  const ofLeaders = run.workers === undefined ? [tellElections, tellLogs] : [tellWorkers];
+  const ofLeaders = run.workers === undefined ? [tellElections, tellLogs] : [];
   const tellers = [tellMachines, tellOperations, tellMessages, ...ofLeaders, ...others];
   const places = new Map(run.observations.map((observation, place) => [observation, place]));
   const placeOf = ({ about }: TraceLine): number => (about === undefined ? 0 : (places.get(about) ?? 0));
@@ -81,12 +74,12 @@ function conclusion({ violation }: RecordedRun, time: number): TraceLine {
 }
 
 /** Shortens a trace by dropping routine lines first, and then the middle. */
-function thinned(lines: readonly TraceLine[]): TraceLine[] {
-  if (lines.length <= ENOUGH) return [...lines];
+function thinned(lines: readonly TraceLine[], most: number): TraceLine[] {
+  if (lines.length <= most) return [...lines];
   const rest = lines.filter(({ routine }) => !routine);
-  if (rest.length <= ENOUGH) return rest;
-  const head = rest.slice(0, ENOUGH / 3);
-  const tail = rest.slice(-(2 * ENOUGH) / 3);
+  if (rest.length <= most) return rest;
+  const head = rest.slice(0, most / 3);
+  const tail = rest.slice(-(2 * most) / 3);
   const { time } = head[head.length - 1];
   const gap = `(${rest.length - head.length - tail.length} lines left out)`;
   return [...head, { time, node: undefined, subject: 'machine', text: gap, routine: true }, ...tail];

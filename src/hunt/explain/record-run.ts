@@ -3,26 +3,22 @@
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import { describeVersionedRecords } from '../../algorithms/consensus/versions/describe-versioned-records.ts';
 import type { Observation, ObservationKind } from '../../kernel/observation.ts';
-import { isElection } from '../hunted-algorithm.ts';
-import { type Plan, WORKERS } from '../plan.ts';
+import type { Plan } from '../plan.ts';
 import { planToScenario } from '../plan-to-scenario.ts';
 import { type RunPlanOptions, runPlan } from '../run-plan.ts';
+import { searchSpaceOf } from '../search-spaces.ts';
 import type { RecordedRun } from './recorded-run.ts';
 
 const OBSERVED: readonly ObservationKind[] = [
-  ...(['node', 'fault', 'disk', 'protocol', 'log', 'grounds', 'apply', 'operation', 'message'] as const),
-  ...(['upgrade', 'suspicion', 'storage-write', 'range', 'cache', 'routing'] as const),
+  ...(['node', 'fault', 'disk', 'protocol', 'log', 'grounds', 'apply', 'operation', 'message', 'upgrade'] as const),
 ];
 
 /** Messages after so many observations are only counted, and other observations end at twice as many. Only storms get there. */
 const OBSERVATIONS_MAX = 60_000;
 
-/** Whether this is a message within the lock store. The workers have the first machines. */
-const isAmongReplicas = (observation: Observation, { voters: workers }: Plan): boolean =>
-  observation.kind === 'message' && observation.fromNode >= workers && observation.toNode >= workers;
-
 /** undefined if the run breaks nothing. */
 export function recordRun(plan: Plan, options: Omit<RunPlanOptions, 'watch'> = {}): RecordedRun | undefined {
+  const space = searchSpaceOf(plan);
   const observations: Observation[] = [];
   const unrecorded = new Map<string, number>();
   const record = (observation: Observation): void => {
@@ -37,20 +33,19 @@ export function recordRun(plan: Plan, options: Omit<RunPlanOptions, 'watch'> = {
   const { violations } = runPlan(plan, {
     ...options,
     watch(trace) {
-      for (const kind of OBSERVED) trace.subscribe(kind, record);
+      for (const kind of [...OBSERVED, ...(space.observes ?? [])]) trace.subscribe(kind, record);
     },
   });
   const [violation] = violations;
   if (violation === undefined) return undefined;
   const protocol = consensusProtocols.get(plan.protocol);
-  return {
+  const run: RecordedRun = {
     machines: planToScenario(plan).topology.nodes.map(({ name }) => name.split('@')[0]),
     epoch: protocol?.logs === 'slots' ? 'ballot' : 'term',
     describeRecord: describeVersionedRecords(protocol, consensusProtocols),
-    ...(isElection(plan.protocol)
-      ? { workers: WORKERS, observations: observations.filter((each) => !isAmongReplicas(each, plan)) }
-      : { observations }),
+    observations,
     unrecorded,
     violation,
   };
+  return space.explain?.(run, plan) ?? run;
 }

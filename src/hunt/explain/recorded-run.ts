@@ -1,8 +1,10 @@
 /** A run with everything that was observed in it, up to its violation: what explanations are made from. */
+
 import type { ConsensusProtocol } from '../../algorithms/consensus/consensus.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { NodeId, Observation, ObservationKind, ObservationOf } from '../../kernel/observation.ts';
 import type { Violation } from '../../measure/result.ts';
+import type { TraceLine } from './trace-line.ts';
 
 export interface RecordedRun {
   /** Names of the machines, by node id: servers as in the scenario, clients by their own name. */
@@ -13,6 +15,14 @@ export interface RecordedRun {
   readonly describeRecord?: ConsensusProtocol['describeRecord'];
   /** The worker group that the trace is about. The trace then leaves out the consensus of its store. */
   readonly workers?: string;
+  /** The search space's own sources of trace lines. */
+  readonly tellers?: readonly ((run: RecordedRun) => TraceLine[])[];
+  /** The machines that get a lane although they report no role. */
+  readonly servers?: readonly NodeId[];
+  /** For a script of calls, all of which are traced: the node that the call of a user asks first. */
+  readonly calledAt?: (user: number) => NodeId | undefined;
+  /** The length to which the annotated trace is shortened. Default: 60 lines. */
+  readonly linesMax?: number;
   /** In the order of the run. */
   readonly observations: readonly Observation[];
   /** The numbers of messages that were sent after the recording was full, by kind. */

@@ -41,7 +41,7 @@ export function printFinding(
   const title = `${property} is violated`;
   const comment = [`Found by fivenines ${version}: after ${atSeconds} s ${title}.`, detail, `Replay: ${command}`];
   const scenario = planToScenario(plan);
-  const verify = { ...scenario.verify, ...(property === MESSAGE_STORM && { maxEvents: stormOf(plan, scenario) }) };
+  const verify = { ...scenario.verify, ...(property === MESSAGE_STORM && { maxEvents: stormOf(plan) }) };
   return printScenario({ ...scenario, name: `${plan.protocol}: ${title}`, verify }, { comment: comment.join('\n') });
 }
 

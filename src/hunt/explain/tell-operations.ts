@@ -53,16 +53,17 @@ export function tellOperations(run: RecordedRun): TraceLine[] {
   const operations = ofKind(run, 'operation');
   const invocations = operations.filter(({ type }) => type === 'invoke');
   const named = new Set(invocations.map(({ key }) => key).filter((key) => mentions(run.violation.detail, key)));
-  const all = invocations.length <= ALL_TOLD || named.size === 0;
+  const all = invocations.length <= ALL_TOLD || named.size === 0 || run.calledAt !== undefined;
   const answerers = answerersOf(run);
   const confirmations = ofKind(run, 'grounds').filter(({ grounds }) => grounds.of === 'read');
   const told = operations
     .filter(({ key }) => all || named.has(key))
     .map((operation): TraceLine => {
       const { time, node, type } = operation;
+      const via = run.calledAt?.(operation.user);
       const text =
         type === 'invoke'
-          ? `${nameOf(run, node)} calls: ${describeCall(operation)}`
+          ? `${nameOf(run, node)} calls${via === undefined ? '' : ` ${nameOf(run, via)}`}: ${describeCall(operation)}`
           : outcomeOf(run, operation, operations, answerers.get(operation), confirmations);
       const routine = !mentions(run.violation.detail, operation.key);
       return { time, about: operation, node, subject: 'operation', text, routine };

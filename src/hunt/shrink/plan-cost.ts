@@ -2,11 +2,13 @@
  * How much there is to understand in a plan, as numbers of falling weight: of two plans that break the same property
  * the one with the smaller cost is the better counterexample. The shrinker only ever goes down, so it comes to an end.
  */
+
 import type { ParameterValue } from '../../core/parameters.ts';
 import { faultKinds } from '../../faults/registry.ts';
 import type { Plan, PlannedFault } from '../plan.ts';
 import { machineOf, partsOf } from './machine-names.ts';
 import { significantDigits } from './round-numbers.ts';
+import { compareCosts } from './search.ts';
 
 /** The obscurity of fault kinds that declare none. */
 const OBSCURE = 9;
@@ -66,11 +68,6 @@ export function planCost(plan: Plan): readonly number[] {
 
 /** Negative if `a` is simpler than `b`, 0 if neither is. */
 export const comparePlans = (a: Plan, b: Plan): number => compareCosts(planCost(a), planCost(b));
-
-export function compareCosts(left: readonly number[], right: readonly number[]): number {
-  const place = left.findIndex((number, i) => number !== right[i]);
-  return place < 0 ? 0 : left[place] - right[place];
-}
 
 /** Whether `a` is simpler than `b`, whatever the plan around them. */
 export function isSimplerFault(a: PlannedFault, b: PlannedFault): boolean {

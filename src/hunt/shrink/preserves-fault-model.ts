@@ -53,6 +53,12 @@ const keepsAVoter: Rule = ({ voters, orders }) => {
   });
 };
 
+/** The options may decide which operations a scheme takes: `append` needs `conflicts: siblings` in a quorum store. */
+const takesItsCalls: Rule = ({ options, operations, healing }, protocol) => {
+  const refused: readonly (string | undefined)[] = protocol.refuses?.(defaultValues(protocol.options, options)) ?? [];
+  return !refused.includes(healing?.first) && !operations.some(({ f }) => refused.includes(f));
+};
+
 const hasNoDowngrade: Rule = (plan) => withoutDowngrades(plan).length === plan.orders.length;
 
 /** A connected majority is left to itself, with timeouts that a leader can meet, until the bound has passed. */
@@ -71,6 +77,7 @@ export function preservesFaultModel(candidate: Plan, original: Plan, liveness: b
   const rules = [
     inTime,
     optionsWorkTogether,
+    takesItsCalls,
     driftWithinBound,
     keepsAVoter,
     hasNoDowngrade,

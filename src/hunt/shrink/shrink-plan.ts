@@ -7,15 +7,18 @@
  * out under one seed (`ddmin`) may well be under another (`probabilisticDdmin`). That comes first, since everything else takes more
  * runs the more decisions there are. Where several are left in the end, plans made from scratch may do with fewer.
  */
+
 import type { Plan, PlannedFault } from '../plan.ts';
 import { ddmin } from './ddmin.ts';
 import { type Decision, decisionsOf, withDecisions } from './decisions.ts';
 import { fromScratch } from './from-scratch.ts';
 import { hasRandomDeliveries, type PinnedDelivery, pinDeliveries } from './pin-deliveries.ts';
-import { compareCosts, planCost } from './plan-cost.ts';
+import { planCost } from './plan-cost.ts';
 import { preservesFaultModel, withAdjustedLivenessBound } from './preserves-fault-model.ts';
 import { probabilisticDdmin } from './probabilistic-ddmin.ts';
 import { reseedOrJitter } from './reseed-or-jitter.ts';
+import type { ShrinkSearch } from './search.ts';
+import { createSearch, descend, step, untilStable } from './search.ts';
 import {
   constantDelays,
   endedByThemselves,
@@ -111,7 +114,7 @@ const RESEEDED_PASSES: readonly (readonly [pass: Pass, attempts: number])[] = [
 export function shrinkPlan(plan: Plan, violates: (candidate: Plan) => boolean, options: ShrinkOptions = {}): Shrunk {
   const { budget = Number.POSITIVE_INFINITY, deliveriesOf } = options;
   const searched = (from: Shrunk, most: number, action: (search: Search) => void): Shrunk => {
-    const search = createSearch(from.plan, violates, { ...options, budget: Math.min(most, budget - from.tried) });
+    const search = searchFrom(from.plan, violates, { ...options, budget: Math.min(most, budget - from.tried) });
     action(search);
     return { plan: search.plan, tried: from.tried + search.tried, complete: !search.stopped };
   };
@@ -132,7 +135,7 @@ function reduce(search: Search, deliveriesOf: ShrinkOptions['deliveriesOf']): vo
   });
   untilStable(search, () => {
     untilStable(search, () => {
-      leaveOut(search);
+      leaveOutDecisions(search);
       for (const pass of STRUCTURE) descend(search, pass);
     });
     const { plan: stuck } = search;
@@ -151,87 +154,22 @@ function madeFromScratch(attempts: number): Pass {
   };
 }
 
-interface Search {
-  plan: Plan;
-  tried: number;
-  /** Out of budget, or told to stop: every further candidate is refused. */
-  stopped: boolean;
-  /** Whether the candidate breaks the property, if it may be run. */
-  fails(candidate: Plan): boolean;
-  /** Takes the candidate in place of the plan if it is simpler and fails as well. */
-  take(candidate: Plan): boolean;
-}
+type Search = ShrinkSearch<Plan>;
 
-function createSearch(
+function searchFrom(
   original: Plan,
-  violates: (candidate: Plan) => boolean,
+  fails: (candidate: Plan) => boolean,
   options: ShrinkOptions & { readonly budget: number },
 ): Search {
-  const { budget, liveness = false, admits = () => true, onProgress, shouldStop } = options;
-  const refused = new Set<string>();
-  let cost = planCost(original);
-  const search: Search = {
-    plan: original,
-    tried: 0,
-    stopped: false,
-    fails(candidate) {
-      const key = JSON.stringify(candidate);
-      if (refused.has(key)) return false;
-      search.stopped ||= search.tried >= budget || (shouldStop?.() ?? false);
-      if (search.stopped) return false;
-      const allowed = preservesFaultModel(candidate, original, liveness) && admits(candidate);
-      if (allowed) search.tried++;
-      if (allowed && violates(candidate)) return true;
-      refused.add(key);
-      return false;
-    },
-    take(proposed) {
-      const candidate = liveness ? withAdjustedLivenessBound(proposed, original) : proposed;
-      const its = planCost(candidate);
-      if (compareCosts(its, cost) >= 0 || !search.fails(candidate)) return false;
-      search.plan = candidate;
-      cost = its;
-      onProgress?.(candidate, search.tried);
-      return true;
-    },
-  };
-  return search;
+  const { liveness = false, admits = () => true } = options;
+  return createSearch(original, {
+    ...{ ...options, fails, cost: planCost },
+    admits: (candidate) => preservesFaultModel(candidate, original, liveness) && admits(candidate),
+    adjust: (candidate) => (liveness ? withAdjustedLivenessBound(candidate, original) : candidate),
+  });
 }
 
-/** Takes what the pass offers, until it offers nothing that helps. */
-function descend(search: Search, pass: Pass): void {
-  untilStable(search, () => sweep(search, pass));
-}
-
-/** Once through the pass. After a step it goes on from there: what was refused before is hardly any better now. */
-function sweep(search: Search, pass: Pass): void {
-  let from = 0;
-  for (let before: Plan | undefined; before !== search.plan; ) {
-    before = search.plan;
-    let place = 0;
-    for (const candidate of pass(before)) {
-      if (place++ < from) continue;
-      if (search.stopped) return;
-      if (!search.take(candidate)) continue;
-      from = place - 1;
-      break;
-    }
-  }
-}
-
-/** Takes the first candidate that helps. */
-function step(search: Search, pass: Pass): void {
-  for (const candidate of pass(search.plan)) if (search.take(candidate) || search.stopped) break;
-}
-
-function untilStable(search: Search, action: () => void): void {
-  for (let before: Plan | undefined; before !== search.plan && !search.stopped; ) {
-    before = search.plan;
-    action();
-  }
-}
-
-function leaveOut(search: Search): void {
+function leaveOutDecisions(search: Search): void {
   const { plan } = search;
   ddmin(decisionsOf(plan), (subset) => search.take(withDecisions(plan, subset)));
 }

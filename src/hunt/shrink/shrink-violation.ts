@@ -1,7 +1,9 @@
 /** Shrinks a plan whose run breaks a property, by running candidates: what a hunt does with a finding. */
+
 import type { Plan } from '../plan.ts';
 import type { PlanOutcome } from '../plan-outcome.ts';
 import { type RunPlanOptions, runPlan } from '../run-plan.ts';
+import { searchSpaceOf } from '../search-spaces.ts';
 import { recordDeliveries } from './record-deliveries.ts';
 import { type ShrinkOptions, type Shrunk, shrinkPlan } from './shrink-plan.ts';
 
@@ -25,12 +27,18 @@ export function shrinkViolation(plan: Plan, property: string, options: ShrinkVio
   const { endless = [], onTried, run: usual = {}, ...rest } = options;
   const breaks = ({ violations }: PlanOutcome): boolean => violations[0]?.property === property;
   let tried = 0;
+  const attempt = (candidate: Plan, run: RunPlanOptions): PlanOutcome | undefined => {
+    const outcome = endless.includes(tried++) ? undefined : runPlan(candidate, run);
+    onTried?.();
+    return outcome;
+  };
+  const own = searchSpaceOf(plan).shrink;
+  if (own !== undefined) return own(plan, (candidate) => attempt(candidate, usual)?.violations[0], rest);
   const shrink = (run: RunPlanOptions): Shrunk => {
     let events = 0;
     const violates = (candidate: Plan): boolean => {
-      const outcome = endless.includes(tried++) ? undefined : runPlan(candidate, run);
+      const outcome = attempt(candidate, run);
       events += outcome?.events ?? 0;
-      onTried?.();
       return outcome !== undefined && breaks(outcome);
     };
     return shrinkPlan(plan, violates, {

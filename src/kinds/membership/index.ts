@@ -1,5 +1,6 @@
 import type { Kind } from '../kind.ts';
 import { membershipFormat } from './format.ts';
+import { detectorSpace } from './hunt/detector-space.ts';
 import { membershipKind } from './kind.ts';
 import type { MembershipSpec } from './membership.ts';
 import { membershipChecks } from './verify/checks.ts';
@@ -16,6 +17,7 @@ declare module '../../services/service.ts' {
 export const membership: Kind = {
   ...membershipKind,
   format: membershipFormat,
+  hunt: { space: detectorSpace },
   checks: membershipChecks,
   invariants: [detectorAccuracy, heartbeatTimeout, swimRules],
 };

@@ -1,4 +1,5 @@
 import { cacheCoherence } from '../cache/cache-coherence.ts';
+import { cacheSpace } from '../cache/hunt/cache-space.ts';
 import type { Kind } from '../kind.ts';
 import { poolFormat } from './format/format.ts';
 import type { Pool } from './install-pool.ts';
@@ -35,6 +36,7 @@ export const pool: Kind = {
   ...poolKind,
   format: poolFormat,
   report: poolReport,
+  hunt: { space: cacheSpace },
   checks: ({ built }) => ({ flows: () => poolsOf(built()?.services ?? new Map()).flatMap((pool) => pool.flows()) }),
   invariants: [flowConservation, littlesLaw, cacheCoherence],
   alias: 'pools',

@@ -7,6 +7,7 @@ import { quantity } from '../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../scenario/decode/random-quantity.ts';
 import { optional, record, required, withDefault } from '../../scenario/decode/record.ts';
 import type { Decoded, Shape } from '../../scenario/decode/shape.ts';
+import { printWith } from '../../scenario/decode/shape.ts';
 import { placementFields } from '../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../scenario/format/service-fields.ts';
 import { say } from '../../scenario/problems/phrases.ts';
@@ -22,6 +23,7 @@ const NEEDS_PLUGIN = say('unknown-name', 'no program is registered, and a scenar
 const programChoice: Shape<AlgorithmChoice> = {
   what: 'the name of a program, or its name with options such as {my-raft: {heartbeat: 50ms}}',
   schema: () => ({ type: ['string', 'object'] }),
+  print: (choice) => printWith(algorithmShape('program', programs), choice),
   decode(node, reporter) {
     if (programs.size > 0) return algorithmShape('program', programs).decode(node, reporter);
     reporter.report(node, NEEDS_PLUGIN);

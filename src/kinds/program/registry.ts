@@ -1,9 +1,11 @@
 /** The programs that plug-ins have registered. They need `node:vm`, so everything that runs them is in `programs/`. */
+
 import type { OperationName } from '../../algorithms/client-library/client-library.ts';
 import type { ClientFactory } from '../../algorithms/client-library/registry.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { addToRegistry } from '../../core/add-to-registry.ts';
 import type { Parameters } from '../../core/parameters.ts';
+import type { ServiceHunt } from '../../hunt/kind-hunt.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { Service } from '../../services/service.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
@@ -21,6 +23,7 @@ export interface RegisteredProgram {
   readonly name: string;
   readonly summary: string;
   readonly options: Parameters;
+  readonly hunt: ServiceHunt;
   /** The operations that its adapter can perform. */
   readonly operations: readonly OperationName[];
   /** See `ProgramSpec.code`. */

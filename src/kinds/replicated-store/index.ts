@@ -1,6 +1,7 @@
 import type { BaseSpec } from '../../services/service.ts';
 import type { Kind } from '../kind.ts';
 import { storeFormat } from './format/format.ts';
+import { storeSpace } from './hunt/store-space.ts';
 import { storeKind } from './kind.ts';
 import { failOver, reReplicate } from './repair-actions.ts';
 import type { ReplicatedStore } from './replicated-store.ts';
@@ -30,6 +31,7 @@ declare module '../../services/service-kind.ts' {
 export const store: Kind = {
   ...storeKind,
   format: storeFormat,
+  hunt: { space: storeSpace },
   checks: storeChecks,
   repairActions: [failOver, reReplicate],
   alias: 'stores',

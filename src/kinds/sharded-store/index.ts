@@ -1,5 +1,6 @@
 import type { Kind } from '../kind.ts';
 import { shardedStoreFormat } from './format/format.ts';
+import { rangeSpace } from './hunt/range-space.ts';
 import { shardedStoreKind } from './kind.ts';
 import type { ShardedStoreSpec } from './sharded-spec.ts';
 import { shardedStoreChecks } from './verify/range-liveness.ts';
@@ -14,6 +15,7 @@ declare module '../../services/service.ts' {
 export const shardedStore: Kind = {
   ...shardedStoreKind,
   format: shardedStoreFormat,
+  hunt: { space: rangeSpace },
   checks: shardedStoreChecks,
   invariants: [rangeOwnership],
 };

@@ -1,5 +1,6 @@
 import type { Kind } from '../kind.ts';
 import { workerGroupFormat } from './format/format.ts';
+import { electionSpace } from './hunt/election-space.ts';
 import type { WorkerGroup } from './install-worker-group.ts';
 import { workerGroupKind } from './kind.ts';
 import type { ElectionSummary, RunElection } from './measure/election-metrics.ts';
@@ -37,6 +38,7 @@ export const workerGroup: Kind = {
   ...workerGroupKind,
   format: workerGroupFormat,
   report: workerGroupReport,
+  hunt: { space: electionSpace },
   checks: workerGroupChecks,
   invariants: [leaseGap, leaseTakeover, fencing, mutualExclusion],
   alias: 'workerGroups',

@@ -7,7 +7,6 @@ import { constantSpec } from '../../core/distributions/distribution.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
 import { SECOND } from '../../core/time.ts';
 import type { FaultSpec } from '../../faults/fault.ts';
-import { isMembership } from '../../kinds/membership/membership.ts';
 import type { RunResult } from '../../measure/result.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -113,7 +112,7 @@ const scenarioWith = (
   faults: readonly DrawnFault[],
 ): Scenario => ({
   ...scenario,
-  services: scenario.services.map((service) => (isMembership(service) ? { ...service, detector, options } : service)),
+  services: scenario.services.map((service) => ('detector' in service ? { ...service, detector, options } : service)),
   faults: faults.map(
     ({ kind, node: affected, at, seconds }, index): FaultSpec => ({
       name: `${kind}#${index + 1}`,

@@ -7,7 +7,6 @@ import { constantSpec } from '../../core/distributions/distribution.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
 import { SECOND } from '../../core/time.ts';
 import type { FaultSpec } from '../../faults/fault.ts';
-import { isWorkerGroup } from '../../kinds/worker-group/worker-group.ts';
 import type { RunResult } from '../../measure/result.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -114,7 +113,7 @@ const scenarioWith = (
   faults: readonly DrawnFault[],
 ): Scenario => ({
   ...scenario,
-  services: scenario.services.map((service) => (isWorkerGroup(service) ? { ...service, election, options } : service)),
+  services: scenario.services.map((service) => ('election' in service ? { ...service, election, options } : service)),
   faults: faults.map(
     ({ kind, worker, at, seconds }, index): FaultSpec => ({
       name: `${kind}#${index + 1}`,

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createFindingGroups } from '../../../src/campaigns/hunt/finding-groups.ts';
-import { fixedOptions } from '../../../src/campaigns/hunt/fixed-options.ts';
 import { openFindingFiles } from '../../../src/campaigns/hunt/hunt-files.ts';
+import type { ShrinkAnswer } from '../../../src/campaigns/hunt/hunt-tasks.ts';
 import { HANG } from '../../../src/campaigns/hunt/hunt-threads.ts';
-import type { ShrinkAnswer } from '../../../src/campaigns/hunt/hunt-worker.ts';
 import { openHuntJournal } from '../../../src/campaigns/journal/hunt-journal.ts';
 import type { Finding } from '../../../src/hunt/finding.ts';
+import { writtenKeys } from '../../../src/hunt/fixed-options.ts';
 import type { Plan } from '../../../src/hunt/plan.ts';
 
 const KEY = { version: '1', engine: 'e', protocol: 'raft', settings: '{}', seed: 1, code: 'a' };
@@ -146,8 +146,8 @@ describe('groups of findings', () => {
 describe('fixed options', () => {
   it('are those that the file sets, also to what they are anyway', () => {
     const text = 'x: &o {preVote: true}\nservices: {store: {options: {<<: *o, readMode: lease}}, other: {}}';
-    expect(fixedOptions(text, 'store').sort()).toEqual(['preVote', 'readMode']);
-    expect(fixedOptions(text, 'other')).toEqual([]);
-    expect(fixedOptions('services: [a]', 'store')).toEqual([]);
+    expect(writtenKeys(text, 'store', 'options').sort()).toEqual(['preVote', 'readMode']);
+    expect(writtenKeys(text, 'other', 'options')).toEqual([]);
+    expect(writtenKeys('services: [a]', 'store', 'options')).toEqual([]);
   });
 });

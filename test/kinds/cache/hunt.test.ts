@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { cacheSpace } from '../../../src/campaigns/hunt/cache-space.ts';
 import { NO_MESSAGES } from '../../../src/hunt/discover-message-kinds.ts';
 import { buildPlan } from '../../../src/hunt/plan-source.ts';
 import { planToScenario } from '../../../src/hunt/plan-to-scenario.ts';
 import { runPlan } from '../../../src/hunt/run-plan.ts';
+import { cacheSpace } from '../../../src/kinds/cache/hunt/cache-space.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
 import { compiled } from '../../scenario/describe-system.ts';
@@ -34,7 +34,7 @@ describe('a hunt of a cache', () => {
   it('keeps the settings of the file, and refuses a cache that promises nothing', () => {
     const space = (keys: string) => {
       const text = `duration: 1s\nservices: {front: {kind: cache, origin: db, capacity: 5, ${keys}}, db: {kind: external}}`;
-      return cacheSpace(compiled(text), text);
+      return cacheSpace.choose({ scenario: compiled(text), file: 'cache.yaml', text });
     };
     expect(space('mode: look-aside')).toEqual({ protocol: 'cache', options: { mode: 'look-aside' } });
     expect(space('leases: false')).toContain('nothing to check');

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { allRangePlacements } from '../../../src/campaigns/hunt/range-space.ts';
 import { renderFinding } from '../../../src/hunt/explain/render-finding.ts';
 import type { HuntSpace } from '../../../src/hunt/hunt-space.ts';
 import type { Plan } from '../../../src/hunt/plan.ts';
 import { buildPlan } from '../../../src/hunt/plan-source.ts';
 import { runPlan } from '../../../src/hunt/run-plan.ts';
 import { createTrace } from '../../../src/kernel/trace.ts';
+import { allRangePlacements } from '../../../src/kinds/sharded-store/hunt/range-space.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import { checkRun } from '../../../src/verify/check-run.ts';

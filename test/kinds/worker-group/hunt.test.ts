@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { clientGo } from '../../../src/algorithms/election/client-go.ts';
 import type { CandidateEnvironment, ElectionRecipe } from '../../../src/algorithms/election/election.ts';
 import { electionRecipes, withElection } from '../../../src/algorithms/election/registry.ts';
-import { electionSpace } from '../../../src/campaigns/hunt/election-space.ts';
 import { MILLISECOND, SECOND } from '../../../src/core/time.ts';
 import { drawPlan } from '../../../src/hunt/draw-plan.ts';
 import { satisfiesFaultModel } from '../../../src/hunt/enforce-fault-model.ts';
@@ -14,6 +13,7 @@ import type { Plan, PlannedFault } from '../../../src/hunt/plan.ts';
 import { planToScenario } from '../../../src/hunt/plan-to-scenario.ts';
 import { runPlan } from '../../../src/hunt/run-plan.ts';
 import { shrinkViolation } from '../../../src/hunt/shrink/shrink-violation.ts';
+import { electionSpace } from '../../../src/kinds/worker-group/hunt/election-space.ts';
 import { needsFence } from '../../../src/kinds/worker-group/hunt/needs-fence.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
@@ -108,7 +108,8 @@ it('a leader that does not stop is found, made small, told and replayed', async 
 
 it('a file is about its recipe unless clients call its store, and fixes the options that it writes', () => {
   const shipped = readFileSync(new URL('../../../scenarios/hunt/election.yaml', import.meta.url), 'utf8');
-  const of = (text: string, wanted?: string) => electionSpace(read(text), () => text, wanted);
+  const of = (text: string, wanted?: string) =>
+    electionSpace.choose({ scenario: read(text), file: 'election.yaml', text, wanted });
   const fixed = shipped.replace('election: client-go', 'election: {client-go: {leaseDuration: 15s}}');
   expect(of(fixed)).toEqual({ protocol: 'client-go', options: { leaseDuration: 15 * SECOND } });
   expect(of(fixed, 'chubby')).toEqual({ protocol: 'chubby', options: {} });

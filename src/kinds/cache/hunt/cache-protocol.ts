@@ -30,5 +30,3 @@ export const cacheProtocol = {
     };
   },
 };
-
-export const isCacheHunt = (protocol: string): boolean => protocol === CACHE;

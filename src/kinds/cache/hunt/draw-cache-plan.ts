@@ -19,7 +19,7 @@ const CLIENTS = 2;
 
 /** With `near`, the run repeats that plan up to where it met something rare, and continues in another way. */
 export function drawCachePlan(space: HuntSpace, seed: number, near?: MutationBase): Plan {
-  const draw = createDraw(randomStream(seed, 'kinds/cache/hunt'));
+  const draw = createDraw(randomStream(seed, 'hunt/caches'));
   const plan = near?.plan ?? drawConfiguration(space, seed, draw);
   const from = Math.min(near?.reached ?? 0, 3 * SECOND);
   const kept = <T extends { readonly at: Micros }>(list: readonly T[]): T[] => list.filter(({ at }) => at < from);

@@ -51,7 +51,7 @@ interface Scene {
 
 /** With `near`, the run repeats that plan up to where it met something rare, and continues in another way. */
 export function drawRangePlan(space: HuntSpace, seed: number, near?: MutationBase): Plan {
-  const draw = createDraw(randomStream(seed, 'kinds/sharded-store/hunt'));
+  const draw = createDraw(randomStream(seed, 'hunt/ranges'));
   const configuration = near?.plan ?? drawConfiguration(space, seed, draw);
   const timing = timingOf(defaultValues(huntedAlgorithm(space.protocol).options, configuration.options), configuration);
   const { timeout } = timing;

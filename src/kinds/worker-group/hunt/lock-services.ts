@@ -6,7 +6,7 @@ import { constantSpec } from '../../../core/distributions/distribution.ts';
 import { defaultValues } from '../../../core/parameters.ts';
 import { MILLISECOND } from '../../../core/time.ts';
 import { huntedAlgorithm } from '../../../hunt/hunted-algorithm.ts';
-import { type Plan, STORE, WORKERS } from '../../../hunt/plan.ts';
+import { type Plan, STORE } from '../../../hunt/plan.ts';
 import { defaultService } from '../../../scenario/print/default-values.ts';
 import { storeKind } from '../../replicated-store/kind.ts';
 import type { ReplicatedStoreSpec } from '../../replicated-store/store-spec.ts';
@@ -15,6 +15,8 @@ import type { WorkerGroupSpec } from '../worker-group.ts';
 import { leaseTerms } from './lease-terms.ts';
 import { needsFence } from './needs-fence.ts';
 
+/** The voters of a plan are these workers, and the lock store runs on the machines after them. */
+export const WORKERS = 'workers';
 const REPLICAS = 3;
 /** Heartbeats of the store, and writes of the leader, in the time of a takeover: a long lease costs no more events than a short one. */
 const BEATS = 20;

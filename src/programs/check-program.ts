@@ -1,0 +1,85 @@
+/** A hunt of your own program as a test. It runs in the calling thread. */
+
+import { huntAll } from '../campaigns/hunt/hunt-all.ts';
+import { INLINE_THREAD } from '../campaigns/hunt/hunt-tasks.ts';
+import { learnSpace } from '../campaigns/hunt/hunt-threads.ts';
+import { narrate } from '../hunt/explain/narrate.ts';
+import { recordRun } from '../hunt/explain/record-run.ts';
+import { formatLine } from '../hunt/explain/trace-line.ts';
+import { CannotHunt, chooseScenario, readScenario } from '../hunt/general/hunted-scenario.ts';
+import { planToScenario } from '../hunt/plan-to-scenario.ts';
+import type { SpaceRequest } from '../hunt/search-space.ts';
+import { programKind } from '../kinds/program/kind.ts';
+import type { Violation } from '../measure/result.ts';
+import { loadPlugins } from '../node/plugins/load-plugins.ts';
+import { printScenario } from '../scenario/print/print-scenario.ts';
+import { pluginPath } from './plugin-path.ts';
+
+export interface ProgramCheckOptions {
+  /** The plug-in that registers the program: a URL, or a path relative to the working directory. */
+  readonly plugin: string | URL;
+  /** Its name. Default: the first that the plug-in registers. */
+  readonly program?: string;
+  /** Values for the adapter's options, written as in a scenario file: `{ heartbeat: '50ms' }`. */
+  readonly options?: Readonly<Record<string, string | number | boolean>>;
+  /** Default: 3. */
+  readonly nodes?: number;
+  /** Default: 100. */
+  readonly runs?: number;
+  /** Default: 1. */
+  readonly seed?: number;
+  /** Also inject lost fsyncs, bit rot and disk wipes. Default: false. */
+  readonly beyond?: boolean;
+}
+
+/** A program has violated a property. The message has the shrunk run's trace. */
+export class BrokenProgram extends Error {
+  override readonly name = 'BrokenProgram';
+  readonly violation: Violation;
+  /** A scenario file that `fivenines run --plugin` replays. */
+  readonly scenario: string;
+
+  constructor(violation: Violation, trace: string, scenario: string) {
+    super(`${violation.property}: ${violation.detail}\n\n${trace}`);
+    this.violation = violation;
+    this.scenario = scenario;
+  }
+}
+
+/** Rejects with a `BrokenProgram` at the first violation, after shrinking it. The same options always give the same runs. */
+export async function checkProgram(options: ProgramCheckOptions): Promise<void> {
+  const { plugin, runs = 100, seed = 1, beyond = false } = options;
+  if (!(Number.isInteger(runs) && runs > 0)) throw new RangeError(`runs must be a whole number above 0, not ${runs}`);
+  const file = pluginPath(plugin);
+  await loadPlugins([file]);
+  const { loadedPrograms } = await import('./load-program.ts');
+  const program = options.program ?? [...loadedPrograms.values()].find((each) => each.plugin === file)?.adapter.name;
+  if (program === undefined) throw new RangeError(`${file} registers no program`);
+  const chosen = chooseScenario({ ...scenarioFor(program, options), file: 'checkProgram' });
+  if (typeof chosen !== 'object') throw new CannotHunt(chosen);
+  const space = await learnSpace(INLINE_THREAD, { ...chosen, beyond });
+  const { groups } = await huntAll({
+    space,
+    seed,
+    runs,
+    stopAfter: 1,
+    jobs: 1,
+    threads: INLINE_THREAD,
+    plugins: [file],
+  });
+  if (groups.length === 0) return;
+  const { plan, detail, atSeconds } = groups[0].best;
+  const violation = { property: groups[0].property, seed: plan.seed, atSeconds, detail };
+  const run = recordRun(plan);
+  const trace = run === undefined ? '' : narrate(run).map(formatLine).join('\n');
+  throw new BrokenProgram(violation, trace, printScenario(planToScenario(plan), { comment: 'Found by checkProgram' }));
+}
+
+function scenarioFor(
+  program: string,
+  { options = {}, nodes = 3 }: ProgramCheckOptions,
+): Pick<SpaceRequest, 'scenario' | 'text'> {
+  const services = { app: { kind: programKind.name, program: { [program]: options } } };
+  const text = JSON.stringify({ name: program, duration: '1s', topology: { nodes }, services });
+  return { scenario: readScenario(text), text };
+}
