@@ -267,7 +267,7 @@ const DEFINITIONS = new Map(
  */
 export function metricEntries(): ListEntry[] {
   const names = knownMetrics(
-    [{ name: '<client>', operations: ['<operation>' as 'call'] }],
+    [{ name: '<client>', operations: ['<operation>'] }],
     // Kinds that hold data are listed last.
     [...serviceFormats().values()]
       .sort((a, b) => Number(a.kind.holdsData === true) - Number(b.kind.holdsData === true))

@@ -16,6 +16,12 @@ export type Symptom =
   | 'no-instance'
   /** The caller's circuit breaker refused the call. */
   | 'breaker-open'
+  /** The service's rate limit refused the request. */
+  | 'rate-limit'
+  /** The service had as many connections as it allows. */
+  | 'connection-limit'
+  /** The call ran out of time while it waited for a connection of its caller's connection pool, or mostly because of that wait. */
+  | 'no-connection'
   /** The network let nothing through between the caller and the instance. */
   | 'cut-off'
   /** A service outside the simulated system sent an error reply while it was up. */

@@ -10,6 +10,7 @@ import type { ProtocolEvent } from '../algorithms/protocol-event.ts';
 import type { SkippedKeyWrite } from '../algorithms/replication/replication.ts';
 import type { Micros } from '../core/time.ts';
 import type { CallFailure } from './call-failure.ts';
+import type { CallName } from './call-name.ts';
 import type {
   ExtrapolatedAttemptsObservation,
   ExtrapolatedJobsObservation,
@@ -136,7 +137,7 @@ export interface OperationObservation {
   /** The user whose uptime the operation counts towards, numbered from 0 within the client. */
   readonly user: number;
   /** `call` is a request to a pool of servers. */
-  readonly f: 'read' | 'write' | 'cas' | 'append' | 'delete' | 'call';
+  readonly f: 'read' | 'write' | 'cas' | 'append' | 'delete' | CallName;
   readonly key: string;
   readonly value: unknown;
   /** When it was invoked (equals `time` for `invoke`). */

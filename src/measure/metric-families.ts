@@ -7,6 +7,7 @@ import { backupFamily } from './backups/backup-metrics.ts';
 import { compressionFamily, securityFamily } from './channels/channel-metrics.ts';
 import { configFamily } from './config-changes/config-metrics.ts';
 import { detectionFamily } from './detection/detection-metrics.ts';
+import { endpointFamily } from './endpoint-metrics.ts';
 import { type DeclaredMetric, type MetricFamily, sectionOf, WITHOUT_TOTALS } from './metric-family.ts';
 import { QUANTILE_METRICS } from './metric-meaning.ts';
 import { storeFamily } from './replication/store-metrics.ts';
@@ -61,7 +62,15 @@ export function addMetricFamily(family: MetricFamily): void {
   for (const each of all) families.set(each.section, each);
 }
 
-for (const family of [storeFamily, detectionFamily, backupFamily, configFamily, compressionFamily, securityFamily])
+for (const family of [
+  storeFamily,
+  detectionFamily,
+  backupFamily,
+  configFamily,
+  compressionFamily,
+  securityFamily,
+  endpointFamily,
+])
   addMetricFamily(family);
 
 export interface MeasuredBy {

@@ -9,6 +9,7 @@ import type { ProbePlace } from './availability/probe-log.ts';
 import { userUptime, windowedUptime } from './availability/uptime-curve.ts';
 import { watchCosts } from './changes/cost-of-changes.ts';
 import { watchChanges } from './changes/draw-changes.ts';
+import { measureEndpoints } from './endpoint-metrics.ts';
 import type { RunFastForward } from './fast-forward/fast-forward-result.ts';
 import type { FaultLog } from './incidents/fault-log.ts';
 import { watchDowntime } from './incidents/watch-downtime.ts';
@@ -123,6 +124,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
         lostRequests: downtime.causes.finish(byRequest.errorsByService),
         system: throughput.addTo(system, facts.skippedSeconds > 0),
         ...sections,
+        ...measureEndpoints(histograms, byRequest.unanswered),
         ...(objective === undefined ? {} : { objective: objective(counted) }),
         ...(fastForward === undefined ? {} : { fastForward }),
         ...(alerts === undefined ? {} : { alerts: alerts.finish(incidents, places.length > 0) }),

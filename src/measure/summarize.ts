@@ -16,6 +16,7 @@ import { getOrCreate } from '../core/get-or-create.ts';
 import { createHistogram, type Histogram } from '../core/statistics/histogram.ts';
 import { loadBalance, lorenzCurve } from '../core/statistics/load-balance.ts';
 import { toSeconds, YEAR } from '../core/time.ts';
+import { endpointIn } from '../kernel/call-name.ts';
 import { groupByName, quantilesOf } from './aggregate-runs.ts';
 import { summarizeAlerts } from './alerts/alert-metrics.ts';
 import { summarizeCauses } from './causes/summarize-causes.ts';
@@ -174,8 +175,11 @@ function latencyByClient(runs: readonly RunResult[]): Record<string, Record<stri
   for (const [name, histogram] of merged) {
     // A client's name may hold dots, an operation's does not.
     const dot = name.lastIndexOf('.');
+    const operation = name.slice(dot + 1);
     const real = simulated.get(name) ?? 0;
-    getOrCreate(byClient, name.slice(0, dot), (): Record<string, Quantiles> => ({}))[name.slice(dot + 1)] = {
+    getOrCreate(byClient, name.slice(0, dot), (): Record<string, Quantiles> => ({}))[
+      endpointIn(operation) ?? operation
+    ] = {
       ...quantilesOf(histogram),
       ...(missing[name] > 0 ? { unanswered: missing[name] } : {}),
       ...(real < histogram.count ? { simulated: real } : {}),

@@ -7,8 +7,10 @@ import { detectionAlgorithms } from '../algorithms/detection/registry.ts';
 import { createDistribution } from '../core/distributions/create-distribution.ts';
 import { SECOND } from '../core/time.ts';
 import { formatBytes, formatCount } from '../core/units/format-quantity.ts';
+import { callsPerRequest } from '../services/calls/call-entries.ts';
+import { callFlow, type EndpointLoad, totalOf } from '../services/calls/call-flow.ts';
 import { rulesOf } from '../services/control-plane/platform.ts';
-import { dependenciesOf, isMovable, kindOf, nodesOf } from '../services/registry.ts';
+import { isMovable, kindOf, nodesOf } from '../services/registry.ts';
 import type { ServiceSpec } from '../services/service.ts';
 import type { ArrivalSpec, ClientSpec } from '../workload/client.ts';
 import type { JobClassSpec } from '../workload/job-class.ts';
@@ -161,40 +163,23 @@ const jobEvents = ({ arrivals, tasks }: JobClassSpec, seconds: number): number =
   return (arrivalRate(arrivals) * seconds + listed) * ((tasks.min + tasks.max) / 2) * EVENTS_PER_TASK;
 };
 
+/** A fallback adds no load while nothing fails, but its target does not count as uncalled. */
+const FALLBACK_SHARE = 1e-6;
+
 /**
  * The load that reaches each service, by name, including the calls that pools make. `of` gives a client's load, and the
  * result has the same unit. It assumes no rejections and no retries. A cycle of calls is followed once.
  */
-export const offered = (
+export const offeredByEndpoint = (
   services: readonly ServiceSpec[],
   clients: readonly ClientSpec[],
   of: (client: ClientSpec) => number,
-): ReadonlyMap<string, number> => {
-  const amounts = new Map<string, number>();
-  const byName = new Map(services.map((service) => [service.name, service]));
-  const callsOf = (name: string) => {
-    const service = byName.get(name);
-    return service === undefined ? [] : dependenciesOf(service);
-  };
-  // Callers come before their targets, so each call is followed once. A dense graph has exponentially many paths.
-  const targetsFirst: string[] = [];
-  const visit = (name: string): void => {
-    if (amounts.has(name)) return;
-    amounts.set(name, 0);
-    for (const { target } of callsOf(name)) visit(target);
-    targetsFirst.push(name);
-  };
-  const add = (name: string, amount: number) => amounts.set(name, (amounts.get(name) ?? 0) + amount);
-  for (const client of clients) {
-    visit(client.target);
-    add(client.target, of(client));
-  }
-  for (const name of targetsFirst.reverse()) {
-    const service = byName.get(name);
-    for (const call of callsOf(name)) {
-      const missShare = (service && kindOf(service).missShare?.(service, call, clients)) ?? 1;
-      add(call.target, (amounts.get(name) ?? 0) * call.share * missShare);
-    }
-  }
-  return amounts;
-};
+): ReadonlyMap<string, EndpointLoad> =>
+  callFlow(services, clients, of, (call, service) => {
+    const made = call.isFallback ? FALLBACK_SHARE * call.share : callsPerRequest(call);
+    return made * (kindOf(service).missShare?.(service, call, clients) ?? 1);
+  });
+
+/** As `offeredByEndpoint`, over all endpoints. */
+export const offered = (...of: Parameters<typeof offeredByEndpoint>): ReadonlyMap<string, number> =>
+  new Map([...offeredByEndpoint(...of)].map(([name, load]) => [name, totalOf(load)]));

@@ -1,6 +1,7 @@
 /** Which scenarios get the statistical fast-forward (`simulation/fast-forward/`). */
 
 import type { NodeId } from '../kernel/observation.ts';
+import { whyLimited } from '../services/calls/service-limits.ts';
 import { kindOf, nodesOf } from '../services/registry.ts';
 import type { ClientSpec } from '../workload/client.ts';
 import { rateCurveOf } from '../workload/rate-curve.ts';
@@ -34,6 +35,8 @@ export function whyNoFastForward(scenario: Scenario): string | undefined {
     const fillsUp = (node: NodeId): boolean => Number.isFinite(scenario.topology.nodes[node].machine.disk.capacity);
     if (holdsData === true && nodesOf(spec).some(fillsUp)) return obstacles.diskCapacity(spec.name);
   }
+  const limited = whyLimited(scenario);
+  if (limited !== undefined) return limited;
   if (clients.length + jobs.length === 0) return obstacles.noClients;
   if (verify.linearizability) return obstacles.history;
   return clients.map((client) => obstacleOf(client, scenario)).find((obstacle) => obstacle !== undefined);

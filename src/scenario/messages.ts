@@ -257,6 +257,40 @@ export const messages = {
     }),
   forPoolsOnly: (key: string) =>
     say('conflict', `${key} do not apply to a replicated store`, { expected: 'a pool as target' }),
+  hedgedWrite: (service: string) =>
+    say('conflict', `a hedged write to ${service} would be applied twice`, { expected: 'retry, or hedge on a read' }),
+  noConnectionPool: () =>
+    say('no-effect', 'connectionTimeout has no effect: no call waits for a connection', {
+      expected: 'maxConnections beside it',
+    }),
+  waitsForMore: (waitFor: number, calls: number) =>
+    say(
+      'out-of-range',
+      `it waits for ${count(waitFor)} answers, and makes only ${count(calls)} ${calls === 1 ? 'call' : 'calls'}`,
+      {
+        expected: 'waitFor at or below count',
+      },
+    ),
+  unknownEndpoint: (service: string, name: string, nearest: string | undefined, known: readonly string[]) =>
+    say(
+      'unknown-reference',
+      `${service} has no endpoint ${quote(name)}`,
+      known.length === 0
+        ? { expected: `no endpoint, or \`endpoints\` in a pool: ${service} has none` }
+        : oneOf(known, nearest),
+    ),
+  limitsOnStoreClient: (client: string, store: string) =>
+    say(
+      'conflict',
+      `${client} calls the store ${store} directly, but limits and breakers apply only to the calls of services to a store`,
+      {
+        expected: `a pool between them, with calls: [{target: ${store}}]`,
+      },
+    ),
+  beyondRateLimit: (service: string, rate: string, limit: string) =>
+    say('questionable', `${service} is offered ${rate} requests a second, and its rate limit admits ${limit}`, {
+      expected: 'less load or a higher rateLimit, unless the refusals are intended',
+    }),
   onlyAttempt: () =>
     say('no-effect', 'attemptTimeout has no effect: the only attempt may last until timeout', {
       expected: 'a shorter timeout, or more attempts such as retry: {attempts: 3}',

@@ -5,6 +5,7 @@ import type { Micros } from '../core/time.ts';
 import type { FaultSpec } from '../faults/fault.ts';
 import type { ObjectiveSpec } from '../measure/objective/objective.ts';
 import type { BackupSpec } from '../services/backups/backup-spec.ts';
+import { whyLimited } from '../services/calls/service-limits.ts';
 import type { CompressionSpec } from '../services/channels/compression.ts';
 import type { SecuritySpec } from '../services/channels/security-spec.ts';
 import type { ConfigChangeSpec } from '../services/config-changes/config-change.ts';
@@ -115,6 +116,8 @@ export function whyNeverIdle({
   if (busy !== undefined) return `${busy.name} is a ${busy.kind}, which is never known to be idle`;
   const [obstacle] = services.flatMap((service) => kindOf(service).idle?.obstacle?.(service) ?? []);
   if (obstacle !== undefined) return obstacle;
+  const limited = whyLimited({ services, clients });
+  if (limited !== undefined) return limited;
   for (const client of clients) {
     if (client.kind === 'closed') return `${client.name} sends whenever it has an answer`;
     if (client.kind === 'scripted') return `${client.name} makes calls one by one`;

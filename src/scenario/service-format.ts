@@ -7,7 +7,7 @@ import type { NodePlan } from '../cluster/topology.ts';
 import type { Micros } from '../core/time.ts';
 import type { BaseSpec, ServiceSpec } from '../services/service.ts';
 import type { ServiceKind } from '../services/service-kind.ts';
-import type { ClientSpec } from '../workload/client.ts';
+import type { ClientSpec, EndpointMix } from '../workload/client.ts';
 import type { ClientContext } from './compile/compile-clients.ts';
 import type { Ineffective } from './compile/ineffective-settings.ts';
 import type { MeasuredService } from './compile/known-metrics.ts';
@@ -15,7 +15,7 @@ import type { DraftOf, ServiceContext } from './compile/service-context.ts';
 import type { TopologyIndex } from './compile/topology-index.ts';
 import type { KeyValues } from './decode/record.ts';
 import type { Shape } from './decode/shape.ts';
-import type { CallDraft } from './format/call-policy-shape.ts';
+import type { CallDraft } from './format/call-shape.ts';
 import type { JobDraft } from './format/job-shape.ts';
 import type { PlacementDraft } from './format/placement-fields.ts';
 import type { RecordingDraft } from './format/recording-shape.ts';
@@ -103,6 +103,8 @@ export interface CompiledServices<Draft> extends Omit<ServiceContext, 'formats'>
 export interface OfferedLoad extends Pick<Scenario, 'services' | 'jobs'> {
   /** Requests per second at the peak, from clients and through other services. */
   readonly rate: number;
+  /** Their endpoints. */
+  readonly endpoints: EndpointMix;
   /** See `ServiceFormat.responseTime`. */
   responseTimeOf(service: string): Micros;
   /** The service's name in the file. */
@@ -159,4 +161,6 @@ export const prefixed = (prefix: string, metrics: Iterable<string>): string[] =>
 /** What the arithmetic of a service's load depends on. */
 export interface LoadContext extends Pick<OfferedLoad, 'responseTimeOf'> {
   readonly places: Pick<TopologyIndex, 'nodes'>;
+  /** The endpoints of its requests. Absent: they are not known. */
+  readonly endpoints?: EndpointMix;
 }

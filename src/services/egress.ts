@@ -5,7 +5,24 @@ import type { CallPolicy } from '../algorithms/retry/call-policy.ts';
 import type { Micros } from '../core/time.ts';
 import type { CallFailure } from '../kernel/call-failure.ts';
 import type { NodeId } from '../kernel/observation.ts';
+import type { EndpointMix } from '../workload/client.ts';
 import type { RecordedRequest } from '../workload/keys/recorded-requests.ts';
+
+/** What travels with a request through all tiers. Only scenarios with endpoints or a `oneOf` by share have it. */
+export interface RequestContext {
+  /** The same in every attempt, also if a tier further up has made the retry. */
+  readonly id?: number | undefined;
+  readonly endpoint?: string | undefined;
+}
+
+/** How a failed call has ended, for the statistics of a client. */
+export interface FailedCallEnd {
+  readonly reason: string;
+  /** An attempt got no answer, so the request may have been executed. */
+  readonly isUnknown: boolean;
+}
+
+export type EgressDone = (ok: boolean, failure?: CallFailure, end?: FailedCallEnd) => void;
 
 export interface EgressCall {
   readonly key: number;
@@ -14,6 +31,7 @@ export interface EgressCall {
   readonly priority: number;
   /** The call's time limit, above 0. It never exceeds the remaining time of the server's own caller. */
   readonly timeout: Micros;
+  readonly context?: RequestContext | undefined;
   /** For a cache: overrides `CallSpec.write`. */
   readonly write?: boolean;
   /** For a cache. */
@@ -26,12 +44,14 @@ export interface Egress {
   readonly process: ProcessId;
   /** Further processes on the node that start and stop with it. */
   readonly helpers?: readonly ProcessId[];
+  /** The parts of the policy that the client library or the service implements. `calls/policy/` adds the others. */
+  readonly handles?: readonly ('retry' | 'hedge' | 'rateLimit')[];
   /**
    * `done` may be called at once, and is never called if the machine goes down first. `failure` is evidence for
    * observers; without it, the health of the service explains a failed call. The result is what `inspect` needs to find
    * the call.
    */
-  call(request: EgressCall, done: (ok: boolean, failure?: CallFailure) => void): unknown;
+  call(request: EgressCall, done: EgressDone): unknown;
   /** Why a call in flight has no answer yet. Absent: the health of the service explains it. */
   inspect?(call: unknown): CallFailure | undefined;
 }
@@ -39,14 +59,24 @@ export interface Egress {
 export interface CallSpec extends CallPolicy {
   /** A service of a kind that can be called. */
   readonly target: string;
-  /** The share of requests that make this call, in 0..1. */
+  /** The share of the requests that make this call, in 0..1. With `onEndpoint`: of the requests to that endpoint. */
   readonly share: number;
   /** On a store, a cache or its origin: a write instead of a read. */
   readonly write: boolean;
   /** The call runs in parallel with the previous call instead of after it. */
   readonly parallel: boolean;
-  /** A failure of this call fails the request. */
+  /** A failure of this call fails the request. False for a call that has a fallback. */
   readonly required: boolean;
+  /** Only requests to this endpoint of the caller make the call. */
+  readonly onEndpoint?: string;
+  /** The endpoints of the target. Absent: see `calls/endpoints.ts`. */
+  readonly endpoints?: EndpointMix;
+  /** The call is an alternative of a `oneOf`, which begins at position 0. Each request makes exactly one of them. */
+  readonly choice?: { readonly by: 'share' | 'key'; readonly position: number };
+  /** `count` calls are made at once, and `waitFor` of them must succeed. */
+  readonly fanOut?: { readonly count: number; readonly waitFor: number };
+  /** The call is made only if the one before it in the list has failed. It has the `share` of that one. */
+  readonly isFallback?: true;
 }
 
 /** A process that calls a service. */
@@ -58,5 +88,5 @@ export interface CallerSite {
   readonly node: NodeId;
   /** The position of the node among the caller's nodes. It spreads first attempts over the replicas. */
   readonly index: number;
-  readonly call: CallPolicy & Pick<CallSpec, 'target' | 'write'>;
+  readonly call: CallPolicy & Pick<CallSpec, 'target' | 'write' | 'endpoints'>;
 }

@@ -5,12 +5,14 @@
 
 import { createDistribution } from '../core/distributions/create-distribution.ts';
 import { murmur3 } from '../core/hash.ts';
-import { randomStream } from '../core/random/random-stream.ts';
-import type { Symptom } from '../kernel/call-failure.ts';
+import { randomInteger, randomStream } from '../core/random/random-stream.ts';
+import type { CallFailure, Symptom } from '../kernel/call-failure.ts';
+import { callName } from '../kernel/call-name.ts';
 import { FAILED, UNKNOWN } from '../kernel/observation-columns.ts';
 import { createArrivals } from '../workload/arrivals/create-arrivals.ts';
 import type { ClosedLoop } from '../workload/call-loops.ts';
 import { startClosedLoop, startOpenLoop, startProbe, startScript } from '../workload/call-loops.ts';
+import type { ClientSpec } from '../workload/client.ts';
 import type { ClientLoadShare } from '../workload/client-load-share.ts';
 import { clientLoadShare } from '../workload/client-load-share.ts';
 import { extraRequestSource } from '../workload/extra-request-source.ts';
@@ -18,8 +20,10 @@ import { recordedRequests } from '../workload/keys/recorded-requests.ts';
 import type { ExtraCaller, Load, LoadRhythm } from '../workload/load.ts';
 import { probeKeys } from '../workload/probe-keys.ts';
 import { keyName, RequestSource } from '../workload/request-source.ts';
+import { needsRequestIds, processesOf } from './calls/connect-calls.ts';
+import { pickEndpoint } from './calls/endpoints.ts';
 import type { Client } from './client.ts';
-import type { CallerSite, Egress } from './egress.ts';
+import type { CallerSite, Egress, FailedCallEnd, RequestContext } from './egress.ts';
 import type { ClientSite, InstallContext } from './service-kind.ts';
 
 /** Operation ids are multiples of this plus the id of the calling process, as with other clients. */
@@ -34,24 +38,47 @@ const REFUSALS: ReadonlySet<Symptom | undefined> = new Set<Symptom>([
   'slots',
   'cpu',
   'queue',
+  'rate-limit',
 ]);
+
+/** For a client library that does not say how a call has ended. */
+const endOf = (failure: CallFailure | undefined, isLate: boolean): FailedCallEnd => ({
+  reason: isLate ? 'timeout' : 'failed',
+  isUnknown: isLate || !REFUSALS.has(failure?.symptom),
+});
+
+/** Returns the function that draws the context of the next request, from the stream `context/<client>/<zone>`. */
+function requestContexts(
+  { endpoints }: ClientSpec,
+  { seed, client, zone }: ClientLoadShare,
+  needsIds: boolean,
+): () => RequestContext | undefined {
+  if (endpoints === undefined && !needsIds) return () => undefined;
+  const random = randomStream(seed, `context/${client}/${zone}`);
+  return () => ({ id: randomInteger(random, 1 << 30), endpoint: endpoints && pickEndpoint(endpoints, random()) });
+}
 
 /** Before `cluster.boot`. The stream `writes/<client>/<zone>` decides which requests are writes. */
 export function installCallingClient(
   site: ClientSite,
   connect: (caller: CallerSite) => Egress,
   context: InstallContext,
+  libraries = 1,
 ): Client {
   const { spec, nodes } = site;
   const { name, zones } = spec;
   const machines = zones.map((zone, index) => {
     const node = nodes[index];
-    const egress = connect({ name: `${name}@${zone}`, service: name, node, index, call: { ...spec, write: false } });
-    return { egress, ...startCalls(site, egress, clientLoadShare(context.seed, name, zones, zone), context) };
+    // The client draws the endpoint itself, since it reports by endpoint.
+    const call = { ...spec, write: false, endpoints: undefined };
+    const egresses = Array.from({ length: libraries }, (_, i) =>
+      connect({ name: `${name}@${zone}${i === 0 ? '' : `#${i + 1}`}`, service: name, node, index, call }),
+    );
+    return { egresses, ...startCalls(site, egresses, clientLoadShare(context.seed, name, zones, zone), context) };
   });
   return {
     name,
-    processes: machines.flatMap(({ egress }) => [egress.process, ...(egress.helpers ?? [])]),
+    processes: machines.flatMap(({ egresses }) => processesOf(egresses)),
     loads: machines.flatMap(({ loads }) => loads),
     pending: () => machines.reduce((sum, machine) => sum + machine.pending(), 0),
     waiting: () => [],
@@ -60,9 +87,9 @@ export function installCallingClient(
 
 function startCalls(
   { spec, nodes, firstSession, keySpace }: ClientSite,
-  egress: Egress,
+  egresses: readonly Egress[],
   share: ClientLoadShare,
-  { kernel, trace }: InstallContext,
+  { kernel, trace, system }: InstallContext,
 ): { readonly loads: readonly Load[]; pending(): number } {
   const { client, zone } = share;
   const source = new RequestSource(spec, share, { kind: 'constant', value: 0 });
@@ -72,9 +99,15 @@ function startCalls(
     probe: spec.kind === 'probe',
     node: nodes[spec.zones.indexOf(zone)],
     zone,
-    f: 'call',
+    f: callName(spec.endpoints?.length === 1 ? spec.endpoints[0].name : undefined),
   } as const;
   const writes = randomStream(share.seed, `writes/${client}/${zone}`);
+  const [{ process }] = egresses;
+  const deal = randomStream(share.seed, `deal/${client}/${zone}`);
+  const nextEgress = (): Egress => egresses[egresses.length === 1 ? 0 : randomInteger(deal, egresses.length)];
+  const nextContext = requestContexts(spec, share, needsRequestIds(system));
+  // A probe is one series of ticks, whatever endpoints they have.
+  const isMixed = !self.probe && (spec.endpoints?.length ?? 0) > 1;
   const nextRecorded = recordedRequests(spec.keys, share);
   let serial = 0;
   let pending = 0;
@@ -86,10 +119,12 @@ function startCalls(
     const recorded = nextRecorded?.();
     const user = asking ?? source.users[row];
     const key = probed ?? keyName(source.keys[row]);
-    const id = ++serial * SERIAL_UNIT + egress.process;
+    const id = ++serial * SERIAL_UNIT + process;
+    const context = nextContext();
     const operation = {
       kind: 'operation',
       ...self,
+      f: isMixed ? callName(context?.endpoint) : self.f,
       id,
       user,
       key,
@@ -99,7 +134,7 @@ function startCalls(
     } as const;
     trace.publish({ ...operation, time: kernel.now, type: 'invoke' });
     pending++;
-    egress.call(
+    nextEgress().call(
       {
         key: murmur3(key),
         session: firstSession + user,
@@ -107,11 +142,12 @@ function startCalls(
         timeout: spec.timeout,
         write: recorded?.isWrite ?? write,
         recorded,
+        context,
       },
-      (ok, failure) => {
+      (ok, failure, end) => {
         pending--;
-        const reason = kernel.now - operation.invokedAt < spec.timeout ? 'failed' : 'timeout';
-        const type = reason === 'failed' && REFUSALS.has(failure?.symptom) ? 'fail' : 'info';
+        const { reason, isUnknown } = end ?? endOf(failure, kernel.now - operation.invokedAt >= spec.timeout);
+        const type = isUnknown ? 'info' : 'fail';
         trace.publish({ ...operation, time: kernel.now, ...(ok ? { type: 'ok' } : { type, reason, failure }) });
         loop?.completed(user);
       },
@@ -125,11 +161,18 @@ function startCalls(
       const { key, user, priority, write } = nextExtra();
       const deadline = kernel.now + spec.timeout;
       pending++;
-      egress.call({ key, session: firstSession + user, priority, timeout: spec.timeout, write }, (ok, failure) => {
+      const call = {
+        key,
+        session: firstSession + user,
+        priority,
+        timeout: spec.timeout,
+        write,
+        context: nextContext(),
+      };
+      nextEgress().call(call, (ok, failure, end) => {
         pending--;
-        const reason = kernel.now < deadline ? 'failed' : 'timeout';
-        const change = reason === 'failed' && REFUSALS.has(failure?.symptom) ? FAILED : UNKNOWN;
-        done(ok ? undefined : { change, reason, failure });
+        const { reason, isUnknown } = end ?? endOf(failure, kernel.now >= deadline);
+        done(ok ? undefined : { change: isUnknown ? UNKNOWN : FAILED, reason, failure });
       });
     },
   };
@@ -149,10 +192,15 @@ function startCalls(
       startScript(
         kernel,
         spec.operations,
-        () => egress.process,
+        () => process,
         (f, key, user) => request(user, key, f === 'write'),
       );
   }
-  const loads = rhythm === undefined ? [] : [{ ...rhythm, client, zone, probe: self.probe, mix: { call: 1 }, extra }];
+  const mix = isMixed
+    ? Object.fromEntries(spec.endpoints?.map(({ name, share }) => [callName(name), share]) ?? [])
+    : { [self.f]: 1 };
+  // Extra requests are all counted under one operation.
+  const load = { client, zone, probe: self.probe, mix, extra: isMixed ? undefined : extra };
+  const loads = rhythm === undefined ? [] : [{ ...rhythm, ...load }];
   return { loads, pending: () => pending };
 }

@@ -11,6 +11,7 @@ import type { KeySpace } from '../workload/probe-keys.ts';
 import { ONE_PARTITION } from '../workload/probe-keys.ts';
 import { coveringDeletions } from './backups/damaged-keys.ts';
 import { CallCounter } from './call-counter.ts';
+import { CallPolicies } from './calls/policy/call-policies.ts';
 import type { Client } from './client.ts';
 import type { CallerSite, Egress } from './egress.ts';
 import { installCallingClient } from './install-calling-client.ts';
@@ -47,6 +48,7 @@ export interface ServiceInstaller extends Pick<InstallContext, 'service'> {
 export function createServiceInstaller({ callEnded, host, period, ...world }: InstallerOptions): ServiceInstaller {
   const { kernel, system, gates } = world;
   const services = new Map<string, Service>();
+  const policies = new CallPolicies();
   const callCounters = new Map<string, CallCounter>();
   const meters = new Map<string, MetricMeter>();
   const context: InstallContext & { connect(caller: CallerSite, cluster: Cluster): Egress } = {
@@ -63,7 +65,8 @@ export function createServiceInstaller({ callEnded, host, period, ...world }: In
     },
     connect(caller, cluster?: Cluster) {
       const { target, callable } = findCallable(system, caller.service, caller.call.target);
-      const egress = callable.connect(target, caller, cluster ? { ...context, cluster } : context);
+      const own = cluster ? { ...context, cluster } : context;
+      const egress = policies.apply(callable.connect(target, caller, own), caller, target, own);
       const counter = getOrCreate(callCounters, target.name, () => new CallCounter());
       return {
         ...egress,
@@ -109,11 +112,11 @@ export function createServiceInstaller({ callEnded, host, period, ...world }: In
         ...world.cluster,
         addProcess: (plan) => world.cluster.addProcess({ ...plan, daemon: true }),
       }),
-    installClients: () => installClients(context),
+    installClients: () => installClients(context, policies),
   };
 }
 
-function installClients(context: InstallContext): Client[] {
+function installClients(context: InstallContext, policies: CallPolicies): Client[] {
   const { system } = context;
   let sessions = 0;
   return system.clients.map((spec) => {
@@ -124,9 +127,11 @@ function installClients(context: InstallContext): Client[] {
     const keySpace = spec.kind === 'probe' ? keySpaceOf(system, spec.target) : ONE_PARTITION;
     const site: ClientSite = { spec, nodes, firstSession: sessions, keySpace };
     sessions += spec.users;
+    const connect = (caller: CallerSite): Egress =>
+      policies.apply(callable.connect(target, caller, context), caller, target, context);
     return (
       callable.installClient?.(target, site, context) ??
-      installCallingClient(site, (caller) => callable.connect(target, caller, context), context)
+      installCallingClient(site, connect, context, callable.librariesPerClient?.(target))
     );
   });
 }
@@ -138,7 +143,7 @@ function probePaths({ clients, services }: SystemSpec, spec: BaseSpec): SessionP
     end += client.users;
     if (client.kind !== 'probe' || client.path === undefined) return [];
     const shareOf = probeShares(client.path, callGraphOf(services));
-    return { first: end - client.users, end, makes: dependenciesOf(spec).map((call) => shareOf(call) === 1) };
+    return { first: end - client.users, end, shares: dependenciesOf(spec).map(shareOf) };
   });
 }
 

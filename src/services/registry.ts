@@ -4,6 +4,7 @@ import { addToRegistry } from '../core/add-to-registry.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import { addMetricFamily } from '../measure/metric-families.ts';
 import { registerInvariant } from '../verify/invariants.ts';
+import { entriesOf } from './calls/call-entries.ts';
 import type { CallSpec } from './egress.ts';
 import type { CallGraph } from './probe-path.ts';
 import { registerRepairAction } from './repair/actions.ts';
@@ -43,6 +44,10 @@ export function callGraphOf(services: readonly BaseSpec[]): CallGraph {
   };
   return {
     callsOf: (name) => of(name, dependenciesOf) ?? [],
+    alternativesOf(call) {
+      const entries = entriesOf(services.map(dependenciesOf).find((calls) => calls.includes(call)) ?? []);
+      return entries.map((entry) => entry.map((option) => option.call)).find((calls) => calls.includes(call)) ?? [call];
+    },
     isKeyed: (name) => of(name, kindOf)?.callable?.keyed === true,
   };
 }

@@ -129,6 +129,8 @@ export interface Callable<Spec extends BaseSpec> {
   connect(spec: Spec, caller: CallerSite, context: InstallContext): Egress;
   /** Installs a client that is specialized for this kind. Absent or undefined: the client makes its calls through `connect`. */
   installClient?(spec: Spec, client: ClientSite, context: InstallContext): Client | undefined;
+  /** How many client libraries share the requests of each client machine. Absent: one. */
+  librariesPerClient?(spec: Spec): number;
   /** Whether it tells reads from writes, although it is not `keyed`. Absent: it does not. */
   takesWrites?(spec: Spec): boolean;
   /** Why its calls fail, besides the reasons of client libraries. Each is a metric `errors.<reason>`. */

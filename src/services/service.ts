@@ -7,7 +7,9 @@ import type { NodeId } from '../kernel/observation.ts';
 import type { SlotUse } from '../measure/causes/watch-system.ts';
 import type { HealthContext, HealthLog } from '../measure/incidents/health.ts';
 import type { HistoryVerdict, Violation } from '../measure/result.ts';
+import type { EndpointMix } from '../workload/client.ts';
 import type { JobClassSpec } from '../workload/job-class.ts';
+import type { ServiceLimits } from './calls/service-limits.ts';
 import type { ManagedService } from './control-plane/managed-service.ts';
 import type { MembershipGroup } from './detection/member-group.ts';
 import type { Extrapolator, ExtrapolatorContext } from './extrapolation/extrapolator.ts';
@@ -23,6 +25,9 @@ import type { SteadyState } from './steady-state.ts';
 export interface BaseSpec {
   readonly kind: string;
   readonly name: string;
+  /** Its named operations, with their shares of the requests that name none. */
+  readonly endpoints?: EndpointMix;
+  readonly limits?: ServiceLimits;
 }
 
 /** The specification of each built-in kind by its name. Each kind adds its own. */

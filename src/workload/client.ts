@@ -65,12 +65,17 @@ export type KeySpec =
       readonly ttls?: readonly Micros[];
     };
 
+/** Endpoints of a service, with shares that add up to 1. */
+export type EndpointMix = readonly { readonly name: string; readonly share: number }[];
+
 interface ClientBase extends CallPolicy {
   readonly name: string;
   /** The service it calls. */
   readonly target: string;
   /** The zones of the client's machines, one machine in each. Arrivals and users are spread over them evenly. */
   readonly zones: readonly string[];
+  /** Absent: the target offers no endpoints. */
+  readonly endpoints?: EndpointMix;
   readonly keys: KeySpec;
   /** Weights by operation; they add up to 1. */
   readonly mix: Readonly<Partial<Record<OperationName, number>>>;
@@ -113,3 +118,7 @@ export type ClientSpec =
   | (ClientBase & { readonly kind: 'scripted'; readonly operations: readonly ScriptedOperation[] })
   /** `concurrency` callers, each of which waits for its answer and thinks before the next call. */
   | (ClientBase & { readonly kind: 'closed'; readonly concurrency: number; readonly think: DistributionSpec });
+
+/** The endpoints by which the client's requests are reported; undefined if they are all `call`. A probe is one series of ticks. */
+export const endpointsOfClient = (client: ClientSpec | undefined): string[] | undefined =>
+  client?.kind === 'probe' && client.endpoints?.length !== 1 ? undefined : client?.endpoints?.map(({ name }) => name);

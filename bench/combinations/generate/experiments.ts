@@ -5,6 +5,7 @@
 
 import fc from 'fast-check';
 import { addBandwidths } from './bandwidths.ts';
+import { addCallGraphs } from './call-graphs.ts';
 import { addBadRelease, addChanges } from './changes.ts';
 import { addClientCrash, addClients } from './clients.ts';
 import { createDraw, type Draw, type Mapping } from './draw.ts';
@@ -139,6 +140,7 @@ function drawExperiment(draw: Draw, only: ConditionsName | undefined): Experimen
   if (draw.chance(0.05)) addRole(draw, system);
   addClientCrash(draw, system);
   addBandwidths(draw, system, constraints);
+  if (draw.chance(0.5)) addCallGraphs(draw, system, constraints);
   conditions.finish?.(draw, system);
   return { conditions: name, seed, system };
 }

@@ -14,8 +14,31 @@ export interface CallPolicy {
   /** How long an attempt waits for a machine that does not answer its connection. Absent: as for a response. For calls to pools only. */
   readonly connectTimeout?: Micros;
   readonly retry: RetrySpec;
-  /** For calls to pools only. */
   readonly hedge?: HedgeSpec;
+  readonly circuitBreaker?: CircuitBreakerSpec;
+  readonly connections?: ConnectionPoolSpec;
+}
+
+/** A caller's connections to one service. Each attempt in flight holds one, and the others wait in the order of their arrival. */
+export interface ConnectionPoolSpec {
+  readonly max: number;
+  /** The longest wait for a connection. Infinity: the attempt's own timeout ends the wait. */
+  readonly timeout: Micros;
+}
+
+/** One for each caller, over the whole service (Nygard, "Release It!", 2007, §5.2): closed → open → half-open. */
+export interface CircuitBreakerSpec {
+  readonly window: Micros;
+  /** The minimum number of responses in the window before the breaker may open. */
+  readonly minimum: number;
+  /** Share of failures in the window at which it opens. */
+  readonly failures: number;
+  /** How long it stays open. */
+  readonly open: Micros;
+  /** Requests let through half-open; all must succeed to close it. */
+  readonly probes: number;
+  /** The maximum number of requests that a caller may have in flight; Infinity for no limit. */
+  readonly maxInFlight: number;
 }
 
 export interface RetrySpec {

@@ -33,7 +33,7 @@ export function describeCall({ f, key, value }: Pick<OperationObservation, 'f' |
       return `append of ${shown(value)} to ${key}`;
     case 'write':
       return `write of ${shown(value)} to ${key}`;
-    case 'call':
+    default:
       return `call about ${key}`;
   }
 }

@@ -66,6 +66,7 @@ function lookAside(
   let current: { readonly caller: unknown; readonly calls: CachedCalls } | undefined;
   return {
     process: servers.egress.process,
+    handles: servers.egress.handles,
     helpers: origins.flatMap(({ egress }) => [egress.process, ...(egress.helpers ?? [])]),
     call(request, done) {
       const caller = servers.caller.living();

@@ -119,7 +119,14 @@ class CacheServerCalls implements ServerCalls {
     const isWrite = op === 'write';
     const { jobs } = this.plan;
     const timeout = jobs.timeLeft(job, this.place.now());
-    const request = { key: jobs.key(job), session: jobs.session(job), priority: jobs.priority(job), timeout, recorded };
+    const request = {
+      key: jobs.key(job),
+      session: jobs.session(job),
+      priority: jobs.priority(job),
+      timeout,
+      recorded,
+      context: jobs.context(job),
+    };
     let name: string | undefined;
     let isOver = false;
     const call = this.cached.call(request, isWrite, this.origins[Number(isWrite)], via, (outcome) => {

@@ -16,7 +16,7 @@ export interface OriginLink {
 }
 
 export interface CachedCall
-  extends Pick<EgressCall, 'key' | 'session' | 'priority' | 'recorded'>,
+  extends Pick<EgressCall, 'key' | 'session' | 'priority' | 'recorded' | 'context'>,
     Pick<RecordedRequest, 'writes'> {
   readonly origin: OriginLink;
   /** On the caller's clock. */
@@ -74,7 +74,7 @@ export class CachedCalls {
   /** `done` may be called at once. */
   call(request: EgressCall, isWrite: boolean, origin: OriginLink, passed: readonly string[], done: Done): CachedCall {
     const { cache } = this;
-    const { key, session, priority, recorded } = request;
+    const { key, session, priority, recorded, context } = request;
     const now = this.place.now();
     const [deadline, waitsUntil] = [now + request.timeout, now + Math.min(request.timeout, origin.timeout) / 2];
     const via = passed.length === 0 ? this.onlySelf : [...passed, cache.name];
@@ -83,6 +83,7 @@ export class CachedCalls {
       session,
       priority,
       recorded,
+      context,
       writes: recorded?.writes,
       origin,
       deadline,
@@ -122,7 +123,7 @@ export class CachedCalls {
   private callOrigin(call: CachedCall, op: 'read' | 'write', isBackground: boolean, done: Done): void {
     const { spec, source, log, world, meter, steadiness, sizeOf } = this.cache;
     const { node, simulatedClock } = this.place;
-    const { key, session, priority, via, origin } = call;
+    const { key, session, priority, via, origin, context } = call;
     const timeout = Math.min(origin.timeout, isBackground ? origin.timeout : call.deadline - this.place.now());
     const [since, version] = [simulatedClock.now, log.version];
     const unanswered = (timedOut: boolean): CallFailure => ({
@@ -145,7 +146,7 @@ export class CachedCalls {
     if (isSource) for (const name of via) world.caches.get(name)?.meter.add('sourceCalls');
     let handle: unknown;
     call.waitsFor = () => origin.egress.inspect?.(handle) ?? unanswered(true);
-    handle = origin.egress.call({ key, session, priority, timeout, exchange, valueBytes }, (ok, failure) => {
+    handle = origin.egress.call({ key, session, priority, timeout, exchange, valueBytes, context }, (ok, failure) => {
       call.waitsFor = undefined;
       if (op === 'read') steadiness.filled(ok);
       if (ok) done({ ok, version: exchange.reply?.version ?? (op === 'read' ? version : log.version) });

@@ -3,6 +3,7 @@
  * rates, and routed through pools and tiers as real ones are. They take no time, count in no metric, and fail only if access
  * control denies them.
  */
+
 import { balancingAlgorithms } from '../../algorithms/balancing/registry.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
@@ -10,8 +11,12 @@ import { murmur3 } from '../../core/hash.ts';
 import { type RandomStream, randomInteger, randomStream } from '../../core/random/random-stream.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
 import { permissionsOf } from '../../services/access/access-spec.ts';
+import { type CallEntry, entriesOf, keySaltOf, pickOption, placeOf } from '../../services/calls/call-entries.ts';
+import { arrivingMix, isMadeOn, NO_ENDPOINT, pickEndpoint, sentMix } from '../../services/calls/endpoints.ts';
+import { branchKey } from '../../services/calls/fan-out.ts';
+import type { CallSpec } from '../../services/egress.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
-import type { ClientSpec, KeySpec } from '../../workload/client.ts';
+import type { ClientSpec, EndpointMix, KeySpec } from '../../workload/client.ts';
 import { createKeyChooser } from '../../workload/keys/create-key-chooser.ts';
 import { rateCurveOf } from '../../workload/rate-curve.ts';
 import { keyName } from '../../workload/request-source.ts';
@@ -43,6 +48,7 @@ export class TrafficReplay {
   private readonly world: CacheWorld;
   private readonly context: InstallContext;
   private readonly random: RandomStream;
+  private readonly entries = new Map<string, readonly CallEntry[]>();
   private readonly hops = new Map<string, Hop>();
   private readonly clients: readonly { readonly spec: ClientSpec; readonly nextKey: () => number }[];
   private isWarming = false;
@@ -115,7 +121,8 @@ export class TrafficReplay {
       while (left >= 0 && client < rates.length - 1) left -= rates[++client];
       const { spec, nextKey } = this.clients[client];
       const zone = spec.zones[randomInteger(this.random, spec.zones.length)];
-      this.call(spec.name, spec.target, zone, murmur3(keyName(nextKey())), this.random() < (spec.writeShare ?? 0));
+      const key = murmur3(keyName(nextKey()));
+      this.call(spec.name, spec.target, zone, key, this.random() < (spec.writeShare ?? 0), spec.endpoints);
       if (made % BATCH === 0 && made > 5 * BATCH && verdicts().every(([, verdict]) => verdict !== undefined)) break;
     }
     return verdicts();
@@ -130,29 +137,58 @@ export class TrafficReplay {
   }
 
   /** Returns the version of the answer, or undefined if the request is denied. */
-  private call(caller: string, target: string, zone: string, key: number, isWrite: boolean): number | undefined {
+  private call(
+    caller: string,
+    target: string,
+    zone: string,
+    key: number,
+    isWrite: boolean,
+    sent?: EndpointMix,
+  ): number | undefined {
     const log = this.world.logs.get(target);
     const hop = this.hops.get(target);
     const lookAside = hop?.cache?.spec.mode === 'look-aside' ? hop.cache.spec : undefined;
     if (!this.permits(caller, target, isWrite))
-      return lookAside && this.call(caller, lookAside.origin, zone, key, isWrite);
+      return lookAside && this.call(caller, lookAside.origin, zone, key, isWrite, sent);
     if (isWrite) log?.record(key, this.world.now());
     const server =
       hop === undefined ? NO_SERVER : getOrCreate(hop.routes, zone, () => this.routeOf(hop.pool, zone))(key);
     if (hop === undefined || server === NO_SERVER) return log?.version ?? 0;
     const { pool, cache } = hop;
     if (cache !== undefined && cache.spec.mode !== 'local')
-      return this.through(lookAside ? caller : target, cache, server, key, isWrite);
-    for (const { target: next, share, write } of pool.spec.calls) {
-      if (share < 1 && this.random() >= share) continue;
-      if (next === cache?.spec.origin) this.through(target, cache, server, key, write);
-      else this.call(target, next, pool.servers[server].zone, key, write);
+      return this.through(lookAside ? caller : target, cache, server, key, isWrite, sent);
+    const mix = sent && arrivingMix(pool.spec, sent);
+    const endpoints = mix ?? pool.spec.endpoints;
+    const endpoint = endpoints === undefined ? NO_ENDPOINT : pickEndpoint(endpoints, this.random());
+    for (const entry of getOrCreate(this.entries, target, () => entriesOf(pool.spec.calls))) {
+      const call = isMadeOn(endpoint, entry[0].call) ? this.choose(entry, key) : undefined;
+      if (call === undefined) continue;
+      const passed = endpoint === NO_ENDPOINT ? call.endpoints : sentMix(pool.spec, endpoint, call);
+      if (call.target === cache?.spec.origin) this.through(target, cache, server, key, call.write, passed);
+      else {
+        for (let branch = 0; branch < (call.fanOut?.count ?? 1); branch++)
+          this.call(target, call.target, pool.servers[server].zone, branchKey(key, branch), call.write, passed);
+      }
     }
     return log?.version ?? 0;
   }
 
+  /** Nothing fails in a replay, so it makes no fallback. */
+  private choose(entry: CallEntry, key: number): CallSpec | undefined {
+    const [{ call }] = entry;
+    if (call.share === 1) return call;
+    return pickOption(entry, call.choice?.by === 'key' ? placeOf(key, keySaltOf(entry)) : this.random())?.call;
+  }
+
   /** `caller` is the identity that calls the origin. */
-  private through(caller: string, cache: PoolCache, server: number, key: number, isWrite: boolean): number | undefined {
+  private through(
+    caller: string,
+    cache: PoolCache,
+    server: number,
+    key: number,
+    isWrite: boolean,
+    sent: EndpointMix | undefined,
+  ): number | undefined {
     const { origin, writes, start, ttl } = cache.spec;
     const { period } = this;
     const held = cache.servers[server];
@@ -160,7 +196,7 @@ export class TrafficReplay {
     const node = staysEmpty ? undefined : held?.node;
     const found = isWrite ? undefined : node?.find(key);
     if (found?.state === 'fresh') return found.version;
-    const version = this.call(caller, origin, cache.pool.servers[server].zone, key, isWrite);
+    const version = this.call(caller, origin, cache.pool.servers[server].zone, key, isWrite, sent);
     if (version === undefined) return undefined;
     // The replay begins abruptly. Without random ages, the entries that it fills first would expire in waves ever after.
     const isFirstFill = period.length > 2 * ttl && this.world.now() < period.start + ttl;

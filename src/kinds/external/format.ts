@@ -11,9 +11,9 @@ import { longRecord, record, required, withDefault } from '../../scenario/decode
 import { choice } from '../../scenario/decode/scalars.ts';
 import { type Decoded, located } from '../../scenario/decode/shape.ts';
 import { serviceKindField } from '../../scenario/format/service-fields.ts';
+import { breakerField, compileLimits, limitFields } from '../../scenario/format/service-limits.ts';
 import { say } from '../../scenario/problems/phrases.ts';
 import type { ServiceFormat } from '../../scenario/service-format.ts';
-import { dependenciesOf } from '../../services/registry.ts';
 import type { ExternalSpec } from './external.ts';
 import { externalKind } from './kind.ts';
 
@@ -57,6 +57,8 @@ const externalShape = () =>
       { text: '50ms', source: 'an assumption for an HTTPS API on the same continent' },
       'from an attempt to its reply, the network included',
     ),
+    ...limitFields,
+    ...breakerField,
   });
 
 type ExternalDraft = Decoded<ReturnType<typeof externalShape>>;
@@ -72,13 +74,18 @@ function compileExternal(
     reporter.warn(availability.node, say('questionable', `${name} is down nearly all the time`, help));
   }
   const outages = draft.outages.map(({ at, for: length }) => ({ at: at.value, length }));
-  return { kind, name, availability: availability.value, meanOutage, outages, duringOutage, errors, latency };
+  return {
+    ...compileLimits(draft, draft.circuitBreaker),
+    kind,
+    name,
+    availability: availability.value,
+    meanOutage,
+    outages,
+    duringOutage,
+    errors,
+    latency,
+  };
 }
-
-const cannotHedge = (service: string) =>
-  say('conflict', `calls to the external service ${service} cannot be hedged`, {
-    expected: 'retry, with attemptTimeout',
-  });
 
 export const externalFormat: ServiceFormat<ExternalSpec, ExternalDraft> = {
   kind: externalKind,
@@ -91,17 +98,6 @@ export const externalFormat: ServiceFormat<ExternalSpec, ExternalDraft> = {
     say('conflict', `${service} is external and has no nodes for a fault to affect`, {
       expected: `outages: [{at: 1h, for: 10min}] or availability: 99.9% in services.${service}`,
     }),
-  check({ drafts, services, references, reporter }) {
-    for (const { name, key } of drafts) {
-      const isHedged = services
-        .flatMap(dependenciesOf)
-        .some(({ target, hedge }) => target === name && hedge !== undefined);
-      if (isHedged) reporter.report(references.find(({ text }) => text === name) ?? key, cannotHedge(name));
-    }
-  },
-  checkClient({ name }, { hedge }, node, { reporter }) {
-    if (hedge !== undefined) reporter.report(node.key ?? node, cannotHedge(name));
-  },
   failsAtRandom: ({ availability }) => availability > 0 && availability < 1,
   responseTime: ({ latency }) => createDistribution(latency).mean,
   written: ({ outages }) => ({ outages: outages.map(({ at, length }) => ({ at, for: length })) }),

@@ -5,11 +5,11 @@ import { randomStream } from '../../core/random/random-stream.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
 import { type Health, SERVING, sampleHealth } from '../../measure/incidents/health.ts';
 import { means } from '../../measure/metric-meaning.ts';
+import { TimerProcess } from '../../services/calls/policy/timer-process.ts';
 import type { CallerSite, Egress } from '../../services/egress.ts';
 import { groupOf } from '../../services/service.ts';
 import type { InstallContext, ServiceKind } from '../../services/service-kind.ts';
 import type { ExternalSpec } from './external.ts';
-import { type DrawnAttempt, ExternalCaller } from './external-caller.ts';
 import { externalExtrapolator } from './external-extrapolator.ts';
 import { Outages } from './outages.ts';
 
@@ -70,39 +70,39 @@ function measureOutages({ all }: Outages, end: Micros): Record<string, number> {
   return { uptime: 1 - down / end, outages: begun.length, downtime: toSeconds(down) };
 }
 
-const SYMPTOMS = { error: 'error', outage: 'no-answer', slow: 'slow' } as const;
-
-/** Uses the streams `external/<service>/<process>` and `retry/<process>`. */
-function connect(spec: ExternalSpec, { name, service, node, call }: CallerSite, context: InstallContext): Egress {
+/**
+ * No message is sent: the outcome of an attempt is drawn when it is made, from the stream `external/<service>/<process>`, and a timer
+ * delivers it. Faults of the network therefore do not affect these calls.
+ */
+function connect(spec: ExternalSpec, { name, service, node }: CallerSite, context: InstallContext): Egress {
   const { cluster, kernel, seed } = context;
   const latencies = createDistribution(spec.latency);
   const random = randomStream(seed, `external/${spec.name}/${name}`);
-  const backoff = randomStream(seed, `retry/${name}`);
-  let caller: ExternalCaller | undefined;
+  let timers: TimerProcess | undefined;
+  let outages: Outages;
   const process = cluster.addProcess({
     ...{ name, service, node, transport: 'datagram' },
     create(environment) {
-      const outages = groupOf(externalKind, context.service(spec.name));
-      const draw = (): DrawnAttempt => {
-        const latency = Math.max(1, Math.round(latencies.sample(random)));
-        const isError = random() < spec.errors;
-        if (!outages.isDown) return { outcome: isError ? 'error' : 'ok', latency };
-        return { outcome: 'outage', latency: spec.duringOutage === 'error' ? latency : Number.POSITIVE_INFINITY };
-      };
-      caller = new ExternalCaller(environment, call, draw, backoff);
-      return caller;
+      outages = groupOf(externalKind, context.service(spec.name));
+      timers = new TimerProcess(environment);
+      return timers;
     },
     ended() {
-      caller = undefined;
+      timers = undefined;
     },
   });
   return {
     process,
     call({ timeout }, done) {
+      if (timers === undefined) return;
       const since = kernel.now;
-      caller?.call(timeout, (outcome) => {
-        if (outcome === 'ok') done(true);
-        else done(false, { service: spec.name, symptom: SYMPTOMS[outcome], caller: node, since, until: kernel.now });
+      const latency = Math.max(1, Math.round(latencies.sample(random)));
+      const isError = random() < spec.errors;
+      const { isDown } = outages;
+      const symptom = isDown ? 'no-answer' : isError ? 'error' : latency > timeout ? 'slow' : undefined;
+      timers.after(isDown && spec.duringOutage === 'timeout' ? timeout : Math.min(latency, timeout), () => {
+        if (symptom === undefined) done(true);
+        else done(false, { service: spec.name, symptom, caller: node, since, until: kernel.now });
       });
     },
   };

@@ -17,9 +17,10 @@ import type { ServerFailure } from './pool-messages.ts';
 import { relativeWeights } from './relative-weights.ts';
 import { DefectiveServer } from './releases/defective-server.ts';
 import { PoolServer, type ServerParts } from './server.ts';
-import type { CallsOver } from './server-calls.ts';
+import type { CallsOver, ServerCallsPlan } from './server-calls.ts';
 import type { PoolContext, ServerLifecycle } from './server-lifecycle.ts';
 import { BEFORE_THE_RUN, initialState } from './server-slot.ts';
+import { hasWaitTime } from './service-time.ts';
 
 /** How a pool finds the services that it calls, and its own callers. */
 export interface CalledServices extends Pick<InstallContext, 'connect'> {
@@ -27,6 +28,7 @@ export interface CalledServices extends Pick<InstallContext, 'connect'> {
   balancerZones(pool: string): readonly string[];
   /** The calls that probes with a `path` make. Absent: there are no such probes. */
   readonly paths?: readonly SessionPath[];
+  readonly passes?: ServerCallsPlan['passes'];
   /** Required if the pool has a cache. */
   readonly cache?: PoolCache;
 }
@@ -75,12 +77,12 @@ function processFactory(
 ): (server: number, node: NodeId, name: string) => ProcessId[] {
   const { name: service } = spec;
   const { jobs } = parts;
-  const { cache, paths } = services;
+  const { cache, paths, passes } = services;
   const readinessTime = createDistribution(spec.startUp.readiness);
-  const waits = spec.waitTime && createDistribution(spec.waitTime);
+  const waits = hasWaitTime(spec) ? waitTimes(spec, jobs, seed) : undefined;
   return (server, node, name) => {
     const readiness = createDraw(readinessTime, seed, `readiness/${name}`);
-    const waitTime = waits && createDraw(waits, seed, `wait/${name}`);
+    const waitTime = waits?.(name);
     const hiccup = createHiccups(spec, seed, name);
     const defectRandom = randomStream(seed, `defect/${name}`);
     const degraded = (): void =>
@@ -95,6 +97,7 @@ function processFactory(
       node,
       simulatedClock: kernel,
       paths,
+      passes,
       degraded,
     };
     const process = cluster.addProcess({
@@ -134,6 +137,24 @@ function processFactory(
       },
     });
     return [process, ...processesOf(egresses)];
+  };
+}
+
+/** Returns the draw of a server, which uses the streams `wait/<process>` and `wait/<process>/<endpoint>`. */
+function waitTimes(
+  spec: PoolSpec,
+  jobs: ServerParts['jobs'],
+  seed: number,
+): (process: string) => (job: number) => number {
+  const standard = spec.waitTime && createDistribution(spec.waitTime);
+  const own = (spec.endpoints ?? []).flatMap(({ name, waitTime }) =>
+    waitTime ? { name, time: createDistribution(waitTime) } : [],
+  );
+  return (process) => {
+    const draw = standard ? createDraw(standard, seed, `wait/${process}`) : () => 0;
+    if (own.length === 0) return draw;
+    const draws = new Map(own.map(({ name, time }) => [name, createDraw(time, seed, `wait/${process}/${name}`)]));
+    return (job) => (draws.get(jobs.context(job)?.endpoint ?? '') ?? draw)();
   };
 }
 

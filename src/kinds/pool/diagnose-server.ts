@@ -65,7 +65,8 @@ export class ServerDiagnosis implements PoolDiagnosis {
       release,
       suspect,
     });
-    const explain = ({ release, downstream, delay }: ServerFailure): CallFailure => {
+    const explain = ({ release, downstream, delay, isRateLimited }: ServerFailure): CallFailure => {
+      if (isRateLimited) return failure({ symptom: 'rate-limit' });
       if (release !== undefined) return failure({ symptom: 'defect', release });
       if (delay === undefined && downstream !== undefined) return downstream;
       const saturation = this.saturation(server, delay === 'queue');

@@ -5,6 +5,7 @@
  */
 
 import type { ProcessId } from '../../algorithms/environment.ts';
+import { TokenBucket } from '../../algorithms/retry/token-bucket.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Micros } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -99,6 +100,7 @@ export function installPool(
     observer: lifecycle,
     books,
     jobs,
+    rateLimit: spec.limits?.rate && new TokenBucket(spec.limits.rate),
   };
   addServers(context, { nodes, initial, parts, ledger, lifecycle, services });
 

@@ -43,9 +43,10 @@ export function keySpaceOfPool(entry: PoolSpec, { services, topology }: SystemSp
   };
 }
 
-/** n, where 1/n is the smallest share of the keys that the pool can fail for: those of one server, or of a defect. */
-function partsOfPool({ routing: { balancer, options }, nodes, releases }: PoolSpec): number {
+/** n, where 1/n is the smallest share of the keys that the pool can fail for: those of one server, a defect or a cell. */
+function partsOfPool({ routing: { balancer, options }, nodes, releases, calls }: PoolSpec): number {
   const hashes = [balancer, options.over].some((name) => balancingAlgorithms.get(name as string)?.hashesKey);
   const defects = releases.map(({ bad }) => (bad === undefined || bad.keys === 0 ? 1 : Math.ceil(1 / bad.keys)));
-  return Math.max(hashes ? nodes.length : 1, ...defects);
+  const choices = calls.map(({ choice, share }) => (choice === undefined || share === 0 ? 1 : Math.ceil(1 / share)));
+  return Math.max(hashes ? nodes.length : 1, ...defects, ...choices);
 }

@@ -2,6 +2,8 @@
 
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { SlotUse } from '../../measure/causes/watch-system.ts';
+import { needsRequestIds, passedContext } from '../../services/calls/connect-calls.ts';
+import { hasOwnLimits } from '../../services/calls/service-limits.ts';
 import type { Service, Services } from '../../services/service.ts';
 import { groupOf, groupsOf } from '../../services/service.ts';
 import type { InstallContext, ServiceKind } from '../../services/service-kind.ts';
@@ -44,24 +46,31 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       const { cluster, kernel, trace, seed } = context;
       const pool = (): Pool => groupOf(poolKind, context.service(target.name));
       const caller = installCaller(cluster, kernel, trace, { name, service, node, policy: call, target, pool, seed });
-      const egress = createPoolEgress(caller, target, name, seed);
+      const egress = createPoolEgress(caller, target, site, seed);
       return cacheServiceOf(target) === undefined
         ? egress
         : createCacheEgress(target, site, { caller, egress }, context);
     },
-    installClient({ name, cache }, { spec, nodes, firstSession, keySpace }, { cluster, kernel, trace, seed, service }) {
+    installClient(target, { spec, nodes, firstSession, keySpace }, { cluster, kernel, trace, seed, service, system }) {
+      const { name, cache, limits } = target;
       // The specialized client only sends plain requests to the servers.
       const isPlain = spec.kind !== 'scripted' && (spec.writeShare ?? 0) === 0 && !hasRecordedRequests(spec.keys);
-      if (cache?.mode === 'look-aside' || !isPlain) return undefined;
+      const needsPolicy = hasOwnLimits(spec) || limits?.maxConnections !== undefined;
+      const needsContext = spec.endpoints !== undefined || (cacheServiceOf(target) && needsRequestIds(system));
+      if (cache?.mode === 'look-aside' || !isPlain || needsPolicy || needsContext) return undefined;
       const pool = groupOf(poolKind, service(name));
       return installPoolClient(cluster, kernel, trace, spec, nodes, pool, seed, firstSession, keySpace);
     },
     failureReasons: POOL_OUTCOMES.filter((outcome) => outcome !== 'ok'),
+    librariesPerClient: ({ routing }) => routing.instances,
     keySpace: keySpaceOfPool,
     takesWrites: (spec) => cacheServiceOf(spec) !== undefined,
   },
   fastForward: {
-    obstacle: cacheObstacle,
+    obstacle: (spec, system) =>
+      spec.routing.healthChecks?.queued
+        ? `the health checks of ${spec.name} wait behind its requests, so they need every request`
+        : cacheObstacle(spec, system),
     callerMemory: ({ routing }) => routing.circuitBreaker?.window ?? 0,
     timerPeriods: ({ routing: { healthChecks } }) => (healthChecks === undefined ? [] : [healthChecks.every]),
   },
@@ -86,6 +95,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       connect: cacheWorldOf(context).connect,
       cache,
       paths: context.probePaths(spec),
+      passes: passedContext(spec, context.system),
       balancerZones: () => balancerZones(spec, context),
     });
     return {

@@ -14,6 +14,7 @@ import { isCached } from '../cache/miss-share.ts';
 import type { PoolSpec } from './pool.ts';
 import type { ReleaseSpec } from './releases/release.ts';
 import { isGuided } from './releases/release.ts';
+import { serviceTimeOf } from './service-time.ts';
 
 export const poolFailures: FailureModel<PoolSpec> = {
   needs(spec, system, shareOf) {
@@ -72,13 +73,13 @@ function singleRelease({ recurrence, bad, ...release }: ReleaseSpec, { at, isBad
 }
 
 function poolNeeds(pool: PoolSpec, { clients, topology }: SystemSpec): PoolNeeds {
-  const { name, nodes, calls, serviceTime, waitTime, concurrency } = pool;
+  const { name, nodes, calls, waitTime, concurrency } = pool;
   const rates = clients.map((client) => {
     if (client.target !== name || client.kind !== 'open') return 0;
     return client.arrivals.kind === 'poisson' || client.arrivals.kind === 'constant' ? client.arrivals.rate : 0;
   });
   const total = rates.reduce((sum, rate) => sum + rate, 0);
-  const busyCores = (total * createDistribution(serviceTime).mean) / SECOND;
+  const busyCores = (total * serviceTimeOf(pool).mean) / SECOND;
   const busySlots = waitTime === undefined ? 0 : busyCores + (total * createDistribution(waitTime).mean) / SECOND;
   const capacities = nodes.map((node) => {
     const { cores, speed } = topology.nodes[node].machine;
@@ -91,6 +92,9 @@ function poolNeeds(pool: PoolSpec, { clients, topology }: SystemSpec): PoolNeeds
     name,
     nodes,
     capacities: capacities.map((capacity) => (suffices ? Math.min(1, capacity) : 1)),
-    calls: calls.filter(({ required }) => required).map(({ target, share }) => ({ target, share })),
+    // A lower bound: whether a request needs a fallback or the call of an endpoint depends on more than its share.
+    calls: calls
+      .filter(({ required, isFallback, onEndpoint }) => required && !isFallback && onEndpoint === undefined)
+      .map(({ target, share }) => ({ target, share })),
   };
 }

@@ -3,6 +3,7 @@
 import type { Message } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
+import type { RequestContext } from '../../services/egress.ts';
 import type { CacheCommand, CacheReply } from '../cache/cache-messages.ts';
 
 export interface PoolRequest extends Message {
@@ -25,6 +26,7 @@ export interface PoolRequest extends Message {
   readonly patience: Micros;
   /** For the server of a cache, and from a cache to its origin. */
   readonly command?: CacheCommand;
+  readonly context?: RequestContext | undefined;
 }
 
 export interface PoolResponse extends Message {
@@ -47,6 +49,8 @@ export interface PoolResponse extends Message {
 export interface ServerFailure {
   /** The number of the release whose bad version failed it. */
   readonly release?: number;
+  /** The pool's rate limit refused it. */
+  readonly isRateLimited?: true;
   /** The call to another service that failed, or that the request is waiting for. For a request that a gate has failed, the call to this server. */
   readonly downstream?: CallFailure;
   /** The request ran out of time, and spent more of it in the server's queue or in its own work than on that call. */

@@ -1,10 +1,12 @@
 /** A pool of servers that queue and serve requests, and how callers reach it: plain data. */
 
+import type { CircuitBreakerSpec } from '../../algorithms/retry/call-policy.ts';
 import type { Transport } from '../../cluster/topology.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import type { ParameterValues } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import type { ServiceLimits } from '../../services/calls/service-limits.ts';
 import type { CallSpec } from '../../services/egress.ts';
 import type { BaseSpec } from '../../services/service.ts';
 import type { CacheSpec } from '../cache/cache.ts';
@@ -47,6 +49,9 @@ export interface PoolSpec {
   readonly drain: Micros;
   /** Downstream calls, made in this order after the CPU work, while the request is in progress. */
   readonly calls: readonly CallSpec[];
+  /** Absent: all requests are alike. Their own calls are in `calls`, marked by `onEndpoint`. */
+  readonly endpoints?: readonly EndpointSpec[];
+  readonly limits?: ServiceLimits;
   /** Absent: the servers hold nothing. */
   readonly cache?: CacheSpec;
   readonly routing: RoutingSpec;
@@ -57,6 +62,15 @@ export interface PoolSpec {
   /** Bytes on the wire beside the headers. */
   readonly requestBytes: number;
   readonly responseBytes: number;
+}
+
+export interface EndpointSpec {
+  readonly name: string;
+  /** Its share of the requests that name no endpoint. */
+  readonly share: number;
+  /** These replace those of the pool. */
+  readonly serviceTime: DistributionSpec;
+  readonly waitTime?: DistributionSpec;
 }
 
 export interface QueueSpec {
@@ -132,6 +146,8 @@ export interface HealthCheckSpec {
   /** The intervals after a check that has contradicted the server's state, and for an unhealthy server. Absent: `every`. */
   readonly everyInTransition?: Micros;
   readonly everyWhileUnhealthy?: Micros;
+  /** A check waits for a slot and a core, as a request does. */
+  readonly queued?: true;
 }
 
 /**
@@ -156,21 +172,6 @@ export interface MaxFailsSpec {
   readonly http503?: true;
   /** An attempt that its request's deadline cuts short says nothing about the server. */
   readonly ignoreAborts?: true;
-}
-
-/** Per instance, over the whole pool (Nygard, "Release It!", 2007, §5.2): closed → open → half-open. */
-export interface CircuitBreakerSpec {
-  readonly window: Micros;
-  /** The minimum number of responses in the window before the breaker may open. */
-  readonly minimum: number;
-  /** Share of failures in the window at which it opens. */
-  readonly failures: number;
-  /** How long it stays open. */
-  readonly open: Micros;
-  /** Requests let through half-open; all must succeed to close it. */
-  readonly probes: number;
-  /** The maximum number of requests that an instance may have in flight; Infinity for no limit. */
-  readonly maxInFlight: number;
 }
 
 export interface ScalingSpec {

@@ -4,9 +4,11 @@
  * many requests may be queued. Servers share the records, and the most recently freed one, which is still cached, is
  * reused first.
  */
+
 import type { ProcessId } from '../../algorithms/environment.ts';
 import { cacheAlignedArray, enlarged, integersOf } from '../../core/cache-aligned-array.ts';
 import type { Micros } from '../../core/time.ts';
+import type { RequestContext } from '../../services/egress.ts';
 import { answerBytesOf } from '../cache/cache-messages.ts';
 import type { PoolRequest } from './pool-messages.ts';
 
@@ -57,6 +59,8 @@ export class ServerJobs {
   private byServer: ServerJob[][] = [];
   private changes = 0;
   private grouped = -1;
+  /** By job; undefined until a request has had one. */
+  private contexts: (RequestContext | undefined)[] | undefined = undefined;
 
   /** A record for a request that has arrived at `server`. */
   take(server: number, from: ProcessId, request: PoolRequest, at: Micros, on: Micros): ServerJob {
@@ -80,6 +84,8 @@ export class ServerJobs {
     numbers[number + KEY] = request.key;
     numbers[number + ARRIVED_ON] = on;
     numbers[number + ANSWER_BYTES] = answerBytesOf(request.command);
+    if (request.context !== undefined) this.contexts ??= [];
+    if (this.contexts !== undefined) this.contexts[job] = request.context;
     return job;
   }
 
@@ -131,6 +137,10 @@ export class ServerJobs {
 
   priority(job: ServerJob): number {
     return this.words[job * WORDS + PRIORITY];
+  }
+
+  context(job: ServerJob): RequestContext | undefined {
+    return this.contexts?.[job];
   }
 
   work(job: ServerJob): Micros {

@@ -8,7 +8,9 @@
  *
  * A class, since there may be ten thousand of them: methods of their own would fill the caches.
  */
+
 import type { Environment, Message, Process, ProcessId } from '../../algorithms/environment.ts';
+import type { TokenBucket } from '../../algorithms/retry/token-bucket.ts';
 import type { Micros } from '../../core/time.ts';
 import type { AttemptObservation } from '../../kernel/observation.ts';
 import { CancelIndex } from './cancel-index.ts';
@@ -20,6 +22,7 @@ import {
   type PoolResponse,
   type ServerFailure,
 } from './pool-messages.ts';
+import { QueuedChecks } from './queued-checks.ts';
 import { DISCIPLINES } from './queues/disciplines.ts';
 import type { RequestQueue } from './queues/request-queue.ts';
 import type { CallsOver, ServerCalls } from './server-calls.ts';
@@ -41,6 +44,8 @@ export interface ServerParts {
   readonly observer: ServerObserver;
   readonly books: RequestObserver;
   readonly jobs: ServerJobs;
+  /** It runs in simulated time, because it belongs to no server. */
+  readonly rateLimit?: TokenBucket | undefined;
 }
 
 /** What a server has for itself, beside its environment. */
@@ -51,7 +56,7 @@ export interface ServerPlan {
   readonly readiness: () => Micros;
   readonly hiccup: () => Micros;
   /** Draws the `waitTime` of a request. Absent: there is none. */
-  readonly waitTime?: (() => Micros) | undefined;
+  readonly waitTime?: ((job: ServerJob) => Micros) | undefined;
   /** It exists when the run starts, so it is ready and warm from the beginning. */
   readonly established?: boolean;
   /** Makes the calls to other services; `finish` is told when those of a request are over. Absent: there are none. */
@@ -79,6 +84,7 @@ export interface RequestObserver {
 }
 
 const READY_TIMER = 0;
+const RATE_LIMITED: ServerFailure = { isRateLimited: true };
 
 export class PoolServer implements Process {
   // In this order, so that what every request needs shares a cache line or two.
@@ -90,6 +96,8 @@ export class PoolServer implements Process {
   inProgress = 0;
   /** There is none before the first cancellation: most callers never cancel. */
   private cancels: CancelIndex | undefined = undefined;
+  /** There are none before the first health check that has to queue. */
+  private checks: QueuedChecks | undefined = undefined;
   private readonly shedding: Shedding;
   readonly calls: ServerCalls | undefined;
   readonly waits: WaitingJobs | undefined;
@@ -159,15 +167,14 @@ export class PoolServer implements Process {
     const message = received as PoolMessage;
     if (message.kind === 'pool/request') this.arrive(from, message);
     else if (message.kind === 'pool/cancel') this.cancel(from, message.call, message.attempt);
-    else if (message.kind === 'pool/health-check' && this.state === 'ready') {
-      this.environment.send(from, { kind: 'pool/healthy' }, ENVELOPE_BYTES);
-    }
+    else if (message.kind === 'pool/health-check' && this.state === 'ready') this.check(from);
   }
 
   computed(token: number): void {
     // It comes back as a double, which would make an object of every field that holds a job.
     const job = token | 0;
-    if (this.waits === undefined) this.callOrFinish(job);
+    if (job < 0) this.checks?.computed(job);
+    else if (this.waits === undefined) this.callOrFinish(job);
     else this.waits.add(job, this.slowness(this.environment.now()));
   }
 
@@ -179,6 +186,17 @@ export class PoolServer implements Process {
   synced(): void {}
 
   storageFailed(): void {}
+
+  private check(from: ProcessId): void {
+    const { spec } = this.parts;
+    const { healthChecks } = spec.routing;
+    if (healthChecks?.queued === undefined) this.environment.send(from, { kind: 'pool/healthy' }, ENVELOPE_BYTES);
+    else {
+      this.checks ??= new QueuedChecks(this.environment, this.parts, healthChecks.timeout);
+      if (this.inProgress < spec.concurrency) this.checks.compute(from, this.environment.now());
+      else if (this.queue.length < spec.queue.limit) this.checks.enqueue(from);
+    }
+  }
 
   private enter(next: ServerState): void {
     this.state = next;
@@ -224,6 +242,11 @@ export class PoolServer implements Process {
       this.answer(from, call, slot, attempt, this.state === 'ready' ? 'overload' : 'not-ready');
       return;
     }
+    if (this.parts.rateLimit?.take(simulatedClock.now) === false) {
+      books.refused(server, request);
+      this.answer(from, request.call, request.slot, request.attempt, 'overload', RATE_LIMITED);
+      return;
+    }
     const now = this.environment.now();
     const job = jobs.take(server, from, request, now, simulatedClock.now);
     books.arrived(server);
@@ -266,6 +289,7 @@ export class PoolServer implements Process {
     const { concurrency, dropExpired } = this.parts.spec;
     while (this.inProgress < concurrency) {
       const job = this.queue.shift(now);
+      this.checks?.startBefore(job);
       if (job === NO_JOB) return;
       this.cancels?.remove(job);
       if (dropExpired && this.parts.jobs.timeLeft(job, now) <= 0) this.leave(job, 'expired', false);

@@ -6,12 +6,12 @@ import type { ServerJob } from './server-job.ts';
 export class WaitingJobs {
   private readonly environment: Pick<Environment, 'setTimer'>;
   private readonly firstTimer: TimerId;
-  private readonly draw: () => Micros;
+  private readonly draw: (job: ServerJob) => Micros;
   /** By timer, counted from `firstTimer`. */
   private readonly jobs: ServerJob[] = [];
   private readonly free: number[] = [];
 
-  constructor(environment: Pick<Environment, 'setTimer'>, firstTimer: TimerId, draw: () => Micros) {
+  constructor(environment: Pick<Environment, 'setTimer'>, firstTimer: TimerId, draw: (job: ServerJob) => Micros) {
     this.environment = environment;
     this.firstTimer = firstTimer;
     this.draw = draw;
@@ -25,7 +25,7 @@ export class WaitingJobs {
   add(job: ServerJob, slowness: number): void {
     const index = this.free.pop() ?? this.jobs.length;
     this.jobs[index] = job;
-    this.environment.setTimer(this.firstTimer + index, Math.round(this.draw() * slowness));
+    this.environment.setTimer(this.firstTimer + index, Math.round(this.draw(job) * slowness));
   }
 
   /** The job whose timer has fired. */

@@ -75,6 +75,7 @@ export function createStoreEgress(plan: StoreEgressPlan): Egress {
 
   return {
     process,
+    handles: ['retry'],
     call({ key, timeout, valueBytes }, done): OpenCall | undefined {
       const since = kernel.now;
       const operation = caller?.call(

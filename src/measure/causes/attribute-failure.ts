@@ -6,8 +6,8 @@
  * is not confirmed gets the best guess, or the cause `unknown`.
  */
 import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
-import type { CallFailure } from '../../kernel/call-failure.ts';
-import { SHORT_TIMEOUT } from '../incidents/causes.ts';
+import type { CallFailure, Symptom } from '../../kernel/call-failure.ts';
+import { type Cause, SHORT_TIMEOUT } from '../incidents/causes.ts';
 import { type ActingSource, type FindSource, releaseSource } from './fault-sources.ts';
 import {
   type Blame,
@@ -32,6 +32,12 @@ const LONGEST_EJECTION: Micros = 5 * MINUTE;
 
 const SATURATION_CAUSES = { slots: 'all slots busy', cpu: 'overload', queue: 'queue full' } as const;
 
+const LIMIT_CAUSES: Readonly<Partial<Record<Symptom, Cause>>> = {
+  'rate-limit': 'rate limit',
+  'connection-limit': 'too many connections',
+  'no-connection': 'connection pool exhausted',
+};
+
 export class FailureAttribution {
   private readonly parts: ReadonlyMap<string, WatchedPart>;
   private readonly find: FindSource;
@@ -47,7 +53,11 @@ export class FailureAttribution {
   attribute(failure: CallFailure): Blame {
     const { reason } = failure;
     const inquiry = this.inquire(failure);
-    if (inquiry === undefined) return { service: failure.service, cause: 'unknown', source: undefined };
+    // The shards of a store go by their own names, but its limits and its breaker go by that of the store.
+    if (inquiry === undefined) {
+      const unknown = { service: failure.service, cause: 'unknown', source: undefined } as const;
+      return this.confirm(failure) ?? (failure.suspect === undefined ? unknown : this.attribute(failure.suspect));
+    }
     const refusal =
       reason === 'overload' ? inquiry.blame('overload', inquiry.onService(takesCapacity, true)) : undefined;
     return this.confirm(failure) ?? refusal ?? this.guess(inquiry);
@@ -65,6 +75,10 @@ export class FailureAttribution {
   }
 
   private confirm(failure: CallFailure | undefined): Blame | undefined {
+    const limit = failure && LIMIT_CAUSES[failure.symptom];
+    // The limit is the cause. Its source is whatever delays the calls that hold the connections.
+    if (failure && limit)
+      return { service: failure.service, cause: limit, source: this.confirm(failure.suspect)?.source };
     const inquiry = failure && this.inquire(failure);
     if (failure === undefined || inquiry === undefined) return undefined;
     const { service, symptom, suspect, release = 0, until } = failure;
@@ -113,6 +127,8 @@ export class FailureAttribution {
         );
       case 'no-answer':
         return unanswered(inquiry) ?? this.confirm(suspect);
+      default:
+        return undefined;
     }
   }
 

@@ -1,7 +1,9 @@
 /** Gives every failed request and every failed probe of a run a service, a cause and a fault source. */
+
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
+import { isCall } from '../../kernel/call-name.ts';
 import { isAnsweredOutcome } from '../../kernel/is-answered.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import { ANSWERED, type Caller } from '../../kernel/observation-columns.ts';
@@ -107,7 +109,7 @@ export function watchCauses(
     // Failures in the warm-up can begin an episode of saturation, so they are attributed too.
     const blame = attribution.attribute(evidence);
     if (!isMeasured(period, since)) return;
-    if (probe && f === 'call') addProbe(caller, since, blame);
+    if (probe && isCall(f)) addProbe(caller, since, blame);
     if (probe && !probesToo) return;
     lost.add(blame, since, until, 1);
     watcher?.(blame, since, 1);
@@ -131,7 +133,7 @@ export function watchCauses(
         // The change that has ended the segment must not get the blame.
         const evidence = movedBy(sampled, Math.min(from - sampled.since, time - 1 - sampled.until));
         const blame = attribution.attribute(evidence);
-        if (f === 'call') for (const tick of failed) ticks.push({ tick, blame });
+        if (isCall(f)) for (const tick of failed) ticks.push({ tick, blame });
         if (probe && !probesToo) continue;
         lost.add(blame, from, time - 1, count);
         watcher?.(blame, from, count);

@@ -42,6 +42,10 @@ export const CAUSES = {
   overload: 'CPUs were saturated, or requests were rejected',
   'all slots busy': 'every request slot of a server was taken (`concurrency`), while its CPU had time to spare',
   'queue full': 'a burst of requests overflowed the short queue of a server that was not saturated',
+  'rate limit': "the service's `rateLimit` refused requests",
+  'too many connections': 'the service had as many connections as its `maxConnections` allows, and refused another',
+  'connection pool exhausted':
+    "all of a caller's connections to the service were in use, and a call waited too long for one",
   'slow response': 'the service ran and was not saturated, but the request took longer than its caller waited',
   clock: 'a clock was wrong',
   election: 'leadership changed or an election ran, although no fault had occurred shortly before',

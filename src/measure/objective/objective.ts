@@ -15,6 +15,8 @@ export interface ObjectiveSpec {
   readonly within?: Micros;
   /** The clients whose requests count. */
   readonly clients: readonly string[];
+  /** Only their requests to these endpoints count. Absent: all. */
+  readonly endpoints?: readonly string[];
 }
 
 export interface RunObjective {

@@ -7,6 +7,7 @@
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { HistogramData } from '../../core/statistics/histogram.ts';
 import { toSeconds } from '../../core/time.ts';
+import { callName } from '../../kernel/call-name.ts';
 import { ANSWERED } from '../../kernel/observation-columns.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { ClientSampling } from '../fast-forward/fast-forward-result.ts';
@@ -32,7 +33,7 @@ export interface CountedRequests {
 
 export function watchObjective(
   trace: Trace,
-  { share, within, clients }: ObjectiveSpec,
+  { share, within, clients, endpoints }: ObjectiveSpec,
   period: Period,
 ): (requests: CountedRequests) => RunObjective {
   const near = new Map<string, NearLimit>();
@@ -49,7 +50,8 @@ export function watchObjective(
     });
   }
   const counts = ([name]: readonly [string, unknown]): boolean =>
-    clients.includes(name.slice(0, name.lastIndexOf('.')));
+    clients.includes(name.slice(0, name.lastIndexOf('.'))) &&
+    (endpoints?.some((endpoint) => name.endsWith(`.${callName(endpoint)}`)) ?? true);
   return (requests) => {
     const { latency, unanswered: missing } = requests;
     trace.operations.flush();

@@ -1,13 +1,17 @@
 /** Warns about services that are offered more work at their peak than they can do, so that their queues grow. */
 
 import { type Micros, SECOND } from '../../core/time.ts';
+import { totalOf } from '../../services/calls/call-flow.ts';
+import type { BaseSpec } from '../../services/service.ts';
 import type { ClientSpec } from '../../workload/client.ts';
-import { offered } from '../cost-estimate.ts';
+import { offered, offeredByEndpoint } from '../cost-estimate.ts';
+import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Scenario } from '../scenario.ts';
 import type { LoadContext } from '../service-format.ts';
 import { formatOf } from '../service-formats.ts';
 import type { ScalarNode } from '../yaml/tree.ts';
+import { rounded } from './mean-rate.ts';
 import { peakTime, rateAt } from './peak-rate.ts';
 import type { TopologyIndex } from './topology-index.ts';
 
@@ -48,13 +52,19 @@ export const checkLoad = (
 ) => {
   // Clients need not peak together, so the load is added up at the peak of each.
   const peaks = new Set(clients.map((client) => (client.kind === 'open' ? peakTime(client.arrivals, duration) : 0)));
-  const loads = [...peaks].map((time) => offeredAt({ services, clients }, time));
+  const loads = [...peaks].map((time) => offeredByEndpoint(services, clients, (client) => offeredBy(client, time)));
   const responseTimeOf = responseTimes(services, places);
   for (const service of services) {
     const key = keys.get(service.name);
     if (key === undefined) continue;
+    const ofPeaks = loads.map((load) => load.get(service.name));
+    const peak = ofPeaks.reduce((most, load) => (totalOf(load) > totalOf(most) ? load : most), undefined);
+    const rate = totalOf(peak);
+    const admitted = (service as BaseSpec).limits?.rate?.perSecond ?? Infinity;
+    if (rate > admitted) reporter.warn(key, messages.beyondRateLimit(service.name, rounded(rate), rounded(admitted)));
     formatOf(service).checkLoad?.(service, {
-      rate: loads.reduce((most, rates) => Math.max(most, rates.get(service.name) ?? 0), 0),
+      rate: Math.min(rate, admitted),
+      endpoints: [...(peak ?? [])].map(([name, load]) => ({ name, share: load / rate })),
       responseTimeOf,
       services,
       jobs,

@@ -4,10 +4,10 @@ import type { CallPolicy, HedgeSpec, RetrySpec } from '../../algorithms/retry/ca
 import type { Micros } from '../../core/time.ts';
 import { serviceKinds } from '../../services/registry.ts';
 import { quantity } from '../decode/quantity.ts';
-import { decodeDefault } from '../decode/record.ts';
+import { decodeDefault, type RecordOf } from '../decode/record.ts';
 import type { Located } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
-import { type RetryDraft, retryShape } from '../format/call-policy-shape.ts';
+import { type callerLimitFields, type RetryDraft, retryShape } from '../format/call-policy-shape.ts';
 import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { Span } from '../problems/source-text.ts';
@@ -32,7 +32,7 @@ const STANDARD = {
   call: { timeout: client.timeout, retry: decodeDefault(retryShape, DEFAULTS.callRetry.text) },
 } as const;
 
-interface PolicyDraft {
+interface PolicyDraft extends RecordOf<typeof callerLimitFields> {
   readonly timeout: number | undefined;
   readonly attemptTimeout: Located<number> | undefined;
   readonly connectTimeout?: number | undefined;
@@ -83,7 +83,7 @@ export const compileCallPolicy = (
     reporter.warn(at, messages.timeoutNeverRetried());
   }
   const { hedge, connectTimeout } = draft;
-  if (hedge !== undefined && isCalledViaLeader(target)) {
+  if (hedge !== undefined && caller !== 'call' && isCalledViaLeader(target)) {
     reporter.report(hedge.node.key ?? hedge.node, messages.hedgeOnStore());
   }
   return {
@@ -92,8 +92,22 @@ export const compileCallPolicy = (
     ...(connectTimeout === undefined ? {} : { connectTimeout }),
     retry,
     ...(hedge === undefined ? {} : { hedge: hedge.value }),
+    ...limitsOf(draft, reporter),
   };
 };
+
+function limitsOf(
+  { circuitBreaker, maxConnections, connectionTimeout }: PolicyDraft,
+  reporter: Reporter,
+): Pick<CallPolicy, 'circuitBreaker' | 'connections'> {
+  const max = maxConnections?.value ?? Infinity;
+  if (connectionTimeout !== undefined && maxConnections === undefined)
+    reporter.warn(connectionTimeout.node, messages.noConnectionPool());
+  return {
+    ...(circuitBreaker && { circuitBreaker: circuitBreaker.value }),
+    ...(max < Infinity && { connections: { max, timeout: connectionTimeout?.value ?? Infinity } }),
+  };
+}
 
 /** The policy of a call that sets nothing, to a target without a leader. */
 export function standardCallPolicy(): CallPolicy {

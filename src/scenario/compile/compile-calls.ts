@@ -1,13 +1,14 @@
 /** Compiles and checks the key `calls` of a service of any kind. */
 
 import type { CallSpec } from '../../services/egress.ts';
-import type { CallDraft } from '../format/call-policy-shape.ts';
+import type { CallDraft } from '../format/call-shape.ts';
 import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { refusalOf, type ServiceDraft } from '../service-format.ts';
 import { formatOf } from '../service-formats.ts';
 import type { ScalarNode } from '../yaml/tree.ts';
 import { compileCallPolicy } from './compile-call-policy.ts';
+import { mixOf } from './compile-endpoints.ts';
 import { type DraftOf, findService, type ServiceContext } from './service-context.ts';
 
 /** Leaves out the calls whose target is unknown. `writable`: the services that take writes although they are not keyed. */
@@ -22,11 +23,22 @@ export function compileCalls(
     const policy = compileCallPolicy(draft, 'call', format?.kind.name ?? null, node, reporter);
     if (target === undefined) return [];
     const refusal = format && refusalOf(format, target, 'service');
-    const { share, write, parallel, required } = draft;
+    const { share, write, parallel, required, hedge, count = 1, waitFor, onEndpoint, choice, isFallback } = draft;
     if (refusal !== undefined) reporter.report(draft.target[0], refusal);
     else if (write.value && format !== undefined && !format.kind.callable?.keyed && !writable?.has(target))
       reporter.report(write.node.key ?? write.node, messages.nothingToWrite(target, format.kind.name));
-    return { target, share, write: write.value, parallel, required, ...policy };
+    if (write.value && hedge !== undefined && format?.kind.callable?.keyed)
+      reporter.report(hedge.node.key ?? hedge.node, messages.hedgedWrite(target));
+    if (waitFor !== undefined && waitFor.value > count)
+      reporter.report(waitFor.node, messages.waitsForMore(waitFor.value, count));
+    return {
+      ...{ target, share, write: write.value, parallel, required, ...policy },
+      ...(onEndpoint !== undefined && { onEndpoint }),
+      ...(draft.endpoint && { endpoints: mixOf(draft.endpoint) }),
+      ...(choice && { choice }),
+      ...(count > 1 && { fanOut: { count, waitFor: waitFor?.value ?? count } }),
+      ...(isFallback && { isFallback }),
+    };
   });
 }
 

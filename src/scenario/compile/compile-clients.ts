@@ -2,7 +2,7 @@
 
 import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
 import { kindOf, nodesOf } from '../../services/registry.ts';
-import type { ServiceSpec } from '../../services/service.ts';
+import type { BaseSpec, ServiceSpec } from '../../services/service.ts';
 import { JOB_PARAMETERS } from '../../workload/arrivals/recording-parameters.ts';
 import type { ArrivalSpec, ClientSpec } from '../../workload/client.ts';
 import type { Named } from '../decode/collections.ts';
@@ -21,6 +21,7 @@ import { formatOf, serviceFormats } from '../service-formats.ts';
 import type { Vocabulary } from '../vocabulary.ts';
 import { entryOf, type TreeNode } from '../yaml/tree.ts';
 import { compileCallPolicy } from './compile-call-policy.ts';
+import { checkEndpoints, mixOf, standardMix } from './compile-endpoints.ts';
 import { compileScript, mixOfScript } from './compile-script.ts';
 import { compilePath } from './probe-path.ts';
 import { findService } from './service-context.ts';
@@ -98,6 +99,11 @@ const checkTarget = (
   const keyOf = (key: string): TreeNode => entryOf(node, key)?.key ?? written;
   if (kindOf(service).callable?.keyed) {
     if (draft.priorities !== undefined) reporter.report(keyOf('priorities'), commonMessages.forPoolsOnly('priorities'));
+    // A probe of the store is like an operator's reserved connection.
+    const isLimited = kind !== 'probe' && (service as BaseSpec).limits !== undefined;
+    const limit = (draft.circuitBreaker ?? draft.maxConnections)?.node.key ?? (isLimited ? written : undefined);
+    if (limit !== undefined)
+      reporter.report(limit, commonMessages.limitsOnStoreClient(node.key?.text ?? 'the client', service.name));
     return;
   }
   const takesWrites = takesWritesAt(service);
@@ -169,9 +175,12 @@ const compileClient = (client: Named<ClientDraft>, context: ClientContext): Clie
   if (kind === undefined) return undefined;
   checkKeys(kind, node, reporter);
   checkTarget(kind, draft, node, service, reporter);
+  if (draft.endpoint) checkEndpoints(draft.endpoint, target ?? '', services, reporter);
+  const endpoints = draft.endpoint ? mixOf(draft.endpoint) : standardMix(target ?? '', services);
   const base = {
     name,
     target: target ?? '',
+    ...(endpoints && { endpoints }),
     zones,
     ...compileCallPolicy(draft, kind === 'probe' ? 'probe' : 'client', service?.kind ?? null, key, reporter),
     valueBytes: draft.valueSize ?? standard.valueSize().value,

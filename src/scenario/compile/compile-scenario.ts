@@ -6,12 +6,14 @@
 import { formatCount } from '../../core/units/format-quantity.ts';
 import { regionFamily } from '../../kinds/cache/measure/region-metrics.ts';
 import { detectionFamily } from '../../measure/detection/detection-metrics.ts';
+import { endpointFamily } from '../../measure/endpoint-metrics.ts';
 import { namesOf } from '../../measure/metric-family.ts';
 import { CONTROL_PLANE } from '../../services/control-plane/install-control-plane.ts';
 import { plannedChanges } from '../../services/planned-changes.ts';
 import { auxiliaryMachineOf, isMovable, kindOf } from '../../services/registry.ts';
 import { repairActions } from '../../services/repair/actions.ts';
 import type { ServiceSpec } from '../../services/service.ts';
+import { endpointsOfClient } from '../../workload/client.ts';
 import type { JobClassSpec } from '../../workload/job-class.ts';
 import type { CompareSpec } from '../compare-spec.ts';
 import { COST_LIMIT, EVENTS_OF_HOURS, estimateCost } from '../cost-estimate.ts';
@@ -99,11 +101,14 @@ const measuredClients = (
     const spec = specs.get(name);
     const service = (spec && services.get(spec.target)) ?? undefined;
     const callable = service && kindOf(service).callable;
-    if (callable !== undefined && !callable.keyed) return { name, operations: ['call'] };
+    if (callable !== undefined && !callable.keyed) return { name, operations: endpointsOfClient(spec) ?? ['call'] };
     const operations = OPERATIONS.filter((operation) => spec === undefined || (spec.mix[operation] ?? 0) > 0);
     return { name, operations: service === undefined ? [...operations, 'call'] : operations };
   });
 };
+
+const endpointMetrics = (client: Scenario['clients'][number]): string[] =>
+  (endpointsOfClient(client) ?? []).flatMap((endpoint) => namesOf(endpointFamily, `${client.name}.${endpoint}`));
 
 const regionMetrics = (system: Parameters<typeof userRegions>[0]): string[] =>
   [...userRegions(system).values()]
@@ -257,6 +262,7 @@ export const compileScenario = (
     [
       ...(gated?.metrics ?? []),
       ...(channels?.metrics ?? []),
+      ...(clients ?? []).flatMap(endpointMetrics),
       ...regionMetrics({ services: services ?? [], clients: clients ?? [], topology: places ?? { nodes: [] } }),
     ],
   );

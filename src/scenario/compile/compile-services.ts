@@ -5,6 +5,7 @@ import type { Named } from '../decode/collections.ts';
 import type { ServiceDraft } from '../service-format.ts';
 import { formatOf, serviceFormats } from '../service-formats.ts';
 import { checkCallCycles, referencesOf } from './compile-calls.ts';
+import { checkEndpoints } from './compile-endpoints.ts';
 import type { ServiceContext } from './service-context.ts';
 import { scopeOf } from './topology-index.ts';
 
@@ -33,6 +34,9 @@ export const compileServices = (
   }) as ServiceSpec[];
   const references = decoded.flatMap(({ draft }) => referencesOf(draft));
   checkCallCycles(decoded, context.reporter);
+  const byName = new Map(services.map((service) => [service.name, service]));
+  for (const { value: call } of decoded.flatMap(({ draft }) => draft.calls ?? []))
+    if (call.endpoint) checkEndpoints(call.endpoint, call.target[0]?.text, byName, context.reporter);
   for (const [kind, format] of serviceFormats()) {
     format.check?.({ ...context, services, references, drafts: decoded.filter(({ draft }) => draft.kind === kind) });
   }

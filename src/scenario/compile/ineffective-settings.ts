@@ -3,6 +3,8 @@
 import type { MonitoredService } from '../../algorithms/alerting/alerting.ts';
 import { alertingRules } from '../../algorithms/alerting/registry.ts';
 import type { CallPolicy } from '../../algorithms/retry/call-policy.ts';
+import { entriesOf } from '../../services/calls/call-entries.ts';
+import type { CallSpec } from '../../services/egress.ts';
 import { dependenciesOf, isMovable, kindOf, nodesOf } from '../../services/registry.ts';
 import type { ServiceSpec } from '../../services/service.ts';
 import { offered } from '../cost-estimate.ts';
@@ -98,14 +100,32 @@ const idleInPolicy = (
   return idle;
 };
 
+/** Where each call stands in the entry of its service. */
+function placesOfCalls(service: ServiceSpec): Map<CallSpec, Ineffective['path']> {
+  const places = new Map<CallSpec, Ineffective['path']>();
+  const counts = new Map<string | undefined, number>();
+  for (const entry of entriesOf(dependenciesOf(service))) {
+    const { onEndpoint } = entry[0].call;
+    const index = counts.get(onEndpoint) ?? 0;
+    counts.set(onEndpoint, index + 1);
+    const ofEntry = [...(onEndpoint === undefined ? [] : ['endpoints', onEndpoint]), 'calls', index];
+    for (const { call, fallback } of entry) {
+      const place = call.choice === undefined ? ofEntry : [...ofEntry, 'oneOf', call.choice.position];
+      places.set(call, place);
+      if (fallback !== undefined) places.set(fallback.call, [...place, 'fallback']);
+    }
+  }
+  return places;
+}
+
 /** Retry and hedging settings that have no effect, in clients and in the calls of a pool. */
 const idleInCalls = ({ services, clients }: Scenario): readonly Ineffective[] => {
   const named = new Map(services.map((service) => [service.name, service]));
   return [
     ...clients.flatMap((client) => idleInPolicy(client, ['clients', client.name], named.get(client.target))),
     ...services.flatMap((service) =>
-      dependenciesOf(service).flatMap((call, index) =>
-        idleInPolicy(call, ['services', service.name, 'calls', index], named.get(call.target)),
+      [...placesOfCalls(service)].flatMap(([call, place]) =>
+        idleInPolicy(call, ['services', service.name, ...place], named.get(call.target)),
       ),
     ),
   ];

@@ -1,6 +1,6 @@
 /** The metrics that a scenario's results will have, by name (`measure/metrics.ts`), and how values for them are written. */
 
-import { FAILURE_REASONS, type OperationName } from '../../algorithms/client-library/client-library.ts';
+import { FAILURE_REASONS } from '../../algorithms/client-library/client-library.ts';
 import { SECOND } from '../../core/time.ts';
 import type { Parsed } from '../../core/units/messages.ts';
 import { parseRatio } from '../../core/units/parse-quantity.ts';
@@ -29,8 +29,8 @@ export type MetricUnit = 'share' | 'ratio' | 'duration' | 'size' | 'rate' | 'num
 
 export interface MeasuredClient {
   readonly name: string;
-  /** In its mix; `call` of a pool. */
-  readonly operations: readonly (OperationName | 'call')[];
+  /** In its mix; `call` or the endpoints of a pool. */
+  readonly operations: readonly string[];
 }
 
 /** A service whose metrics are listed. If its kind is unknown, it may have the metrics of any kind. */

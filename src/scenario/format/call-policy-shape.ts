@@ -3,13 +3,12 @@
 import { type HedgeSpec, RETRY_CONDITIONS, type RetrySpec } from '../../algorithms/retry/call-policy.ts';
 import { SECOND } from '../../core/time.ts';
 import { either, optionalPart, orNone } from '../decode/alternatives.ts';
-import { listOf, listOfParts } from '../decode/collections.ts';
+import { listOf } from '../decode/collections.ts';
 import { quantity, quantityRange, type ShareOr, shareOr, unlimitedOr } from '../decode/quantity.ts';
-import { inherited, optional, record, required, withDefault } from '../decode/record.ts';
-import { choice, references, truth } from '../decode/scalars.ts';
+import { inherited, optional, record, withDefault } from '../decode/record.ts';
+import { choice, truth } from '../decode/scalars.ts';
 import { type Decoded, located, refine, type Shape } from '../decode/shape.ts';
 import { DEFAULTS } from '../defaults.ts';
-import type { Sentence } from '../problems/problem.ts';
 
 const share = quantity('share', { min: 0, max: 1 });
 
@@ -97,47 +96,46 @@ export const hedgeShape = record('hedging such as {after: 95%, budget: 5%}', {
 
 const positive = quantity('duration', { above: 0 });
 
-/** An entry of `services.<name>.calls`: a service that servers call on the way of a request. */
-export const callShape = located(
-  record('a call such as {target: store, timeout: 200ms}', {
-    target: required(references('the name of a pool, a store or an external service'), 'the service to call'),
-    share: withDefault(
-      quantity('share', { min: 0, max: 1 }),
-      DEFAULTS.share,
-      'the share of requests that make this call',
-    ),
-    write: withDefault(
-      located(truth),
-      DEFAULTS.no,
-      'for a store, a cache or the origin of a cache: write instead of read',
-    ),
-    parallel: withDefault(truth, DEFAULTS.no, 'make this call in parallel with the previous one, instead of after it'),
-    required: withDefault(
-      truth,
-      DEFAULTS.required,
-      'its failure fails the request. false: the call is optional, and the response is only degraded; give it a short timeout',
-    ),
-    timeout: inherited(
-      positive,
-      DEFAULTS.clientTimeout,
-      "the timeout over all attempts; the call ends earlier if the request's own deadline passes",
-    ),
-    attemptTimeout: attemptTimeoutField,
-    connectTimeout: connectTimeoutField,
-    retry: optional(
-      retryShape,
-      `the retry policy (default ${DEFAULTS.callRetry.text}; source: ${DEFAULTS.callRetry.source})`,
-    ),
-    hedge: optionalPart(located(hedgeShape), 'for a pool: send a second attempt while the first is in flight'),
-  }),
-);
+const inARow = quantity('integer', { min: 1, max: 1e6 });
 
-/** `selfCall`: the error for a call to the caller itself, if a preset has a better one than that for a cycle. */
-export type CallDraft = Decoded<typeof callShape> & { readonly selfCall?: (service: string) => Sentence };
+export const circuitBreakerShape = record('a circuit breaker such as {window: 10s, failures: 50%}', {
+  window: withDefault(positive, DEFAULTS.breakerWindow, 'the sliding window over which responses are counted'),
+  minimum: withDefault(
+    inARow,
+    DEFAULTS.breakerMinimum,
+    'the minimum number of responses in the window before the breaker may open',
+  ),
+  failures: withDefault(
+    quantity('share', { above: 0, max: 1 }),
+    DEFAULTS.breakerFailures,
+    'the share of failures in the window at which the breaker opens',
+  ),
+  open: withDefault(positive, DEFAULTS.breakerOpen, 'how long the breaker stays open and rejects all requests'),
+  probes: withDefault(
+    inARow,
+    DEFAULTS.breakerProbes,
+    'the number of trial requests after that; all must succeed to close the breaker',
+  ),
+  maxInFlight: withDefault(
+    unlimitedOr('integer', { min: 1, max: 1e9 }),
+    DEFAULTS.unlimited,
+    'the maximum number of in-flight requests of one caller',
+  ),
+});
 
-/** The key `calls` of a service. `compileCalls` compiles it, and `printCalls` prints it. */
-export const callsField = withDefault(
-  listOfParts<CallDraft>('a list of calls such as {target: store, timeout: 200ms}', callShape),
-  { text: '[]', source: 'none' },
-  'the services that a server calls for each request, in this order, after its own service time',
-);
+/** The keys of `CallPolicy.circuitBreaker` and `CallPolicy.connections`. */
+export const callerLimitFields = {
+  circuitBreaker: optionalPart(
+    located(circuitBreakerShape),
+    'the caller stops sending while too many of its calls fail; off by default',
+  ),
+  maxConnections: optional(
+    located(unlimitedOr('integer', { min: 1, max: 1e6 })),
+    "the size of the caller's connection pool; further calls wait for a connection. The calls of a server that have the same target " +
+      'and the same settings share one pool (default: unlimited)',
+  ),
+  connectionTimeout: optional(
+    located(quantity('duration')),
+    "the longest wait for a connection of that pool (default: until the call's timeout)",
+  ),
+};

@@ -1,6 +1,7 @@
 /**
  * `clients.<name>`: a client of a service. One record for all kinds; `compile-clients.ts` checks what fits the kind.
  */
+
 import type { OperationName } from '../../algorithms/client-library/client-library.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import { optionalPart } from '../decode/alternatives.ts';
@@ -13,7 +14,14 @@ import { type Decoded, expectMap, located, refine, type Shape } from '../decode/
 import { DEFAULTS } from '../defaults.ts';
 import { messages } from '../messages.ts';
 import { arrivalsShape } from './arrivals-shape.ts';
-import { attemptTimeoutField, connectTimeoutField, hedgeShape, retryShape } from './call-policy-shape.ts';
+import {
+  attemptTimeoutField,
+  callerLimitFields,
+  connectTimeoutField,
+  hedgeShape,
+  retryShape,
+} from './call-policy-shape.ts';
+import { endpointField } from './endpoint-field.ts';
 import { keysShape } from './keys-shape.ts';
 
 type Priorities = NonNullable<ClientSpec['priorities']>;
@@ -107,6 +115,7 @@ export const clientShape = longRecord('clients', 'a client such as {target: stor
       'responses. closed: each caller waits for its response. scripted: makes calls at set times',
   ),
   target: required(references('the name of a service'), 'the service to call'),
+  endpoint: endpointField,
   from: optional(
     references('each zone, zone a, region eu or a list of zones'),
     "the zones of the client's machines (default: each zone); a scripted client has one machine (default: the " +
@@ -137,9 +146,10 @@ export const clientShape = longRecord('clients', 'a client such as {target: stor
   ),
   hedge: optionalPart(
     located(hedgeShape),
-    'for a pool: send a second attempt while the first is in flight. Both need the same work, so hedging helps ' +
-      'against slow servers, not against long requests',
+    'send a second attempt while the first is in flight; not for a store. At a pool both need the same work, so hedging ' +
+      'helps against slow servers, not against long requests',
   ),
+  ...callerLimitFields,
   mix: inherited(
     mixShape,
     DEFAULTS.mix,

@@ -3,7 +3,7 @@
 import { nearestName } from '../../core/nearest-name.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { ObjectiveSpec } from '../../measure/objective/objective.ts';
-import type { ClientSpec } from '../../workload/client.ts';
+import { type ClientSpec, endpointsOfClient } from '../../workload/client.ts';
 import { either } from '../decode/alternatives.ts';
 import { quantity } from '../decode/quantity.ts';
 import { optional, record, required } from '../decode/record.ts';
@@ -13,7 +13,7 @@ import { messages as commonMessages } from '../messages.ts';
 import { printQuantity } from '../print/print-quantity.ts';
 import { printText } from '../print/print-text.ts';
 import { mapping, same, type Written } from '../print/yaml-layout.ts';
-import { say } from '../problems/phrases.ts';
+import { oneOf, quote, say } from '../problems/phrases.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { spanWithin } from '../yaml/tree.ts';
 
@@ -22,6 +22,14 @@ const messages = {
     say('out-of-range', 'an objective of 100 % has no error budget', { expected: 'less, such as 99.999%' }),
   noClients: () =>
     say('missing-key', 'an objective is about requests, and no client makes any', { expected: 'at least one client' }),
+  uncalledEndpoint: (name: string, called: readonly string[]) =>
+    say(
+      'unknown-reference',
+      `no client of the objective calls an endpoint ${quote(name)}`,
+      called.length === 0
+        ? { expected: 'a client of a pool with endpoints' }
+        : oneOf(called, nearestName(name, called)),
+    ),
   beyondTimeout: (client: string, timeout: string) =>
     say('questionable', `${client} gives up after ${timeout}, so none of its answers can exceed the latency limit`),
 };
@@ -35,6 +43,10 @@ const long = record('a mapping such as {share: 99.9%, within: 300ms}', {
   clients: optional(
     references('a client or a list of clients'),
     'the clients whose requests count (default: all but the probes, or the probes if there are no others)',
+  ),
+  endpoints: optional(
+    references('an endpoint or a list of endpoints'),
+    'the endpoints whose requests count (default: all)',
   ),
 });
 
@@ -55,7 +67,7 @@ const short: Shape<ObjectiveDraft> = {
     const wanted = share.decode(part(0, word?.index ?? scalar.text.length), reporter);
     const within =
       word === null ? undefined : limit.decode(part(word.index + word[0].length, scalar.text.length), reporter);
-    return wanted === undefined ? undefined : { share: wanted, within, clients: undefined };
+    return wanted === undefined ? undefined : { share: wanted, within, clients: undefined, endpoints: undefined };
   },
 };
 
@@ -85,16 +97,28 @@ export function compileObjective(
   }
   const counted =
     draft.clients === undefined ? countedByDefault(clients) : [...new Set(draft.clients.map(({ text }) => text))];
+  const called = [
+    ...new Set(clients.flatMap((client) => (counted.includes(client.name) && endpointsOfClient(client)) || [])),
+  ];
+  for (const written of clients.length === names.length ? (draft.endpoints ?? []) : []) {
+    if (!called.includes(written.text)) reporter.report(written, messages.uncalledEndpoint(written.text, called));
+  }
+  const endpoints = draft.endpoints?.length ? { endpoints: draft.endpoints.map(({ text }) => text) } : {};
   const impatient = clients.find(({ name, timeout }) => counted.includes(name) && timeout < (within ?? 0));
   if (impatient !== undefined)
     reporter.warn(node, messages.beyondTimeout(impatient.name, formatDuration(impatient.timeout)));
-  return { share: draft.share, ...(within === undefined ? {} : { within }), clients: counted };
+  return { share: draft.share, ...(within === undefined ? {} : { within }), clients: counted, ...endpoints };
 }
 
 export function printObjective(objective: ObjectiveSpec, clients: readonly ClientSpec[]): Written {
   const wanted = printQuantity('share', objective.share);
   const within = objective.within === undefined ? undefined : printQuantity('duration', objective.within);
-  if (same(objective.clients, countedByDefault(clients)))
+  if (objective.endpoints === undefined && same(objective.clients, countedByDefault(clients)))
     return within === undefined ? wanted : `${wanted} within ${within}`;
-  return mapping(['share', wanted], ['within', within], ['clients', objective.clients.map(printText)]);
+  return mapping(
+    ['share', wanted],
+    ['within', within],
+    ['clients', objective.clients.map(printText)],
+    ['endpoints', objective.endpoints?.map(printText)],
+  );
 }

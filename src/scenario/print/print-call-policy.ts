@@ -3,10 +3,13 @@
 import { STANDARD_BUDGET } from '../../algorithms/retry/budgets.ts';
 import type { CallPolicy, HedgeSpec, RetrySpec } from '../../algorithms/retry/call-policy.ts';
 import type { ServiceSpec } from '../../services/service.ts';
+import type { EndpointMix } from '../../workload/client.ts';
 import { standardAttemptTimeout } from '../compile/compile-call-policy.ts';
 import { decodeDefault } from '../decode/record.ts';
-import { hedgeShape } from '../format/call-policy-shape.ts';
+import { printWith } from '../decode/shape.ts';
+import { circuitBreakerShape, hedgeShape } from '../format/call-policy-shape.ts';
 import { printLimit, printQuantity } from './print-quantity.ts';
+import { printText } from './print-text.ts';
 import { differing, type Mapping, mapping, unlessEmpty, type Written } from './yaml-layout.ts';
 
 /** The kind of every service, by name. */
@@ -59,7 +62,7 @@ const printHedge = ({ after, budget }: HedgeSpec): Mapping => {
 
 /** `target`: what is called. */
 export const printCallPolicy = (
-  { timeout, attemptTimeout, connectTimeout, retry, hedge }: CallPolicy,
+  { timeout, attemptTimeout, connectTimeout, retry, hedge, circuitBreaker, connections }: CallPolicy,
   standard: CallPolicy,
   target: ServiceSpec['kind'] | undefined,
 ): [string, Written | undefined][] => [
@@ -68,4 +71,12 @@ export const printCallPolicy = (
   ['connectTimeout', connectTimeout === undefined ? undefined : duration(connectTimeout)],
   ['retry', unlessEmpty(printRetry(retry, standard.retry))],
   ['hedge', hedge && printHedge(hedge)],
+  ['circuitBreaker', circuitBreaker && printWith(circuitBreakerShape, circuitBreaker)],
+  ['maxConnections', connections?.max.toString()],
+  ['connectionTimeout', connections && differing(connections.timeout, Infinity, duration)],
 ];
+
+export function printEndpointMix(mix: EndpointMix | undefined): Written | undefined {
+  if (mix?.length === 1) return printText(mix[0].name);
+  return mix && mapping(...mix.map((each) => [each.name, share(each.share)] as const));
+}

@@ -7,7 +7,7 @@ import type { ClientSpec, KeySpec, ScriptedOperation } from '../../workload/clie
 import { printStep } from '../compile/probe-path.ts';
 import { defaultClient } from './default-values.ts';
 import { printArrivals } from './print-arrivals.ts';
-import { printCallPolicy, type ServiceKinds } from './print-call-policy.ts';
+import { printCallPolicy, printEndpointMix, type ServiceKinds } from './print-call-policy.ts';
 import { printDistribution } from './print-distribution.ts';
 import { printQuantity } from './print-quantity.ts';
 import { printText } from './print-text.ts';
@@ -98,6 +98,7 @@ export const printClient = (
   return mapping(
     ['kind', client.kind === 'probe' ? client.kind : undefined],
     ['target', printText(client.target)],
+    ['endpoint', printEndpointMix(client.endpoints)],
     ['from', differing(client.zones, everywhere, (names) => oneOrMore(names.map(printText)))],
     ...printKind(client),
     ...printCallPolicy(client, standard, kinds.get(client.target)),

@@ -18,6 +18,7 @@ import { printCompression } from '../format/compression.ts';
 import { printConfigChanges } from '../format/config-changes.ts';
 import { printObjective } from '../format/objective.ts';
 import { printSecurity } from '../format/security/security.ts';
+import { printLimits } from '../format/service-limits.ts';
 import type { RareEventsSpec, Scenario } from '../scenario.ts';
 import type { PrintContext } from '../service-format.ts';
 import { formatOf } from '../service-formats.ts';
@@ -100,9 +101,10 @@ function printByShape(service: BaseSpec & { readonly nodes?: readonly NodeId[] }
 const printService = (service: ServiceSpec, topology: Topology, context: Omit<PrintContext, 'scope'>): Mapping => {
   const format = formatOf(service);
   const scope = scopeOf(service.name, context.servers);
-  const printed =
+  const own =
     format.print?.(service, defaultService(format.kind), { ...context, scope }) ??
     printByShape(service, { ...context, scope });
+  const printed = mapping(...own.fields, ...printLimits((service as BaseSpec).limits));
   if (scope[0]?.owner !== service.name) return printed;
   const [kind, ...others] = printed.fields;
   const instances = String(format.instances?.(service) ?? scope.length);

@@ -4,9 +4,11 @@ import type { Environment, ProcessId } from '../../algorithms/environment.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
 import type { CallerSite, CallSpec, Egress, EgressCall } from '../egress.ts';
+import { dependenciesOf } from '../registry.ts';
 import type { BaseSpec } from '../service.ts';
-import type { InstallContext } from '../service-kind.ts';
-import { DownstreamCalls, type RequestFields } from './downstream-calls.ts';
+import type { InstallContext, SystemSpec } from '../service-kind.ts';
+import { type CallsPlan, DownstreamCalls, type RequestFields } from './downstream-calls.ts';
+import { fanOut } from './fan-out.ts';
 
 /** `name` is that of the server's process. */
 type ServerSite = Omit<CallerSite, 'call'>;
@@ -32,12 +34,24 @@ export function connectEach(
 ): Egress[] {
   return calls.map((call, index) => {
     const earlier = calls.slice(0, index).filter(({ target }) => target === call.target).length;
-    return connect({ ...server, name: `${server.name}→${call.target}${earlier === 0 ? '' : `#${earlier + 1}`}`, call });
+    const name = `${server.name}→${call.target}${earlier === 0 ? '' : `#${earlier + 1}`}`;
+    const egress = connect({ ...server, name, call });
+    return call.fanOut === undefined ? egress : fanOut(egress, call.fanOut);
   });
 }
 
 export const processesOf = (egresses: readonly Egress[]): ProcessId[] =>
   egresses.flatMap(({ process, helpers = [] }) => [process, ...helpers]);
+
+/** Whether requests carry an id. */
+export const needsRequestIds = ({ services }: Pick<SystemSpec, 'services'>): boolean =>
+  services.some((service) => dependenciesOf(service).some(({ choice }) => choice?.by === 'share'));
+
+export function passedContext(caller: BaseSpec, system: Pick<SystemSpec, 'services'>): CallsPlan<unknown>['passes'] {
+  const id = needsRequestIds(system);
+  const endpoint = caller.endpoints === undefined && system.services.some((each: BaseSpec) => each.endpoints);
+  return id || endpoint ? { id, endpoint } : undefined;
+}
 
 interface WaitingRequest {
   readonly request: EgressCall;
@@ -55,6 +69,7 @@ const fieldsOn = (node: number): RequestFields<WaitingRequest> => ({
   key: ({ request }) => request.key,
   session: ({ request }) => request.session,
   priority: ({ request }) => request.priority,
+  context: ({ request }) => request.context,
   timeLeft: ({ deadline }, now) => deadline - now,
   arrivedOn: ({ since }) => since,
   startedOn: ({ since }) => since,
@@ -71,7 +86,8 @@ export function connectCalls(
   const { node } = server;
   const egresses = connectEach(calls, { ...server, service }, context.connect);
   const paths = context.probePaths(spec);
-  const plan = { jobs: fieldsOn(node), calls, egresses, seed, service, node, simulatedClock: kernel, paths };
+  const passes = passedContext(spec, context.system);
+  const plan = { passes, jobs: fieldsOn(node), calls, egresses, seed, service, node, simulatedClock: kernel, paths };
   let serial = 0;
   return {
     processes: processesOf(egresses),

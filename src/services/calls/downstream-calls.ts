@@ -2,16 +2,19 @@
  * The calls of a server to other services on behalf of a request: one after the other, or together with the one before
  * it. Which of them a request makes follows from the request alone, so that every attempt makes the same, under every
  * balancer. None may take longer than the caller of the request still waits; with no time left, a call fails unmade.
+ * A `oneOf` by share goes by the request's id, which retries further up keep as well.
  * A failed required call ends the request when those that were made together with it are over.
  */
 
 import type { Environment } from '../../algorithms/environment.ts';
-import { mix32, murmur3 } from '../../core/hash.ts';
+import { mix32, mixIn, murmur3 } from '../../core/hash.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { CallSpec, Egress } from '../../services/egress.ts';
+import type { CallSpec, Egress, RequestContext } from '../../services/egress.ts';
 import type { SessionPath } from '../../services/probe-path.ts';
+import { type CallEntry, type CallOption, entriesOf, keySaltOf, pickOption, placeOf } from './call-entries.ts';
+import { isMadeOn } from './endpoints.ts';
 
 /** An attempt of a request, as its caller identifies it. */
 export interface AttemptName {
@@ -36,6 +39,7 @@ export interface RequestFields<Job> {
   key(job: Job): number;
   session(job: Job): number;
   priority(job: Job): number;
+  context(job: Job): RequestContext | undefined;
   /** How much longer its caller waits; `now` is on the server's clock. */
   timeLeft(job: Job, now: Micros): Micros;
   arrivedOn(job: Job): Micros;
@@ -53,6 +57,8 @@ export interface CallsPlan<Job> {
   readonly node: NodeId;
   readonly simulatedClock: { readonly now: Micros };
   readonly paths?: readonly SessionPath[];
+  /** Which parts of a request's context the calls pass on. Absent: none. */
+  readonly passes?: { readonly id: boolean; readonly endpoint: boolean };
   /** Told of each request that is answered in time although an optional call has failed. */
   degraded?(): void;
 }
@@ -60,9 +66,18 @@ export interface CallsPlan<Job> {
 /** `failure`: undefined unless a required call has failed. */
 export type CallsEnd<Job> = (job: Job, failure: CallsFailure | undefined) => void;
 
+/** An entry of `calls`. */
+interface Step {
+  readonly entry: CallEntry;
+  readonly parallel: boolean;
+  readonly by: 'share' | 'key' | undefined;
+  readonly salt: number;
+}
+
 /** How far the calls of a request have got. */
 interface Progress<Job> {
   readonly job: Job;
+  readonly steps: readonly Step[];
   failure: CallsFailure | undefined;
   /** The next to make, and how many have not come back. */
   next: number;
@@ -90,15 +105,15 @@ type FailedRequest = AttemptName & { readonly failure: CallsFailure };
 /** A caller can give up while the error reply is on its way, so the server remembers this many failed requests. */
 const FAILURES_KEPT = 8;
 
-const TWO_TO_MINUS_32 = 2.3283064365386963e-10;
-
 export class DownstreamCalls<Job> {
   /** How many requests are waiting for calls. */
   requests = 0;
   private readonly environment: Pick<Environment, 'now'>;
   private readonly plan: CallsPlan<Job>;
   private readonly finish: CallsEnd<Job>;
-  private readonly salts: readonly number[];
+  /** The steps of every request, and those of each endpoint that has calls of its own. */
+  private readonly steps: readonly Step[];
+  private readonly byEndpoint: ReadonlyMap<string | undefined, readonly Step[]> | undefined;
   private readonly failures: FailedRequest[] = [];
   private oldest: OpenCall<Job> | undefined = undefined;
   private newest: OpenCall<Job> | undefined = undefined;
@@ -107,12 +122,22 @@ export class DownstreamCalls<Job> {
     this.environment = environment;
     this.plan = plan;
     this.finish = finish;
-    this.salts = plan.calls.map((_, index) => murmur3(`${plan.service}/${index}`, mix32(plan.seed)));
+    const steps = entriesOf(plan.calls).map((entry): Step => {
+      const [{ call, index }] = entry;
+      const by = call.choice?.by;
+      const salt = by === 'key' ? keySaltOf(entry) : murmur3(`${plan.service}/${index}`, mix32(plan.seed));
+      return { entry, parallel: call.parallel, by, salt };
+    });
+    const stepsOn = (endpoint?: string): Step[] => steps.filter(({ entry }) => isMadeOn(endpoint, entry[0].call));
+    const endpoints = new Set(plan.calls.flatMap(({ onEndpoint }) => onEndpoint ?? []));
+    this.steps = stepsOn();
+    this.byEndpoint = endpoints.size === 0 ? undefined : new Map([...endpoints].map((name) => [name, stepsOn(name)]));
   }
 
   start(job: Job): void {
     this.requests++;
-    this.goOn({ job, failure: undefined, next: 0, open: 0, slowest: undefined });
+    const steps = this.byEndpoint?.get(this.plan.jobs.context(job)?.endpoint) ?? this.steps;
+    this.goOn({ job, steps, failure: undefined, next: 0, open: 0, slowest: undefined });
   }
 
   /** Why an attempt has no answer yet; undefined if it is not waiting for a call. */
@@ -131,30 +156,46 @@ export class DownstreamCalls<Job> {
     return this.oldest && this.evidenceOf(this.oldest);
   }
 
-  private wants(job: Job, index: number): boolean {
-    const { jobs, calls, paths } = this.plan;
+  private choose(job: Job, { entry, by, salt }: Step): CallOption | undefined {
+    const { jobs, paths } = this.plan;
+    let shares: readonly number[] | undefined;
     for (let i = 0; paths !== undefined && i < paths.length; i++) {
       const session = jobs.session(job);
-      if (session >= paths[i].first && session < paths[i].end) return paths[i].makes[index];
+      if (session >= paths[i].first && session < paths[i].end) shares = paths[i].shares;
     }
-    return mix32(mix32(jobs.call(job) ^ this.salts[index]) ^ jobs.from(job)) * TWO_TO_MINUS_32 < calls[index].share;
+    if (by === undefined) return pickOption(entry, placeOf(mix32(jobs.call(job) ^ salt), jobs.from(job)), shares);
+    return pickOption(entry, placeOf(by === 'key' ? jobs.key(job) : this.idOf(job), salt), shares);
+  }
+
+  /** The first tier knows a request by its caller's number for it. */
+  private idOf(job: Job): number {
+    const { jobs } = this.plan;
+    return jobs.context(job)?.id ?? mixIn(mix32(jobs.from(job)), jobs.call(job));
+  }
+
+  private contextOf(job: Job, index: number): RequestContext | undefined {
+    const { jobs, passes } = this.plan;
+    if (passes === undefined) return undefined;
+    const endpoint = passes.endpoint ? jobs.context(job)?.endpoint : undefined;
+    return { id: passes.id ? mixIn(this.idOf(job), index) : undefined, endpoint };
   }
 
   private goOn(progress: Progress<Job>): void {
-    const { calls } = this.plan;
-    while (progress.failure === undefined && progress.next < calls.length) {
+    const { steps } = progress;
+    while (progress.failure === undefined && progress.next < steps.length) {
       // One more, so that a call that is over at once does not go on from here a second time.
       progress.open = 1;
       do {
-        if (this.wants(progress.job, progress.next)) this.make(progress);
+        const option = this.choose(progress.job, steps[progress.next]);
+        if (option !== undefined) this.make(progress, option);
         progress.next++;
-      } while (progress.next < calls.length && calls[progress.next].parallel);
+      } while (progress.next < steps.length && steps[progress.next].parallel);
       progress.open--;
       if (progress.open > 0) return;
     }
     this.requests--;
     if (progress.failure !== undefined) this.remember(progress.job, progress.failure);
-    // Without a failure of the request, any call that has failed was optional.
+    // Without a failure of the request, any call that has failed was optional or had a fallback.
     else if (progress.slowest !== undefined && this.plan.jobs.timeLeft(progress.job, this.environment.now()) > 0)
       this.plan.degraded?.();
     this.finish(progress.job, progress.failure);
@@ -166,13 +207,13 @@ export class DownstreamCalls<Job> {
     if (this.failures.push(request) > FAILURES_KEPT) this.failures.shift();
   }
 
-  private make(progress: Progress<Job>): void {
-    const { jobs, calls, egresses, simulatedClock } = this.plan;
-    const { job, next: index } = progress;
-    const { timeout, required } = calls[index];
+  private make(progress: Progress<Job>, { call, index, fallback }: CallOption): void {
+    const { jobs, egresses, simulatedClock } = this.plan;
+    const { job } = progress;
     const left = jobs.timeLeft(job, this.environment.now());
     if (left <= 0) {
-      if (required) progress.failure ??= this.outOfTime(progress, simulatedClock.now, undefined);
+      if ((fallback?.call ?? call).required)
+        progress.failure ??= this.outOfTime(progress, simulatedClock.now, undefined);
       return;
     }
     progress.open++;
@@ -180,7 +221,8 @@ export class DownstreamCalls<Job> {
       key: jobs.key(job),
       session: jobs.session(job),
       priority: jobs.priority(job),
-      timeout: Math.min(timeout, left),
+      timeout: Math.min(call.timeout, left),
+      context: this.contextOf(job, index),
     };
     const open: OpenCall<Job> = {
       progress,
@@ -196,6 +238,7 @@ export class DownstreamCalls<Job> {
     open.handle = egresses[index].call(request, (ok, failure) => {
       this.unlink(open);
       if (!ok) this.failed(open, failure ?? this.unanswered(open, simulatedClock.now - open.since >= request.timeout));
+      if (!ok && fallback !== undefined && progress.failure === undefined) this.make(progress, fallback);
       progress.open--;
       if (progress.open === 0) this.goOn(progress);
     });

@@ -1,9 +1,12 @@
 /** The load that the clients of a scenario offer over time, and which services it reaches. Clients go by their index. */
+
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
-import { getOrCreate } from '../../core/get-or-create.ts';
 import { ln } from '../../core/maths/ln.ts';
 import { MILLISECOND, type Micros, SECOND } from '../../core/time.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { callsPerRequest } from '../../services/calls/call-entries.ts';
+import { callFlow, totalOf } from '../../services/calls/call-flow.ts';
+import type { CallSpec } from '../../services/egress.ts';
 import { probeShares } from '../../services/probe-path.ts';
 import { callGraphOf, dependenciesOf } from '../../services/registry.ts';
 import type { ClientSpec } from '../../workload/client.ts';
@@ -79,14 +82,8 @@ export class ClientLoad implements RateCurve {
     const graph = callGraphOf(this.scenario.services);
     return this.scenario.clients.map((client) => {
       const shareOf = probeShares(client.kind === 'probe' ? client.path : undefined, graph);
-      const known = new Map([[service, 1]]);
-      const from = (name: string): number =>
-        getOrCreate(known, name, () => {
-          // The entry ends the recursion where services call each other in a circle.
-          known.set(name, 0);
-          return graph.callsOf(name).reduce((sum, call) => sum + shareOf(call) * from(call.target), 0);
-        });
-      return from(client.target);
+      const weigh = (call: CallSpec): number => callsPerRequest(call, shareOf(call));
+      return totalOf(callFlow(this.scenario.services, [client], () => 1, weigh).get(service));
     });
   }
 

@@ -6,6 +6,7 @@
  * unless its own have proved to be different, as they are behind a balancer that sends all requests of a quiet caller to one server,
  * or unless requests are routed by key and enough probes are sampled.
  */
+import { deepEqual } from '../../core/deep-equal.ts';
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { ln1p } from '../../core/maths/ln1p.ts';
 import type { RandomStream } from '../../core/random/random-stream.ts';
@@ -334,6 +335,7 @@ function callsLike(probe: ClientSpec, other: ClientSpec): boolean {
     other.hedge === undefined &&
     probe.hedge === undefined &&
     other.priorities === undefined &&
+    deepEqual(probe.endpoints, other.endpoints) &&
     probe.zones.length === other.zones.length &&
     probe.zones.every((zone) => other.zones.includes(zone))
   );

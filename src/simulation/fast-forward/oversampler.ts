@@ -5,11 +5,13 @@
  * They must not distort the load. Their rate stays within the headroom of every service that they reach, the services' tallies of such
  * windows are discarded, and the calls that they have added to a service are deducted from its extrapolated ones.
  */
+
 import { ln } from '../../core/maths/ln.ts';
 import { openUniform } from '../../core/random/open-uniform.ts';
 import { type RandomStream, randomStream } from '../../core/random/random-stream.ts';
 import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
 import { type Kernel, PRIORITY } from '../../kernel/kernel.ts';
+import { dependenciesOf } from '../../services/registry.ts';
 import type { ExtraCaller } from '../../workload/load.ts';
 import type { Simulation } from '../build-simulation.ts';
 import type { ChangeWatch } from './change-watch.ts';
@@ -73,8 +75,10 @@ export class Oversampler {
     const { kernel, scenario, clients, seed } = simulation;
     this.parts = parts;
     this.kernel = kernel;
+    // How often a fallback is called depends on the faults, so the headroom of its target is not known.
+    const hasFallbacks = scenario.services.flatMap(dependenciesOf).some(({ isFallback }) => isFallback);
     this.callers = clients.map(({ loads }, i) =>
-      scenario.clients[i].kind === 'closed' ? [] : loads.flatMap(({ extra }) => extra ?? []),
+      scenario.clients[i].kind === 'closed' || hasFallbacks ? [] : loads.flatMap(({ extra }) => extra ?? []),
     );
     this.services = participants.names.map((name, i) => {
       return { name, visits: offered.visitsTo(name), followsLoad: participants.followsLoad(i), surplus: 0 };

@@ -2,7 +2,9 @@
  * No unauthorized write takes effect. It is judged by what callers and replicas report, and not by the audit log, so it does not
  * depend on the code that checks permissions. Each identity is reported once for each service.
  */
+
 import type { Micros } from '../../core/time.ts';
+import { isCall } from '../../kernel/call-name.ts';
 import type { Invariant } from '../invariant.ts';
 
 export interface WritePermissions {
@@ -29,7 +31,7 @@ export const authorizedWrites = ({ forbiddenFrom, identityOf }: WritePermissions
       report(time, `${service}: a write of ${identity} was ${how}, although ${identity} has no permission to write`);
     };
     trace.subscribe('operation', ({ time, type, f, service, client, invokedAt }) => {
-      if (type === 'ok' && f !== 'read' && f !== 'call') tookEffect(time, service, client, invokedAt, 'acknowledged');
+      if (type === 'ok' && f !== 'read' && !isCall(f)) tookEffect(time, service, client, invokedAt, 'acknowledged');
     });
     // This also sees the writes of other services, and those whose reply is lost. When they began is not known.
     trace.subscribe('apply', ({ time, service, effect, command }) => {

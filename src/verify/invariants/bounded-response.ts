@@ -6,8 +6,10 @@
  * Unbounded latency distributions can exceed any limit. So the checker computes the probability that chance alone made
  * so many calls wait so long, and reports a violation when that is negligible. With bounded delays, one call is enough.
  */
+
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { type Micros, toSeconds } from '../../core/time.ts';
+import { isCall } from '../../kernel/call-name.ts';
 import { isAnsweredOutcome } from '../../kernel/is-answered.ts';
 import type { NodeId, OperationObservation } from '../../kernel/observation.ts';
 import { isUpkeep } from '../../measure/steady-state-latencies.ts';
@@ -105,7 +107,7 @@ export const boundedResponse = (pace: Pace): Invariant => ({
     });
     trace.subscribe('operation', (operation) => {
       const { type, f, service, node, time, invokedAt, waited = 0 } = operation;
-      if (f === 'call') return;
+      if (isCall(f)) return;
       const load = getOrCreate(loads, service, () => ({ now: 0, most: 0, made: 0 }));
       if (type === 'invoke') {
         load.made++;

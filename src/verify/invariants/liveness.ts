@@ -28,7 +28,7 @@ interface Calls {
   answers: number;
 }
 
-const PLURALS: Readonly<Record<OperationObservation['f'], string>> = {
+const PLURALS: Readonly<Record<string, string>> = {
   ...{ read: 'reads', write: 'writes', append: 'appends', delete: 'deletes', cas: 'compare-and-sets', call: 'calls' },
 };
 

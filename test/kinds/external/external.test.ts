@@ -72,9 +72,8 @@ clients: {users: {target: web, arrivals: {poisson: 1/s}, retry: none}}`);
     expect(Math.abs((metrics.get('external.a.outages') ?? 0) - 540)).toBeLessThan(70);
   });
 
-  it('refuses faults and hedging', () => {
-    expect(messagesOf(`${system('', 'hedge: {}')}\nfaults: [{crash: each node of payments, at: 1s}]`)).toEqual([
-      'calls to the external service payments cannot be hedged',
+  it('refuses faults', () => {
+    expect(messagesOf(`${system('')}\nfaults: [{crash: each node of payments, at: 1s}]`)).toEqual([
       'payments is external and has no nodes for a fault to affect',
     ]);
   });

@@ -9,7 +9,7 @@ services:
       - {target: batch}
       - {target: stoer}
       - {target: cache, write: true}
-      - {target: store, hedge: {after: 10ms}}
+      - {target: store, write: true, hedge: {after: 10ms}}
       - {target: store, timeout: 1s, attemptTimeout: 2s}
       - {share: 10%}
   cache: {kind: pool, serviceTime: 1ms}

@@ -6,7 +6,8 @@ import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { decodeDefault, longRecord, optional, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, references } from '../../../scenario/decode/scalars.ts';
 import { refine, type Shape } from '../../../scenario/decode/shape.ts';
-import { attemptTimeoutField, callShape, retryShape } from '../../../scenario/format/call-policy-shape.ts';
+import { attemptTimeoutField, retryShape } from '../../../scenario/format/call-policy-shape.ts';
+import { callShape } from '../../../scenario/format/call-shape.ts';
 import { serviceKindField } from '../../../scenario/format/service-fields.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import { type PoolDraft, poolFields } from '../../pool/format/pool-shape.ts';
@@ -18,7 +19,14 @@ export const CACHE = 'cache';
 const positive = quantity('duration', { above: 0 });
 
 function cacheRecord(vocabulary: Vocabulary) {
-  const { kind: _kind, role: _role, calls: _calls, cache: _cache, ...ofPools } = poolFields(vocabulary);
+  const {
+    kind: _kind,
+    role: _role,
+    calls: _calls,
+    cache: _cache,
+    endpoints: _endpoints,
+    ...ofPools
+  } = poolFields(vocabulary);
   return longRecord(CACHE, 'a cache such as {kind: cache, origin: db, capacity: 1000, policy: lru}', {
     kind: serviceKindField(
       CACHE,
@@ -75,11 +83,12 @@ const standardCall = decodeDefault(callShape, '{target: origin}');
 export const cacheShape = (vocabulary: Vocabulary): Shape<PoolDraft> =>
   refine(cacheRecord(vocabulary), (draft, node): PoolDraft => {
     const { origin: target, timeout, attemptTimeout, retry } = draft;
-    const call = { ...standardCall().value.value, target, timeout, attemptTimeout, retry };
+    const call = { ...standardCall().value[0].value, target, timeout, attemptTimeout, retry };
     return {
       ...draft,
       kind: 'pool',
       role: undefined,
+      endpoints: undefined,
       calls: [{ node, value: call, selfCall: cacheMessages.ownOrigin }],
       cache: { node, value: draft },
     };

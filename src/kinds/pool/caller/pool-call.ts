@@ -2,6 +2,7 @@
 
 import type { Micros } from '../../../core/time.ts';
 import type { CallFailure } from '../../../kernel/call-failure.ts';
+import type { RequestContext } from '../../../services/egress.ts';
 import type { CacheExchange } from '../../cache/cache-messages.ts';
 
 export interface PoolCall {
@@ -17,6 +18,7 @@ export interface PoolCall {
   readonly timeout: Micros;
   /** Any number; it comes back at the end. */
   readonly tag?: number;
+  readonly context?: RequestContext | undefined;
   /** For a cache. */
   readonly exchange?: CacheExchange;
 }

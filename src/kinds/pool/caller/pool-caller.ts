@@ -28,8 +28,17 @@ import {
   withdraw,
 } from '../../../algorithms/retry/budgets.ts';
 import { type CallPolicy, fullJitter, type RetryCondition } from '../../../algorithms/retry/call-policy.ts';
+import {
+  admits,
+  type CircuitBreaker,
+  createCircuitBreaker,
+  giveBack,
+  record,
+} from '../../../algorithms/retry/circuit-breaker.ts';
+import { createLatencyWindow, type LatencyWindow, see } from '../../../algorithms/retry/latency-window.ts';
 import { type Micros, SECOND } from '../../../core/time.ts';
 import type { CallFailure } from '../../../kernel/call-failure.ts';
+import type { RequestContext } from '../../../services/egress.ts';
 import type { CacheExchange } from '../../cache/cache-messages.ts';
 import {
   ENVELOPE_BYTES,
@@ -41,7 +50,6 @@ import {
 import type { PoolView } from '../pool-view.ts';
 import { BalancerInstance, type Verdict } from './balancer-instance.ts';
 import type { CallerObserver, CallerPlan } from './caller-plan.ts';
-import { admits, type CircuitBreaker, createCircuitBreaker, giveBack, record } from './circuit-breaker.ts';
 import { FailedAttempts } from './failed-attempts.ts';
 import {
   ATTEMPTING,
@@ -58,7 +66,6 @@ import {
   REFUSED,
   slotOf,
 } from './in-flight-calls.ts';
-import { createLatencyWindow, type LatencyWindow, see } from './latency-window.ts';
 import { POOL_OUTCOMES, type PoolCall, type PoolCallEnd, type PoolOutcome } from './pool-call.ts';
 
 /**
@@ -98,6 +105,7 @@ export class PoolCaller implements Process {
   private readonly tried: Map<CallHandle, number[]> | undefined;
   /** By slot; undefined until a call has had one. */
   private exchanges: (CacheExchange | undefined)[] | undefined = undefined;
+  private contexts: (RequestContext | undefined)[] | undefined = undefined;
 
   constructor(environment: Environment<Message, unknown>, plan: CallerPlan, observer: CallerObserver) {
     const { retry, hedge } = plan.policy;
@@ -133,6 +141,8 @@ export class PoolCaller implements Process {
     call[flight] = this.calls;
     if (request.exchange !== undefined) this.exchanges ??= [];
     if (this.exchanges !== undefined) this.exchanges[slotOf(flight)] = request.exchange;
+    if (request.context !== undefined) this.contexts ??= [];
+    if (this.contexts !== undefined) this.contexts[slotOf(flight)] = request.context;
     calledAt[flight] = this.pool.called();
     const delay = request.exchange?.delay ?? 0;
     deadline[flight] = now + delay + Math.min(request.timeout, policy.timeout);
@@ -295,6 +305,7 @@ export class PoolCaller implements Process {
       work: fields.work[flight],
       patience: fields.expiresAt[flight] - now,
       command: exchange?.command,
+      context: this.contexts?.[slotOf(flight)],
     };
     this.environment.send(
       this.pool.processes[fields.server[attempt]],

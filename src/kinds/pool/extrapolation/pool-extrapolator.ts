@@ -1,7 +1,6 @@
 /** A pool in the statistical fast-forward. Its autoscaler and the analysis of a release keep running on extrapolated metrics. */
 
 import { autoscalingAlgorithms } from '../../../algorithms/autoscaling/registry.ts';
-import { createDistribution } from '../../../core/distributions/create-distribution.ts';
 import { type Micros, SECOND, toSeconds } from '../../../core/time.ts';
 import type { AttemptCount } from '../../../kernel/extrapolation.ts';
 import { OK } from '../../../kernel/observation-columns.ts';
@@ -17,6 +16,7 @@ import type { AnalysisFeed } from '../releases/analysis-feed.ts';
 import { isGuided } from '../releases/release.ts';
 import type { ServerJobs } from '../server-job.ts';
 import type { PoolContext, ServerLifecycle } from '../server-lifecycle.ts';
+import { serviceTimeOf } from '../service-time.ts';
 import { poolHeadroom } from './pool-headroom.ts';
 import { type PoolLayout, PoolRegime } from './pool-regime.ts';
 import {
@@ -62,7 +62,7 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
   const counter = new PoolCounter(context, calls);
   const isEjecting = watchEjections(context);
   const rounders = POOL_COUNTS.map(() => new Rounder());
-  const { mean, standardDeviation } = createDistribution(spec.serviceTime);
+  const { mean, standardDeviation } = serviceTimeOf(spec);
   const variation = mean > 0 ? Math.min(VARIATION_MAX, standardDeviation / mean) || 0 : 0;
   const step = pool.preStop + discovery + view.poll + view.propagation;
   const checking = checks && longestReaction(checks);
@@ -83,7 +83,7 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
 
   return {
     reactionTimes: { fault: Math.max(step - pool.preStop, checking ?? 0), step },
-    routesByKey: regime.hashesKeys,
+    routesByKey: regime.hashesKeys || spec.calls.some(({ choice }) => choice?.by === 'key'),
     regime: (exact) => regime.update(exact).name,
     nextChange: () => regime.nextChange,
     stepVariant: () => stepVariant,

@@ -36,7 +36,8 @@ export function poolHeadroom(
     slots += spare(servers * spec.concurrency, inService);
     taken += inService;
   });
-  const { mean } = createDistribution(spec.serviceTime);
+  // The further requests may all go to the costliest endpoint.
+  const mean = Math.max(...(spec.endpoints ?? [spec]).map(({ serviceTime }) => createDistribution(serviceTime).mean));
   // Without a listed server every attempt fails, at any rate.
   if (work === 0 && taken === 0) return { perSecond: Number.POSITIVE_INFINITY, inProgress: Number.POSITIVE_INFINITY };
   return {

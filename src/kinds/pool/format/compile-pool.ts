@@ -10,6 +10,7 @@ import {
   serviceNodes,
   valuesForNodes,
 } from '../../../scenario/compile/service-context.ts';
+import { compileLimits } from '../../../scenario/format/service-limits.ts';
 import { highestPrice } from '../../../scenario/machine-price.ts';
 import { compileCache } from '../../cache/format/compile-cache.ts';
 import { withEdge } from '../../load-balancer/edge.ts';
@@ -18,6 +19,7 @@ import type { PoolSpec, RoutingSpec } from '../pool.ts';
 import { checkReleases } from './check-releases.ts';
 import { compileRelease } from './compile-release.ts';
 import { compileScaling } from './compile-scaling.ts';
+import { compileEndpoints } from './endpoints.ts';
 import { poolMessages } from './messages.ts';
 import type { PoolDraft } from './pool-shape.ts';
 import { initialServers } from './pool-size.ts';
@@ -103,6 +105,8 @@ const compileDraft = (service: DraftOf<PoolDraft>, context: ServiceContext): Poo
     startUp: draft.startUp,
     drain: draft.drain,
     calls: compileCalls(draft.calls, context, draft.writable),
+    ...compileEndpoints(draft.endpoints, draft.serviceTime ?? constantSpec(0)),
+    ...compileLimits(draft),
     ...(cache === undefined ? {} : { cache }),
     routing: compileRouting(draft, context),
     ...(scaling === undefined ? {} : { scaling }),

@@ -7,20 +7,23 @@ import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { decodeDefault, longRecord, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, truth } from '../../../scenario/decode/scalars.ts';
-import { attempted, type Decoded, expectScalar, located, type Shape } from '../../../scenario/decode/shape.ts';
+import { attempted, type Decoded, expectScalar, located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
-import { callsField } from '../../../scenario/format/call-policy-shape.ts';
+import { circuitBreakerShape } from '../../../scenario/format/call-policy-shape.ts';
+import { callsField } from '../../../scenario/format/call-shape.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
+import { limitFields } from '../../../scenario/format/service-limits.ts';
 import { messages } from '../../../scenario/messages.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
+import { entryOf } from '../../../scenario/yaml/tree.ts';
 import { type CacheDraft, localCacheShape } from '../../cache/format/cache-fields.ts';
 import type { QueueSpec } from '../pool.ts';
 import { DISCIPLINES, type DisciplineName } from '../queues/disciplines.ts';
+import { callsOfEndpoints, endpointsShape } from './endpoints.ts';
 import { releaseShape } from './release-shape.ts';
 import {
   balancersShape,
-  circuitBreakerShape,
   edgeShape,
   healthChecksShape,
   outlierEjectionShape,
@@ -144,6 +147,11 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   startUp: withDefault(startUp, { text: '{}', source: 'see its keys' }, 'the start-up and warm-up of a new server'),
   drain: withDefault(duration, DEFAULTS.drain, 'how long a stopping server may take to finish its requests'),
   calls: callsField,
+  endpoints: optional(
+    endpointsShape,
+    'named operations, each with its own service time and calls. Clients and calls choose them with `endpoint`',
+  ),
+  ...limitFields,
   cache: optionalPart(
     located<CacheDraft>(localCacheShape(vocabulary)),
     'a local cache on each server for one of the services that it calls; see fivenines list cache for its keys',
@@ -209,12 +217,15 @@ export const poolFields = (vocabulary: Vocabulary) => ({
 
 const TIMES = ['serviceTime', 'waitTime'];
 
-/** Also reports a pool that has none of `TIMES`, whatever else is wrong with it. */
+/** Also reports a pool that has none of `TIMES` for some request, whatever else is wrong with it. */
 const needingTime = <T>(shape: Shape<T>): Shape<T> => ({
   ...shape,
   decode(node, reporter) {
     const draft = shape.decode(node, reporter);
     if (node.type !== 'map' || attempted(node, TIMES)) return draft;
+    const endpoints = entryOf(node, 'endpoints')?.value;
+    const own = endpoints?.type === 'map' ? endpoints.entries : [];
+    if (own.length > 0 && own.every(({ value }) => attempted(value, TIMES))) return draft;
     reporter.report(
       node.key ?? node,
       messages.missingKey(TIMES[0], node.path, `${TIMES.join(', ')} or both: ${randomDuration.what}`),
@@ -225,10 +236,13 @@ const needingTime = <T>(shape: Shape<T>): Shape<T> => ({
 
 export const poolShape = (vocabulary: Vocabulary) =>
   needingTime(
-    longRecord(
-      'pool',
-      'a pool such as {kind: pool, serviceTime: {exponential: 10ms}, balancer: power-of-two}',
-      poolFields(vocabulary),
+    refine(
+      longRecord(
+        'pool',
+        'a pool such as {kind: pool, serviceTime: {exponential: 10ms}, balancer: power-of-two}',
+        poolFields(vocabulary),
+      ),
+      (draft) => ({ ...draft, calls: [...draft.calls, ...callsOfEndpoints(draft.endpoints)] }),
     ),
   );
 

@@ -12,6 +12,7 @@ import type { PrintContext } from '../../../scenario/service-format.ts';
 import { printCache, printCacheService } from '../../cache/format/print-cache.ts';
 import { withoutEdge } from '../../load-balancer/edge.ts';
 import type { PoolSpec, QueueSpec } from '../pool.ts';
+import { printEndpoints } from './endpoints.ts';
 import { printRelease } from './print-release.ts';
 import { printRouting } from './print-routing.ts';
 import { printScaling } from './print-scaling.ts';
@@ -109,5 +110,6 @@ const printServers = (
     ['requestSize', differing(pool.requestBytes, standard.requestBytes, size)],
     ['responseSize', differing(pool.responseBytes, standard.responseBytes, size)],
     ['calls', printCalls(calls, kinds)],
+    ['endpoints', printEndpoints(pool, kinds)],
   );
 };

@@ -80,6 +80,7 @@ export const printRouting = (routing: RoutingSpec, standard: RoutingSpec): [stri
             connectOnly: String,
             everyInTransition: duration,
             everyWhileUnhealthy: duration,
+            queued: String,
           },
         ),
     ],

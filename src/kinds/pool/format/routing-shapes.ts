@@ -1,6 +1,6 @@
 /** The shapes of a pool's routing: how its balancers get their view, and which servers they avoid. */
 import { type Micros, SECOND } from '../../../core/time.ts';
-import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
+import { quantity } from '../../../scenario/decode/quantity.ts';
 import { decodeDefault, inherited, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
 import { choice, truth } from '../../../scenario/decode/scalars.ts';
 import { expectScalar, refine, type Shape } from '../../../scenario/decode/shape.ts';
@@ -85,6 +85,11 @@ const healthChecks = record('health checks such as {every: 5s, timeout: 1s}', {
     "the interval after a check that has contradicted the server's state (default: `every`)",
   ),
   everyWhileUnhealthy: optional(positive, 'the interval for an unhealthy server (default: `every`)'),
+  queued: withDefault(
+    truth,
+    DEFAULTS.no,
+    'a check waits for a slot and a core as a request does, so an overloaded server fails it',
+  ),
 });
 
 export const healthChecksShape = refine(
@@ -93,6 +98,7 @@ export const healthChecksShape = refine(
     countFrom,
     failWhenRefused,
     connectOnly,
+    queued,
     everyInTransition,
     everyWhileUnhealthy,
     ...written
@@ -104,6 +110,7 @@ export const healthChecksShape = refine(
     ...(connectOnly ? { connectOnly } : {}),
     ...(everyInTransition === undefined ? {} : { everyInTransition }),
     ...(everyWhileUnhealthy === undefined ? {} : { everyWhileUnhealthy }),
+    ...(queued ? { queued } : {}),
   }),
 );
 
@@ -194,31 +201,6 @@ export const outlierEjectionShape: Shape<OutlierEjectionSpec | MaxFailsSpec> = {
     return envoyEjectionShape.decode(node, reporter);
   },
 };
-
-export const circuitBreakerShape = record('a circuit breaker such as {window: 10s, failures: 50%}', {
-  window: withDefault(positive, DEFAULTS.breakerWindow, 'the sliding window over which responses are counted'),
-  minimum: withDefault(
-    inARow,
-    DEFAULTS.breakerMinimum,
-    'the minimum number of responses in the window before the breaker may open',
-  ),
-  failures: withDefault(
-    quantity('share', { above: 0, max: 1 }),
-    DEFAULTS.breakerFailures,
-    'the share of failures in the window at which the breaker opens',
-  ),
-  open: withDefault(positive, DEFAULTS.breakerOpen, 'how long the breaker stays open and rejects all requests'),
-  probes: withDefault(
-    inARow,
-    DEFAULTS.breakerProbes,
-    'the number of trial requests after that; all must succeed to close the breaker',
-  ),
-  maxInFlight: withDefault(
-    unlimitedOr('integer', { min: 1, max: 1e9 }),
-    DEFAULTS.unlimited,
-    'the maximum number of in-flight requests of one balancer',
-  ),
-});
 
 /**
  * Clients drop an instance after three failed checks. That is between 5/6 and 7/6 of `failover` after it has failed, depending on when

@@ -9,6 +9,7 @@ import { selectNodes, type TopologyIndex } from '../../../scenario/compile/topol
 import { definedValues, parameterFields } from '../../../scenario/decode/algorithm-shape.ts';
 import { record } from '../../../scenario/decode/record.ts';
 import type { Located } from '../../../scenario/decode/shape.ts';
+import { compileLimits } from '../../../scenario/format/service-limits.ts';
 import { messages } from '../../../scenario/messages.ts';
 import type { Reporter } from '../../../scenario/problems/reporter.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
@@ -222,6 +223,7 @@ export const compileStore = (
   return {
     kind: 'replicated-store',
     name,
+    ...compileLimits(draft, draft.circuitBreaker),
     consensus: draft.consensus,
     options: compileOptions(draft, key, replicas.voters, places, vocabulary, reporter),
     ...(draft.stateMachine === undefined ? {} : { stateMachine: draft.stateMachine }),

@@ -18,6 +18,7 @@ import {
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
+import { breakerField, limitFields } from '../../../scenario/format/service-limits.ts';
 import { messages } from '../../../scenario/messages.ts';
 import type { Reporter } from '../../../scenario/problems/reporter.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
@@ -109,6 +110,8 @@ export const storeRecord = (vocabulary: Vocabulary) =>
     ),
     nodes: optional(nodesShape, 'the nodes that it runs on; all nodes by default'),
     ...placementFields,
+    ...limitFields,
+    ...breakerField,
     voters: optional(
       located(nodesShape),
       'replicas that vote; by default all of `nodes` that are not learners or spares',

@@ -1,4 +1,5 @@
 /** Sharded stores with their nodes chosen, and their replicas checked against the failure domains and the disks. */
+
 import type { Parameters, ParameterValues } from '../../../core/parameters.ts';
 import { randomStream } from '../../../core/random/random-stream.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
@@ -8,6 +9,7 @@ import { selectNodes } from '../../../scenario/compile/topology-index.ts';
 import { definedValues, parameterFields } from '../../../scenario/decode/algorithm-shape.ts';
 import { record } from '../../../scenario/decode/record.ts';
 import type { Located } from '../../../scenario/decode/shape.ts';
+import { compileLimits } from '../../../scenario/format/service-limits.ts';
 import { messages } from '../../../scenario/messages.ts';
 import { childPath, entryOf, type MapNode, type ScalarNode, type TreeNode } from '../../../scenario/yaml/tree.ts';
 import { bytesByNode, initialBytes } from '../disk-use.ts';
@@ -62,6 +64,7 @@ export function compileSharded(written: Written, context: ServiceContext): Shard
   } = draft;
   const spec: ShardedStoreSpec = {
     ...{ kind, name, nodes, ranges: draft.ranges.value, partitioning },
+    ...compileLimits(draft, draft.circuitBreaker),
     ...(keyCount === undefined ? {} : { keyCount }),
     ...{ data: draft.data?.value ?? draft.ranges.value * DATA_PER_RANGE, replicas: draft.replicas.value },
     ...(spreadOver === undefined ? {} : { spreadOver: spreadOver.value }),

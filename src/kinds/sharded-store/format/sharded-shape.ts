@@ -1,4 +1,5 @@
 /** A `services.<name>` of kind sharded-store. */
+
 import { SECOND } from '../../../core/time.ts';
 import { algorithmName, algorithmShape } from '../../../scenario/decode/algorithm-shape.ts';
 import { listOf } from '../../../scenario/decode/collections.ts';
@@ -10,6 +11,7 @@ import { type Decoded, located, type Shape } from '../../../scenario/decode/shap
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
+import { breakerField, limitFields } from '../../../scenario/format/service-limits.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import type { TreeNode } from '../../../scenario/yaml/tree.ts';
 import { RANGES_MAX } from '../sharded-spec.ts';
@@ -167,6 +169,8 @@ export const shardedShape = (vocabulary: Vocabulary) =>
     scaling: optional(located(scaling), 'the bounds of the autoscaler'),
     nodes: optional(nodesShape, 'the nodes that it runs on; all nodes by default'),
     ...placementFields,
+    ...limitFields,
+    ...breakerField,
     transport: withDefault(
       choice('transport', ['stream', 'datagram']),
       DEFAULTS.transport,

@@ -5,7 +5,7 @@ import {
   createCircuitBreaker,
   giveBack,
   record,
-} from '../../../../src/kinds/pool/caller/circuit-breaker.ts';
+} from '../../../../src/algorithms/retry/circuit-breaker.ts';
 
 const spec = { window: 1000, minimum: 4, failures: 0.5, open: 100, probes: 2, maxInFlight: Number.POSITIVE_INFINITY };
 const answer = (breaker: CircuitBreaker, ok: boolean, now: number) => record(breaker, breaker.era, ok, now);

@@ -1,5 +1,6 @@
 /** The smaller parts, where a whole caller would hide what they do. */
 import { describe, expect, it } from 'vitest';
+import { createLatencyWindow, see } from '../../../../src/algorithms/retry/latency-window.ts';
 import {
   createAvailability,
   EJECTED,
@@ -9,7 +10,6 @@ import {
   UNLISTED,
 } from '../../../../src/kinds/pool/caller/availability.ts';
 import { countCheck, createHealthChecks } from '../../../../src/kinds/pool/caller/health-checks.ts';
-import { createLatencyWindow, see } from '../../../../src/kinds/pool/caller/latency-window.ts';
 import { serverIndexLookup } from '../../../../src/kinds/pool/caller/server-index-lookup.ts';
 
 describe('availability', () => {

@@ -7,8 +7,8 @@
  *
  * Every change begins an era. What was sent in an earlier era says nothing about this one and does not count.
  */
-import type { Micros } from '../../../core/time.ts';
-import type { CircuitBreakerSpec } from '../pool.ts';
+import type { Micros } from '../../core/time.ts';
+import type { CircuitBreakerSpec } from './call-policy.ts';
 
 export interface CircuitBreaker {
   readonly spec: CircuitBreakerSpec;

@@ -1,0 +1,76 @@
+/** The key `endpoints` of a pool: shape, compile step and printer. */
+
+import { mapOrNames } from '../../../scenario/decode/collections.ts';
+import { quantity } from '../../../scenario/decode/quantity.ts';
+import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
+import { optional, record } from '../../../scenario/decode/record.ts';
+import { type Decoded, refine } from '../../../scenario/decode/shape.ts';
+import { type CallDraft, callsField } from '../../../scenario/format/call-shape.ts';
+import { completeShares } from '../../../scenario/format/shares.ts';
+import type { ServiceKinds } from '../../../scenario/print/print-call-policy.ts';
+import { printCalls } from '../../../scenario/print/print-calls.ts';
+import { printDistribution } from '../../../scenario/print/print-distribution.ts';
+import { printQuantity } from '../../../scenario/print/print-quantity.ts';
+import { differing, type Mapping, mapping } from '../../../scenario/print/yaml-layout.ts';
+import type { PoolSpec } from '../pool.ts';
+
+const endpoint = record('an endpoint such as {share: 10%, serviceTime: 20ms, calls: [{target: db}]}', {
+  share: optional(
+    quantity('share', { min: 0, max: 1 }),
+    'its share of the requests that name no endpoint (default: an even part of what the others leave)',
+  ),
+  serviceTime: optional(randomDuration, "CPU time of a request (default: the pool's)"),
+  waitTime: optional(randomDuration, "time for which a request then holds its slot but no core (default: the pool's)"),
+  calls: callsField,
+});
+
+export const endpointsShape = refine(
+  mapOrNames('endpoints by name, such as {browse: {share: 90%}, checkout: {calls: [{target: db}]}}', endpoint),
+  (named, node, reporter) => {
+    if (named.length === 0) return undefined;
+    const shares = completeShares(
+      named.map(({ value }) => value?.share),
+      'the shares of the endpoints',
+      node,
+      reporter,
+    );
+    return named.map(({ name, value }, index) => ({ ...value, name, share: shares[index] }));
+  },
+);
+
+type EndpointDrafts = Decoded<typeof endpointsShape> | undefined;
+
+/** A request makes them after the calls of the pool. */
+export const callsOfEndpoints = (endpoints: EndpointDrafts = []): CallDraft[] =>
+  endpoints.flatMap(({ name, calls = [] }) =>
+    calls.map((call) => ({ ...call, value: { ...call.value, onEndpoint: name } })),
+  );
+
+export const compileEndpoints = (
+  endpoints: EndpointDrafts,
+  standard: PoolSpec['serviceTime'],
+): Pick<PoolSpec, 'endpoints'> =>
+  endpoints === undefined
+    ? {}
+    : {
+        endpoints: endpoints.map(({ name, share, serviceTime = standard, waitTime }) => ({
+          name,
+          share,
+          serviceTime,
+          ...(waitTime && { waitTime }),
+        })),
+      };
+
+export const printEndpoints = (pool: PoolSpec, kinds: ServiceKinds): Mapping | undefined =>
+  pool.endpoints &&
+  mapping(
+    ...pool.endpoints.map(({ name, share, serviceTime, waitTime }) => {
+      const own = mapping(
+        ['share', printQuantity('share', share)],
+        ['serviceTime', differing(serviceTime, pool.serviceTime, printDistribution)],
+        ['waitTime', waitTime && printDistribution(waitTime)],
+        ['calls', printCalls(pool.calls, kinds, name)],
+      );
+      return [name, own] as const;
+    }),
+  );

@@ -1,0 +1,74 @@
+/**
+ * The health checks of a server that handles them like requests: a check waits for a slot in the order of the queueing discipline, and
+ * then for a core. It has priority 0 and needs next to no time, so it delays no request and is in none of their statistics.
+ */
+import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
+import type { Micros } from '../../core/time.ts';
+import { ENVELOPE_BYTES } from './pool-messages.ts';
+import type { ServerParts } from './server.ts';
+import { NO_JOB, type ServerJob } from './server-job.ts';
+
+interface Check {
+  readonly from: ProcessId;
+  readonly arrivedAt: Micros;
+}
+
+const WORK: Micros = 1;
+const TOKENS = 1 << 30;
+
+export class QueuedChecks {
+  private readonly environment: Environment<Message, unknown>;
+  private readonly parts: ServerParts;
+  private readonly timeout: Micros;
+  /** Oldest first. */
+  private waiting: Check[] = [];
+  /** By token. Tokens are negative, unlike those of requests. */
+  private readonly computing = new Map<number, Check>();
+  private serial = 0;
+
+  constructor(environment: Environment<Message, unknown>, parts: ServerParts, timeout: Micros) {
+    this.environment = environment;
+    this.parts = parts;
+    this.timeout = timeout;
+  }
+
+  enqueue(from: ProcessId): void {
+    while (this.waiting.length > 0 && this.isLate(this.waiting[0])) this.waiting.shift();
+    this.waiting.push({ from, arrivedAt: this.environment.now() });
+  }
+
+  /** A slot is free, and `job` is the next in the queue. */
+  startBefore(job: ServerJob): void {
+    if (this.waiting.length === 0) return;
+    const checks = this.waiting;
+    this.waiting = [];
+    for (const check of checks) {
+      if (job === NO_JOB || this.precedes(check, job)) this.compute(check.from, check.arrivedAt);
+      else this.waiting.push(check);
+    }
+  }
+
+  compute(from: ProcessId, arrivedAt: Micros): void {
+    this.serial = (this.serial % TOKENS) + 1;
+    this.computing.set(-this.serial, { from, arrivedAt });
+    this.parts.compute(this.environment.self, WORK, -this.serial);
+  }
+
+  /** A late answer is not sent, because its balancer would take it for the answer to a later check. */
+  computed(token: number): void {
+    const check = this.computing.get(token) as Check;
+    this.computing.delete(token);
+    if (!this.isLate(check)) this.environment.send(check.from, { kind: 'pool/healthy' }, ENVELOPE_BYTES);
+  }
+
+  private isLate({ arrivedAt }: Check): boolean {
+    return this.environment.now() - arrivedAt >= this.timeout;
+  }
+
+  private precedes({ arrivedAt }: Check, job: ServerJob): boolean {
+    const { jobs, spec } = this.parts;
+    const { discipline } = spec.queue;
+    if (discipline === 'priority' && jobs.priority(job) !== 0) return jobs.priority(job) < 0;
+    return discipline === 'lifo' ? arrivedAt >= jobs.arrivedAt(job) : arrivedAt < jobs.arrivedAt(job);
+  }
+}

@@ -1,0 +1,19 @@
+/** The times of a pool's requests, over its endpoints. */
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import type { Distribution } from '../../core/distributions/distribution.ts';
+import type { PoolSpec } from './pool.ts';
+
+export const hasWaitTime = (pool: PoolSpec): boolean =>
+  [pool, ...(pool.endpoints ?? [])].some(({ waitTime }) => waitTime);
+
+/** By the endpoints' own shares. */
+export function serviceTimeOf({ serviceTime, endpoints }: PoolSpec): Pick<Distribution, 'mean' | 'standardDeviation'> {
+  if (endpoints === undefined) return createDistribution(serviceTime);
+  let [mean, squares] = [0, 0];
+  for (const { share, serviceTime: own } of endpoints.filter((each) => each.share > 0)) {
+    const { mean: first, standardDeviation } = createDistribution(own);
+    mean += share * first;
+    squares += share * (first * first + standardDeviation * standardDeviation);
+  }
+  return { mean, standardDeviation: Math.sqrt(Math.max(0, squares - mean * mean)) };
+}

@@ -1,0 +1,192 @@
+/** The key `calls` of a service. It is decoded to a flat list with one draft for each possible target. */
+
+import type { CallSpec } from '../../services/egress.ts';
+import { either, optionalPart } from '../decode/alternatives.ts';
+import { listOf, listOfParts } from '../decode/collections.ts';
+import { quantity } from '../decode/quantity.ts';
+import { decodeDefault, inherited, optional, record, required, withDefault } from '../decode/record.ts';
+import { choice, references, truth } from '../decode/scalars.ts';
+import { attempted, type Decoded, type Located, located, refine } from '../decode/shape.ts';
+import { DEFAULTS } from '../defaults.ts';
+import { messages as commonMessages } from '../messages.ts';
+import { say } from '../problems/phrases.ts';
+import type { Sentence } from '../problems/problem.ts';
+import type { Reporter } from '../problems/reporter.ts';
+import { entryOf, type TreeNode } from '../yaml/tree.ts';
+import {
+  attemptTimeoutField,
+  callerLimitFields,
+  connectTimeoutField,
+  hedgeShape,
+  retryShape,
+} from './call-policy-shape.ts';
+import { endpointField } from './endpoint-field.ts';
+import { completeShares } from './shares.ts';
+
+const messages = {
+  besideOneOf: (key: string) =>
+    say('conflict', `a call with oneOf goes to exactly one of its alternatives, so it has no ${key} of its own`, {
+      expected: `${key} in each alternative`,
+    }),
+  byWithoutOneOf: () =>
+    say('conflict', '"by" chooses among the alternatives of oneOf, and this call has none', {
+      expected: 'oneOf: [{target: a}, {target: b}] in place of target',
+    }),
+  noAlternatives: () =>
+    say('missing-key', 'oneOf has no alternatives', { expected: 'oneOf: [{target: a}, {target: b}]' }),
+};
+
+const share = quantity('share', { min: 0, max: 1 });
+const count = quantity('integer', { min: 1, max: 10_000 });
+const serviceName = references('the name of a pool, a store or an external service');
+
+/** What a call, an alternative and a fallback all have. */
+const settings = {
+  endpoint: endpointField,
+  write: withDefault(
+    located(truth),
+    DEFAULTS.no,
+    'for a store, a cache or the origin of a cache: write instead of read',
+  ),
+  count: optional(
+    count,
+    'fan-out: makes this many calls at once, each with its own key and its own choice of a server (default: 1)',
+  ),
+  waitFor: optional(
+    located(count),
+    'how many of these calls must succeed; the others are not waited for (default: all)',
+  ),
+  timeout: inherited(
+    quantity('duration', { above: 0 }),
+    DEFAULTS.clientTimeout,
+    "the timeout over all attempts; the call ends earlier if the request's own deadline passes",
+  ),
+  attemptTimeout: attemptTimeoutField,
+  connectTimeout: connectTimeoutField,
+  retry: optional(
+    retryShape,
+    `the retry policy (default ${DEFAULTS.callRetry.text}; source: ${DEFAULTS.callRetry.source})`,
+  ),
+  hedge: optionalPart(
+    located(hedgeShape),
+    'send a second attempt while the first is in flight; not for a write to a store',
+  ),
+  ...callerLimitFields,
+};
+
+const target = required(serviceName, 'the service to call');
+
+const plainCall = record('a call such as {target: replica, timeout: 200ms}', { target, ...settings });
+
+const bare = decodeDefault(plainCall, '{target: any}');
+
+const fallback = optionalPart(
+  located(
+    either(
+      refine(serviceName, (name) => ({ ...bare().value, target: name })),
+      plainCall,
+    ),
+  ),
+  'the call that is made if this one fails. It needs time that is left, so give this one a short timeout',
+);
+
+const alternative = record('an alternative such as {target: cell1, share: 10%}', {
+  target,
+  share: optional(share, 'its share of the requests or keys (default: an even part of what the others leave)'),
+  ...settings,
+  fallback,
+});
+
+const entry = record('a call such as {target: store, timeout: 200ms}', {
+  target: optional(serviceName, 'the service to call; required without oneOf'),
+  oneOf: optional(
+    located(listOf('a list of alternatives such as {target: cell1, share: 10%}', located(alternative))),
+    'each request calls exactly one of these, and so do its retries. The other keys of the call are their defaults',
+  ),
+  by: withDefault(
+    choice('way to choose', ['share', 'key']),
+    { text: 'share', source: 'as in a traffic split' },
+    'how oneOf chooses. share: at random for each request. key: all requests with one key go to the same target',
+  ),
+  share: withDefault(share, DEFAULTS.share, 'the share of requests that make this call'),
+  parallel: withDefault(truth, DEFAULTS.no, 'make this call in parallel with the previous one, instead of after it'),
+  required: withDefault(
+    truth,
+    DEFAULTS.required,
+    'its failure fails the request. false: the call is optional, and the response is only degraded; give it a short timeout',
+  ),
+  ...settings,
+  fallback,
+});
+
+type EntryDraft = Decoded<typeof entry>;
+
+export interface CallDraft
+  extends Located<
+    Decoded<typeof plainCall> &
+      Pick<CallSpec, 'share' | 'parallel' | 'required' | 'choice' | 'isFallback' | 'onEndpoint'>
+  > {
+  /** The error for a call to the caller itself, if a preset has a better one than that for a cycle. */
+  readonly selfCall?: (service: string) => Sentence;
+}
+
+const keyIn = (node: TreeNode, key: string): TreeNode | undefined =>
+  node.type === 'map' ? entryOf(node, key)?.key : undefined;
+
+/** A fallback takes over `write` from its call, and whether the request needs an answer. */
+function withFallback(value: CallDraft['value'] & Pick<EntryDraft, 'fallback'>, node: TreeNode): CallDraft[] {
+  if (value.fallback === undefined) return [{ value, node }];
+  const { share, parallel, required } = value;
+  const { value: own, node: place } = value.fallback;
+  const write = keyIn(place, 'write') === undefined ? value.write : own.write;
+  return [
+    { value: { ...value, required: false }, node },
+    { value: { ...own, write, share, parallel, required, isFallback: true }, node: place },
+  ];
+}
+
+function flatten(draft: EntryDraft, node: TreeNode, reporter: Reporter): CallDraft[] | undefined {
+  const { target, oneOf, by } = draft;
+  if (oneOf === undefined) {
+    const [byKey, hasOneOf] = [keyIn(node, 'by'), attempted(node, ['oneOf'])];
+    if (byKey !== undefined && !hasOneOf) reporter.report(byKey, messages.byWithoutOneOf());
+    if (!hasOneOf && !attempted(node, ['target'], Object.keys(settings)))
+      reporter.report(
+        { ...node, end: node.start + 1 },
+        commonMessages.missingKey('target', node.path, serviceName.what),
+      );
+    return target && withFallback({ ...draft, target }, node);
+  }
+  for (const name of ['target', 'share']) {
+    const key = keyIn(node, name);
+    if (key !== undefined) reporter.report(key, messages.besideOneOf(name));
+  }
+  const { value: alternatives, node: list } = oneOf;
+  // An alternative that did not decode has been reported, and its share is missing.
+  if (list.type === 'list' && list.items.length > alternatives.length) return undefined;
+  if (alternatives.length === 0) {
+    reporter.report(list.key ?? list, messages.noAlternatives());
+    return undefined;
+  }
+  const shares = completeShares(
+    alternatives.map(({ value }) => value.share),
+    'the shares of oneOf',
+    list,
+    reporter,
+  );
+  return alternatives.flatMap(({ value, node: place }, position) => {
+    const own = Object.fromEntries(Object.entries(value).filter(([key]) => keyIn(place, key) !== undefined));
+    const choice = { by, position };
+    return withFallback({ ...draft, ...own, target: value.target, share: shares[position], choice }, place);
+  });
+}
+
+/** The calls that one entry of `calls` may make. */
+export const callShape = refine(entry, flatten);
+
+/** `compileCalls` compiles it, and `printCalls` prints it. */
+export const callsField = withDefault(
+  refine(listOfParts('a list of calls such as {target: store, timeout: 200ms}', callShape), (all) => all.flat()),
+  { text: '[]', source: 'none' },
+  'the services that a server calls for each request, in this order, after its own service time',
+);

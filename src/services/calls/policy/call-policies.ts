@@ -1,0 +1,129 @@
+/**
+ * Gives a call its whole policy, whatever the kind of its target. A kind's client library implements what it `handles`, and the other
+ * parts run in a process beside it, in this order:
+ *
+ *     retries → circuit breaker → hedging → connection → the target's rate limit → the client library
+ *
+ * A call that needs none of them gets the client library itself, and pays nothing.
+ */
+
+import { TokenBucket } from '../../../algorithms/retry/token-bucket.ts';
+import { getOrCreate } from '../../../core/get-or-create.ts';
+import { randomStream } from '../../../core/random/random-stream.ts';
+import type { CallFailure } from '../../../kernel/call-failure.ts';
+import type { CallerSite, Egress } from '../../egress.ts';
+import type { BaseSpec } from '../../service.ts';
+import type { InstallContext } from '../../service-kind.ts';
+import { type BreakerState, breaking, createBreakerState } from './breaking.ts';
+import { ConnectionPool, type ServiceConnections } from './connection-pool.ts';
+import { hedging } from './hedging.ts';
+import { type InspectCall, type PolicyHost, refuse, type SendCall } from './policy-layer.ts';
+import { retrying } from './retrying.ts';
+import { TimerProcess } from './timer-process.ts';
+
+type World = Pick<InstallContext, 'cluster' | 'kernel' | 'trace' | 'seed'>;
+
+/** Called for each incarnation of the caller. */
+type Layer = (send: SendCall, host: PolicyHost) => SendCall;
+
+/** What the calls of one server share, by their target and settings. */
+interface ServerState {
+  readonly breakers: Map<string, BreakerState>;
+  readonly pools: Map<string, ConnectionPool>;
+}
+
+const isRefused = (failure: CallFailure | undefined): boolean =>
+  failure?.symptom === 'rate-limit' || failure?.symptom === 'connection-limit';
+
+/** The process of a call is named `<server>→<target>`. */
+const serverOf = ({ name }: CallerSite): string => name.split('→')[0];
+
+/** One for each simulation. */
+export class CallPolicies {
+  private readonly buckets = new Map<string, TokenBucket>();
+  private readonly connections = new Map<string, ServiceConnections>();
+  private readonly servers = new Map<string, ServerState>();
+
+  apply(egress: Egress, caller: CallerSite, target: BaseSpec, world: World): Egress {
+    const layers = this.layersOf(egress, caller, target, world);
+    if (layers.length === 0) return egress;
+    const { cluster, kernel } = world;
+    const { name, service, node } = caller;
+    const direct: SendCall = (request, done) => {
+      const since = kernel.now;
+      const handle = egress.call(request, done);
+      return () => egress.inspect?.(handle) ?? { ...evidence('no-answer', since), timedOut: true };
+    };
+    const evidence: PolicyHost['evidence'] = (symptom, since, suspect) => ({
+      ...{ service: target.name, symptom, caller: node },
+      ...{ since, until: kernel.now, suspect },
+    });
+    let send: SendCall | undefined;
+    const process = cluster.addProcess({
+      ...{ name: `${name}/policy`, service, node, transport: 'datagram' },
+      create(environment) {
+        const host = { timers: new TimerProcess(environment), simulatedClock: kernel, evidence };
+        send = layers.reduce((next, layer) => layer(next, host), direct);
+        return host.timers;
+      },
+      ended: () => {
+        send = undefined;
+        for (const pool of this.servers.get(serverOf(caller))?.pools.values() ?? []) pool.close();
+        this.servers.delete(serverOf(caller));
+      },
+    });
+    return {
+      process: egress.process,
+      helpers: [...(egress.helpers ?? []), process],
+      call: (request, done) => send?.(request, done),
+      inspect: (handle) => (handle as InspectCall | undefined)?.(),
+    };
+  }
+
+  /** From the client library outwards. */
+  private layersOf({ handles = [] }: Egress, caller: CallerSite, target: BaseSpec, world: World): Layer[] {
+    const { kernel, trace, seed } = world;
+    const { call, name, node } = caller;
+    const { hedge, connections, circuitBreaker = target.limits?.circuitBreaker } = call;
+    const { rate, maxConnections } = target.limits ?? {};
+    const keyOf = (settings: object | undefined): string => `${target.name} ${JSON.stringify(settings)}`;
+    const shared = (): ServerState =>
+      getOrCreate(this.servers, serverOf(caller), () => ({ breakers: new Map(), pools: new Map() }));
+    const layers: Layer[] = [];
+    const limitsRate = rate !== undefined && !handles.includes('rateLimit');
+    if (limitsRate) {
+      const bucket = getOrCreate(this.buckets, target.name, () => new TokenBucket(rate));
+      layers.push(
+        (send, host) => (request, done) =>
+          bucket.take(kernel.now) ? send(request, done) : refuse(host, 'rate-limit', done),
+      );
+    }
+    if (connections !== undefined || maxConnections !== undefined) {
+      const all = getOrCreate(this.connections, target.name, () => ({ max: maxConnections ?? Infinity, open: 0 }));
+      layers.push((send, host) => {
+        const pool = getOrCreate(shared().pools, keyOf(connections), () => new ConnectionPool(connections, all));
+        return (request, done) => pool.call(send, host, request, done);
+      });
+    }
+    if (hedge !== undefined && !handles.includes('hedge')) layers.push((send, host) => hedging(send, host, hedge));
+    if (circuitBreaker !== undefined) {
+      layers.push((send, host) => {
+        const state = getOrCreate(shared().breakers, keyOf(circuitBreaker), () => createBreakerState(circuitBreaker));
+        return breaking(send, host, state, (event) =>
+          trace.publish({ kind: 'routing', time: kernel.now, service: target.name, node, event, server: undefined }),
+        );
+      });
+    }
+    // A client library that makes its own retries never sees the refusals of the layers above it.
+    const onlyIf = handles.includes('retry') ? isRefused : undefined;
+    const isLimited = limitsRate || maxConnections !== undefined;
+    if (
+      call.retry.attempts > 1 &&
+      (onlyIf === undefined || (isLimited && (call.retry.on?.includes('refused') ?? true)))
+    ) {
+      const random = randomStream(seed, `retry/${name}${onlyIf ? '/policy' : ''}`);
+      layers.push((send, host) => retrying(send, host, call, random, onlyIf));
+    }
+    return layers;
+  }
+}

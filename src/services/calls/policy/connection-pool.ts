@@ -1,0 +1,109 @@
+/**
+ * The connections of one caller to one service. A call holds a connection until it ends or times out. Opening one takes no time, and a
+ * bounded pool keeps idle connections open until its caller stops.
+ */
+
+import type { ConnectionPoolSpec } from '../../../algorithms/retry/call-policy.ts';
+import type { CallFailure } from '../../../kernel/call-failure.ts';
+import type { EgressCall, EgressDone } from '../../egress.ts';
+import { type InspectCall, type PolicyHost, refuse, type SendCall } from './policy-layer.ts';
+
+/** The connections of all callers to one service. */
+export interface ServiceConnections {
+  /** Infinity without a limit. */
+  readonly max: number;
+  open: number;
+}
+
+export class ConnectionPool {
+  private readonly spec: ConnectionPoolSpec | undefined;
+  private readonly service: ServiceConnections;
+  private open = 0;
+  /** The calls that hold a connection, and the functions that start those which wait for one. Oldest first. */
+  private readonly holders = new Set<{ inspect?: InspectCall }>();
+  private readonly waiting = new Set<() => void>();
+
+  /** Without `spec`, each call opens a connection and closes it at its end. */
+  constructor(spec: ConnectionPoolSpec | undefined, service: ServiceConnections) {
+    this.spec = spec;
+    this.service = service;
+  }
+
+  /** The caller has stopped. */
+  close(): void {
+    this.service.open -= this.open;
+    this.open = 0;
+  }
+
+  call(send: SendCall, host: PolicyHost, request: EgressCall, done: EgressDone): InspectCall {
+    const { spec, service } = this;
+    if (this.holders.size < this.open && this.waiting.size === 0) return this.hold(send, request, done);
+    if (spec !== undefined && this.open >= spec.max) return this.wait(send, host, request, done, spec);
+    if (service.open >= service.max) return refuse(host, 'connection-limit', done, this.inspectOldest());
+    service.open++;
+    this.open++;
+    return this.hold(send, request, done);
+  }
+
+  private hold(send: SendCall, request: EgressCall, done: EgressDone): InspectCall {
+    const holder: { inspect?: InspectCall } = {};
+    this.holders.add(holder);
+    holder.inspect = send(request, (ok, failure, end) => {
+      this.holders.delete(holder);
+      if (this.spec === undefined) {
+        this.service.open--;
+        this.open--;
+      }
+      // Before `done`, whose next call must not overtake those that wait.
+      this.startWaiting();
+      done(ok, failure, end);
+    });
+    return holder.inspect;
+  }
+
+  private startWaiting(): void {
+    for (const start of this.waiting) {
+      if (this.holders.size >= this.open) return;
+      this.waiting.delete(start);
+      start();
+    }
+  }
+
+  private wait(
+    send: SendCall,
+    host: PolicyHost,
+    request: EgressCall,
+    done: EgressDone,
+    spec: ConnectionPoolSpec,
+  ): InspectCall {
+    const { timers, simulatedClock } = host;
+    const [since, askedAt] = [simulatedClock.now, timers.now()];
+    let inspect: InspectCall = () => host.evidence('no-connection', since, this.inspectOldest());
+    const giveUp = (): void => {
+      this.waiting.delete(start);
+      done(false, inspect(), { reason: 'timeout', isUnknown: false });
+    };
+    const timer = timers.after(Math.min(spec.timeout, request.timeout), giveUp);
+    const start = (): void => {
+      const waited = timers.now() - askedAt;
+      const timeout = request.timeout - waited;
+      // Its timer is due at this very moment.
+      if (timeout <= 0) return;
+      timers.cancel(timer);
+      // A call that times out is charged to the pool if it has spent most of its time here.
+      const blame = (failure: CallFailure | undefined): CallFailure | undefined =>
+        waited > timeout ? host.evidence('no-connection', since, failure) : failure;
+      const inFlight = this.hold(send, { ...request, timeout }, (ok, failure, end) =>
+        done(ok, !ok && timers.now() - askedAt >= request.timeout ? blame(failure) : failure, end),
+      );
+      inspect = () => blame(inFlight());
+    };
+    this.waiting.add(start);
+    return () => inspect();
+  }
+
+  private inspectOldest(): CallFailure | undefined {
+    const [oldest] = this.holders;
+    return oldest?.inspect?.();
+  }
+}
