@@ -1,8 +1,11 @@
 /** Aggregates the measurements of independent runs into the metrics of a summary. */
 import { getOrCreate } from '../core/get-or-create.ts';
 import { confidenceInterval } from '../core/statistics/confidence-interval.ts';
-import type { Histogram } from '../core/statistics/histogram.ts';
+import { createHistogram, type Histogram, type HistogramData } from '../core/statistics/histogram.ts';
 import type { MeanOverRuns, Quantiles } from './result.ts';
+
+export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+export const mean = (values: readonly number[]): number => sum(values) / values.length;
 
 /** Turns one record per run into one list per name, in order of first appearance. Runs without the name are omitted. */
 export function groupByName<T>(records: readonly (Readonly<Record<string, T>> | undefined)[]): Map<string, T[]> {
@@ -36,3 +39,9 @@ export const quantilesOf = (histogram: Histogram): Quantiles =>
         p999: histogram.quantile(0.999),
         max: histogram.max,
       };
+
+export function pooledQuantiles(histograms: readonly HistogramData[]): Quantiles {
+  const pooled = createHistogram();
+  for (const histogram of histograms) pooled.merge(histogram);
+  return quantilesOf(pooled);
+}

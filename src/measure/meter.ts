@@ -3,7 +3,6 @@
  * recorded in one of three ways: `add` for a counter, `set` for a gauge, `record` for a histogram. Only the measured period counts.
  */
 
-import { getOrCreate } from '../core/get-or-create.ts';
 import { createHistogram, type Histogram } from '../core/statistics/histogram.ts';
 import { type Micros, toSeconds } from '../core/time.ts';
 import { isMeasured, type Period } from './measured-requests.ts';
@@ -89,26 +88,32 @@ export class MetricMeter {
   }
 
   private instrument(name: string, type: Instrument['type'], value: number): Instrument {
-    const { section, metrics } = this.family;
-    const refuse = (problem: string): never => {
-      throw new RangeError(`meter.${METHODS[type]}('${name}', ${value}) of ${section}: ${problem}`);
-    };
-    const instrument = getOrCreate(this.instruments, name, () => {
-      if (!Object.hasOwn(metrics, name)) refuse(`the declared metrics are ${Object.keys(metrics).join(', ')}`);
-      const { over, series } = metrics[name];
-      if ((over === 'quantiles') !== (type === 'histogram'))
-        refuse("use record for the metrics with over: 'quantiles', and add or set for the others");
-      const { count, start } = this.windows;
-      return {
-        ...{ type, sums: new Float64Array(count), level: 0, since: start, peak: -Infinity },
-        ...(type === 'histogram' && { histogram: createHistogram() }),
-        ...(type === 'histogram' && series && { windowed: createWindowedTimes(this.windows) }),
-      };
-    });
-    if (instrument.type !== type) refuse(`it is already recorded with ${METHODS[instrument.type]}`);
-    if (!Number.isFinite(value)) refuse('the value must be a finite number');
-    if (type === 'histogram' && value < 0) refuse('the value must not be negative');
+    const instrument = this.instruments.get(name) ?? this.create(name, type);
+    if (instrument.type !== type) this.refuse(name, `is already recorded with ${METHODS[instrument.type]}`);
+    if (!Number.isFinite(value)) this.refuse(name, `needs a finite number, and not ${value}`);
+    if (type === 'histogram' && value < 0) this.refuse(name, `cannot record the negative value ${value}`);
     return instrument;
+  }
+
+  private create(name: string, type: Instrument['type']): Instrument {
+    const { metrics } = this.family;
+    if (!Object.hasOwn(metrics, name))
+      this.refuse(name, `is unknown: the declared metrics are ${Object.keys(metrics).join(', ')}`);
+    const { over, series } = metrics[name];
+    const isHistogram = type === 'histogram';
+    if (isHistogram !== (over === 'quantiles'))
+      this.refuse(name, isHistogram ? "needs over: 'quantiles'" : 'has quantiles: use record');
+    const instrument = {
+      ...{ type, sums: new Float64Array(this.windows.count), level: 0, since: this.windows.start, peak: -Infinity },
+      histogram: isHistogram ? createHistogram() : undefined,
+      windowed: isHistogram && series ? createWindowedTimes(this.windows) : undefined,
+    };
+    this.instruments.set(name, instrument);
+    return instrument;
+  }
+
+  private refuse(name: string, problem: string): never {
+    throw new RangeError(`the metric "${name}" of ${this.family.section} ${problem}`);
   }
 
   private hold(gauge: Instrument, time: Micros): void {

@@ -3,9 +3,9 @@
  * runs, its names in expectations, `list` and `compare`, and its rows in CSV files and tables follow from the declaration.
  */
 
-import { createHistogram, type HistogramData } from '../core/statistics/histogram.ts';
-import { groupByName, meanOverRuns, quantilesOf } from './aggregate-runs.ts';
-import { type MetricMeaning, type QUANTILE_METRICS, QUANTILE_NAMES } from './metric-meaning.ts';
+import type { HistogramData } from '../core/statistics/histogram.ts';
+import { groupByName, meanOverRuns, pooledQuantiles, sum } from './aggregate-runs.ts';
+import { type MetricMeaning, QUANTILE_METRICS, QUANTILE_NAMES } from './metric-meaning.ts';
 import type { MeanOverRuns, Quantiles, RunResult, Summary } from './result.ts';
 
 type Values = Readonly<Record<string, unknown>>;
@@ -35,7 +35,7 @@ export interface DeclaredMetric<Run = never, Summarized = never> extends MetricM
   /** Computes its value in a run of `seconds`. Absent: the run has a field of its name. */
   of?(run: Run, seconds: number): number | undefined;
   /** Reads it from the summary, which has no field of its name. */
-  from?(summary: Summarized): number | MeanOverRuns | Quantiles;
+  from?(summary: Summarized): number | MeanOverRuns | Quantiles | undefined;
 }
 
 /** `Run` is what one run measured of one service, and `Summarized` the same over all runs. Both are stored as JSON. */
@@ -127,19 +127,15 @@ export function aggregateMetrics<Run, Summarized = Values>(
 }
 
 function aggregate({ over, most = Infinity }: DeclaredMetric, measured: readonly unknown[]) {
-  if (over === 'quantiles') {
-    const pooled = createHistogram();
-    for (const histogram of measured) pooled.merge(histogram as HistogramData);
-    return quantilesOf(pooled);
-  }
+  if (over === 'quantiles') return pooledQuantiles(measured as HistogramData[]);
   const values = measured as readonly number[];
-  if (over === 'sum') return values.reduce((sum, value) => sum + value);
+  if (over === 'sum') return sum(values);
   if (over === 'max') return values.reduce((max, value) => Math.max(max, value));
   return meanOverRuns(values, [values.some((value) => value < 0) ? -Infinity : 0, most]);
 }
 
 /** The metrics that one service has in a summary, without section and service. An empty histogram has only its count. */
-export function valuesOf({ metrics }: MetricFamily, summary: unknown): Map<string, number> {
+export function valuesOf({ metrics }: Pick<MetricFamily, 'metrics'>, summary: unknown): Map<string, number> {
   const values = new Map<string, number>();
   for (const [name, { over, by, from }] of Object.entries(metrics)) {
     const found = from === undefined ? (summary as Values)[name] : from(summary);
@@ -164,6 +160,16 @@ export const namesOf = (
     (by === undefined ? [name] : jobs.map((job) => `${name}.${by === 'user' ? job.user : job.name}`))
       .flatMap((each) => (over === 'quantiles' ? QUANTILE_NAMES.map((quantile) => `${each}.${quantile}`) : each))
       .map((each) => `${section}.${service}.${each}`),
+  );
+
+/** The meaning of each name, for metrics that are not by class or user. */
+export const meaningsOf = (metrics: Readonly<Record<string, DeclaredMetric>>): Record<string, MetricMeaning> =>
+  Object.fromEntries(
+    Object.entries(metrics).flatMap(([name, { over, unit, better }]) =>
+      over === 'quantiles'
+        ? Object.entries(QUANTILE_METRICS).map(([quantile, meaning]) => [`${name}.${quantile}`, meaning])
+        : [[name, { unit, better }]],
+    ),
   );
 
 /** A family's part of a run's result or of a summary, by service; undefined without such services. */

@@ -39,6 +39,16 @@ const MEANINGS: readonly (readonly [pattern: RegExp, meaning: MetricMeaning])[] 
   [/^(virtual|skipped|extrapolated)Seconds$/, means('seconds', 'neither')],
 ];
 
+const FEATURES = new Map<string, Readonly<Record<string, MetricMeaning>>>(
+  Object.entries({
+    services: SERVICE_METRICS,
+    alerts: ALERT_METRICS,
+    objective: OBJECTIVE_METRICS,
+    changes: CHANGE_METRICS,
+    repair: REPAIR_METRICS,
+  }),
+);
+
 const figureOf = (name: string, known: Readonly<Record<string, MetricMeaning>>): MetricMeaning | undefined => {
   const segments = name.split('.');
   // A service's name may contain dots, so take the longest metric name that `name` ends with.
@@ -53,15 +63,9 @@ const figureOf = (name: string, known: Readonly<Record<string, MetricMeaning>>):
 export function metricInfo(name: string): MetricMeaning {
   const declared = findMetric(name);
   if (declared?.quantile === 'count') return QUANTILE_METRICS.count;
-  if (declared !== undefined) {
-    const { unit, better, unbounded } = declared.metric;
-    return { unit, better, ...(unbounded && { unbounded }) };
-  }
-  if (name.startsWith('services.')) return figureOf(name, SERVICE_METRICS) ?? NUMBER;
-  if (name.startsWith('alerts.')) return figureOf(name, ALERT_METRICS) ?? NUMBER;
-  if (name.startsWith('objective.')) return figureOf(name, OBJECTIVE_METRICS) ?? NUMBER;
-  if (name.startsWith('changes.')) return figureOf(name, CHANGE_METRICS) ?? NUMBER;
-  if (name.startsWith('repair.')) return figureOf(name, REPAIR_METRICS) ?? NUMBER;
+  const metric = declared?.metric ?? figureOf(name, FEATURES.get(name.split('.')[0]) ?? {});
+  if (metric !== undefined)
+    return { unit: metric.unit, better: metric.better, ...(metric.unbounded && { unbounded: true }) };
   return MEANINGS.find(([pattern]) => pattern.test(name))?.[1] ?? NUMBER;
 }
 

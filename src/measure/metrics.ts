@@ -2,29 +2,13 @@
  * The metrics of a summary by name, for expectations such as `availability.time >= 99.999%`. Units are those of
  * result.json: seconds, shares, counts. A name that stands for an estimate yields its mean.
  *
- * | name | what |
- * |---|---|
- * | `availability.time`, `.requests`, `.userUptime` | the mean; further `.mean`, `.ci95.lo`, `.ci95.hi`, `.nines` (Infinity without downtime), `.downtimeSecondsPerYear`; requests also `.attempted`, `.ok`, `.failed`, `.unknown` |
- * | `windowedUserUptime.<seconds>` | MCR of that window |
- * | `failover.<quantile>`, `failover.<store>.<quantile>`, `latency.<client>.<operation>.<quantile>` | `count`, `mean`, `p50`, `p90`, `p99`, `p999`, `max`; of latencies also `unanswered`, the requests that are missing from them |
- * | `load.<service>.<measure>` | `mean`, `stddev`, `cv`, `peakToMean`, `jain`, `gini` |
- * | `<section>.<service>.<metric>` | declared by a kind of service or a feature; see `metric-family.ts` |
- * | `alerts.<metric>`, `alerts.<alert>.<metric>` | see `alerts/alert-metrics.ts`; of all that page, and of each |
- * | `repair.<metric>`, `repair.<action>.<metric>` | see `repair/repair-metrics.ts`; downtime over all runs |
- * | `objective.<metric>` | see `objective/objective.ts`; counts are means over runs |
- * | `changes.<change>.<metric>` | see `changes/change-metrics.ts`; means over runs; changes are named as in `services/planned-changes.ts` |
- * | `downtime.seconds`, `downtime.<cause>.seconds`, `.share`, `.incidents` | over all runs; causes with hyphens (`loss-of-quorum`) |
- * | `cost.perYear` | US dollars for all machines; see `simulation/system-cost.ts` |
- * | `downtime.service.…`, `downtime.source.…`, `lostRequests.…`, `services.…` | see `causes/cause-metrics.ts` |
- * | `incidents`, `violations`, `errors`, `errors.<reason>`, `virtualSeconds`, `skippedSeconds`, `extrapolatedSeconds` | over all runs |
- * | `rareEvents.<metric>`, `rareEvents.<cause>.<metric>` | `unavailability`, `unavailability.ci95.lo`, `.hi`, `.relativeError`, `nines`, `downtimeSecondsPerYear`, `incidentsPerYear`; a cause never seen has none |
- *
- * What each is measured in and which way is better: `metricInfo`. Latency without a single answer has no quantile; a run without failovers has failovers of 0 s.
+ * `fivenines list metrics` has all names, and `metricInfo` their units. Services declare theirs in a `MetricFamily`. Latency without a
+ * single answer has no quantile, a run without failovers has failovers of 0 s, and `nines` is Infinity without downtime.
  */
 
 import { alertMetrics } from './alerts/alert-metrics.ts';
 import { causeMetrics, isZeroIfAbsent } from './causes/cause-metrics.ts';
-import { changeMetrics } from './changes/change-metrics.ts';
+import { CHANGE_METRICS } from './changes/change-metrics.ts';
 import { CAUSES } from './incidents/causes.ts';
 import { measurementsOf } from './metric-families.ts';
 import { valuesOf } from './metric-family.ts';
@@ -76,9 +60,8 @@ export function metricsOf(summary: Summary): ReadonlyMap<string, number> {
   if (summary.objective !== undefined) addAll(metrics, 'objective', objectiveMetrics(summary.objective));
   if (summary.repair !== undefined) addAll(metrics, 'repair', Object.fromEntries(repairMetrics(summary.repair)));
   for (const [change, of] of Object.entries(summary.changes ?? {})) {
-    for (const [name, value] of Object.entries(changeMetrics(of))) {
-      if (value !== undefined) metrics.set(`changes.${change}.${name}`, value);
-    }
+    for (const [name, value] of valuesOf({ metrics: CHANGE_METRICS }, of))
+      metrics.set(`changes.${change}.${name}`, value);
   }
   if (summary.cost !== undefined) addAll(metrics, 'cost', summary.cost);
   addDowntime(metrics, summary);

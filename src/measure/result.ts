@@ -9,8 +9,12 @@
 
 import type { HistogramData } from '../core/statistics/histogram.ts';
 import type { AlertsSummary, RunAlerts } from './alerts/alert-result.ts';
-import type { AvailabilityEstimate, RequestCounts, WindowedUptime } from './availability/availability-result.ts';
-import type { ProbeCoverage } from './availability/probe-coverage.ts';
+import type {
+  AvailabilityEstimate,
+  ProbeCoverage,
+  RequestCounts,
+  WindowedUptime,
+} from './availability/availability-result.ts';
 import type { CauseTables, LostRequestCount, RunSystem, SystemSummary } from './causes/attribution.ts';
 import type { ChangeSummary, RunChange } from './changes/change-result.ts';
 import type { DetectionSummary, RunDetection } from './detection/detection-result.ts';

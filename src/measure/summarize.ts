@@ -17,7 +17,7 @@ import { createHistogram, type Histogram } from '../core/statistics/histogram.ts
 import { loadBalance, lorenzCurve } from '../core/statistics/load-balance.ts';
 import { toSeconds, YEAR } from '../core/time.ts';
 import { endpointIn } from '../kernel/call-name.ts';
-import { groupByName, quantilesOf } from './aggregate-runs.ts';
+import { groupByName, mean, quantilesOf, sum } from './aggregate-runs.ts';
 import { summarizeAlerts } from './alerts/alert-metrics.ts';
 import { summarizeCauses } from './causes/summarize-causes.ts';
 import { summarizeChanges } from './changes/change-metrics.ts';
@@ -38,17 +38,21 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
   const alerts = summarizeAlerts(runs);
   const fastForward = summarizeFastForward(runs);
   const objective = summarizeObjective(runs.map((run) => run.objective));
+  const repair = summarizeRepairs(runs);
+  const changes = summarizeChanges(runs);
+  const moments = runs.flatMap((run) => run.rareEvents ?? []);
+  const rareEvents = moments.length === 0 ? undefined : estimateRareEvents(moments.reduce(addMoments));
   const failovers = createHistogram();
   for (const run of runs) for (const { seconds } of run.failovers) failovers.record(seconds);
   const summary: Summary = {
-    virtualSeconds: total(runs.map((run) => run.virtualSeconds)),
-    skippedSeconds: total(runs.map((run) => run.skippedSeconds)),
+    virtualSeconds: sum(runs.map((run) => run.virtualSeconds)),
+    skippedSeconds: sum(runs.map((run) => run.skippedSeconds)),
     ...(fastForward === undefined ? {} : { fastForward }),
     ...costOf(runs),
     availability: availabilityOf(runs, context),
     windowedUserUptime: meanWindows(runs),
     downtime: downtimeByCause(runs),
-    incidents: total(runs.map((run) => run.incidents.length)),
+    incidents: sum(runs.map((run) => run.incidents.length)),
     failover: quantilesOf(failovers),
     ...(runs.some((run) => run.stores !== undefined) ? { failoverByStore: failoverByStore(runs) } : {}),
     latency: latencyByClient(runs),
@@ -57,13 +61,13 @@ export function summarize(runs: readonly RunResult[], context: IntervalContext =
     errorsByService: Object.fromEntries(
       [...groupByName(runs.map((run) => run.errorsByService))].map(([service, of]) => [service, sumByName(of)]),
     ),
-    violations: total(runs.flatMap((run) => run.violations.map(({ count = 1 }) => count))),
+    violations: sum(runs.flatMap((run) => run.violations.map(({ count = 1 }) => count))),
     ...serviceSections(runs),
     ...(alerts === undefined ? {} : { alerts }),
     ...(objective === undefined ? {} : { objective }),
-    ...repairOf(runs),
-    ...changesOf(runs),
-    ...rareEventsOf(runs),
+    ...(repair && { repair }),
+    ...(changes && { changes }),
+    ...(rareEvents && { rareEvents }),
   };
   return { ...summary, ...summarizeCauses(runs, summary) };
 }
@@ -83,23 +87,7 @@ function serviceSections(runs: readonly RunResult[]): Record<string, unknown> {
 
 function costOf(runs: readonly RunResult[]): Pick<Summary, 'cost'> {
   const rates = runs.flatMap(({ cost, virtualSeconds }) => (cost === undefined ? [] : [cost / virtualSeconds]));
-  return rates.length === 0 ? {} : { cost: { perYear: (total(rates) / rates.length) * toSeconds(YEAR) } };
-}
-
-function repairOf(runs: readonly RunResult[]): Pick<Summary, 'repair'> {
-  const repair = summarizeRepairs(runs);
-  return repair === undefined ? {} : { repair };
-}
-
-function changesOf(runs: readonly RunResult[]): Pick<Summary, 'changes'> {
-  const changes = summarizeChanges(runs);
-  return changes === undefined ? {} : { changes };
-}
-
-function rareEventsOf(runs: readonly RunResult[]): Pick<Summary, 'rareEvents'> {
-  const moments = runs.flatMap((run) => run.rareEvents ?? []);
-  const rareEvents = moments.length === 0 ? undefined : estimateRareEvents(moments.reduce(addMoments));
-  return rareEvents === undefined ? {} : { rareEvents };
+  return rates.length === 0 ? {} : { cost: { perYear: mean(rates) * toSeconds(YEAR) } };
 }
 
 function availabilityOf(runs: readonly RunResult[], context: IntervalContext): Summary['availability'] {
@@ -107,7 +95,7 @@ function availabilityOf(runs: readonly RunResult[], context: IntervalContext): S
   const [time, requests, uptime] = AVAILABILITY_MEASURES.map((measure) =>
     estimateAvailability(measure, losses, context),
   );
-  const counted = (count: keyof RequestCounts): number => total(runs.map((run) => run.availability.counts[count]));
+  const counted = (count: keyof RequestCounts): number => sum(runs.map((run) => run.availability.counts[count]));
   const counts: RequestCounts = {
     attempted: counted('attempted'),
     ok: counted('ok'),
@@ -123,7 +111,7 @@ function availabilityOf(runs: readonly RunResult[], context: IntervalContext): S
 
 function meanByZone(runs: readonly RunResult[]): Record<string, number> {
   const zones = groupByName(runs.map(({ availability }) => availability.timeByZone));
-  return Object.fromEntries([...zones].map(([zone, shares]) => [zone, total(shares) / shares.length]));
+  return Object.fromEntries([...zones].map(([zone, shares]) => [zone, mean(shares)]));
 }
 
 function meanWindows(runs: readonly RunResult[]): WindowedUptime[] {
@@ -135,7 +123,7 @@ function meanWindows(runs: readonly RunResult[]): WindowedUptime[] {
   }
   return [...byWindow]
     .sort(([a], [b]) => a - b)
-    .map(([windowSeconds, values]) => ({ windowSeconds, mcr: total(values) / values.length }));
+    .map(([windowSeconds, values]) => ({ windowSeconds, mcr: mean(values) }));
 }
 
 function downtimeByCause(runs: readonly RunResult[]): Summary['downtime'] {
@@ -149,7 +137,7 @@ function downtimeByCause(runs: readonly RunResult[]): Summary['downtime'] {
       }
     }
   }
-  const all = total([...secondsByCause.values()]);
+  const all = sum([...secondsByCause.values()]);
   return [...secondsByCause]
     .sort(([a, s], [b, t]) => t - s || (a < b ? -1 : 1))
     .map(([cause, seconds]) => ({
@@ -206,25 +194,25 @@ const loadsWhileOn = (nodes: readonly NodeLoad[]): number[] =>
 function meanLoad(loads: readonly (readonly NodeLoad[])[]): LoadSummary {
   const measures = loads.map((nodes) => loadBalance(loadsWhileOn(nodes)));
   const curves = loads.map((nodes) => lorenzCurve(loadsWhileOn(nodes), LORENZ_POINTS));
-  const mean = (of: (measure: (typeof measures)[number]) => number): number => total(measures.map(of)) / loads.length;
+  const over = (name: keyof (typeof measures)[number]): number => mean(measures.map((measure) => measure[name]));
   const byNode = new Map<string, NodeLoad[]>();
   for (const load of loads.flat()) getOrCreate(byNode, load.id, (): NodeLoad[] => []).push(load);
   return {
-    mean: mean((measure) => measure.mean),
-    stddev: mean((measure) => measure.stddev),
-    cv: mean((measure) => measure.cv),
-    peakToMean: mean((measure) => measure.peakToMean),
-    jain: mean((measure) => measure.jain),
-    gini: mean((measure) => measure.gini),
-    lorenz: curves[0].map((_, i) => total(curves.map((curve) => curve[i])) / curves.length),
+    mean: over('mean'),
+    stddev: over('stddev'),
+    cv: over('cv'),
+    peakToMean: over('peakToMean'),
+    jain: over('jain'),
+    gini: over('gini'),
+    lorenz: curves[0].map((_, i) => mean(curves.map((curve) => curve[i]))),
     nodes: [...byNode].map(([id, of]) => ({
       id,
-      requests: total(of.map(({ requests }) => requests)) / of.length,
-      busyShare: total(of.map(({ busyShare }) => busyShare)) / of.length,
-      queueMean: total(of.map(({ queueMean }) => queueMean)) / of.length,
+      requests: mean(of.map(({ requests }) => requests)),
+      busyShare: mean(of.map(({ busyShare }) => busyShare)),
+      queueMean: mean(of.map(({ queueMean }) => queueMean)),
       ...(of.every(({ onShare }) => onShare === undefined)
         ? {}
-        : { onShare: total(of.map(({ onShare = 1 }) => onShare)) / of.length }),
+        : { onShare: mean(of.map(({ onShare = 1 }) => onShare)) }),
     })),
   };
 }
@@ -236,10 +224,4 @@ function sumByName(records: readonly Readonly<Record<string, number>>[]): Record
     for (const [name, count] of Object.entries(record)) sums.set(name, (sums.get(name) ?? 0) + count);
   }
   return Object.fromEntries([...sums].sort(([a, n], [b, m]) => m - n || (a < b ? -1 : 1)));
-}
-
-function total(values: readonly number[]): number {
-  let sum = 0;
-  for (const value of values) sum += value;
-  return sum;
 }

@@ -26,19 +26,6 @@ const LOAD_MEASURES: Readonly<Record<string, string>> = {
   gini: 'Gini coefficient of node load',
 };
 
-const TERMS: Readonly<Record<string, string>> = {
-  wait: 'waiting time',
-  sojourn: 'time at the server',
-  response: 'response time',
-  takeover: 'takeover time',
-  readyMean: 'ready servers',
-  queueMean: 'queue length',
-  leaderless: 'time without a leader',
-  twoLeaders: 'time with two leaders',
-  rpo: 'recovery point',
-  rto: 'recovery time',
-};
-
 /** `heartbeatInterval` and `loss-of-quorum` as words. */
 export const inWords = (name: string): string =>
   name
@@ -46,8 +33,6 @@ export const inWords = (name: string): string =>
     .replace(/(?<=[a-z])[-.](?=[a-z])/g, ' ');
 
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
-const term = (name: string): string => (Object.hasOwn(TERMS, name) ? TERMS[name] : inWords(name));
 
 /** ` of web`, or nothing if the section has no other client or service than `name`. */
 type Owner = (name: string) => string;
@@ -98,18 +83,16 @@ export function metricTitle(metric: string, all: readonly string[]): string {
     const match = pattern.exec(metric);
     if (match !== null) return capitalized(title(match.slice(1), of));
   }
-  if (!metricFamilies.has(section))
-    return capitalized(inWords(section) + (rest.length > 0 ? `: ${withQuantile(rest)}` : ''));
-  const [service, ...parts] = rest;
-  const title = findMetric(metric)?.metric.title;
-  const words = title === undefined ? withQuantile(parts) : withQuantile(parts.with(0, title), (part) => part);
-  return capitalized(words + of(service));
+  const declared = findMetric(metric);
+  if (!metricFamilies.has(section) || rest.length < 2) {
+    return capitalized(inWords(section) + (rest.length > 0 ? `: ${withQuantile(rest.map(inWords))}` : ''));
+  }
+  const service = declared?.service ?? rest[0];
+  const words = rest.slice(service.split('.').length).map(inWords);
+  return capitalized(withQuantile(words.with(0, declared?.metric.title ?? words[0])) + of(service));
 }
 
-function withQuantile(parts: readonly string[], inTerms = term): string {
-  const last = parts.at(-1) ?? '';
-  const words = Object.hasOwn(QUANTILES, last)
-    ? [QUANTILES[last], ...parts.slice(0, -1).map(inTerms)]
-    : parts.map(inTerms);
-  return words.join(' ');
+function withQuantile(words: readonly string[]): string {
+  const last = words.at(-1) ?? '';
+  return (Object.hasOwn(QUANTILES, last) ? [QUANTILES[last], ...words.slice(0, -1)] : words).join(' ');
 }

@@ -1,6 +1,6 @@
 /** What the availability by time means where probes go through a pool. */
 import { formatShare } from '../core/units/format-quantity.ts';
-import type { ProbeCoverage } from '../measure/availability/probe-coverage.ts';
+import type { ProbeCoverage } from '../measure/availability/availability-result.ts';
 import type { Result } from '../measure/result.ts';
 
 function probeSentence({ client, target, hasPath, calls }: ProbeCoverage): string {

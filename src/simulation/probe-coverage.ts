@@ -1,6 +1,6 @@
 /** Which calls between services the probes of a scenario make, and so what its availability by time is about. */
 
-import type { ProbeCoverage } from '../measure/availability/probe-coverage.ts';
+import type { ProbeCoverage } from '../measure/availability/availability-result.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { entriesOf } from '../services/calls/call-entries.ts';
 import { arrivingMix, isMadeOn, sentMix } from '../services/calls/endpoints.ts';

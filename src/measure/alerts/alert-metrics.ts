@@ -2,49 +2,27 @@
  * The metrics of alerts over runs: `alerts.<name>` for all paging alerts together, and `alerts.<alert>.<name>` for
  * each.
  */
-import { createHistogram } from '../../core/statistics/histogram.ts';
-import { groupByName, meanOverRuns, quantilesOf } from '../aggregate-runs.ts';
-import { type MetricMeaning, means, QUANTILE_METRICS } from '../metric-meaning.ts';
-import type { AlertSummary, AlertsSummary, JudgedAlert, Quantiles, RunAlert, RunResult } from '../result.ts';
+import { groupByName, meanOverRuns, pooledQuantiles } from '../aggregate-runs.ts';
+import { meaningsOf, valuesOf } from '../metric-family.ts';
+import { means, TIMES } from '../metric-meaning.ts';
+import type { AlertSummary, AlertsSummary, JudgedAlert, RunAlert, RunResult } from '../result.ts';
 
-const TIMES = ['timeToDetect', 'timeToReset'] as const;
-
-/** Every name that an alert may have, and what it means. */
-export const ALERT_METRICS: Readonly<Record<string, MetricMeaning>> = {
+/** Precision and recall need probes; precision also needs a firing, and recall an incident. */
+const metrics = {
   perWeek: means('number', 'lower'),
   precision: means('share', 'higher'),
   recall: means('share', 'higher'),
-  ...Object.fromEntries(
-    TIMES.flatMap((time) => Object.entries(QUANTILE_METRICS).map(([name, meaning]) => [`${time}.${name}`, meaning])),
-  ),
+  timeToDetect: TIMES,
+  timeToReset: TIMES,
 };
 
-/**
- * The metrics that the alert has. Precision and recall need probes; precision also needs a firing, and recall an
- * incident.
- */
-function metricsOfAlert(alert: AlertSummary): [string, number][] {
-  const { perWeek, precision, recall } = alert;
-  const quantiles = (name: string, of: Quantiles | undefined): [string, number][] => {
-    if (of === undefined) return [];
-    if (of.count === 0) return [[`${name}.count`, 0]];
-    return Object.entries(of).map(([figure, value]) => [`${name}.${figure}`, value]);
-  };
-  return [
-    ['perWeek', perWeek.mean],
-    ...(precision === undefined ? [] : [['precision', precision] satisfies [string, number]]),
-    ...(recall === undefined ? [] : [['recall', recall] satisfies [string, number]]),
-    ...TIMES.flatMap((time) => quantiles(time, alert[time])),
-  ];
-}
+export const ALERT_METRICS = meaningsOf(metrics);
 
-export function alertMetrics({ pages, byName }: AlertsSummary): Map<string, number> {
-  return new Map([
-    ...metricsOfAlert(pages),
-    ...Object.entries(byName).flatMap(([name, alert]) =>
-      metricsOfAlert(alert).map(([figure, value]): [string, number] => [`${name}.${figure}`, value]),
-    ),
-  ]);
+export function* alertMetrics({ pages, byName }: AlertsSummary): Iterable<readonly [string, number]> {
+  yield* valuesOf({ metrics }, pages);
+  for (const [name, alert] of Object.entries(byName)) {
+    for (const [metric, value] of valuesOf({ metrics }, alert)) yield [`${name}.${metric}`, value];
+  }
 }
 
 const WEEK_SECONDS = 7 * 86_400;
@@ -57,17 +35,12 @@ function summarizeAlert(runs: readonly RunAlert[], virtualSeconds: readonly numb
   const total = (of: (alert: JudgedAlert) => number): number => judged.reduce((sum, alert) => sum + of(alert), 0);
   const firings = runs.reduce((sum, run) => sum + (run.judged === undefined ? 0 : run.firings), 0);
   const incidents = total((alert) => alert.incidents);
-  const timesOf = (time: (typeof TIMES)[number]): Quantiles => {
-    const times = createHistogram();
-    for (const alert of judged) times.merge(alert[time]);
-    return quantilesOf(times);
-  };
   return {
     perWeek,
     ...(firings === 0 ? {} : { precision: total(({ justified }) => justified) / firings }),
     ...(incidents === 0 ? {} : { recall: total(({ noticed }) => noticed) / incidents }),
-    timeToDetect: timesOf('timeToDetect'),
-    timeToReset: timesOf('timeToReset'),
+    timeToDetect: pooledQuantiles(judged.map((alert) => alert.timeToDetect)),
+    timeToReset: pooledQuantiles(judged.map((alert) => alert.timeToReset)),
   };
 }
 

@@ -1,5 +1,7 @@
 /** The tables of causes and the summary of the services, over all runs. */
+
 import { getOrCreate } from '../../core/get-or-create.ts';
+import { sum } from '../aggregate-runs.ts';
 import { askFamilies } from '../metric-families.ts';
 import type { RunResult, Summary } from '../result.ts';
 import type { Throughput } from '../throughput.ts';
@@ -32,7 +34,6 @@ const BOTTLENECKS: Readonly<Record<string, Bottleneck | undefined>> = {
   'queue full': 'queue',
 };
 
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const mean = (values: readonly number[]): number | undefined =>
   values.length === 0 ? undefined : sum(values) / values.length;
 

@@ -1,25 +1,34 @@
 /** The metrics of planned changes by name (`changes.<change>.<metric>`), over runs. */
 
 import { groupByName, meanOverRuns } from '../aggregate-runs.ts';
+import type { DeclaredMetric, MetricFamily } from '../metric-family.ts';
 import { type MetricMeaning, means } from '../metric-meaning.ts';
 import type { ChangeSummary, RunChange, RunResult } from '../result.ts';
 import type { OccurrenceCounts } from './change-result.ts';
 
-export const CHANGE_METRICS = {
+const ofSeries = (
+  name: keyof OccurrenceCounts,
+  better: MetricMeaning['better'],
+): DeclaredMetric<never, ChangeSummary> => ({
+  ...means('count', better),
+  from: ({ occurrences }) => occurrences?.[name],
+});
+
+export const CHANGE_METRICS: MetricFamily<never, ChangeSummary>['metrics'] = {
   /** Up to the end of the run where it was not over. */
-  time: means('seconds', 'lower'),
+  time: { ...means('seconds', 'lower'), from: ({ seconds }) => seconds },
   /** Runs in which it was not done, of all: not over, rolled back, given up, or replaced by another. */
   undone: means('share', 'lower'),
   lostRequests: means('count', 'lower'),
-  downtime: means('seconds', 'lower'),
+  downtime: { ...means('seconds', 'lower'), from: ({ downSeconds }) => downSeconds },
   machineHours: means('number', 'lower'),
   /** These are measured for a change that recurs or is bad by chance; see `OccurrenceCounts`. */
-  count: means('count', 'neither'),
-  bad: means('count', 'neither'),
-  rolledBack: means('count', 'neither'),
-  reverted: means('count', 'lower'),
-  skipped: means('count', 'lower'),
-} as const satisfies Readonly<Record<string, MetricMeaning>>;
+  count: ofSeries('count', 'neither'),
+  bad: ofSeries('bad', 'neither'),
+  rolledBack: ofSeries('rolledBack', 'neither'),
+  reverted: ofSeries('reverted', 'lower'),
+  skipped: ofSeries('skipped', 'lower'),
+};
 
 const mapCounts = <T>(of: (name: keyof OccurrenceCounts) => T): OccurrenceCounts<T> => ({
   count: of('count'),
@@ -27,15 +36,6 @@ const mapCounts = <T>(of: (name: keyof OccurrenceCounts) => T): OccurrenceCounts
   rolledBack: of('rolledBack'),
   reverted: of('reverted'),
   skipped: of('skipped'),
-});
-
-export const changeMetrics = (change: ChangeSummary): Record<keyof typeof CHANGE_METRICS, number | undefined> => ({
-  time: change.seconds.mean,
-  undone: change.undone,
-  lostRequests: change.lostRequests.mean,
-  downtime: change.downSeconds?.mean,
-  machineHours: change.machineHours.mean,
-  ...mapCounts((name) => change.occurrences?.[name].mean),
 });
 
 /** Undefined where nothing was changed. */

@@ -1,4 +1,5 @@
 /** The metrics `configChanges.<name>.*`: how often a configuration was changed, and what became of the bad changes. */
+import { mean, sum } from '../aggregate-runs.ts';
 import { type MetricFamily, titled } from '../metric-family.ts';
 
 export interface RunRollback {
@@ -31,9 +32,6 @@ const METRICS = {
 
 type ConfigSummary = Partial<Record<keyof typeof METRICS, number>>;
 
-const total = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
-const mean = (values: readonly number[]): number => total(values) / values.length;
-
 /** Counts are totals over all runs. The others are means, and are absent without a case. */
 export const configFamily: MetricFamily<RunConfigChanges, ConfigSummary> = {
   section: 'configChanges',
@@ -41,7 +39,7 @@ export const configFamily: MetricFamily<RunConfigChanges, ConfigSummary> = {
   title: 'Configuration changes',
   metrics: METRICS,
   summarize(runs) {
-    const count = (key: 'begun' | 'skipped' | 'bad'): number => total(runs.map((run) => run[key]));
+    const count = (key: 'begun' | 'skipped' | 'bad'): number => sum(runs.map((run) => run[key]));
     const rollouts = runs.flatMap((run) => run.rollouts);
     const rollbacks = runs.flatMap((run) => run.rollbacks);
     const caught = rollbacks.filter(({ by }) => by === 'analysis').length;

@@ -11,6 +11,7 @@
 
 import { normalQuantile } from '../../core/maths/normal-quantile.ts';
 import { confidenceInterval } from '../../core/statistics/confidence-interval.ts';
+import { mean, sum } from '../aggregate-runs.ts';
 import type { UnvisitedState } from '../result.ts';
 import type { FaultSurvey, StateExposure } from './fault-survey.ts';
 import { INCIDENTS_MIN } from './observed-interval.ts';
@@ -43,19 +44,19 @@ export function correctBySchedule(
 ): ScheduleCorrection {
   const { outageStates, degradedStates, draws } = survey;
   const loss = mean(losses);
-  const expected = total(outageStates.map((state) => state.expected));
+  const expected = sum(outageStates.map((state) => state.expected));
   // Without a replay, as much of the observed loss as possible is taken for time in outage states.
   const visits = ({ visited, expected: own }: StateExposure): readonly number[] =>
     visited ?? losses.map((each) => (each * own) / Math.max(loss, expected));
   const visitedIn = (state: StateExposure): number => mean(visits(state));
   const byState = outageStates.map(visits);
-  const inOutage = losses.map((_, run) => total(byState.map((visited) => visited[run])));
+  const inOutage = losses.map((_, run) => sum(byState.map((visited) => visited[run])));
   // Runs that lost less than their time in outage states show that the model overstates those states.
   const noticeable = mean(inOutage) - (survey.outages * unnoticedShare) / losses.length;
   const weight = noticeable > loss ? loss / noticeable : 1;
   const rest = confidenceInterval(losses.map((each, run) => each - weight * inOutage[run]));
   const corrected = Math.max(0, rest.mean + weight * expected);
-  const drawError = total(
+  const drawError = sum(
     outageStates.map(({ variance, largest }) => Z_DRAWS * Math.sqrt(variance / draws) + largest / draws),
   );
   const half = rest.ci95[1] - rest.mean + weight * drawError;
@@ -92,6 +93,3 @@ export function correctBySchedule(
 /** The number of runs after which the time in a state has the relative error of `INCIDENTS_MIN` equal incidents. */
 const runsToKnow = ({ expected, variance }: StateExposure): number =>
   (INCIDENTS_MIN * variance) / (expected * expected);
-
-const total = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
-const mean = (values: readonly number[]): number => total(values) / values.length;

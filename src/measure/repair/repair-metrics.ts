@@ -1,7 +1,8 @@
 /** The metrics of repairs by name (`repair.<name>`), over runs. */
-import { createHistogram } from '../../core/statistics/histogram.ts';
-import { groupByName, meanOverRuns, quantilesOf } from '../aggregate-runs.ts';
-import { type MetricMeaning, means, QUANTILE_METRICS } from '../metric-meaning.ts';
+
+import { groupByName, meanOverRuns, pooledQuantiles } from '../aggregate-runs.ts';
+import { meaningsOf, valuesOf } from '../metric-family.ts';
+import { type MetricMeaning, means, TIMES } from '../metric-meaning.ts';
 import type { RepairPhases, RepairSummary, RunRepairs, RunResult } from '../result.ts';
 import { addPhases, NO_PHASES } from './watch-repairs.ts';
 
@@ -16,7 +17,7 @@ export const REPAIR_COUNTS = {
 /** Every other name: the time to repair with what it is made of, and what downtime has waited for. */
 export const REPAIR_METRICS: Readonly<Record<string, MetricMeaning>> = {
   ...REPAIR_COUNTS,
-  ...Object.fromEntries(Object.entries(QUANTILE_METRICS).map(([name, of]) => [`timeToRepair.${name}`, of])),
+  ...meaningsOf({ timeToRepair: TIMES }),
   ...Object.fromEntries(PHASES.map((phase) => [phase, means('seconds', 'lower')])),
   unrepaired: means('count', 'lower'),
   ...Object.fromEntries([...PHASES, 'otherwise'].map((phase) => [`downtime.${phase}`, means('seconds', 'lower')])),
@@ -24,13 +25,6 @@ export const REPAIR_METRICS: Readonly<Record<string, MetricMeaning>> = {
 
 export function repairMetrics(summary: RepairSummary): Map<string, number> {
   const { actions, needed, needless, timeToRepair, phases, unrepaired, downtime } = summary;
-  const times: [string, number][] =
-    timeToRepair.count === 0
-      ? [['timeToRepair.count', 0]]
-      : [
-          ...Object.entries(timeToRepair).map(([name, value]): [string, number] => [`timeToRepair.${name}`, value]),
-          ...Object.entries(phases),
-        ];
   return new Map([
     ['needed', needed.mean],
     ['needless', needless.mean],
@@ -38,7 +32,8 @@ export function repairMetrics(summary: RepairSummary): Map<string, number> {
       [`${action}.needed`, counts.needed.mean],
       [`${action}.needless`, counts.needless.mean],
     ]),
-    ...times,
+    ...valuesOf({ metrics: { timeToRepair: TIMES } }, summary),
+    ...(timeToRepair.count === 0 ? [] : Object.entries(phases)),
     ['unrepaired', unrepaired.mean],
     ...Object.entries(downtime ?? {}).map(([phase, seconds]): [string, number] => [`downtime.${phase}`, seconds]),
   ]);
@@ -51,11 +46,10 @@ export function summarizeRepairs(runs: readonly RunResult[]): RepairSummary | un
   const over = (of: (run: RunRepairs) => number) => meanOverRuns(repaired.map(of));
   const sum = (run: RunRepairs, which: keyof typeof REPAIR_COUNTS): number =>
     Object.values(run.actions).reduce((total, counts) => total + counts[which], 0);
-  const times = createHistogram();
+  const times = pooledQuantiles(repaired.map(({ timeToRepair }) => timeToRepair));
   let phases = NO_PHASES;
   let downtime = { ...NO_PHASES, otherwise: 0 };
   for (const run of repaired) {
-    times.merge(run.timeToRepair);
     phases = addPhases(phases, run.phases);
     if (run.downtime !== undefined)
       downtime = { ...addPhases(downtime, run.downtime), otherwise: downtime.otherwise + run.downtime.otherwise };
@@ -72,7 +66,7 @@ export function summarizeRepairs(runs: readonly RunResult[]): RepairSummary | un
         },
       ]),
     ),
-    timeToRepair: quantilesOf(times),
+    timeToRepair: times,
     phases: addPhases(NO_PHASES, phases, times.count === 0 ? 0 : 1 / times.count),
     unrepaired: over(({ unrepaired }) => unrepaired),
     ...(repaired.some((run) => run.downtime !== undefined) ? { downtime } : {}),

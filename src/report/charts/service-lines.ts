@@ -2,11 +2,23 @@
  * The shared layout of the time charts of pools and batch clusters in one run: a panel per service, and a line per
  * measure.
  */
+
 import type { RunResult } from '../../measure/result.ts';
-import { type Chart, ROWS, type Row } from '../chart.ts';
+import type { TimesOfWindow } from '../../measure/windows.ts';
+import { type Chart, type ChartMaker, ROWS, type Row } from '../chart.ts';
 import { CATEGORY_COLOURS, FAULT_COLOUR } from '../theme.ts';
 import { coarsen, type LaneSpan } from './coarsen.ts';
-import { type AxisUnit, lineStyles, onAxis, seriesMarkers, timeUnitFor, WIDTH } from './layout.ts';
+import {
+  type AxisUnit,
+  chosenRun,
+  LOG_SECONDS_LABEL,
+  lineStyles,
+  logSecondsAxis,
+  onAxis,
+  seriesMarkers,
+  timeUnitFor,
+  WIDTH,
+} from './layout.ts';
 
 const MAX_PANELS = 4;
 const MAX_FAULTS = 80;
@@ -41,18 +53,43 @@ export interface ServiceLines<S extends Measured> {
   ) => readonly { readonly seconds: number; readonly measure: string; readonly value: number; readonly text: string }[];
 }
 
-/** Those that are drawn, and the words for those that are not. `what`: `pools`, say. */
-export function panelsOf<S>(
-  services: Readonly<Record<string, S>>,
-  what: string,
-): { readonly panels: readonly (readonly [string, S])[]; readonly cut: string } {
-  const all = Object.entries(services);
-  const panels = all.slice(0, MAX_PANELS);
-  return {
-    panels,
-    cut: all.length > panels.length ? ` The first ${panels.length} of ${all.length} ${what} are drawn.` : '',
+/** The 50th and 99th percentile and the maximum of a time in each window, on a logarithmic axis. */
+export const TIME_DASHES: Pick<
+  ServiceLines<{ windows: readonly (Measured['windows'][number] & TimesOfWindow)[] }>,
+  'measures' | 'dashes' | 'axis'
+> = {
+  measures: [
+    { name: 'p50', colour: 0, value: ({ p50 }) => p50 || null },
+    { name: 'p99', colour: 4, value: ({ p99 }) => p99 || null },
+    { name: 'max', colour: 1, value: ({ max }) => max || null },
+  ],
+  dashes: true,
+  axis(values) {
+    const { domain, ticks } = logSecondsAxis(values);
+    return { scale: { type: 'log', domain, nice: false }, axis: { labelExpr: LOG_SECONDS_LABEL, values: ticks } };
+  },
+};
+
+/** The services of one kind in the run that the report draws. `what` is their name in the plural, such as `pools`. */
+export const serviceChart =
+  <S extends Measured>(
+    what: string,
+    servicesOf: (run: RunResult) => Readonly<Record<string, S>> | undefined,
+    linesOf: (seed: number, shown: readonly S[]) => ServiceLines<S>,
+    isShown: (service: S) => boolean = () => true,
+  ): ChartMaker =>
+  (_result, runs) => {
+    const run = chosenRun(runs);
+    const all = Object.entries((run && servicesOf(run)) ?? {});
+    const panels = all.slice(0, MAX_PANELS).filter(([, service]) => isShown(service));
+    if (run === undefined || panels.length === 0) return undefined;
+    const lines = linesOf(
+      run.seed,
+      panels.map(([, service]) => service),
+    );
+    const cut = all.length > MAX_PANELS ? ` The first ${MAX_PANELS} of ${all.length} ${what} are drawn.` : '';
+    return serviceLines(run, panels, { ...lines, caption: lines.caption + cut });
   };
-}
 
 /** While faults were in force; the kinds in words, since a drawing has no tooltip on paper. */
 function faultsOf({ timeline, virtualSeconds }: RunResult): { spans: readonly LaneSpan[]; sentence: string } {
@@ -69,7 +106,7 @@ function faultsOf({ timeline, virtualSeconds }: RunResult): { spans: readonly La
   return { spans, sentence: kinds === '' ? '' : ` Shaded while a fault was active${longest}: ${kinds}.` };
 }
 
-export function serviceLines<S extends Measured>(
+function serviceLines<S extends Measured>(
   run: RunResult,
   panels: readonly (readonly [string, S])[],
   lines: ServiceLines<S>,

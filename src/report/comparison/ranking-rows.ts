@@ -16,6 +16,8 @@ export interface RankingRow {
   readonly told: string;
 }
 
+export const DIRECTIONS = { lower: 'lower is better', higher: 'higher is better', neither: 'smallest first' };
+
 export function rankingRows({ axes, variants, metrics }: Comparison, ranking: Ranking): RankingRow[] {
   const { axis, order, pairs } = ranking;
   const metric = metrics.findIndex(({ name }) => name === ranking.metric);

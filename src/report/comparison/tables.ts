@@ -2,7 +2,7 @@
 import type { Comparison, Interval, MetricInfo } from '../../compare/comparison.ts';
 import { formatFigure, formatMargin } from '../format.ts';
 import { type Html, html, renderTable } from '../html/html.ts';
-import { rankingRows } from './ranking-rows.ts';
+import { DIRECTIONS, rankingRows } from './ranking-rows.ts';
 
 /**
  * A ranking as a table: the places that variants may have, and what stands between each and the first row. `index`: into
@@ -37,12 +37,6 @@ export function rankingTable(comparison: Comparison, index: number, open: boolea
     rows,
   )}</details>`;
 }
-
-const DIRECTIONS: Readonly<Record<MetricInfo['better'], string>> = {
-  lower: 'lower is better',
-  higher: 'higher is better',
-  neither: 'smallest first',
-};
 
 const interval = (unit: MetricInfo['unit'], { ci95 }: Interval): string =>
   ci95 === null ? '' : `${formatFigure(unit, ci95[0])} … ${formatFigure(unit, ci95[1])}`;

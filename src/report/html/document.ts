@@ -96,3 +96,11 @@ export function interpreterAsClassicScript(source: string): string {
     .replace(/^\/\/# sourceMappingURL=.*$/m, '');
   return `(() => {\n${body}\n})();`;
 }
+
+/** The methods paragraph. One click selects all of it. */
+export const methodsSection = (paragraph: string): Html =>
+  html`<section><h2>Methods</h2><p class="methods">${paragraph}</p></section>`;
+
+/** `href`: the playground in which the run can be played. */
+export const playLink = (href: string): Html =>
+  html`<p class="play"><a href="${href}">Play this run</a> <span class="quiet">watch it, step back, inject faults</span></p>`;

@@ -79,3 +79,18 @@ export const renderBlocks = (blocks: readonly ReportBlock[]): Html[] =>
     const style = (tone === 'quiet' || tone === 'warning') && html` class="${tone}"`;
     return html`<p${style}>${subject !== undefined && html`<strong>${subject}</strong>: `}${text}</p>`;
   });
+
+/** A table that only the page shows, with one row for each item. A column holds numbers unless it names another kind. */
+export function renderItems<Item>(
+  items: readonly Item[],
+  columns: readonly (readonly [title: string | false, cell: (item: Item) => Part, kind?: Column['kind']])[],
+  footer?: readonly Part[],
+): Html {
+  const shown = columns.filter(([title]) => title !== false);
+  const rows = items.map((item) => shown.map(([, cell]) => cell(item)));
+  return renderTable(
+    shown.map(([title, , kind = 'number']) => ({ title, kind })),
+    rows,
+    footer,
+  );
+}

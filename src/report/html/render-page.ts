@@ -13,17 +13,16 @@ import { changesSection } from '../sections/changes.ts';
 import { declaredSections } from '../sections/declared.ts';
 import { objectiveSection } from '../sections/objective.ts';
 import { repairSection } from '../sections/repair.ts';
+import { timesSection } from '../sections/times.ts';
 import { DIAGRAM_STYLE, systemDiagram } from '../system/system-diagram.ts';
 import { LATENCY_POSITION, PAGE, type ReportSection } from '../table.ts';
 import { downtimeTables, lostRequestTables } from './cause-tables.ts';
-import { interpreterAsClassicScript, type PageAssets, renderDocument } from './document.ts';
+import { interpreterAsClassicScript, methodsSection, type PageAssets, playLink, renderDocument } from './document.ts';
 import { type Figure, renderFigure } from './figure.ts';
 import { renderHeader } from './header.ts';
 import { type Html, html, type Part, renderBlocks, trusted } from './html.ts';
-import { methodsSection } from './methods-section.ts';
 import { PAGE_SCRIPT } from './page-script.ts';
 import { PAGE_STYLE } from './page-style.ts';
-import { playLink } from './play-link.ts';
 import {
   downtimeTable,
   errorsTable,
@@ -33,7 +32,6 @@ import {
   requestsSentence,
   scenarioText,
   seedsTable,
-  timesTable,
   violationsTable,
 } from './sections.ts';
 
@@ -102,7 +100,11 @@ export async function renderPage(input: PageInput): Promise<string> {
     render(changesSection),
     section('One run in detail', chart('timeline')),
     ...ofServices.filter(({ position }) => position < LATENCY_POSITION).map(render),
-    section('Failover and latency', timesTable(result), chart('failover', 'latency', 'latency-over-time')),
+    section(
+      timesSection.heading,
+      renderBlocks(timesSection.blocks(result, PAGE)),
+      chart('failover', 'latency', 'latency-over-time'),
+    ),
     ...ofServices.filter(({ position }) => position >= LATENCY_POSITION).map(render),
     ...declaredSections().map(render),
     section('Load', loadTables(result), chart('lorenz'), chartsUnder('Load'), chart('load')),

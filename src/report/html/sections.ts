@@ -1,13 +1,12 @@
 /** The tables of the page: each a function from the result to HTML, undefined when there is nothing to tell. */
 
 import { formatShare } from '../../core/units/format-quantity.ts';
-import { failoverRows } from '../../measure/failover.ts';
 import { AVAILABILITY_DEFINITIONS } from '../../measure/metric-info.ts';
-import type { Quantiles, Result, ScenarioText } from '../../measure/result.ts';
-import { formatCount, formatOutcome, formatSeconds, holdNumbers, quantileTexts } from '../format.ts';
+import type { Result, ScenarioText } from '../../measure/result.ts';
+import { formatCount, formatOutcome, formatSeconds, holdNumbers } from '../format.ts';
 import { downtimeSentence } from '../messages.ts';
 import { lostRequests, undecidedHistories } from '../verdict.ts';
-import { type Html, html, renderTable } from './html.ts';
+import { type Html, html, numbers, renderItems, renderTable } from './html.ts';
 
 const MAX_INCIDENTS = 50;
 const MAX_VIOLATIONS = 50;
@@ -18,18 +17,15 @@ const phase = (seconds: number | undefined): string => (seconds === undefined ? 
 
 export function expectationsTable(result: Result): Html | undefined {
   if (result.expectations.length === 0) return undefined;
-  return renderTable(
-    [{ title: '', kind: 'mark' }, { title: 'expected' }, { title: 'measured', kind: 'number' }],
-    result.expectations.map((expectation) => [
-      expectation.pass
-        ? html`<span class="good">✓ met</span>`
-        : expectation.undecided
-          ? html`<span class="open">? undecided</span>`
-          : html`<span class="bad">✗ missed</span>`,
-      html`<code>${expectation.expression}</code>`,
-      formatOutcome(expectation),
-    ]),
-  );
+  const mark = ({ pass, undecided }: Result['expectations'][number]): Html => {
+    const [style, text] = pass ? ['good', '✓ met'] : undecided ? ['open', '? undecided'] : ['bad', '✗ missed'];
+    return html`<span class="${style}">${text}</span>`;
+  };
+  return renderItems(result.expectations, [
+    ['', mark, 'mark'],
+    ['expected', ({ expression }) => html`<code>${expression}</code>`, 'text'],
+    ['measured', formatOutcome],
+  ]);
 }
 
 export function requestsSentence(result: Result): Html | undefined {
@@ -50,111 +46,41 @@ export function downtimeTable(result: Result): Html | undefined {
   const causes = result.summary.downtime;
   if (causes.length === 0) return undefined;
   const sentence = downtimeSentence(result.summary);
-  return html`${renderTable(
+  const seconds = causes.reduce((sum, entry) => sum + entry.seconds, 0);
+  const table = renderItems(
+    causes,
     [
-      { title: 'cause' },
-      { title: 'incidents', kind: 'number' },
-      { title: 'downtime', kind: 'number' },
-      { title: 'share', kind: 'number' },
+      ['cause', ({ cause }) => cause, 'text'],
+      ['incidents', ({ incidents }) => formatCount(incidents)],
+      ['downtime', ({ seconds }) => formatSeconds(seconds)],
+      ['share', ({ share }) => formatShare(share)],
     ],
-    causes.map((entry) => [
-      entry.cause,
-      formatCount(entry.incidents),
-      formatSeconds(entry.seconds),
-      formatShare(entry.share),
-    ]),
-    [
-      'all',
-      formatCount(result.summary.incidents),
-      formatSeconds(causes.reduce((sum, entry) => sum + entry.seconds, 0)),
-      formatShare(1),
-    ],
-  )}${sentence !== undefined && html`<p class="quiet">${holdNumbers(sentence)}</p>`}`;
+    ['all', formatCount(result.summary.incidents), formatSeconds(seconds), formatShare(1)],
+  );
+  return html`${table}${sentence !== undefined && html`<p class="quiet">${holdNumbers(sentence)}</p>`}`;
 }
 
 export function incidentsTable({ runs, summary }: Result): Html | undefined {
   const all = runs
-    .flatMap((run) => run.incidents.map((incident) => ({ seed: run.seed, incident })))
-    .sort((a, b) => b.incident.downSeconds - a.incident.downSeconds || a.seed - b.seed);
+    .flatMap((run) => run.incidents.map((incident) => ({ ...incident, seed: run.seed })))
+    .sort((a, b) => b.downSeconds - a.downSeconds || a.seed - b.seed);
   if (all.length === 0) return undefined;
   const shown = all.slice(0, MAX_INCIDENTS);
   const watched = summary.alerts !== undefined;
   const title = shown.length < all.length ? `The ${shown.length} longest of ${all.length} incidents` : 'Every incident';
-  return html`<details><summary>${title}, with detection, election and recovery</summary>${renderTable(
-    [
-      { title: 'downtime', kind: 'number' },
-      { title: 'cause' },
-      { title: 'triggered by' },
-      { title: 'detection', kind: 'number' },
-      { title: 'election', kind: 'number' },
-      { title: 'recovery', kind: 'number' },
-      ...(watched ? (['noticed after', 'resolved after'] as const) : []).map((title) => ({
-        title,
-        kind: 'number' as const,
-      })),
-      { title: 'began at', kind: 'number' },
-      { title: 'zones' },
-      { title: 'seed', kind: 'number' },
-    ],
-    shown.map(({ seed, incident }) => [
-      incident.censored ? `≥ ${formatSeconds(incident.downSeconds)}` : formatSeconds(incident.downSeconds),
-      incident.cause,
-      incident.trigger ?? '',
-      phase(incident.detectionSeconds),
-      phase(incident.electionSeconds),
-      phase(incident.recoverySeconds),
-      ...(watched ? [phase(incident.noticedSeconds), phase(incident.resolvedSeconds)] : []),
-      formatSeconds(incident.startSeconds),
-      incident.zones.join(', '),
-      seed,
-    ]),
-  )}</details>`;
-}
-
-export function timesTable(result: Result): Html | undefined {
-  const times: [name: string, quantiles: Quantiles, isRequest: boolean][] = [
-    ...failoverRows(result.summary).map(([name, of]): [string, Quantiles, boolean] => [name, of, false]),
-    ...Object.entries(result.summary.latency).flatMap(([client, operations]) =>
-      Object.entries(operations).map(([operation, of]): [string, Quantiles, boolean] => [
-        `${client} ${operation}`,
-        of,
-        true,
-      ]),
-    ),
-  ];
-  const hasExtrapolated = times.some(([, { simulated }]) => simulated !== undefined);
-  const rows = times
-    .filter(([, { count, unanswered = 0 }]) => count + unanswered > 0)
-    .map(([name, quantiles, isRequest]) => [
-      name,
-      formatCount(quantiles.count),
-      // The first release, which has no errors by service, did not count them.
-      isRequest && result.summary.errorsByService !== undefined ? formatCount(quantiles.unanswered ?? 0) : '',
-      ...(hasExtrapolated ? [formatCount(quantiles.simulated ?? quantiles.count)] : []),
-      formatSeconds(quantiles.mean),
-      ...quantileTexts(quantiles),
-    ]);
-  if (rows.length === 0) return undefined;
-  return renderTable(
-    [
-      { title: '' },
-      ...[
-        'count',
-        'no answer',
-        ...(hasExtrapolated ? ['simulated'] : []),
-        'mean',
-        'p50',
-        'p90',
-        'p99',
-        'p99.9',
-        'slowest',
-      ].map((title) => ({
-        title,
-        kind: 'number' as const,
-      })),
-    ],
-    rows,
-  );
+  return html`<details><summary>${title}, with detection, election and recovery</summary>${renderItems(shown, [
+    ['downtime', ({ censored, downSeconds }) => `${censored ? '≥ ' : ''}${formatSeconds(downSeconds)}`],
+    ['cause', ({ cause }) => cause, 'text'],
+    ['triggered by', ({ trigger }) => trigger, 'text'],
+    ['detection', ({ detectionSeconds }) => phase(detectionSeconds)],
+    ['election', ({ electionSeconds }) => phase(electionSeconds)],
+    ['recovery', ({ recoverySeconds }) => phase(recoverySeconds)],
+    [watched && 'noticed after', ({ noticedSeconds }) => phase(noticedSeconds)],
+    [watched && 'resolved after', ({ resolvedSeconds }) => phase(resolvedSeconds)],
+    ['began at', ({ startSeconds }) => formatSeconds(startSeconds)],
+    ['zones', ({ zones }) => zones.join(', '), 'text'],
+    ['seed', ({ seed }) => seed],
+  ])}</details>`;
 }
 
 export function loadTables(result: Result): Html | undefined {
@@ -164,19 +90,14 @@ export function loadTables(result: Result): Html | undefined {
     const nodes = load.nodes.slice(0, MAX_NODES);
     return html`<p><strong>${service}</strong>: the busiest node serves ${load.peakToMean.toFixed(2)} times the mean;
 Jain’s index ${load.jain.toFixed(3)} (1 is even), Gini ${load.gini.toFixed(3)} (0 is even), coefficient of variation
-${load.cv.toFixed(3)}.</p><details><summary>Load of ${nodes.length < load.nodes.length ? `the first ${nodes.length} of ${load.nodes.length} nodes` : 'each node'}</summary>${renderTable(
+${load.cv.toFixed(3)}.</p><details><summary>Load of ${nodes.length < load.nodes.length ? `the first ${nodes.length} of ${load.nodes.length} nodes` : 'each node'}</summary>${renderItems(
+      nodes,
       [
-        { title: 'node' },
-        { title: 'requests', kind: 'number' },
-        { title: 'CPU utilisation', kind: 'number' },
-        { title: 'mean queue', kind: 'number' },
+        ['node', ({ id }) => id, 'text'],
+        ['requests', ({ requests }) => formatCount(requests)],
+        ['CPU utilisation', ({ busyShare }) => formatShare(busyShare)],
+        ['mean queue', ({ queueMean }) => Number(queueMean.toPrecision(3))],
       ],
-      nodes.map((node) => [
-        node.id,
-        formatCount(node.requests),
-        formatShare(node.busyShare),
-        String(Number(node.queueMean.toPrecision(3))),
-      ]),
     )}</details>`;
   })}`;
 }
@@ -187,14 +108,14 @@ export function violationsTable(result: Result): Html | undefined {
   if (result.violations.length === 0) return open || undefined;
   const shown = result.violations.slice(0, MAX_VIOLATIONS);
   const cut = shown.length < result.summary.violations;
-  return html`${cut && html`<p>The first ${shown.length} of ${result.summary.violations}.</p>`}${open}${renderTable(
-    [{ title: 'property' }, { title: 'detail' }, { title: 'at', kind: 'number' }, { title: 'seed', kind: 'number' }],
-    shown.map((violation) => [
-      violation.property,
-      violation.detail,
-      formatSeconds(violation.atSeconds),
-      violation.seed,
-    ]),
+  return html`${cut && html`<p>The first ${shown.length} of ${result.summary.violations}.</p>`}${open}${renderItems(
+    shown,
+    [
+      ['property', ({ property }) => property, 'text'],
+      ['detail', ({ detail }) => detail, 'text'],
+      ['at', ({ atSeconds }) => formatSeconds(atSeconds)],
+      ['seed', ({ seed }) => seed],
+    ],
   )}`;
 }
 
@@ -203,7 +124,7 @@ export function errorsTable(result: Result): Html | undefined {
   if (lost.length === 0) return undefined;
   const all = lost.reduce((sum, { requests }) => sum + requests, 0);
   return renderTable(
-    [{ title: 'reason' }, { title: 'requests', kind: 'number' }, { title: 'share', kind: 'number' }],
+    [{ title: 'reason' }, ...numbers('requests', 'share')],
     lost.map(({ reason, requests, share }) => [reason, formatCount(requests), formatShare(share)]),
     ['all', formatCount(all), formatShare(1)],
   );
@@ -213,25 +134,20 @@ export function seedsTable(result: Result): Html {
   const shown = result.runs.slice(0, MAX_SEEDS);
   const cut = shown.length < result.runs.length;
   const isExtrapolated = result.summary.fastForward !== undefined;
-  return html`${cut && html`<p>The first ${shown.length} of ${result.runs.length}; result.json has all.</p>`}${renderTable(
+  return html`${cut && html`<p>The first ${shown.length} of ${result.runs.length}; result.json has all.</p>`}${renderItems(
+    shown,
     [
-      { title: 'seed', kind: 'number' },
-      { title: 'fingerprint', kind: 'mark' },
-      { title: 'simulated time', kind: 'number' },
-      { title: 'skipped', kind: 'number' },
-      ...(isExtrapolated ? [{ title: 'extrapolated', kind: 'number' } as const] : []),
-      { title: 'events', kind: 'number' },
-      { title: 'wall time', kind: 'number' },
+      ['seed', ({ seed }) => seed],
+      ['fingerprint', ({ fingerprint }) => html`<code>${fingerprint}</code>`, 'mark'],
+      ['simulated time', ({ virtualSeconds }) => formatSeconds(virtualSeconds)],
+      ['skipped', (run) => formatShare(run.virtualSeconds > 0 ? run.skippedSeconds / run.virtualSeconds : 0)],
+      [
+        isExtrapolated && 'extrapolated',
+        (run) => formatShare((run.fastForward?.extrapolatedSeconds ?? 0) / run.virtualSeconds),
+      ],
+      ['events', ({ events }) => formatCount(events)],
+      ['wall time', ({ wallSeconds }) => formatSeconds(wallSeconds)],
     ],
-    shown.map((run) => [
-      run.seed,
-      html`<code>${run.fingerprint}</code>`,
-      formatSeconds(run.virtualSeconds),
-      formatShare(run.virtualSeconds > 0 ? run.skippedSeconds / run.virtualSeconds : 0),
-      ...(isExtrapolated ? [formatShare((run.fastForward?.extrapolatedSeconds ?? 0) / run.virtualSeconds)] : []),
-      formatCount(run.events),
-      formatSeconds(run.wallSeconds),
-    ]),
   )}`;
 }
 

@@ -2,10 +2,9 @@
  * A counterexample as one HTML file that needs nothing else and runs nothing: a space–time diagram with the narrative
  * beside it, each line numbered as in the diagram. Its content security policy forbids scripts and requests.
  */
-import { renderDocument } from '../html/document.ts';
+import { playLink, renderDocument } from '../html/document.ts';
 import { type Html, html } from '../html/html.ts';
 import { PAGE_STYLE } from '../html/page-style.ts';
-import { playLink } from '../html/play-link.ts';
 import { STATE_COLOURS } from '../theme.ts';
 import { drawSpaceTime, kindColours } from './draw.ts';
 import type { SpaceTime } from './space-time.ts';

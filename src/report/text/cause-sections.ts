@@ -44,16 +44,11 @@ function shareTable(
   const others = rows.slice(ROWS_MAX);
   const [first] = others;
   const othersName = first !== undefined && others.length === 1 ? first.name : `${others.length} other ${rest}`;
-  return tableSection(
-    paint,
-    heading,
-    [
-      ...rows.slice(0, ROWS_MAX).map((row) => line(row.name, [row])),
-      ...(others.length > 0 ? [line(othersName, others)] : []),
-      ...(rows.length > 1 ? [line('all', rows)] : []),
-    ],
-    heading.map((_, column) => (column === 0 ? 'left' : 'right')),
-  );
+  return tableSection(paint, heading, [
+    ...rows.slice(0, ROWS_MAX).map((row) => line(row.name, [row])),
+    ...(others.length > 0 ? [line(othersName, others)] : []),
+    ...(rows.length > 1 ? [line('all', rows)] : []),
+  ]);
 }
 
 const note = (text: string | undefined, paint: Paint, width: number): string[] =>
@@ -157,5 +152,5 @@ export function servicesSection(summary: Summary, paint: Paint, width: number): 
     ]);
   if (services.length > SERVICES_MAX) rows.push([`… ${services.length - SERVICES_MAX} more`]);
   const heading = ['Services', 'availability', 'CPU', 'slots', ...(isProbed ? ['downtime'] : []), 'lost requests'];
-  return [...tableSection(paint, heading, rows, ['left', 'right', 'right', 'right', 'right', 'right']), ...bottlenecks];
+  return [...tableSection(paint, heading, rows), ...bottlenecks];
 }

@@ -16,7 +16,7 @@ import {
   missedSentences,
   pairingSentence,
 } from '../comparison/messages.ts';
-import { rankingRows } from '../comparison/ranking-rows.ts';
+import { DIRECTIONS, rankingRows } from '../comparison/ranking-rows.ts';
 import { formatFigure, formatMargin } from '../format.ts';
 import { type Alignment, align, createPaint, type Paint, plain, wrap } from './typeset.ts';
 
@@ -82,12 +82,6 @@ function changeSections(ranking: ChangeRanking, paint: Paint, width: number): st
     wrap(`${baselineSentence(ranking)} ${METHOD_NOTE}`, width),
   ];
 }
-
-const DIRECTIONS: Readonly<Record<MetricInfo['better'], string>> = {
-  lower: 'lower is better',
-  higher: 'higher is better',
-  neither: 'smallest first',
-};
 
 function metricSections(comparison: Comparison, info: MetricInfo, metric: number, paint: Paint): string[][] {
   const { axes, rankings } = comparison;

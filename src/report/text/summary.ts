@@ -4,16 +4,9 @@
  * whatever is longer says how much it left out.
  */
 
-import { failoverRows } from '../../measure/failover.ts';
 import { measurementsOf } from '../../measure/metric-families.ts';
 import type { RareDowntime } from '../../measure/rare-events/rare-events-summary.ts';
-import type {
-  AvailabilityEstimate,
-  AvailabilityValue,
-  ExpectationOutcome,
-  Quantiles,
-  Result,
-} from '../../measure/result.ts';
+import type { AvailabilityEstimate, AvailabilityValue, ExpectationOutcome, Result } from '../../measure/result.ts';
 import {
   formatAvailability,
   formatCount,
@@ -22,24 +15,18 @@ import {
   formatOutcome,
   formatRare,
   formatSeconds,
-  quantileTexts,
 } from '../format.ts';
 import { intervalNotes } from '../interval-messages.ts';
 import { serviceSections } from '../kind-report.ts';
-import {
-  coverageSentence,
-  rareEventsSentences,
-  seenCauses,
-  simulatedSentence,
-  unansweredSentence,
-} from '../messages.ts';
+import { coverageSentence, rareEventsSentences, seenCauses } from '../messages.ts';
 import { probeSentences } from '../probe-messages.ts';
 import { alertsSection } from '../sections/alerts.ts';
 import { changesSection } from '../sections/changes.ts';
 import { declaredSections } from '../sections/declared.ts';
 import { objectiveSection } from '../sections/objective.ts';
 import { repairSection } from '../sections/repair.ts';
-import { type ReportSection, TERMINAL } from '../table.ts';
+import { timesSection } from '../sections/times.ts';
+import { note, type ReportBlock, type ReportSection, type TableColumn, TERMINAL, tableOf } from '../table.ts';
 import { undecidedHistories, verdictOf } from '../verdict.ts';
 import { downtimeSection, lostRequestsSection, servicesSection } from './cause-sections.ts';
 import { align, createPaint, type Paint, plain, type Section, tableSection, typesetBlocks, wrap } from './typeset.ts';
@@ -51,7 +38,6 @@ export interface SummaryOptions {
   readonly width: number;
 }
 
-const MAX_LATENCIES = 6;
 const MAX_EXPECTATIONS = 6;
 const MAX_VIOLATIONS = 3;
 
@@ -88,7 +74,7 @@ function availabilitySection(result: Result, paint: Paint, width: number): Secti
     wrap(plain(text, 800), width - 2).map((line) => paint(isWarning ? 'yellow' : 'dim', `  ${line}`)),
   );
   const lines = [
-    ...tableSection(paint, titles, rows, ['left', 'right', 'right', 'right', 'right']),
+    ...tableSection(paint, titles, rows),
     ...remarks,
     ...probeSentences(result, true)
       .slice(0, 2)
@@ -102,61 +88,17 @@ function availabilitySection(result: Result, paint: Paint, width: number): Secti
 
 const MAX_RARE_CAUSES = 3;
 
-function rareEventsSection(result: Result, paint: Paint, width: number): Section {
-  const rare = result.summary.rareEvents;
+function rareEventsBlocks({ summary: { rareEvents: rare } }: Result): ReportBlock[] {
   if (rare === undefined) return [];
-  const row = (name: string, { unavailability, nines, downtimeSecondsPerYear }: RareDowntime): string[] => [
-    plain(name, 24),
-    formatRare(unavailability.mean),
-    `${formatRare(unavailability.ci95[0])} … ${formatRare(unavailability.ci95[1])}`,
-    nines === null ? '' : nines.toFixed(2),
-    formatSeconds(downtimeSecondsPerYear),
+  const columns: TableColumn<RareDowntime & { readonly cause: string }>[] = [
+    ['Rare events', null, ({ cause }) => cause],
+    ['unavailable', null, ({ unavailability }) => formatRare(unavailability.mean)],
+    ['95 % interval', null, ({ unavailability }) => unavailability.ci95.map(formatRare).join(' … ')],
+    ['nines', null, ({ nines }) => nines?.toFixed(2) ?? ''],
+    ['downtime a year', null, ({ downtimeSecondsPerYear }) => formatSeconds(downtimeSecondsPerYear)],
   ];
-  const lines = tableSection(
-    paint,
-    ['Rare events', 'unavailable', '95 % interval', 'nines', 'downtime a year'],
-    [
-      row('by time', rare),
-      ...seenCauses(rare)
-        .slice(0, MAX_RARE_CAUSES)
-        .map((cause) => row(cause.cause, cause)),
-    ],
-    ['left', 'right', 'right', 'right', 'right'],
-  );
-  return [
-    ...lines,
-    ...rareEventsSentences(rare).flatMap((text) => wrap(text, width - 2).map((line) => paint('dim', `  ${line}`))),
-  ];
-}
-
-function timesSection(result: Result, paint: Paint, width: number): Section {
-  const row = (name: string, quantiles: Quantiles): string[] => [
-    plain(name, 22),
-    formatCount(quantiles.count, ' '),
-    ...quantileTexts(quantiles),
-  ];
-  const latencies = Object.entries(result.summary.latency).flatMap(([client, operations]) =>
-    Object.entries(operations)
-      .filter(([, quantiles]) => quantiles.count > 0)
-      .map(([operation, quantiles]) => row(`${plain(client, 14)} ${operation}`, quantiles)),
-  );
-  const rows = [
-    ...failoverRows(result.summary).map(([name, times]) => row(plain(name, 23), times)),
-    ...latencies.slice(0, MAX_LATENCIES),
-    ...left(MAX_LATENCIES, latencies.length),
-  ];
-  const missing = notes(unansweredSentence(result.summary), paint, width);
-  if (rows.length === 0) return missing.length === 0 ? [] : [`${paint('bold', 'Times')}  none`, ...missing];
-  const table = tableSection(paint, ['Times', 'count', 'p50', 'p90', 'p99', 'p99.9', 'max'], rows, [
-    'left',
-    'right',
-    'right',
-    'right',
-    'right',
-    'right',
-    'right',
-  ]);
-  return [...table, ...missing, ...notes(simulatedSentence(result.summary), paint, width)];
+  const rows = [{ ...rare, cause: 'by time' }, ...seenCauses(rare).slice(0, MAX_RARE_CAUSES)];
+  return [tableOf(TERMINAL, rows, columns, { nameWidth: 24 }), ...rareEventsSentences(rare).map((text) => note(text))];
 }
 
 function expectationSection(result: Result, paint: Paint): Section {
@@ -225,8 +167,8 @@ export function renderSummary(result: Result, options: SummaryOptions): string {
     ...typeset(alertsSection),
     ...typeset(changesSection),
     lostRequestsSection(result, paint, options.width),
-    rareEventsSection(result, paint, options.width),
-    timesSection(result, paint, options.width),
+    ...typesetBlocks(rareEventsBlocks(result), paint, options.width),
+    ...typeset(timesSection),
     ...[...serviceSections(), ...declaredSections()].flatMap(typeset),
     expectationSection(result, paint),
     violationSection(result, paint, options.width),

@@ -81,7 +81,7 @@ export function tableSection(
   paint: Paint,
   heading: readonly string[],
   rows: readonly (readonly string[])[],
-  alignments: readonly Alignment[],
+  alignments: readonly Alignment[] = heading.map((_, column) => (column === 0 ? 'left' : 'right')),
 ): Section {
   const indented = rows.map((row) => [`  ${row[0]}`, ...row.slice(1)]);
   const [first, ...rest] = align([heading, ...indented], alignments);

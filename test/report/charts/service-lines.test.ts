@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { poolGoodputChart } from '../../../src/kinds/pool/report/pool-goodput.ts';
-import { poolSojournChart } from '../../../src/kinds/pool/report/pool-sojourn.ts';
+import { poolGoodputChart, poolSojournChart } from '../../../src/kinds/pool/report/charts.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runScenario } from '../../../src/simulation/run-scenario.ts';
 import { edgeCase } from '../fixture.ts';

@@ -29,8 +29,8 @@ export const batchFamily: MetricFamily<RunBatch, BatchSummary> = {
       of: (run) => loadBalance(Object.values(run.dominantShare)).jain,
     },
     dominantShare: { ...means('share', 'neither'), by: 'user' },
-    wait: { ...TIMES, by: 'class', risesWithLoad: true },
-    response: { ...TIMES, by: 'class', risesWithLoad: true, ranks: 'p50' },
+    wait: { ...TIMES, title: 'waiting time', by: 'class', risesWithLoad: true },
+    response: { ...TIMES, title: 'response time', by: 'class', risesWithLoad: true, ranks: 'p50' },
   },
   summarize(runs, seconds) {
     // A user counts with 0 in a run without any of their jobs.

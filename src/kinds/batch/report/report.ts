@@ -1,4 +1,5 @@
 /** Batch clusters in reports: a row for each cluster, and one for each class of its jobs. */
+
 import { formatShare } from '../../../core/units/format-quantity.ts';
 import { timeText } from '../../../report/format.ts';
 import type { KindReport } from '../../../report/kind-report.ts';
@@ -12,9 +13,7 @@ import {
 } from '../../../report/table.ts';
 import { plain } from '../../../report/text/typeset.ts';
 import type { BatchSummary } from '../measure/batch-result.ts';
-import { batchHeatChart } from './batch-heat.ts';
-import { batchUseChart } from './batch-use.ts';
-import { batchWaitChart } from './batch-wait.ts';
+import { batchHeatChart, batchUseChart, batchWaitChart } from './charts.ts';
 import { jobResponseChart } from './job-response.ts';
 import { batchTrace } from './trace.ts';
 

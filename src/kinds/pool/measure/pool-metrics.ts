@@ -1,6 +1,6 @@
 /** The metrics of a pool, named `pools.<service>.<name>`. */
 
-import { aggregateMetrics, type DeclaredMetric, type MetricFamily } from '../../../measure/metric-family.ts';
+import { aggregateMetrics, type DeclaredMetric, type MetricFamily, titled } from '../../../measure/metric-family.ts';
 import { type MetricMeaning, means, TIMES } from '../../../measure/metric-meaning.ts';
 import { countFailedAttempts } from './failed-attempts.ts';
 import type { PoolCounts, PoolSummary, RunPool } from './pool-result.ts';
@@ -71,8 +71,8 @@ const METRICS: Readonly<Record<string, PoolMetric>> = {
   retryShare: { ...means('share', 'lower'), of: ({ counts }) => ratio(counts.retries, attemptsOf(counts)) },
   lateShare: { ...means('share', 'lower'), most: 1, of: ({ counts }) => ratio(counts.late, counts.ok) },
   utilization: { ...means('share', 'neither'), most: 1 },
-  readyMean: means('number', 'lower'),
-  queueMean: means('number', 'lower'),
+  readyMean: titled('ready servers', 'number', 'lower'),
+  queueMean: titled('queue length', 'number', 'lower'),
   cost: means('money', 'lower'),
   serverHours: means('number', 'lower'),
   scalingDecisions: { ...means('count', 'lower'), of: ({ decisionCount }) => decisionCount },
@@ -86,8 +86,8 @@ const METRICS: Readonly<Record<string, PoolMetric>> = {
     ]),
   ),
   degradedShare: { ...means('share', 'lower'), from: ({ counts }) => degradedShare(counts) },
-  wait: { ...TIMES, risesWithLoad: true },
-  sojourn: { ...TIMES, risesWithLoad: true },
+  wait: { ...TIMES, title: 'waiting time', risesWithLoad: true },
+  sojourn: { ...TIMES, title: 'time at the server', risesWithLoad: true },
 };
 
 /** `seconds`: the measured period of each run. */

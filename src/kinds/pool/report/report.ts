@@ -1,4 +1,5 @@
 /** Pools in reports: a row for each, and notes on what happened to it. */
+
 import { formatShare } from '../../../core/units/format-quantity.ts';
 import type { LoadSummary } from '../../../measure/result.ts';
 import { formatRate, holdNumbers, timeText } from '../../../report/format.ts';
@@ -6,10 +7,7 @@ import type { KindReport } from '../../../report/kind-report.ts';
 import { named, quantileTable, type TableColumn, tableOf } from '../../../report/table.ts';
 import { degradedShare } from '../measure/pool-metrics.ts';
 import type { PoolSummary } from '../measure/pool-result.ts';
-import { poolGoodputChart } from './pool-goodput.ts';
-import { poolBusyChart, poolQueuesChart } from './pool-heat.ts';
-import { poolServersChart } from './pool-servers.ts';
-import { poolSojournChart } from './pool-sojourn.ts';
+import { poolBusyChart, poolGoodputChart, poolQueuesChart, poolServersChart, poolSojournChart } from './charts.ts';
 import { poolTrace } from './trace.ts';
 
 /** The pools that a terminal shows. */

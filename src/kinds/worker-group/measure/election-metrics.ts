@@ -1,7 +1,7 @@
 /** The metrics of a worker group, named `elections.<service>.<name>`, and how results store them. */
 
 import type { HistogramData } from '../../../core/statistics/histogram.ts';
-import type { MetricFamily } from '../../../measure/metric-family.ts';
+import { type MetricFamily, titled } from '../../../measure/metric-family.ts';
 import { means, TIMES } from '../../../measure/metric-meaning.ts';
 import type { MeanOverRuns, Quantiles } from '../../../measure/result.ts';
 
@@ -59,11 +59,18 @@ export const electionFamily: MetricFamily<RunElection, ElectionSummary> = {
   needsNoClients: true,
   metrics: {
     elections: means('count', 'lower'),
-    leaderless: { ...means('seconds', 'lower'), ranks: true, of: ({ leaderlessSeconds }) => leaderlessSeconds },
-    twoLeaders: { ...means('seconds', 'lower'), of: ({ twoLeadersSeconds }) => twoLeadersSeconds },
+    leaderless: {
+      ...titled('time without a leader', 'seconds', 'lower'),
+      ranks: true,
+      of: ({ leaderlessSeconds }) => leaderlessSeconds,
+    },
+    twoLeaders: {
+      ...titled('time with two leaders', 'seconds', 'lower'),
+      of: ({ twoLeadersSeconds }) => twoLeadersSeconds,
+    },
     writes: means('count', 'higher'),
     refusedWrites: means('count', 'neither'),
     staleWrites: { ...means('count', 'lower'), ranks: true },
-    takeover: TIMES,
+    takeover: { ...TIMES, title: 'takeover time' },
   },
 };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { poolQueuesChart } from '../../../../src/kinds/pool/report/pool-heat.ts';
+import { poolQueuesChart } from '../../../../src/kinds/pool/report/charts.ts';
 import { chartToSvg } from '../../../../src/report/chart-formats.ts';
 import { edgeCase } from '../../../report/fixture.ts';
 

@@ -1,8 +1,9 @@
-/**
- * What the tasks of batch clusters hold, and how many jobs wait for a first task, over the simulated time of one run.
- */
+/** The charts of batch clusters over the simulated time of one run. */
+
 import { type ChartMaker, ROWS, type Row } from '../../../report/chart.ts';
+import { heatMap } from '../../../report/charts/heat-map.ts';
 import { chosenRun, legendColumns, lineStyles, timeUnitFor, WIDTH } from '../../../report/charts/layout.ts';
+import { serviceChart, TIME_DASHES } from '../../../report/charts/service-lines.ts';
 
 const MAX_CLUSTERS = 2;
 const HELD = 'allocated, %';
@@ -70,4 +71,36 @@ export const batchUseChart: ChartMaker = (_result, runs) => {
       resolve: { scale: { y: 'independent' } },
     },
   };
+};
+
+export const batchWaitChart = serviceChart(
+  'clusters',
+  ({ batches }) => batches,
+  (seed) => ({
+    name: 'batch-wait',
+    title: 'Waiting for the first task',
+    caption: `The time from a job's submission until its first task starts, in the run with seed ${seed}: the median, the 99th percentile and the maximum of each window. If the median is close to the maximum, all jobs are waiting behind the same burst.`,
+    yTitle: 'waiting time',
+    ...TIME_DASHES,
+  }),
+);
+
+export const batchHeatChart: ChartMaker = (_result, runs) => {
+  const run = chosenRun(runs);
+  const clusters = Object.entries(run?.batches ?? {});
+  const lanes = clusters.flatMap(([name, { nodes, windows, heat = [] }]) =>
+    heat.map((values, i) => ({ lane: clusters.length > 1 ? `${name} ${nodes[i]}` : nodes[i], windows, values })),
+  );
+  return (
+    run &&
+    heatMap(run, lanes, {
+      name: 'batch-held',
+      title: 'Allocated cores by node',
+      caption:
+        "The share of each node's cores that is allocated to tasks. A packing scheduler leaves some nodes empty, " +
+        'and a spreading one leaves a little free on each. Cores that are reserved for a gang stay pale.',
+      domain: () => [0, 0.5, 0.8, 1],
+      legend: { format: '.0%' },
+    })
+  );
 };
