@@ -14,6 +14,17 @@ import { store } from './replicated-store/index.ts';
 import { shardedStore } from './sharded-store/index.ts';
 import { workerGroup } from './worker-group/index.ts';
 
+// The published types need these modules, in which the kinds extend `ServiceSpecs`, `RunResult` and `Summary`.
+export type * from './batch/index.ts';
+export type * from './external/index.ts';
+export type * from './file-system/index.ts';
+export type * from './membership/index.ts';
+export type * from './pool/index.ts';
+export type * from './program/index.ts';
+export type * from './replicated-store/index.ts';
+export type * from './sharded-store/index.ts';
+export type * from './worker-group/index.ts';
+
 addServiceKind(store);
 addServiceKind(pool);
 addServiceKind(batch);
