@@ -5,6 +5,7 @@ import { toSeconds } from '../core/time.ts';
 import { isZeroIfAbsent } from '../measure/causes/cause-metrics.ts';
 import type { RunSampling } from '../measure/fast-forward/sampling-error.ts';
 import type { IncidentSizes } from '../measure/intervals/run-losses.ts';
+import { findMetric } from '../measure/metric-families.ts';
 import { metricInfo } from '../measure/metric-info.ts';
 import type { CompareAxis, CompareChange } from '../scenario/compare-spec.ts';
 import type { Expectation, Scenario } from '../scenario/scenario.ts';
@@ -171,9 +172,13 @@ function namesOf(table: Table): { readonly byAll: string[]; readonly bySome: str
 /** Those asked for, each once, then the others. */
 function metricsOf(measured: readonly string[], asked: readonly string[]): MetricInfo[] {
   const first = new Set(asked);
+  const describe = (name: string, isAsked: boolean): MetricInfo => {
+    const title = findMetric(name)?.metric.title;
+    return { name, ...metricInfo(name), ...(title !== undefined && { title }), asked: isAsked };
+  };
   return [
-    ...[...first].map((name) => ({ name, ...metricInfo(name), asked: true })),
-    ...measured.filter((name) => !first.has(name)).map((name) => ({ name, ...metricInfo(name), asked: false })),
+    ...[...first].map((name) => describe(name, true)),
+    ...measured.filter((name) => !first.has(name)).map((name) => describe(name, false)),
   ];
 }
 

@@ -8,7 +8,7 @@ import { printCallPolicy } from '../../../scenario/print/print-call-policy.ts';
 import { printDistribution, printRandom } from '../../../scenario/print/print-distribution.ts';
 import { printLimit, printQuantity } from '../../../scenario/print/print-quantity.ts';
 import { printText } from '../../../scenario/print/print-text.ts';
-import { differing, type Mapping, mapping, type Written } from '../../../scenario/print/yaml-layout.ts';
+import { differing, type Mapping, mapping, same, type Written } from '../../../scenario/print/yaml-layout.ts';
 import type { PrintContext } from '../../../scenario/service-format.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 import type { PoolSpec } from '../../pool/pool.ts';
@@ -65,7 +65,7 @@ export function printCacheService(
     ...printCallPolicy(pool.calls[0], standardCall, kinds.get(cache.origin)),
     ['lookupTimeout', differing(cache.lookupTimeout, standard.cache?.value.lookupTimeout ?? 0, duration)],
     ['leaseInterval', differing(cache.leaseInterval, 0, duration)],
-    ['serviceTime', differing(pool.serviceTime, standard.serviceTime, printDistribution)],
+    ['serviceTime', same(pool.serviceTime, standard.serviceTime) ? undefined : printDistribution(pool.serviceTime)],
     ['concurrency', differing(pool.concurrency, standard.concurrency ?? 0, (value) => printQuantity('integer', value))],
     ['balancer', isUsual ? undefined : printAlgorithm('balancer', balancer, options, vocabulary.balancing)],
   );
