@@ -49,6 +49,8 @@ export interface CheckedService
 export interface CheckedKeys extends KeyGuarantees {
   /** True: the later timestamp wins. False: concurrent writes become siblings. */
   readonly ordersByClock: boolean;
+  /** A delivered request may wait for an authorizer, so the order of deliveries is not that of the writes. */
+  readonly delaysRequests?: boolean;
   /** The value of `key` on a node. A replica that is down counts with its last state. */
   heldOn(node: NodeId, key: string): Value;
   homes(key: string): readonly NodeId[];

@@ -175,6 +175,8 @@ export class KeyHistory {
       const held = elementsOf(store.heldOn(node, key));
       write.replaces = write.highestRank === NEVER ? held : write.replaces.filter((each) => held.includes(each));
     }
+    // The replica may take the write at any time until it answers.
+    if (store.delaysRequests) highest = Number.POSITIVE_INFINITY;
     write.lowestRank = Math.min(write.lowestRank, lowest);
     write.highestRank = Math.max(write.highestRank, highest);
     const known = this.byKey.get(key)!;
@@ -187,6 +189,12 @@ export class KeyHistory {
     if (call === undefined) return;
     this.step++;
     if (call.write !== undefined) call.write.acknowledged = Math.min(call.write.acknowledged, this.step);
+    if (call.write?.highestRank === Number.POSITIVE_INFINITY) {
+      const { ordersByClock, wallClock } = this.store;
+      call.write.highestRank = ordersByClock
+        ? Math.max(wallClock(fromNode), this.timestamps.get(fromNode) ?? 0)
+        : this.step;
+    }
     for (const listener of this.onAnswer) listener(time, fromNode, call, message.answer.value);
   }
 }

@@ -1,6 +1,7 @@
 /** The metrics of a service agree with what its clients saw. Only simulated requests are seen, so most checks are inequalities. */
 import { SECOND } from '../../../src/core/time.ts';
 import type { OperationObservation } from '../../../src/kernel/observation.ts';
+import type { PoolSpec } from '../../../src/kinds/pool/pool.ts';
 import { backupFamily, type RunBackups } from '../../../src/measure/backups/backup-metrics.ts';
 import { sectionOf } from '../../../src/measure/metric-family.ts';
 import { nodesOf } from '../../../src/services/registry.ts';
@@ -10,6 +11,8 @@ import { type Finding, unless } from './finding.ts';
 export const AGREES = 'the metrics of a service agree with what its clients saw';
 
 const ROUNDING = 1e-6;
+/** The standard deviations by which a count of random choices may fall short. */
+const DEVIATIONS = 5;
 
 interface ServiceView extends Outcome {
   readonly name: string;
@@ -90,14 +93,18 @@ function files(view: ServiceView): Finding[] {
   });
 }
 
-/** Without faults, every request that a cache's own clients get answered has reached it. */
+/** Without faults, every answered request has reached a cache. A local cache sees the share of them that call its origin. */
 function cache(view: ServiceView): Finding[] {
   const { name, scenario, run, answered } = view;
   const counts = (run as { caches?: Record<string, { counts: Record<string, number> }> }).caches?.[name]?.counts;
   if (counts === undefined || scenario.faults.length > 0 || isShortened(view)) return [];
   const { reads, writes } = counts;
+  const spec = scenario.services.find((each) => each.name === name) as PoolSpec;
+  const shares = spec.calls.filter(({ target }) => target === spec.cache?.origin).map(({ share }) => share);
+  const share = shares.length === 0 ? 1 : Math.max(...shares);
+  const deviation = Math.sqrt(answered.length * share * (1 - share));
   return unless(
-    reads + writes >= answered.length,
+    reads + writes >= answered.length * share - DEVIATIONS * deviation,
     AGREES,
     () => `${name} counts ${reads + writes} requests and answered ${answered.length}`,
   );

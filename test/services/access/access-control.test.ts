@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { expectWithin, extrapolatedShare, failedOf } from '../../simulation/fast-forward/paired-runs.ts';
 import { observe } from '../channels/systems.ts';
+import { runText } from '../run-text.ts';
 
 const RAFT = 'kind: replicated-store, consensus: raft';
 
@@ -77,4 +78,21 @@ describe('access control', () => {
     expectWithin('revocation', metrics['lostRequests.cause.access-denied.count'], 2 * 3600, 0.02);
     expectWithin('all', failedOf(run), 12 * 7200 + 2 * 3600, 0.02);
   });
+});
+
+it('does not take the order of deliveries for the order of writes that wait for an authorizer', () => {
+  const { violations } = runText(`
+duration: 5s
+warmup: 1s
+services:
+  db: {kind: replicated-store, instances: 3, replication: quorum}
+  api:
+    {kind: pool, instances: 3, serviceTime: 5ms, calls: [{target: db, write: true}, {target: db, write: true, parallel: true}]}
+  authorizer: {kind: external, latency: {uniform: 1ms..20ms}}
+clients:
+  users: {target: api, arrivals: {poisson: 10/s}, keys: {uniform: 1000}}
+security:
+  access: {db: {permissions: {api: all}, via: authorizer, cache: 0s}}
+verify: {logs: true}`);
+  expect(violations).toEqual([]);
 });

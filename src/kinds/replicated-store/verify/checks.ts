@@ -81,6 +81,9 @@ function checkedScheme(
   const keys: CheckedKeys | undefined = guarantees && {
     ...guarantees,
     ordersByClock: scheme.ordersByClock?.(options) === true,
+    delaysRequests: scenario.security?.access.some(
+      ({ service, authorizer }) => service === (spec.shard?.store ?? name) && authorizer !== undefined,
+    ),
     heldOn: (node, key) => store()?.left?.(key, node) ?? null,
     homes: (key) => scheme.homes?.(options, domains, key).map((position) => voters[position]) ?? voters,
     wallClock: (node) => store()?.wallClock(node) ?? 0,
