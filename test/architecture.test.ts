@@ -49,10 +49,12 @@ const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
   .map((name) => join(SRC, name));
 
 const importsOf = (file: string): Import[] =>
-  [...readFileSync(file, 'utf8').matchAll(/^\s*(?:import|export)\b[^'"]*?from\s+['"]([^'"]+)['"]/gm)].map((match) => ({
-    file: relative(SRC, file),
-    specifier: match[1],
-  }));
+  [...readFileSync(file, 'utf8').matchAll(/^\s*(?:import\s+|(?:import|export)\b[^'"]*?from\s+)['"]([^'"]+)['"]/gm)].map(
+    (match) => ({
+      file: relative(SRC, file),
+      specifier: match[1],
+    }),
+  );
 
 const imports = files.flatMap(importsOf);
 const layerOf = (file: string): string => file.split('/')[0];
@@ -77,7 +79,6 @@ describe('the floors of the house', () => {
         const [from, to] = [layerOf(file), layerOf(target)];
         return (
           from !== to &&
-          to !== 'kinds' &&
           LAYERS[from] <= LAYERS[to] &&
           !PEERS.some((peers) => peers.includes(from) && peers.includes(to))
         );
@@ -108,6 +109,32 @@ describe('the floors of the house', () => {
     );
     expect(homes.size).toBeGreaterThan(500);
     expect(shared).toEqual([]);
+  });
+});
+
+describe('kinds of services', () => {
+  const local = imports
+    .filter(({ specifier }) => specifier.startsWith('.'))
+    .map(({ file, specifier }) => ({ file, target: join(dirname(file), specifier) }));
+
+  it('are registered only by the layers above them, so that no kind imports the registry', () => {
+    const importers = local.filter(({ target }) => target === 'kinds/registry.ts').map(({ file }) => file);
+    expect(importers).toContain('index.ts');
+    expect(importers.filter((file) => file.startsWith('kinds/'))).toEqual([]);
+  });
+
+  it('are imported by the layers above only where those are about one kind', () => {
+    const uses = local
+      .filter(({ file, target }) => /^kinds\/[^/]+\//.test(target) && layerOf(file) !== 'kinds')
+      .map(({ file, target }) => `${layerOf(file)} → ${target.split('/')[1]}`);
+    expect([...new Set(uses)].sort()).toEqual([
+      'cli → replicated-store',
+      'node → program',
+      'playground → membership',
+      'playground → pool',
+      'playground → replicated-store',
+      'programs → program',
+    ]);
   });
 });
 

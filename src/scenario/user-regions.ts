@@ -1,7 +1,5 @@
-/** Which requests count in the metrics `regions.<region>.*`. */
-import { balancingAlgorithms } from '../algorithms/balancing/registry.ts';
 import type { NodePlan } from '../cluster/topology.ts';
-import { isPool } from '../kinds/pool/pool.ts';
+import { kindOf } from '../services/registry.ts';
 import type { Scenario } from './scenario.ts';
 
 type System = Pick<Scenario, 'services' | 'clients'> & { readonly topology: { readonly nodes: readonly NodePlan[] } };
@@ -11,9 +9,9 @@ type System = Pick<Scenario, 'services' | 'clients'> & { readonly topology: { re
  * Otherwise it is empty.
  */
 export function userRegions({ services, clients, topology }: System): ReadonlyMap<string, ReadonlyMap<string, string>> {
-  const pools = services.filter(isPool);
-  const hasEdge = pools.some(({ routing }) => balancingAlgorithms.get(routing.balancer)?.choosesSite);
-  if (!hasEdge && pools.every(({ cache }) => cache === undefined)) return new Map();
+  const roles = services.map((spec) => kindOf(spec).regionalRole?.(spec));
+  const hasEdge = roles.includes('edge');
+  if (!hasEdge && !roles.includes('cache')) return new Map();
   const regionOf = new Map(topology.nodes.map(({ zone, region }) => [zone, region]));
   const users = clients.filter(({ kind }) => kind !== 'probe');
   const regions = new Set(users.flatMap(({ zones }) => zones.map((zone) => regionOf.get(zone))));

@@ -95,6 +95,8 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
   shields?(spec: Spec, system: SystemSpec): readonly string[];
   /** The service that its callers call themselves when it has no answer, as with a look-aside cache. */
   bypassedTo?(spec: Spec): string | undefined;
+  /** It serves users from their own region, so results have metrics by region. */
+  regionalRole?(spec: Spec): 'edge' | 'cache' | undefined;
   /** What reports call it. Absent or undefined: `name`. */
   label?(spec: Spec): string | undefined;
   /** At least this share of one of its `dependencies` is really made, although it has a cache. Absent: all. */

@@ -4,7 +4,7 @@ import type { CommandModule } from 'yargs';
 import { loadScenario } from '../../node/load-scenario.ts';
 import { type ParsedScenario, parseScenario } from '../../scenario/parse-scenario.ts';
 import { type PrintOptions, printScenario } from '../../scenario/print/print-scenario.ts';
-import { printExpansions } from '../../scenario/products/print-expansions.ts';
+import { printExpansions } from '../../scenario/products/expand-products.ts';
 import { EXIT } from '../exit.ts';
 import { loadNamedPlugins, PLUGIN_OPTION, type PluginArguments, SET_OPTION, settings } from '../options.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';

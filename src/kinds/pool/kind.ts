@@ -1,7 +1,9 @@
 /** The kind `pool`: stateless servers behind load balancers. */
 
+import { balancingAlgorithms } from '../../algorithms/balancing/registry.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { SlotUse } from '../../measure/causes/watch-system.ts';
+import { regionFamily } from '../../measure/region-metrics.ts';
 import { needsRequestIds, passedContext } from '../../services/calls/connect-calls.ts';
 import { hasOwnLimits } from '../../services/calls/service-limits.ts';
 import type { Service, Services } from '../../services/service.ts';
@@ -13,7 +15,6 @@ import { createCacheEgress } from '../cache/cache-egress.ts';
 import { cacheObstacle, withCache } from '../cache/cache-extrapolator.ts';
 import { cacheWorldOf } from '../cache/cache-world.ts';
 import { cacheFamily } from '../cache/measure/cache-metrics.ts';
-import { regionFamily } from '../cache/measure/region-metrics.ts';
 import { missShare } from '../cache/miss-share.ts';
 import { PoolCache } from '../cache/pool-cache.ts';
 import { POOL_OUTCOMES } from './caller/pool-call.ts';
@@ -86,6 +87,8 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
   shields: ({ cache }, { services }) => (cache === undefined ? [] : [cache.origin, sourceOf(cache, services)]),
   label: (spec) => (cacheServiceOf(spec) === undefined ? spec.role : 'cache'),
   plannedChanges: ({ releases }) => ({ release: releases.length }),
+  regionalRole: ({ routing, cache }) =>
+    balancingAlgorithms.get(routing.balancer)?.choosesSite ? 'edge' : cache && 'cache',
   analyses: ({ releases }) => releases.filter(isGuided).flatMap(({ analysis }) => analysis ?? []),
   bypassedTo: ({ cache }) => (cache?.mode === 'look-aside' ? cache.origin : undefined),
   install(spec, context) {

@@ -1,8 +1,8 @@
 /** Prints the complete state of a replica at a given event, including what the diagram does not show. */
 
+import { storesOf } from '../../kinds/replicated-store/kind.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { buildSimulation, type Simulation } from '../../simulation/build-simulation.ts';
-import { storesOf } from '../../simulation/groups.ts';
 import { layoutOf } from './run-layout.ts';
 
 /** The most list entries, and nesting levels, that are shown. */

@@ -2,8 +2,8 @@
 
 import type { Micros } from '../../core/time.ts';
 import type { NodeId } from '../../kernel/observation.ts';
+import { poolsOf } from '../../kinds/pool/kind.ts';
 import type { Simulation } from '../../simulation/build-simulation.ts';
-import { poolsOf } from '../../simulation/groups.ts';
 
 /** Beyond it, every other look is forgotten, and there are half as many from then on. */
 const LOOKS_MAX = 800;

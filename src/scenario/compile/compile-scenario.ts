@@ -4,10 +4,10 @@
  */
 
 import { formatCount } from '../../core/units/format-quantity.ts';
-import { regionFamily } from '../../kinds/cache/measure/region-metrics.ts';
 import { detectionFamily } from '../../measure/detection/detection-metrics.ts';
 import { endpointFamily } from '../../measure/endpoint-metrics.ts';
 import { namesOf } from '../../measure/metric-family.ts';
+import { regionFamily } from '../../measure/region-metrics.ts';
 import { CONTROL_PLANE } from '../../services/control-plane/install-control-plane.ts';
 import { plannedChanges } from '../../services/planned-changes.ts';
 import { auxiliaryMachineOf, isMovable, kindOf } from '../../services/registry.ts';

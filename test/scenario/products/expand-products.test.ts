@@ -5,7 +5,7 @@ import { products } from '../../../src/products/registry.ts';
 import { jsonSchema } from '../../../src/scenario/json-schema.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
-import { printExpansions } from '../../../src/scenario/products/print-expansions.ts';
+import { printExpansions } from '../../../src/scenario/products/expand-products.ts';
 import { parse, type Setup, shown, sourceOf, valid } from '../../products/expand.ts';
 
 const SECRET = 'hunter2';

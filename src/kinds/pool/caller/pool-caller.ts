@@ -2,12 +2,12 @@
  * A caller of a pool: one balancer instance with the client library around it, as a sidecar or a worker of a proxy has
  * them, and all the calls that it has in flight.
  *
- * A call is a series of *attempts*. An attempt is a request to the server that the balancer picks, and possibly a hedge: a
- * second request, to another server, when the first takes long. The first good answer ends the call, and the other
- * request is cancelled. An attempt fails when all of its requests have failed, or when its time is over; then comes the
- * next, after a back-off, while attempts, retry budget and deadline allow, on another server if there is one (Envoy's
- * `previous_hosts`) unless the policy says otherwise. The last attempt has all the time left. A call has at most one hedge, on top of the attempts that the
- * policy allows.
+ * A call is a series of *attempts*. An attempt is a request to the server that the balancer picks, and possibly a
+ * hedge: a second request, to another server, when the first takes long. The first good answer ends the call, and the
+ * other request is cancelled. An attempt fails when all of its requests have failed, or when its time is over; then
+ * comes the next, after a back-off, while attempts, retry budget and deadline allow, on another server if there is one
+ * (Envoy's `previous_hosts`) unless the policy says otherwise. The last attempt has all the time left. A call has at
+ * most one hedge, on top of the attempts that the policy allows.
  *
  * Servers are told how long the caller waits for an attempt (deadlines are passed on), so that giving up needs no
  * message; answers to what was given up are ignored. Which servers may get requests is a matter of service discovery,

@@ -8,8 +8,6 @@ import type { TreeNode } from '../../../scenario/yaml/tree.ts';
 import { entryOf } from '../../../scenario/yaml/tree.ts';
 import { kindOf } from '../../../services/registry.ts';
 import type { ClientSpec } from '../../../workload/client.ts';
-import { isMembership } from '../../membership/membership.ts';
-import { isShardedStore } from '../../sharded-store/sharded-spec.ts';
 import type { ReplicatedStoreSpec } from '../store-spec.ts';
 import { isStore } from '../store-spec.ts';
 import { storeMessages } from './messages.ts';
@@ -67,7 +65,7 @@ export function idleWithoutStores({ services }: Scenario): readonly Ineffective[
   if (services.some(isStore)) return [];
   // With logs, the coherence of caches is checked too.
   const logs = services.some((service) => 'cache' in service) ? [] : ['logs'];
-  if (services.some((service) => isShardedStore(service) || kindOf(service).isVerified)) {
+  if (services.some((service) => kindOf(service).isStore || kindOf(service).isVerified)) {
     const why = [
       'it applies to stores of kind replicated-store, and there is none',
       'linearizability or liveness',
@@ -83,7 +81,7 @@ export function idleWithoutStores({ services }: Scenario): readonly Ineffective[
   const checks = [
     ...(hasInnerStore ? [] : logs),
     ...(hasInnerStore ? [] : ['linearizability', 'steadyLeader']),
-    ...(services.some(isMembership) ? [] : ['liveness']),
+    ...(services.some((service) => kindOf(service).detectsFailures) ? [] : ['liveness']),
   ];
   return [
     ...(hasDisks ? [] : [unusedDisk]),

@@ -8,8 +8,8 @@ import { NOT_YET } from '../../../hunt/search-space.ts';
 import { isAnsweredOutcome } from '../../../kernel/is-answered.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { Simulation } from '../../../simulation/build-simulation.ts';
-import { storesOf } from '../../../simulation/groups.ts';
 import { isUndisturbed } from '../../../simulation/skipping/idle-check.ts';
+import { storesOf } from '../kind.ts';
 import type { ReplicatedStore } from '../replicated-store.ts';
 
 /** Time for in-flight calls to be answered once calls get through again, unless the cluster is idle sooner. */

@@ -9,7 +9,7 @@ import { mixIn } from '../../../core/hash.ts';
 import type { NodeId } from '../../../kernel/observation.ts';
 import type { Trace } from '../../../kernel/trace.ts';
 import type { Simulation } from '../../../simulation/build-simulation.ts';
-import { storesOf } from '../../../simulation/groups.ts';
+import { storesOf } from '../kind.ts';
 
 const HASH_SEED = 0x0c091e5;
 const OPERATIONS = ['read', 'write', 'append', 'delete', 'cas'];
