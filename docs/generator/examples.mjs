@@ -125,6 +125,16 @@ export const EXAMPLES = {
     about: 'Two cache servers in front of a database. One of them restarts, and comes back empty.',
     scenario: cached('Cache', 'ttl: 1min, jitter: 10%', faults('{crash: cache-1, at: 30s, for: 5s}')),
   },
+  products: {
+    about: 'HAProxy with its default settings, in front of a pool in which a server is killed.',
+    scenario: scenario(
+      'HAProxy',
+      '1min',
+      'services:\n  lb: {kind: load-balancer, instances: 1, target: web, product: haproxy}\n  web: {kind: pool, instances: 3, waitTime: 20ms}',
+      users('lb', POISSON),
+      faults('{kill: web-1, at: 20s, for: 10s}'),
+    ),
+  },
   'cache-policies': {
     about: 'A cache that evicts by S3-FIFO, with a larger small queue than usual.',
     scenario: cached('S3-FIFO', 'policy: {s3-fifo: {small: 20%}}'),

@@ -118,7 +118,7 @@ describe('a setting without effect', () => {
     ['gang', jobs('gang: true'), jobs('gang: true, tasks: 2')],
     ['speculation', jobs('tasks: 1', 'speculation: {}'), jobs('tasks: 1..2', 'speculation: {}')],
     ['parallel', calls('parallel: true'), calls('parallel: false')],
-    ['budget', calls('retry: {budget: 10%}'), calls('retry: {attempts: 2, budget: 10%}')],
+    ['budget', calls('retry: {budget: 10%}'), calls('attemptTimeout: 100ms, retry: {attempts: 2, budget: 10%}')],
     ['backoff', users('retry: {attempts: 1, backoff: 1s..2s}'), users('retry: {backoff: 1s..2s}')],
     ['after', users('timeout: 1s, hedge: {after: 1s}'), users('timeout: 1s, hedge: {after: 500ms}')],
     ['hedge', { ...users('hedge: {}'), topology: 'nodes: 1' }, users('hedge: {}')],

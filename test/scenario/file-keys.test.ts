@@ -22,7 +22,7 @@ describe('fileKeys', () => {
   });
 
   it('says what is required, and defaults', () => {
-    expect(fileKeys('pool')).toContainEqual(expect.objectContaining({ path: 'serviceTime', required: true }));
+    expect(fileKeys('batch')).toContainEqual(expect.objectContaining({ path: 'scheduler', required: true }));
     const [timeout] = fileKeys('clients').filter(({ path }) => path === 'timeout');
     expect(timeout).toMatchObject({ required: false, doc: expect.stringContaining('(default 5s; source: ') });
   });

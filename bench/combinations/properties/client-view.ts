@@ -1,5 +1,6 @@
 /** The metrics of a service agree with what its clients saw. Only simulated requests are seen, so most checks are inequalities. */
 import { SECOND } from '../../../src/core/time.ts';
+import { faultKinds } from '../../../src/faults/registry.ts';
 import type { OperationObservation } from '../../../src/kernel/observation.ts';
 import type { PoolSpec } from '../../../src/kinds/pool/pool.ts';
 import { backupFamily, type RunBackups } from '../../../src/measure/backups/backup-metrics.ts';
@@ -51,11 +52,14 @@ function served({ name, scenario, run, metrics, answered }: ServiceView): Findin
   );
 }
 
-/** Only an acknowledged write can be lost, and consensus loses none without a fault of the disks. */
+/** Only an acknowledged write can be lost, and consensus loses none without a fault of the disks or unauthenticated false messages. */
 function lostWrites(view: ServiceView): Finding[] {
   const { name, metrics, data } = view;
   const lost = metrics.get(`stores.${name}.lostWrites`) ?? 0;
-  const mayLose = metrics.has(`stores.${name}.singleCopySeconds`) || data.faults.some(({ losesData }) => losesData);
+  const isAttacked =
+    view.scenario.security === undefined && data.faults.some(({ fault }) => faultKinds.get(fault)?.attacksMessages);
+  const mayLose =
+    metrics.has(`stores.${name}.singleCopySeconds`) || data.faults.some(({ losesData }) => losesData) || isAttacked;
   const most = !mayLose ? 0 : isShortened(view) ? Infinity : (data.writeTimes.get(name)?.length ?? 0);
   return unless(lost <= most, AGREES, () => `${name} lost ${lost} writes, and could lose ${most}`);
 }

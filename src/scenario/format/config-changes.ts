@@ -6,7 +6,7 @@ import { compileAlerts } from '../compile/compile-alerts.ts';
 import { optionalPart, orNone } from '../decode/alternatives.ts';
 import { listOf, mapOf } from '../decode/collections.ts';
 import { quantity } from '../decode/quantity.ts';
-import { printRecord, record, required, resolved, withDefault } from '../decode/record.ts';
+import { printRecord, Resolved, record, required, withDefault } from '../decode/record.ts';
 import { text } from '../decode/scalars.ts';
 import { type Decoded, located, refine } from '../decode/shape.ts';
 import { messages as commonMessages } from '../messages.ts';
@@ -15,7 +15,7 @@ import { type Mapping, mapping, unlessEmpty, type WrittenField } from '../print/
 import { quote, say } from '../problems/phrases.ts';
 import { alertsShape } from './alerts-shape.ts';
 import type { BackupContext } from './backups.ts';
-import { compileTiming, printTiming, REVERT_AFTER, timed, timingFields } from './timing-fields.ts';
+import { compileTiming, REVERT_AFTER, timed, timingFields, writtenTiming } from './timing-fields.ts';
 
 const DEFAULT = {
   propagation: { text: '10s', source: 'an assumption: nodes watch or poll a configuration service' },
@@ -123,7 +123,7 @@ export const printConfigChanges = (changes: readonly ConfigChangeSpec[]): Mappin
     ...changes.map((change): WrittenField => {
       const analysis = change.analysis && unlessEmpty(printAlerts(change.analysis));
       const stages = change.stages.length === 0 ? undefined : change.stages;
-      const written = resolved([...printTiming(change), ['analysis', analysis]]);
+      const written = { ...writtenTiming(change), analysis: new Resolved(analysis) };
       return [change.name, printRecord(changeRecord, { ...change, stages, ...written })];
     }),
   );

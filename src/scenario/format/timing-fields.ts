@@ -6,8 +6,8 @@ import type { Timing } from '../../services/recurrence.ts';
 import { type RunPeriod, warnIfOutside } from '../compile/run-period.ts';
 import { quantity } from '../decode/quantity.ts';
 import { randomDuration } from '../decode/random-quantity.ts';
-import type { WrittenDefault } from '../decode/record.ts';
-import { optional, type RecordOf } from '../decode/record.ts';
+import type { KeyValues, WrittenDefault } from '../decode/record.ts';
+import { optional, type RecordOf, resolved } from '../decode/record.ts';
 import { attempted, located, refine, type Shape } from '../decode/shape.ts';
 import { printDistribution } from '../print/print-distribution.ts';
 import { printQuantity } from '../print/print-quantity.ts';
@@ -83,6 +83,9 @@ export const printTiming = ({ at, recurrence }: Timing): Mapping['fields'] =>
     ['every', recurrence && printDistribution(recurrence.every)],
     ['until', recurrence?.until === undefined ? undefined : printQuantity('duration', recurrence.until)],
   ).fields;
+
+/** The same keys for `printRecord`. Those that are left out hide the values of the specification. */
+export const writtenTiming = (timing: Timing): KeyValues => ({ at: undefined, ...resolved(printTiming(timing)) });
 
 export const REVERT_AFTER: WrittenDefault = {
   text: '1h',

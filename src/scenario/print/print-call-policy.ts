@@ -67,7 +67,13 @@ export const printCallPolicy = (
   target: ServiceSpec['kind'] | undefined,
 ): [string, Written | undefined][] => [
   ['timeout', differing(timeout, standard.timeout, duration)],
-  ['attemptTimeout', differing(attemptTimeout, standardAttemptTimeout(timeout, retry.attempts, target), duration)],
+  [
+    'attemptTimeout',
+    // Without it, a file that asks for such retries gets a warning.
+    attemptTimeout === timeout && retry.attempts > 1 && retry.attempts !== standard.retry.attempts
+      ? duration(attemptTimeout)
+      : differing(attemptTimeout, standardAttemptTimeout(timeout, retry.attempts, target), duration),
+  ],
   ['connectTimeout', connectTimeout === undefined ? undefined : duration(connectTimeout)],
   ['retry', unlessEmpty(printRetry(retry, standard.retry))],
   ['hedge', hedge && printHedge(hedge)],

@@ -2,16 +2,16 @@
 
 import type { NodePlan } from '../../cluster/topology.ts';
 import type { MaintenanceSpec } from '../../services/maintenance/maintenance.ts';
-import { printRecord, resolved } from '../decode/record.ts';
+import { printRecord, Resolved } from '../decode/record.ts';
 import { maintenanceRecord } from '../format/maintenance-shape.ts';
-import { printTiming } from '../format/timing-fields.ts';
+import { writtenTiming } from '../format/timing-fields.ts';
 import { unlessEverywhere } from './node-list.ts';
 import { type Mapping, mapping, type WrittenField } from './yaml-layout.ts';
 
 export const printMaintenance = (plans: readonly MaintenanceSpec[], servers: readonly NodePlan[]): Mapping =>
   mapping(
     ...plans.map((plan): WrittenField => {
-      const written = resolved([...printTiming(plan), ['nodes', unlessEverywhere(plan.nodes, servers)]]);
+      const written = { ...writtenTiming(plan), nodes: new Resolved(unlessEverywhere(plan.nodes, servers)) };
       return [plan.name, printRecord(maintenanceRecord, { ...plan, ...written })];
     }),
   );

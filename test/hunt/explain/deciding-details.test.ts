@@ -4,9 +4,15 @@ import { commandDigest } from '../../../src/algorithms/state-machine/command-dig
 import { narrate } from '../../../src/hunt/explain/narrate.ts';
 import type { RecordedRun } from '../../../src/hunt/explain/recorded-run.ts';
 import type { Observation } from '../../../src/kernel/observation.ts';
+import { tellSuspicions } from '../../../src/kinds/membership/hunt/tell-suspicions.ts';
+import { tellLocks } from '../../../src/kinds/worker-group/hunt/tell-locks.ts';
+import { tellWorkers } from '../../../src/kinds/worker-group/hunt/tell-workers.ts';
 import { call, log, machine, message, protocol, run } from './sample-run.ts';
 
-const told = (recorded: RecordedRun): string[] => narrate(recorded).map(({ text }) => text);
+const told = (recorded: RecordedRun): string[] =>
+  narrate({ ...recorded, tellers: recorded.workers === undefined ? [tellSuspicions] : [tellWorkers, tellLocks] }).map(
+    ({ text }) => text,
+  );
 
 let ids = 0;
 /** A message that takes `took` milliseconds. */

@@ -1,5 +1,6 @@
 /** What is bundled together with a mutant: a small hunt, from drawn plans to a file that replays the violation. */
 
+import '../../../src/kinds/registry.ts';
 import { discoverMessageKinds } from '../../../src/hunt/discover-message-kinds.ts';
 import { drawPlan } from '../../../src/hunt/draw-plan.ts';
 import { type RenderedFinding, renderFinding } from '../../../src/hunt/explain/render-finding.ts';

@@ -44,6 +44,7 @@ clients:
     arrivals: {diurnal: {low: 50/s, high: 400/s}}
     timeout: 1s
     retry: {attempts: 3, budget: 10%}
+    attemptTimeout: 1s
     hedge: {after: 99.5%}
     priorities: {1: 10%, 0: 90%}
   probes: {kind: probe, target: web}

@@ -1,4 +1,5 @@
 /** Scenario files in a few lines, run to their end, with what tests of control planes look at. */
+import '../../../src/kinds/registry.ts';
 import type { Observation, ObservationKind, ObservationOf } from '../../../src/kernel/observation.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
