@@ -10,7 +10,34 @@ export interface ImportedSystem {
   readonly workloads: readonly Workload[];
   /** One line each; names in them are `printable`. */
   readonly ignored: readonly string[];
+  /** Where the draft may differ from the system. One sentence each, without its full stop. */
+  readonly warnings: readonly string[];
+  /** Why calls may be missing, in the same form. */
+  readonly gaps: readonly string[];
+  /** What traces show of users' requests. Without it, the entries and their traffic are assumed. */
+  readonly recorded?: { readonly entries: readonly number[]; readonly clientLines: RecordedLines };
 }
+
+/** Lines of YAML. `nameOf` gives the name in the draft of the workload with an index. */
+export type RecordedLines = (nameOf: (workload: number) => string) => string[];
+
+/** What in the input shows a call. */
+export type Evidence = 'traces' | 'route' | 'host' | 'dependency' | 'owner';
+
+export interface ImportedCall {
+  /** The index of a workload. */
+  readonly target: number;
+  readonly evidence: Evidence;
+  /** Why its failure does not fail the request. Undefined for a required call. */
+  readonly optional?: string;
+}
+
+/** A workload that no deployment file describes. */
+export const bareWorkload = (name: string, kind: string): Workload => ({
+  ...{ name, kind, aliases: [], calls: [], exposure: 'internal', software: undefined, replicas: undefined },
+  ...{ placement: undefined, cpuRequest: undefined, cpuLimit: undefined, readiness: undefined, liveness: undefined },
+  ...{ startSeconds: undefined, drainSeconds: undefined, rollout: undefined, hasHiddenConfiguration: false },
+});
 
 export interface Workload {
   readonly name: string;
@@ -23,8 +50,11 @@ export interface Workload {
   readonly replicas: number | undefined;
   /** `public`: through an Ingress, a load balancer or a published port. `none`: no Service selects it. */
   readonly exposure: 'public' | 'internal' | 'none';
-  /** Indexes of the workloads that its configuration names as hosts. */
-  readonly references: readonly number[];
+  /** Its other names: those of its members, and of the Services in front of it. */
+  readonly aliases: readonly string[];
+  readonly calls: readonly ImportedCall[];
+  /** What traces show of a pool: the lines that replace its assumed `serviceTime`, `concurrency` and `calls`. */
+  readonly recorded?: RecordedLines;
   /** Some of its configuration is in a Secret or in a file that was not read. */
   readonly hasHiddenConfiguration: boolean;
   /** `zones`: a rule spreads it over zones. `pinned`: a rule keeps it in one. Undefined without a rule. */

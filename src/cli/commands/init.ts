@@ -1,6 +1,6 @@
 /** `fivenines init [TEMPLATE] [FILE]` and `fivenines init --from PATH [FILE]`: writes a first scenario. */
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { nearestName } from '../../core/nearest-name.ts';
@@ -103,7 +103,7 @@ function fromTemplate(wanted: string | undefined): Written {
 
 function fromManifests(path: string): Written {
   try {
-    const { text, services, unreached, assumptions, ignored } = importScenario(readManifests(path));
+    const { text, services, unreached, assumptions, ignored, warnings } = importScenario(readManifests(path));
     const more = ignored.length - IGNORED_SHOWN;
     const lines = [
       ...ignored.slice(0, IGNORED_SHOWN),
@@ -115,6 +115,7 @@ function fromManifests(path: string): Written {
       (unreached.length === 0
         ? ''
         : `\nNo request reaches ${unreached.join(', ')}: add the missing calls, or their failures will not count.`) +
+      warnings.map((line) => `\nWarning: ${line}.`).join('') +
       (lines.length === 0 ? '' : `\n\nIgnored:\n${lines.map((line) => `  ${line}`).join('\n')}`);
     return { text, summary };
   } catch (error) {
@@ -122,10 +123,19 @@ function fromManifests(path: string): Written {
   }
 }
 
+/** A write that fails, as on a full disk, leaves no file that would block the next attempt. */
 function writeNewFile(file: string, text: string): void {
   try {
     makeFolder(dirname(file));
-    writeFileSync(file, text, { flag: 'wx' });
+    const handle = openSync(file, 'wx');
+    try {
+      writeFileSync(handle, text);
+    } catch (error) {
+      rmSync(file, { force: true });
+      throw error;
+    } finally {
+      closeSync(handle);
+    }
   } catch (error) {
     const { code, syscall } = error as NodeJS.ErrnoException;
     if (code !== 'EEXIST' || syscall !== 'open') throw explainFailure(error, file);

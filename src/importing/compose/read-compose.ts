@@ -167,7 +167,10 @@ export function readCompose(files: readonly InputField[]): ImportedSystem {
       software: softwareOf(withDefaults(at('image').text() ?? '')),
       replicas: at('deploy.replicas').whole(IMPORT_LIMITS.replicas) ?? at('scale').whole(IMPORT_LIMITS.replicas),
       exposure: at('ports').items().length > 0 ? 'public' : 'internal',
-      references: hostNames.flatMap((names, i) => (names.some((each) => hosts.has(each)) ? [i] : [])),
+      aliases: [],
+      calls: hostNames.flatMap((names, target) =>
+        names.some((each) => hosts.has(each)) ? [{ target, evidence: 'host' }] : [],
+      ),
       hasHiddenConfiguration: ['env_file', 'secrets', 'configs'].some((key) => at(key).exists),
       placement: !isSwarm ? 'pinned' : isSpread ? 'zones' : undefined,
       cpuRequest: cpus(at('deploy.resources.reservations.cpus')) ?? cpuLimit,
@@ -180,5 +183,5 @@ export function readCompose(files: readonly InputField[]): ImportedSystem {
       rollout: rolloutOf(service, isSwarm),
     };
   });
-  return { platform: isSwarm ? 'swarm' : 'compose', workloads, ignored };
+  return { platform: isSwarm ? 'swarm' : 'compose', workloads, ignored, warnings: [], gaps: [] };
 }

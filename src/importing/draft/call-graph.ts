@@ -16,6 +16,8 @@ export interface InferredCalls {
   readonly services: readonly DraftService[];
   /** At least one. */
   readonly entries: readonly DraftService[];
+  /** By the index of a workload. */
+  nameOf(workload: number): string;
 }
 
 /** Words that YAML or the scenario format would read as something else. */
@@ -100,7 +102,7 @@ function entriesOf(services: readonly DraftService[]): DraftService[] {
   return candidates.filter((each) => !behind.has(each));
 }
 
-export function buildCallGraph({ workloads }: ImportedSystem, ignored: string[]): InferredCalls {
+export function buildCallGraph({ workloads, recorded }: ImportedSystem, ignored: string[]): InferredCalls {
   const names = serviceNames(workloads);
   const all = workloads.map((workload, i): DraftService => ({ name: names[i], workload, calls: [] }));
   const kept = all.filter(({ workload }) => {
@@ -114,8 +116,8 @@ export function buildCallGraph({ workloads }: ImportedSystem, ignored: string[])
     throw new ImportError(`the input has no Deployment, StatefulSet or Compose service to simulate${found.join('')}`);
   }
   for (const service of kept.filter((each) => !holdsData(each))) {
-    const targets = service.workload.references
-      .map((i) => all[i])
+    const targets = service.workload.calls
+      .map(({ target }) => all[target])
       .filter((each) => each !== service && kept.includes(each));
     service.calls = targets.map((target) => ({ target, isAssumed: false }));
   }
@@ -123,7 +125,7 @@ export function buildCallGraph({ workloads }: ImportedSystem, ignored: string[])
     (each.workload.exposure === 'public' ? 0 : 2) + Number(!isProxy(each));
   const ordered = [...kept].sort((a, b) => outerFirst(a) - outerFirst(b));
   breakCycles(ordered, ignored);
-  assumeMissingCalls(kept);
+  if (recorded === undefined) assumeMissingCalls(kept);
   const services = breakCycles(ordered, ignored);
-  return { services, entries: entriesOf(kept) };
+  return { services, entries: recorded?.entries.map((i) => all[i]) ?? entriesOf(kept), nameOf: (i) => names[i] };
 }

@@ -13,6 +13,7 @@ const IN_A_ROW_MAX = 1000;
 export interface DraftContext {
   readonly platform: ImportedSystem['platform'];
   readonly load: AssumedLoad;
+  nameOf(workload: number): string;
   /** The services that users' requests reach. */
   readonly reached: ReadonlySet<DraftService>;
 }
@@ -146,11 +147,13 @@ function poolLines(service: DraftService, context: DraftContext): string[] {
     ...placementLines(service, context),
     ...(isMoved ? [assumed('spares: 1', 'room to start an instance elsewhere')] : []),
     priceLine(service),
-    assumed(`serviceTime: {exponential: ${serviceMilliseconds(service)}ms}`, 'CPU time of a request'),
-    assumed('concurrency: 100'),
+    ...(service.workload.recorded?.(context.nameOf) ?? [
+      assumed(`serviceTime: {exponential: ${serviceMilliseconds(service)}ms}`, 'CPU time of a request'),
+      assumed('concurrency: 100'),
+      ...section('calls', callLines(service, context)),
+    ]),
     ...scalingLines(service),
     ...lifecycleLines(service, context),
-    ...section('calls', callLines(service, context)),
     ...section('releases', releaseLines(service)),
   ];
 }

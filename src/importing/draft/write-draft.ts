@@ -16,6 +16,8 @@ export interface Draft {
   /** The number of lines that are marked as assumed. */
   readonly assumptions: number;
   readonly ignored: readonly string[];
+  /** Where the draft may differ from the system. */
+  readonly warnings: readonly string[];
 }
 
 const IGNORED_MAX = 300;
@@ -48,7 +50,7 @@ function unusedByStores(services: readonly DraftService[]): string[] {
     const parts = [
       (workload.readiness ?? workload.liveness) && 'health checks',
       workload.autoscaler && 'autoscaling',
-      workload.references.length > 0 && 'calls to other services',
+      workload.calls.length > 0 && 'calls to other services',
     ];
     return [
       `the ${['update strategy', ...parts].filter(Boolean).join(', ')} of ${titleOf(workload)}: it is modelled as a store`,
@@ -62,7 +64,12 @@ export function writeDraft(system: ImportedSystem, source: string): Draft {
   const graph = buildCallGraph(system, ignored);
   const { services, entries } = graph;
   ignored.push(...unusedByStores(services));
-  const context = { platform: system.platform, load: assumeLoad(graph), reached: reachableFrom(entries) };
+  const context = {
+    platform: system.platform,
+    load: assumeLoad(graph),
+    nameOf: graph.nameOf,
+    reached: reachableFrom(entries),
+  };
   const reached = services.filter((service) => context.reached.has(service));
   const body = [
     [
@@ -81,7 +88,7 @@ export function writeDraft(system: ImportedSystem, source: string): Draft {
       'services',
       services.flatMap((service) => serviceLines(service, context)),
     ),
-    section('clients', clientLines(entries, context.load)),
+    section('clients', system.recorded?.clientLines(graph.nameOf) ?? clientLines(entries, context.load)),
     faultLines(system),
     maintenanceLines(system, reached, ignored),
     repairLines(reached),
@@ -93,12 +100,16 @@ export function writeDraft(system: ImportedSystem, source: string): Draft {
     ...(ignored.length > IGNORED_MAX ? [`and ${ignored.length - IGNORED_MAX} more`] : []),
   ];
   const closing = ignored.length === 0 ? [] : ['# Ignored:', ...listed.map((line) => `# - ${line}`)];
-  const parts = [introduction(source), ...body, closing].filter((lines) => lines.length > 0);
+  const warnings = [...system.warnings, ...system.gaps];
+  const parts = [introduction(source), warnings.map((line) => `# Warning: ${line}.`), ...body, closing].filter(
+    (lines) => lines.length > 0,
+  );
   return {
     text: `${parts.map((lines) => lines.join('\n')).join('\n\n')}\n`,
     services: services.map(({ name }) => name),
     unreached: services.filter((service) => !context.reached.has(service)).map(({ name }) => name),
     assumptions: body.flat().filter((line) => line.includes(ASSUMED)).length,
     ignored,
+    warnings,
   };
 }

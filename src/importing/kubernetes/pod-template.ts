@@ -97,7 +97,10 @@ function mainContainer(containers: readonly InputField[]): InputField {
   return own.find((each) => roleOf(each) !== 'proxy') ?? own[0] ?? containers[0];
 }
 
-type PodFacts = Omit<Workload, 'name' | 'kind' | 'replicas' | 'exposure' | 'references' | 'hasHiddenConfiguration'>;
+type PodFacts = Omit<
+  Workload,
+  'name' | 'kind' | 'replicas' | 'exposure' | 'aliases' | 'calls' | 'hasHiddenConfiguration'
+>;
 
 /** The workload must have a container. Parts that the draft leaves out are added to `ignored`. */
 export function readPodTemplate(workload: Resource, ignored: string[]): PodFacts {

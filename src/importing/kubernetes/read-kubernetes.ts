@@ -87,5 +87,5 @@ export function readKubernetes(all: readonly Resource[], source: string): Import
     };
   });
   for (const { title } of unused) ignored.push(`${title}: it applies to no workload of the input`);
-  return { platform: 'kubernetes', workloads, ignored };
+  return { platform: 'kubernetes', workloads, ignored, warnings: [], gaps: [] };
 }

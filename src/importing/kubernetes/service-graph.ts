@@ -8,7 +8,7 @@ import { hasLabels, type Resource } from './resources.ts';
 /** Kinds that route outside traffic to Services. */
 export const ROUTE_KINDS = ['Ingress', 'HTTPRoute', 'GRPCRoute'];
 
-type Links = Pick<Workload, 'exposure' | 'references' | 'hasHiddenConfiguration'>;
+type Links = Pick<Workload, 'exposure' | 'aliases' | 'calls' | 'hasHiddenConfiguration'>;
 
 /** As `name.namespace`. */
 function routedServices({ root, namespace }: Resource): string[] {
@@ -101,6 +101,11 @@ export function linkWorkloads(
     if (hosts.some((host) => isDomainName(host) && resolve(host, workload.namespace).length === 0)) {
       ignored.push(`${workload.title}: calls to hosts that are not in the input`);
     }
-    return { exposure: exposures[i], references: [...references], hasHiddenConfiguration: isHidden };
+    return {
+      exposure: exposures[i],
+      aliases: [],
+      calls: [...references].map((target) => ({ target, evidence: 'host' })),
+      hasHiddenConfiguration: isHidden,
+    };
   });
 }
