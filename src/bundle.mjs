@@ -16,6 +16,7 @@ const OUTPUT = 'dist/program';
 const THREADS = [
   'src/campaigns/run/simulate-worker.ts',
   'src/campaigns/compare/compare-worker.ts',
+  'src/campaigns/compare/tipping-worker.ts',
   'src/campaigns/determinism/lockstep-worker.ts',
   'src/campaigns/hunt/hunt-worker.ts',
   'src/maelstrom/maelstrom-worker.ts',

@@ -1,10 +1,13 @@
 /** The `compare:` section of a scenario: what `fivenines compare` varies and measures. Plain data. */
 
+import type { Micros } from '../core/time.ts';
 export interface CompareSpec {
-  /** One variant for every combination of values, the last axis varying fastest. Empty only beside `changes`. */
+  /** One variant for every combination of values, the last axis varying fastest. Empty only beside `changes` or `tipping`. */
   readonly vary: readonly CompareAxis[];
   /** Each is tried alone against the baseline. At least one, with different names. */
   readonly changes?: readonly CompareChange[];
+  /** Draws where an outage outlives its trigger, with one panel for each variant of `vary`. */
+  readonly tipping?: TippingSpec;
   /** Metric names, as in expectations, in order of importance. */
   readonly metrics: readonly string[];
   /** Explanatory text: what to look at, the expected result, and the literature. Empty if there is none. */
@@ -25,6 +28,15 @@ export interface CompareAxis {
   readonly values: readonly string[];
   /** The label of each value. Default: the value as written. */
   readonly names?: readonly string[];
+}
+
+export interface TippingSpec {
+  readonly load: CompareAxis;
+  /** The `for` of a fault or an outage. */
+  readonly trigger: CompareAxis;
+  /** When the trigger begins, and its lengths in the order of `trigger.values`, which is ascending. */
+  readonly start: Micros;
+  readonly lengths: readonly Micros[];
 }
 
 export interface CompareChange {

@@ -370,6 +370,10 @@ export const messages = {
   badExpectedValue: (metric: string, message: string) => say('bad-expectation', `${metric}: ${message}`),
 
   // Comparisons.
+  untilBesideTipping: () =>
+    say('conflict', 'a tipping map has no intervals that until could narrow', {
+      expected: 'runs: the seeds of each cell',
+    }),
   nothingVaried: () =>
     say('missing-key', 'a comparison varies something', {
       expected: 'vary: {services.web.balancer: [random, power-of-two]}, for example',

@@ -10,6 +10,7 @@ import { renderComparison } from '../../report/text/comparison.ts';
 import { commandLine } from '../command-line.ts';
 import { COMPARE_OPTIONS, type CompareArguments } from '../compare/compare-arguments.ts';
 import { planComparison } from '../compare/plan-comparison.ts';
+import { runTipping } from '../compare/run-tipping.ts';
 import { type CompareCall, type RanVariants, runShard, runVariants } from '../compare/run-variants.ts';
 import { EXIT, type ExitCode, explainFailure, interruptSignal } from '../exit.ts';
 import { holdFolders, labelFiles } from '../output-folders.ts';
@@ -57,6 +58,10 @@ async function compare(args: CompareArguments): Promise<void> {
   const release = await holdFolders([folder], signal);
   let connection: QueueConnection | undefined;
   try {
+    if (plan.tipping !== undefined) {
+      process.exitCode = await runTipping(call, plan.tipping);
+      return;
+    }
     if (plan.queue !== undefined) connection = await openQueue(plan.queue);
     process.exitCode =
       plan.shard === undefined

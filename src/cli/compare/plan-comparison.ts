@@ -15,7 +15,7 @@ import { readSource } from '../../node/load-scenario.ts';
 import { usedPlugins } from '../../node/plugins/plugin-files.ts';
 import { CHART_FORMATS, type ChartFormat } from '../../node/write-report.ts';
 import type { MetricPlot } from '../../report/comparison/comparison-charts.ts';
-import type { CompareSpec } from '../../scenario/compare-spec.ts';
+import type { CompareSpec, TippingSpec } from '../../scenario/compare-spec.ts';
 import { COST_LIMIT, estimateCost } from '../../scenario/cost-estimate.ts';
 import { RUNS_MAX } from '../../scenario/format/scenario-shape.ts';
 import { type Override, parseScenario } from '../../scenario/parse-scenario.ts';
@@ -31,6 +31,7 @@ import { reportProblems, reportWarnings } from '../report-problems.ts';
 import { readShard } from '../sharding.ts';
 import { colorWanted } from '../terminal.ts';
 import { type CompareArguments, USUAL_MAX_RUNS } from './compare-arguments.ts';
+import { tippingAxes } from './run-tipping.ts';
 
 const JOBS_MAX = 512;
 
@@ -40,6 +41,8 @@ export interface ComparisonPlan {
   /** By variant: what it sets in the file. */
   readonly overrides: readonly (readonly Override[])[];
   readonly context: Omit<ComparisonContext, 'interrupted'>;
+  /** The last two axes are its load and its trigger. */
+  readonly tipping: TippingSpec | undefined;
   readonly jobs: number;
   readonly plugins: readonly string[];
   readonly out: string | undefined;
@@ -91,7 +94,17 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
   };
   const text = spec?.text ?? '';
   const context = { ...currentBuild(), scenario, text, ...design, metrics, expect, ...(until && { until }) };
-  return { ...flags, scenarios: variants.scenarios, overrides, context, plots, plugins, shard, queue };
+  return {
+    ...flags,
+    scenarios: variants.scenarios,
+    overrides,
+    context,
+    plots,
+    plugins,
+    shard,
+    queue,
+    tipping: spec?.tipping,
+  };
 }
 
 function readFlags(args: CompareArguments) {
@@ -117,7 +130,8 @@ function chooseVariants(args: CompareArguments, spec: CompareSpec | undefined, s
   if (vary.length > 0 && change.length > 0) throw new UsageError(messages.varyAndChange());
   const changes = vary.length > 0 ? [] : usable(mergeChanges(spec?.changes ?? [], change));
   const added = vary.map((text) => usable(parseVary(text)));
-  const axes = changes.length > 0 ? [axisOfChanges(changes)] : usable(mergeAxes(spec?.vary ?? [], added));
+  const varied = changes.length > 0 ? [axisOfChanges(changes)] : usable(mergeAxes(spec?.vary ?? [], added));
+  const axes = spec?.tipping === undefined ? varied : tippingAxes(args, varied, spec.tipping);
   const size = gridSize(
     axes.map(({ values }) => values.length),
     seeds,

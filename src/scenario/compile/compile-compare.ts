@@ -2,12 +2,14 @@
  * Compiles the axes of a comparison. Each value is substituted and compiled alone, so that its errors are reported at
  * its own position. Combinations of values are checked later, when the variants are built.
  */
+
 import { nearestName } from '../../core/nearest-name.ts';
 import {
   BASELINE,
   COMMON_TO_CHANGES,
   COMMON_TO_VARIANTS,
   COMPARE_LIMITS,
+  type CompareAxis,
   type CompareSpec,
   type CompareUntil,
 } from '../compare-spec.ts';
@@ -21,6 +23,7 @@ import type { Scenario } from '../scenario.ts';
 import { entryOf, type MapEntry, type ScalarNode, spanWithin, type TreeNode } from '../yaml/tree.ts';
 import { changeMessages, compileChange, reportChangeProblems } from './compile-changes.ts';
 import { reportUnknownMetric } from './compile-expectations.ts';
+import { compileTrigger } from './compile-tipping.ts';
 import { type MetricUnit, readMetricValue } from './known-metrics.ts';
 
 /** The result of compiling the scenario with substituted values. */
@@ -158,6 +161,13 @@ const tryValues = (
   return metrics;
 };
 
+const compileAxis = ({ path, label, values }: AxisDraft): CompareAxis => ({
+  path,
+  ...(label === undefined ? {} : { label }),
+  values: values.map((value) => value.text),
+  ...(values.some(({ name }) => name !== undefined) ? { names: values.map(({ name, text }) => name ?? text) } : {}),
+});
+
 /** Undefined without a comparison, and where it does not decode. */
 export const compileCompare = (
   draft: Located<CompareDraft> | undefined,
@@ -165,10 +175,14 @@ export const compileCompare = (
 ): CompareSpec | undefined => {
   if (draft === undefined) return undefined;
   const { reporter } = context;
-  const { vary: axes = [], changes, metrics: asked = [], text = '', until } = draft.value;
+  const { vary = [], changes, tipping, metrics: asked = [], text = '', until } = draft.value;
+  const axes = tipping === undefined ? vary : [...vary, tipping.load, tipping.trigger];
   const at = draft.node.key ?? draft.node;
-  if (axes.length === 0 && changes === undefined) reporter.report(at, messages.nothingVaried());
+  const hasTipping = draft.node.type === 'map' && entryOf(draft.node, 'tipping') !== undefined;
+  if (axes.length === 0 && changes === undefined && !hasTipping) reporter.report(at, messages.nothingVaried());
   if (axes.length > 0 && changes !== undefined) reporter.report(at, changeMessages.besideVary());
+  if (tipping !== undefined && until !== undefined)
+    reporter.report(until.node.key ?? at, messages.untilBesideTipping());
   checkOverlap(axes, reporter);
   if (axes.length > 0) checkSize(axes, draft.node, context);
   const sound = axes.filter((axis) => checkPath(axis.key, context.tree, reporter));
@@ -177,13 +191,10 @@ export const compileCompare = (
     if (!metrics.has(value)) reportUnknownMetric(value, node, metrics, reporter);
   }
   const narrow = until && compileUntil(until, metrics, reporter);
+  const trigger = tipping && compileTrigger(tipping.trigger, context.tree, context.scenario, reporter);
   return {
-    vary: axes.map(({ path, label, values }) => ({
-      path,
-      ...(label === undefined ? {} : { label }),
-      values: values.map((value) => value.text),
-      ...(values.some(({ name }) => name !== undefined) ? { names: values.map(({ name, text }) => name ?? text) } : {}),
-    })),
+    vary: vary.map(compileAxis),
+    ...(trigger && { tipping: { load: compileAxis(tipping.load), trigger: compileAxis(tipping.trigger), ...trigger } }),
     ...(changes === undefined ? {} : { changes: changes.map(compileChange) }),
     metrics: asked.map(({ value }) => value),
     text,

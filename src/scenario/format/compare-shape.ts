@@ -3,7 +3,15 @@ import { parseLinearRange } from '../../core/units/parse-linear-range.ts';
 import { listOf } from '../decode/collections.ts';
 import { optional, record, required } from '../decode/record.ts';
 import { text } from '../decode/scalars.ts';
-import { type Decoded, expectMap, type JsonSchema, located, reportWrongType, type Shape } from '../decode/shape.ts';
+import {
+  type Decoded,
+  expectMap,
+  type JsonSchema,
+  located,
+  refine,
+  reportWrongType,
+  type Shape,
+} from '../decode/shape.ts';
 import { messages } from '../messages.ts';
 import { printTree } from '../print/print-text.ts';
 import { say } from '../problems/phrases.ts';
@@ -129,6 +137,24 @@ const changesShape: Shape<readonly ChangeDraft[]> = {
   },
 };
 
+const oneAxis = (example: string): Shape<AxisDraft> =>
+  refine({ ...varyShape, what: `one path with its values, such as ${example}` }, (axes, node, reporter) => {
+    if (node.type !== 'map' || node.entries.length === 1) return axes[0];
+    reporter.report(node, say('conflict', `${node.path} takes exactly one path`, { expected: example }));
+    return undefined;
+  });
+
+const tippingShape = record('a map with the keys load and trigger', {
+  load: required(
+    oneAxis('{clients.users.arrivals.poisson: 50/s..90/s:5}'),
+    'the path that sets the load, with its values',
+  ),
+  trigger: required(
+    oneAxis('{faults.0.for: 1s..16s:16}'),
+    'the `for` of a fault or an outage that has an `at`, with ascending lengths. Bisection simulates only a few of them',
+  ),
+});
+
 export const compareShape = record('a comparison such as {vary: {services.web.balancer: [random, power-of-two]}}', {
   vary: optional(
     varyShape,
@@ -138,6 +164,10 @@ export const compareShape = record('a comparison such as {vary: {services.web.ba
     changesShape,
     'instead of vary: named changes, each with values by path. Each is tried alone against the baseline, and they are ' +
       'ranked by downtime saved (or by the first of metrics) against cost added',
+  ),
+  tipping: optional(
+    tippingShape,
+    'draws the time to recover by load and by the length of a trigger, with one panel for each variant of vary',
   ),
   metrics: optional(
     listOf('a list of metrics such as latency.web.call.p99', located(text('a metric such as latency.web.call.p99'))),

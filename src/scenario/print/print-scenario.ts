@@ -71,9 +71,16 @@ const printWidth = ({ metric, halfWidth }: CompareUntil): string => {
 };
 
 /** Values are YAML already. */
-const printCompare = ({ vary, changes, metrics, text, until }: CompareSpec): Mapping =>
+const printAxes = (...axes: readonly CompareAxis[]): Mapping =>
+  mapping(...axes.map((axis): WrittenField => [axis.path, printAxis(axis)]));
+
+const axesOf = ({ vary, tipping }: CompareSpec): readonly CompareAxis[] =>
+  tipping === undefined ? vary : [...vary, tipping.load, tipping.trigger];
+
+const printCompare = ({ vary, changes, tipping, metrics, text, until }: CompareSpec): Mapping =>
   mapping(
-    ['vary', changes ? undefined : mapping(...vary.map((axis): WrittenField => [axis.path, printAxis(axis)]))],
+    ['vary', vary.length === 0 ? undefined : printAxes(...vary)],
+    ['tipping', tipping && mapping(['load', printAxes(tipping.load)], ['trigger', printAxes(tipping.trigger)])],
     ['changes', changes && mapping(...changes.map(({ name, settings }): WrittenField => [name, mapping(...settings)]))],
     ['metrics', metrics.length === 0 ? undefined : metrics.map(printText)],
     ['until', until && printText(`${until.metric} ± ${printWidth(until)}`)],
@@ -176,7 +183,7 @@ export const printScenario = (scenario: Scenario, options: PrintOptions = {}): s
   const servers = topology.nodes.filter(({ role }) => role === 'server');
   const zones = zonesOf(topology);
   const kinds = new Map(services.map(({ name, kind }) => [name, kind]));
-  const varied = compare?.vary.map(({ path }) => path);
+  const varied = compare && axesOf(compare).map(({ path }) => path);
   const rare = printRareEvents(rareEvents);
   const checks = printVerify(verify);
   const observation = monitoring === undefined ? mapping() : printMonitoring(monitoring, scenario.objective?.share);

@@ -1,0 +1,69 @@
+/** Finds the columns of a tipping map on worker threads, and writes the map's files. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { TippingColumn, TippingMap } from '../../compare/tipping-map.ts';
+import { writeFileWhole } from '../../node/write-file.ts';
+import { type ChartFormat, writeCharts } from '../../node/write-report.ts';
+import { renderTippingPage, tippingCharts, tippingToCsv } from '../../report/comparison/tipping-report.ts';
+import type { TippingSpec } from '../../scenario/compare-spec.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { runOnWorkers } from '../threads/run-on-workers.ts';
+import type { TippingTask } from './tipping-worker.ts';
+
+export interface TippingOptions extends Pick<TippingSpec, 'start' | 'lengths'> {
+  /** By column, and within it by length of the trigger. */
+  readonly scenarios: readonly Scenario[];
+  readonly seeds: readonly number[];
+  readonly jobs: number;
+  readonly plugins: readonly string[];
+  readonly signal: AbortSignal;
+  readonly onColumn: (finished: number, of: number) => void;
+}
+
+/** Undefined if it was interrupted. */
+export async function findColumns(options: TippingOptions): Promise<TippingColumn[] | undefined> {
+  const { scenarios, seeds, start, lengths, jobs, plugins, signal } = options;
+  const count = scenarios.length / lengths.length;
+  const columns: TippingColumn[] = [];
+  let [dealt, finished] = [0, 0];
+  await runOnWorkers<number, TippingTask, TippingColumn>({
+    ...{ module: new URL('./tipping-worker.js', import.meta.url), threads: Math.min(jobs, count), plugins, signal },
+    next: () => (dealt < count ? dealt++ : undefined),
+    nameOf: (column) => `column ${column + 1} of the map`,
+    taskOf: (column) => ({
+      seeds,
+      start,
+      lengths,
+      scenarios: scenarios.slice(column * lengths.length, (column + 1) * lengths.length),
+    }),
+    onAnswer(column, answer) {
+      columns[column] = answer;
+      options.onColumn(++finished, count);
+    },
+    onTick() {},
+  });
+  return finished === count ? columns : undefined;
+}
+
+export const tippingToJson = (map: TippingMap): string => `${JSON.stringify(map, null, 2)}\n`;
+
+/** Returns the path of what to look at. */
+export async function writeTippingMap(
+  folder: string,
+  map: TippingMap,
+  {
+    page,
+    formats,
+    command,
+  }: { readonly page: boolean; readonly formats: readonly ChartFormat[]; readonly command: string },
+): Promise<string> {
+  // Files of an earlier call would show other values.
+  for (const name of ['charts', 'index.html']) rmSync(join(folder, name), { recursive: true, force: true });
+  writeFileWhole(join(folder, 'tipping.json'), tippingToJson(map));
+  writeFileWhole(join(folder, 'tipping.csv'), tippingToCsv(map));
+  await writeCharts(join(folder, 'charts'), tippingCharts(map), [
+    ...new Set([...(page ? (['svg', 'spec'] as const) : []), ...formats]),
+  ]);
+  if (page) writeFileWhole(join(folder, 'index.html'), await renderTippingPage(map, command));
+  return join(folder, page ? 'index.html' : 'tipping.json');
+}

@@ -1,0 +1,39 @@
+/** A worker thread of a tipping map. Each task is one column, since each step of its bisection depends on the one before. */
+import { bisectColumn, type TippingColumn } from '../../compare/tipping-map.ts';
+import { watchRecovery } from '../../measure/recovery-time.ts';
+import { ensureRoomOffHeap } from '../../node/memory.ts';
+import type { TippingSpec } from '../../scenario/compare-spec.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { runScenario } from '../../simulation/run-scenario.ts';
+import { serveTasks, type TaskWatch } from '../threads/serve-tasks.ts';
+
+export interface TippingTask extends Pick<TippingSpec, 'start' | 'lengths'> {
+  /** By length of the trigger. */
+  readonly scenarios: readonly Scenario[];
+  readonly seeds: readonly number[];
+}
+
+/** undefined when the task was stopped before its end. */
+serveTasks(({ scenarios, seeds, start, lengths }: TippingTask, watch: TaskWatch): TippingColumn | undefined => {
+  let violatingRuns = 0;
+  const recoveryOf = (index: number, seed: number): number => {
+    const scenario = scenarios[index];
+    const probesToo = scenario.clients.every(({ kind }) => kind === 'probe');
+    let recovery = (): number => 0;
+    if (watch.stopped()) return 0;
+    const result = runScenario(scenario, seed, {
+      skip: false,
+      watch(trace) {
+        recovery = watchRecovery(trace, start + lengths[index], scenario.duration, probesToo);
+      },
+      onProgress() {
+        ensureRoomOffHeap();
+        return !watch.stopped();
+      },
+    });
+    if (result !== undefined && result.violations.length > 0) violatingRuns++;
+    return recovery();
+  };
+  const column = bisectColumn(lengths, (index) => seeds.map((seed) => recoveryOf(index, seed)));
+  return watch.stopped() ? undefined : { ...column, violatingRuns };
+});
