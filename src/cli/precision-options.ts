@@ -14,11 +14,11 @@ const USUAL_MAX_RUNS = 1000;
 export const PRECISION_OPTIONS = {
   precision: {
     string: true,
-    describe: 'Add runs until the number of nines is known to within this margin, such as 0.1',
+    describe: 'Add runs until the number of nines is known to within this margin, such as 0.1 [0.1 by incidents]',
   },
   'max-runs': {
     string: true,
-    describe: `Maximum number of runs for --precision; exit code 3 if they are not enough [${USUAL_MAX_RUNS}]`,
+    describe: `Maximum number of runs or samples for --precision; exit code 3 if they are not enough [${USUAL_MAX_RUNS}]`,
   },
 } as const;
 
@@ -28,15 +28,11 @@ export function readPrecision(
   runs: number | undefined,
   conflicts: Readonly<Record<string, boolean>>,
 ): PrecisionGoal | undefined {
-  const text = last(args.precision);
+  const wanted = readMargin(args);
   const limit = wholeNumber('max-runs', last(args.maxRuns), 2, RUNS_MAX);
-  if (text === undefined) {
+  if (wanted === undefined) {
     if (limit !== undefined) throw new UsageError('--max-runs requires --precision');
     return undefined;
-  }
-  const wanted = /^(\d+\.?\d*|\.\d+)(e-?\d+)?$/.test(text) ? Number(text) : 0;
-  if (!(wanted > 0 && wanted < Infinity)) {
-    throw new UsageError(`--precision takes a positive number of nines, such as 0.1, not "${text}"`);
   }
   const [conflict] = Object.keys(conflicts).filter((option) => conflicts[option]);
   if (conflict !== undefined) {
@@ -51,6 +47,17 @@ export function readPrecision(
     );
   }
   return { wanted, maxRuns };
+}
+
+/** In nines. */
+export function readMargin(args: PrecisionArguments): number | undefined {
+  const text = last(args.precision);
+  if (text === undefined) return undefined;
+  const wanted = /^(\d+\.?\d*|\.\d+)(e-?\d+)?$/.test(text) ? Number(text) : 0;
+  if (!(wanted > 0 && wanted < Infinity)) {
+    throw new UsageError(`--precision takes a positive number of nines, such as 0.1, not "${text}"`);
+  }
+  return wanted;
 }
 
 export function sayLook(runs: number, achieved: number | null, next: number): string {

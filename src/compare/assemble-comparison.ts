@@ -3,6 +3,7 @@
 import { confidenceInterval } from '../core/statistics/confidence-interval.ts';
 import { toSeconds } from '../core/time.ts';
 import { isZeroIfAbsent } from '../measure/causes/cause-metrics.ts';
+import type { ChosenMethod } from '../measure/estimate-result.ts';
 import type { RunSampling } from '../measure/fast-forward/sampling-error.ts';
 import type { IncidentSizes } from '../measure/intervals/run-losses.ts';
 import { findMetric } from '../measure/metric-families.ts';
@@ -10,7 +11,7 @@ import { metricInfo } from '../measure/metric-info.ts';
 import type { CompareAxis, CompareChange } from '../scenario/compare-spec.ts';
 import type { Expectation, Scenario } from '../scenario/scenario.ts';
 import { isScripted } from '../simulation/fault-schedule/interval-context.ts';
-import { availabilitiesOf, stepOf, withEstimate } from './availability-intervals.ts';
+import { availabilitiesOf, type EstimateOfMetric, stepOf, withEstimate } from './availability-intervals.ts';
 import { describeAxes } from './axes.ts';
 import type { Comparison, Interval, MetricInfo, UntilOutcome } from './comparison.ts';
 import { gridOf } from './grid.ts';
@@ -46,6 +47,9 @@ export interface ComparisonContext {
   readonly expect?: readonly Expectation[];
   /** By variant. The intervals of availability use their fault schedules. */
   readonly scenarios?: readonly Scenario[];
+  /** By variant, in a comparison by incidents. Absent: they follow from the runs. */
+  readonly availabilities?: readonly EstimateOfMetric[];
+  readonly method?: ChosenMethod;
   readonly interrupted: boolean;
   readonly until?: Pick<UntilOutcome, 'metric' | 'halfWidth' | 'most'>;
 }
@@ -83,12 +87,14 @@ function compareVariants(runs: readonly ComparedRun[], context: ComparisonContex
   );
   const values = table.map((row) => row.map((run) => metrics.map(({ name }) => figure(run, name))));
   const byMetric = metrics.map((_, metric) => values.map((row) => row.map((figures) => figures[metric])));
-  const estimates = table.map((row, variant) =>
-    availabilitiesOf(
-      scenarios?.[variant],
-      row.filter((run) => run !== undefined),
-    ),
-  );
+  const estimates =
+    context.availabilities ??
+    table.map((row, variant) =>
+      availabilitiesOf(
+        scenarios?.[variant],
+        row.filter((run) => run !== undefined),
+      ),
+    );
   const unbounded = byMetric.map((rows, metric) =>
     rows.map((row, variant) => {
       const { name } = metrics[metric];
@@ -106,6 +112,7 @@ function compareVariants(runs: readonly ComparedRun[], context: ComparisonContex
     scenario: scenarios === undefined ? scenario : { ...scenario, ...commonTo(scenarios) },
     text,
     interrupted,
+    ...(context.method && { method: context.method }),
     seeds,
     axes: described,
     variants: points.map((at, variant) => ({

@@ -2,6 +2,7 @@
  * What `fivenines compare` yields: variants of one scenario over the same seeds, arrivals and faults, and which of their
  * differences are real. Plain data: the contents of comparison.json. Units of metrics are those of result.json.
  */
+import type { ChosenMethod } from '../measure/estimate-result.ts';
 import type { MetricMeaning } from '../measure/metric-meaning.ts';
 import type { AvailabilityEstimate, ScenarioText } from '../measure/result.ts';
 
@@ -21,6 +22,9 @@ export interface Comparison {
   /** What to look at, what one should see, and the literature: as the file's `compare:` says. */
   readonly text: string;
   readonly interrupted: boolean;
+  /** As in a result. */
+  readonly method?: ChosenMethod;
+  /** In a comparison by incidents they number groups of samples, and `values` are pseudo-values: see `estimated-runs.ts`. */
   readonly seeds: readonly number[];
   readonly axes: readonly Axis[];
   /** One for every combination of the axes' values, the last axis varying fastest. */

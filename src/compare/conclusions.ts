@@ -84,7 +84,7 @@ export function drawConclusion(comparison: Comparison, metric: number): Conclusi
         order.some(({ variant, places }) => on(variant) === unbeaten[0] && places?.[1] === 1),
       ),
     clear: !ranked || rankings.every(isInOrder),
-    more: moreSeeds(largest(amongBest), open.length),
+    more: comparison.method?.name === 'incidents' ? undefined : moreSeeds(largest(amongBest), open.length),
   };
 }
 

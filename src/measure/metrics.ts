@@ -9,6 +9,7 @@
 import { alertMetrics } from './alerts/alert-metrics.ts';
 import { causeMetrics, isZeroIfAbsent } from './causes/cause-metrics.ts';
 import { CHANGE_METRICS } from './changes/change-metrics.ts';
+import { isEstimated } from './estimate-result.ts';
 import { CAUSES } from './incidents/causes.ts';
 import { measurementsOf } from './metric-families.ts';
 import { valuesOf } from './metric-family.ts';
@@ -78,7 +79,7 @@ export function metricsOf(summary: Summary): ReadonlyMap<string, number> {
   for (const [name, value] of Object.entries({ incidents, violations, virtualSeconds, skippedSeconds })) {
     metrics.set(name, value);
   }
-  return metrics;
+  return summary.estimate === undefined ? metrics : new Map([...metrics].filter(([name]) => isEstimated(name)));
 }
 
 function addAll(metrics: Map<string, number>, prefix: string, values: Readonly<Record<string, number>>): void {

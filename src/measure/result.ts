@@ -18,6 +18,7 @@ import type {
 import type { CauseTables, LostRequestCount, RunSystem, SystemSummary } from './causes/attribution.ts';
 import type { ChangeSummary, RunChange } from './changes/change-result.ts';
 import type { DetectionSummary, RunDetection } from './detection/detection-result.ts';
+import type { ChosenMethod, IncidentEstimate } from './estimate-result.ts';
 import type { FastForwardSummary, RunFastForward } from './fast-forward/fast-forward-result.ts';
 import type { Failover, Incident } from './incidents/incident-result.ts';
 import type { MetricFamily } from './metric-family.ts';
@@ -32,6 +33,7 @@ import type { Timeline } from './timeline-result.ts';
 export type * from './alerts/alert-result.ts';
 export type * from './availability/availability-result.ts';
 export type * from './changes/change-result.ts';
+export type * from './estimate-result.ts';
 export type * from './incidents/incident-result.ts';
 export type * from './repair/repair-result.ts';
 export type * from './statistics-result.ts';
@@ -203,6 +205,8 @@ export interface Summary {
   readonly changes?: Readonly<Record<string, ChangeSummary>>;
   /** Present only with rare-event estimation. */
   readonly rareEvents?: RareEventsSummary;
+  /** Present if the summary is an estimate by incidents. Its counts and sums are then expected values. */
+  readonly estimate?: IncidentEstimate;
 }
 
 export interface ExpectationOutcome {
@@ -255,6 +259,9 @@ export interface Result {
   };
   /** True when the user stopped it before all runs were done. */
   readonly interrupted: boolean;
+  /** Present if the scenario is long enough for a choice, or if a method was asked for. Absent: sequential runs. */
+  readonly method?: ChosenMethod;
+  /** Empty in an estimate by incidents, which makes no run of the whole scenario. */
   readonly runs: readonly {
     readonly seed: number;
     readonly fingerprint: string;

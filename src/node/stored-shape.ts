@@ -59,7 +59,6 @@ const RESULT = record({
   interrupted: flag,
   runs: list(
     record({ seed: number, fingerprint: text, virtualSeconds: number, events: number, incidents: list(object) }),
-    'some',
   ),
   summary: record({
     ...{ availability: object, failover: object, latency: object, load: object, errors: object },
@@ -72,6 +71,8 @@ const RESULT = record({
 export function resultDamage(stored: unknown): string | undefined {
   const damage = RESULT(stored, '');
   if (damage !== undefined) return damage;
+  const { runs, summary } = stored as Result;
+  if (runs.length === 0 && summary.estimate === undefined) return 'runs is empty';
   try {
     return first(metricsOf((stored as Result).summary), ([name, value]) =>
       typeof value === 'number' && !Number.isNaN(value) ? undefined : `the metric ${name} is not a number`,

@@ -1,5 +1,7 @@
 /** The sentences that explain why an availability has no confidence interval. */
 
+import { nines as ninesOf } from '../core/statistics/nines.ts';
+import type { IncidentEstimate } from '../measure/estimate-result.ts';
 import { INCIDENTS_MIN } from '../measure/intervals/observed-interval.ts';
 import type { AvailabilityEstimate, PrecisionOutcome, Result, Summary, UnvisitedState } from '../measure/result.ts';
 import { extrapolationSentences } from './fast-forward-messages.ts';
@@ -59,8 +61,27 @@ export const intervalNotes = ({ summary, precision, runs }: Result): IntervalNot
   ...(summary.fastForward === undefined ? [] : [extrapolationSentences(summary).join(' ')])
     .filter((text) => text !== '')
     .map((text) => ({ text, isWarning: false })),
-  ...(precision === undefined ? [] : [precisionNote(precision, runs.length)]),
+  ...(summary.estimate
+    ? estimateNotes(summary, summary.estimate)
+    : precision === undefined
+      ? []
+      : [precisionNote(precision, runs.length)]),
 ];
+
+/** The number of nines, and whether the interval decides the nearest whole number. */
+function estimateNotes({ availability }: Summary, { measure, precision }: IncidentEstimate): IntervalNote[] {
+  const { wanted, achieved } = precision;
+  const { nines = null, ci95 = null } = availability[measure] ?? {};
+  if (nines === null || ci95 === null) return [];
+  const isShort = achieved === null || achieved > wanted;
+  const whole = Math.max(1, Math.round(nines));
+  const [low, high] = ci95.map(ninesOf);
+  const verdict = low >= whole ? 'reaches' : high < whole ? 'does not reach' : 'may or may not reach';
+  const margin = achieved === null ? ', with no upper bound' : ` ± ${achieved.toFixed(2)}`;
+  const advice = isShort ? ` The samples did not reach ±${wanted}; --precision and --max-runs allow more.` : '';
+  const text = `On average the system ${verdict} ${countOf(whole, 'nine')}: it has ${nines.toFixed(2)}${margin}.${advice}`;
+  return [{ text, isWarning: isShort }];
+}
 
 function precisionNote({ wanted, achieved, reached, maxRuns }: PrecisionOutcome, runs: number): IntervalNote {
   const state = achieved === null ? 'is not bounded' : `is known to ±${Number(achieved.toPrecision(2))}`;

@@ -9,7 +9,13 @@ import { formatCount, formatSeconds } from './format.ts';
 
 /** One sentence on how much simulated time a result covers, and how much of it was skipped. */
 export function coverageSentence(result: Result): string {
-  const { virtualSeconds, skippedSeconds, fastForward } = result.summary;
+  const { virtualSeconds, skippedSeconds, fastForward, estimate } = result.summary;
+  const because = result.method ? `, because ${result.method.reason}` : '';
+  if (estimate !== undefined) {
+    const { samples, classes, events } = estimate;
+    const made = `${formatCount(samples)} short runs of ${classes.length} classes, ${formatCount(events)} events`;
+    return `Estimated by incidents${because}: ${made}. Counts and sums are those expected in ${formatSeconds(virtualSeconds)}.`;
+  }
   const runs = result.runs.length;
   const events = result.runs.reduce((sum, run) => sum + run.events, 0);
   const each = result.scenario.durationSeconds;
@@ -29,7 +35,7 @@ export function coverageSentence(result: Result): string {
     runs === 1
       ? ''
       : ' Requests, incidents, downtime and the samples behind percentiles are totals of all runs; other values are means per run.';
-  return `${covered}; ${passed}; ${formatCount(events)} events.${stopped}${totals}`;
+  return `${covered}; ${passed}; ${formatCount(events)} events.${stopped}${totals}${because && ` The runs are sequential${because}.`}`;
 }
 
 const MAX_ZONES = 3;

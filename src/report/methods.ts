@@ -16,6 +16,15 @@ interface TimeSpent {
 
 export function resultMethods(result: Result): string {
   const { scenario, runs, summary, precision } = result;
+  if (summary.estimate !== undefined) {
+    const { samples, classes } = summary.estimate;
+    return paragraph(
+      provenance(result),
+      `We estimated the means over ${formatSeconds(scenario.durationSeconds)} from ${count(samples, 'short run')} of the steady state and of ${classes.length} classes of incidents.`,
+      BY_INCIDENTS,
+      'Intervals are Student’s t intervals at 95 % for the logarithm of the loss, with Satterthwaite’s degrees of freedom.',
+    );
+  }
   const hasAvailability = Object.keys(summary.availability).length > 0;
   const isWithheld = Object.values(summary.availability).some(({ ci95 }) => ci95 === null);
   const { virtualSeconds: total, skippedSeconds: skipped, fastForward } = summary;
@@ -55,6 +64,14 @@ export function comparisonMethods(comparison: Comparison): string {
     changes === undefined
       ? `${variants.length} variants, every combination of ${inSeries(varied)}`
       : `the baseline and ${count(variants.length - 1, 'change')}`;
+  if (comparison.method?.name === 'incidents') {
+    return paragraph(
+      provenance(comparison),
+      `We compared ${design}, from short runs of the same incidents in every variant.`,
+      BY_INCIDENTS,
+      `Differences were tested by a paired t-test over ${seeds.length} groups of samples at level 0.05, with Holm’s correction for each metric.`,
+    );
+  }
   const has = (prefix: string): boolean => metrics.some(({ name }) => name.startsWith(prefix));
   return paragraph(
     provenance(comparison),
@@ -78,6 +95,8 @@ export function comparisonMethods(comparison: Comparison): string {
   );
 }
 
+const BY_INCIDENTS =
+  'Each class was weighted by its expected number of incidents (stratified sampling with Neyman allocation), and steady periods within a run were extrapolated.';
 const ONE_RUN = 'A single run gives no confidence intervals.';
 
 const paragraph = (...sentences: readonly (string | false | undefined)[]): string =>

@@ -24,8 +24,18 @@ export interface FailureModel<Spec> {
   outages?(spec: Spec): OutageRates | undefined;
   /** The service with these occurrences in place of its `changes` and `outages`. Required with either. */
   only?(spec: Spec, occurrences: readonly PlannedOccurrence[]): Spec;
+  /** Absent: a scenario that has it is sampled with its whole load. */
+  readonly reduction?: LoadReduction<Spec>;
   /** Why a short run cannot stand for any moment of a long one, as a clause; undefined if it can. */
   historyDependence?(spec: Spec): string | undefined;
+}
+
+/** How a service that is far from saturation stands for itself under a part of its load. */
+export interface LoadReduction<Spec> {
+  /** The smallest share of the load at which it fails as it does under all of it. `isDisturbed`: the incident hits this service. */
+  leastShare(spec: Spec, isDisturbed: boolean): number;
+  /** The service with that share of its slots and queues. Absent: it has none that can fill up. */
+  reduce?(spec: Spec, share: number): Spec;
 }
 
 export interface NodeRole {

@@ -7,6 +7,9 @@ import { summarize } from '../measure/summarize.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { evaluateAvailability, evaluateExpectation, evaluateObjective, measureOfMetric } from './expectation.ts';
 import { intervalContext, isScripted } from './fault-schedule/interval-context.ts';
+import { describeEstimate } from './incidents/describe-estimate.ts';
+import type { Estimation } from './incidents/estimation.ts';
+import { outcomesOf, summarizeEstimate } from './incidents/summarize-estimate.ts';
 import { probeCoverage } from './probe-coverage.ts';
 
 export interface FinishedRun {
@@ -21,14 +24,27 @@ export function summarizeRuns(scenario: Scenario, finished: readonly FinishedRun
   return summarize(runs, intervalContext(scenario, summarizeRepairs(runs)?.timeToRepair.mean));
 }
 
+type ResultContext = Pick<Result, 'version' | 'engine' | 'interrupted'> &
+  Pick<ScenarioText, 'text' | 'overrides' | 'plugins'>;
+
 /** Requires at least one run. */
-export function assembleResult(
+export const assembleResult = (scenario: Scenario, finished: readonly FinishedRun[], context: ResultContext): Result =>
+  assemble(scenario, finished, summarizeRuns(scenario, finished), context);
+
+/** `precision`: the margin in nines that was wanted. */
+export function assembleEstimate(estimation: Estimation, precision: number, context: ResultContext): Result {
+  const summary = { ...summarizeEstimate(estimation), estimate: describeEstimate(estimation, precision) };
+  const violations = outcomesOf(estimation).flatMap((outcome) => outcome.violations);
+  return { ...assemble(estimation.scenario, [], summary, context), violations };
+}
+
+function assemble(
   scenario: Scenario,
   finished: readonly FinishedRun[],
-  context: Pick<Result, 'version' | 'engine' | 'interrupted'> & Pick<ScenarioText, 'text' | 'overrides' | 'plugins'>,
+  summary: Summary,
+  context: ResultContext,
 ): Result {
   const runs = finished.map(({ result }) => result);
-  const summary = summarizeRuns(scenario, finished);
   const metricFamilies = storedFamilies(summary);
   const probes = probeCoverage(scenario);
   return {

@@ -30,6 +30,11 @@ export interface RunOptions {
   readonly skip?: boolean;
   /** Overrides the scenario's `fastForward`. It has no effect without `skip`. */
   readonly fastForward?: Scenario['fastForward'];
+  /**
+   * The requests that a fast-forward samples of each regime and load. A few are enough where many runs are averaged. Default: as many
+   * as make this one run precise.
+   */
+  readonly sampleRequests?: number;
   /** Keep the timeline of this run for the charts. */
   readonly timeline?: boolean;
   /** Further observers; they cannot change the run. */
@@ -66,7 +71,7 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   const steady = skips ? watchSteadyStateLatencies(simulation.trace) : undefined;
   if (steady && simulation.channels) simulation.channels.onFirstHandshake = steady.interrupt;
   const observed = observeSimulation(simulation, { timeline: options.timeline ?? false, steady });
-  const forward = extrapolates ? new FastForward(simulation, onSlowRun) : undefined;
+  const forward = extrapolates ? new FastForward(simulation, onSlowRun, options.sampleRequests) : undefined;
 
   const limited = limitEvents(simulation);
   limited.run(start);

@@ -111,14 +111,21 @@ export interface Simulator extends Build {
  * files and options were written that made them. 16 hex digits each.
  */
 export function scenarioKeys(scenarios: readonly Scenario[], simulator: Simulator): string[] {
-  const { version, engine, plugins, skip } = simulator;
-  const around = [version, engine, ...codeDigests(plugins), ...(skip ? [] : ['no-skip'])];
+  const around = describeSimulator(simulator);
   return scenarios.map((scenario) => {
     // What is said about the runs, and how many there are, changes none of them.
     const { name, description, sha256, runs, seed, expect, compare, ...simulated } = scenario;
     return digestOf([around, simulated]);
   });
 }
+
+const describeSimulator = ({ version, engine, plugins, skip }: Simulator): unknown[] => [
+  ...[version, engine, ...codeDigests(plugins)],
+  ...(skip ? [] : ['no-skip']),
+];
+
+/** The key of work that is named by what it simulates. */
+export const simulatorKey = (simulator: Simulator): string => digestOf(describeSimulator(simulator));
 
 /** The same for the same plain data. 16 hex digits. */
 export const digestOf = (data: unknown): string =>

@@ -1,12 +1,15 @@
-/** A thread of `simulate-all.ts`: one run a task. */
+/** A thread of `simulate-all.ts`: one run a task. It also makes the samples of `estimate-all.ts`. */
+
 import { performance } from 'node:perf_hooks';
 import { ensureRoomOffHeap } from '../../node/memory.ts';
 import { openTraceFile, type TraceFile, type TraceOutcome, type TraceRequest } from '../../node/trace-file.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { FinishedRun } from '../../simulation/assemble-result.ts';
+import { runSample, type SampleTask } from '../../simulation/incidents/run-sample.ts';
 import { runScenario } from '../../simulation/run-scenario.ts';
 import { hashContents } from '../determinism/hash-contents.ts';
 import { serveTasks, type TaskWatch } from '../threads/serve-tasks.ts';
+import type { TimedSample } from './estimate-all.ts';
 import { sendSlowRunNotices } from './slow-run-notices.ts';
 
 export interface SimulateTask {
@@ -39,7 +42,18 @@ export interface WriteFailure {
   readonly unwritable: { readonly code: string; readonly message: string; readonly path: string };
 }
 
-serveTasks((task: SimulateTask, watch: TaskWatch): SimulateAnswer => {
+serveTasks((task: SimulateTask | { readonly sample: SampleTask }, watch: TaskWatch) =>
+  'sample' in task ? simulateSample(task.sample) : simulateRun(task, watch),
+);
+
+/** A sample is short, so it is never stopped: its thread is ended. */
+function simulateSample(task: SampleTask): TimedSample {
+  const begin = performance.now();
+  const outcome = runSample(task);
+  return { outcome, wallSeconds: (performance.now() - begin) / 1000 };
+}
+
+function simulateRun(task: SimulateTask, watch: TaskWatch): SimulateAnswer {
   if (watch.stopped()) return undefined;
   let trace: TraceFile | undefined;
   const begin = performance.now();
@@ -77,4 +91,4 @@ serveTasks((task: SimulateTask, watch: TaskWatch): SimulateAnswer => {
     if (task.trace === undefined || code === undefined || syscall === undefined) throw error;
     return { unwritable: { code, message, path: task.trace.file } };
   }
-});
+}

@@ -1,4 +1,5 @@
 /** `fivenines compare FILE`: variants of one scenario over the same seeds, and which of their differences are real. */
+
 import { join } from 'node:path';
 import type { CommandModule } from 'yargs';
 import type { RanComparison } from '../../campaigns/compare/run-comparison.ts';
@@ -9,6 +10,7 @@ import { comparisonToJson, valuesToCsv } from '../../report/comparison/compariso
 import { renderComparison } from '../../report/text/comparison.ts';
 import { commandLine } from '../command-line.ts';
 import { COMPARE_OPTIONS, type CompareArguments } from '../compare/compare-arguments.ts';
+import { estimateVariants } from '../compare/estimate-variants.ts';
 import { planComparison } from '../compare/plan-comparison.ts';
 import { runTipping } from '../compare/run-tipping.ts';
 import { type CompareCall, type RanVariants, runShard, runVariants } from '../compare/run-variants.ts';
@@ -64,15 +66,22 @@ async function compare(args: CompareArguments): Promise<void> {
     }
     if (plan.queue !== undefined) connection = await openQueue(plan.queue);
     process.exitCode =
-      plan.shard === undefined
-        ? await report(call, await runVariants(call, connection))
-        : await runShard(call, plan.shard);
+      plan.shard === undefined ? await compareHere(call, connection) : await runShard(call, plan.shard);
   } catch (error) {
     throw explainFailure(error, folder);
   } finally {
     release();
     connection?.close();
   }
+}
+
+async function compareHere(call: CompareCall, connection: QueueConnection | undefined): Promise<ExitCode> {
+  const { plan } = call;
+  if (plan.context.method?.name !== 'incidents') return report(call, await runVariants(call, connection));
+  const estimated = await estimateVariants(call);
+  if (estimated === undefined) return EXIT.interrupted;
+  if ('comparison' in estimated) return report(call, estimated);
+  return compareHere({ ...call, plan: { ...plan, context: { ...plan.context, method: estimated } } }, connection);
 }
 
 /** Writes the files and prints the result. */

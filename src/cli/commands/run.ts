@@ -1,4 +1,5 @@
 /** `fivenines run FILE…`: simulate, print the verdict, write the report. */
+
 import type { CommandModule } from 'yargs';
 import type { QueueConnection } from '../../campaigns/queue/connection.ts';
 import type { Result } from '../../measure/result.ts';
@@ -6,6 +7,7 @@ import { resultToJson } from '../../node/write-report.ts';
 import { EXIT, type ExitCode, explainFailure, interruptSignal } from '../exit.ts';
 import { holdFolders } from '../output-folders.ts';
 import { openQueue } from '../queueing.ts';
+import { estimateJob } from '../run/estimate-job.ts';
 import { makeRuns } from '../run/make-runs.ts';
 import { type Job, planJobs } from '../run/plan-jobs.ts';
 import { type JobOutcome, reportRuns } from '../run/report-runs.ts';
@@ -63,7 +65,9 @@ async function run(args: RunArguments): Promise<void> {
 
 async function runJob(job: Job, connection: QueueConnection | undefined): Promise<JobOutcome> {
   try {
-    return await reportRuns(job, await makeRuns(job, connection));
+    const estimated = job.method?.name === 'incidents' ? await estimateJob(job) : job.method;
+    if (estimated !== undefined && 'exit' in estimated) return estimated;
+    return await reportRuns({ ...job, method: estimated }, await makeRuns(job, connection));
   } catch (error) {
     throw explainFailure(error, job.args.report ? job.folder : undefined);
   }

@@ -1,12 +1,13 @@
 /** The command line of `fivenines compare`. */
 
 import { CHART_FORMATS } from '../../node/write-report.ts';
+import { METHOD_OPTION, type MethodArguments } from '../method-option.ts';
 import { FAST_FORWARD_OPTION, PAGE_OPTION, PLUGIN_OPTION, type PluginArguments } from '../options.ts';
 import { PLOT_OPTION } from '../plot-option.ts';
 import { QUEUE_OPTION, type QueueArguments } from '../queueing.ts';
 import { SHARD_OPTION, type ShardArguments } from '../sharding.ts';
 
-export interface CompareArguments extends PluginArguments, ShardArguments, QueueArguments {
+export interface CompareArguments extends MethodArguments, PluginArguments, ShardArguments, QueueArguments {
   file: string;
   vary: string[];
   /** Absent in the shards of earlier releases. */
@@ -17,6 +18,7 @@ export interface CompareArguments extends PluginArguments, ShardArguments, Queue
   runs?: string | string[];
   seed?: string | string[];
   until?: string | string[];
+  precision?: string | string[];
   maxRuns?: string | string[];
   jobs?: string | string[];
   set: string[];
@@ -64,6 +66,8 @@ export const COMPARE_OPTIONS = {
     string: true,
     describe: "Add seeds until every variant's 95 % interval is this narrow: 'availability.time ± 0.01%'",
   },
+  ...METHOD_OPTION,
+  precision: { string: true, describe: 'In a comparison by incidents: the margin of each variant in nines [0.1]' },
   'max-runs': { string: true, describe: `Seeds at which --until gives up [${USUAL_MAX_RUNS}]` },
   jobs: { string: true, describe: 'Number of worker threads; does not affect the result [all cores]' },
   set: {

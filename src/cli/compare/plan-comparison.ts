@@ -5,6 +5,7 @@ import { loadVariantsWith, overridesOfGrid, type Variants } from '../../campaign
 import type { Shard } from '../../campaigns/shards/shard.ts';
 import type { ComparisonContext } from '../../compare/assemble-comparison.ts';
 import { axisOfChanges, mergeChanges } from '../../compare/changes.ts';
+import { isComparedByIncidents } from '../../compare/estimated-runs.ts';
 import { gridSize, tooLarge } from '../../compare/grid.ts';
 import { messages } from '../../compare/messages.ts';
 import { checkMetrics, mergeAxes, parseUntil, parseVary } from '../../compare/parse-options.ts';
@@ -24,8 +25,10 @@ import type { Scenario } from '../../scenario/scenario.ts';
 import { currentBuild } from '../command-line.ts';
 import { UsageError } from '../exit.ts';
 import { longRunNotice } from '../long-run-notice.ts';
+import { readMethod } from '../method-option.ts';
 import { choices, last, loadNamedPlugins, overridesOf, wholeNumber } from '../options.ts';
 import { readPlots } from '../plot-option.ts';
+import { readMargin } from '../precision-options.ts';
 import { readQueue } from '../queueing.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
 import { readShard } from '../sharding.ts';
@@ -43,6 +46,8 @@ export interface ComparisonPlan {
   readonly context: Omit<ComparisonContext, 'interrupted'>;
   /** The last two axes are its load and its trigger. */
   readonly tipping: TippingSpec | undefined;
+  /** The wanted margin in nines of a comparison by incidents. */
+  readonly precision: number | undefined;
   readonly jobs: number;
   readonly plugins: readonly string[];
   readonly out: string | undefined;
@@ -82,9 +87,29 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
   if (design.changes !== undefined && metrics.length > 0 && metricInfo(metrics[0]).better === 'neither') {
     throw new UsageError(messages.noDirection(metrics[0]));
   }
-  if (!args.force) checkEvents(variants.scenarios);
+  const method = readMethod(
+    args,
+    variants.scenarios,
+    {
+      ...{
+        '--runs': runs !== undefined,
+        until: until !== undefined,
+        tipping: spec?.tipping !== undefined,
+        '--no-skip': !args.skip,
+      },
+      ...{ '--shard': shard !== undefined || args.merging !== undefined, '--queue': queue !== undefined },
+    },
+    [...metrics, ...expect.map(({ metric }) => metric), ...plots.flat()].find(
+      (metric) => !isComparedByIncidents(metric),
+    ),
+  );
+  const isEstimated = method?.name === 'incidents';
+  const precision = readMargin(args);
+  if (precision !== undefined && !isEstimated)
+    throw new UsageError('--precision needs a comparison by incidents: add --method incidents, or use --until');
+  if (!args.force && !isEstimated) checkEvents(variants.scenarios);
   reportWarnings(variants.warnings);
-  const notice = args.merging === undefined ? longRunNotice(variants.scenarios, args.skip) : undefined;
+  const notice = args.merging === undefined && !isEstimated ? longRunNotice(variants.scenarios, args.skip) : undefined;
   if (notice !== undefined) process.stderr.write(`${notice}\n`);
 
   const scenario = {
@@ -93,7 +118,7 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
     plugins: usedPlugins(args.plugin),
   };
   const text = spec?.text ?? '';
-  const context = { ...currentBuild(), scenario, text, ...design, metrics, expect, ...(until && { until }) };
+  const context = { ...currentBuild(), scenario, text, ...design, metrics, expect, method, ...(until && { until }) };
   return {
     ...flags,
     scenarios: variants.scenarios,
@@ -103,6 +128,7 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
     plugins,
     shard,
     queue,
+    precision,
     tipping: spec?.tipping,
   };
 }

@@ -1,7 +1,9 @@
 /** Loads the plug-ins and scenario files of `fivenines run`, and makes one job of each file. */
+
 import { join } from 'node:path';
 import type { PrecisionGoal } from '../../campaigns/run/simulate-to-precision.ts';
 import type { Shard } from '../../campaigns/shards/shard.ts';
+import type { ChosenMethod } from '../../measure/estimate-result.ts';
 import { loadScenario } from '../../node/load-scenario.ts';
 import { usedPlugins } from '../../node/plugins/plugin-files.ts';
 import type { TraceRequest } from '../../node/trace-file.ts';
@@ -10,6 +12,7 @@ import type { ScenarioSource } from '../../scenario/files/scenario-source.ts';
 import type { Override } from '../../scenario/parse-scenario.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { UsageError } from '../exit.ts';
+import { asksForIncidents, readMethod } from '../method-option.ts';
 import { type choices, loadNamedPlugins } from '../options.ts';
 import { labelFiles } from '../output-folders.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
@@ -35,6 +38,7 @@ export interface Job {
   readonly signal: AbortSignal;
   readonly shard: Shard | undefined;
   readonly precision: PrecisionGoal | undefined;
+  readonly method: ChosenMethod | undefined;
 }
 
 /** Returns undefined if a file has problems, after reporting them. */
@@ -77,10 +81,20 @@ export async function planJobs(
     const usual = shardFolder(join('reports', label), shard);
     const folder = out === undefined ? usual : args.files.length > 1 ? join(out, label) : out;
     const values = options.overrides.map(([path, value]) => `${path}=${value}`);
+    const method = readMethod(args, [scenario], {
+      '--runs': runs !== undefined && !asksForIncidents(args),
+      '--max-runs': args.maxRuns !== undefined && !asksForIncidents(args),
+      '--no-skip': !args.skip,
+      '--trace': trace !== undefined,
+      '--timeline-seed': chosenSeed !== undefined,
+      '--verify-determinism': args.verifyDeterminism,
+      '--shard': shard !== undefined || args.merging !== undefined,
+      '--queue': request.queue !== undefined,
+    });
     return [
       {
         ...{ scenario, source, label, folder, timelineSeed, jobs, plugins, used, overrides, values },
-        ...{ trace, args, formats, signal, shard, precision },
+        ...{ trace, args, formats, signal, shard, precision, method },
       },
     ];
   });

@@ -4,7 +4,7 @@ import { formatDifference } from '../../campaigns/determinism/format-difference.
 import { addRareEvents } from '../../campaigns/run/add-rare-events.ts';
 import type { Simulated } from '../../campaigns/run/simulate-all.ts';
 import type { PreciseRuns } from '../../campaigns/run/simulate-to-precision.ts';
-import type { Result } from '../../measure/result.ts';
+import type { Result, RunResult } from '../../measure/result.ts';
 import type { Build } from '../../node/build.ts';
 import { type ReportOptions, writeReport } from '../../node/write-report.ts';
 import { renderSummary } from '../../report/text/summary.ts';
@@ -43,17 +43,12 @@ export async function reportRuns(job: Job, made: MadeRuns): Promise<JobOutcome> 
     return { exit: EXIT.interrupted };
   }
   const result = await resultOf(job, simulated, currentBuild());
-  if (!args.json)
-    process.stdout.write(renderSummary(result, { color: colorWanted(process.stdout), width: widthOf(process.stdout) }));
-  if (args.report) {
-    const report = await writeReport(
-      folder,
-      result,
-      runs.map((run) => run.result),
-      { command: args.merging?.command ?? commandLine(), formats: job.formats, page: args.page, play: playable(job) },
-    );
-    if (!args.json) process.stdout.write(`\nReport    ${report}\n`);
-  }
+  await showResult(
+    job,
+    result,
+    runs.map((run) => run.result),
+    playable(job),
+  );
   if (!args.json && determinism?.verdict === 'repeats') {
     process.stdout.write(
       `Repeated  ${determinism.runs} runs in other threads: same fingerprints, messages and results\n`,
@@ -76,9 +71,29 @@ export async function reportRuns(job: Job, made: MadeRuns): Promise<JobOutcome> 
     process.stderr.write(`interrupted: kept ${runs.length} of ${planned} runs${hint}\n`);
     return { result, exit: EXIT.interrupted };
   }
+  return { result, exit: exitOf(result) };
+}
+
+/** Prints the summary, and writes the report. */
+export async function showResult(
+  job: Job,
+  result: Result,
+  runs: readonly RunResult[],
+  play: ReportOptions['play'],
+): Promise<void> {
+  const { args, folder, formats } = job;
+  if (!args.json)
+    process.stdout.write(renderSummary(result, { color: colorWanted(process.stdout), width: widthOf(process.stdout) }));
+  if (!args.report) return;
+  const command = args.merging?.command ?? commandLine();
+  const report = await writeReport(folder, result, runs, { command, formats, page: args.page, play });
+  if (!args.json) process.stdout.write(`\nReport    ${report}\n`);
+}
+
+export function exitOf(result: Result): ExitCode {
   const verdict = verdictOf(result);
   const open = verdict === 'undecided' || undecidedHistories(result).length > 0;
-  return { result, exit: verdict === 'failed' ? EXIT.found : open ? EXIT.undecided : EXIT.ok };
+  return verdict === 'failed' ? EXIT.found : open ? EXIT.undecided : EXIT.ok;
 }
 
 /** The result of the runs, with a rare-event estimate if they missed a dominant outage state and one can be made cheaply. */
@@ -91,6 +106,7 @@ async function resultOf(job: Job, simulated: Simulated & Partial<PreciseRuns>, b
   const context = { ...build, interrupted, text: job.source.text, overrides, plugins: job.used };
   const assemble = (finished: readonly FinishedRun[]): Result => ({
     ...assembleResult({ ...scenario, runs: planned }, finished, context),
+    ...(job.method && { method: job.method }),
     ...(precision && { precision }),
   });
   const result = assemble(runs);

@@ -1,10 +1,12 @@
 /** The command line of `fivenines run`. */
+
 import { availableParallelism } from 'node:os';
 import { STANDARD_INPUT } from '../../node/input.ts';
 import { CHART_FORMATS } from '../../node/write-report.ts';
 import { CYCLES_MAX } from '../../scenario/format/rare-events-shape.ts';
 import { RUNS_MAX } from '../../scenario/format/scenario-shape.ts';
 import { UsageError } from '../exit.ts';
+import { METHOD_OPTION, type MethodArguments } from '../method-option.ts';
 import {
   choices,
   FAST_FORWARD_OPTION,
@@ -26,6 +28,7 @@ export interface RunArguments
     PluginArguments,
     ShardArguments,
     QueueArguments,
+    MethodArguments,
     PrecisionArguments {
   files: string[];
   runs?: string | string[];
@@ -57,6 +60,7 @@ export const RUN_OPTIONS = {
     describe:
       'Seed of the first run. Seeds are consecutive, so --seed 1 and --seed 2 share all runs but one [from the scenario]',
   },
+  ...METHOD_OPTION,
   ...PRECISION_OPTIONS,
   'rare-events': {
     string: true,

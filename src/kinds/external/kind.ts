@@ -36,6 +36,7 @@ export const externalKind: ServiceKind<ExternalSpec, Outages> = {
       availability: spec.availability === 0 ? 0 : 1,
       outages: occurrences.filter(({ id }) => id === spec.name).map(({ at, length }) => ({ at, length })),
     }),
+    reduction: { leastShare: () => 0 },
     historyDependence: ({ name, outages }) => (outages.length > 0 ? `${name} has outages at set times` : undefined),
   },
   nodes: () => [],

@@ -9,10 +9,17 @@ import { enoughRunning, needsOf } from './store-needs.ts';
 import type { ReplicatedStoreSpec } from './store-spec.ts';
 import { replicaNodes } from './store-spec.ts';
 
+/** A shorter queue would overflow by chance. */
+const QUEUE_MIN = 50;
+
 export const storeFailures: FailureModel<ReplicatedStoreSpec> = {
   needs: storeNeeds,
   redundancy: (spec, { topology }) => ({ nodes: spec.voters.length, isEnough: enoughRunning(spec, topology.nodes) }),
   roles: storeRoles,
+  reduction: {
+    leastShare: ({ queueLimit }) => QUEUE_MIN / queueLimit,
+    reduce: (spec, share) => ({ ...spec, queueLimit: Math.ceil(spec.queueLimit * share) }),
+  },
   historyDependence: ({ name, operations }) =>
     operations.length > 0 ? `${name} has admin operations at set times` : undefined,
 };

@@ -49,6 +49,8 @@ export interface ObjectiveSummary extends Omit<RunObjective, 'sampling'> {
   readonly runs: number;
   readonly runsMet: number;
   readonly worstBudgetUsed: number;
+  /** Present in an estimate by incidents. `runsMet` is then an expected value, and `worstBudgetUsed` a median. */
+  readonly isExpected?: true;
   /** Present if requests were skipped or extrapolated: the requests of all runs behind the estimate, and its 95 % range of `budgetUsed`. */
   readonly estimate?: { readonly sampled: number; readonly budgetUsed: readonly [low: number, high: number] };
 }

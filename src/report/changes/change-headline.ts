@@ -42,8 +42,8 @@ function noWinner(ranking: ChangeRanking): string {
     ranking.quantity === 'metric' ? ranking.metric : 'downtime'
   }`;
   if (first.gain === null || first.gain.mean <= 0) return begin;
-  const seeds = first.seedsNeeded === null ? 'more' : `about ${formatCount(first.seedsNeeded, ',')} more`;
-  return `${begin}; ${nameOf(first)} ${gainPhrase(ranking, first)} in these runs, which ${seeds} seeds could confirm`;
+  const more = first.seedsNeeded === null ? 'more runs' : `about ${formatCount(first.seedsNeeded, ',')} more seeds`;
+  return `${begin}; ${nameOf(first)} ${gainPhrase(ranking, first)} in these runs, which ${more} could confirm`;
 }
 
 /** Ends with a full stop. */

@@ -1,5 +1,5 @@
 /** The ranking of named changes in words, as the terminal, the page and the chart show it. */
-import type { ChangeRanking, Interval, RankedChange } from '../../compare/comparison.ts';
+import type { ChangeRanking, Comparison, Interval, RankedChange } from '../../compare/comparison.ts';
 import { formatCount, formatFigure, formatSpread } from '../format.ts';
 
 export type ChangeVerdict = 'better' | 'worse' | 'not significant' | 'no effect seen' | 'not measured';
@@ -76,7 +76,15 @@ export function baselineSentence(ranking: ChangeRanking): string {
   return `The baseline has ${has}${costs}.`;
 }
 
-export const METHOD_NOTE =
+export const methodNote = ({ method }: Pick<Comparison, 'method'>): string =>
+  method?.name === 'incidents' ? BY_INCIDENTS_NOTE : BY_SEEDS_NOTE;
+
+const BY_INCIDENTS_NOTE =
+  'Each change met the same incidents as the baseline, and differences are paired. The chance that even one change is falsely called ' +
+  'significant is at most 5 % (Holm); the intervals are not corrected. A smaller --precision shows smaller differences. Gains of several ' +
+  'changes do not add up. Cost counts machines only.';
+
+const BY_SEEDS_NOTE =
   'Each change ran alone with the seeds of the baseline, and differences are paired by seed. The chance that even one change ' +
   'is falsely called significant is at most 5 % (Holm); the intervals are not corrected. "+12 seeds" estimates how many more ' +
   'seeds would show a difference of that size. Gains of several changes do not add up. Cost counts machines only.';

@@ -13,7 +13,7 @@ import { renderFigure } from '../html/figure.ts';
 import { type Html, html, numbers, renderTable } from '../html/html.ts';
 import { PAGE_SCRIPT } from '../html/page-script.ts';
 import { PAGE_STYLE } from '../html/page-style.ts';
-import { baselineSentence, changeTable, METHOD_NOTE } from './change-rows.ts';
+import { baselineSentence, changeTable, methodNote } from './change-rows.ts';
 import { changesChart } from './changes-chart.ts';
 
 const STYLE = `
@@ -40,7 +40,7 @@ export async function renderChangesPage(
 <section class="first"><h2>Changes</h2>${figure.html}</section>
 <section><h2>Ranking</h2><p>${baselineSentence(ranking)}</p>
 ${renderTable([{ title: first }, ...numbers(...titles)], rows)}
-<p class="quiet">${METHOD_NOTE}</p></section>
+<p class="quiet">${methodNote(comparison)}</p></section>
 <section><h2>What each change sets</h2>${settingsList(ranking)}</section>
 ${textSection(comparison)}
 ${valuesSection(comparison, beside)}

@@ -41,7 +41,7 @@ export const availabilityChart: ChartMaker = (result, runs): Chart | undefined =
   const cap = finite.length === 0 ? 6 : Math.max(2, Math.ceil(Math.max(...finite)) + 1);
   const capped = (share: number): number => Math.min(cap, ninesOf(share));
 
-  const known = result.runs.length > 1;
+  const known = result.runs.length !== 1;
   const rows: Row[] = estimates.map(([measure, estimate]) => ({
     measure,
     kind: estimate.mean === 1 ? 'perfect' : 'estimate',
@@ -119,11 +119,13 @@ export const availabilityChart: ChartMaker = (result, runs): Chart | undefined =
   return {
     name: 'availability',
     title: 'Availability',
-    caption: known
-      ? `Each step to the right means a tenth of the downtime. The dot is the mean over the runs, the line its 95 % confidence interval (if the runs support one), and each tick one run. An arrow at the right edge means that these runs had no downtime, which does not show that there never is any.${runs.length > MAX_RUN_TICKS ? ` Ticks for the first ${MAX_RUN_TICKS} runs only.` : ''}`
-      : 'Each step to the right means a tenth of the downtime. A single run gives no confidence interval, so add ' +
-        'runs to see how precise the dot is. An arrow at the right edge means that this run had no downtime, which ' +
-        'does not show that there never is any.',
+    caption: result.summary.estimate
+      ? 'Each step to the right means a tenth of the downtime. The dot is the estimate, and the line its 95 % confidence interval.'
+      : known
+        ? `Each step to the right means a tenth of the downtime. The dot is the mean over the runs, the line its 95 % confidence interval (if the runs support one), and each tick one run. An arrow at the right edge means that these runs had no downtime, which does not show that there never is any.${runs.length > MAX_RUN_TICKS ? ` Ticks for the first ${MAX_RUN_TICKS} runs only.` : ''}`
+        : 'Each step to the right means a tenth of the downtime. A single run gives no confidence interval, so add ' +
+          'runs to see how precise the dot is. An arrow at the right edge means that this run had no downtime, which ' +
+          'does not show that there never is any.',
     columns: ['measure', 'kind', 'availability', 'low', 'high', 'nines', 'low_nines', 'high_nines', 'label'],
     rows,
     spec: {

@@ -5,7 +5,8 @@ import { formatFigure } from '../format.ts';
 import { type IntervalNote, withheldSentences } from '../interval-messages.ts';
 
 /** `4 variants, 3 seeds each`; after an interruption `4 variants, 2 to 3 seeds each`. */
-export function countVariants({ variants }: Pick<Comparison, 'variants'>): string {
+export function countVariants({ variants, method }: Pick<Comparison, 'variants' | 'method'>): string {
+  if (method?.name === 'incidents') return `${formatCount(variants.length)} variants`;
   const runs = variants.map((variant) => variant.runs);
   const [least, most] = [Math.min(...runs), Math.max(...runs)];
   const range = least === most ? formatCount(most) : `${formatCount(least)} to ${formatCount(most)}`;
@@ -13,14 +14,21 @@ export function countVariants({ variants }: Pick<Comparison, 'variants'>): strin
 }
 
 /** Explains how ranks and differences are determined, and their confidence. */
-export function judgedSentence({ metrics, seeds }: Pick<Comparison, 'metrics' | 'seeds'>): string {
+export function judgedSentence({ metrics, seeds, method }: Pick<Comparison, 'metrics' | 'seeds' | 'method'>): string {
   if (seeds.length < 2) return 'One seed cannot show which differences are real: use more with --runs.';
   const asked = metrics.filter((metric) => metric.asked).length;
   const together =
     asked > 1
       ? `, and for ${asked === 2 ? 'both' : `all ${asked}`} metrics together at most ${Math.min(100, 5 * asked)} %`
       : '';
-  return `Values are means per run. Differences are paired by seed (same arrivals, same faults). A rank such as 1–2 covers the variants that are not significantly different. For each metric, the chance of even one false positive is at most 5 % (Holm, over all pairs)${together}. “+12 seeds” estimates how many more seeds would show a real difference of this size.`;
+  const [pairing, more] =
+    method?.name === 'incidents'
+      ? ['sample (same incident, same moment)', 'A smaller --precision shows smaller differences.']
+      : [
+          'seed (same arrivals, same faults)',
+          '“+12 seeds” estimates how many more seeds would show a real difference of this size.',
+        ];
+  return `Values are means per run. Differences are paired by ${pairing}. A rank such as 1–2 covers the variants that are not significantly different. For each metric, the chance of even one false positive is at most 5 % (Holm, over all pairs)${together}. ${more}`;
 }
 
 /** From this difference on, the variant that answers the fewest requests may look fastest. */
@@ -66,7 +74,14 @@ function variantNames(variants: Comparison['variants'], some: readonly number[])
 export const answerNotes = (comparison: Comparison): IntervalNote[] => [
   ...withheldVariantNotes(comparison),
   ...extrapolatedAlertNotes(comparison),
+  ...methodNotes(comparison),
 ];
+
+function methodNotes({ method }: Comparison): IntervalNote[] {
+  if (method === undefined) return [];
+  const how = method.name === 'incidents' ? 'Estimated by incidents' : 'The runs are sequential';
+  return [{ text: `${how}, because ${method.reason}.`, isWarning: false }];
+}
 
 /** A comparison keeps only the metrics of its runs, so this cannot name the alerts. */
 function extrapolatedAlertNotes({ metrics, variants }: Comparison): IntervalNote[] {

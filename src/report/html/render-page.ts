@@ -11,6 +11,7 @@ import { probeSentences } from '../probe-messages.ts';
 import { alertsSection } from '../sections/alerts.ts';
 import { changesSection } from '../sections/changes.ts';
 import { declaredSections } from '../sections/declared.ts';
+import { classesSection, outlookSection, sensitivitySection } from '../sections/estimate.ts';
 import { objectiveSection } from '../sections/objective.ts';
 import { repairSection } from '../sections/repair.ts';
 import { timesSection } from '../sections/times.ts';
@@ -21,6 +22,7 @@ import { interpreterAsClassicScript, methodsSection, type PageAssets, playLink, 
 import { type Figure, renderFigure } from './figure.ts';
 import { renderHeader } from './header.ts';
 import { type Html, html, type Part, renderBlocks, trusted } from './html.ts';
+import { incidentClasses } from './incident-classes.ts';
 import { PAGE_SCRIPT } from './page-script.ts';
 import { PAGE_STYLE } from './page-style.ts';
 import {
@@ -54,6 +56,11 @@ function section(title: string, ...parts: readonly Part[]): Html | undefined {
 }
 
 function reproduction(result: Result, command: string | undefined): Html {
+  const { estimate } = result.summary;
+  if (estimate !== undefined) {
+    return html`<p>The same scenario file and seed give the same samples on any machine. Their fingerprint is
+<code>${estimate.fingerprint}</code>.</p><pre>${command ?? 'fivenines run <scenario file> --method incidents'}</pre>${scenarioText(result.scenario)}`;
+  }
   const first = result.runs[0]?.seed ?? 0;
   const line = command ?? `fivenines run <scenario file> --seed ${first} --runs ${result.runs.length}`;
   const seeds = html`<details${result.runs.length <= 10 ? trusted(' open') : ''}><summary>Seeds and fingerprints</summary>${seedsTable(result)}</details>`;
@@ -88,6 +95,9 @@ export async function renderPage(input: PageInput): Promise<string> {
       probeSentences(result).map((text) => html`<p>${text}</p>`),
       chart('availability', 'user-uptime'),
     ),
+    section(classesSection.heading, incidentClasses(result, input.command !== undefined)),
+    render(outlookSection),
+    render(sensitivitySection),
     render(objectiveSection),
     section(
       'Downtime',

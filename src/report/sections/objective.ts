@@ -4,6 +4,7 @@ import { formatShare } from '../../core/units/format-quantity.ts';
 import { isUndecided, type ObjectiveSummary } from '../../measure/objective/objective.ts';
 import { formatAvailability, formatCount, formatRate, formatSeconds } from '../format.ts';
 import { note, type ReportSection, type TableColumn, tableOf } from '../table.ts';
+import { formatChance } from './estimate.ts';
 
 const NEGLIGIBLE = 0.05;
 
@@ -49,14 +50,18 @@ function estimateSentence(objective: ObjectiveSummary, separator?: string): stri
   } = objective.estimate;
   const estimate = `The estimate rests on ${formatCount(sampled, separator)} simulated requests, which allow ${formatShare(low)} to ${formatShare(high)} of the budget.`;
   if (isUndecided(objective))
-    return [estimate, 'That leaves open whether the objective is met; use more runs, or --no-skip.'];
+    return [
+      estimate,
+      `That leaves open whether the objective is met; use ${objective.isExpected ? 'a smaller --precision' : 'more runs, or --no-skip'}.`,
+    ];
   return high - low < NEGLIGIBLE ? [] : [estimate];
 }
 
 function verdictSentence(objective: ObjectiveSummary, separator?: string): string {
   const { runs, runsMet, worstBudgetUsed, withinSeconds, unanswered, slow } = objective;
-  const verdict =
-    runs === 1
+  const verdict = objective.isExpected
+    ? `The chance that a run meets the objective is ${formatChance(runsMet / runs)}.`
+    : runs === 1
       ? `The objective was ${runsMet === 1 ? 'met' : 'missed'}.`
       : `The objective was met in ${runsMet} of ${runs} runs; the worst used ${formatShare(worstBudgetUsed)} of its budget. Requests are means per run.`;
   if (withinSeconds === undefined || unanswered + slow === 0) return verdict;

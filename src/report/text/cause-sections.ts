@@ -99,9 +99,11 @@ export function downtimeSection(result: Result, paint: Paint, width: number): Se
     ? downtimeRows(result, table)
     : downtime.map(({ cause, seconds, incidents }) => ({ name: plain(cause, 24), amount: seconds, incidents }));
   const notes = isTiered ? groupings(table) : table === undefined ? [] : [grouping('source', sourcesOf(table))];
+  // An estimate has its incidents in a table of their own.
+  const counts = summary.estimate === undefined;
   return [
-    ...shareTable(paint, ['Downtime', 'incidents', 'time', 'share'], rows, 'causes', (of) => [
-      formatCount(incidentCount(of), ' '),
+    ...shareTable(paint, ['Downtime', counts ? 'incidents' : '', 'time', 'share'], rows, 'causes', (of) => [
+      counts ? formatCount(incidentCount(of), ' ') : '',
       formatSeconds(amountOf(of)),
     ]),
     ...[...notes, downtimeSentence(summary)].flatMap((text) => note(text, paint, width)),

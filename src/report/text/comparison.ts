@@ -6,7 +6,7 @@
 import { questionAxis } from '../../compare/axes.ts';
 import type { ChangeRanking, Comparison, Interval, MetricInfo, Ranking } from '../../compare/comparison.ts';
 import { COST_METRIC } from '../../compare/rank-changes.ts';
-import { baselineSentence, changeTable, gainName, METHOD_NOTE } from '../changes/change-rows.ts';
+import { baselineSentence, changeTable, gainName, methodNote } from '../changes/change-rows.ts';
 import { answerSentence } from '../comparison/headline.ts';
 import {
   answeredSentence,
@@ -49,7 +49,7 @@ export function renderComparison(comparison: Comparison, { color, width }: Compa
       paint('dim', countVariants(comparison)),
     ],
   ];
-  if (changes !== undefined) sections.push(...changeSections(changes, paint, width));
+  if (changes !== undefined) sections.push(...changeSections(changes, methodNote(comparison), paint, width));
   const inChanges = changes === undefined ? [] : [changes.metric, COST_METRIC];
   const ranked = metrics.filter(({ name, asked }) => asked && !inChanges.includes(name));
   for (const info of ranked) sections.push(...metricSections(comparison, info, metrics.indexOf(info), paint));
@@ -74,12 +74,12 @@ export function renderComparison(comparison: Comparison, { color, width }: Compa
     .join('\n\n')}\n`;
 }
 
-function changeSections(ranking: ChangeRanking, paint: Paint, width: number): string[][] {
+function changeSections(ranking: ChangeRanking, note: string, paint: Paint, width: number): string[][] {
   const rows = changeTable(ranking).map(([name, ...cells]) => [`  ${plain(name, 32)}`, ...cells]);
   const [header, ...lines] = align(rows, ['left', 'right', 'right', 'left', 'left', 'right']);
   return [
     [paint('bold', `Changes by ${gainName(ranking)}`), paint('dim', header), ...lines],
-    wrap(`${baselineSentence(ranking)} ${METHOD_NOTE}`, width),
+    wrap(`${baselineSentence(ranking)} ${note}`, width),
   ];
 }
 

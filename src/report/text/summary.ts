@@ -23,6 +23,7 @@ import { probeSentences } from '../probe-messages.ts';
 import { alertsSection } from '../sections/alerts.ts';
 import { changesSection } from '../sections/changes.ts';
 import { declaredSections } from '../sections/declared.ts';
+import { classesSection, outlookSection, sensitivitySection } from '../sections/estimate.ts';
 import { objectiveSection } from '../sections/objective.ts';
 import { repairSection } from '../sections/repair.ts';
 import { timesSection } from '../sections/times.ts';
@@ -161,6 +162,7 @@ export function renderSummary(result: Result, options: SummaryOptions): string {
     ],
     ...typeset(repairSection),
     availabilitySection(result, paint, options.width),
+    ...[classesSection, outlookSection, sensitivitySection].flatMap(typeset),
     ...typeset(objectiveSection),
     servicesSection(result.summary, paint, options.width),
     downtimeSection(result, paint, options.width),

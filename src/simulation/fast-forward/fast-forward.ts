@@ -57,7 +57,7 @@ export class FastForward {
   private toldAt: Micros;
 
   /** Call before the warm-up is run. `onSlowRun` is called after every hour without extrapolation. */
-  constructor(simulation: Simulation, onSlowRun?: (notice: UnskippedTime) => void) {
+  constructor(simulation: Simulation, onSlowRun?: (notice: UnskippedTime) => void, sampleRequests?: number) {
     const { kernel, trace, scenario, seed, start } = simulation;
     const random = randomStream(seed, 'fast-forward');
     const offered = new ClientLoad(scenario);
@@ -79,7 +79,7 @@ export class FastForward {
     const store = new SampleStore();
     const { estimates } = traffic;
     const extras = new Oversampler({ simulation, participants, offered, counter, changes, estimates });
-    const sizes = new SampleAllowance(scenario.clients, traffic, extras, offered);
+    const sizes = new SampleAllowance(scenario.clients, traffic, extras, offered, sampleRequests);
     const shared = { participants, offered, store, changes, sizes, traffic, extras };
     this.simulation = simulation;
     this.parts = { ...shared, simulation, memory: callerMemory(scenario) };

@@ -58,8 +58,17 @@ export class SampleAllowance {
   private readonly ratio: number;
   /** By client: how many of its requests a sampled one may stand for. */
   private readonly ownRatios: readonly number[];
+  /** Present in a sample of an estimate by incidents: the requests of a sample, however many it stands for. */
+  readonly fixed: number | undefined;
 
-  constructor(clients: readonly ClientSpec[], traffic: ClientTraffic, extras: Oversampler, offered: ClientLoad) {
+  constructor(
+    clients: readonly ClientSpec[],
+    traffic: ClientTraffic,
+    extras: Oversampler,
+    offered: ClientLoad,
+    fixed?: number,
+  ) {
+    this.fixed = fixed;
     const requests = offered.total();
     this.clients = clients;
     this.traffic = traffic;
@@ -78,6 +87,7 @@ export class SampleAllowance {
   /** `least`: the fewest requests that the services want in a sample. */
   allowance(sample: RegimeSample, least: number): Allowance {
     if (this.clients.length === 0) return only(Number.POSITIVE_INFINITY);
+    if (this.fixed !== undefined) return this.fixedAllowance(sample, this.fixed);
     const { requests } = sample.clients;
     const correlation = correlationOf(sample);
     if (requests < Math.max(SAMPLE_MIN, least) * correlation || !this.traffic.covers(sample)) return only(0);
@@ -103,6 +113,27 @@ export class SampleAllowance {
       awaitsFailures: forFailures < usual * requests,
       ofSmallClients,
     };
+  }
+
+  /**
+   * The estimate stays unbiased with a small sample, and its error shows in the differences between runs. Where requests fail, and in
+   * large samples, small clients make extra requests until they have half as many as the sample.
+   */
+  private fixedAllowance(sample: RegimeSample, size: number): Allowance {
+    if (sample.clients.requests < size * correlationOf(sample) || !this.traffic.covers(sample)) return only(0);
+    const wantsExtras =
+      (sample.pilot.failures > 0 || size >= SAMPLE_MIN) &&
+      !isCollapsed(sample) &&
+      sample.besideExtras < SMALL.effort * size;
+    const lagging = [...this.clients.keys()].filter(
+      (client) =>
+        wantsExtras &&
+        2 * sample.outcomes.ended[client] < size &&
+        !this.traffic.isStoodInFor(sample, client) &&
+        this.extras.rateOf(client, sample) > 0,
+    );
+    const ofSmallClients = new Map(lagging.map((client) => [client, 0]));
+    return { ...only(Number.POSITIVE_INFINITY), ...(lagging.length > 0 && { requests: 0, ofSmallClients }) };
   }
 
   /** How many of the client's requests its own sampled ones may stand for. */

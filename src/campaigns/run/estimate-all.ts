@@ -1,0 +1,82 @@
+/**
+ * Makes the samples of an estimate by incidents on worker threads, which stay warm from round to round. A sample is known by a hash of
+ * what it simulates, so the journal serves any later command that needs it, and variants share the samples in which they do not differ.
+ */
+
+import { join } from 'node:path';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { type EstimateGoal, type Estimations, planEstimates } from '../../simulation/incidents/plan-estimates.ts';
+import type { SampleOutcome, SampleTask } from '../../simulation/incidents/run-sample.ts';
+import { digestOf, openFinishedRuns, type Simulator, simulatorKey } from '../journal/finished-runs.ts';
+import { openWorkerPool } from '../threads/worker-pool.ts';
+import { simulateModule } from './simulate-all.ts';
+
+export interface EstimateOptions extends Simulator {
+  readonly goal: EstimateGoal;
+  readonly jobs: number;
+  readonly signal: AbortSignal;
+  /** The folder of samples.jsonl, and whether to take up what it has. Absent: no journal. */
+  readonly journal?: { readonly folder: string; readonly resume: boolean };
+  /** Called when a round begins and after each sample, with the samples of all rounds so far. */
+  readonly onProgress?: (finished: number, planned: number) => void;
+}
+
+export interface EstimatedAll {
+  /** Undefined if the signal interrupted it. */
+  readonly estimations: Estimations | undefined;
+  readonly finished: number;
+  /** The samples that came from the journal. */
+  readonly resumed: number;
+}
+
+export interface TimedSample {
+  readonly outcome: SampleOutcome;
+  readonly wallSeconds: number;
+}
+
+export async function estimateAll(scenarios: readonly Scenario[], options: EstimateOptions): Promise<EstimatedAll> {
+  const { goal, jobs, plugins, signal, version, engine, onProgress } = options;
+  const key = simulatorKey(options);
+  const journal =
+    options.journal &&
+    openFinishedRuns<TimedSample & { readonly sample: string }>({
+      ...{ file: join(options.journal.folder, 'samples.jsonl'), resume: options.journal.resume, keys: [key] },
+      about: { fivenines: 'samples', version, engine },
+      nameOf: ({ sample }) => sample,
+    });
+  const pool = openWorkerPool<{ sample: SampleTask }, TimedSample>(simulateModule, { threads: jobs, plugins });
+  const outcomes = new Map<string, Promise<SampleOutcome>>();
+  let [finished, resumed] = [0, 0];
+  const simulate = async (task: SampleTask, sample: string): Promise<SampleOutcome> => {
+    const known = journal?.find(key, sample);
+    if (known !== undefined) resumed++;
+    const done = known ?? (await pool.run({ sample: task }, `the sample with seed ${task.scenario.seed}`).answer);
+    journal?.append(key, { ...done, sample });
+    onProgress?.(++finished, outcomes.size);
+    return done.outcome;
+  };
+  const outcomeOf = (task: SampleTask): Promise<SampleOutcome> => {
+    const sample = digestOf(task);
+    const outcome = outcomes.get(sample) ?? simulate(task, sample);
+    outcomes.set(sample, outcome);
+    return outcome;
+  };
+  const aborted = new Promise<undefined>((resolve) => {
+    if (signal.aborted) resolve(undefined);
+    signal.addEventListener('abort', () => resolve(undefined), { once: true });
+  });
+  try {
+    const plan = planEstimates(scenarios, goal);
+    let step = plan.next([]);
+    while (!step.done) {
+      const round = Promise.all(step.value.map(outcomeOf));
+      onProgress?.(finished, outcomes.size);
+      const answers = await Promise.race([aborted, round]);
+      if (answers === undefined) return { estimations: undefined, finished, resumed };
+      step = plan.next(answers);
+    }
+    return { estimations: step.value, finished, resumed };
+  } finally {
+    await pool.close();
+  }
+}

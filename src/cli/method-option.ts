@@ -1,0 +1,85 @@
+/** `--method`: the choice between sequential runs and an estimate by incidents, for `run` and `compare`. */
+
+import { type EstimatedAll, type EstimateOptions, estimateAll } from '../campaigns/run/estimate-all.ts';
+import type { ChosenMethod } from '../measure/result.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { chooseMethod, LONG_RUN, whyNoEstimate } from '../simulation/incidents/choose-method.ts';
+import { reasons } from '../simulation/incidents/messages.ts';
+import { UsageError } from './exit.ts';
+import { last } from './options.ts';
+import { createProgress } from './terminal.ts';
+
+export interface MethodArguments {
+  /** Absent in the shards of earlier releases. */
+  method?: string | string[];
+}
+
+export const METHOD_OPTION = {
+  method: {
+    string: true,
+    describe:
+      'sequential: simulate each run from start to end; incidents: simulate short incidents and weight them by their rates [auto]',
+  },
+} as const;
+
+export const asksForIncidents = (args: MethodArguments): boolean => last(args.method) === 'incidents';
+
+/**
+ * Undefined for short scenarios without the option, which have no choice worth a sentence. `wholeRuns`: the options that are about whole
+ * runs, each with whether it was given. `otherMetric`: one that is needed and cannot be estimated. Throws a UsageError if the method
+ * that was asked for is impossible.
+ */
+export function readMethod(
+  args: MethodArguments,
+  scenarios: readonly Scenario[],
+  wholeRuns: Readonly<Record<string, boolean>>,
+  otherMetric?: string,
+): ChosenMethod | undefined {
+  const asked = last(args.method) ?? 'auto';
+  if (!['auto', 'sequential', 'incidents'].includes(asked))
+    throw new UsageError(`--method takes auto, sequential or incidents, not "${asked}"`);
+  if (asked === 'sequential') return { name: asked, reason: reasons.asked };
+  const option = Object.keys(wholeRuns).find((name) => wholeRuns[name]);
+  const needsRuns = option ? `${option} is about whole runs` : otherMetric && reasons.metric(otherMetric);
+  if (asked === 'incidents') {
+    const obstacle = needsRuns ?? scenarios.map((each) => whyNoEstimate(each)).find(Boolean);
+    if (obstacle !== undefined) throw impossible(obstacle);
+    return { name: asked, reason: reasons.asked };
+  }
+  if (scenarios.every(({ duration }) => duration < LONG_RUN)) return undefined;
+  const chosen = scenarios.map(chooseMethod);
+  return (
+    chosen.find(({ name }) => name === 'sequential') ??
+    (needsRuns ? { name: 'sequential', reason: needsRuns } : chosen[0])
+  );
+}
+
+const impossible = (obstacle: string): UsageError =>
+  new UsageError(`--method incidents is impossible, because ${obstacle}. Use --method sequential`);
+
+/** Makes the samples with a progress line, and tells the user if they were interrupted or show that the method does not apply. */
+export async function estimateWithProgress(
+  label: string,
+  args: MethodArguments,
+  scenarios: readonly Scenario[],
+  options: EstimateOptions,
+): Promise<EstimatedAll['estimations']> {
+  let [progress, shown] = [createProgress(label, 0), 0];
+  const { estimations, finished, resumed } = await estimateAll(scenarios, {
+    ...options,
+    onProgress(done, planned) {
+      if (planned !== shown) [progress, shown] = [createProgress(`${label}, incidents`, planned), planned];
+      progress.update(done / planned, done);
+    },
+  }).finally(() => progress.end());
+  const say = (text: string): void => void process.stderr.write(`${label}: ${text}\n`);
+  if (resumed > 0) say(`reused ${resumed} finished samples`);
+  if (estimations === undefined)
+    say(
+      `interrupted after ${finished} samples${options.journal ? '; repeat the command with --resume to continue' : ''}`,
+    );
+  if (typeof estimations !== 'string') return estimations;
+  if (asksForIncidents(args)) throw impossible(estimations);
+  say(`continuing with sequential runs, because ${estimations}`);
+  return estimations;
+}

@@ -1,0 +1,37 @@
+/** Estimates one job of `fivenines run` by its incidents, and reports it. */
+
+import type { ChosenMethod, Result } from '../../measure/result.ts';
+import { writeIncidents } from '../../node/write-incidents.ts';
+import { assembleEstimate } from '../../simulation/assemble-result.ts';
+import { USUAL_GOAL } from '../../simulation/incidents/plan-estimates.ts';
+import { currentBuild } from '../command-line.ts';
+import { EXIT } from '../exit.ts';
+import { estimateWithProgress } from '../method-option.ts';
+import type { Job } from './plan-jobs.ts';
+import { exitOf, type JobOutcome, showResult } from './report-runs.ts';
+
+/** Returns the sequential method instead, if the samples show that an estimate would be wrong. */
+export async function estimateJob(job: Job): Promise<JobOutcome | ChosenMethod> {
+  const { scenario, args, folder, jobs, plugins, signal, method } = job;
+  const goal = job.precision ? { precision: job.precision.wanted, samplesMax: job.precision.maxRuns } : USUAL_GOAL;
+  const build = currentBuild();
+  const estimations = await estimateWithProgress(job.label, args, [scenario], {
+    ...{ ...build, goal, jobs, plugins, signal, skip: true },
+    ...(args.report && { journal: { folder, resume: args.resume } }),
+  });
+  if (estimations === undefined) return { exit: EXIT.interrupted };
+  if (typeof estimations === 'string') return { name: 'sequential', reason: estimations };
+  const [estimation] = estimations;
+  const context = { ...build, interrupted: false, text: job.source.text, overrides: job.values, plugins: job.used };
+  const achieved = estimation.precision();
+  const reached = achieved !== null && achieved <= goal.precision;
+  const estimated: Result = {
+    ...assembleEstimate(estimation, goal.precision, context),
+    method,
+    ...(job.precision && { precision: { wanted: goal.precision, achieved, reached, maxRuns: goal.samplesMax } }),
+  };
+  const options = { source: job.source, page: args.page && plugins.length === 0 };
+  const result = args.report ? await writeIncidents(folder, estimated, estimation, options) : estimated;
+  await showResult(job, result, [], undefined);
+  return { result, exit: exitOf(result) };
+}

@@ -1,0 +1,87 @@
+/**
+ * Turns the estimates by incidents of several variants into the values that a comparison tests. The samples are dealt into groups, and
+ * each group gives one pseudo-value: the estimate, plus the scaled deviations of the group's samples from their classes' means. The
+ * pseudo-values have the estimate as their mean, and their spread is its standard error. A sample is in the same group in every variant,
+ * so the groups pair the variants as seeds do.
+ */
+
+import { murmur3 } from '../core/hash.ts';
+import { downtimeSecondsPerYear } from '../core/statistics/nines.ts';
+import { YEAR } from '../core/time.ts';
+import { measureOfMetric } from '../simulation/expectation.ts';
+import type { Estimation } from '../simulation/incidents/estimation.ts';
+import { availabilityOf, outcomesOf } from '../simulation/incidents/summarize-estimate.ts';
+import { sumOf } from '../simulation/incidents/sums.ts';
+import type { ComparedRun } from './assemble-comparison.ts';
+import type { EstimateOfMetric } from './availability-intervals.ts';
+import type { Comparison } from './comparison.ts';
+
+const GROUPS = 10;
+
+const COMPARED =
+  /^(availability\.(time|requests)(\.(mean|nines|downtimeSecondsPerYear|ci95\.(lo|hi)))?|objective\.(attained|budgetUsed)|cost\.perYear|violations)$/;
+
+/** Whether a comparison by incidents has the metric. It must be linear in the samples. */
+export const isComparedByIncidents = (metric: string): boolean => COMPARED.test(metric);
+
+function pseudoValues(estimation: Estimation, amount: string): number[] {
+  const values = new Array<number>(GROUPS).fill(estimation.total(amount));
+  for (const stratum of estimation.strata) {
+    const n = stratum.samples.length;
+    const mean = estimation.mean(stratum, amount);
+    // A class with few samples is in only some groups, and its deviations lack the degree of freedom of its mean.
+    const correction = n < GROUPS ? Math.sqrt(((GROUPS - 1) / GROUPS) * (n / (n - 1))) : 1;
+    const first = murmur3(stratum.key) >>> 0;
+    estimation.values(stratum, amount).forEach((value, i) => {
+      values[(first + i) % GROUPS] += (GROUPS * correction * stratum.count * (value - mean)) / n;
+    });
+  }
+  return values;
+}
+
+/** The `seed` of each is the number of its group. */
+export function estimatedRuns(estimation: Estimation, variant: number): ComparedRun[] {
+  const { scenario, headline } = estimation;
+  const [down, lost, unanswered, slow, cost] = ['down', 'lost', 'unanswered', 'slow', 'cost'].map((amount) =>
+    pseudoValues(estimation, amount),
+  );
+  const [seconds, requests, counted] = [
+    estimation.whole('down'),
+    estimation.whole('lost'),
+    estimation.total('objective'),
+  ];
+  const violations = sumOf(outcomesOf(estimation), (outcome) => sumOf(outcome.violations, ({ count = 1 }) => count));
+  const availability = (name: string, share: number): Record<string, number> => ({
+    [`availability.${name}`]: share,
+    [`availability.${name}.downtimeSecondsPerYear`]: downtimeSecondsPerYear(share),
+  });
+  return Array.from({ length: GROUPS }, (_, group) => {
+    const bad = (unanswered[group] + slow[group]) / counted;
+    const objective = counted > 0 ? scenario.objective : undefined;
+    const metrics = {
+      ...(headline === 'down' && availability('time', 1 - down[group] / seconds)),
+      ...(requests > 0 && availability('requests', 1 - lost[group] / requests)),
+      'availability.requests.attempted': requests,
+      ...(objective && { 'objective.attained': 1 - bad, 'objective.budgetUsed': bad / (1 - objective.share) }),
+      'cost.perYear': (cost[group] * YEAR) / scenario.duration,
+      violations: violations / GROUPS,
+    };
+    return { variant, seed: group + 1, metrics };
+  });
+}
+
+/** The availabilities with the intervals that `run` reports. */
+export const estimatedAvailabilities =
+  (estimation: Estimation): EstimateOfMetric =>
+  (metric) => {
+    const measure = measureOfMetric(metric);
+    if (measure === 'time') return estimation.headline === 'down' ? availabilityOf(estimation, 'down') : undefined;
+    return measure === 'requests' ? availabilityOf(estimation, 'lost') : undefined;
+  };
+
+/** More seeds are not what narrows a comparison by incidents. */
+export const withoutSeedsNeeded = ({ rankings, changes, ...comparison }: Comparison): Comparison => ({
+  ...comparison,
+  rankings: rankings.map((each) => ({ ...each, pairs: each.pairs.map((pair) => ({ ...pair, seedsNeeded: null })) })),
+  ...(changes && { changes: { ...changes, ranked: changes.ranked.map((each) => ({ ...each, seedsNeeded: null })) } }),
+});

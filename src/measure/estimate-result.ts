@@ -1,0 +1,78 @@
+/** What an estimate by incidents adds to a result, and which metrics it has. */
+
+/** How a result was obtained, and why that method was used. */
+export interface ChosenMethod {
+  readonly name: 'sequential' | 'incidents';
+  /** A clause that follows "because". */
+  readonly reason: string;
+}
+
+export interface IncidentEstimate {
+  /** The availability whose loss `downtimeSecondsPerYear` means in the classes and the sensitivities. */
+  readonly measure: 'time' | 'requests';
+  /** The margin in nines that was wanted, and the one that was reached. Null: no loss was seen. */
+  readonly precision: { readonly wanted: number; readonly achieved: number | null };
+  /** The short runs behind the estimate, their events, and a hash of their fingerprints. */
+  readonly samples: number;
+  readonly events: number;
+  readonly fingerprint: string;
+  readonly steady: SteadyLoss;
+  /** The costliest first. With `steady`, they add up to the downtime. */
+  readonly classes: readonly IncidentClassSummary[];
+  /** What the overlaps that were too rare to be simulated could cost at most. It is part of the interval. */
+  readonly unsimulatedSecondsPerYear: number;
+  readonly outlook: readonly TargetOutlook[];
+  /** The largest effect first. */
+  readonly sensitivities: readonly Sensitivity[];
+  /** The sections of the summary that this method cannot estimate. They are absent or empty, and have no metrics. */
+  readonly leftOut: readonly { readonly metrics: string; readonly reason: string }[];
+}
+
+/** The loss while nothing is disturbed. */
+export interface SteadyLoss {
+  readonly downtimeSecondsPerYear: number;
+  /** The simulated requests behind it. Without a failure among them, a share of up to 3 / requests may be missing. */
+  readonly requests: number;
+}
+
+export interface IncidentClassSummary {
+  readonly name: string;
+  /** The number of disturbances at a time. The loss of an overlap is what it adds to the losses of its parts. */
+  readonly order: number;
+  readonly perYear: number;
+  /** The mean time from the start of an incident until its cause has ended. */
+  readonly lengthSeconds: number;
+  /** The mean downtime of one incident. */
+  readonly downSeconds: number;
+  readonly downtimeSecondsPerYear: number;
+  readonly standardErrorSecondsPerYear: number;
+  readonly share: number;
+  readonly samples: number;
+  /** Present if the samples had a part of the load: that share. */
+  readonly loadShare?: number;
+  /** Where the report has a typical incident, relative to its folder: a scenario file, and a page that plays it. */
+  readonly replay?: { readonly file: string; readonly page?: string };
+}
+
+export interface TargetOutlook {
+  /** `objective`: the share of good requests. */
+  readonly measure: 'time' | 'requests' | 'objective';
+  readonly target: number;
+  /** The chances that 30 days and that 365 days reach the target. */
+  readonly month: number;
+  readonly year: number;
+}
+
+export interface Sensitivity {
+  /** The fault, change or external service. */
+  readonly source: string;
+  readonly parameter: 'rate' | 'repair time';
+  /** The relative change of the downtime for a small relative change of the parameter. */
+  readonly elasticity: number;
+}
+
+const ESTIMATED =
+  /^(availability\.(time|requests)\b|objective\.|downtime\.|lostRequests\.|errors\b|latency\.(?!.*\.max$)|failover\.(?!(.*\.)?max$)|services\..*\.availability$|cost\.|incidents$|violations$|virtualSeconds$)/;
+
+/** Whether an estimate by incidents has the metric. Its counts and sums are expected values. */
+export const isEstimated = (metric: string): boolean => ESTIMATED.test(metric);

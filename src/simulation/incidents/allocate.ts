@@ -1,0 +1,122 @@
+/** Decides which classes get further samples. */
+
+import { ln } from '../../core/maths/ln.ts';
+import { hasLoadCycle } from './draw-sample.ts';
+import type { Estimation, Stratum } from './estimation.ts';
+import { type OverlapClass, overlapClasses } from './overlap-classes.ts';
+import { reducibleShare } from './reduce-load.ts';
+import type { SingleClass } from './single-classes.ts';
+import { meanOf, sumOf } from './sums.ts';
+
+/** The first samples of a class. Among `many` classes of one type, the others show how much a sample varies. */
+const PILOT = {
+  usual: 3,
+  amongMany: 1,
+  many: 6,
+  overlap: 2,
+  steady: 4,
+  steadyIfBusy: 2,
+  steadyInCycle: 8,
+  nearTimeout: 16,
+};
+/** A class grows by at most this factor in a round, since its variance was itself estimated. */
+const GROWTH_MAX = 3;
+/** The allocation aims at this share of the allowed variance, so that few rounds end just short of it. */
+const AIM = 0.85;
+/** The overlaps that are not simulated may cost this share of the estimate at worst, and this share of the wanted margin. */
+const UNSIMULATED = { ofEstimate: 0.04, ofMargin: 1 / 3 };
+/** Overlaps are added in rounds, since one of them may raise the estimate so far that the others do not matter. */
+const OVERLAPS = { inRound: 4, all: 48 };
+
+/** Whether a class gets a sample at the peak of the load. A periodic class never meets other loads than its own. */
+export const wantsPeak = ({ scenario }: Estimation, single: SingleClass | undefined): boolean =>
+  hasLoadCycle(scenario) && single?.times === undefined;
+
+/** The start of a sample alone then has many thousands of requests. */
+const isBusy = ({ scenario }: Estimation): boolean => reducibleShare(scenario) < 1;
+
+export function pilotSize(estimation: Estimation, { single, overlap }: Stratum): number {
+  if (overlap !== undefined) return PILOT.overlap;
+  if (single === undefined)
+    return hasLoadCycle(estimation.scenario)
+      ? PILOT.steadyInCycle
+      : isBusy(estimation)
+        ? PILOT.steadyIfBusy
+        : PILOT.steady;
+  const alike = [...estimation.classes.values()].filter((other) => other.single?.type === single.type);
+  if (alike.length >= PILOT.many) return PILOT.amongMany;
+  return wantsPeak(estimation, single) ? PILOT.usual - 1 : PILOT.usual;
+}
+
+/** Updates the exposure that is not simulated, and returns all overlaps, and those of them that have to be simulated next. */
+export function reviewOverlaps(
+  estimation: Estimation,
+  precision: number,
+): { readonly all: readonly OverlapClass[]; readonly wanted: readonly OverlapClass[] } {
+  const { singles, scenario, classes, headline } = estimation;
+  const all = overlapClasses(singles, scenario.duration, (single) => estimation.lengthOf(single));
+  const open = all.filter(({ key }) => !classes.has(key));
+  estimation.unsimulatedExposure = sumOf(open, ({ exposure }) => exposure);
+  const tolerated = Math.min(UNSIMULATED.ofEstimate, UNSIMULATED.ofMargin * precision * ln(10));
+  let excess = estimation.unsimulatedExposure - (tolerated * estimation.total(headline)) / estimation.whole(headline);
+  const room = Math.min(OVERLAPS.inRound, OVERLAPS.all - (all.length - open.length));
+  const wanted: OverlapClass[] = [];
+  for (const overlap of open) {
+    if (excess <= 0 || wanted.length >= room) break;
+    wanted.push(overlap);
+    excess -= overlap.exposure;
+  }
+  return { all, wanted };
+}
+
+/** Requests that take half of their timeout suggest that some fail, however rarely. */
+function isNearTimeout({ steady, scenario }: Estimation): boolean {
+  return steady.samples.some(({ runs: [{ outcome }] }) =>
+    scenario.clients.some(({ name, timeout }) =>
+      Object.entries(outcome.latency).some(
+        ([key, { max }]) => key.slice(0, key.lastIndexOf('.')) === name && 2e6 * max > timeout,
+      ),
+    ),
+  );
+}
+
+/**
+ * Neyman's allocation with costs: the samples of a class are in proportion to count × standard deviation / √cost, and as many as the
+ * precision needs. The cost is in events, so that the result does not depend on the machine. Empty once the precision is reached.
+ */
+export function wantedSizes(estimation: Estimation, precision: number): Map<string, number> {
+  const { headline, strata, steady } = estimation;
+  const sizes = new Map<string, number>();
+  if (steady.samples.length < PILOT.nearTimeout && isNearTimeout(estimation)) sizes.set(steady.key, PILOT.nearTimeout);
+  const { mean, quantile } = estimation.interval(headline);
+  if (mean === 0 || (estimation.precision() ?? Infinity) <= precision) return sizes;
+  const unsimulated = (estimation.unsimulatedExposure * estimation.whole(headline)) / mean;
+  const margin = precision * ln(10);
+  // More samples raise the degrees of freedom, which lowers the quantile.
+  const error = (mean * Math.max(margin / 2, margin - unsimulated)) / Math.min(quantile, 2.4);
+  const terms = strata.map((stratum) => ({
+    stratum,
+    deviation: stratum.count * Math.sqrt(estimation.variance(stratum, headline)),
+    root: Math.sqrt(meanOf(stratum.samples, ({ runs }) => sumOf(runs, ({ outcome }) => outcome.events))),
+  }));
+  // Classes that have more than their share leave a part of the variance to the others.
+  let [open, allowed] = [terms, AIM * error * error];
+  const sizeOf = ({ deviation, root }: (typeof terms)[number]): number =>
+    ((deviation / root) * sumOf(open, (term) => term.deviation * term.root)) / allowed;
+  for (;;) {
+    const full = open.filter((term) => !(sizeOf(term) > term.stratum.samples.length));
+    if (full.length === 0) break;
+    allowed -= sumOf(full, ({ deviation, stratum }) => (deviation * deviation) / stratum.samples.length);
+    open = open.filter((term) => !full.includes(term));
+  }
+  const grow = ({ key, samples }: Stratum, size: number): void =>
+    void sizes.set(key, Math.max(sizes.get(key) ?? 0, Math.min(GROWTH_MAX * samples.length, Math.ceil(size))));
+  for (const term of open) grow(term.stratum, sizeOf(term));
+  if (open.length === 0 && unsimulated < margin / 2) {
+    // The variance is small enough, but rests on too few samples.
+    const weightOf = ({ deviation, stratum }: (typeof terms)[number]): number => deviation / stratum.samples.length;
+    const { stratum } = terms.reduce((a, b) => (weightOf(b) > weightOf(a) ? b : a));
+    grow(stratum, 1.5 * stratum.samples.length);
+  }
+  return sizes;
+}

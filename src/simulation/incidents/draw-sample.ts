@@ -1,0 +1,172 @@
+/**
+ * Draws the samples of a class: the members, the lengths, the moment of the load cycle and the phase of the timers. Each of these follows
+ * a low-discrepancy sequence with a random shift, so every sample has the right distribution, and a few of them cover it evenly. A sample
+ * depends only on the seed, the key of its class and its index, which pairs the variants of a comparison.
+ */
+
+import { murmur3 } from '../../core/hash.ts';
+import { type RandomStream, randomStream } from '../../core/random/random-stream.ts';
+import { HOUR, MINUTE, type Micros } from '../../core/time.ts';
+import { whyNoFastForward } from '../../scenario/fast-forward-eligibility.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { type OverlapClass, RECOVERY } from './overlap-classes.ts';
+import { reducibleShare } from './reduce-load.ts';
+import type { SampleTask } from './run-sample.ts';
+import { sampleScenario, withDenseProbes } from './sample-scenario.ts';
+import { plainLength, type SingleClass } from './single-classes.ts';
+import type { Disturbance } from './sources.ts';
+
+/** The index of the sample at the peak of the load. It warns of a collapse, and is in no mean. */
+export const AT_PEAK = -1;
+
+export interface DrawnSample {
+  readonly seed: number;
+  readonly weight: number;
+  /** The disturbances of each of its classes. The first of them begins at `start`. */
+  readonly parts: readonly { readonly of: SingleClass; readonly disturbances: readonly Disturbance[] }[];
+  readonly start: Micros;
+  /** The time in the long run that `start` stands for. */
+  readonly moment: Micros;
+}
+
+/** The time before and after an incident. Autoscalers and caches need it to settle, and it costs little if it is fast-forwarded. */
+const MARGIN = { forwarded: 20 * MINUTE, exact: 3 * MINUTE };
+const STEADY_LENGTH = { forwarded: HOUR, exact: 10 * MINUTE };
+/** The requests that a fast-forward samples of each regime: around an incident, and in the first and the later steady samples. */
+const REQUESTS = { incident: 150, steady: 1000, steadyLater: 8000 };
+const FIRST_STEADY_SAMPLES = 8;
+
+/** Fractional parts of square roots of primes: the steps of the sequences. */
+const STEPS = [
+  0.618_033_988_75, 0.414_213_562_37, 0.732_050_807_57, 0.645_751_311_06, 0.316_624_790_36, 0.605_551_275_46,
+];
+
+/** Van der Corput's sequence, whose first 2ⁿ points are evenly spaced. */
+function radicalInverse(index: number): number {
+  let sum = 0;
+  for (let rest = index, unit = 0.5; rest > 0; rest >>= 1, unit /= 2) sum += (rest & 1) * unit;
+  return sum;
+}
+
+const cycleOf = ({ clients }: Scenario): { readonly period: Micros; readonly peak: Micros } | undefined =>
+  clients
+    .flatMap((client) => (client.kind === 'open' && client.arrivals.kind === 'diurnal' ? [client.arrivals] : []))
+    .sort((a, b) => b.high - b.low - (a.high - a.low))[0];
+
+export const hasLoadCycle = (scenario: Scenario): boolean => cycleOf(scenario) !== undefined;
+
+export const probeInterval = ({ clients }: Scenario): Micros =>
+  Math.max(0, ...clients.map((client) => (client.kind === 'probe' ? client.every : 0)));
+
+const paceOf = (scenario: Scenario): 'forwarded' | 'exact' =>
+  whyNoFastForward(scenario) === undefined ? 'forwarded' : 'exact';
+
+interface Draws {
+  readonly seed: number;
+  readonly random: RandomStream;
+  readonly start: Micros;
+  /** The next coordinate of the sample's point, in [0, 1). */
+  next(): number;
+  /** Takes the members in turn. */
+  member(count: number): number;
+  moment(times: readonly Micros[] | undefined): Micros;
+}
+
+function drawsOf(scenario: Scenario, key: string, index: number): Draws {
+  const shifts = randomStream(scenario.seed, `incidents/${key}`);
+  const random = randomStream(scenario.seed, `incidents/${key}/${index}`);
+  const position = Math.max(0, index);
+  const [ofLoad, ofProbes, ofMembers] = [shifts(), shifts(), shifts()];
+  const [cycles, timers] = [random(), random()];
+  const every = probeInterval(scenario) || MINUTE;
+  const phase = Math.floor((timers * 2 * MINUTE) / every) + ((ofProbes + position * STEPS[0]) % 1);
+  let dimension = 0;
+  return {
+    seed: murmur3(`${scenario.seed}/${key}/${index}`) >>> 0,
+    random,
+    start: MARGIN[paceOf(scenario)] + Math.round(phase * every),
+    next: () => (++dimension < STEPS.length ? (shifts() + position * STEPS[dimension]) % 1 : random()),
+    member: (count) => (Math.floor(ofMembers * count) + position) % count,
+    moment(times) {
+      const u = (ofLoad + radicalInverse(position)) % 1;
+      if (times !== undefined) return times[Math.floor(u * times.length)];
+      const { period = 0, peak = 0 } = cycleOf(scenario) ?? {};
+      if (index === AT_PEAK || period === 0) return peak;
+      if (period > scenario.duration) return Math.round(u * scenario.duration);
+      return Math.round((Math.floor(cycles * Math.floor(scenario.duration / period)) + u) * period);
+    },
+  };
+}
+
+export function drawSteady(scenario: Scenario, index: number): DrawnSample {
+  const { seed, start, moment } = drawsOf(scenario, 'steady', index);
+  return { seed, start, moment: moment(undefined), weight: 1, parts: [] };
+}
+
+export function drawSingle(scenario: Scenario, single: SingleClass, index: number): DrawnSample {
+  const { seed, start, random, next, member, moment } = drawsOf(scenario, single.key, index);
+  const { length, weight } = single.lengths.draw(next());
+  const disturbances = single.occur(member(single.members), start, length, random);
+  return { seed, start, weight, moment: moment(single.times), parts: [{ of: single, disturbances }] };
+}
+
+/** The last part begins while the others are active. Those have the lengths of active incidents, and uniform ages. */
+export function drawOverlap(
+  scenario: Scenario,
+  overlap: OverlapClass,
+  index: number,
+  lengthOf: (single: SingleClass) => Micros,
+): DrawnSample {
+  const { seed, start, random, next, moment } = drawsOf(scenario, overlap.key, index);
+  const { parts } = pick(overlap.combinations, ({ count }) => count, random());
+  const last = pick([...parts.keys()], (i) => 1 / (lengthOf(parts[i]) + RECOVERY), random());
+  const timed = parts.map((of, i) => {
+    if (i === last) return { of, length: plainLength(of.lengths, random), age: 0 };
+    const length = of.lengths.isConstant ? of.lengths.mean : of.lengths.drawActive(next(), RECOVERY);
+    return { of, length, age: Math.round(next() * ((of.hasSetLength ? length : lengthOf(of)) + RECOVERY)) };
+  });
+  const oldest = Math.max(...timed.map(({ age }) => age));
+  const taken = new Map(parts.map((part) => [part, [] as number[]]));
+  const memberOf = (part: SingleClass): number => {
+    const others = taken.get(part) as number[];
+    const free = Array.from({ length: part.members }, (_, i) => i).filter((i) => part.repeats || !others.includes(i));
+    others.push(free[Math.floor(random() * free.length)]);
+    return others[others.length - 1];
+  };
+  const periodic = timed.find(({ of }) => of.times !== undefined);
+  return {
+    ...{ seed, start, weight: 1 },
+    moment: moment(periodic?.of.times) - (periodic === undefined ? 0 : oldest - periodic.age),
+    parts: timed.map(({ of, length, age }) => {
+      return { of, disturbances: of.occur(memberOf(of), start + oldest - age, length, random) };
+    }),
+  };
+}
+
+function pick<T>(items: readonly T[], weightOf: (item: T) => number, u: number): T {
+  let rest = u * items.reduce((sum, item) => sum + weightOf(item), 0);
+  for (const item of items) {
+    rest -= weightOf(item);
+    if (rest < 0) return item;
+  }
+  return items[items.length - 1];
+}
+
+/** The run of a sample, with all of its parts or with some. */
+export function taskOf(scenario: Scenario, sample: DrawnSample, index: number, loadShare: number): SampleTask {
+  const { seed, start, moment, parts } = sample;
+  const pace = paceOf(scenario);
+  const disturbances = parts.flatMap((part) => part.disturbances);
+  const isSteady = parts.length === 0;
+  const end = isSteady ? start + STEADY_LENGTH[pace] : Math.max(...disturbances.map(({ at, length }) => at + length));
+  const duration = Math.ceil(end + (isSteady ? 0 : MARGIN[pace]));
+  const short = sampleScenario(scenario, { disturbances, shift: moment - start, duration, loadShare });
+  const steadyRequests =
+    index < FIRST_STEADY_SAMPLES && reducibleShare(scenario) === 1 ? REQUESTS.steady : REQUESTS.steadyLater;
+  return {
+    // Each task is identified by what it simulates.
+    scenario: { ...withDenseProbes(short), name: '', description: '', sha256: '', seed },
+    ...{ start, end, loadShare },
+    requests: isSteady ? steadyRequests : REQUESTS.incident,
+  };
+}

@@ -1,0 +1,202 @@
+/**
+ * The samples of one scenario, and the stratified estimator over them:
+ *
+ *     amount in a run = steady rate × duration + Σ over classes: expected incidents × mean excess of one incident
+ *
+ * The excess of a sample is its amount less what the steady state has in the same time. That of an overlap is what it adds to its parts.
+ */
+
+import { exp } from '../../core/maths/exp.ts';
+import { log10 } from '../../core/maths/log10.ts';
+import { studentTQuantile } from '../../core/maths/student-t-quantile.ts';
+import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { type DrawnSample, probeInterval } from './draw-sample.ts';
+import type { OverlapClass } from './overlap-classes.ts';
+import type { SampleOutcome, SampleTask } from './run-sample.ts';
+import type { SingleClass } from './single-classes.ts';
+import { meanOf, sumOf } from './sums.ts';
+
+export interface FinishedSample {
+  readonly drawn: DrawnSample;
+  readonly weight: number;
+  /** The run with all disturbances comes first. An overlap may have further ones with some of them, which are added or subtracted. */
+  readonly runs: readonly { readonly sign: number; readonly task: SampleTask; readonly outcome: SampleOutcome }[];
+  readonly parts: readonly SingleClass[];
+  /** Whether the means of the parts are subtracted, in place of further runs. */
+  readonly subtractsMeans: boolean;
+}
+
+export interface Stratum {
+  readonly key: string;
+  readonly name: string;
+  /** The expected incidents of a run. For the steady state, whose samples count per second, the seconds of a run. */
+  readonly count: number;
+  /** Neither: the steady state. */
+  readonly single?: SingleClass;
+  readonly overlap?: OverlapClass;
+  readonly samples: FinishedSample[];
+  atPeak?: FinishedSample;
+  /** Its first sample with the whole load, if the others are reduced. */
+  whole?: FinishedSample;
+  /** The share of the load in its samples. */
+  loadShare: number;
+}
+
+/** A total over a run, with its 95 % interval. */
+export interface EstimatedTotal {
+  readonly mean: number;
+  readonly low: number;
+  readonly high: number;
+  /** The quantile of Student's distribution behind the interval. */
+  readonly quantile: number;
+}
+
+const squaresAround = (values: readonly number[], centre: number): number =>
+  sumOf(values, (value) => (value - centre) * (value - centre));
+
+export class Estimation {
+  readonly scenario: Scenario;
+  readonly singles: readonly SingleClass[];
+  readonly steady: Stratum;
+  /** By key: the single classes by role, and the overlaps that are simulated. */
+  readonly classes = new Map<string, Stratum>();
+  /** The share of the time in the overlaps that are not simulated. */
+  unsimulatedExposure = 0;
+  private readonly means = new Map<string, number>();
+
+  constructor(scenario: Scenario, singles: readonly SingleClass[]) {
+    this.scenario = scenario;
+    this.singles = singles;
+    this.steady = { key: 'steady', name: 'steady', count: toSeconds(scenario.duration), samples: [], loadShare: 1 };
+    for (const single of singles.flatMap((each) => each.roles ?? [each])) {
+      const { key, name, count } = single;
+      this.classes.set(key, { key, name, count, single, samples: [], loadShare: 1 });
+    }
+  }
+
+  /** The amount whose precision is wanted: downtime, or lost requests if there is no probe. */
+  get headline(): 'down' | 'lost' {
+    return probeInterval(this.scenario) > 0 ? 'down' : 'lost';
+  }
+
+  /** The downtime that one failed probe stands for, in seconds. */
+  get resolution(): number {
+    return toSeconds(probeInterval(this.scenario));
+  }
+
+  get strata(): Stratum[] {
+    return [this.steady, ...this.classes.values()];
+  }
+
+  /** To be called after samples were added or removed. */
+  changed(): void {
+    this.means.clear();
+  }
+
+  /** The excess of one sample, without its weight. */
+  excess({ runs, parts, subtractsMeans }: FinishedSample, amount: string): number {
+    if (parts.length === 0) return (runs[0].outcome.amounts[amount] ?? 0) / runs[0].outcome.seconds;
+    const rate = this.mean(this.steady, amount);
+    const own = sumOf(runs, ({ sign, outcome }) => sign * ((outcome.amounts[amount] ?? 0) - rate * outcome.seconds));
+    return subtractsMeans ? own - sumOf(parts, (part) => this.meanOfClass(part, amount)) : own;
+  }
+
+  values({ samples }: Stratum, amount: string): number[] {
+    return samples.map((sample) => sample.weight * this.excess(sample, amount));
+  }
+
+  mean(stratum: Stratum, amount: string): number {
+    const key = `${stratum.key}\n${amount}`;
+    const mean = this.means.get(key) ?? meanOf(this.values(stratum, amount), (value) => value);
+    this.means.set(key, mean);
+    return mean;
+  }
+
+  strataOf(single: SingleClass): Stratum[] {
+    return (single.roles ?? [single]).map(({ key }) => this.classes.get(key) as Stratum);
+  }
+
+  private meanOfClass(single: SingleClass, amount: string): number {
+    return sumOf(this.strataOf(single), (stratum) => stratum.count * this.mean(stratum, amount)) / single.count;
+  }
+
+  /** The mean length of an incident: as set, or as measured. */
+  lengthOf(single: SingleClass): Micros {
+    if (single.hasSetLength) return single.lengths.mean;
+    const samples = this.strataOf(single).flatMap((stratum) => stratum.samples);
+    return meanOf(samples, ({ runs }) => runs[0].outcome.lengthSeconds) * SECOND;
+  }
+
+  total(amount: string): number {
+    return Math.max(
+      0,
+      sumOf(this.strata, (stratum) => stratum.count * this.mean(stratum, amount)),
+    );
+  }
+
+  /**
+   * The variance of one sample. A few equal values do not show that it is 0, so further terms count as one more sample: the sample at the
+   * peak of the load, and the resolution of the measurement. A class with one sample takes the variance among the classes of its type.
+   */
+  variance(stratum: Stratum, amount: string): number {
+    const { samples, atPeak, single } = stratum;
+    const values = this.values(stratum, amount);
+    const mean = this.mean(stratum, amount);
+    const further = [
+      ...(atPeak ? [this.excess(atPeak, amount) * atPeak.weight - mean] : []),
+      ...this.unseenFailure(stratum, amount),
+    ];
+    const own =
+      (squaresAround(values, mean) + squaresAround(further, 0)) / Math.max(1, samples.length - (atPeak ? 0 : 1));
+    if (samples.length > 1) return own;
+    const alike = [...this.classes.values()].filter((other) => other.single?.type === single?.type);
+    const all = alike.flatMap((other) => this.values(other, amount));
+    const centre = meanOf(all, (value) => value);
+    return Math.max(own, squaresAround(all, centre) / Math.max(1, all.length - 1));
+  }
+
+  /** Where users have lost requests, or only probes could tell, another sample may have one more failure. */
+  private unseenFailure({ samples, atPeak }: Stratum, amount: string): number[] {
+    if (amount !== 'down' && amount !== 'lost') return [];
+    const [{ runs, parts }] = samples;
+    const all = [...samples, ...(atPeak ? [atPeak] : [])].map((sample) => sample.runs[0].outcome.amounts);
+    const lost = meanOf(all, (amounts) => amounts.lost ?? 0);
+    if (parts.length === 0) return [amount === 'down' ? lost / meanOf(all, (amounts) => amounts.requests ?? 1) : 0];
+    const { scenario, loadShare } = runs[0].task;
+    const isUnseen = lost === 0 && all.every(({ down = 0 }) => down === 0);
+    if (isUnseen && scenario.clients.some(({ kind }) => kind !== 'probe')) return [];
+    return [amount === 'down' ? toSeconds(probeInterval(scenario)) / 2 : 1 / loadShare];
+  }
+
+  /** All of the amount of which `amount` is the lost part. */
+  whole(amount: 'down' | 'lost'): number {
+    return amount === 'down' ? this.steady.count : this.total('requests');
+  }
+
+  /** The interval is symmetric in nines, with Satterthwaite's degrees of freedom. Its upper end includes the unsimulated overlaps. */
+  interval(amount: 'down' | 'lost'): EstimatedTotal {
+    const terms = this.strata.map((stratum) => {
+      const n = stratum.samples.length;
+      return {
+        variance: (stratum.count * stratum.count * this.variance(stratum, amount)) / n,
+        freedom: Math.max(1, n - 1),
+      };
+    });
+    const variance = sumOf(terms, (term) => term.variance);
+    const spread = sumOf(terms, (term) => (term.variance * term.variance) / term.freedom);
+    const quantile = studentTQuantile(0.975, spread > 0 ? Math.max(1, Math.round((variance * variance) / spread)) : 1);
+    const mean = this.total(amount);
+    const margin = quantile * Math.sqrt(variance);
+    const factor = mean > 0 ? exp(Math.min(1, margin / mean)) : 1;
+    const whole = this.whole(amount);
+    const high = Math.max(mean * factor, mean + margin) + this.unsimulatedExposure * whole;
+    return { mean, low: margin < mean ? mean / factor : 0, high: Math.min(whole, high), quantile };
+  }
+
+  /** In nines: the larger distance from the headline to an end of its interval. Null if the interval includes no loss. */
+  precision(): number | null {
+    const { mean, low, high } = this.interval(this.headline);
+    return low > 0 ? log10(Math.max(high / mean, mean / low)) : null;
+  }
+}

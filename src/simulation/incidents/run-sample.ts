@@ -1,0 +1,203 @@
+/** Runs one sample, which is an ordinary run, and measures what clients lose from the start of its incident until the system is steady again. */
+
+import type { HistogramData } from '../../core/statistics/histogram.ts';
+import { type Micros, SECOND, toSeconds } from '../../core/time.ts';
+import type { Trace } from '../../kernel/trace.ts';
+import { attributionKey, NO_SOURCE, type RunSystem } from '../../measure/causes/attribution.ts';
+import type { Failover, Incident, RunResult, Violation } from '../../measure/result.ts';
+import { whyNoFastForward } from '../../scenario/fast-forward-eligibility.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { runScenario } from '../run-scenario.ts';
+import { sumOf } from './sums.ts';
+import { shareIn, type TimeWindow, type WindowCounts, watchWindows } from './watch-windows.ts';
+
+/** Plain data. The seed is that of the scenario. */
+export interface SampleTask {
+  readonly scenario: Scenario;
+  /** When the first disturbance begins, and about when the last one ends. A steady sample measures this time. */
+  readonly start: Micros;
+  readonly end: Micros;
+  /** See `RunOptions.sampleRequests`. */
+  readonly requests: number;
+  /** The share of the load that the scenario has. Counts of requests are scaled up to the whole load. */
+  readonly loadShare: number;
+}
+
+/**
+ * Additive quantities by name: `down` (seconds), `requests`, `lost`, `failed`, `objective`, `unanswered`, `slow`, `cost`, and the
+ * parts of tables, whose names are a prefix, a line feed and a key.
+ */
+export type Amounts = Readonly<Record<string, number>>;
+
+/** Plain data. */
+export interface SampleOutcome {
+  /** The time that the amounts cover. */
+  readonly seconds: number;
+  readonly amounts: Amounts;
+  /** What the last quarter of the incident lost, times four: the loss that grows with its length. */
+  readonly lasting: { readonly down: number; readonly lost: number };
+  /** From `start` until the last fault or change had ended. */
+  readonly lengthSeconds: number;
+  /** False if a fault or a change was still active at the end, or if clients still lost much more than before. */
+  readonly hasReturned: boolean;
+  readonly latency: Readonly<Record<string, HistogramData>>;
+  /** By `client.operation`: the requests that were simulated in the run. */
+  readonly simulated: Readonly<Record<string, number>>;
+  /** By service: the CPU utilization of its busiest node. */
+  readonly utilization: Readonly<Record<string, number>>;
+  readonly failovers: readonly Failover[];
+  readonly violations: readonly Violation[];
+  readonly system: RunSystem | undefined;
+  readonly events: number;
+  readonly fingerprint: string;
+}
+
+/**
+ * A sample that has not returned is repeated with these multiples of its time after the incident. Only one that waits for an operator or
+ * for a slow rollout gets more than the first.
+ */
+const LONGER_TAILS = [6, 36, 216];
+/** The end of a sample may lose this share of the requests, plus `factor` times the share before the incident. */
+const RETURNED = { share: 0.05, factor: 3 };
+
+export function runSample(task: SampleTask): SampleOutcome {
+  const tail = task.scenario.duration - task.end;
+  let { outcome, isActive } = attempt(task);
+  let { events } = outcome;
+  for (const factor of LONGER_TAILS) {
+    if (outcome.hasReturned || tail === 0 || (factor > LONGER_TAILS[0] && !isActive)) break;
+    ({ outcome, isActive } = attempt({ ...task, scenario: { ...task.scenario, duration: task.end + factor * tail } }));
+    events += outcome.events;
+  }
+  return { ...outcome, events };
+}
+
+interface Attempt {
+  readonly outcome: SampleOutcome;
+  readonly isActive: boolean;
+}
+
+function attempt(task: SampleTask): Attempt {
+  const { scenario, start, end } = task;
+  const { duration, clients } = scenario;
+  // A request that was made before the incident can fail in it.
+  const reach = Math.max(...clients.map((client) => client.timeout + (client.kind === 'probe' ? client.every : 0)));
+  const measured = { from: Math.max(start / 2, start - reach), to: duration };
+  const lastQuarter = { from: end - (end - start) / 4, to: end };
+  const before = { from: start / 4, to: measured.from };
+  const after = { from: duration - (duration > end ? duration - end : end - start) / 2, to: duration };
+  const windows = [measured, lastQuarter, before, after, { from: 0, to: duration }];
+  let counts!: ReturnType<typeof watchWindows>;
+  let activity!: Activity;
+  const result = runScenario(scenario, scenario.seed, {
+    skip: whyNoFastForward(scenario) === undefined,
+    fastForward: scenario.fastForward ?? 'always',
+    sampleRequests: task.requests,
+    watch(trace) {
+      counts = watchWindows(trace, windows);
+      activity = watchActivity(trace, duration);
+    },
+  }) as RunResult;
+
+  const all = counts();
+  const [inMeasured] = all;
+  const countsProbes = clients.every(({ kind }) => kind === 'probe');
+  const [, late, early, final] = windows.map((window, w) => {
+    const own = all[w].filter(({ caller }) => countsProbes || !caller.probe);
+    const [made, lost] = [sumOf(own, ({ made }) => made), sumOf(own, ({ made, answered }) => made - answered)];
+    const down = sumOf(result.incidents, (incident) => incident.downSeconds * shareOfIncident(incident, window));
+    return { down, lost, share: Math.max(lost / made || 0, down / toSeconds(window.to - window.from) || 0) };
+  });
+  const isActive = activity.open.size > 0 || activity.last > after.from;
+  const byName = <T>(counts: readonly WindowCounts[], of: (each: WindowCounts) => T): Record<string, T> =>
+    Object.fromEntries(counts.map((each) => [`${each.caller.client}.${each.caller.f}`, of(each)]));
+  const outcome: SampleOutcome = {
+    seconds: toSeconds(measured.to - measured.from),
+    amounts: amountsOf(task, result, measured, inMeasured),
+    lasting: { down: 4 * late.down, lost: (4 * late.lost) / task.loadShare },
+    lengthSeconds: toSeconds((activity.last > start ? activity.last : end) - start),
+    hasReturned: !isActive && final.share <= RETURNED.share + RETURNED.factor * early.share,
+    latency: byName(inMeasured, ({ latencies }) => latencies.toData()),
+    simulated: byName(all[all.length - 1], ({ simulated }) => simulated),
+    utilization: Object.fromEntries(
+      Object.entries(result.load).map(([name, nodes]) => [
+        name,
+        Math.max(0, ...nodes.map(({ busyShare }) => busyShare)),
+      ]),
+    ),
+    failovers: result.failovers.filter(({ startSeconds }) => startSeconds * SECOND >= measured.from),
+    ...{ violations: result.violations, system: result.system, events: result.events, fingerprint: result.fingerprint },
+  };
+  return { outcome, isActive };
+}
+
+const shareOfIncident = ({ startSeconds, endSeconds }: Incident, window: TimeWindow): number =>
+  shareIn(window, startSeconds * SECOND, endSeconds * SECOND);
+
+interface Activity {
+  /** The faults, releases and maintenance in progress. */
+  readonly open: Set<string>;
+  /** When one last began or ended. */
+  last: Micros;
+}
+
+function watchActivity(trace: Trace, until: Micros): Activity {
+  const activity: Activity = { open: new Set(), last: 0 };
+  const note = (time: Micros, name: string, isOpen: boolean): void => {
+    if (time > until) return;
+    activity.last = time;
+    if (isOpen) activity.open.add(name);
+    else activity.open.delete(name);
+  };
+  trace.subscribe('fault', ({ time, id, phase }) => note(time, `fault ${id}`, phase === 'start'));
+  trace.subscribe('release', ({ time, service, change }) =>
+    note(time, `release ${service}`, change !== 'done' && change !== 'rolled-back' && change !== 'superseded'),
+  );
+  trace.subscribe('maintenance', ({ time, name, change }) => note(time, `maintenance ${name}`, change !== 'over'));
+  return activity;
+}
+
+function amountsOf(task: SampleTask, result: RunResult, window: TimeWindow, all: readonly WindowCounts[]): Amounts {
+  const { clients, objective, duration } = task.scenario;
+  const amounts = new Map<string, number>();
+  const add = (name: string, amount: number): void => {
+    if (amount !== 0) amounts.set(name, (amounts.get(name) ?? 0) + amount);
+  };
+  const seconds = toSeconds(window.to - window.from);
+  add('cost', ((result.cost ?? 0) * seconds) / toSeconds(duration));
+  for (const incident of result.incidents) {
+    const share = shareOfIncident(incident, window);
+    add('down', share * incident.downSeconds);
+    add(`incidents\n${incident.cause}`, share);
+    for (const segment of incident.segments)
+      add(`down\n${attributionKey({ service: '', ...NO_SOURCE, ...segment })}`, share * segment.seconds);
+  }
+  const countsProbes = clients.every(({ kind }) => kind === 'probe');
+  for (const { caller, made, answered, failed, latencies } of all) {
+    const scale = caller.probe ? 1 : 1 / task.loadShare;
+    const lost = Math.max(0, made - answered) * scale;
+    add(`unanswered\n${caller.client}.${caller.f}`, lost);
+    if (countsProbes || !caller.probe) {
+      add('requests', made * scale);
+      add('lost', lost);
+      add('failed', failed * scale);
+    }
+    if (!objective?.clients.includes(caller.client)) continue;
+    add('objective', made * scale);
+    add('unanswered', lost);
+    if (objective.within !== undefined && latencies.count > 0)
+      add('slow', latencies.shareAbove(toSeconds(objective.within)) * answered * scale);
+  }
+  // These tables cover the whole run, of which the measured time has nearly all losses.
+  const { failed, unknown } = result.availability.counts;
+  const ofLost = (amounts.get('lost') ?? 0) / (failed + unknown) || 0;
+  for (const row of result.lostRequests ?? []) add(`lost\n${attributionKey(row)}`, ofLost * row.count);
+  for (const [service, errors] of Object.entries(result.errorsByService ?? {}))
+    for (const [reason, count] of Object.entries(errors)) add(`errors\n${service}\n${reason}`, ofLost * count);
+  const down = 1 - (result.availability.time ?? 1);
+  for (const [zone, share] of Object.entries(result.availability.timeByZone))
+    amounts.set(`zone\n${zone}`, down > 0 ? ((amounts.get('down') ?? 0) * (1 - share)) / down : 0);
+  for (const [name, { downShare }] of Object.entries(result.system?.services ?? {}))
+    add(`service\n${name}`, downShare * toSeconds(duration));
+  return Object.fromEntries(amounts);
+}

@@ -1,0 +1,6 @@
+/** Sums and means over a property of items. */
+
+export const sumOf = <T>(items: readonly T[], of: (item: T, index: number) => number): number =>
+  items.reduce((sum, item, index) => sum + of(item, index), 0);
+
+export const meanOf = <T>(items: readonly T[], of: (item: T) => number): number => sumOf(items, of) / items.length;

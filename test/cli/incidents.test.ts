@@ -1,0 +1,65 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { fivenines, folderWith } from './fivenines.ts';
+
+const YEAR = `name: One server
+duration: 1y
+warmup: 5s
+controlPlane: off
+topology: {zones: [a]}
+services: {web: {kind: pool, instances: 1, serviceTime: 1ms}}
+clients: {probes: {kind: probe, target: web, every: 10s, timeout: 1s, retry: none}}
+faults: [{crash: each node, mtbf: {exponential: 30d}, repair: 1h}]
+compare:
+  changes:
+    nothing: {services.web.serviceTime: 2ms}
+    repair in half the time: {faults.0.repair: 30min}
+`;
+
+describe('a long scenario with random faults', () => {
+  const cwd = folderWith({ 'year.yaml': YEAR });
+  const run = (...args: string[]) => fivenines(['run', 'year.yaml', ...args], { cwd });
+
+  it('is estimated by incidents, with the same result on any threads and after --resume', () => {
+    const first = run('--json');
+    expect(JSON.parse(first.stdout)).toMatchObject({ method: { name: 'incidents' }, runs: [] });
+    const journal = join(cwd, 'reports/year/samples.jsonl');
+    writeFileSync(journal, `${readFileSync(journal, 'utf8').split('\n').slice(0, 4).join('\n')}\n`);
+    const resumed = run('--json', '--resume', '--jobs', '2');
+    expect(resumed.stderr).toMatch(/reused 3 finished samples/);
+    expect(resumed.stdout).toBe(first.stdout);
+  });
+
+  it('has a report that can be drawn again, and incidents that can be replayed', () => {
+    expect(run('--resume').stdout).toMatch(/does not reach 3 nines[\s\S]*crash of each node +12 +1 h/);
+    expect(fivenines(['report', 'reports/year', '--no-page'], { cwd }).status).toBe(0);
+    const replayed = fivenines(['run', 'reports/year/incidents/1.yaml', '--json', '--no-report'], { cwd });
+    expect(JSON.parse(replayed.stdout).summary.downtime[0].seconds).toBeCloseTo(3600, -2);
+  });
+
+  it('keeps its runs for options that are about runs, and says so', () => {
+    const { method, runs } = JSON.parse(run('--json', '--no-report', '--runs', '1', '--set', 'duration=30d').stdout);
+    expect([method, runs.length]).toEqual([{ name: 'sequential', reason: '--runs is about whole runs' }, 1]);
+  });
+
+  it('refuses a method that is unknown or impossible', () => {
+    expect(run('--method', 'fast')).toMatchObject({
+      status: 2,
+      stderr: expect.stringMatching(/takes auto, sequential/),
+    });
+    expect(run('--method', 'incidents', '--set', 'faults.0.limit=2')).toMatchObject({
+      status: 2,
+      stderr: expect.stringMatching(/impossible, because the fault crash#1 is limited/),
+    });
+  });
+
+  it('is compared on the same incidents', () => {
+    const { method, changes } = JSON.parse(fivenines(['compare', 'year.yaml', '--json'], { cwd }).stdout);
+    expect(method.name).toBe('incidents');
+    expect(changes.ranked).toMatchObject([
+      { name: 'repair in half the time', significant: true, gain: { mean: expect.closeTo(12.15 * 1800, -3) } },
+      { name: 'nothing', significant: false },
+    ]);
+  });
+});

@@ -1,0 +1,191 @@
+import { describe, expect, it } from 'vitest';
+import { scenarioOf } from '../../../bench/truth/fast-forward/agreement.ts';
+import { SOLVED_SYSTEMS } from '../../../bench/truth/incidents/closed-forms.ts';
+import { DAY, HOUR, MINUTE, YEAR } from '../../../src/core/time.ts';
+import { lookUpMetric } from '../../../src/measure/metrics.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
+import { printScenario } from '../../../src/scenario/print/print-scenario.ts';
+import { assembleEstimate } from '../../../src/simulation/assemble-result.ts';
+import { chooseMethod } from '../../../src/simulation/incidents/choose-method.ts';
+import { typicalIncident } from '../../../src/simulation/incidents/describe-estimate.ts';
+import type { Estimation } from '../../../src/simulation/incidents/estimation.ts';
+import { lengthsOf } from '../../../src/simulation/incidents/lengths.ts';
+import { listIncidents } from '../../../src/simulation/incidents/list-incidents.ts';
+import { overlapClasses, RECOVERY } from '../../../src/simulation/incidents/overlap-classes.ts';
+import { followPlan, planEstimates, USUAL_GOAL } from '../../../src/simulation/incidents/plan-estimates.ts';
+import { loadShareOf } from '../../../src/simulation/incidents/reduce-load.ts';
+import type { SingleClass } from '../../../src/simulation/incidents/single-classes.ts';
+import { breadth } from '../../full.ts';
+
+const CRASH = { crash: 'each node', mtbf: { exponential: '30d' }, repair: '1h' };
+const WEB = { kind: 'pool', instances: 1, serviceTime: '1ms' };
+const PROBES = { kind: 'probe', target: 'web', every: '10s', timeout: '1s', from: 'zone a', retry: 'none' };
+const system = (more: object = {}) =>
+  scenarioOf({
+    ...{ name: 'web', duration: '1y', runs: 1, warmup: '5s', controlPlane: 'off', topology: { zones: ['a', 'b'] } },
+    ...{ services: { web: WEB }, clients: { probes: PROBES }, faults: [CRASH], ...more },
+  });
+const classesOf = (more: object) => listIncidents(system(more)) as SingleClass[];
+const estimate = (scenario = system()) => followPlan(planEstimates([scenario], USUAL_GOAL)) as readonly Estimation[];
+const CONTEXT = { version: '0', interrupted: false, text: '', overrides: [] };
+
+describe('the classes of incidents', () => {
+  it('split a store into its leader and its followers', () => {
+    const db = { kind: 'replicated-store', replication: 'primary-backup', instances: 3 };
+    const [, store] = classesOf({ services: { web: WEB, db } });
+    expect(store.roles?.map(({ name, count }) => [name, Math.round(count)])).toEqual([
+      ['crash of the leader of db', 12],
+      ['crash of a follower of db', 24],
+    ]);
+  });
+
+  it('put the releases that are due together into one class, and those that are not into two', () => {
+    const release = { every: '1w', batch: 1, bad: { chance: '10%', errors: '50%' } };
+    const withOffset = (at: object) =>
+      classesOf({
+        services: { web: { ...WEB, releases: [release] }, api: { ...WEB, releases: [{ ...release, ...at }] } },
+        faults: undefined,
+      });
+    expect(withOffset({}).map(({ count }) => count)).toEqual([expect.closeTo(52 * 0.81), expect.closeTo(52 * 0.19)]);
+    expect(withOffset({ at: '1d' }).map(({ name }) => name)).toContain('bad release of api');
+  });
+
+  it('count few failures of new machines that wear out', () => {
+    const [crashes] = classesOf({ faults: [{ ...CRASH, mtbf: { weibull: { scale: '4y', shape: 3 } } }] });
+    expect(crashes.count).toBeCloseTo(1 - Math.exp(-1 / 64), 3);
+  });
+
+  it('overlap for the product of their shares of the time, and never on one node', () => {
+    const singles = classesOf({ services: { web: { ...WEB, instances: 3 } } });
+    const share = (HOUR + RECOVERY) / (30 * DAY + HOUR);
+    const overlaps = overlapClasses(singles, YEAR, () => HOUR);
+    expect(overlaps.map(({ order, exposure }) => exposure / share ** order)).toEqual([
+      expect.closeTo(3),
+      expect.closeTo(1),
+    ]);
+  });
+
+  it('keep the mean of a heavy-tailed length, although long ones are drawn more often', () => {
+    const lengths = lengthsOf({ kind: 'pareto', scale: MINUTE, shape: 2 });
+    const drawn = Array.from({ length: 500 }, (_, i) => lengths.draw((i + 0.5) / 500));
+    expect(drawn.reduce((sum, { length, weight }) => sum + length * weight, 0) / 500 / MINUTE).toBeCloseTo(2, 1);
+  });
+});
+
+describe('the choice of the method', () => {
+  it.each<[object, RegExp]>([
+    [{ duration: '1d' }, /shorter than four weeks/],
+    [{ faults: [CRASH, { crash: 'web-1', at: '1d', for: '1h' }] }, /crash#2 happens at set times/],
+    [{ faults: [{ ...CRASH, mtbf: '30d' }], services: { web: { ...WEB, instances: 2 } } }, /nearly the same times/],
+    [{ faults: [{ ...CRASH, to: '100d' }] }, /limited to a part/],
+    [{ faults: [{ ...CRASH, repair: '20d' }] }, /too much of the run/],
+    [{ faults: [{ ...CRASH, mtbf: { exponential: '2h' } }] }, /web is disturbed for too much/],
+    [{ faults: undefined }, /nothing fails/],
+    [{ expect: ['availability.userUptime > 99%'] }, /cannot decide availability.userUptime/],
+    [{ expect: ['incidents == 0'] }, /cannot decide incidents/],
+    [{ fastForward: 'never' }, /cannot be fast-forwarded/],
+  ])('keeps the sequential run for %j', (more, reason) => {
+    expect(chooseMethod(system(more))).toEqual({ name: 'sequential', reason: expect.stringMatching(reason) });
+  });
+
+  it('estimates a long scenario with random faults', () => {
+    expect(chooseMethod(system()).name).toBe('incidents');
+  });
+
+  it('gives up if a sample ends in a retry storm', () => {
+    const web = { ...WEB, serviceTime: '200ms', concurrency: 1, queue: { limit: 1000 } };
+    const users = {
+      ...{ target: 'web', arrivals: { constant: '3/s' }, from: 'zone a', timeout: '4s', attemptTimeout: '1s' },
+      retry: { attempts: 3, budget: 'unlimited' },
+    };
+    const faults = [{ pause: 'each node', mtbf: { exponential: '30d' }, repair: '30s' }];
+    expect(estimate(system({ services: { web }, clients: { users }, faults }))).toMatch(/did not return .*pause/);
+  });
+});
+
+describe('an estimate', () => {
+  it.each(SOLVED_SYSTEMS.filter((_, i) => i % breadth({ ci: 4, full: 1 }) === 1 || breadth({ ci: 0, full: 1 })))(
+    'covers the closed form of $name',
+    ({ name, scenario, unavailability }) => {
+      const { low, high } = estimate(scenarioOf({ name, ...scenario }))[0].interval('down');
+      expect(low).toBeLessThan((unavailability * YEAR) / 1e6);
+      expect(high).toBeGreaterThan((unavailability * YEAR) / 1e6);
+      expect(high / low).toBeLessThan(1.6);
+    },
+  );
+
+  it('has the outlook, the sensitivities and the totals of a server that is down for an hour a month', () => {
+    const [estimation] = estimate(system({ runs: 2, expect: ['availability.time >= 99.9%'] }));
+    const { summary, expectations } = assembleEstimate(estimation, 0.1, CONTEXT);
+    expect(summary.availability.time?.mean).toBeCloseTo(720 / 721, 4);
+    expect(expectations).toMatchObject([{ pass: false }]);
+    expect(summary.incidents).toBe(24);
+    // A month allows 43 minutes, so no crash, and a year allows eight.
+    expect(summary.estimate?.outlook[0]).toMatchObject({
+      month: expect.closeTo(0.37, 1),
+      year: expect.closeTo(0.146, 1),
+    });
+    expect(summary.estimate?.sensitivities.map(({ elasticity }) => elasticity)).toEqual([
+      expect.closeTo(1, 1),
+      expect.closeTo(1, 1),
+    ]);
+    expect(lookUpMetric(summary, 'availability.userUptime')).toBeUndefined();
+    expect(lookUpMetric(summary, 'skippedSeconds')).toBeUndefined();
+  });
+
+  it('counts what is lost between incidents once, and keeps the tail of the latencies', () => {
+    const services = {
+      web: { kind: 'external', availability: '99.9%', errors: '2%', latency: { exponential: '10ms' } },
+    };
+    const users = { target: 'web', arrivals: { poisson: '5/s' }, retry: 'none', from: 'zone a' };
+    const [estimation] = estimate(system({ services, clients: { users }, faults: undefined }));
+    const { availability, latency } = assembleEstimate(estimation, 0.1, CONTEXT).summary;
+    expect(availability.requests?.ci95?.[0]).toBeLessThan(0.98 * 0.999);
+    expect(availability.requests?.ci95?.[1]).toBeGreaterThan(0.98 * 0.999);
+    expect(latency.users.call.p99 / 0.04605).toBeCloseTo(1, 0.7);
+  });
+
+  it('costs no more samples for ten times the years', () => {
+    const [one, ten] = ['1y', '10y'].map((duration) =>
+      assembleEstimate(estimate(system({ duration }))[0], 0.1, CONTEXT),
+    );
+    expect(ten.summary.estimate?.samples).toBe(one.summary.estimate?.samples);
+  });
+
+  it('prints a typical incident of each class as a valid scenario', () => {
+    const release = { every: '1w', batch: 1, bad: { chance: '10%', errors: '50%', revertAfter: '5min' } };
+    const [estimation] = estimate(
+      system({
+        services: { web: { ...WEB, releases: [release] } },
+        maintenance: { patch: { nodes: 'nodes of web', every: '10d', at: '1h', takes: '1min' } },
+        configChanges: { flags: { target: 'web', every: { exponential: '5d' }, bad: { chance: '5%', errors: '50%' } } },
+        faults: [{ ...CRASH, name: 'power' }],
+      }),
+    );
+    expect(estimation.classes.size).toBeGreaterThanOrEqual(6);
+    for (const stratum of estimation.classes.values()) {
+      const text = printScenario(typicalIncident(estimation, stratum));
+      expect(parseScenario({ name: 'incident.yaml', text, sha256: '' })).toMatchObject({ ok: true });
+    }
+  });
+});
+
+describe('reduced samples', () => {
+  const shareAt = (utilization: number, web: object = {}): number => {
+    const users = { target: 'web', arrivals: { poisson: '1000/s' } };
+    const scenario = system({
+      services: { web: { ...WEB, instances: 4, concurrency: 200, ...web } },
+      clients: { users },
+    });
+    const [single] = listIncidents(scenario) as SingleClass[];
+    const steady = { samples: [{ runs: [{ outcome: { utilization: { web: utilization } } }] }] };
+    return loadShareOf({ scenario, steady } as never, { single } as never);
+  };
+
+  it('are for systems that stay far from saturation, and do not react to their load', () => {
+    expect(shareAt(0.25)).toBe(0.05);
+    expect(shareAt(0.35)).toBe(1);
+    expect(shareAt(0.25, { concurrency: 40 })).toBe(0.2);
+    expect(shareAt(0.25, { outlierEjection: {} })).toBe(1);
+  });
+});
