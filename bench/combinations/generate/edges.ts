@@ -37,10 +37,14 @@ export function addExternal(draw: Draw, system: System, { harsh }: Constraints):
     outages: draw.maybe(0.5, () => [{ at: draw.seconds(0, 40), for: '20s' }]),
     duringOutage: draw.pick(['error', 'timeout']),
   };
+  system.recordings['incidents.csv'] = 'start,end\n5s,15s\n10s,20s\n40s,45s\n';
+  const recorded = draw.maybe(0.3, () => ({
+    outages: { file: 'incidents.csv', use: draw.pick(['replay', 'fit']) },
+  }));
   const entry = {
     kind: 'external',
     latency: draw.pick(['5ms', { uniform: '1ms..20ms' }]),
-    ...(harsh || (!required && system.file.faults !== undefined) ? failures : {}),
+    ...(harsh || (!required && system.file.faults !== undefined) ? (recorded ?? failures) : {}),
   };
   system.services.push({ name: 'provider', kind: 'external', nodes: [], entry, hasLeader: false });
   const caller = draw.pick(callers).entry;

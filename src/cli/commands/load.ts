@@ -4,11 +4,14 @@ import { basename } from 'node:path';
 import type { CommandModule, Options } from 'yargs';
 import { MINUTE, SECOND } from '../../core/time.ts';
 import { formatDuration } from '../../core/units/format-quantity.ts';
+import { describeIncidents, summarizeIncidents } from '../../kinds/external/describe-incidents.ts';
+import { INCIDENT_PARAMETERS } from '../../kinds/external/incident-table.ts';
 import { explain, STANDARD_INPUT } from '../../node/input.ts';
 import { readRecordingFile, recordingFrom } from '../../node/read-recording-file.ts';
 import { omittedRowReasons } from '../../report/recording/parse-summary.ts';
 import { renderLoad } from '../../report/recording/render-load.ts';
 import { summarizeRecording } from '../../report/recording/summarize-recording.ts';
+import { plain } from '../../report/text/typeset.ts';
 import { readLoad } from '../../scenario/files/read-arrivals.ts';
 import type { Recording } from '../../scenario/files/recording/read-recording.ts';
 import { type FileText, isSafePath } from '../../scenario/files/scenario-source.ts';
@@ -19,17 +22,19 @@ import { createReporter, type Reporter } from '../../scenario/problems/reporter.
 import { sourceText } from '../../scenario/problems/source-text.ts';
 import { readYaml } from '../../scenario/yaml/read-yaml.ts';
 import { entryOf, type MapEntry, type MapNode, type ScalarNode } from '../../scenario/yaml/tree.ts';
+import type { RecordingKind } from '../../workload/arrivals/recording-options.ts';
 import { JOB_PARAMETERS, RATE_PARAMETERS, RECORDING_PARAMETERS } from '../../workload/arrivals/recording-parameters.ts';
 import { EXIT, UsageError } from '../exit.ts';
 import { docWithChoices } from '../format-list.ts';
+import { type LoadedIncidents, loadIncidents } from '../load-incidents.ts';
 import { choices, last } from '../options.ts';
 import { reportProblems, reportWarnings } from '../report-problems.ts';
 import { colorWanted, widthOf } from '../terminal.ts';
 
-const PARAMETERS = { ...RECORDING_PARAMETERS, ...RATE_PARAMETERS, ...JOB_PARAMETERS };
+const PARAMETERS = { ...RECORDING_PARAMETERS, ...RATE_PARAMETERS, ...JOB_PARAMETERS, ...INCIDENT_PARAMETERS };
 type Key = keyof typeof PARAMETERS;
 const KEYS = Object.keys(PARAMETERS) as Key[];
-const KINDS = ['timestamps', 'rates'] as const;
+const KINDS = ['timestamps', 'rates', 'incidents'] as const;
 
 type LoadArguments = { file: string; kind?: string | string[]; json: boolean } & {
   readonly [key in Key]?: string | string[] | boolean;
@@ -49,7 +54,7 @@ const optionOf = (key: Key): Options => {
 
 export const loadCommand: CommandModule<object, LoadArguments> = {
   command: 'load <file>',
-  describe: 'Summarize recorded traffic and print the YAML that replays it in a scenario',
+  describe: 'Summarize recorded traffic or incidents, and print the YAML that replays it in a scenario',
   builder: (yargs) =>
     yargs
       .positional('file', {
@@ -61,7 +66,7 @@ export const loadCommand: CommandModule<object, LoadArguments> = {
       .options({
         kind: {
           string: true,
-          describe: `Kind of recording: ${KINDS.join(' or ')} [detected from the format and the columns]`,
+          describe: `Kind of recording: ${KINDS.join(', ')} [detected from the format and the columns]`,
         },
         ...Object.fromEntries(KEYS.map((key) => [key, optionOf(key)])),
         json: {
@@ -87,7 +92,14 @@ export const loadCommand: CommandModule<object, LoadArguments> = {
     const reporter = createReporter();
     const given = optionsOf(args, file, reporter);
     const [kind] = choices('kind', last(args.kind), KINDS);
-    const recording = reporter.problems.length > 0 ? undefined : understand(given, kind, text, reporter);
+    const incidents = reporter.problems.length > 0 ? undefined : loadIncidents(given, kind, text, reporter);
+    if (incidents !== undefined) {
+      reportWarnings(reporter.warnings);
+      process.stdout.write(showIncidents(file, incidents, args.json, reporter));
+      return;
+    }
+    const recording =
+      reporter.problems.length > 0 || kind === 'incidents' ? undefined : understand(given, kind, text, reporter);
     if (recording === undefined) {
       reportProblems({ ok: false, problems: reporter.problems, warnings: [] });
       process.exitCode = EXIT.usage;
@@ -161,7 +173,7 @@ function optionsOf(args: LoadArguments, file: string, reporter: Reporter): MapNo
 
 function understand(
   options: MapNode,
-  kind: (typeof KINDS)[number] | undefined,
+  kind: RecordingKind | undefined,
   text: FileText,
   reporter: Reporter,
 ): Recording | undefined {
@@ -180,6 +192,21 @@ const nameInScenario = (file: string): string =>
 
 const linesOf = (file: string, { kind, reading }: Recording): string[] =>
   recordingLines(kind, nameInScenario(file), reading);
+
+const COPY_HINT = 'A scenario can only read files inside its own folder: copy this file there.';
+
+function showIncidents(file: string, { table, reading }: LoadedIncidents, json: boolean, reporter: Reporter): string {
+  const named = { ...reading, file: nameInScenario(file) };
+  const warnings = reporter.warnings.map(({ line, message }) => ({ line, message }));
+  if (json) return `${JSON.stringify({ file, ...summarizeIncidents(table, named), warnings }, null, 2)}\n`;
+  return [
+    plain(file),
+    '',
+    ...describeIncidents(table, named),
+    ...(named.file === file ? [] : ['', COPY_HINT]),
+    '',
+  ].join('\n');
+}
 
 function hintsOf(file: string, { times, rates, step = 0, reading, understood }: Recording, options: MapNode): string[] {
   const hints: string[] = [];
@@ -201,8 +228,7 @@ function hintsOf(file: string, { times, rates, step = 0, reading, understood }: 
     const isCoarser = times[times.length - 1] >= 2 * MINUTE && times.every((time) => time % MINUTE < SECOND);
     if (isCoarser) hints.push('All timestamps are whole minutes. If their resolution is one minute, add --spread 1min');
   }
-  if (nameInScenario(file) !== file)
-    hints.push('A scenario can only read files inside its own folder: copy this file there.');
+  if (nameInScenario(file) !== file) hints.push(COPY_HINT);
   return hints;
 }
 

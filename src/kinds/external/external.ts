@@ -2,6 +2,7 @@
 
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import type { Micros } from '../../core/time.ts';
+import type { IncidentReading } from './incident-table.ts';
 
 export interface ExternalSpec {
   readonly kind: 'external';
@@ -12,6 +13,8 @@ export interface ExternalSpec {
   readonly meanOutage: Micros;
   /** Outages at set times, in addition to the random ones. */
   readonly outages: readonly { readonly at: Micros; readonly length: Micros }[];
+  /** The table that `outages`, or `availability` and `meanOutage`, were read from. Only printing uses it. */
+  readonly table?: IncidentReading;
   /** What an attempt gets during an outage: an error reply, or no reply. */
   readonly duringOutage: 'error' | 'timeout';
   /** The share of the attempts that get an error reply outside outages, independently of each other, in 0..1. */

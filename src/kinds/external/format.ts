@@ -7,15 +7,18 @@ import type { DraftOf, ServiceContext } from '../../scenario/compile/service-con
 import { listOf } from '../../scenario/decode/collections.ts';
 import { quantity } from '../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../scenario/decode/random-quantity.ts';
-import { longRecord, record, required, withDefault } from '../../scenario/decode/record.ts';
+import { type KeyValues, longRecord, record, required, withDefault } from '../../scenario/decode/record.ts';
 import { choice } from '../../scenario/decode/scalars.ts';
-import { type Decoded, located } from '../../scenario/decode/shape.ts';
+import { type Decoded, located, printWith, reportWrongType, type Shape } from '../../scenario/decode/shape.ts';
 import { serviceKindField } from '../../scenario/format/service-fields.ts';
 import { breakerField, compileLimits, limitFields } from '../../scenario/format/service-limits.ts';
-import { say } from '../../scenario/problems/phrases.ts';
+import { quote, say } from '../../scenario/problems/phrases.ts';
 import type { ServiceFormat } from '../../scenario/service-format.ts';
+import { entryOf, type MapNode } from '../../scenario/yaml/tree.ts';
 import type { ExternalSpec } from './external.ts';
+import { type IncidentReading, incidentTableShape } from './incident-table.ts';
 import { externalKind } from './kind.ts';
+import { recordedOutages } from './recorded-outages.ts';
 
 const share = quantity('share', { min: 0, max: 1 });
 
@@ -23,6 +26,20 @@ const outage = record('an outage such as {at: 1h, for: 10min}', {
   at: required(located(quantity('duration')), 'when it begins, counted from the end of the warm-up'),
   for: required(quantity('duration', { above: 0 }), 'how long it lasts'),
 });
+
+const outageList = listOf('a list of outages such as {at: 1h, for: 10min}', outage);
+const table = located(incidentTableShape);
+
+const listOrTable: Shape<Decoded<typeof outageList> | Decoded<typeof table>> = {
+  what: `${outageList.what}, or ${table.what}`,
+  schema: (definitions) => ({ anyOf: [outageList.schema(definitions), table.schema(definitions)] }),
+  print: (value) => printWith(Array.isArray(value) ? outageList : table, value),
+  decode(node, reporter) {
+    if (node.type === 'scalar') return reportWrongType(node, listOrTable.what, reporter);
+    // One outage without its brackets is reported as a missing list.
+    return (node.type === 'map' && entryOf(node, 'at') === undefined ? table : outageList).decode(node, reporter);
+  },
+};
 
 const externalShape = () =>
   longRecord('external', 'an external service such as {kind: external, availability: 99.9%, latency: 80ms}', {
@@ -38,9 +55,9 @@ const externalShape = () =>
       'the mean length of a random outage',
     ),
     outages: withDefault(
-      listOf('a list of outages such as {at: 1h, for: 10min}', outage),
+      listOrTable,
       { text: '[]', source: 'none' },
-      'outages at set times, in addition',
+      'outages at set times, in addition: a list, or a table of incidents that `fivenines load` can read',
     ),
     duringOutage: withDefault(
       choice('behaviour during an outage', ['error', 'timeout']),
@@ -63,27 +80,49 @@ const externalShape = () =>
 
 type ExternalDraft = Decoded<ReturnType<typeof externalShape>>;
 
-function compileExternal(
-  { name, draft }: DraftOf<ExternalDraft>,
-  { runPeriod, reporter }: ServiceContext,
-): ExternalSpec {
+function compileOutages(
+  { draft: { outages }, node }: DraftOf<ExternalDraft>,
+  context: ServiceContext,
+): Partial<ExternalSpec> {
+  const { runPeriod, reporter } = context;
+  if (!('node' in outages)) {
+    for (const { at } of outages) warnIfOutside(at.value, at.node, runPeriod, reporter);
+    return { outages: outages.map(({ at, for: length }) => ({ at: at.value, length })) };
+  }
+  const table = outages.value as IncidentReading;
+  for (const { key } of table.use === 'fit' && node.type === 'map' ? node.entries : []) {
+    if (key.text !== 'availability' && key.text !== 'meanOutage') continue;
+    const help = { expected: `either ${key.text} or use: fit` };
+    reporter.report(key, say('conflict', `${key.text} is also fitted from ${quote(table.file)}`, help));
+  }
+  return { table, ...recordedOutages(table, outages.node as MapNode, context) };
+}
+
+/** A table is printed as its file, so that the printed scenario follows changes of the file and can vary its keys. */
+function writtenOutages({ outages, table }: ExternalSpec): KeyValues {
+  if (table === undefined) return { outages: outages.map(({ at, length }) => ({ at, for: length })) };
+  return { outages: table, ...(table.use === 'fit' && { availability: undefined, meanOutage: undefined }) };
+}
+
+function compileExternal(service: DraftOf<ExternalDraft>, context: ServiceContext): ExternalSpec {
+  const { name, draft } = service;
+  const { reporter } = context;
   const { kind, availability, meanOutage, duringOutage, errors, latency } = draft;
-  for (const { at } of draft.outages) warnIfOutside(at.value, at.node, runPeriod, reporter);
   if (availability.value > 0 && availability.value < 0.1) {
     const help = { expected: 'the share of the time in which it is up, such as 99.9%' };
     reporter.warn(availability.node, say('questionable', `${name} is down nearly all the time`, help));
   }
-  const outages = draft.outages.map(({ at, for: length }) => ({ at: at.value, length }));
   return {
     ...compileLimits(draft, draft.circuitBreaker),
     kind,
     name,
     availability: availability.value,
     meanOutage,
-    outages,
+    outages: [],
     duringOutage,
     errors,
     latency,
+    ...compileOutages(service, context),
   };
 }
 
@@ -100,6 +139,6 @@ export const externalFormat: ServiceFormat<ExternalSpec, ExternalDraft> = {
     }),
   failsAtRandom: ({ availability }) => availability > 0 && availability < 1,
   responseTime: ({ latency }) => createDistribution(latency).mean,
-  written: ({ outages }) => ({ outages: outages.map(({ at, length }) => ({ at, for: length })) }),
+  written: writtenOutages,
   cost: () => ({ eventsPerRequest: 1 }),
 };

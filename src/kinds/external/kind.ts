@@ -33,6 +33,7 @@ export const externalKind: ServiceKind<ExternalSpec, Outages> = {
       availability > 0 && availability < 1 ? { availability, meanOutage } : undefined,
     only: (spec, occurrences) => ({
       ...spec,
+      table: undefined,
       availability: spec.availability === 0 ? 0 : 1,
       outages: occurrences.filter(({ id }) => id === spec.name).map(({ at, length }) => ({ at, length })),
     }),

@@ -9,7 +9,7 @@ const count = (value: number): string => formatCount(value, ' ');
 const two = (value: number): string => String(value).padStart(2, '0');
 
 /** `2026-03-02 09:30:00`. */
-const formatClock = (time: Micros): string => {
+export const formatClock = (time: Micros): string => {
   const days = Math.floor(time / DAY);
   const { year, month, day } = dateFromDays(days);
   return `${year}-${two(month)}-${two(day)} ${formatTimeOfDay(time - days * DAY)}`;

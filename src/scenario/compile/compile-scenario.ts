@@ -199,7 +199,9 @@ export const compileScenario = (
   const serviceNames = (draft.services ?? []).map((service) => service.name);
   const servicesKey = tree.type === 'map' ? entryOf(tree, 'services')?.key : undefined;
   if (draft.services?.length === 0 && servicesKey !== undefined) reporter.report(servicesKey, messages.noServices());
-  const services = places && compileServices(draft.services ?? [], { places, runPeriod, vocabulary, reporter });
+  const services =
+    places &&
+    compileServices(draft.services ?? [], { places, runPeriod, vocabulary, reporter, readFile: source.readFile });
   const known = new Map(serviceNames.map((each) => [each, services?.find((spec) => spec.name === each) ?? null]));
   const recorded = { readFile: source.readFile, recordings: recordingsOf(source) };
   const clients =

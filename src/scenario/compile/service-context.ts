@@ -4,6 +4,7 @@ import { nearestName } from '../../core/nearest-name.ts';
 import type { NodeId } from '../../kernel/observation.ts';
 import type { ForNodes } from '../decode/collections.ts';
 import type { Located } from '../decode/shape.ts';
+import type { ReadFile } from '../files/scenario-source.ts';
 import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import type { ServiceFormat } from '../service-format.ts';
@@ -18,6 +19,8 @@ export interface ServiceContext {
   readonly runPeriod: RunPeriod;
   readonly vocabulary: Vocabulary;
   readonly reporter: Reporter;
+  /** Reads a file that the scenario names. */
+  readonly readFile?: ReadFile;
   /** The formats of all services in the file, by name; null for a service that did not decode. */
   readonly formats: ReadonlyMap<string, ServiceFormat | null>;
 }

@@ -25,6 +25,8 @@ export const MEANINGS = {
   counter: 'the numbers are a running total',
   requests: 'each row is one request',
   sum: 'their sum',
+  dayNumbers: 'dates',
+  seconds: 'seconds from the start',
 } as const;
 
 const TIME_COLUMN = 'a time in seconds or with a unit';

@@ -13,6 +13,8 @@ import { text } from '../decode/scalars.ts';
 import { expectMap, expectScalar, reportWrongType, type Shape } from '../decode/shape.ts';
 import { messages } from '../files/messages.ts';
 import { isCondition } from '../files/recording/row-filter.ts';
+import { printText } from '../print/print-text.ts';
+import { oneOrMore } from '../print/yaml-layout.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { entryOf, isNothing, type ScalarNode, type TreeNode } from '../yaml/tree.ts';
 
@@ -39,8 +41,11 @@ const conditionsOf = (node: TreeNode, reporter: Reporter): readonly string[] | u
   return values.length === nodes.length && values.length > 0 ? values : undefined;
 };
 
-const whereShape: Shape<RecordingOptions['where'] & object> = {
+export const whereShape: Shape<RecordingOptions['where'] & object> = {
   what: CONDITIONS,
+  print: (where: RecordingOptions['where'] & object) => ({
+    fields: Object.entries(where).map(([column, values]) => [column, oneOrMore(values.map(printText))] as const),
+  }),
   schema: () => {
     const value = { type: ['string', 'number', 'boolean'] };
     return { type: 'object', additionalProperties: { anyOf: [value, { type: 'array', items: value }] } };

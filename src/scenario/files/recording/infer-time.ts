@@ -1,6 +1,6 @@
 /** Finds the time column of a table in no known format, with the unit and the order of day and month that it shows. */
 import { DATE_ORDERS, type RecordingOptions } from '../../../workload/arrivals/recording-options.ts';
-import { messages } from '../messages.ts';
+import { MEANINGS, messages } from '../messages.ts';
 import { RecordingError, spanOfRow, type Table, type TableRow } from '../table/table.ts';
 import { AmbiguousReading, way } from './ambiguous-reading.ts';
 import { arrivalScore, isOffsetName, isTimeName, unitInName } from './column-names.ts';
@@ -8,7 +8,7 @@ import { columnKey, columnsIn } from './columns.ts';
 import { parseDate } from './parse-date.ts';
 import { type ColumnProfile, timesOf, timeText } from './sample.ts';
 import { intervalsOf } from './step.ts';
-import { clockOf, isTime, isUnclearNumber } from './time-column.ts';
+import { clockOf, isSerial, isTime, isUnclearNumber } from './time-column.ts';
 
 export interface InferredTime {
   /** One column, or a date and a time of day. Empty if the user named a column that does not exist. */
@@ -85,7 +85,7 @@ const findTime = (
 };
 
 /** Settles whether 03/02/2026 is in March if only one order reads every date, or only one gives even steps. */
-const dateOrderOf = (
+export const dateOrderOf = (
   rows: readonly TableRow[],
   columns: readonly number[],
   given: RecordingOptions,
@@ -100,6 +100,15 @@ const dateOrderOf = (
   if (found !== undefined && another === undefined) return { dates: found };
   const unclear = rows.find(({ fields }) => parseDate(timeText(fields, columns)) === 'unclear') ?? rows[0];
   throw new RecordingError(spanOfRow(unclear, columns[0]), messages.unclearDate(timeText(unclear.fields, columns)));
+};
+
+/** Whether all times lie among the day numbers of spreadsheets. Whole steps of 5, 10 or 60 are those of seconds, as is a name that says so. */
+const mayBeDayNumbers = (rows: readonly TableRow[], columns: readonly number[], name: string): boolean => {
+  const texts = rows
+    .map(({ fields }) => timeText(fields, columns).replace(',', '.'))
+    .filter((text) => /^\d/.test(text));
+  const hasRoundSteps = texts.every((text) => (Number(text) - Number(texts[0])) % 5 === 0);
+  return texts.every(isSerial) && !hasRoundSteps && !/(?:^|[^a-z])(?:s|secs?|seconds?)(?![a-z])/i.test(name);
 };
 
 export const inferTime = (
@@ -121,6 +130,10 @@ export const inferTime = (
     throw new RecordingError(spanOfRow(serial, columns[0]), messages.unclearSerial(timeText(serial.fields, columns)));
   // A column that the user names keeps its default unit unless the name has a suffix, as in `time_ms`.
   const unit = clock === 'start' && (given.time === undefined || /[_ (]/.test(name)) ? unitInName(name) : undefined;
+  if (clock === 'start' && (given.unit ?? unit) === undefined && mayBeDayNumbers(rows, columns, name)) {
+    const ways = [way({ unit: 'd' }, MEANINGS.dayNumbers), way({ unit: 's' }, MEANINGS.seconds)];
+    throw new AmbiguousReading(spanOfRow(rows[0], columns[0]), messages.unclearSerial(first), ways);
+  }
   const isDefault =
     columns.length === 1 && (table.names === undefined ? columns[0] === 0 : name.toLowerCase() === 'time');
   const keys = {

@@ -22,7 +22,7 @@ export interface TimeColumn {
   why(text: string): Sentence;
 }
 
-const MICROS: Readonly<Record<TimeUnit, number>> = {
+export const MICROS: Readonly<Record<TimeUnit, number>> = {
   ns: 0.001,
   us: 1,
   ms: 1_000,
@@ -84,7 +84,7 @@ const SERIAL_FROM = 36_526;
 const SERIAL_TO = 73_051;
 const SERIAL_OF_1970 = 25_569;
 
-const isSerial = (text: string): boolean => Number(text) >= SERIAL_FROM && Number(text) < SERIAL_TO;
+export const isSerial = (text: string): boolean => Number(text) >= SERIAL_FROM && Number(text) < SERIAL_TO;
 /** Seconds with so many decimals that begin ten hours after the start are rarer than dates. */
 const looksSerial = (text: string): boolean => isSerial(text) && /\.\d{4,}$/.test(text);
 
