@@ -110,6 +110,8 @@ export interface Cluster extends ClusterControl, ControlWatch {
   linkBandwidth(from: NodeId, to: NodeId): number;
   /** Bytes per second of the node's disk now, with all slowdowns; Infinity for no limit. */
   diskBandwidth(node: NodeId): number;
+  /** See `Disk.busyTime`. */
+  diskBusyTime(node: NodeId): number;
   /** Sets the bytes on the node's disk that `owner` holds outside the logs of its processes. Writes need room beside them. */
   reserveDisk(node: NodeId, owner: string, bytes: number): void;
   /** The bytes of the node's disk that logs and reservations leave: negative if it is overfull, Infinity for no limit. */

@@ -73,6 +73,7 @@ function nodeControl(runtime: ClusterRuntime) {
     },
     clockError: (id) => runtime.node(id).clock.wall(runtime.kernel.machineNow) - runtime.kernel.machineNow,
     diskBandwidth: (id) => runtime.node(id).disk.bandwidth(),
+    diskBusyTime: (id) => runtime.node(id).disk.busyTime,
     reserveDisk: (id, owner, bytes) => runtime.node(id).disk.reserve(owner, bytes),
     diskRoom: (id) => runtime.node(id).disk.room(),
     slowNextSync: (id, limit) => runtime.node(id).disk.slowNextSync(limit),

@@ -50,6 +50,8 @@ export type AttemptCount =
   | 'noBackend'
   | 'breakerRefused'
   | 'degraded'
+  | 'ejections'
+  | 'breakerOpened'
   | 'answered'
   | 'unanswered';
 

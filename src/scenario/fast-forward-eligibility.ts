@@ -6,7 +6,8 @@ import { kindOf, nodesOf } from '../services/registry.ts';
 import type { ClientSpec } from '../workload/client.ts';
 import { rateCurveOf } from '../workload/rate-curve.ts';
 import { estimateCost } from './cost-estimate.ts';
-import { type Scenario, whyNeverIdle } from './scenario.ts';
+import type { Scenario } from './scenario.ts';
+import { whyNoIdleSkips } from './simulated-seconds.ts';
 
 /** A run with fewer estimated events is cheap enough to be exact. */
 export const EXACT_EVENTS_MAX = 1e8;
@@ -56,5 +57,5 @@ function obstacleOf(client: ClientSpec, { services }: Scenario): string | undefi
 export function usesFastForward(scenario: Scenario): boolean {
   if (whyNoFastForward(scenario) !== undefined) return false;
   if (scenario.fastForward === 'always') return true;
-  return whyNeverIdle(scenario) !== undefined && estimateCost({ ...scenario, runs: 1 }).events >= EXACT_EVENTS_MAX;
+  return whyNoIdleSkips(scenario) !== undefined && estimateCost({ ...scenario, runs: 1 }).events >= EXACT_EVENTS_MAX;
 }

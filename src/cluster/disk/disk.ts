@@ -63,6 +63,8 @@ interface DiskOperation {
 }
 
 export class Disk {
+  /** The microseconds so far of work that adds up with the load: bytes at the bandwidth, and fsyncs without group commit. */
+  busyTime = 0;
   private readonly parts: DiskParts;
   private readonly logs: DiskLog[] = [];
   private readonly active: DiskFault[] = [];
@@ -295,7 +297,9 @@ export class Disk {
 
   private write(bytes: number): void {
     const { model, kernel } = this.parts;
-    const time = this.shared(this.drawWrite() + (bytes / model.bandwidth) * 1e6);
+    const transfer = (bytes / model.bandwidth) * 1e6;
+    const time = this.shared(this.drawWrite() + transfer);
+    this.busyTime += transfer * this.faults.factor;
     if (this.serving.length === 0) this.backlog.add(kernel.machineNow, time, 1, this.faults);
     else {
       this.unsynced.time += time;
@@ -362,7 +366,9 @@ export class Disk {
       while (count < this.waiting.length && sharesFsync(this.waiting[count - 1], this.waiting[count])) count++;
     }
     this.serving = this.waiting.splice(0, count);
-    backlog.add(now, this.shared(this.fsyncTime()), 1, faults);
+    const fsync = this.shared(this.fsyncTime());
+    if (!model.groupCommit) this.busyTime += fsync * faults.factor + faults.stall;
+    backlog.add(now, fsync, 1, faults);
     for (const { before } of this.serving) backlog.add(now, before.time, before.operations, faults);
     this.event = kernel.after(backlog.remaining(now), completion, node);
   }

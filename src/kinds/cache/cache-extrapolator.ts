@@ -4,6 +4,7 @@ import type { Extrapolator, ExtrapolatorContext } from '../../services/extrapola
 import type { InstallContext, SystemSpec } from '../../services/service-kind.ts';
 import type { PoolSpec } from '../pool/pool.ts';
 import { CACHE_COUNTS } from './measure/cache-metrics.ts';
+import { NewServers } from './new-servers.ts';
 import type { PoolCache } from './pool-cache.ts';
 
 const READS = CACHE_COUNTS.indexOf('reads');
@@ -40,7 +41,14 @@ export function withCache(
   const { meter, steadiness, world, name } = cache;
   const own = new Set(cache.pool.spec.nodes);
   const ofPool = (counts: Float64Array): Float64Array => counts.subarray(0, -CACHE_COUNTS.length);
-  trace.subscribe('instance', ({ service, time }) => service === name && time > start && steadiness.disturb());
+  // Behind a balancer that hashes keys, a server that joins or leaves moves keys between the others.
+  const isElastic = cache.pool.spec.scaling !== undefined && inner.routesByKey !== true;
+  const newServers = isElastic ? new NewServers(cache, kernel) : undefined;
+  cache.newServers = newServers;
+  trace.subscribe(
+    isElastic ? 'release' : 'instance',
+    ({ service, time }) => service === name && time > start && steadiness.disturb(),
+  );
   trace.subscribe(
     'routing',
     ({ service, event }) => service === name && /unhealthy|ejected/.test(event) && steadiness.disturb(),
@@ -57,6 +65,10 @@ export function withCache(
   let readRate = 0;
   return {
     ...inner,
+    ...(newServers && {
+      regime: (exact) => `${inner.regime(exact)} ${newServers.regime()}`,
+      nextChange: () => Math.min(inner.nextChange?.() ?? Infinity, newServers.nextChange),
+    }),
     needsRequests() {
       if (revocations.some((time) => time <= kernel.now)) {
         revocations = revocations.filter((time) => time > kernel.now);
@@ -74,11 +86,11 @@ export function withCache(
       const tally = inner.endWindow();
       const counted = meter.totals.map((total, i) => total - window.totals[i]);
       readRate = counted[READS] / toSeconds(kernel.now - window.start);
+      if (newServers !== undefined) newServers.rate = readRate;
       return { ...tally, counts: Float64Array.from([...tally.counts, ...counted]) };
     },
     extrapolate(estimate) {
-      // Only a steady cache is extrapolated.
-      for (const held of cache.servers) held?.coldStart?.settle();
+      cache.endWarmUps();
       const pool = inner.extrapolate({ ...estimate, rates: ofPool(estimate.rates) });
       const rates = estimate.rates.subarray(-CACHE_COUNTS.length);
       return {

@@ -56,6 +56,13 @@ export class CacheMeter {
     start.lookedUp(this.clock.now, isHit);
   }
 
+  /** The rest of the warm-up is extrapolated. */
+  cutShort(start: ColdStart): void {
+    if (start.from === undefined) this.coldStarts.push(start);
+    start.from ??= this.clock.now;
+    start.isCutShort = true;
+  }
+
   /** `amounts` are in the order of `CACHE_COUNTS`. */
   extrapolate(from: Micros, amounts: Float64Array): void {
     if (this.measured === undefined || from < this.measured.period.start) return;
@@ -72,9 +79,11 @@ export class CacheMeter {
     const part = (name: CacheCount, i: number): number =>
       sum(of(name).subarray((i * WINDOWS) / TENTHS, ((i + 1) * WINDOWS) / TENTHS));
     const best = Math.max(...Array.from({ length: TENTHS }, (_, i) => part('hits', i) / part('reads', i) || 0));
+    const seen = this.coldStarts.flatMap((start) => (start.warmAt(best) ?? NaN) - (start.from ?? 0) || []);
+    const usual = seen.reduce((all, length) => all + length / seen.length, 0);
     const warmUps = this.coldStarts.flatMap((start) => {
-      const { from = 0, hasEnded } = start;
-      const until = start.warmAt(best);
+      const { from = 0, hasEnded, isCutShort } = start;
+      const until = start.warmAt(best) ?? (isCutShort ? from + usual : undefined);
       if (from >= period.end || (until === undefined && hasEnded)) return [];
       return { seconds: toSeconds((until ?? period.end) - from), isWarm: until !== undefined };
     });

@@ -1,4 +1,5 @@
 /** Whether a cache is in a steady state that a fast-forward may extrapolate. */
+import type { CacheNode } from '../../algorithms/caching/cache-node.ts';
 import { MINUTE, type Micros, SECOND, toSeconds } from '../../core/time.ts';
 import { fastForwardMessages } from '../../services/extrapolation/messages.ts';
 import type { PoolCache } from './pool-cache.ts';
@@ -10,7 +11,7 @@ const OUTAGE_FAILURES = 5;
 const UNUSED_AFTER: Micros = MINUTE;
 /** A stale read that is older than this was no race with a write in flight. */
 const RACE_MAX: Micros = 30 * SECOND;
-/** Keys that were filled together expire in waves, so a sample covers this many TTLs. */
+/** Keys that were filled together expire in waves, so a sample covers this many TTLs, or as many stages of a new server. */
 const TTLS_PER_SAMPLE = 4;
 
 export class CacheSteadiness {
@@ -29,6 +30,11 @@ export class CacheSteadiness {
   disturb(): void {
     this.verdict = undefined;
     this.settling = undefined;
+  }
+
+  /** The server has stopped, which changes little for the others. */
+  forget(node: CacheNode): void {
+    this.settling?.test.forget(node);
   }
 
   filled(ok: boolean): void {
@@ -53,7 +59,8 @@ export class CacheSteadiness {
 
   /** See `Extrapolator.sampleSize`. `rate`: the lookups per second. */
   sampleSize(rate: number): number {
-    return this.verdict === 'expired' ? TTLS_PER_SAMPLE * toSeconds(this.cache.spec.ttl) * rate : 0;
+    const { spec, newServers } = this.cache;
+    return TTLS_PER_SAMPLE * toSeconds(newServers?.stageLength ?? (this.verdict === 'expired' ? spec.ttl : 0)) * rate;
   }
 
   private watch(): NonNullable<CacheSteadiness['settling']> {

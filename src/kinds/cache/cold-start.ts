@@ -17,6 +17,8 @@ export class ColdStart {
   from: Micros | undefined;
   /** The server has stopped or was flushed. */
   hasEnded = false;
+  /** Extrapolated time began while the server was new. */
+  isCutShort = false;
   /** Each block that was better than all before it. */
   readonly records: { readonly time: Micros; readonly hitRate: number }[] = [];
   private reads = 0;

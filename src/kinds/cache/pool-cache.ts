@@ -13,6 +13,7 @@ import { CacheSteadiness } from './cache-steadiness.ts';
 import { type CacheWorld, cacheWorldOf } from './cache-world.ts';
 import { ColdStart } from './cold-start.ts';
 import { entrySizes } from './entry-sizes.ts';
+import type { NewServers } from './new-servers.ts';
 import type { Settling } from './settling.ts';
 import type { WriteLog } from './write-log.ts';
 
@@ -38,6 +39,8 @@ export class PoolCache {
   readonly servers: (HeldEntries | undefined)[] = [];
   /** Replay has ended at its limit, before the contents were steady. */
   isPartlyWarm = false;
+  /** The fast-forward sets this if servers come and go routinely. Otherwise each such change disturbs the steady state. */
+  newServers: NewServers | undefined;
   private readonly context: InstallContext;
   private readonly random: () => number;
   private readonly promises: CacheObservation['promises'];
@@ -80,14 +83,16 @@ export class PoolCache {
       createKeys: () => new BoundedCache(policy, spec.policy.options, { capacity: spec.capacity, random }),
     });
     this.servers[server] = { node, isEstablished, coldStart: new ColdStart() };
-    this.steadiness.disturb();
+    if (this.newServers === undefined) this.steadiness.disturb();
   }
 
   ended(server: number): void {
-    const { coldStart } = this.servers[server] ?? {};
+    const { coldStart, node } = this.servers[server] ?? {};
     if (coldStart !== undefined) coldStart.hasEnded = true;
     this.servers[server] = undefined;
-    this.steadiness.disturb();
+    if (this.newServers === undefined) this.steadiness.disturb();
+    else if (node !== undefined) this.steadiness.forget(node);
+    this.newServers?.leave(this.pool.servers[server].node);
   }
 
   /** Past traffic has filled the established servers. */
@@ -99,8 +104,8 @@ export class PoolCache {
   }
 
   /** A caller or service discovery takes the servers on a node back. Other servers may have taken the writes to its keys meanwhile. */
-  rejoined(node: NodeId): void {
-    this.steadiness.disturb();
+  rejoined(node: NodeId, by: 'caller' | 'discovery'): void {
+    if (by === 'caller' || this.newServers?.join(node) !== true) this.steadiness.disturb();
     if (this.spec.rejoin === 'keep') return;
     for (const [server, held] of this.servers.entries()) {
       if (held === undefined || this.pool.servers[server].node !== node) continue;
@@ -110,6 +115,18 @@ export class PoolCache {
       if (held.coldStart?.records.length === 0) continue;
       if (held.coldStart !== undefined) held.coldStart.hasEnded = true;
       held.coldStart = new ColdStart();
+    }
+  }
+
+  /** Time is about to be extrapolated, so every server that is not new is warm. */
+  endWarmUps(): void {
+    const { newServers, pool, context } = this;
+    for (const [server, held] of this.servers.entries()) {
+      if (held?.coldStart === undefined) continue;
+      if (newServers !== undefined && newServers.newUntil(pool.servers[server].node) > context.kernel.now) {
+        this.meter.cutShort(held.coldStart);
+        held.coldStart = undefined;
+      } else held.coldStart.settle();
     }
   }
 

@@ -52,6 +52,8 @@ export class TrafficReplay {
   private readonly hops = new Map<string, Hop>();
   private readonly clients: readonly { readonly spec: ClientSpec; readonly nextKey: () => number }[];
   private isWarming = false;
+  /** The simulated time at which the replayed part of a gap ends. Servers that joined only then or later get no requests. */
+  private partEnd: Micros = Number.POSITIVE_INFINITY;
   /** The period of the current replay, in cache time. */
   private period = { start: 0, length: 0 };
 
@@ -86,7 +88,7 @@ export class TrafficReplay {
   }
 
   /**
-   * Replays the end of a gap at the present load, unless that is the load at which the gap began. If a client may be cut off, the
+   * Replays the end of a gap at the present load, unless the load and the servers are those at which the gap began. If a client may be cut off, the
    * caches settle under simulated requests instead.
    */
   bridge(from: Micros, length: Micros): void {
@@ -94,10 +96,24 @@ export class TrafficReplay {
       const [before, now] = [rateOf(spec, from), rateOf(spec, this.context.kernel.now)];
       return Math.abs(now - before) > RATE_CHANGE * before;
     });
-    if (!hasChanged) return;
     const caches = [...this.world.caches.values()];
-    if (this.world.mayCutOffKeys()) for (const { steadiness } of caches) steadiness.disturb();
-    else this.run(caches, length);
+    const elastic = caches.flatMap(({ newServers }) => newServers ?? []);
+    if (!hasChanged && elastic.every(({ changedAt, warmUp }) => changedAt + warmUp <= from)) return;
+    if (this.world.mayCutOffKeys()) {
+      for (const { steadiness } of caches) steadiness.disturb();
+      return;
+    }
+    // The gap is cut where a server joined that is still new, so that each gets the traffic of its own age.
+    const { now } = this.context.kernel;
+    const joins = elastic.flatMap((each) => each.joins().filter((time) => time + each.warmUp > now));
+    const cuts = [...new Set(joins.filter((time) => time > now - length))].sort((a, b) => a - b);
+    let start = now - length;
+    for (const end of [...cuts, now]) {
+      this.partEnd = end;
+      this.run(caches, end - start);
+      start = end;
+    }
+    this.partEnd = Number.POSITIVE_INFINITY;
   }
 
   /** Ends when the caches are steady, or after `length`. Returns the verdict on each cache that got requests. */
@@ -151,8 +167,7 @@ export class TrafficReplay {
     if (!this.permits(caller, target, isWrite))
       return lookAside && this.call(caller, lookAside.origin, zone, key, isWrite, sent);
     if (isWrite) log?.record(key, this.world.now());
-    const server =
-      hop === undefined ? NO_SERVER : getOrCreate(hop.routes, zone, () => this.routeOf(hop.pool, zone))(key);
+    const server = hop === undefined ? NO_SERVER : getOrCreate(hop.routes, zone, () => this.routeOf(hop, zone))(key);
     if (hop === undefined || server === NO_SERVER) return log?.version ?? 0;
     const { pool, cache } = hop;
     if (cache !== undefined && cache.spec.mode !== 'local')
@@ -206,12 +221,14 @@ export class TrafficReplay {
   }
 
   /** A balancer that looks at the key or at zones is used as it is. Any other spreads keys at random. */
-  private routeOf(pool: Pool, zone: string): (key: number) => number {
+  private routeOf({ pool, cache }: Hop, zone: string): (key: number) => number {
     const { cluster } = this.context;
     const { balancer: name, options } = pool.spec.routing;
     const algorithm = balancingAlgorithms.get(name);
     const servers = pool.servers.flatMap(({ node }, server) =>
-      pool.listed(server) && cluster.isRunning(node) ? server : [],
+      pool.listed(server) && cluster.isRunning(node) && (cache?.newServers?.since(node) ?? -Infinity) < this.partEnd
+        ? server
+        : [],
     );
     if (servers.length <= 1) return () => servers[0] ?? NO_SERVER;
     if (algorithm === undefined || (algorithm.hashesKey !== true && options.over === undefined))

@@ -47,6 +47,10 @@ export class Settling {
       this.progress.set(node, { first: countsOf(node), block: countsOf(node), isSteady: false });
   }
 
+  forget(node: CacheNode): void {
+    this.progress.delete(node);
+  }
+
   /** Since the change. */
   get lookups(): number {
     let sum = 0;

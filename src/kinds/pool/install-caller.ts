@@ -68,7 +68,7 @@ export function installCaller(cluster: Cluster, kernel: Kernel, trace: Trace, pl
         {
           event(event, server) {
             if (server !== undefined && (event === 'healthy' || event === 'returned'))
-              pool.cache?.rejoined(nodeOf(server));
+              pool.cache?.rejoined(nodeOf(server), 'caller');
             if (!trace.wants('routing')) return;
             const about = server === undefined ? undefined : nodeOf(server);
             trace.publish({ kind: 'routing', time: kernel.now, service: target.name, node, event, server: about });

@@ -138,7 +138,7 @@ export class ServerLifecycle implements ServerObserver {
     const listed = slot.intent === 'on' && !slot.hidden && slot.heard && slot.living?.state === 'ready';
     if (listed === slot.listed) return;
     slot.listed = listed;
-    if (listed) this.cache?.rejoined(slot.node);
+    if (listed) this.cache?.rejoined(slot.node, 'discovery');
     this.discovery.tell(server);
   }
 

@@ -22,6 +22,10 @@ export interface ExtrapolatorContext {
   ownsCpu(node: NodeId): boolean;
   /** Reports a disturbance that publishes no observation, such as the start or end of an outage of the service's own. */
   disturb(): void;
+  /** The time of the last disturbance of any service. */
+  disturbedAt(): Micros;
+  /** Whether a repair rule acts on this signal at one of the nodes. */
+  repairsOn(signal: string, nodes: readonly NodeId[]): boolean;
   /** Ends the present segment, because the answer of `isIdle` or `needsRequests` has changed without an observation. */
   wake(): void;
   /** Names the active faults that do more than take nodes down, and a control plane that is down. */
@@ -92,6 +96,18 @@ export interface Pressure {
    * tally, and the most that a full queue allows, in seconds.
    */
   readonly tail?: { readonly sojourn: Histogram; readonly limit: number };
+  /** Present if requests drive a state that outlasts them, such as the ejection of a server. */
+  readonly cycle?: Cycle;
+}
+
+/** Routine activity that is part of a steady state. */
+export interface Cycle {
+  /** The mean length of one occurrence. A sample has to span many. */
+  readonly length: Micros;
+  /** How long requests have to be simulated until the activity is as usual, after a segment or a disturbance. */
+  readonly settling: Micros;
+  /** The number of requests that fail together; at least 1. */
+  readonly burst: number;
 }
 
 export interface Headroom {

@@ -39,9 +39,9 @@ export interface SteadyWorld {
   readonly trace: Trace;
 }
 
-/** The tally: the writes, then for each node its busy core time, its run queue, and the requests that it served under each name. */
+/** The tally: the writes, then for each node its busy core time, its run queue, its busy disk time, and the requests that it served under each name. */
 const WRITES = 0;
-const [BUSY, QUEUED, SERVED] = [0, 1, 2];
+const [BUSY, QUEUED, DISK, SERVED] = [0, 1, 2, 3];
 
 export function steadyStateExtrapolator(
   service: SteadyService,
@@ -62,6 +62,7 @@ export function steadyStateExtrapolator(
       const { busy, queueIntegral } = cluster.statistics(node);
       counts[at(index) + BUSY] = busy;
       counts[at(index) + QUEUED] = queueIntegral;
+      counts[at(index) + DISK] = cluster.diskBusyTime(node);
     });
     return counts;
   };
@@ -134,6 +135,9 @@ function pressureOf(
   let pressure = NO_PRESSURE;
   nodes.forEach((node, index) => {
     const [busy, queued] = [counts[at(index) + BUSY], counts[at(index) + QUEUED]];
+    // A disk is a single server, whose requests wait for about the share of the time that it is busy.
+    const disk = counts[at(index) + DISK] / (seconds * SECOND);
+    if (disk > pressure.peak) pressure = { peak: disk, mean: disk, resource: 'disks', waiting: Math.min(1, disk) };
     if (busy === 0) return;
     const waiting = queued / (busy + queued);
     const cores = busy / (seconds * SECOND * cluster.topology.nodes[node].machine.cores);

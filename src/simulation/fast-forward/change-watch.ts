@@ -1,13 +1,13 @@
 /**
  * Watches the trace for changes of the system, and says until when requests must be simulated because of them.
  *
- * A *disturbance* is always simulated: a fault, an election, a caller's verdict on a server, maintenance. A *step* is a routine change of
+ * A *disturbance* is always simulated: a fault, an election, a failed health check, maintenance. A *step* is a routine change of
  * a pool, such as a server that starts or drains. Steps of one type are simulated until they have been seen to be harmless, and after
  * that only the 4th, 8th, 16th and so on.
  */
 import { getOrCreate } from '../../core/get-or-create.ts';
 import { MINUTE, type Micros, SECOND } from '../../core/time.ts';
-import type { NodeId, RoutingObservation } from '../../kernel/observation.ts';
+import type { NodeId } from '../../kernel/observation.ts';
 import { OK, OUTCOMES } from '../../kernel/observation-columns.ts';
 import { isUpkeep } from '../../measure/steady-state-latencies.ts';
 import type { Simulation } from '../build-simulation.ts';
@@ -23,8 +23,6 @@ const TIMEOUT_MAX: Micros = 30 * SECOND;
 /** The background failure rate is that of about this many requests in steady windows. */
 const BACKGROUND_REQUESTS = 20_000;
 const CANCELLED = OUTCOMES.indexOf('cancelled');
-
-const DISTURBING_ROUTING: ReadonlySet<RoutingObservation['event']> = new Set(['unhealthy', 'ejected', 'breaker-open']);
 
 interface StepType {
   seen: number;
@@ -48,6 +46,7 @@ export class ChangeWatch {
   /** Windows count from then on, and timers may stand still from then on. */
   steadyFrom: Micros;
   idleFrom: Micros;
+  disturbedAt: Micros;
   /** The longest that a client waits for an answer, within limits. */
   readonly timeout: Micros;
   private readonly simulation: Simulation;
@@ -68,6 +67,7 @@ export class ChangeWatch {
     this.onChange = onChange;
     this.timeout = Math.min(TIMEOUT_MAX, Math.max(0, ...scenario.clients.map(({ timeout }) => timeout)));
     this.simulateUntil = this.steadyFrom = this.idleFrom = this.disturbedUntil = start + this.timeout;
+    this.disturbedAt = start;
     this.subscribe();
   }
 
@@ -141,7 +141,7 @@ export class ChangeWatch {
     trace.subscribe('protocol', (observation) => isUpkeep(observation) || this.disturb([observation.node]));
     trace.subscribe('routing', ({ service, event }) => {
       if (event === 'retry' || event === 'no-backend') this.failedAttempts++;
-      else if (DISTURBING_ROUTING.has(event)) this.settle(nodesOf(service), 'step');
+      else if (event === 'unhealthy') this.settle(nodesOf(service), 'step');
     });
     trace.subscribe('scaling', ({ service, from, to }) => {
       this.step(service, to > from ? 'out' : to < from ? 'in' : 'resize', nodesOf(service));
@@ -173,6 +173,7 @@ export class ChangeWatch {
   private settle(nodes: readonly NodeId[] | undefined, reaction: 'fault' | 'step'): void {
     const { now } = this.simulation.kernel;
     this.trial = undefined;
+    this.disturbedAt = now;
     this.disturbedUntil = Math.max(
       this.disturbedUntil,
       now + this.participants.reactionTime(reaction, nodes) + this.timeout,

@@ -1,7 +1,7 @@
 /** Keeps account of what each client's extrapolated requests rest on, from which `measure/fast-forward/sampling-error.ts` bounds their error. */
 import type { ClientSampling } from '../../measure/fast-forward/fast-forward-result.ts';
 import type { ClientTally } from './client-tally.ts';
-import { correlationOf, type RegimeSample } from './sample.ts';
+import { burstOf, correlationOf, type RegimeSample } from './sample.ts';
 
 type Account = { -readonly [Field in keyof Omit<ClientSampling, 'probe' | 'requests'>]: number };
 
@@ -50,7 +50,7 @@ export class ClientEstimates {
     extrapolatedOf[client] += requests;
     account.extrapolated += requests;
     account.weightSquares += squares;
-    account.failureVariance += (squares + requests) * share * (1 - share) * correlationOf(sample);
+    account.failureVariance += (squares + requests) * share * (1 - share) * correlationOf(sample) * burstOf(sample);
     if (pilot.failed[client] > 0) this.pilotFailures[client] += (requests * pilot.failed[client]) / pilot.ended[client];
   }
 }

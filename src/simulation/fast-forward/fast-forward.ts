@@ -67,6 +67,9 @@ export class FastForward {
       duration: simulation.end,
       hasClients: scenario.clients.length > 0,
       disturb: () => changes.disturb(),
+      disturbedAt: () => changes.disturbedAt,
+      repairsOn: (signal, nodes) =>
+        (scenario.repair ?? []).some((rule) => rule.when === signal && rule.nodes.some((node) => nodes.includes(node))),
       wake: () => changes.change(),
     });
     const counter = new ClientCounter(trace, scenario.clients, userRegions(scenario));

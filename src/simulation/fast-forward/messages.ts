@@ -7,6 +7,6 @@ export const reasons = {
   smallClients: 'clients with few requests had to be oversampled',
   failures: 'the error rate had to be measured',
   saturated: (service: string, resource: string) => `the ${resource} of ${service} were near saturation`,
-  amplifies: (service: string) => `retries of timed-out requests could tip ${service} into overload`,
+  amplifies: (service: string) => `retries or ejections after timeouts could tip ${service} into overload`,
   backlog: (service: string) => `the queues of ${service} were growing or draining`,
 } as const;

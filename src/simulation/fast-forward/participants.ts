@@ -5,6 +5,7 @@ import type { NodeId } from '../../kernel/observation.ts';
 import type { JobFastForward } from '../../measure/fast-forward/fast-forward-result.ts';
 import { longestAccessCache } from '../../scenario/secured-services.ts';
 import {
+  type Cycle,
   type Extrapolator,
   type ExtrapolatorContext,
   type Headroom,
@@ -198,6 +199,12 @@ export class Participants {
       ...worst,
       waiting: Math.max(...all.map(({ waiting }) => waiting)),
       mean: Math.max(...all.map(({ mean }) => mean)),
+      cycle: longestCycle(all.flatMap(({ cycle }) => cycle ?? [])),
     };
   }
+}
+
+function longestCycle(cycles: readonly Cycle[]): Cycle | undefined {
+  const most = (field: keyof Cycle): number => Math.max(...cycles.map((cycle) => cycle[field]));
+  return cycles.length === 0 ? undefined : { length: most('length'), settling: most('settling'), burst: most('burst') };
 }

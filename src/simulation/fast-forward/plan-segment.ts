@@ -14,7 +14,7 @@ export interface ExtrapolatedSegment extends Pick<SystemState, 'carriedSince'> {
   /** The time whose load the estimate is made for. */
   readonly middle: Micros;
   readonly end: Micros;
-  /** How long requests have to be simulated after it until queues and in-flight requests are as usual. */
+  /** How long requests have to be simulated after it until queues, in-flight requests and ejections are as usual. */
   readonly filling: Micros;
   /** The same, until retry budgets and circuit breakers are as usual too. */
   readonly lead: Micros;
@@ -94,11 +94,13 @@ function planUntil(
     const wantsExtras = ofWindows >= wantedAtStart(planner, sample);
     return unstable(sample) ?? (wantsExtras ? reasons.smallClients : sampling);
   }
+  const settling = Math.max(...parts.map(({ sample }) => sample.bottleneck.cycle?.settling ?? 0));
+  if (now < changes.disturbedAt + settling) return reasons.disturbance;
   const isDegraded = parts.some(({ sample: { clients } }) => clients.failures > DEGRADED * clients.requests);
   if (isDegraded && controlPlane?.settled() === false) return reasons.disturbance;
   const filling = isCollapse
     ? Math.max(LEAD_MIN, changes.timeout)
-    : Math.max(...parts.map(({ sample }) => leadOf(sample, changes.timeout)));
+    : Math.max(settling, ...parts.map(({ sample }) => leadOf(sample, changes.timeout)));
   const lead = isCollapse ? filling : Math.max(planner.memory, filling);
   if (next - lead - now < (isStart ? lead : 1)) return reasons.disturbance;
   const allowed = Math.min(...parts.map(({ sample, weight }) => (weight > 0 ? left(sample) / weight : Infinity)));

@@ -4,14 +4,17 @@
  */
 
 import { pow } from '../../core/maths/pow.ts';
+import { toSeconds } from '../../core/time.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import type { ClientLoad } from './client-load.ts';
 import type { ClientTraffic } from './client-traffic.ts';
 import { isCollapsed } from './collapse-test.ts';
 import type { Oversampler } from './oversampler.ts';
-import { correlationOf, type RegimeSample } from './sample.ts';
+import { burstOf, correlationOf, type RegimeSample } from './sample.ts';
 
 export const SAMPLE_MIN = 2000;
+/** A sample spans at least this many cycles of routine activity. */
+const CYCLES_MIN = 20;
 /** The requests that a run samples in all: at least `least`, and `factor` times the cube root of all its requests. */
 const BUDGET = { least: 100_000, factor: 300 };
 /** Extrapolated failures are to be as precise as a count of this many: a standard error of 5 %. */
@@ -91,6 +94,7 @@ export class SampleAllowance {
     const { requests } = sample.clients;
     const correlation = correlationOf(sample);
     if (requests < Math.max(SAMPLE_MIN, least) * correlation || !this.traffic.covers(sample)) return only(0);
+    if (sample.seconds < CYCLES_MIN * toSeconds(sample.bottleneck.cycle?.length ?? 0)) return only(0);
     const usual = this.ratio / correlation;
     const affordable = Math.max(UNPROBED_RATIO, usual / SMALL.effort) * sample.besideExtras;
     const ofSmallClients = new Map<number, number>();
@@ -163,7 +167,7 @@ export class SampleAllowance {
       if (known.client === client) variance += own.failed * (1 - own.failed / (own.ended + 1));
     // The variance that the extrapolated failures add must stay in proportion to all of the client's failures, these included.
     const share = failed[client] / ended[client];
-    const missing = (FAILURES_WANTED * variance) / failed[client] - share * sampled;
+    const missing = (FAILURES_WANTED * variance * burstOf(sample)) / failed[client] - share * sampled;
     if (missing <= 0) return Number.POSITIVE_INFINITY;
     const precise = standsFor(this.traffic.pilotFailuresOf(client) / missing);
     const simulated = sample.clients.requests + sample.besideExtras;

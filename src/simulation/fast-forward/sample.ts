@@ -20,7 +20,7 @@ export interface SampledWindow {
   readonly tallies: readonly Tally[];
 }
 
-/** The pressure of the service that is closest to saturation. `waiting` and `amplifies` are those of any service. */
+/** The pressure of the service that is closest to saturation. `waiting`, `amplifies` and `cycle` are those of any service. */
 export interface PressedService extends Pressure {
   readonly service: string;
 }
@@ -105,6 +105,9 @@ export function correlationOf(sample: RegimeSample): number {
   const free = isCollapsed(sample) ? 1 : 1 - sample.bottleneck.waiting;
   return Math.min(25, 1 / (free * free));
 }
+
+/** The factor by which failures that come together add to the variance of their count, if their bursts have geometric sizes. */
+export const burstOf = ({ bottleneck }: RegimeSample): number => 2 * (bottleneck.cycle?.burst ?? 1) - 1;
 
 /** A sample and its weight in an estimate. The weights add up to 1. */
 export interface WeightedSample {

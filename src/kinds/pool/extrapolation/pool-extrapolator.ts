@@ -25,6 +25,7 @@ import {
   BUSY,
   type CallCounts,
   CPU_QUEUE,
+  exclusionsOf,
   FAILED,
   IN_SERVICE,
   POOL_COUNTS,
@@ -38,7 +39,7 @@ import {
   WAIT,
   WAITED,
 } from './pool-tally.ts';
-import { watchEjections } from './watch-ejections.ts';
+import { EjectionWatch } from './watch-ejections.ts';
 
 export interface PoolInternals {
   readonly context: PoolContext;
@@ -59,8 +60,8 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
   const { spec, table, trace } = context;
   const { discovery, healthChecks: checks, view } = spec.routing;
   const regime = new PoolRegime(context, pool.trafficSplit, lifecycle.releases);
-  const counter = new PoolCounter(context, calls);
-  const isEjecting = watchEjections(context);
+  const ejections = new EjectionWatch(context, options);
+  const counter = new PoolCounter(context, calls, ejections);
   const rounders = POOL_COUNTS.map(() => new Rounder());
   const { mean, standardDeviation } = serviceTimeOf(spec);
   const variation = mean > 0 ? Math.min(VARIATION_MAX, standardDeviation / mean) || 0 : 0;
@@ -88,13 +89,16 @@ export function poolExtrapolator(pool: Pool, internals: PoolInternals, options: 
     nextChange: () => regime.nextChange,
     stepVariant: () => stepVariant,
     sampleSize: () => REQUESTS_PER_SERVER * regime.layout.machines.length,
-    needsRequests: () => (isEjecting() ? fastForwardMessages.ejecting(spec.name) : undefined),
+    needsRequests: () => (ejections.needsRequests() ? fastForwardMessages.ejecting(spec.name) : undefined),
     isSettled,
     isIdle: () => isSettled() && pool.pending() === 0,
     backlog: pool.pending,
     beginWindow: () => counter.begin(regime.layout),
     endWindow: () => counter.end(),
-    pressure: (tally, seconds) => poolPressure(context, regime.layout, tally, seconds),
+    pressure: (tally, seconds) => ({
+      ...poolPressure(context, regime.layout, tally, seconds),
+      cycle: ejections.cycleOf(exclusionsOf(tally), seconds),
+    }),
     headroom: (tally, seconds) => poolHeadroom(context, regime.layout, tally, seconds),
     followsLoad: [spec.scaling, spec.cache, spec.routing.circuitBreaker, spec.routing.outlierEjection].some(
       (part) => part !== undefined,

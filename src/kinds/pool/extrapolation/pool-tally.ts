@@ -8,6 +8,7 @@ import type { Pressure } from '../../../services/extrapolation/extrapolator.ts';
 import type { Tally } from '../../../services/extrapolation/tally.ts';
 import type { PoolContext } from '../server-lifecycle.ts';
 import type { PoolLayout } from './pool-regime.ts';
+import type { EjectionWatch, ExclusionCounts } from './watch-ejections.ts';
 
 /** The counts of the whole pool come first. */
 export const POOL_COUNTS: readonly AttemptCount[] = [
@@ -18,6 +19,8 @@ export const POOL_COUNTS: readonly AttemptCount[] = [
   'noBackend',
   'breakerRefused',
   'degraded',
+  'ejections',
+  'breakerOpened',
   'answered',
   'unanswered',
 ];
@@ -29,13 +32,16 @@ const ROUTING_COUNTS: Readonly<Record<string, number | undefined>> = {
   'no-backend': indexOf('noBackend'),
   'breaker-refused': indexOf('breakerRefused'),
   degraded: indexOf('degraded'),
+  ejected: indexOf('ejections'),
+  'breaker-open': indexOf('breakerOpened'),
 };
 
 /** A row for each machine follows. Attempts that arrived and that failed; then microseconds of cores, of jobs and of requests. */
 export const [ARRIVED, FAILED, BUSY, CPU_QUEUE, WAITED, IN_SERVICE] = [0, 1, 2, 3, 4, 5];
 const ROW = 6;
-/** The counts of a `BurstMeter` for the time in queues lie between the counts of the pool and the rows. */
-export const BURSTS = POOL_COUNTS.length;
+/** Between the counts of the pool and the rows lie two of `ExclusionCounts`, and those of a `BurstMeter` for the time in queues. */
+const [EXCLUDED, OUTAGES] = [POOL_COUNTS.length, POOL_COUNTS.length + 1];
+export const BURSTS = POOL_COUNTS.length + 2;
 export const rowAt = (row: number): number => BURSTS + BURST_COUNTS + ROW * row;
 
 /** The histograms, in seconds. */
@@ -50,6 +56,7 @@ export interface CallCounts {
 export class PoolCounter {
   private readonly context: PoolContext;
   private readonly calls: CallCounts;
+  private readonly ejections: EjectionWatch;
   private readonly histograms = [createHistogram(), createHistogram()];
   /** By node; −1 for a node without a row. */
   private readonly rowOf: Int32Array;
@@ -57,10 +64,11 @@ export class PoolCounter {
   private machines: readonly number[] = [];
   private counts = new Float64Array(rowAt(0));
 
-  constructor(context: PoolContext, calls: CallCounts) {
+  constructor(context: PoolContext, calls: CallCounts, ejections: EjectionWatch) {
     const { trace, spec, cluster } = context;
     this.context = context;
     this.calls = calls;
+    this.ejections = ejections;
     this.rowOf = new Int32Array(cluster.topology.nodes.length).fill(-1);
     const isOwn = trace.attempts.bySubject((service) => service === spec.name);
     trace.attempts.take((rows) => {
@@ -100,6 +108,8 @@ export class PoolCounter {
     const { counts, calls, context } = this;
     counts[indexOf('answered')] += sign * calls.answered;
     counts[indexOf('unanswered')] += sign * calls.unanswered;
+    counts[EXCLUDED] += sign * this.ejections.excludedSeconds();
+    counts[OUTAGES] += sign * this.ejections.outages;
     this.machines.forEach((machine, row) => {
       const { busy, queueIntegral } = context.cluster.statistics(context.spec.nodes[machine]);
       counts[rowAt(row) + BUSY] += sign * busy;
@@ -125,6 +135,13 @@ export class PoolCounter {
     } else if (outcome !== CANCELLED) counts[at + FAILED]++;
   }
 }
+
+export const exclusionsOf = ({ counts }: Tally): ExclusionCounts => ({
+  begun: counts[indexOf('ejections')] + counts[indexOf('breakerOpened')],
+  excludedSeconds: counts[EXCLUDED],
+  outages: counts[OUTAGES],
+  refused: counts[indexOf('noBackend')] + counts[indexOf('breakerRefused')],
+});
 
 /** The attempts of all rows, and the microseconds that they waited for a slot or a core. */
 export function queueingOf(counts: Float64Array, rows: number): { readonly queued: number; readonly arrived: number } {
@@ -184,7 +201,7 @@ export function reconcileAnswers(values: Float64Array, { machines }: PoolLayout)
   for (let row = 0; row < machines.length; row++) values[rowAt(row) + ARRIVED] *= 1 + added / arrived;
 }
 
-/** Requests that wait for this share of their time, and time out and are retried, can make a retry storm. */
+/** Requests that wait for this share of their time, and time out, can make a retry storm or a cascade of ejections. */
 const CONGESTED = 0.25;
 
 export function poolPressure(
@@ -214,7 +231,7 @@ export function poolPressure(
   const { resource, peak, used, capacity } = slots.peak > 1.05 * cores.peak ? slots : cores;
   const waiting = present > 0 ? Math.min(1, queued / present) : 0;
   const timedOut = counts[LATE] + counts[indexOf('expired')];
-  const amplifies = waiting > CONGESTED && timedOut > 0 && counts[RETRIES] > 0;
+  const amplifies = waiting > CONGESTED && timedOut > 0 && counts[RETRIES] + counts[indexOf('ejections')] > 0;
   const pressure = { resource, peak, mean: capacity > 0 ? used / capacity : 0, waiting, amplifies };
   if (waiting <= CONGESTED || spec.dropExpired) return pressure;
   const perServer = queueingOf(counts, layout.machines.length).arrived / layout.machines.length / seconds;

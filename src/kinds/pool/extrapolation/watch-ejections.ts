@@ -1,47 +1,152 @@
 /**
- * Outlier ejection and circuit breakers are driven by requests, and run in cycles that are longer than a sample. While they are at
- * work, requests have to be simulated.
+ * Outlier ejection and circuit breakers in the fast-forward. Both *exclude* servers for a while: an ejection one server at one caller,
+ * and an open breaker all of them. Exclusions that recur without a new cause are part of the steady state, so samples count them.
+ * Requests are simulated only until the exclusions have adapted to a disturbance.
  */
-import { MINUTE, type Micros, SECOND } from '../../../core/time.ts';
+import { MINUTE, type Micros, SECOND, toSeconds } from '../../../core/time.ts';
+import type { RoutingObservation } from '../../../kernel/observation.ts';
+import type { Cycle, ExtrapolatorContext } from '../../../services/extrapolation/extrapolator.ts';
 import type { PoolContext } from '../server-lifecycle.ts';
 
-/** Without any other change, one ejection suggests another. After this long without one they count as too rare to matter. */
+/** Where exclusions have lasting effects, one suggests another. After this long without one they count as too rare to matter. */
 const RECURRENCE: Micros = 30 * MINUTE;
 /** A server that returns is ejected again within about this time, if it still fails. */
 const PROBATION: Micros = 10 * SECOND;
+/** With fewer exclusions than this in force on average, a system without any is as good as steady. */
+const IN_FORCE_MIN = 0.05;
+/** Fewer outages than this say nothing about their size. */
+const OUTAGES_MIN = 3;
 
-/** The returned function says whether ejections or breakers are at work in the pool. */
-export function watchEjections({ trace, kernel, spec }: PoolContext): () => boolean {
-  const { outlierEjection: ejection, circuitBreaker } = spec.routing;
-  const ejectionTime =
-    ejection === undefined
-      ? 0
-      : 'maxFails' in ejection
-        ? ejection.failTimeout
-        : Math.max(ejection.baseTime, ejection.maxTime);
-  /** By caller and server: when it ends at the latest. A caller that crashes does not report the end. */
-  const open = new Map<string, Micros>();
-  let mayRecurUntil = Number.NEGATIVE_INFINITY;
+/** What a tally holds of exclusions. */
+export interface ExclusionCounts {
+  readonly begun: number;
+  readonly excludedSeconds: number;
+  /** The periods in which a caller could send nothing, and the calls that it refused in them. */
+  readonly outages: number;
+  readonly refused: number;
+}
 
-  trace.subscribe('routing', ({ time, service, node, server, event }) => {
-    if (service !== spec.name) return;
+interface Exclusion {
+  readonly since: Micros;
+  /** It ends then at the latest. A caller that crashes does not report the end. */
+  readonly until: Micros;
+}
+
+export class EjectionWatch {
+  /** See `ExclusionCounts`. */
+  outages = 0;
+  private readonly context: PoolContext;
+  private readonly options: ExtrapolatorContext;
+  /** The first and the longest time of an ejection, and the time of an open breaker. */
+  private readonly times: { readonly first: Micros; readonly longest: Micros; readonly breaker: Micros };
+  /** A rule repairs ejected servers, or they lose cache entries. Samples cannot show what follows from that. */
+  private readonly hasLastingEffects: boolean;
+  /** By caller and server. */
+  private readonly open = new Map<string, Exclusion>();
+  /** The callers that are refusing calls. */
+  private readonly refusing = new Set<number>();
+  /** The length of all exclusions that have ended. */
+  private ended: Micros = 0;
+  /** The last disturbance or change of a release, and the longest exclusion that began after it; 0 without any. */
+  private cause = { time: Number.NEGATIVE_INFINITY, longest: 0 };
+  private releasedAt = Number.NEGATIVE_INFINITY;
+  private heldUntil = Number.NEGATIVE_INFINITY;
+  private mayRecurUntil = Number.NEGATIVE_INFINITY;
+
+  constructor(context: PoolContext, options: ExtrapolatorContext) {
+    const { trace, spec } = context;
+    const { outlierEjection: ejection, circuitBreaker } = spec.routing;
+    const [first, longest] =
+      ejection === undefined
+        ? [0, 0]
+        : 'maxFails' in ejection
+          ? [ejection.failTimeout, ejection.failTimeout]
+          : [ejection.baseTime, Math.max(ejection.baseTime, ejection.maxTime)];
+    this.context = context;
+    this.options = options;
+    this.times = { first, longest, breaker: circuitBreaker?.open ?? 0 };
+    this.hasLastingEffects = spec.cache !== undefined || options.repairsOn('unhealthy', spec.nodes);
+    trace.subscribe('routing', (observation) => observation.service === spec.name && this.observe(observation));
+    const causeMayHaveEnded = (): void => {
+      this.mayRecurUntil = Number.NEGATIVE_INFINITY;
+    };
+    trace.subscribe('fault', ({ phase }) => phase === 'end' && causeMayHaveEnded());
+    trace.subscribe('suspicion', causeMayHaveEnded);
+    trace.subscribe('release', ({ time, change }) => {
+      this.releasedAt = time;
+      if (change === 'done' || change === 'rolled-back') causeMayHaveEnded();
+    });
+  }
+
+  /** Whether the exclusions may not be in their steady state. */
+  needsRequests(): boolean {
+    const { now } = this.context.kernel;
+    this.update();
+    let { longest } = this.cause;
+    for (const { since } of this.open.values()) {
+      if (since < this.cause.time) return true;
+      longest = Math.max(longest, now - since);
+    }
+    const isAdapting = longest > 0 && now < this.cause.time + 2 * this.settling(longest);
+    return isAdapting || now < Math.max(this.heldUntil, this.mayRecurUntil);
+  }
+
+  /** The total so far. Only its differences within simulated time have a meaning. */
+  excludedSeconds(): number {
+    this.update();
+    let sum = this.ended;
+    for (const { since } of this.open.values()) sum += this.context.kernel.now - since;
+    return toSeconds(sum);
+  }
+
+  /** Undefined if exclusions were rare in a sample of this length. */
+  cycleOf({ begun, excludedSeconds, outages, refused }: ExclusionCounts, seconds: number): Cycle | undefined {
+    if (excludedSeconds < IN_FORCE_MIN * seconds) return undefined;
+    const { longest, breaker } = this.times;
+    // Little's law gives the mean length.
+    const length = Math.ceil(Math.min(Math.max(longest, breaker), (excludedSeconds * SECOND) / begun));
+    return { length, settling: this.settling(length), burst: outages >= OUTAGES_MIN ? refused / outages : 1 };
+  }
+
+  /** How long it takes until exclusions last for `length`. Each ejection by Envoy's rules is longer than the last by the first. */
+  private settling(length: Micros): Micros {
+    const { first, longest, breaker } = this.times;
+    const ejections = first > 0 ? Math.max(1, Math.min(length, longest) / first) : 0;
+    return Math.ceil(PROBATION + Math.max(breaker, (first * ejections * (ejections + 1)) / 2));
+  }
+
+  private observe({ time, node, server, event }: RoutingObservation): void {
     if (event === 'ejected' || event === 'breaker-open') {
-      open.set(
-        `${node}/${server}`,
-        time + PROBATION + (event === 'ejected' ? ejectionTime : (circuitBreaker?.open ?? 0)),
-      );
-      mayRecurUntil = time + RECURRENCE;
-    } else if (event === 'returned' || event === 'breaker-closed') open.set(`${node}/${server}`, time + PROBATION);
-  });
-  const causeMayHaveEnded = (): void => {
-    mayRecurUntil = Number.NEGATIVE_INFINITY;
-  };
-  trace.subscribe('fault', ({ phase }) => phase === 'end' && causeMayHaveEnded());
-  trace.subscribe('suspicion', causeMayHaveEnded);
-  trace.subscribe('release', ({ change }) => (change === 'done' || change === 'rolled-back') && causeMayHaveEnded());
+      const key = `${node}/${server}`;
+      this.update();
+      this.close(key, time);
+      const until = time + (event === 'ejected' ? this.times.longest : this.times.breaker) + PROBATION;
+      this.open.set(key, { since: time, until });
+      this.cause.longest ||= 1;
+      if (this.hasLastingEffects && event === 'ejected') this.mayRecurUntil = time + RECURRENCE;
+      if (this.needsRequests()) this.options.wake();
+    } else if (event === 'returned' || event === 'breaker-closed') {
+      this.update();
+      this.close(`${node}/${server}`, time);
+      this.refusing.delete(node);
+    } else if ((event === 'no-backend' || event === 'breaker-refused') && !this.refusing.has(node)) {
+      this.refusing.add(node);
+      this.outages++;
+    }
+  }
 
-  return () => {
-    for (const [key, until] of open) if (until <= kernel.now) open.delete(key);
-    return open.size > 0 || kernel.now < mayRecurUntil;
-  };
+  private close(key: string, time: Micros): void {
+    const exclusion = this.open.get(key);
+    if (exclusion === undefined) return;
+    this.open.delete(key);
+    this.ended += time - exclusion.since;
+    if (exclusion.since < this.cause.time) this.heldUntil = Math.max(this.heldUntil, time + PROBATION);
+    else this.cause.longest = Math.max(this.cause.longest, time - exclusion.since);
+  }
+
+  private update(): void {
+    const time = Math.max(this.options.disturbedAt(), this.releasedAt);
+    if (time !== this.cause.time) this.cause = { time, longest: 0 };
+    for (const [key, { until }] of this.open) if (until <= this.context.kernel.now) this.close(key, until);
+  }
 }

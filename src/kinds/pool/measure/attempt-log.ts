@@ -105,6 +105,8 @@ export class AttemptLog {
     const { counts, windows } = this;
     for (const name of [...OUTCOMES, 'late', 'retries', 'hedges', 'noBackend', 'breakerRefused'] as const)
       counts[name] += added[name];
+    counts.ejections += added.ejections;
+    counts.breakerOpened += added.breakerOpened;
     for (const name of OUTCOMES) counts.arrived += added[name];
     if (added.degraded > 0) counts.degraded = (counts.degraded ?? 0) + added.degraded;
     nodes.forEach((node, i) => {
