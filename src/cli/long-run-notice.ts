@@ -1,23 +1,59 @@
-/** Tells the user before the first run that a command will take long, and why. */
+/** Tells the user that a command will take long, and why. The estimate is measured on the first seconds of its runs. */
 import { SECOND } from '../core/time.ts';
-import { formatDuration } from '../core/units/format-quantity.ts';
-import { EVENTS_OF_HOURS } from '../scenario/cost-estimate.ts';
-import { expectedCost } from '../scenario/expected-cost.ts';
+import { formatCount, formatDuration } from '../core/units/format-quantity.ts';
+import { whyAllIsSimulated } from '../scenario/fast-forward-eligibility.ts';
 import type { Scenario } from '../scenario/scenario.ts';
+import { occurrencesOf } from '../scenario/simulated-seconds.ts';
+import { plannedChanges } from '../services/planned-changes.ts';
 
-const EVENTS_PER_CPU_SECOND = 1e6;
-/** Five minutes of one core. */
-const LONG = 300 * EVENTS_PER_CPU_SECOND;
+/** In CPU-seconds. Most of a shorter pilot would be start-up and compilation. */
+const PILOT = 5;
+const LONG = 300;
+/** The notice is repeated if the estimate has changed by this factor. */
+const REVISED = 3;
 
-/** `scenarios`: the variants of a comparison, or a single one. Undefined if they are quick, or if the parser has warned already. */
-export function longRunNotice(scenarios: readonly Scenario[], skip: boolean): string | undefined {
-  const costs = scenarios.map((scenario) => expectedCost(scenario, skip));
-  const events = costs.reduce((sum, cost) => sum + cost.events, 0);
-  if (events < LONG || (skip && costs.length === 1 && events > EVENTS_OF_HOURS)) return undefined;
-  const { reason } = costs.reduce((most, cost) => (cost.events > most.events ? cost : most));
-  const runs = scenarios.reduce((sum, scenario) => sum + scenario.runs, 0);
-  const time = formatDuration(roughly(events / EVENTS_PER_CPU_SECOND) * SECOND);
-  return `${runs === 1 ? 'this run' : `these ${runs} runs`} will take roughly ${time} of CPU time, because ${reason}`;
+export interface LongRuns {
+  /** The variants of a comparison, or a single scenario. */
+  readonly scenarios: readonly Scenario[];
+  /** How many runs are made in all. */
+  readonly runs: number;
+  readonly skip: boolean;
+}
+
+const cpuSecondsOfProcess = (): number => {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / SECOND;
+};
+
+/** Returns the function to call now and then with the share of the work that has been done since this call. */
+export function watchRunTime(
+  { scenarios, runs, skip }: LongRuns,
+  say: (notice: string) => void,
+  cpuSeconds: () => number = cpuSecondsOfProcess,
+): (share: number) => void {
+  const begin = cpuSeconds();
+  let told: { readonly total: number; readonly after: number } | undefined;
+  return (share) => {
+    const spent = cpuSeconds() - begin;
+    if (share <= 0 || spent < (told === undefined ? PILOT : 2 * told.after)) return;
+    const total = spent / share;
+    if (told === undefined ? total - spent < LONG : Math.max(total / told.total, told.total / total) < REVISED) return;
+    const subject = runs === 1 ? 'this run' : `these ${runs} runs`;
+    const time = `${subject} will take roughly ${formatDuration(roughly(total) * SECOND)} of CPU time`;
+    say(told === undefined ? time + reasonOf(scenarios, skip) : `revised estimate: ${time}`);
+    told = { total, after: spent };
+  };
+}
+
+function reasonOf(scenarios: readonly Scenario[], skip: boolean): string {
+  if (!skip) return ', because --no-skip simulates every second';
+  const [obstacle] = scenarios.flatMap((scenario) => whyAllIsSimulated(scenario) ?? []);
+  if (obstacle !== undefined) return `, because ${obstacle}`;
+  const [scenario] = scenarios;
+  const planned = plannedChanges(scenario.services, scenario.maintenance).length;
+  const count = Math.round(scenario.faults.reduce((sum, fault) => sum + occurrencesOf(fault, scenario), planned));
+  if (count < 2) return '';
+  return `; a run has about ${formatCount(count)} faults and planned changes, and the time around each is simulated in full`;
 }
 
 /** One digit of minutes, hours or days. */

@@ -46,8 +46,8 @@ export interface ProgressLine extends LiveLine {
 
 const BAR_WIDTH = 24;
 const CLEAR_LINE = '\r\x1b[2K';
-/** Before this share the time left is a guess that would jump about. */
-const ETA_FROM_SHARE = 0.03;
+/** Before this share, and before these seconds, the time left is a guess that would jump about. */
+const ETA_FROM = { share: 0.03, seconds: 5 };
 
 /** One line on a terminal's standard error, rewritten in place; silent everywhere else. */
 export function createProgress(label: string, runs: number, stream: NodeJS.WriteStream = process.stderr): ProgressLine {
@@ -62,7 +62,9 @@ export function createProgress(label: string, runs: number, stream: NodeJS.Write
       const filled = Math.round(share * BAR_WIDTH);
       const bar = '━'.repeat(filled) + '─'.repeat(BAR_WIDTH - filled);
       const left =
-        share > ETA_FROM_SHARE ? ` ${formatDuration(Math.round((elapsed / share - elapsed) * 10) * 1e5)} left` : '';
+        share > (elapsed < ETA_FROM.seconds ? ETA_FROM.share : 0)
+          ? ` ${formatDuration(Math.round((elapsed / share - elapsed) * 10) * 1e5)} left`
+          : '';
       const text = `${label} ${bar} ${Math.floor(share * 100)} % · ${finished}/${runs} runs${left}${end}`;
       stream.write(CLEAR_LINE + text.slice(0, widthOf(stream) - 1));
     },

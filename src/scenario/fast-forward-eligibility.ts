@@ -59,3 +59,12 @@ export function usesFastForward(scenario: Scenario): boolean {
   if (scenario.fastForward === 'always') return true;
   return whyNoIdleSkips(scenario) !== undefined && estimateCost({ ...scenario, runs: 1 }).events >= EXACT_EVENTS_MAX;
 }
+
+/** Why every second of the scenario is simulated, as a clause; undefined if time is skipped or extrapolated. */
+export function whyAllIsSimulated(scenario: Scenario): string | undefined {
+  if (usesFastForward(scenario) || whyNoIdleSkips(scenario) === undefined) return undefined;
+  const obstacle = whyNoFastForward(scenario);
+  return obstacle === undefined
+    ? 'runs of this length are simulated in full'
+    : `no time can be skipped or extrapolated: ${obstacle}`;
+}

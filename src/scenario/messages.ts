@@ -450,7 +450,7 @@ export const messages = {
   emptyOverride: (path: string) => say('bad-override', `no value is given for ${path}`),
 
   // Cost.
-  takesHours: (events: number, reason: string) =>
+  takesHours: (events: number, reason = 'the time around every fault is simulated in full') =>
     say(
       'too-costly',
       `this takes hours: about ${events.toExponential(1).replace('e+', 'e')} events, because ${reason}`,

@@ -14,8 +14,8 @@ export const stormViolation = (seed: number, time: Micros, limit: number): Viola
 });
 
 export interface EventLimit {
-  /** Like `Kernel.run`. */
-  run(until: Micros): void;
+  /** Like `Kernel.run`. Returns false if it has paused after `atMost` events. */
+  run(until: Micros, atMost?: number): boolean;
   /** For callers that run the kernel themselves. Returns whether the limit was exceeded just now. */
   check(): boolean;
   readonly violations: readonly Violation[];
@@ -37,9 +37,11 @@ export function limitEvents({ scenario, seed, kernel, cluster, faults }: Simulat
   return {
     violations,
     check,
-    run(until) {
-      kernel.run(until, Math.max(0, limit + 1 - kernel.events));
-      if (check()) kernel.run(until);
+    run(until, atMost = Number.POSITIVE_INFINITY) {
+      const made = kernel.run(until, Math.min(atMost, Math.max(0, limit + 1 - kernel.events)));
+      if (!check()) return made < atMost;
+      kernel.run(until);
+      return true;
     },
   };
 }

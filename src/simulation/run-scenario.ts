@@ -24,6 +24,7 @@ import { withLosses } from './rare-events/simulate-losses.ts';
 import { createTimeSkipper } from './skipping/time-skipper.ts';
 import { type UnskippedTime, watchUnskippedTime } from './skipping/unskipped-time.ts';
 import { systemCost } from './system-cost.ts';
+import { WorkForecast } from './work-forecast.ts';
 
 export interface RunOptions {
   /** Whether to skip simulated time while the cluster is idle. Default: true. */
@@ -40,9 +41,10 @@ export interface RunOptions {
   /** Further observers; they cannot change the run. */
   readonly watch?: (trace: Trace, kernel: Kernel) => void;
   /**
-   * Called about a thousand times per run with the completed share of simulated time. Returning false stops the run.
+   * Called at least a thousand times per run with the completed share of simulated time, and that of the predicted work, which may
+   * also fall. Returning false stops the run.
    */
-  readonly onProgress?: (share: number) => boolean;
+  readonly onProgress?: (share: number, work: number) => boolean;
   /**
    * Called after every simulated hour in which nothing could be skipped, although skipping could have saved much time.
    */
@@ -52,6 +54,8 @@ export interface RunOptions {
 }
 
 const SLICES = 1000;
+/** A slice with more events reports its progress after each part of this many. */
+const EVENTS_PER_REPORT = 20_000;
 /** The plain run's share of the progress, if rare-event cycles follow it. */
 const PLAIN_SHARE = 0.5;
 
@@ -80,21 +84,27 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
   observed.look(start);
   const skipper = steady && createTimeSkipper(simulation, steady);
   const noteSkip = onSlowRun && skipper && watchUnskippedTime(simulation, onSlowRun);
-  let slice = 0;
+  const shortcut = forward ?? (skipper && { saved: () => kernel.skipped });
+  const forecast = options.onProgress && new WorkForecast(simulation, shortcut);
+  const scale = rareEvents === undefined ? 1 : PLAIN_SHARE;
+  const goesOn = (): boolean =>
+    options.onProgress?.(
+      scale * Math.min(1, (kernel.now - start) / (end - start)),
+      scale * (forecast?.update() ?? 0),
+    ) !== false;
+  let [slice, reportedAt] = [0, kernel.events];
   while (kernel.now < end) {
     const until = Math.min(skipper?.nextLook ?? kernel.now + (end - start) / SLICES, observed.nextLook, end);
-    if (forward === undefined) limited.run(until);
-    else {
-      forward.run(Math.ceil(until));
-      limited.check();
-    }
+    while (!(forward?.run(Math.ceil(until), EVENTS_PER_REPORT) ?? limited.run(until, EVENTS_PER_REPORT)))
+      if (!goesOn()) return undefined;
+    if (forward !== undefined) limited.check();
     const skipped = skipper?.skip(end) === true;
     noteSkip?.(skipped, skipper?.undecidedAlert);
     observed.look(kernel.now);
     const share = (kernel.now - start) / (end - start);
-    if (Math.floor(share * SLICES) === slice) continue;
-    slice = Math.floor(share * SLICES);
-    if (options.onProgress?.(rareEvents === undefined ? share : PLAIN_SHARE * share) === false) return undefined;
+    if (Math.floor(share * SLICES) === slice && kernel.events < reportedAt + EVENTS_PER_REPORT) continue;
+    [slice, reportedAt] = [Math.floor(share * SLICES), kernel.events];
+    if (!goesOn()) return undefined;
   }
 
   // What is told of the run ends here; only the outcome of requests is still to come.
@@ -108,13 +118,14 @@ export function runScenario(scenario: Scenario, seed: number, options: RunOption
     histories: scenario.verify.linearizability ? check.histories : undefined,
     load: loadOf(simulation, before, skipper?.skippedUse),
   };
-  const goesOn = (): boolean => options.onProgress?.(rareEvents === undefined ? 1 : PLAIN_SHARE) !== false;
   if (!finishRequests(simulation, () => observed.inFlight, goesOn)) return undefined;
   const measured = observed.finish({ ...facts, ...(forward && { fastForward: forward.result() }) });
   const result = { ...measured, cost: systemCost(scenario, measured) };
   if (rareEvents === undefined) return result;
-  const onProgress = (share: number): boolean =>
-    options.onProgress?.(PLAIN_SHARE + (1 - PLAIN_SHARE) * share) !== false;
+  const onProgress = (ofCycles: number): boolean => {
+    const share = PLAIN_SHARE + (1 - PLAIN_SHARE) * ofCycles;
+    return options.onProgress?.(share, share) !== false;
+  };
   if (haveDurability(scenario.services)) return withLosses(result, scenario, rareEvents, onProgress);
   const cycles = simulateCycles(scenario, seed, rareEvents, { skip: options.skip, onProgress });
   if (cycles === undefined) return undefined;

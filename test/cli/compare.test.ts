@@ -92,7 +92,7 @@ describe('fivenines compare', () => {
     child.kill('SIGINT');
     expect(await new Promise((done) => child.on('close', done))).toBe(130);
     expect(stderr).toMatch(
-      /^these 100000 runs will take roughly .*\ninterrupted: kept \d+ of 100000 runs; repeat the command with --resume to continue\n$/,
+      /^(these 100000 runs will take roughly .*\n)?interrupted: kept \d+ of 100000 runs; repeat the command with --resume to continue\n$/,
     );
     const { interrupted, seeds } = comparisonIn(cwd);
     expect(interrupted).toBe(true);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { longRunNotice } from '../../src/cli/long-run-notice.ts';
+import { watchRunTime } from '../../src/cli/long-run-notice.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import type { Scenario } from '../../src/scenario/scenario.ts';
 
 function parse(arrivals: string, rest = 'duration: 1y') {
   const text = `name: pool
@@ -14,34 +15,49 @@ ${rest}`;
   return { scenario: parsed.scenario, warnings: parsed.warnings.map(({ message }) => message) };
 }
 
+/** The notices after readings of the CPU-seconds so far and the share of the work done. */
+function notices(scenario: Scenario, skip: boolean, ...readings: readonly [number, number][]): string[] {
+  const said: string[] = [];
+  let cpuSeconds = 0;
+  const noteWork = watchRunTime(
+    { scenarios: [scenario], runs: 1, skip },
+    (text) => said.push(text),
+    () => cpuSeconds,
+  );
+  for (const [seconds, share] of readings) {
+    cpuSeconds = seconds;
+    noteWork(share);
+  }
+  return said;
+}
+
 describe('the notice of a long run', () => {
-  const steady = parse('{poisson: 100/s}');
+  const { scenario: steady, warnings } = parse('{poisson: 100/s}');
 
-  it('is not given for a year that is fast-forwarded', () => {
-    expect(steady.warnings).toEqual([]);
-    expect(longRunNotice([steady.scenario], true)).toBeUndefined();
+  it('is not given during the pilot, or for a run of a few minutes', () => {
+    expect(warnings).toEqual([]);
+    expect(notices(steady, true, [1, 1e-6], [6, 0], [10, 0.05])).toEqual([]);
   });
 
-  it('blames --no-skip', () => {
-    expect(longRunNotice([steady.scenario], false)).toMatch(
-      /^this run will take roughly 3 ?h of CPU time, because --no-skip/,
-    );
+  it('divides the CPU time by the share of the work, and blames --no-skip', () => {
+    expect(notices(steady, false, [6, 6 / 10_800])).toEqual([
+      expect.stringMatching(/^this run will take roughly 3 ?h of CPU time, because --no-skip/),
+    ]);
   });
 
-  it('names the tier that is near saturation at the daily peak', () => {
-    const { scenario } = parse('{diurnal: {low: 100/s, high: 1550/s}}', 'duration: 100d');
-    expect(longRunNotice([scenario], true)).toMatch(/because the cores of web are near saturation 1\d.* of the time/);
+  it('is repeated only if the estimate has changed by a factor of three', () => {
+    expect(notices(steady, true, [6, 6 / 3600], [20, 20 / 7200], [40, 40 / 18_000])).toEqual([
+      expect.stringMatching(/^this run will take roughly 1 ?h of CPU time$/),
+      expect.stringMatching(/^revised estimate: this run will take roughly 5 ?h of CPU time$/),
+    ]);
   });
 
-  it('adds up the variants of a comparison, and counts their faults', () => {
+  it('counts the faults', () => {
     const { scenario } = parse(
       '{poisson: 100/s}',
       'duration: 1y\nfaults: [{crash: each node, mtbf: 1d, repair: 1min}]',
     );
-    expect(longRunNotice([scenario], true)).toBeUndefined();
-    expect(longRunNotice(new Array(20).fill(scenario), true)).toMatch(
-      /^these 20 runs .* about 1.459 faults and planned changes/,
-    );
+    expect(notices(scenario, true, [6, 0.001])[0]).toMatch(/about 1.459 faults and planned changes/);
   });
 });
 

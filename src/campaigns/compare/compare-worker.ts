@@ -29,9 +29,9 @@ serveTasks(({ scenario, seed, skip }: CompareTask, watch: TaskWatch): CompareAns
   const begin = performance.now();
   const result = runScenario(scenario, seed, {
     skip,
-    onProgress(share) {
+    onProgress(_, work) {
       ensureRoomOffHeap();
-      watch.report(share);
+      watch.report(work);
       return !watch.stopped();
     },
   });

@@ -72,9 +72,9 @@ function simulateRun(task: SimulateTask, watch: TaskWatch): SimulateAnswer {
         contents?.watch(observations);
       },
       onSlowRun: task.slowRuns === undefined ? undefined : sendSlowRunNotices(task.slowRuns, task.seed),
-      onProgress(share) {
+      onProgress(_, work) {
         ensureRoomOffHeap();
-        watch.report(share);
+        watch.report(work);
         return !watch.stopped();
       },
     });

@@ -24,7 +24,6 @@ import { formatProblem } from '../../scenario/problems/problem.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { currentBuild } from '../command-line.ts';
 import { UsageError } from '../exit.ts';
-import { longRunNotice } from '../long-run-notice.ts';
 import { readMethod } from '../method-option.ts';
 import { choices, last, loadNamedPlugins, overridesOf, wholeNumber } from '../options.ts';
 import { readPlots } from '../plot-option.ts';
@@ -109,8 +108,6 @@ export async function planComparison(args: CompareArguments): Promise<Comparison
     throw new UsageError('--precision needs a comparison by incidents: add --method incidents, or use --until');
   if (!args.force && !isEstimated) checkEvents(variants.scenarios);
   reportWarnings(variants.warnings);
-  const notice = args.merging === undefined && !isEstimated ? longRunNotice(variants.scenarios, args.skip) : undefined;
-  if (notice !== undefined) process.stderr.write(`${notice}\n`);
 
   const scenario = {
     ...{ name, description, sha256, text: read.source.text },

@@ -15,6 +15,7 @@ import { commandText } from '../../node/command-text.ts';
 import { currentBuild } from '../command-line.ts';
 import type { ExitCode } from '../exit.ts';
 import { reportJournaledRuns } from '../journal-notices.ts';
+import { watchRunTime } from '../long-run-notice.ts';
 import { followed, tellCampaign } from '../queueing.ts';
 import { checkFinished, checkMerging, noteShard, tellShard } from '../sharding.ts';
 import { createProgress, type ProgressLine } from '../terminal.ts';
@@ -77,9 +78,21 @@ export async function runShard(call: CompareCall, shard: Shard): Promise<ExitCod
   const { runs, needed, interrupted } = await compareAll({
     ...{ scenarios, seeds, shard, jobs, plugins, skip: args.skip, signal },
     ...throughJournal(journal, keys),
-    onProgress: progress.update,
+    onProgress: withRunTime(call, wanted, progress),
   }).finally(progress.end);
   return tellShard(folder, shard, { runs: runs.length, of: needed, interrupted });
+}
+
+/** Updates the progress, and tells the user if the runs will take long. */
+function withRunTime({ args, plan }: CompareCall, runs: number, progress: ProgressLine): ProgressLine['update'] {
+  const noteWork = watchRunTime({ scenarios: plan.scenarios, runs, skip: args.skip }, (notice) => {
+    progress.end();
+    process.stderr.write(`${notice}\n`);
+  });
+  return (share, finished) => {
+    noteWork(share);
+    progress.update(share, finished);
+  };
 }
 
 export interface RanVariants extends RanComparison {
@@ -93,6 +106,7 @@ export async function runVariants(call: CompareCall, connection: QueueConnection
   const { skip, resume } = args;
   const { journal, keys, wanted } = openJournal(call);
   let progress: ProgressLine | undefined;
+  let update: ProgressLine['update'] | undefined;
   const campaign =
     connection &&
     tellCampaign(
@@ -112,8 +126,9 @@ export async function runVariants(call: CompareCall, connection: QueueConnection
     onLook(needed) {
       progress?.end();
       progress = createProgress(label, needed);
+      update = connection === undefined ? withRunTime(call, needed, progress) : progress.update;
     },
-    onProgress: (share, finished) => progress?.update(share, finished),
+    onProgress: (share, finished) => update?.(share, finished),
   }).finally(() => progress?.end());
   if (ran.comparison !== undefined) await campaign?.page.end(ran.comparison.interrupted ? 'interrupted' : 'finished');
   return { ...ran, workersDiffer: campaign !== undefined && campaign.repeats.differing.length > 0 };

@@ -16,7 +16,7 @@ import { commandText, wordsWithout } from '../../node/command-text.ts';
 import type { TraceOutcome } from '../../node/trace-file.ts';
 import { currentBuild } from '../command-line.ts';
 import { reportJournaledRuns } from '../journal-notices.ts';
-import { longRunNotice } from '../long-run-notice.ts';
+import { watchRunTime } from '../long-run-notice.ts';
 import { sayLook } from '../precision-options.ts';
 import { followed, tellCampaign } from '../queueing.ts';
 import { describeSlowRun } from '../report-problems.ts';
@@ -46,12 +46,12 @@ export async function makeRuns(job: Job, connection: QueueConnection | undefined
     progress.end();
     process.stderr.write(`${job.label}: ${text}\n`);
   };
-  const notice =
-    args.merging === undefined ? longRunNotice([{ ...scenario, runs: seeds.length * passes }], args.skip) : undefined;
-  if (notice !== undefined) process.stderr.write(`${job.label}: ${notice}\n`);
   let traced: TraceOutcome | undefined;
   try {
     const journal = openJournal(job, seeds);
+    const known = seeds.filter((seed) => journal?.known.has(seed)).length;
+    const toMake = seeds.length * passes - known;
+    const noteWork = watchRunTime({ scenarios: [scenario], runs: toMake, skip: args.skip }, warn);
     const options: SimulateOptions = {
       seeds,
       jobs: job.jobs,
@@ -67,7 +67,10 @@ export async function makeRuns(job: Job, connection: QueueConnection | undefined
       onSlowRun: (notice) => warn(describeSlowRun(notice)),
       known: journal?.known,
       onRun: (run) => journal?.append(run),
-      onProgress: (share, finished) => progress.update(share / passes, finished),
+      onProgress(share, finished) {
+        if (connection === undefined && toMake > 0) noteWork((share * seeds.length - known) / toMake);
+        progress.update(share / passes, finished);
+      },
       signal: job.signal,
     };
     const campaign =

@@ -17,8 +17,7 @@ import { endpointsOfClient } from '../../workload/client.ts';
 import type { JobClassSpec } from '../../workload/job-class.ts';
 import type { CompareSpec } from '../compare-spec.ts';
 import { COST_LIMIT, EVENTS_OF_HOURS, estimateCost } from '../cost-estimate.ts';
-import { expectedCost } from '../expected-cost.ts';
-import { whyNoFastForward } from '../fast-forward-eligibility.ts';
+import { usesFastForward, whyAllIsSimulated, whyNoFastForward } from '../fast-forward-eligibility.ts';
 import { recordingsOf } from '../files/read-arrivals.ts';
 import type { ScenarioSource } from '../files/scenario-source.ts';
 import { compileObjective } from '../format/objective.ts';
@@ -150,12 +149,12 @@ const placeFaults = (draft: ScenarioDraft, tree: TreeNode): PlacedFault[] => {
 };
 
 const checkCost = (scenario: Scenario, draft: ScenarioDraft, reporter: Reporter) => {
-  const { events, bytesAtStart, bytes, text } = estimateCost(scenario);
+  const { events, expectedEvents, bytesAtStart, bytes, text } = estimateCost(scenario);
   const tooLong = events > COST_LIMIT.events;
-  const expected = !tooLong && events > EVENTS_OF_HOURS ? expectedCost(scenario) : undefined;
-  if (expected !== undefined && expected.events > EVENTS_OF_HOURS && draft.duration !== undefined) {
+  // What a fast-forward costs cannot be told from the file. A run measures it (`simulation/work-forecast.ts`).
+  if (!tooLong && expectedEvents > EVENTS_OF_HOURS && !usesFastForward(scenario) && draft.duration !== undefined) {
     const { node } = draft.duration;
-    reporter.warn(node.key ?? node, messages.takesHours(expected.events, expected.reason));
+    reporter.warn(node.key ?? node, messages.takesHours(expectedEvents, whyAllIsSimulated(scenario)));
   }
   const obstacle = scenario.fastForward === 'always' ? whyNoFastForward(scenario) : undefined;
   if (obstacle !== undefined && draft.fastForward !== undefined) {

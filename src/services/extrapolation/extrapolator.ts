@@ -97,11 +97,11 @@ export interface Pressure {
    */
   readonly tail?: { readonly sojourn: Histogram; readonly limit: number };
   /** Present if requests drive a state that outlasts them, such as the ejection of a server. */
-  readonly cycle?: Cycle;
+  readonly cycle?: RoutineCycle;
 }
 
 /** Routine activity that is part of a steady state. */
-export interface Cycle {
+export interface RoutineCycle {
   /** The mean length of one occurrence. A sample has to span many. */
   readonly length: Micros;
   /** How long requests have to be simulated until the activity is as usual, after a segment or a disturbance. */

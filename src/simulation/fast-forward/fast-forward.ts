@@ -91,13 +91,27 @@ export class FastForward {
     this.simulatedSince = this.toldAt = start;
   }
 
-  /** Takes the run to simulated time `until`. All that was extrapolated up to then has been published when it returns. */
-  run(until: Micros): void {
+  /**
+   * Takes the run to simulated time `until`. All that was extrapolated up to then has been published when it returns.
+   * Returns false if it has paused after a window or segment, because it had made `atMost` events.
+   */
+  run(until: Micros, atMost = Number.POSITIVE_INFINITY): boolean {
     const { kernel } = this.simulation;
-    while (kernel.now < until) {
+    const last = kernel.events + atMost;
+    while (kernel.now < until && kernel.events < last) {
       if (this.held === undefined) this.simulate(until);
       else this.extrapolate(this.held, until);
     }
+    return kernel.now >= until;
+  }
+
+  /** The time that was extrapolated so far. */
+  saved(): Micros {
+    return this.extrapolated;
+  }
+
+  isSampling(): boolean {
+    return this.reason === reasons.sampling || this.reason === reasons.smallClients || this.reason === reasons.failures;
   }
 
   result(): RunFastForward {

@@ -5,12 +5,12 @@ import type { NodeId } from '../../kernel/observation.ts';
 import type { JobFastForward } from '../../measure/fast-forward/fast-forward-result.ts';
 import { longestAccessCache } from '../../scenario/secured-services.ts';
 import {
-  type Cycle,
   type Extrapolator,
   type ExtrapolatorContext,
   type Headroom,
   type Meter,
   NO_PRESSURE,
+  type RoutineCycle,
   SPARE_SHARE,
 } from '../../services/extrapolation/extrapolator.ts';
 import { longestWindow, watchesService } from '../../services/monitoring/alert-watch.ts';
@@ -204,7 +204,7 @@ export class Participants {
   }
 }
 
-function longestCycle(cycles: readonly Cycle[]): Cycle | undefined {
-  const most = (field: keyof Cycle): number => Math.max(...cycles.map((cycle) => cycle[field]));
+function longestCycle(cycles: readonly RoutineCycle[]): RoutineCycle | undefined {
+  const most = (field: keyof RoutineCycle): number => Math.max(...cycles.map((cycle) => cycle[field]));
   return cycles.length === 0 ? undefined : { length: most('length'), settling: most('settling'), burst: most('burst') };
 }

@@ -29,29 +29,33 @@ clients: {users: {target: web, arrivals: {poisson: 5/s}, timeout: 1s, retry: non
 describe('routine ejections', () => {
   const NGINX = 'outlierEjection: {nginx: {http500: true}}';
 
-  it('by the rules of nginx are extrapolated without bias', () => {
-    expectNoBias(pool(`instances: 12, ${NGINX}`, '5%'), ['pools.web.ejections', 'errors']);
-  });
+  const ENVOY = 'outlierEjection: {consecutiveFailures: 2, baseTime: 5s, maxTime: 15s, maxShare: 50%}';
+  const BREAKER = 'circuitBreaker: {window: 2s, minimum: 5, failures: 40%, open: 2s}';
+  const cases = [
+    ['that leave no server', pool(`instances: 2, ${NGINX}`, '5%'), 'ejections'],
+    [
+      'of a broken server, which grow longer at first',
+      pool(
+        'instances: 3, outlierEjection: {baseTime: 10s, maxTime: 40s, maxShare: 50%}',
+        '0%',
+        'duration: 3h\nfaults: [{slow-cpu: web-1, factor: 1000, at: 10min, for: 1d}]',
+      ),
+      'ejections',
+    ],
+    ['by the rules of nginx', pool(`instances: 12, ${NGINX}`, '5%'), 'ejections'],
+    ['by the rules of Envoy', pool(`instances: 6, ${ENVOY}`, '30%'), 'ejections'],
+    ['of all servers by a circuit breaker', pool(`instances: 2, ${BREAKER}`, '20%'), 'breakerOpened'],
+  ];
 
-  it('by the rules of Envoy are extrapolated without bias', () => {
-    const web = 'instances: 6, outlierEjection: {consecutiveFailures: 2, baseTime: 5s, maxTime: 15s, maxShare: 50%}';
-    expectNoBias(pool(web, '30%'), ['pools.web.ejections', 'errors']);
-  });
-
-  it('that leave no server, and open circuit breakers, fail as many requests as in a full simulation', () => {
-    expectNoBias(pool(`instances: 2, ${NGINX}`, '5%'), ['pools.web.ejections', 'errors']);
-    const web = 'instances: 2, circuitBreaker: {window: 2s, minimum: 5, failures: 40%, open: 2s}';
-    expectNoBias(pool(web, '20%'), ['pools.web.breakerOpened', 'errors']);
-  });
-
-  it('are sampled only when the ejections of a broken server have stopped growing', () => {
-    const web = 'instances: 3, outlierEjection: {baseTime: 10s, maxTime: 40s, maxShare: 50%}';
-    const text = pool(web, '0%', 'duration: 3h\nfaults: [{slow-cpu: web-1, factor: 1000, at: 10min, for: 1d}]');
-    expectNoBias(text, ['pools.web.ejections', 'errors']);
-  });
+  it.each(cases.slice(0, breadth({ ci: 2, full: cases.length })))(
+    '%s are extrapolated without bias',
+    (_, text, count) => {
+      expectNoBias(text, [`pools.web.${count}`, 'errors']);
+    },
+  );
 
   it('are simulated if a repair rule acts on them', () => {
-    const rest = 'duration: 30min\nrepair: {hung: {when: unhealthy, service: web, do: restart}}';
+    const rest = 'duration: 20min\nrepair: {hung: {when: unhealthy, service: web, do: restart}}';
     expect(extrapolatedShare(fastForwarded(pool(`instances: 12, ${NGINX}`, '5%', rest)))).toBe(0);
   });
 });
@@ -74,7 +78,7 @@ services:
 clients: {users: {target: web, arrivals: {diurnal: {low: 0.6/s, high: 0.9/s, period: 1h}}, timeout: 20s, keys: {uniform: 20}}}`;
 
   it('is extrapolated, and each new server misses every key once', () => {
-    const runs = SEEDS.map((seed) => fastForwarded(text, seed));
+    const runs = SEEDS.slice(0, breadth({ ci: 1, full: 20 })).map((seed) => fastForwarded(text, seed));
     for (const run of runs) expect(extrapolatedShare(run)).toBeGreaterThan(0.4);
     const [starts, decisions] = [meanOf(runs, 'caches.web.coldStarts'), meanOf(runs, 'pools.web.scalingDecisions')];
     expect(starts).toBeGreaterThan(20);

@@ -5,7 +5,7 @@
  */
 import { MINUTE, type Micros, SECOND, toSeconds } from '../../../core/time.ts';
 import type { RoutingObservation } from '../../../kernel/observation.ts';
-import type { Cycle, ExtrapolatorContext } from '../../../services/extrapolation/extrapolator.ts';
+import type { ExtrapolatorContext, RoutineCycle } from '../../../services/extrapolation/extrapolator.ts';
 import type { PoolContext } from '../server-lifecycle.ts';
 
 /** Where exclusions have lasting effects, one suggests another. After this long without one they count as too rare to matter. */
@@ -100,7 +100,7 @@ export class EjectionWatch {
   }
 
   /** Undefined if exclusions were rare in a sample of this length. */
-  cycleOf({ begun, excludedSeconds, outages, refused }: ExclusionCounts, seconds: number): Cycle | undefined {
+  cycleOf({ begun, excludedSeconds, outages, refused }: ExclusionCounts, seconds: number): RoutineCycle | undefined {
     if (excludedSeconds < IN_FORCE_MIN * seconds) return undefined;
     const { longest, breaker } = this.times;
     // Little's law gives the mean length.
