@@ -16,6 +16,7 @@ import { consistent, wellFormed } from './properties/consistency.ts';
 import { type Metrics, sameMetrics } from './properties/equivalence.ts';
 import { type Finding, unless } from './properties/finding.ts';
 import { lostDataStaysLost } from './properties/lost-data.ts';
+import { conservesMessages, drains } from './properties/messages.ts';
 import { hasOneSource } from './properties/one-source.ts';
 import { type Outcome, simulate } from './simulate.ts';
 import { writeScenario } from './write-scenario.ts';
@@ -32,8 +33,8 @@ type Property = (outcome: Outcome, experiment: Experiment) => Finding[];
 
 /** In addition to `wellFormed`, `consistent`, `attributed`, `withinBandwidth` and `printsBack`, which always hold. */
 const PROPERTIES: Readonly<Record<ConditionsName, readonly Property[]>> = {
-  healthy: [noViolation, fullyAvailable],
-  faults: [noViolation, recovers],
+  healthy: [noViolation, fullyAvailable, drains],
+  faults: [noViolation, recovers, drains],
   'planned changes': [noViolation, changesAreHarmless],
   'bad release': [noViolation, releaseIsBlamed],
   'one source': [blamesItsOnlySource],
@@ -61,6 +62,7 @@ export function checkExperiment(experiment: Experiment): Verdict {
       withinBandwidth,
       lostDataStaysLost,
       agreesWithClients,
+      conservesMessages,
       printsBack,
       ...PROPERTIES[experiment.conditions],
     ];

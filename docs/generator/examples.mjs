@@ -179,6 +179,17 @@ export const EXAMPLES = {
       users('web', POISSON),
     ),
   },
+  queue: {
+    about: 'The workers are down for 20 s. The queue keeps their messages, and the backlog drains afterwards.',
+    scenario: scenario(
+      'Queue',
+      '1min',
+      'services:\n  jobs: {kind: queue, instances: 3, objective: 99% within 10s}',
+      '  worker: {kind: pool, instances: 2, serviceTime: 20ms, consumes: jobs}',
+      users('jobs', POISSON),
+      faults('{stop: nodes of worker, at: 10s, for: 20s}'),
+    ),
+  },
   'sharded-store': {
     about: 'Thirty ranges start on five nodes. A sixth node joins, and the placement driver moves replicas to it.',
     scenario: sharded('A node joins'),

@@ -1,9 +1,11 @@
 /** What the observers of a run are told about the system that they observe. */
 
 import type { Micros } from '../core/time.ts';
+import type { CallFailure } from '../kernel/call-failure.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
 import type { ObservedAlerts } from './alerts/watch-alerts.ts';
+import type { Blame } from './causes/inquiry.ts';
 import type { ObservedService } from './causes/watch-system.ts';
 import type { DegradationOf } from './incidents/fault-log.ts';
 import type { observeUntil } from './measured-requests.ts';
@@ -71,6 +73,8 @@ export interface MeasuredRun {
   /** Whether this run keeps a timeline for the charts. */
   readonly timeline: boolean;
   readonly degradationOf: DegradationOf;
+  /** Finds the service, the cause and the fault source of a failure that has just happened. */
+  attribute(failure: CallFailure): Blame;
 }
 
 /** Observes services, and never influences the run. */

@@ -63,7 +63,7 @@ export function observeRun(options: ObserveRunOptions): RunObserver {
   const throughput = watchThroughput(trace, options.system, period);
   const within = observeUntil(trace, end);
   const downtime = watchDowntime(options, within);
-  const services = observeServices(options, within);
+  const services = observeServices(options, within, downtime.attribute);
   const alerts = options.alerts && watchAlerts(within, options.alerts);
   const repairs = options.repairs && watchRepairs(within, options.repairs, period);
   const timeline = options.timeline ? observeTimeline(options, services.stores, within) : undefined;

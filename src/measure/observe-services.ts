@@ -31,11 +31,23 @@ export interface ServiceObservers {
 }
 
 /** `within`: the observations until the end of the measured period. */
-export function observeServices(options: ObserveRunOptions, within: MeasuredRun['trace']): ServiceObservers {
+export function observeServices(
+  options: ObserveRunOptions,
+  within: MeasuredRun['trace'],
+  attribute: MeasuredRun['attribute'],
+): ServiceObservers {
   const { trace, nodes: names, start, end, timeline, degradationOf, steady } = options;
   const period = { start, end };
   const observers =
-    options.observeServices?.({ trace: within, wholeTrace: trace, names, period, timeline, degradationOf }) ?? [];
+    options.observeServices?.({
+      trace: within,
+      wholeTrace: trace,
+      names,
+      period,
+      timeline,
+      degradationOf,
+      attribute,
+    }) ?? [];
   const stores = observers.flatMap((observer) => observer.stores ?? []);
   const byScheme = stores.flatMap((store) => (store.scheme ? { ...store, steady } : []));
   const copies = watchStores(trace, byScheme, period);

@@ -174,11 +174,18 @@ export const offeredByEndpoint = (
   services: readonly ServiceSpec[],
   clients: readonly ClientSpec[],
   of: (client: ClientSpec) => number,
+  isSynchronous = false,
 ): ReadonlyMap<string, EndpointLoad> =>
-  callFlow(services, clients, of, (call, service) => {
-    const made = call.isFallback ? FALLBACK_SHARE * call.share : callsPerRequest(call);
-    return made * (kindOf(service).missShare?.(service, call, clients) ?? 1);
-  });
+  callFlow(
+    services,
+    clients,
+    of,
+    (call, service) => {
+      const made = call.isFallback ? FALLBACK_SHARE * call.share : callsPerRequest(call);
+      return made * (kindOf(service).missShare?.(service, call, clients) ?? 1);
+    },
+    isSynchronous,
+  );
 
 /** As `offeredByEndpoint`, over all endpoints. */
 export const offered = (...of: Parameters<typeof offeredByEndpoint>): ReadonlyMap<string, number> =>

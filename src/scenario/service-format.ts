@@ -37,7 +37,7 @@ export interface ServiceDraft extends Partial<PlacementDraft> {
 }
 
 export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends ServiceDraft = ServiceDraft> {
-  readonly kind: Pick<ServiceKind<Spec>, 'name' | 'callable' | 'holdsData'>;
+  readonly kind: Pick<ServiceKind<Spec>, 'name' | 'callable' | 'holdsData' | 'isConsumed'>;
   /** Stands for a service's name in `fivenines list metrics`, such as `<pool>`. */
   readonly placeholder: string;
   /** Keys that identify the kind where a file omits `kind`, so that the other keys can still be checked. */
@@ -103,7 +103,9 @@ export interface CompiledServices<Draft> extends Omit<ServiceContext, 'formats'>
 export interface OfferedLoad extends Pick<Scenario, 'services' | 'jobs'> {
   /** Requests per second at the peak, from clients and through other services. */
   readonly rate: number;
-  /** Their endpoints. */
+  /** The same on average over the run. */
+  readonly meanRate: number;
+  /** The endpoints at the peak. */
   readonly endpoints: EndpointMix;
   /** See `ServiceFormat.responseTime`. */
   responseTimeOf(service: string): Micros;

@@ -81,6 +81,17 @@ export function createServiceInstaller({ callEnded, host, period, ...world }: In
         },
       };
     },
+    countCalls(target) {
+      const counter = getOrCreate(callCounters, target, () => new CallCounter());
+      return () => {
+        const calledAt = kernel.now;
+        counter.made++;
+        return (isAnswered) => {
+          if (isAnswered) counter.answered++;
+          callEnded?.(target, isAnswered, kernel.now - calledAt);
+        };
+      };
+    },
     probePaths: (spec) => probePaths(system, spec),
     callerZones: (target) =>
       system.services

@@ -34,6 +34,10 @@ export const nodesOf = (spec: BaseSpec): readonly NodeId[] => kindOf(spec).nodes
 
 export const dependenciesOf = (spec: BaseSpec): readonly CallSpec[] => kindOf(spec).dependencies?.(spec) ?? [];
 
+/** The services that take their work from `source`. */
+export const consumersOf = <Spec extends BaseSpec>(source: BaseSpec, services: readonly Spec[]): Spec[] =>
+  services.filter((spec) => kindOf(spec).consumes?.(spec).includes(source.name));
+
 export const auxiliaryMachineOf = (spec: BaseSpec): AuxiliaryMachine | undefined =>
   kindOf(spec).auxiliaryMachine?.(spec);
 export function callGraphOf(services: readonly BaseSpec[]): CallGraph {

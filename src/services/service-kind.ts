@@ -34,6 +34,8 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
   readonly name: Spec['kind'];
   /** Fault targets may name its leader, its followers and its majority. */
   readonly hasLeader?: boolean;
+  /** Other services may name it in `consumes`. */
+  readonly isConsumed?: boolean;
   /** It keeps data on the disks of its nodes, so disk faults matter to it. */
   readonly holdsData?: boolean;
   /** The bytes that it holds at the start, without copies. Absent: the scenario does not say. */
@@ -83,6 +85,8 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
   nodes(spec: Spec): readonly NodeId[];
   /** The calls that it makes to other services for each request. */
   dependencies?(spec: Spec): readonly CallSpec[];
+  /** The services from which it takes work, as a pool takes messages from a queue. Each has `Service.backlog`. */
+  consumes?(spec: Spec): readonly string[];
   /** The services that it needs, but does not call for each request. */
   reliesOn?(spec: Spec): readonly string[];
   /** The consensus protocol whose version maintenance may change on its nodes. */
@@ -174,6 +178,8 @@ export interface InstallContext {
   service(name: string): Service;
   /** Connects a service to the target of `caller.call`, whatever its kind. Monitoring counts these calls. */
   connect(caller: CallerSite): Egress;
+  /** Counts calls that do not go through `connect`. Call the result at the start of each, and its result at the end. */
+  countCalls(target: string): () => (isAnswered: boolean) => void;
   /** The zone of each node that runs a service which calls `target`. */
   callerZones(target: string): readonly string[];
   /** Which of the service's `dependencies` the probes with a `path` call. */

@@ -74,6 +74,8 @@ export interface Service<Group = unknown> {
    * that fails. `sampleHealth` makes a log from a function of the present state. Absent: it is down while none of its nodes runs.
    */
   health?(context: HealthContext): readonly HealthLog[];
+  /** The work that it holds for its consumers, including what they are processing. Required for a kind that `isConsumed`. */
+  backlog?(): number;
   /** How many of its request slots have been in use. Absent: it has no limit of requests in progress. */
   slotUse?(): SlotUse;
   /** What the playground shows of the service on one of its nodes. Absent: nothing. */

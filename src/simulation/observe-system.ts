@@ -25,7 +25,11 @@ export const observedSystem = ({ scenario, services, cluster, gated, callCounter
         .map((other) => ({ service: other.name, nodes: new Set(nodesOf(other)) })),
       nodes: byNodes.nodes,
       calls: dependenciesOf(spec).map(({ target, share, required }) => ({ target, share, required })),
-      reliesOn: [...(kindOf(spec).reliesOn?.(spec) ?? []), ...(access?.authorizer ? [access.authorizer.via] : [])],
+      reliesOn: [
+        ...(kindOf(spec).reliesOn?.(spec) ?? []),
+        ...(kindOf(spec).consumes?.(spec) ?? []),
+        ...(access?.authorizer ? [access.authorizer.via] : []),
+      ],
       operations: operationsOf(spec, access),
       health: (context) =>
         (service.health?.(context) ?? (kindOf(spec).callable ? [sampleHealth(context, byNodes)] : [])).map((log) =>

@@ -15,6 +15,7 @@ import { drawAnyFaults, drawSparseFaults, drawTolerableFaults, HEALED_BY_SECONDS
 import { addDataLoss } from './lost-data.ts';
 import { addOneSource } from './one-source.ts';
 import { addOperations } from './operations.ts';
+import { addProducers } from './queues.ts';
 import { addCompression, addSecurity } from './security.ts';
 import { drawServices } from './services.ts';
 import { type Constraints, type System, servicesOf } from './system.ts';
@@ -128,6 +129,7 @@ function drawExperiment(draw: Draw, only: ConditionsName | undefined): Experimen
   const system = drawServices(draw, constraints, conditions.tiers);
   Object.assign(system.file, { duration: `${conditions.durationSeconds}s`, warmup: '20s' });
   addClients(draw, system, constraints);
+  addProducers(draw, system);
   addOperations(draw, system);
   addChecks(system, constraints);
   conditions.disturb?.(draw, system);

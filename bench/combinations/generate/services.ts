@@ -9,6 +9,7 @@ import { addLoadBalancer } from './edges.ts';
 import { addFileSystem } from './file-systems.ts';
 import { drawMachines, placeService } from './machines.ts';
 import { addPool } from './pools.ts';
+import { addQueue } from './queues.ts';
 import { addShardedStore } from './sharded-stores.ts';
 import { addStore, keeperOf } from './stores.ts';
 import { type Constraints, type System, servicesOf } from './system.ts';
@@ -24,6 +25,7 @@ export function drawServices(draw: Draw, constraints: Constraints, tiers = 0): S
   }
   if (draw.chance(hasData ? 0.35 : 0.12)) addFileSystem(draw, system, constraints);
   if (!skippable && draw.chance(0.12)) addCache(draw, system, 'cache', constraints);
+  if (!skippable && draw.chance(0.15)) addQueue(draw, system, constraints);
   for (const name of ['api', 'web', 'edge'].slice(0, pools)) addPool(draw, system, name, constraints);
   if (!skippable && draw.chance(0.08)) addCache(draw, system, 'cdn', constraints);
   if (draw.chance(0.2)) addLoadBalancer(draw, system, constraints);

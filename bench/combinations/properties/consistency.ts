@@ -14,8 +14,7 @@ export function wellFormed({ run, result, metrics }: Outcome): Finding[] {
   const garbled = summary.split('\n').filter((line) => /NaN|undefined|Infinity|\[object/.test(line));
   const outOfRange = [...metrics].filter(
     ([name, value]) =>
-      value < -ROUNDING ||
-      (metricInfo(name).unit === 'share' && name !== 'objective.budgetUsed' && value > 1 + ROUNDING),
+      value < -ROUNDING || (metricInfo(name).unit === 'share' && !name.endsWith('.budgetUsed') && value > 1 + ROUNDING),
   );
   return [
     ...nans.map((detail) => ({ property: 'no value is NaN', detail })),

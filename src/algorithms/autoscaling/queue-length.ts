@@ -5,7 +5,8 @@
  * for `cooldown` (and only if the bounds allow 0).
  *
  * What is in progress counts as backlog (KEDA's scaleOnInFlight); otherwise a busy service with an empty queue would be
- * scaled down to nothing. A pool has no queue outside its servers, so at zero the calls that have failed count as backlog.
+ * scaled down to nothing. The messages of a queue that the pool consumes count too. Calls have no queue outside the
+ * servers, so at zero those that have failed count as backlog.
  */
 import { MINUTE, type Micros } from '../../core/time.ts';
 import type { AutoscalingAlgorithm } from './autoscaler.ts';

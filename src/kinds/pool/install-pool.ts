@@ -35,7 +35,7 @@ import { isGuided, routesTraffic } from './releases/release.ts';
 import { releasedPool } from './releases/released-pool.ts';
 import { ReleasesOfPool } from './releases/schedule-releases.ts';
 import type { ServerParts } from './server.ts';
-import { ServerJobs } from './server-job.ts';
+import { type ServerJob, ServerJobs } from './server-job.ts';
 import { type PoolContext, ServerLifecycle } from './server-lifecycle.ts';
 import { isWanted } from './server-slot.ts';
 import { SlotTable } from './slot-table.ts';
@@ -65,6 +65,8 @@ export interface Pool extends PoolView, MachineControls, ControlPlaneControls, P
   limitMissing(servers: number): () => void;
   /** Attaches an observer of calls; one at most. */
   watchCalls(watcher: CallWatcher): void;
+  /** Tells an observer of each request that a server completes, even if the answer never reaches its caller. */
+  onServed(observer: (from: ProcessId, call: number, sojourn: Micros) => void): void;
   /** See `Service.extrapolator`. */
   extrapolator(context: ExtrapolatorContext): Extrapolator;
 }
@@ -87,7 +89,11 @@ export function installPool(
 
   const nodes = table.hasTwoPerMachine ? [...spec.nodes, ...spec.nodes] : spec.nodes;
   const jobs = new ServerJobs();
-  const answered = (sojourn: Micros): void => lifecycle.autoscaler?.answered(sojourn);
+  const served: Parameters<Pool['onServed']>[0][] = [];
+  const answered = (sojourn: Micros, job: ServerJob): void => {
+    lifecycle.autoscaler?.answered(sojourn);
+    for (let i = 0; i < served.length; i++) served[i](jobs.from(job), jobs.call(job), sojourn);
+  };
   const ledger = new PoolLedger({ service, nodes, jobs, kernel, trace, answered });
   const analysis = new AnalysisFeed(context);
   const callers: ProcessId[] = [];
@@ -113,6 +119,7 @@ export function installPool(
     ...controlPlaneControls(table, lifecycle),
     ...poolStatistics(table, ledger, jobs),
     extrapolator: (options) => poolExtrapolator(pool, { context, lifecycle, ledger, jobs, analysis, calls }, options),
+    onServed: (observer) => served.push(observer),
     placement,
     preStop: 2 * spec.routing.discovery,
     replicas: () => spec.nodes,

@@ -83,6 +83,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
   failures: poolFailures,
   nodes: ({ nodes }) => nodes,
   dependencies: ({ calls }) => calls,
+  consumes: ({ consumes = [] }) => consumes,
   missShare,
   shields: ({ cache }, { services }) => (cache === undefined ? [] : [cache.origin, sourceOf(cache, services)]),
   label: (spec) => (cacheServiceOf(spec) === undefined ? spec.role : 'cache'),
@@ -106,7 +107,9 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
       groups: [pool],
       view: pool,
       start() {
-        if (spec.scaling !== undefined) installScaling(cluster, kernel, trace, pool, spec.scaling, seed);
+        const backlog = (): number =>
+          (spec.consumes ?? []).reduce((sum, source) => sum + (context.service(source).backlog?.() ?? 0), 0);
+        if (spec.scaling !== undefined) installScaling(cluster, kernel, trace, pool, spec.scaling, seed, backlog);
       },
       controlPlaneHooks: (node) => poolControlPlaneHooks(cluster, node, pool),
       maintenance: maintainPool(pool, () => kernel.now),

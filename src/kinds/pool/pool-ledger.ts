@@ -25,7 +25,7 @@ export interface LedgerPlan {
   readonly kernel: { readonly now: Micros };
   readonly trace: Pick<Trace, 'publish' | 'attempts'>;
   /** Records the sojourn time of an attempt that was answered with `ok`. */
-  answered(sojourn: Micros): void;
+  answered(sojourn: Micros, job: ServerJob): void;
 }
 
 /** The books of one server stand together: one cache line of a large pool. */
@@ -96,7 +96,7 @@ export class PoolLedger implements RequestObserver {
       startedOn = now;
     }
     books[at + PRESENT]--;
-    if (outcome === 'ok') this.plan.answered(now - arrivedOn);
+    if (outcome === 'ok') this.plan.answered(now - arrivedOn, job);
     const code = outcome === 'ok' ? OK : OUTCOMES.indexOf(outcome);
     this.publish(server, code, late, jobs.key(job), jobs.session(job), arrivedOn, startedOn);
   }

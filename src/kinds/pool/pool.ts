@@ -49,6 +49,8 @@ export interface PoolSpec {
   readonly drain: Micros;
   /** Downstream calls, made in this order after the CPU work, while the request is in progress. */
   readonly calls: readonly CallSpec[];
+  /** The queues whose messages it processes as it does requests. Absent: none. */
+  readonly consumes?: readonly string[];
   /** Absent: all requests are alike. Their own calls are in `calls`, marked by `onEndpoint`. */
   readonly endpoints?: readonly EndpointSpec[];
   readonly limits?: ServiceLimits;

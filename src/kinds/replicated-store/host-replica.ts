@@ -17,6 +17,7 @@ import { commandDigest } from '../../algorithms/state-machine/command-digest.ts'
 import { keyValue } from '../../algorithms/state-machine/key-value.ts';
 import type { KeyValueCommand } from '../../algorithms/state-machine/key-value-command.ts';
 import { stateMachines } from '../../algorithms/state-machine/registry.ts';
+import type { ReplicatedStateMachine } from '../../algorithms/state-machine/state-machine.ts';
 import type { MessageCost } from '../../cluster/cluster.ts';
 import { createDistribution } from '../../core/distributions/create-distribution.ts';
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
@@ -54,6 +55,7 @@ export function hostReplicas(
   spec: ReplicatedStoreSpec,
   placement: () => StoreMembers,
   versions: StoreVersions | undefined,
+  machineOn?: (node: NodeId) => ReplicatedStateMachine,
 ): (node: NodeId) => (environment: Environment<Message, unknown>) => StoreReplica | SchemeReplica {
   const protocol = consensusProtocols.get(spec.consensus);
   const scheme = replicationSchemes.get(spec.consensus);
@@ -61,8 +63,8 @@ export function hostReplicas(
     name: keyValue.name,
     options: defaultValues(keyValue.options),
   };
-  const machine = stateMachines.get(chosen);
-  if (machine === undefined) throw new RangeError(`unknown state machine: ${chosen}`);
+  const named = stateMachines.get(chosen);
+  if (named === undefined) throw new RangeError(`unknown state machine: ${chosen}`);
   const { name: service, options, shard } = spec;
 
   /** Undefined if no observer subscribes to logs. */
@@ -90,6 +92,7 @@ export function hostReplicas(
 
   if (protocol !== undefined) {
     return (node) => {
+      const machine = machineOn?.(node) ?? named;
       const checkpoints = createCheckpoints(machine);
       return (environment) => {
         const process = environment.self;
@@ -132,6 +135,7 @@ export function hostReplicas(
     const { voters: replicas, domains, skipped, configurationService: serviceOf } = placement();
     const configurationService = serviceOf(node) ?? environment.self;
     const log = observeLog(environment.self, node);
+    const machine = machineOn?.(node) ?? named;
     const config = { replicas, domains, configurationService, options, machine, machineOptions, log, skipped };
     return createSchemeReplica(environment, scheme, config, () => tellServed(node));
   };

@@ -6,6 +6,7 @@ import type { Consensus } from '../../algorithms/consensus/consensus.ts';
 import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
 import { createConfigurationService } from '../../algorithms/replication/configuration/configuration.ts';
 import type { SchemeReplica } from '../../algorithms/replication/replication.ts';
+import type { ReplicatedStateMachine } from '../../algorithms/state-machine/state-machine.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { NodeId } from '../../kernel/observation.ts';
@@ -28,6 +29,8 @@ export interface StoreContext {
   readonly spec: ReplicatedStoreSpec;
   readonly seed: number;
   readonly versions: StoreVersions | undefined;
+  /** The state machine of each node, in place of `spec.stateMachine`. For a kind that builds on a store. */
+  readonly machineOn?: (node: NodeId) => ReplicatedStateMachine;
 }
 
 export class ReplicaSet {
@@ -159,8 +162,8 @@ export class ReplicaSet {
   }
 
   private addReplicas(): ProcessId[] {
-    const { cluster, kernel, trace, spec, seed, versions } = this.context;
-    const factoryFor = hostReplicas(kernel, trace, spec, () => this.members, versions);
+    const { cluster, kernel, trace, spec, seed, versions, machineOn } = this.context;
+    const factoryFor = hostReplicas(kernel, trace, spec, () => this.members, versions, machineOn);
     return this.nodes.map((node) => {
       const name = `${spec.name}@${this.nameOf(node)}`;
       const createReplica = factoryFor(node);

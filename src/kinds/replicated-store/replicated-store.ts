@@ -102,9 +102,10 @@ export function installReplicatedStore(
   configurationNode?: NodeId,
   storeOf?: (name: string) => ReplicatedStore,
   laterVersions: readonly string[] = [],
+  machineOn?: StoreContext['machineOn'],
 ): ReplicatedStore {
   const versions = createStoreVersions(kernel, trace, spec, laterVersions);
-  const context: StoreContext = { cluster, kernel, trace, spec, seed, versions };
+  const context: StoreContext = { cluster, kernel, trace, spec, seed, versions, machineOn };
   const replicas = new ReplicaSet(context, configurationNode, storeOf);
   const { nodes, processes, started } = replicas;
   const operator = scheduleOperations(kernel, spec.operations.filter(isSingle), operatedStore(context, replicas));

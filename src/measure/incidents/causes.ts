@@ -41,7 +41,8 @@ export const CAUSES = {
   'network degradation': 'loss, delay or lack of bandwidth on the network',
   overload: 'CPUs were saturated, or requests were rejected',
   'all slots busy': 'every request slot of a server was taken (`concurrency`), while its CPU had time to spare',
-  'queue full': 'a burst of requests overflowed the short queue of a server that was not saturated',
+  'queue full':
+    'a burst of requests overflowed the short queue of a server that was not saturated, or a message queue was at its `capacity`',
   'rate limit': "the service's `rateLimit` refused requests",
   'too many connections': 'the service had as many connections as its `maxConnections` allows, and refused another',
   'connection pool exhausted':

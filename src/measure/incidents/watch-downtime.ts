@@ -26,7 +26,7 @@ export interface Downtime {
   readonly system: RunSystem;
 }
 
-export interface DowntimeWatch {
+export interface DowntimeWatch extends Pick<MeasuredRun, 'attribute'> {
   readonly faults: FaultLog;
   readonly causes: CauseWatch;
   /** See `RunObserver.look`. */
@@ -46,7 +46,8 @@ export function watchDowntime(options: ObserveRunOptions, within: MeasuredRun['t
   const system = watchSystem(options.system, { trace: within, faults, machines: probes.machines }, period);
   const traceLosses: TraceLosses = (losses) =>
     indirectSources(losses, neighbourhoods(options.system, system.parts, findSource), end - start);
-  const causes = watchCauses(trace, new FailureAttribution(system.parts, findSource), clients, period, traceLosses);
+  const attribution = new FailureAttribution(system.parts, findSource);
+  const causes = watchCauses(trace, attribution, clients, period, traceLosses);
 
   const blame = (name: string, piece: Piece): BlamedPiece => {
     const part = system.parts.get(name);
@@ -75,6 +76,7 @@ export function watchDowntime(options: ObserveRunOptions, within: MeasuredRun['t
   return {
     faults,
     causes,
+    attribute: (failure) => attribution.attribute(failure),
     look: system.look,
     finish(repairs) {
       const services = system.finish();

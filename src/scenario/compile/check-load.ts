@@ -2,6 +2,7 @@
 
 import { type Micros, SECOND } from '../../core/time.ts';
 import { totalOf } from '../../services/calls/call-flow.ts';
+import { kindOf } from '../../services/registry.ts';
 import type { BaseSpec } from '../../services/service.ts';
 import type { ClientSpec } from '../../workload/client.ts';
 import { offered, offeredByEndpoint } from '../cost-estimate.ts';
@@ -12,7 +13,7 @@ import type { LoadContext } from '../service-format.ts';
 import { formatOf } from '../service-formats.ts';
 import type { ScalarNode } from '../yaml/tree.ts';
 import { rounded } from './mean-rate.ts';
-import { peakTime, rateAt } from './peak-rate.ts';
+import { averageRate, peakTime, rateAt } from './peak-rate.ts';
 import type { TopologyIndex } from './topology-index.ts';
 
 /** Closed-loop clients wait for their responses, so they cannot sustain an overload. */
@@ -52,18 +53,28 @@ export const checkLoad = (
 ) => {
   // Clients need not peak together, so the load is added up at the peak of each.
   const peaks = new Set(clients.map((client) => (client.kind === 'open' ? peakTime(client.arrivals, duration) : 0)));
-  const loads = [...peaks].map((time) => offeredByEndpoint(services, clients, (client) => offeredBy(client, time)));
+  const loads = [...peaks].map((time) =>
+    offeredByEndpoint(services, clients, (client) => offeredBy(client, time), true),
+  );
+  // A queue absorbs the peaks, so the services behind it get the mean load. The queue itself judges its consumers.
+  const isConsumer = (service: BaseSpec): boolean => (kindOf(service).consumes?.(service).length ?? 0) > 0;
+  const means = offeredByEndpoint(services, clients, (client) =>
+    client.kind === 'open' ? averageRate(client.arrivals, duration) : offeredBy(client, 0),
+  );
   const responseTimeOf = responseTimes(services, places);
   for (const service of services) {
     const key = keys.get(service.name);
     if (key === undefined) continue;
-    const ofPeaks = loads.map((load) => load.get(service.name));
+    const ofPeaks = [...loads, ...(services.some(isConsumer) && !isConsumer(service) ? [means] : [])].map((load) =>
+      load.get(service.name),
+    );
     const peak = ofPeaks.reduce((most, load) => (totalOf(load) > totalOf(most) ? load : most), undefined);
     const rate = totalOf(peak);
     const admitted = (service as BaseSpec).limits?.rate?.perSecond ?? Infinity;
     if (rate > admitted) reporter.warn(key, messages.beyondRateLimit(service.name, rounded(rate), rounded(admitted)));
     formatOf(service).checkLoad?.(service, {
       rate: Math.min(rate, admitted),
+      meanRate: Math.min(totalOf(means.get(service.name)), admitted),
       endpoints: [...(peak ?? [])].map(([name, load]) => ({ name, share: load / rate })),
       responseTimeOf,
       services,

@@ -8,6 +8,8 @@ import { meanRate } from './mean-rate.ts';
 
 /** A rate counts if it holds for this long. */
 const WINDOW: Micros = 10 * SECOND;
+/** A prime, so that the windows of an average do not all have the same phase. */
+const WINDOWS_MAX = 1009;
 
 /** Requests per second in the window that begins at `time`. */
 export function rateAt(arrivals: ArrivalSpec, time: Micros): number {
@@ -36,6 +38,17 @@ export function rateAt(arrivals: ArrivalSpec, time: Micros): number {
     default:
       return arrivals.rate;
   }
+}
+
+/** Requests per second on average over a run of this duration. */
+export function averageRate(arrivals: ArrivalSpec, duration: Micros): number {
+  if (arrivals.kind === 'on-off') return meanRate(arrivals);
+  if (arrivals.kind === 'timestamps')
+    return (firstIndex(arrivals.times, (time) => time >= duration) * SECOND) / duration;
+  const windows = Math.min(WINDOWS_MAX, Math.ceil(duration / WINDOW));
+  let sum = 0;
+  for (let i = 0; i < windows; i++) sum += rateAt(arrivals, (i * duration) / windows);
+  return sum / windows;
 }
 
 /** When the rate is highest within a run of this duration. */

@@ -52,11 +52,11 @@ const long = record('a mapping such as {share: 99.9%, within: 300ms}', {
 
 type ObjectiveDraft = Decoded<typeof long>;
 
-const short: Shape<ObjectiveDraft> = {
+export const shortObjective: Shape<ObjectiveDraft> = {
   what: 'an objective such as 99.9% or 99.9% within 300ms',
   schema: () => ({ type: ['string', 'number'] }),
   decode(node, reporter) {
-    const scalar = expectScalar(node, short.what, reporter);
+    const scalar = expectScalar(node, shortObjective.what, reporter);
     if (scalar === undefined) return undefined;
     const part = (from: number, to: number) => ({
       ...scalar,
@@ -71,7 +71,7 @@ const short: Shape<ObjectiveDraft> = {
   },
 };
 
-export const objectiveShape = either(short, long);
+export const objectiveShape = either(shortObjective, long);
 
 const countedByDefault = (clients: readonly ClientSpec[]): string[] => {
   const users = clients.filter(({ kind }) => kind !== 'probe');

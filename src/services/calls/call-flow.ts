@@ -3,7 +3,7 @@
 import { getOrCreate } from '../../core/get-or-create.ts';
 import type { ClientSpec, EndpointMix } from '../../workload/client.ts';
 import type { CallSpec } from '../egress.ts';
-import { dependenciesOf } from '../registry.ts';
+import { consumersOf, dependenciesOf, nodesOf } from '../registry.ts';
 import type { BaseSpec } from '../service.ts';
 import { arrivingMix, isMadeOn, sentMix } from './endpoints.ts';
 
@@ -15,16 +15,18 @@ export const totalOf = (load: EndpointLoad | undefined): number =>
 
 /**
  * The load of each service that the clients can reach, in the unit of `loadOf`. `weigh` gives the calls for each request that may make
- * them. A cycle of calls is followed once.
+ * them. A cycle of calls is followed once. Consumers share the load of their source by their number of nodes, unless `isSynchronous`.
  */
 export function callFlow(
   services: readonly BaseSpec[],
   clients: readonly ClientSpec[],
   loadOf: (client: ClientSpec) => number,
   weigh: (call: CallSpec, caller: BaseSpec) => number,
+  isSynchronous = false,
 ): ReadonlyMap<string, EndpointLoad> {
   const loads = new Map<string, Map<string, number>>();
   const byName = new Map(services.map((service) => [service.name, service]));
+  const consumers = (source: BaseSpec): BaseSpec[] => (isSynchronous ? [] : consumersOf(source, services));
   // Callers come before their targets, so each call is followed once. A dense graph has exponentially many paths.
   const targetsFirst: BaseSpec[] = [];
   const visit = (name: string): void => {
@@ -33,6 +35,7 @@ export function callFlow(
     const service = byName.get(name);
     if (service === undefined) return;
     for (const { target } of dependenciesOf(service)) visit(target);
+    for (const consumer of consumers(service)) visit(consumer.name);
     targetsFirst.push(service);
   };
   const add = (target: string, sent: EndpointMix | undefined, amount: number): void => {
@@ -46,6 +49,9 @@ export function callFlow(
   }
   for (const service of targetsFirst.reverse()) {
     const load = [...(loads.get(service.name) ?? [])];
+    const nodes = consumers(service).reduce((sum, consumer) => sum + nodesOf(consumer).length, 0);
+    for (const consumer of consumers(service))
+      add(consumer.name, undefined, (totalOf(loads.get(service.name)) * nodesOf(consumer).length) / nodes || 0);
     for (const call of dependenciesOf(service)) {
       const weight = weigh(call, service);
       for (const [endpoint, amount] of load)

@@ -5,6 +5,7 @@ import { shareOf } from '../../../core/maths/share-of.ts';
 import { compileCalls } from '../../../scenario/compile/compile-calls.ts';
 import {
   type DraftOf,
+  findService,
   mostCores,
   type ServiceContext,
   serviceNodes,
@@ -30,6 +31,18 @@ const checkBackends = (draft: PoolDraft, { formats, reporter }: ServiceContext):
   if (target && kind?.callable !== undefined && kind.name !== draft.kind)
     reporter.report(target, poolMessages.backendsAreNoPool(target.text, kind.name));
 };
+
+function compileConsumes(
+  { consumes = [] }: PoolDraft,
+  { formats, reporter }: ServiceContext,
+): Pick<PoolSpec, 'consumes'> {
+  const queues = [...formats].filter(([, format]) => format?.kind.isConsumed).map(([name]) => name);
+  for (const written of consumes) {
+    const kind = formats.get(findService([written], [...formats.keys()], reporter) ?? '')?.kind;
+    if (kind && !kind.isConsumed) reporter.report(written, poolMessages.notAQueue(written.text, kind.name, queues));
+  }
+  return consumes.length === 0 ? {} : { consumes: [...new Set(consumes.map(({ text }) => text))] };
+}
 
 const compileRouting = (draft: PoolDraft, { vocabulary }: ServiceContext): RoutingSpec => {
   const { balancer, balancers, healthChecks, outlierEjection, slowStart, circuitBreaker } = draft;
@@ -105,6 +118,7 @@ const compileDraft = (service: DraftOf<PoolDraft>, context: ServiceContext): Poo
     startUp: draft.startUp,
     drain: draft.drain,
     calls: compileCalls(draft.calls, context, draft.writable),
+    ...compileConsumes(draft, context),
     ...compileEndpoints(draft.endpoints, draft.serviceTime ?? constantSpec(0)),
     ...compileLimits(draft),
     ...(cache === undefined ? {} : { cache }),

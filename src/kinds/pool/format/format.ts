@@ -27,6 +27,7 @@ export const poolFormat: ServiceFormat<PoolSpec, PoolDraft> = {
   shape: poolShape,
   presets: { [LOAD_BALANCER]: loadBalancerShape, [CACHE]: cacheShape },
   prepare: (drafts, reporter) => allowWrites(configureBackends(drafts, reporter)),
+  references: ({ consumes = [] }) => consumes,
   nodeSelections: ({ scaling }) => scaling?.value.pools?.value.length ?? 0,
   nodeCount: poolNodeCount,
   instances: ({ initial }) => initial,

@@ -18,6 +18,10 @@ export const poolMessages = {
     say('conflict', `"${key}" for the servers of ${backends} is already set by ${owner}`, {
       expected: 'one of the two',
     }),
+  notAQueue: (service: string, kind: string, queues: readonly string[]) =>
+    say('conflict', `${service} is a ${kind}, and only a queue can be consumed`, {
+      expected: queues.length === 0 ? 'a service such as jobs: {kind: queue, instances: 3}' : queues.join(', '),
+    }),
   backendsAreNoPool: (service: string, kind: string) =>
     say('conflict', `a load balancer forwards to a pool, and ${service} is of kind ${kind}`, {
       expected: 'a pool, or another load balancer',

@@ -6,7 +6,7 @@ import { forNodes, listOfParts } from '../../../scenario/decode/collections.ts';
 import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { decodeDefault, longRecord, optional, record, required, withDefault } from '../../../scenario/decode/record.ts';
-import { choice, truth } from '../../../scenario/decode/scalars.ts';
+import { choice, references, truth } from '../../../scenario/decode/scalars.ts';
 import { attempted, type Decoded, expectScalar, located, refine, type Shape } from '../../../scenario/decode/shape.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
 import { circuitBreakerShape } from '../../../scenario/format/call-policy-shape.ts';
@@ -147,6 +147,10 @@ export const poolFields = (vocabulary: Vocabulary) => ({
   startUp: withDefault(startUp, { text: '{}', source: 'see its keys' }, 'the start-up and warm-up of a new server'),
   drain: withDefault(duration, DEFAULTS.drain, 'how long a stopping server may take to finish its requests'),
   calls: callsField,
+  consumes: optional(
+    references('the name of a queue, or a list of them'),
+    'the queues whose messages it processes, each like a request; pools that consume the same queue share its messages',
+  ),
   endpoints: optional(
     endpointsShape,
     'named operations, each with its own service time and calls. Clients and calls choose them with `endpoint`',

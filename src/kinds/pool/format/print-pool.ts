@@ -7,7 +7,15 @@ import { printAlgorithm } from '../../../scenario/print/print-algorithm.ts';
 import { printCalls } from '../../../scenario/print/print-calls.ts';
 import { printDistribution } from '../../../scenario/print/print-distribution.ts';
 import { printLimit, printQuantity } from '../../../scenario/print/print-quantity.ts';
-import { differing, type Mapping, mapping, unlessEmpty, type Written } from '../../../scenario/print/yaml-layout.ts';
+import { printText } from '../../../scenario/print/print-text.ts';
+import {
+  differing,
+  type Mapping,
+  mapping,
+  oneOrMore,
+  unlessEmpty,
+  type Written,
+} from '../../../scenario/print/yaml-layout.ts';
 import type { PrintContext } from '../../../scenario/service-format.ts';
 import { printCache, printCacheService } from '../../cache/format/print-cache.ts';
 import { withoutEdge } from '../../load-balancer/edge.ts';
@@ -109,6 +117,7 @@ const printServers = (
     ['transport', differing(pool.transport, standard.transport, String)],
     ['requestSize', differing(pool.requestBytes, standard.requestBytes, size)],
     ['responseSize', differing(pool.responseBytes, standard.responseBytes, size)],
+    ['consumes', pool.consumes && oneOrMore(pool.consumes.map(printText))],
     ['calls', printCalls(calls, kinds)],
     ['endpoints', printEndpoints(pool, kinds)],
   );

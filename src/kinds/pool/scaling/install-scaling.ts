@@ -22,7 +22,7 @@ import { nodeOrder } from './node-order.ts';
 import { Provisioner } from './provisioner.ts';
 import { createResizer } from './resizer.ts';
 
-/** Call before `cluster.boot`. Throws a RangeError for an unknown algorithm. */
+/** Call before `cluster.boot`. Throws a RangeError for an unknown algorithm. `backlog`: that of the queues which the pool consumes. */
 export function installScaling(
   cluster: Cluster,
   kernel: Kernel,
@@ -30,6 +30,7 @@ export function installScaling(
   pool: Pool,
   scaling: ScalingSpec,
   seed: number,
+  backlog: () => number = () => 0,
 ): void {
   const { name: service, totals } = pool;
   const autoscaler = createAutoscaler(scaling);
@@ -39,7 +40,9 @@ export function installScaling(
   const order = nodeOrder(scaling.nodePools, servers, service, seed);
   const instances = createInstanceRegistry(names, () => kernel.now);
   const quotas = createCoreQuotas(cluster, nodes);
-  const sources = { service, nodes, life: instances.life, quota: quotas.share, totals };
+  const waiting = (): number => (backlog() === 0 ? 0 : Math.max(0, backlog() - pool.pending()));
+  const sources = { service, nodes, life: instances.life, quota: quotas.share, totals, waiting };
+  const wakesOnCall = autoscalingAlgorithms.get(scaling.algorithm)?.wakesOnCall === true;
   const metrics = createMetricPipeline(cluster, kernel, scaling.metrics, sources);
   const provisioner = new Provisioner(kernel, trace, pool, instances, order);
   const resizer = createResizer(pool, instances, quotas, order, scaling.request);
@@ -57,7 +60,9 @@ export function installScaling(
     const seen = instances.observe(report, quotas.cores);
     if (unserved !== undefined && replicas > 0 && seen.some(showsLoad)) unserved = undefined;
     const observed = observationOf(kernel.now, replicas, seen, report);
-    const { replicas: to, request, reason } = autoscaler.decide(withUnserved(observed, unserved));
+    // An autoscaler that has only the metrics of instances takes waiting messages for calls that found none.
+    const unseen = unserved !== undefined && wakesOnCall ? unserved + waiting() : unserved;
+    const { replicas: to, request, reason } = autoscaler.decide(withUnserved(observed, unseen));
     checkReplicas(to, scaling);
     const isResized = request !== undefined && request !== resizer.request;
     if (isResized || to !== replicas) {

@@ -39,6 +39,8 @@ export interface MetricSource {
   /** Cores that it has, as a share of those of its machine. */
   quota(server: number): number;
   totals(): FlowCounts;
+  /** The messages that wait for the service in queues outside it. They count with their number at the end of a window. */
+  waiting?(): number;
 }
 
 export interface MetricPipeline {
@@ -144,7 +146,7 @@ class Opening {
     );
     const { arrived, presentIntegral } = source.totals();
     const requestsPerSecond = (arrived - before.arrived) / toSeconds(window);
-    const queueLength = (presentIntegral - before.presentIntegral) / window;
+    const queueLength = (presentIntegral - before.presentIntegral) / window + (source.waiting?.() ?? 0);
     const latency = this.latency();
     return latency === undefined
       ? { sampledAt: now, window, cores, lives: lives.slice(), requestsPerSecond, queueLength }

@@ -27,8 +27,8 @@ interface ReplicaNodes {
   readonly spares: readonly NodeId[];
 }
 
-const compileOptions = (
-  draft: StoreDraft,
+export const compileOptions = (
+  draft: Pick<StoreDraft, 'consensus' | 'options'>,
   key: ScalarNode,
   voters: readonly NodeId[],
   { nodes }: TopologyIndex,

@@ -73,6 +73,17 @@ const cpu = record('CPU costs: request, message', {
 /** Any value: decoded once the protocol is known. */
 const later: Shape<TreeNode> = { what: 'options', schema: () => ({ type: 'object' }), decode: (node) => node };
 
+/** The keys that every service with a replicated log has. */
+export const replicaFields = {
+  options: optional(later, 'options of the protocol or scheme'),
+  cpu: withDefault(cpu, { text: '{}', source: 'see its keys' }, 'the CPU cost of requests and messages'),
+  queueLimit: withDefault(
+    quantity('integer', { min: 1, max: 1e9 }),
+    DEFAULTS.queueLimit,
+    'the maximum number of requests that wait for the CPU; further ones are rejected',
+  ),
+};
+
 const consensusShape = (vocabulary: Vocabulary) =>
   algorithmName('consensus protocol', [...vocabulary.consensus.keys()]);
 
@@ -90,7 +101,7 @@ export const storeRecord = (vocabulary: Vocabulary) =>
       algorithmName('replication method', [...vocabulary.replication.keys(), ...vocabulary.consensus.keys()]),
       'the replication scheme or consensus protocol that keeps its copies',
     ),
-    options: optional(later, 'options of the protocol or scheme'),
+    options: replicaFields.options,
     configuration: optional(
       references('the name of a replicated store'),
       'the store that keeps the list of members, for schemes that need one (default: a service that never fails)',
@@ -123,12 +134,8 @@ export const storeRecord = (vocabulary: Vocabulary) =>
       DEFAULTS.transport,
       'stream: in order, like TCP. datagram: may be lost, duplicated, reordered',
     ),
-    cpu: withDefault(cpu, { text: '{}', source: 'see its keys' }, 'the CPU cost of requests and messages'),
-    queueLimit: withDefault(
-      quantity('integer', { min: 1, max: 1e9 }),
-      DEFAULTS.queueLimit,
-      'the maximum number of requests that wait for the CPU; further ones are rejected',
-    ),
+    cpu: replicaFields.cpu,
+    queueLimit: replicaFields.queueLimit,
     operations: withDefault(
       listOf('a list of operations such as {at: 40s, add-voter: n6}', located(operation)),
       { text: '[]', source: 'none' },

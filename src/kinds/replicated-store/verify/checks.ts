@@ -20,6 +20,7 @@ import { watchIdleness } from './idle-liveness.ts';
 import { responseTimeBound } from './response-time-bound.ts';
 
 type Built = CheckContext['built'];
+type FindStore = () => ReplicatedStore | undefined;
 
 export function storeChecks({ scenario, trace, built }: CheckContext): KindChecks {
   const nodes = scenario.topology.nodes.map(({ name }) => name);
@@ -56,25 +57,31 @@ export function storeChecks({ scenario, trace, built }: CheckContext): KindCheck
 const checkedStores = (scenario: Scenario, built: Built): CheckedService[] =>
   scenario.services
     .flatMap((spec) => (isStore(spec) ? shardsOf(spec) : (kindOf(spec).innerStore?.(spec) ?? [])))
-    .map((spec) => {
-      const { name, consensus, options, voters } = spec;
-      const scheme = replicationSchemes.get(consensus);
-      if (scheme !== undefined) return checkedScheme(scenario, spec, scheme, built);
-      const protocol = consensusProtocols.get(consensus);
-      const slotRule = protocol?.slotRule?.(options);
-      return { name, logs: protocol?.logs ?? 'contiguous', slotRule, voters, votes: votesByNode(spec) };
-    });
+    .map((spec) =>
+      checkedStore(scenario, spec, () =>
+        storesOf(built()?.services ?? new Map()).find(({ name }) => name === spec.name),
+      ),
+    );
+
+/** `find` returns undefined until the simulation is built. */
+export function checkedStore(scenario: Scenario, spec: ReplicatedStoreSpec, find: FindStore): CheckedService {
+  const { name, consensus, options, voters } = spec;
+  const scheme = replicationSchemes.get(consensus);
+  if (scheme !== undefined) return checkedScheme(scenario, spec, scheme, find);
+  const protocol = consensusProtocols.get(consensus);
+  const slotRule = protocol?.slotRule?.(options);
+  return { name, logs: protocol?.logs ?? 'contiguous', slotRule, voters, votes: votesByNode(spec) };
+}
 
 function checkedScheme(
   scenario: Scenario,
   spec: ReplicatedStoreSpec,
   scheme: ReplicationScheme,
-  built: Built,
+  find: FindStore,
 ): CheckedService {
   const { name, options, voters, stateMachine } = spec;
   let found: ReplicatedStore | undefined;
-  const store = (): ReplicatedStore | undefined =>
-    (found ??= storesOf(built()?.services ?? new Map()).find((each) => each.name === name));
+  const store = (): ReplicatedStore | undefined => (found ??= find());
   const type = stateMachines.get(stateMachine?.name ?? keyValue.name);
   const domains = voters.map((node) => scenario.topology.nodes[node]);
   const guarantees = scheme.keyGuarantees?.(options, voters.length);

@@ -1,0 +1,37 @@
+/** A queue and the pool that consumes it. The pool calls only stores, so that no message causes another. */
+import { consensusProtocols } from '../../../src/algorithms/consensus/registry.ts';
+import type { Draw, Mapping } from './draw.ts';
+import { placeService } from './machines.ts';
+import { addPool } from './pools.ts';
+import { type Constraints, type System, servicesOf } from './system.ts';
+
+export function addQueue(draw: Draw, system: System, constraints: Constraints): void {
+  const { harsh, redundant } = constraints;
+  const size = draw.pick(redundant ? [3, 3, 5] : [2, 3, 3, 4]);
+  const { nodes, keys } = placeService(draw, system.machines, 'jobs', size, draw.chance(0.25));
+  const replication = draw.pick([...consensusProtocols.keys(), 'primary-backup', 'chain']);
+  const entry = {
+    ...{ kind: 'queue', ...keys, replication },
+    options: consensusProtocols.has(replication)
+      ? { heartbeatInterval: '300ms', ...draw.maybe(0.5, () => ({ snapshotEvery: 50, snapshotKeep: 10 })) }
+      : draw.maybe(0.5, () => ({ snapshotEvery: 50, logKept: 10 })),
+    ...draw.maybe(0.5, () => ({ partitions: draw.pick([1, 8]), rebalance: draw.pick(['0s', '3s']) })),
+    ...draw.maybe(0.7, () => ({ ackTimeout: harsh ? '20ms' : '8s', retryDelay: '1s', sessionTimeout: '10s' })),
+    ...draw.maybe(0.4, () => ({ poison: { share: '1%', at: ['10s'] }, maxDeliveries: 3, retryDelay: '1s' })),
+    ...draw.maybe(0.5, () => (harsh ? { capacity: 5, retention: '3s' } : { capacity: 10_000, retention: '1h' })),
+    ...draw.maybe(0.4, () => ({ messageSize: '20kB', cpu: { request: '2ms' }, queueLimit: 50 })),
+    objective: draw.maybe(0.6, () => '99% within 5s'),
+  };
+  system.services.push({ name: 'jobs', kind: 'queue', nodes, entry, hasLeader: true });
+  addPool(draw, system, 'worker', constraints);
+  system.services[system.services.length - 1].entry.consumes = 'jobs';
+}
+
+/** Called when the clients exist. The producers are a pool that users call, a client, or both. */
+export function addProducers(draw: Draw, system: System): void {
+  if (servicesOf(system, 'queue').length === 0) return;
+  const api = servicesOf(system, 'pool').find(({ name }) => name === 'api');
+  if (api !== undefined) api.entry.calls = [...((api.entry.calls ?? []) as Mapping[]), { target: 'jobs' }];
+  if (api === undefined || draw.chance(0.5))
+    (system.file.clients as Mapping).producers = { target: 'jobs', timeout: '5s', arrivals: { poisson: '2/s' } };
+}

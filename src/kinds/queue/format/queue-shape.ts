@@ -1,0 +1,101 @@
+/** The keys of a service of kind `queue`. */
+
+import { MILLISECOND, SECOND } from '../../../core/time.ts';
+import { algorithmName } from '../../../scenario/decode/algorithm-shape.ts';
+import { optionalPart } from '../../../scenario/decode/alternatives.ts';
+import { listOf } from '../../../scenario/decode/collections.ts';
+import { quantity, unlimitedOr } from '../../../scenario/decode/quantity.ts';
+import { longRecord, optional, record, withDefault } from '../../../scenario/decode/record.ts';
+import { type Decoded, located } from '../../../scenario/decode/shape.ts';
+import { DEFAULTS } from '../../../scenario/defaults.ts';
+import { shortObjective } from '../../../scenario/format/objective.ts';
+import { placementFields } from '../../../scenario/format/placement-fields.ts';
+import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
+import { breakerField, limitFields } from '../../../scenario/format/service-limits.ts';
+import type { Vocabulary } from '../../../scenario/vocabulary.ts';
+import { replicaFields } from '../../replicated-store/format/store-shape.ts';
+
+const duration = quantity('duration');
+
+const poison = record('poison messages such as {share: 0.01%} or {at: [5min]}', {
+  share: withDefault(quantity('share'), { text: '0%', source: 'none' }, 'the share of all messages'),
+  at: withDefault(
+    listOf('a list of times such as [5min]', located(duration)),
+    { text: '[]', source: 'none' },
+    'the first message that is sent after each of these times',
+  ),
+});
+
+export const queueShape = (vocabulary: Vocabulary) =>
+  longRecord('queue', 'a queue such as {kind: queue, instances: 3}', {
+    kind: serviceKindField(
+      'queue',
+      'a replicated message queue. A call enqueues a message, and pools with `consumes` process it',
+    ),
+    nodes: optional(nodesShape, 'the nodes of its brokers; all nodes by default'),
+    ...placementFields,
+    replication: withDefault(
+      located(algorithmName('replication method', [...vocabulary.consensus.keys(), ...vocabulary.replication.keys()])),
+      { text: 'raft', source: 'a choice: it loses no acknowledged message' },
+      'the consensus protocol or replication scheme that keeps its copies; it needs a leader that takes all requests',
+    ),
+    ...replicaFields,
+    ...limitFields,
+    ...breakerField,
+    capacity: withDefault(
+      quantity('integer', { min: 1, max: 1e7 }),
+      { text: '1000000', source: 'a limit of the simulator: a message takes about 500 bytes of its memory' },
+      'the most messages that it holds; calls fail while it is full',
+    ),
+    retention: withDefault(
+      unlimitedOr('duration', { min: SECOND }),
+      { text: 'unlimited', source: 'no message is dropped' },
+      'older messages are dropped',
+    ),
+    messageSize: withDefault(
+      quantity('size', { max: 1e9 }),
+      DEFAULTS.messageSize,
+      'the size of a message, on the wire and on disk',
+    ),
+    ackTimeout: withDefault(
+      quantity('duration', { min: MILLISECOND }),
+      { text: '30s', source: 'Amazon SQS: the visibility timeout' },
+      'a message is delivered again if its consumer has not acknowledged it within this time',
+    ),
+    retryDelay: withDefault(
+      quantity('duration', { min: MILLISECOND }),
+      { text: '5s', source: 'an assumption' },
+      'from the error of a consumer to the next delivery of the message',
+    ),
+    maxDeliveries: withDefault(
+      unlimitedOr('integer', { min: 1, max: 1e9 }),
+      { text: 'unlimited', source: 'no dead-letter queue' },
+      'after this many failed deliveries a message is a dead letter, and leaves the queue',
+    ),
+    sessionTimeout: withDefault(
+      quantity('duration', { min: SECOND }),
+      { text: '45s', source: 'Kafka 4.2: consumer.session.timeout.ms' },
+      'a consumer that is silent for this long loses its messages and its partitions',
+    ),
+    partitions: optionalPart(
+      quantity('integer', { min: 1, max: 10_000 }),
+      'keeps the order of each key: keys are hashed to this many partitions, each of which delivers one message at a time ' +
+        '(default: no order)',
+    ),
+    rebalance: withDefault(
+      duration,
+      { text: '3s', source: 'an assumption' },
+      'with partitions: how long all of them pause when a consumer joins or leaves',
+    ),
+    poison: withDefault(
+      poison,
+      { text: '{}', source: 'none' },
+      'the messages that consumers reject at every delivery, after their work',
+    ),
+    objective: optional(
+      located(shortObjective),
+      'the share of the messages that must be processed within a time, such as 99% within 1min',
+    ),
+  });
+
+export type QueueDraft = Decoded<ReturnType<typeof queueShape>>;

@@ -1,0 +1,23 @@
+import type { Kind } from '../kind.ts';
+import { queueFormat } from './format/format.ts';
+import { queueKind } from './kind.ts';
+import type { QueueSummary, RunQueue } from './measure/queue-metrics.ts';
+import type { QueueServiceSpec } from './queue.ts';
+import { queueChecks } from './verify/checks.ts';
+
+declare module '../../services/service.ts' {
+  interface ServiceSpecs {
+    queue: QueueServiceSpec;
+  }
+}
+
+declare module '../../measure/result.ts' {
+  interface RunResult {
+    readonly queues?: Readonly<Record<string, RunQueue>>;
+  }
+  interface Summary {
+    readonly queues?: Readonly<Record<string, QueueSummary>>;
+  }
+}
+
+export const queue: Kind = { ...queueKind, format: queueFormat, checks: queueChecks };

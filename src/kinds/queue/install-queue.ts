@@ -1,0 +1,164 @@
+/** Assembles a queue from its replicated log, a broker beside each replica, and the ledger of its messages. */
+
+import type { ReplicatedStateMachine } from '../../algorithms/state-machine/state-machine.ts';
+import { createDistribution } from '../../core/distributions/create-distribution.ts';
+import { randomInteger, randomStream } from '../../core/random/random-stream.ts';
+import type { Micros } from '../../core/time.ts';
+import type { CallFailure } from '../../kernel/call-failure.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import { needsRequestIds } from '../../services/calls/connect-calls.ts';
+import { pickEndpoint } from '../../services/calls/endpoints.ts';
+import { groupOf } from '../../services/service.ts';
+import type { InstallContext } from '../../services/service-kind.ts';
+import type { Pool } from '../pool/install-pool.ts';
+import { poolKind } from '../pool/kind.ts';
+import { installReplicatedStore, type ReplicatedStore } from '../replicated-store/replicated-store.ts';
+import { Broker } from './broker.ts';
+import type { DispatchPlan, MessageWork } from './dispatcher.ts';
+import { MessageLedger } from './message-ledger.ts';
+import type { Obstacle } from './obstacle.ts';
+import { consumingPools, logOf, type QueueServiceSpec } from './queue.ts';
+import { type QueueState, queueMachine } from './queue-machine.ts';
+
+export interface Queue {
+  readonly spec: QueueServiceSpec;
+  readonly log: ReplicatedStore;
+  readonly ledger: MessageLedger;
+  readonly pools: readonly Pool[];
+  readonly simulatedClock: DispatchPlan['simulatedClock'];
+  /** The broker beside the leader of the log, once it has taken over. */
+  leader(): Broker | undefined;
+  /** Decides whether the message that is sent now is poison. */
+  isNextPoison(): boolean;
+  /** What holds up the backlog now. */
+  obstacle(): Obstacle;
+  /** A failure of the queue itself, from this time until now. */
+  evidence(since: Micros): CallFailure;
+  /** How many messages its consumers can process at once. */
+  slots(): number;
+}
+
+/** Call before `cluster.boot`, when the pools are installed. */
+export function installQueue(spec: QueueServiceSpec, context: InstallContext): Queue {
+  const { cluster, kernel, trace, seed, system } = context;
+  const { name, nodes } = spec;
+  const ledger = new MessageLedger();
+  const states = new Map<NodeId, QueueState>();
+  const brokers = new Map<NodeId | undefined, Broker>();
+  const machineOn = (node: NodeId): ReplicatedStateMachine => {
+    const termOf = (): number => log.status(node)?.term ?? 0;
+    return queueMachine(spec, {
+      replaced: (state) => states.set(node, state),
+      appended(state, id, message) {
+        ledger.appended(state, id, message, termOf);
+        brokers.get(node)?.dispatcher?.add(id, message);
+      },
+      removed(state, id, removal) {
+        ledger.removed(state, id, removal, termOf);
+        brokers.get(node)?.removed(id, removal);
+      },
+    });
+  };
+  const replicas = logOf(spec);
+  const versions = (system.maintenance ?? []).flatMap(({ version }) => version ?? []);
+  const configuration = context.auxiliaryNode(spec);
+  const log = installReplicatedStore(
+    cluster,
+    kernel,
+    trace,
+    replicas,
+    seed,
+    configuration,
+    undefined,
+    versions,
+    machineOn,
+  );
+  const plan = dispatchPlan(spec, ledger, context);
+  const processes = new Set(
+    nodes.map((node) =>
+      cluster.addProcess({
+        ...{ name: `${name}/broker@${cluster.topology.nodes[node].name}`, service: name, node, transport: 'stream' },
+        create(environment) {
+          const replica = {
+            process: log.processOn(node),
+            state: () => states.get(node),
+            status: () => log.status(node),
+          };
+          const broker = new Broker(plan, environment, replica);
+          brokers.set(node, broker);
+          return broker;
+        },
+        ended: () => brokers.delete(node),
+      }),
+    ),
+  );
+  for (const pool of plan.pools)
+    pool.onServed((from, id, sojourn) => processes.has(from) && ledger.completed(id, sojourn));
+  const about = ({ name: service }: { readonly name: string }, symptom: CallFailure['symptom']): CallFailure => {
+    return { service, symptom, caller: log.leader() ?? nodes[0], since: kernel.now, until: kernel.now };
+  };
+  const leader = (): Broker | undefined => {
+    const broker = brokers.get(log.leader());
+    return broker?.dispatcher && broker;
+  };
+  return {
+    ...{ spec, log, ledger, pools: plan.pools, simulatedClock: kernel, leader },
+    isNextPoison: poisonSource(spec, context),
+    slots: () => leader()?.dispatcher?.slots ?? 0,
+    obstacle: () => leader()?.dispatcher?.obstacle(about) ?? { failure: about(spec, 'no-answer') },
+    evidence: (since) => ({ ...about(spec, 'no-answer'), since }),
+  };
+}
+
+/** The work of messages comes from the stream `service-time/<queue>→<pool>`. */
+function dispatchPlan(spec: QueueServiceSpec, ledger: MessageLedger, context: InstallContext): DispatchPlan {
+  const { kernel, seed, system } = context;
+  const pools = consumingPools(spec, system.services).map(({ name }) => groupOf(poolKind, context.service(name)));
+  const hasIds = needsRequestIds(system);
+  const drawOf = (pool: Pool): (() => MessageWork) => {
+    const { name, serviceTime, endpoints } = pool.spec;
+    const random = randomStream(seed, `service-time/${spec.name}→${name}`);
+    const standard = createDistribution(serviceTime);
+    const times = new Map(endpoints?.map((each) => [each.name, createDistribution(each.serviceTime)]));
+    return () => {
+      const endpoint = endpoints && pickEndpoint(endpoints, random());
+      const work = Math.round((times.get(endpoint ?? '') ?? standard).sample(random));
+      return {
+        pool,
+        work,
+        context: hasIds || endpoints ? { id: randomInteger(random, 1 << 30), endpoint } : undefined,
+      };
+    };
+  };
+  const draws = new Map(pools.map((pool) => [pool, drawOf(pool)]));
+  const counters = new Map(pools.map((pool) => [pool, context.countCalls(pool.name)]));
+  let deliveries = 0;
+  return {
+    ...{ spec, pools, ledger, simulatedClock: kernel },
+    draw: (pool) => draws.get(pool)!(),
+    nextDelivery: () => (deliveries = (deliveries + 1) | 0),
+    count(pool) {
+      const madeAt = pool.called();
+      const ended = counters.get(pool)!();
+      return (isAnswered) => {
+        if (isAnswered) pool.answered(madeAt);
+        else pool.unanswered?.();
+        ended(isAnswered);
+      };
+    },
+  };
+}
+
+/** Uses the stream `poison/<queue>`. */
+function poisonSource(
+  { name, poison: { share, at } }: QueueServiceSpec,
+  { kernel, seed }: InstallContext,
+): () => boolean {
+  const random = randomStream(seed, `poison/${name}`);
+  let next = 0;
+  return () => {
+    const isDue = next < at.length && at[next] <= kernel.now;
+    if (isDue) next++;
+    return isDue || (share > 0 && random() < share);
+  };
+}

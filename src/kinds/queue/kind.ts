@@ -1,0 +1,56 @@
+/** The kind `queue`: a replicated log of messages, which pools consume. See docs/queues.md. */
+
+import type { FailureModel } from '../../services/failure-model.ts';
+import { groupOf } from '../../services/service.ts';
+import type { ServiceKind } from '../../services/service-kind.ts';
+import { replicaStatus, storeKind } from '../replicated-store/kind.ts';
+import { storeAsDisrupted } from '../replicated-store/store-disruption.ts';
+import { storeFailures } from '../replicated-store/store-failures.ts';
+import { watchStoreHealth } from '../replicated-store/store-health.ts';
+import { installQueue, type Queue } from './install-queue.ts';
+import { observeQueues } from './measure/queue-log.ts';
+import { queueFamily } from './measure/queue-metrics.ts';
+import { logOf, type QueueServiceSpec } from './queue.ts';
+import { createQueueEgress, QUEUE_FULL } from './queue-egress.ts';
+
+const failures: FailureModel<QueueServiceSpec> = {
+  needs: (spec, ...rest) => storeFailures.needs?.(logOf(spec), ...rest),
+  roles: (spec, system) => storeFailures.roles?.(logOf(spec), system),
+  historyDependence: ({ name }) => `the backlog of ${name} outlasts the incidents that cause it`,
+};
+
+export const queueKind: ServiceKind<QueueServiceSpec, Queue> = {
+  name: 'queue',
+  hasLeader: true,
+  holdsData: true,
+  hasLoad: true,
+  isConsumed: true,
+  callable: {
+    viaLeader: true,
+    failureReasons: [QUEUE_FULL],
+    connect: ({ name }, caller, context) =>
+      createQueueEgress(() => groupOf(queueKind, context.service(name)), caller, context),
+  },
+  metrics: queueFamily,
+  observe: observeQueues,
+  failures,
+  nodes: ({ nodes }) => nodes,
+  auxiliaryMachine: (spec) => storeKind.auxiliaryMachine?.(logOf(spec)),
+  protocol: ({ replication }) => replication,
+  install(spec, context) {
+    const { cluster, kernel } = context;
+    const queue = installQueue(spec, context);
+    const { log, ledger } = queue;
+    return {
+      spec,
+      groups: [queue],
+      view: log,
+      backlog: () => ledger.open.size,
+      health: (parts) => [watchStoreHealth(log, cluster, kernel.now, parts)],
+      maintenance: { stores: [log], disrupted: () => [storeAsDisrupted(cluster, log)] },
+      statusOn: (node, observed) => [
+        { ...replicaStatus(cluster, log, node, observed), load: node === log.leader() ? ledger.open.size : undefined },
+      ],
+    };
+  },
+};

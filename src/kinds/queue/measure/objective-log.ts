@@ -1,0 +1,155 @@
+/**
+ * Counts the messages of the measured period that miss a queue's objective, and gives each a cause. The first rule that applies decides:
+ *
+ * 1. A lost message has the cause `data loss`.
+ * 2. A dead letter, or a message that spent half of its time after a failed delivery, has the cause of its first failure.
+ * 3. A message that spent half of its time in its last delivery was too slow in its consumer.
+ * 4. An outage that covers half of its time is the cause.
+ * 5. The message has waited behind a backlog, and has the cause that has added most to it. An outage thus explains the messages that
+ *    arrive while its backlog drains.
+ */
+
+import { getOrCreate } from '../../../core/get-or-create.ts';
+import { MILLISECOND, type Micros, SECOND } from '../../../core/time.ts';
+import { type Attribution, attributionKey, NO_SOURCE } from '../../../measure/causes/attribution.ts';
+import { attributionOf } from '../../../measure/causes/watch-causes.ts';
+import { isMeasured } from '../../../measure/measured-requests.ts';
+import type { ObserveContext } from '../../../services/service-kind.ts';
+import type { Queue } from '../install-queue.ts';
+import type { Fate, MessageWatcher } from '../message-ledger.ts';
+import type { Obstacle } from '../obstacle.ts';
+import type { QueueServiceSpec } from '../queue.ts';
+import { mergeMisses, type RunQueue } from './queue-metrics.ts';
+
+type Objective = NonNullable<QueueServiceSpec['objective']>;
+
+/** The causes of consumers that work as fast as they can. */
+const BUSY: ReadonlySet<string> = new Set(['all slots busy', 'overload', 'busy partition']);
+/** Rule 4 looks at this many outages. */
+const OUTAGES_KEPT = 8;
+
+export class ObjectiveLog implements MessageWatcher {
+  nextLook: Micros;
+  private readonly queue: Queue;
+  private readonly objective: Objective;
+  private readonly context: ObserveContext;
+  private readonly interval: Micros;
+  private messages = 0;
+  private readonly misses = new Map<Attribution, number>();
+  /** One object for each attribution, by its key. */
+  private readonly known = new Map<string, Attribution>();
+  /** By message. */
+  private readonly firstFailures = new Map<number, { readonly cause: Attribution; readonly time: Micros }>();
+  private readonly outages: { readonly cause: Attribution; readonly since: Micros; until: Micros }[] = [];
+  /** How many messages of the backlog each cause has added, and the cause with the most. */
+  private readonly parts = new Map<Attribution, number>();
+  private main: Attribution | undefined = undefined;
+  /** At the previous look. */
+  private backlog = 0;
+  private lookedAt: Micros;
+
+  constructor(queue: Queue, objective: Objective, context: ObserveContext) {
+    this.queue = queue;
+    this.objective = objective;
+    this.context = context;
+    this.interval = Math.max(100 * MILLISECOND, Math.min(SECOND, Math.floor(objective.within / 4)));
+    this.lookedAt = context.period.start;
+    this.nextLook = context.period.start;
+  }
+
+  failed(id: number, obstacle: Obstacle): void {
+    getOrCreate(this.firstFailures, id, () => ({ cause: this.causeOf(obstacle), time: this.queue.simulatedClock.now }));
+  }
+
+  closed(id: number, sentAt: Micros, fate: Fate, inConsumer: Micros): void {
+    const { now } = this.queue.simulatedClock;
+    if (now < this.context.period.end) this.judge(id, sentAt, fate, inConsumer);
+    this.firstFailures.delete(id);
+  }
+
+  /** At the end, the open messages that are too old have missed the objective. The younger ones are not counted. */
+  look(isLast: boolean): void {
+    const { now } = this.queue.simulatedClock;
+    if (now >= this.nextLook || isLast) this.sample(now);
+    if (!isLast) return;
+    this.nextLook = Infinity;
+    for (const [id, sentAt] of this.queue.ledger.open)
+      if (now - sentAt > this.objective.within) this.judge(id, sentAt, undefined, 0);
+  }
+
+  finish(): NonNullable<RunQueue['objective']> {
+    const misses = mergeMisses([...this.misses].map(([cause, count]) => ({ ...cause, count })));
+    return { share: this.objective.share, messages: this.messages, misses };
+  }
+
+  private judge(id: number, sentAt: Micros, fate: Fate | undefined, inConsumer: Micros): void {
+    if (!isMeasured(this.context.period, sentAt)) return;
+    this.messages++;
+    if (fate === 'processed' && this.queue.simulatedClock.now - sentAt <= this.objective.within) return;
+    const cause = this.explain(id, sentAt, fate, inConsumer);
+    this.misses.set(cause, (this.misses.get(cause) ?? 0) + 1);
+  }
+
+  private explain(id: number, sentAt: Micros, fate: Fate | undefined, inConsumer: Micros): Attribution {
+    const { now } = this.queue.simulatedClock;
+    const half = (now - sentAt) / 2;
+    if (fate === 'lost') return this.causeOf({ cause: 'data loss', failure: this.queue.evidence(sentAt) });
+    const failure = this.firstFailures.get(id);
+    if (failure !== undefined && (fate === 'dead' || now - failure.time >= half)) return failure.cause;
+    const outage = this.outages.find(({ since, until }) => until - Math.max(since, sentAt) >= half);
+    if (outage === undefined && inConsumer >= half)
+      return this.intern({ service: this.queue.pools[0].name, cause: 'slow response', ...NO_SOURCE });
+    return outage?.cause ?? failure?.cause ?? this.main ?? this.causeOf(this.queue.obstacle());
+  }
+
+  private sample(now: Micros): void {
+    const { outages, parts, lookedAt } = this;
+    const { open } = this.queue.ledger;
+    const growth = open.size - this.backlog;
+    this.backlog = open.size;
+    this.lookedAt = now;
+    this.nextLook = now + this.interval;
+    if (growth < 0) this.shrink(-growth);
+    const [oldest = now] = open.values();
+    if (growth <= 0 && oldest > lookedAt - this.interval) return;
+    const cause = this.causeOf(this.queue.obstacle());
+    if (growth > 0) {
+      parts.set(cause, (parts.get(cause) ?? 0) + growth);
+      this.main = [...parts].reduce((most, part) => (part[1] > most[1] ? part : most))[0];
+    }
+    if (BUSY.has(cause.cause)) return;
+    const last = outages.at(-1);
+    if (last?.cause === cause && last.until === lookedAt) last.until = now;
+    else if (outages.push({ cause, since: lookedAt, until: now }) > OUTAGES_KEPT) outages.shift();
+  }
+
+  /** What busy consumers have added goes first, so that the noise of a slow drain does not dilute the cause of the backlog. */
+  private shrink(messages: number): void {
+    const { parts } = this;
+    let left = messages;
+    for (const [cause, count] of parts) {
+      const taken = BUSY.has(cause.cause) ? Math.min(count, left) : 0;
+      parts.set(cause, count - taken);
+      left -= taken;
+    }
+    for (const [cause, count] of parts) {
+      const rest = left === 0 ? count : (count * this.backlog) / (this.backlog + left);
+      if (rest > 0) parts.set(cause, rest);
+      else parts.delete(cause);
+    }
+  }
+
+  private causeOf({ failure, cause }: Obstacle): Attribution {
+    const { name: service } = this.queue.spec;
+    const found = failure
+      ? attributionOf(this.context.attribute(failure))
+      : { service, cause: 'unknown', ...NO_SOURCE };
+    // A busy partition is only what is left if nothing else slows its consumer.
+    const isOwn = cause !== undefined && (cause !== 'busy partition' || BUSY.has(found.cause));
+    return this.intern(isOwn ? { ...found, service, cause } : found);
+  }
+
+  private intern(attribution: Attribution): Attribution {
+    return getOrCreate(this.known, attributionKey(attribution), () => attribution);
+  }
+}

@@ -1,0 +1,126 @@
+/** Measures queues from their ledgers. */
+
+import { createHistogram } from '../../../core/statistics/histogram.ts';
+import { type Micros, toSeconds } from '../../../core/time.ts';
+import { isMeasured } from '../../../measure/measured-requests.ts';
+import type { ServiceObserver } from '../../../measure/observe-options.ts';
+import { createWindowedSteps, type WindowedSteps, type Windows, windowsOf } from '../../../measure/windows.ts';
+import type { ObserveContext } from '../../../services/service-kind.ts';
+import type { Queue } from '../install-queue.ts';
+import type { Fate, MessageWatcher, QueueEvent } from '../message-ledger.ts';
+import { ObjectiveLog } from './objective-log.ts';
+import { queueFamily, type RunQueue } from './queue-metrics.ts';
+
+/** A backlog has drained when this share of its peak is left, or no more than the consumers can process at once. */
+export const DRAINED_SHARE = 0.01;
+
+class QueueLog implements MessageWatcher {
+  readonly objective: ObjectiveLog | undefined;
+  private readonly queue: Queue;
+  private readonly windows: Windows;
+  private readonly counts: Record<Fate | QueueEvent | 'enqueued', number> = {
+    ...{ enqueued: 0, processed: 0, dead: 0, expired: 0, lost: 0 },
+    ...{ redelivery: 0, duplicate: 0, rejection: 0, rebalance: 0 },
+  };
+  private readonly latency = createHistogram();
+  private readonly backlog: WindowedSteps;
+  /** By window: the largest age. */
+  private readonly ages: Float64Array;
+  private initialBacklog = 0;
+  private peak = { backlog: 0, time: 0, drainedAt: 0 as Micros | undefined };
+  private isOver = false;
+
+  constructor(queue: Queue, context: ObserveContext) {
+    const { objective } = queue.spec;
+    this.queue = queue;
+    this.windows = windowsOf(context.period);
+    this.backlog = createWindowedSteps(this.windows, 0);
+    this.ages = new Float64Array(this.windows.count);
+    this.objective = objective && new ObjectiveLog(queue, objective, context);
+    queue.ledger.watchers.push(this, ...(this.objective ? [this.objective] : []));
+  }
+
+  private get now(): Micros {
+    return this.queue.simulatedClock.now;
+  }
+
+  opened(): void {
+    this.happened('enqueued');
+    this.changed(1);
+  }
+
+  closed(_id: number, sentAt: Micros, fate: Fate): void {
+    this.happened(fate);
+    this.changed(-1);
+    if (!isMeasured(this.windows, this.now)) return;
+    this.noteAge(sentAt);
+    if (fate === 'processed') this.latency.record(toSeconds(this.now - sentAt));
+  }
+
+  happened(event: keyof QueueLog['counts']): void {
+    if (isMeasured(this.windows, this.now)) this.counts[event]++;
+  }
+
+  look(): void {
+    if (this.isOver) return;
+    this.isOver = this.now >= this.windows.end;
+    const [oldest] = this.queue.ledger.open.values();
+    if (oldest !== undefined && this.now >= this.windows.start) this.noteAge(oldest);
+    this.objective?.look(this.isOver);
+  }
+
+  finish(hasTimeline: boolean): RunQueue {
+    const { counts, peak, ages, windows, initialBacklog } = this;
+    const { means, mean } = this.backlog.finish();
+    const overTime = means.map((backlog, i) => ({ seconds: toSeconds(windows.bound(i)), backlog, age: ages[i] }));
+    return {
+      ...{ enqueued: counts.enqueued, processed: counts.processed, deadLetters: counts.dead, expired: counts.expired },
+      ...{
+        lost: counts.lost,
+        rejected: counts.rejection,
+        redeliveries: counts.redelivery,
+        duplicates: counts.duplicate,
+      },
+      ...{ initialBacklog, finalBacklog: this.backlog.value, meanBacklog: mean, maxBacklog: peak.backlog },
+      ...{ maxAge: Math.max(...ages), latency: this.latency.toData() },
+      ...(peak.drainedAt !== undefined && { drainTime: toSeconds(peak.drainedAt - peak.time) }),
+      ...(this.queue.spec.partitions !== undefined && { rebalances: counts.rebalance }),
+      ...(this.objective && { objective: this.objective.finish() }),
+      ...(hasTimeline && { overTime }),
+    };
+  }
+
+  private changed(by: number): void {
+    const { now, windows } = this;
+    if (now >= windows.end) return;
+    const backlog = this.backlog.value + by;
+    this.backlog.set(now, backlog);
+    if (now < windows.start) this.initialBacklog = backlog;
+    if (now < windows.start || backlog >= this.peak.backlog)
+      this.peak = { backlog, time: Math.max(now, windows.start), drainedAt: undefined };
+    const { peak } = this;
+    if (peak.drainedAt !== undefined) return;
+    if (backlog <= Math.max(DRAINED_SHARE * peak.backlog, this.queue.slots()))
+      peak.drainedAt = Math.max(now, peak.time);
+  }
+
+  private noteAge(sentAt: Micros): void {
+    const window = this.windows.at(this.now);
+    this.ages[window] = Math.max(this.ages[window], toSeconds(this.now - sentAt));
+  }
+}
+
+export function observeQueues(queues: readonly Queue[], context: ObserveContext): ServiceObserver {
+  const logs = new Map(queues.map((queue) => [queue.spec.name, new QueueLog(queue, context)]));
+  return {
+    get nextLook() {
+      return Math.min(...[...logs.values()].map(({ objective }) => objective?.nextLook ?? Infinity));
+    },
+    look() {
+      for (const log of logs.values()) log.look();
+    },
+    finish: () => ({
+      [queueFamily.section]: Object.fromEntries([...logs].map(([name, log]) => [name, log.finish(context.timeline)])),
+    }),
+  };
+}

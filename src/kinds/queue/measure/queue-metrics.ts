@@ -1,0 +1,144 @@
+/** The metrics `queues.<queue>.<metric>`. */
+
+import type { HistogramData } from '../../../core/statistics/histogram.ts';
+import { type Attribution, attributionKey } from '../../../measure/causes/attribution.ts';
+import { aggregateMetrics, type DeclaredChart, type MetricFamily, titled } from '../../../measure/metric-family.ts';
+import { TIMES } from '../../../measure/metric-meaning.ts';
+import type { MeanOverRuns } from '../../../measure/result.ts';
+
+export interface MissCount extends Attribution {
+  readonly count: number;
+}
+
+/**
+ * One queue in the measured period of one run. Times are in seconds. Messages are conserved:
+ * `initialBacklog` + `enqueued` = `processed` + `deadLetters` + `expired` + `lost` + `finalBacklog`.
+ */
+export interface RunQueue
+  extends Readonly<
+    Record<
+      'enqueued' | 'processed' | 'deadLetters' | 'expired' | 'lost' | 'rejected' | 'redeliveries' | 'duplicates',
+      number
+    >
+  > {
+  readonly initialBacklog: number;
+  readonly finalBacklog: number;
+  readonly meanBacklog: number;
+  readonly maxBacklog: number;
+  readonly maxAge: number;
+  readonly latency: HistogramData;
+  /** Absent if the largest backlog had not drained at the end. */
+  readonly drainTime?: number;
+  /** Absent without partitions. */
+  readonly rebalances?: number;
+  /** `messages`: those that have met or missed the objective by the end. */
+  readonly objective?: { readonly share: number; readonly messages: number; readonly misses: readonly MissCount[] };
+  /** By window, in the run that the report draws. */
+  readonly overTime?: readonly { readonly seconds: number; readonly backlog: number; readonly age: number }[];
+}
+
+export interface QueueSummary extends Readonly<Record<string, unknown>> {
+  readonly finalBacklog: MeanOverRuns;
+  /** The number of runs without a `drainTime`. With any, the summary has none. */
+  readonly undrainedRuns: number;
+  /** The messages that missed the objective in all runs, the largest group first. */
+  readonly misses?: readonly MissCount[];
+}
+
+const total = (misses: readonly MissCount[]): number => misses.reduce((sum, { count }) => sum + count, 0);
+
+const missedShare = ({ objective }: RunQueue): number | undefined =>
+  objective?.messages ? total(objective.misses) / objective.messages : undefined;
+
+export const OBJECTIVE_METRICS = ['attained', 'budgetUsed', 'missed'] as const;
+
+const metrics: MetricFamily<RunQueue, QueueSummary>['metrics'] = {
+  enqueued: titled('messages enqueued', 'count', 'neither'),
+  processed: titled('messages processed', 'count', 'higher'),
+  latency: { title: 'enqueue to completion', ...TIMES, ranks: 'p99', risesWithLoad: true },
+  meanBacklog: titled('mean backlog', 'number', 'lower'),
+  maxBacklog: { ...titled('largest backlog', 'count', 'lower'), ranks: true },
+  finalBacklog: titled('backlog at the end', 'count', 'lower'),
+  maxAge: titled('age of the oldest message', 'seconds', 'lower'),
+  drainTime: titled('time to drain', 'seconds', 'lower'),
+  redeliveries: titled('redeliveries', 'count', 'lower'),
+  duplicates: titled('duplicates', 'count', 'lower'),
+  deadLetters: titled('dead letters', 'count', 'lower'),
+  expired: titled('expired messages', 'count', 'lower'),
+  lost: titled('lost messages', 'count', 'lower'),
+  rejected: titled('rejected while full', 'count', 'lower'),
+  rebalances: titled('rebalances', 'count', 'lower'),
+  attained: {
+    ...{ ...titled('objective attained', 'share', 'higher'), most: 1, ranks: true },
+    of(run) {
+      const missed = missedShare(run);
+      return missed === undefined ? undefined : 1 - missed;
+    },
+  },
+  budgetUsed: {
+    ...{ ...titled('error budget used', 'share', 'lower'), unbounded: true },
+    of(run) {
+      const missed = missedShare(run);
+      return missed && missed / (1 - (run.objective?.share ?? 0));
+    },
+  },
+  missed: {
+    ...titled('missed the objective', 'count', 'lower'),
+    of: ({ objective }) => objective && total(objective.misses),
+  },
+};
+
+/** Adds up the counts of the same attribution, and puts the largest first. */
+export function mergeMisses(all: Iterable<MissCount>): MissCount[] {
+  const merged = new Map<string, MissCount>();
+  for (const each of all) {
+    const key = attributionKey(each);
+    merged.set(key, { ...each, count: each.count + (merged.get(key)?.count ?? 0) });
+  }
+  return [...merged.values()].sort((a, b) => b.count - a.count);
+}
+
+function summarize(runs: readonly RunQueue[], seconds: readonly number[]): QueueSummary {
+  const { drainTime, ...summary } = aggregateMetrics<RunQueue, QueueSummary>(metrics, runs, seconds);
+  const undrainedRuns = runs.filter((run) => run.drainTime === undefined).length;
+  const misses = runs[0].objective && mergeMisses(runs.flatMap(({ objective }) => objective?.misses ?? []));
+  return { ...summary, ...(undrainedRuns === 0 && { drainTime }), undrainedRuns, ...(misses && { misses }) };
+}
+
+const CAUSES_SHOWN = 5;
+
+function notes(queue: string, { undrainedRuns, misses = [] }: QueueSummary): string[] {
+  const causes = misses.slice(0, CAUSES_SHOWN).map(({ service, cause, source, sourceKind, count }) => {
+    const share = Number(((100 * count) / total(misses)).toPrecision(3));
+    return `${share} % ${service}, ${cause}${sourceKind === 'none' ? '' : ` (${source})`}`;
+  });
+  return [
+    ...(causes.length === 0 ? [] : [`Why messages of ${queue} missed the objective: ${causes.join('; ')}.`]),
+    ...(undrainedRuns === 0
+      ? []
+      : [
+          `The backlog of ${queue} had not drained at the end of ${undrainedRuns === 1 ? '1 run' : `${undrainedRuns} runs`}. ` +
+            'The time from enqueue to completion covers only the processed messages.',
+        ]),
+  ];
+}
+
+function charts({ overTime = [] }: RunQueue): DeclaredChart[] {
+  const points = (series: 'backlog' | 'age') =>
+    overTime.map((each) => ({ series, seconds: each.seconds, value: each[series] }));
+  return [
+    {
+      ...{ name: 'queue-backlog', title: 'Backlog', yTitle: 'messages', points: points('backlog') },
+      caption: 'The messages that wait or are being processed: the mean in each interval of one run.',
+    },
+    {
+      ...{ name: 'queue-age', title: 'Age of the oldest message', yTitle: 'age (s)', points: points('age') },
+      caption: 'The largest age of an unprocessed message in each interval of one run.',
+    },
+  ];
+}
+
+export const queueFamily: MetricFamily<RunQueue, QueueSummary> = {
+  ...{ section: 'queues', position: 150, title: 'Queues' },
+  ...{ metrics, summarize, notes, charts },
+};

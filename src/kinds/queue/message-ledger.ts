@@ -1,0 +1,112 @@
+/**
+ * Follows every message of a queue from outside its brokers, for metrics and invariants. It also numbers the commands, and autoscalers
+ * read its backlog. A message is *open* from when the first replica stores it until it has a `Fate`.
+ *
+ * A replica that is the first to apply a command has the latest state, so it must hold every open message. That is checked whenever
+ * its previous command is not the latest one, and whenever a broker has taken over.
+ */
+
+import type { Micros } from '../../core/time.ts';
+import { IdSet } from './id-set.ts';
+import type { Obstacle } from './obstacle.ts';
+import { decodeMessage, type QueueState, type Removal } from './queue-machine.ts';
+
+export type Fate = 'processed' | 'dead' | 'expired' | 'lost';
+
+/** `redelivery`: a broker delivers a message again. `duplicate`: a consumer completes it again. `rejection`: the queue was full. */
+export type QueueEvent = 'redelivery' | 'duplicate' | 'rejection' | 'rebalance';
+
+export interface MessageWatcher {
+  opened?(id: number): void;
+  /** `inConsumer`: how long the delivery that completed it was at its consumer; 0 for other fates. */
+  closed?(id: number, sentAt: Micros, fate: Fate, inConsumer: Micros): void;
+  failed?(id: number, obstacle: Obstacle): void;
+  happened?(event: QueueEvent): void;
+}
+
+export class MessageLedger {
+  /** When each was sent, by id, in the order of the log. */
+  readonly open = new Map<number, Micros>();
+  readonly watchers: MessageWatcher[] = [];
+  private serial = 0;
+  /** The commands that no replica has applied, and that one still may. */
+  private readonly unapplied = new IdSet();
+  /** Poison messages, and those that have had another fate than `processed`. Completing one is not counted. */
+  private readonly unprocessable = new IdSet();
+  /** The latest command, and the highest term in which a state was checked. NaN makes the next command check its state. */
+  private last = 0;
+  private term = 0;
+
+  nextId(): number {
+    this.unapplied.add(++this.serial);
+    return this.serial;
+  }
+
+  /** The command has certainly had no effect. */
+  withdraw(id: number): void {
+    this.unapplied.delete(id);
+  }
+
+  /** The producer was told that the message is stored. */
+  acknowledged(id: number, message: string): void {
+    if (this.unapplied.delete(id)) this.store(id, message);
+  }
+
+  /** `termOf`: the term of the replica whose state it is. */
+  appended(state: QueueState, id: number, message: string, termOf: () => number): void {
+    if (!this.unapplied.delete(id)) return;
+    this.store(id, message);
+    this.follow(state, id, termOf);
+  }
+
+  removed(state: QueueState, id: number, removal: Removal, termOf: () => number): void {
+    if (!this.unapplied.delete(id)) return;
+    // An acknowledged message is closed already, unless the broker is wrong about its consumer.
+    for (const [message, reason] of removal) this.close(message, reason === 'acknowledged' ? 'lost' : reason, 0);
+    if (removal.length === 0) this.last = Number.NaN;
+    this.follow(state, id, termOf);
+  }
+
+  /** A consumer has completed the message, whether or not its acknowledgement reaches a broker. */
+  completed(id: number, inConsumer: Micros): void {
+    if (this.unprocessable.has(id)) return;
+    if (this.open.has(id)) this.close(id, 'processed', inConsumer);
+    else this.happened('duplicate');
+  }
+
+  failed(id: number, obstacle: Obstacle): void {
+    if (this.open.has(id)) for (const watcher of this.watchers) watcher.failed?.(id, obstacle);
+  }
+
+  happened(event: QueueEvent): void {
+    for (const watcher of this.watchers) watcher.happened?.(event);
+  }
+
+  private store(id: number, message: string): void {
+    const { sentAt, isPoison } = decodeMessage(message);
+    this.open.set(id, sentAt);
+    if (isPoison) this.unprocessable.add(id);
+    for (const watcher of this.watchers) watcher.opened?.(id);
+  }
+
+  private close(id: number, fate: Fate, inConsumer: Micros): void {
+    const sentAt = this.open.get(id);
+    if (sentAt === undefined) return;
+    this.open.delete(id);
+    if (fate !== 'processed') this.unprocessable.add(id);
+    for (const watcher of this.watchers) watcher.closed?.(id, sentAt, fate, inConsumer);
+  }
+
+  private follow({ last, messages }: QueueState, id: number, termOf: () => number): void {
+    const continues = last === this.last;
+    this.last = id;
+    if (continues) return;
+    // A deposed asynchronous primary can still apply commands. After the loss of all disks, terms begin again.
+    if (last !== 0 && termOf() < this.term) {
+      this.last = Number.NaN;
+      return;
+    }
+    this.term = termOf();
+    for (const message of this.open.keys()) if (!messages.has(message)) this.close(message, 'lost', 0);
+  }
+}

@@ -1,0 +1,76 @@
+/** Calls to a queue. Each enqueues one message through the client library of stores, whose own retries store it at most once. */
+
+import type { StoreOperation } from '../../algorithms/client-library/client-library.ts';
+import { randomStream } from '../../core/random/random-stream.ts';
+import type { Micros } from '../../core/time.ts';
+import type { CallerSite, Egress } from '../../services/egress.ts';
+import type { InstallContext } from '../../services/service-kind.ts';
+import { createStoreCaller, type StoreCaller } from '../replicated-store/store-caller.ts';
+import { StoreEvidence } from '../replicated-store/store-evidence.ts';
+import type { Queue } from './install-queue.ts';
+import { encodeMessage } from './queue-machine.ts';
+
+/** The reason of a call that a full queue has refused. */
+export const QUEUE_FULL = 'queue-full';
+
+interface OpenCall {
+  readonly operation: StoreOperation;
+  readonly since: Micros;
+}
+
+/** `find` is called when the process starts. */
+export function createQueueEgress(
+  find: () => Queue,
+  site: CallerSite,
+  { cluster, kernel, seed }: InstallContext,
+): Egress {
+  const { name, service, node, index, call } = site;
+  const random = randomStream(seed, `retry/${name}`);
+  let queue: Queue;
+  let caller: StoreCaller | undefined;
+  let evidence: StoreEvidence;
+  const process = cluster.addProcess({
+    ...{ name, service, node, transport: 'stream' },
+    create(environment) {
+      queue = find();
+      const { timeout, attemptTimeout, retry } = call;
+      const { processes: replicas, createClient } = queue.log;
+      const first = index % replicas.length;
+      const plan = { replicas, first, timeout, attemptTimeout, retry, valueBytes: queue.spec.messageSize, random };
+      evidence = new StoreEvidence({ service: call.target, caller: node, replicas, cluster, kernel });
+      caller = createStoreCaller(createClient, environment, plan, evidence.attemptLost);
+      return caller.client;
+    },
+    ended() {
+      caller = undefined;
+    },
+  });
+  return {
+    process,
+    handles: ['retry'],
+    call({ key, session, priority, timeout }, done): OpenCall | undefined {
+      if (caller === undefined) return undefined;
+      const { ledger } = queue;
+      const since = kernel.now;
+      const id = ledger.nextId();
+      const message = encodeMessage({ sentAt: since, key, session, priority, isPoison: queue.isNextPoison() });
+      const operation = caller.call('append', message, { value: id, timeout }, ({ type, reason = 'failed' }, ended) => {
+        if (type === 'ok') {
+          ledger.acknowledged(id, message);
+          return done(true);
+        }
+        if (type === 'fail') ledger.withdraw(id);
+        const failure = evidence.of(ended, since, reason);
+        if (reason !== 'cas-mismatch') return done(false, failure, { reason, isUnknown: type === 'info' });
+        ledger.happened('rejection');
+        const suspect = queue.obstacle().failure;
+        done(false, { ...failure, symptom: 'queue', suspect }, { reason: QUEUE_FULL, isUnknown: false });
+      });
+      return operation && { operation, since };
+    },
+    inspect(handle) {
+      const open = handle as OpenCall | undefined;
+      return open && evidence.of(open.operation, open.since, 'timeout');
+    },
+  };
+}

@@ -1,0 +1,64 @@
+/** A replicated message queue: plain data. */
+
+import type { DistributionSpec } from '../../core/distributions/distribution.ts';
+import type { ParameterValues } from '../../core/parameters.ts';
+import type { Micros } from '../../core/time.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { ServiceLimits } from '../../services/calls/service-limits.ts';
+import { consumersOf } from '../../services/registry.ts';
+import type { BaseSpec } from '../../services/service.ts';
+import { isPool, type PoolSpec } from '../pool/pool.ts';
+import type { ReplicatedStoreSpec } from '../replicated-store/store-spec.ts';
+
+export interface QueueServiceSpec {
+  readonly kind: 'queue';
+  readonly name: string;
+  /** One broker runs on each. */
+  readonly nodes: readonly NodeId[];
+  /** The consensus protocol or replication scheme of its log. */
+  readonly replication: string;
+  readonly options: ParameterValues;
+  readonly cpu: { readonly request: DistributionSpec; readonly message: DistributionSpec };
+  /** See `ReplicatedStoreSpec.queueLimit`. */
+  readonly queueLimit: number;
+  readonly limits?: ServiceLimits;
+  /** The most messages that it holds. */
+  readonly capacity: number;
+  /** Older messages are dropped. May be Infinity. */
+  readonly retention: Micros;
+  readonly messageSize: number;
+  /** A delivery fails if it is not acknowledged within this time. */
+  readonly ackTimeout: Micros;
+  /** From a consumer's error to the next delivery. */
+  readonly retryDelay: Micros;
+  /** After this many failed deliveries a message is a dead letter. May be Infinity. */
+  readonly maxDeliveries: number;
+  /** A consumer that is silent for this long leaves the group. */
+  readonly sessionTimeout: Micros;
+  /** Absent: messages are not ordered. */
+  readonly partitions?: number;
+  /** With partitions: how long deliveries pause when a consumer joins or leaves. */
+  readonly rebalance: Micros;
+  /** The messages that fail at every delivery: a share of all, and the first one after each of these ascending times. */
+  readonly poison: { readonly share: number; readonly at: readonly Micros[] };
+  readonly objective?: { readonly share: number; readonly within: Micros };
+}
+
+export const isQueue = (spec: BaseSpec): spec is QueueServiceSpec => spec.kind === 'queue';
+
+export const consumingPools = (queue: BaseSpec, services: readonly BaseSpec[]): PoolSpec[] =>
+  consumersOf(queue, services).filter(isPool);
+
+/** The replicated log of the messages, as a store with the name of the queue. */
+export const logOf = ({
+  name,
+  nodes,
+  replication,
+  options,
+  cpu,
+  queueLimit,
+}: QueueServiceSpec): ReplicatedStoreSpec => ({
+  ...{ kind: 'replicated-store', name, consensus: replication, options, transport: 'stream' },
+  ...{ voters: nodes, learners: [], spares: [], operations: [] },
+  ...{ requestCost: cpu.request, messageCost: cpu.message, queueLimit },
+});
