@@ -15,7 +15,7 @@ export interface ProxyRetries {
   /** Names of `retry.on`. */
   readonly on: Derived<readonly string[]>;
   readonly server: Derived<'other' | 'same' | 'untried'>;
-  /** The time between two attempts. */
+  /** The time until the next attempt after a refused connection. Other failures are retried at once. */
   readonly pause: Derived<Micros>;
   readonly connectTimeout: Derived<Micros>;
   readonly responseTimeout: Derived<Micros>;
@@ -44,6 +44,10 @@ export const wholeNumber = (settings: ProductSettings, name: string, min: number
     /^\d{1,9}$/.test(value) && +value >= min ? +value : undefined,
   )!;
 
+/** Undefined if the scenario gives the target no `instances`. */
+export const serverCount = (scenario: WrittenService): number | undefined =>
+  Number(scenario.written('instances', scenario.written('target'))) || undefined;
+
 export function retryKeys(rules: ProxyRetries, scenario: WrittenService): ExpandedKey[] {
   const { on, server, pause, connectTimeout } = rules;
   const written = (key: string): Micros | undefined => {
@@ -65,7 +69,12 @@ export function retryKeys(rules: ProxyRetries, scenario: WrittenService): Expand
     key('retry.on', on, (names) => `[${names.join(', ')}]`),
     key('retry.server', server, String),
     key('retry.backoff', pause, (time) => `${durationText(time)}..${durationText(time)}`),
-    { key: 'retry.jitter', value: 'false', from: [] },
+    ...(pause.value > 0
+      ? [
+          { key: 'retry.backoffAfter', value: 'refusal', from: [] },
+          { key: 'retry.jitter', value: 'false', from: [] },
+        ]
+      : []),
     { key: 'retry.budget', value: 'unlimited', from: [] },
   ];
   return [

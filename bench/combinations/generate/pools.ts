@@ -60,7 +60,12 @@ const OWN_SCHEDULES = { every: '2s', countFrom: 'end', failWhenRefused: true, ev
 const drawConnections = (draw: Draw): Mapping => ({
   connectTimeout: '300ms',
   retry: {
-    ...{ attempts: 3, jitter: draw.chance(0.5), limitLast: draw.chance(0.5) },
+    ...{
+      attempts: 3,
+      jitter: draw.chance(0.5),
+      limitLast: draw.chance(0.5),
+      backoffAfter: draw.pick(['any', 'refusal']),
+    },
     on: draw.pick([['refused'], ['refused', 'reset', 'error']]),
     server: draw.pick(['other', 'same', 'untried']),
   },

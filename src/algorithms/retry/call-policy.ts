@@ -48,12 +48,14 @@ export interface RetrySpec {
   readonly backoff: Backoff;
   /** A number is its `share`: 0 for no retries at all, Infinity for no budget. */
   readonly budget: number | RetryBudgetSpec;
-  /** The failures that are retried. Absent: all. For calls to pools only, like the next two. */
+  /** The failures that are retried. Absent: all. For calls to pools only, like the next three. */
   readonly on?: readonly RetryCondition[];
   /** `untried`: the call ends when every available server has failed it. Absent: another than the last, if there is one. */
   readonly server?: 'same' | 'untried';
   /** `attemptTimeout` also ends the last attempt. Absent: that gets all the time left. */
   readonly limitLast?: true;
+  /** Only a connection that was refused at once is followed by the back-off. Absent: every failure is. */
+  readonly backoffAfter?: 'refusal';
 }
 
 export interface Backoff {

@@ -1,6 +1,6 @@
 /** HAProxy as a load balancer. Each request counts as the first of a new connection to its server. */
 import { DAY, HOUR, MILLISECOND, MINUTE, type Micros, SECOND } from '../../core/time.ts';
-import type { ExpandedKey, Product, ProductSettings } from '../product.ts';
+import type { ExpandedKey, Product, ProductSettings, WrittenService } from '../product.ts';
 import {
   durationText,
   isOn,
@@ -8,6 +8,7 @@ import {
   type ProxyRetries,
   retryKeys,
   routingKeys,
+  serverCount,
   wholeNumber,
 } from '../proxy-keys.ts';
 import { readHaproxy } from './read-haproxy.ts';
@@ -26,8 +27,8 @@ function time(settings: ProductSettings, name: string): Micros | undefined {
 
 const HASHES = ['source', 'uri', 'url_param', 'hdr', 'rdp-cookie', 'hash'];
 const BALANCERS = new Map([
-  ['roundrobin', 'smooth-weighted-round-robin'],
-  ['static-rr', 'smooth-weighted-round-robin'],
+  ['roundrobin', 'round-robin'],
+  ['static-rr', 'round-robin'],
   ['leastconn', 'least-connections'],
   ['random', 'power-of-two'],
   ['random(1)', 'weighted-random'],
@@ -104,7 +105,7 @@ function conditions(settings: ProductSettings): ProxyRetries['on'] {
 /** Linux gives a connection up after six retransmissions (`tcp_syn_retries`). */
 const SYN_TIMEOUT: Micros = 127 * SECOND;
 
-function retries(settings: ProductSettings): ProxyRetries {
+function retries(settings: ProductSettings, scenario: WrittenService): ProxyRetries {
   const on = conditions(settings);
   const connect = time(settings, 'timeout connect');
   const response = time(settings, 'timeout server');
@@ -118,9 +119,11 @@ function retries(settings: ProductSettings): ProxyRetries {
         : { value: wholeNumber(settings, 'retries', 0) + 1, from: ['retries'] },
     on,
     server: { value: redispatches ? 'other' : 'same', from: ['option redispatch'] },
-    pause: redispatches
-      ? { value: 0, from: ['option redispatch'] }
-      : { value: Math.min(connect ?? SECOND, SECOND), from: ['timeout connect'], note: 'the turn-around timer' },
+    // `back_handle_st_cer` in src/backend.c waits only before it tries the same server again.
+    pause:
+      redispatches && serverCount(scenario) !== 1
+        ? { value: 0, from: ['option redispatch'] }
+        : { value: Math.min(connect ?? SECOND, SECOND), from: ['timeout connect'], note: 'the turn-around timer' },
     connectTimeout: { value: connect ?? SYN_TIMEOUT, from: ['timeout connect'] },
     responseTimeout: { value: response ?? NO_TIMEOUT, from: ['timeout server'] },
   };
@@ -139,7 +142,7 @@ export const haproxy: Product = {
   read: readHaproxy,
   expand: (settings, scenario) => [
     ...routingKeys([balancerKey(settings), ...checkKeys(settings)], settings, scenario),
-    ...retryKeys(retries(settings), scenario),
+    ...retryKeys(retries(settings, scenario), scenario),
     ...(settings.has('maxconn')
       ? [
           {

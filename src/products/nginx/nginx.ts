@@ -1,7 +1,15 @@
 /** Open-source nginx as a load balancer. All requests count as idempotent, so they may be passed to the next server. */
 import { DAY, HOUR, MILLISECOND, MINUTE, type Micros, SECOND } from '../../core/time.ts';
 import type { ExpandedKey, Product, ProductSettings, WrittenService } from '../product.ts';
-import { durationText, isOn, type ProxyRetries, retryKeys, routingKeys, wholeNumber } from '../proxy-keys.ts';
+import {
+  durationText,
+  isOn,
+  type ProxyRetries,
+  retryKeys,
+  routingKeys,
+  serverCount,
+  wholeNumber,
+} from '../proxy-keys.ts';
 import { readNginx } from './read-nginx.ts';
 
 const UNITS: Readonly<Record<string, Micros>> = {
@@ -41,14 +49,25 @@ function conditions(settings: ProductSettings): readonly string[] {
   return settings.parsed(NEXT, `some of ${[...CONDITIONS.keys()].join(', ')}`, read)!;
 }
 
-function balancerKey(settings: ProductSettings): ExpandedKey {
-  const chosen = (value: string, name: string): ExpandedKey => ({ key: 'balancer', value, from: [name] });
+/** A failure takes `weight / max_fails` from a server's effective weight. That is an integer division, and weights are 1 by default. */
+const roundRobinKeys = (settings: ProductSettings): ExpandedKey[] => [
+  { key: 'balancer', value: 'smooth-weighted-round-robin', from: ['least_conn'] },
+  {
+    key: 'balancer.smooth-weighted-round-robin.maxFails',
+    value: wholeNumber(settings, 'max_fails', 0) === 1 ? '1' : '0',
+    from: ['max_fails'],
+    note: 'a failure lowers a weight of 1 only if max_fails is 1',
+  },
+];
+
+function balancerKeys(settings: ProductSettings): ExpandedKey[] {
+  const chosen = (value: string, name: string): ExpandedKey[] => [{ key: 'balancer', value, from: [name] }];
   if (isOn(settings, 'least_conn')) return chosen('least-connections', 'least_conn');
   if (isOn(settings, 'least_time')) return chosen('least-response-time', 'least_time');
   if (settings.get('random') === 'two') return chosen('power-of-two', 'random');
   if (isOn(settings, 'random')) return chosen('weighted-random', 'random');
   const hash = ['ip_hash', 'hash'].find((name) => isOn(settings, name));
-  if (hash === undefined) return chosen('smooth-weighted-round-robin', 'least_conn');
+  if (hash === undefined) return roundRobinKeys(settings);
   settings.notModelled(hash, "the request's key is hashed, consistently");
   return chosen('ring-hash', hash);
 }
@@ -77,7 +96,7 @@ function ejectionKeys(settings: ProductSettings, on: readonly string[]): Expande
 const SERVERS_ASSUMED = 10;
 
 function retries(settings: ProductSettings, scenario: WrittenService, on: readonly string[]): ProxyRetries {
-  const servers = Number(scenario.written('instances', scenario.written('target'))) || SERVERS_ASSUMED;
+  const servers = serverCount(scenario) ?? SERVERS_ASSUMED;
   const tries = wholeNumber(settings, `${NEXT}_tries`, 0) || servers;
   if (time(settings, `${NEXT}_timeout`) > 0)
     settings.notModelled(`${NEXT}_timeout`, 'only the number of tries limits retries');
@@ -141,7 +160,7 @@ export const nginx: Product = {
   expand(settings, scenario) {
     const on = conditions(settings);
     const routing = [
-      balancerKey(settings),
+      ...balancerKeys(settings),
       { key: 'healthChecks', value: 'none', from: [] },
       ...ejectionKeys(settings, on),
     ];

@@ -50,6 +50,7 @@ const retryOf = (draft: RetryDraft | undefined, fallback: RetryDraft): RetrySpec
   ...(draft?.on === undefined ? {} : { on: draft.on }),
   ...(draft?.server === undefined || draft.server === 'other' ? {} : { server: draft.server }),
   ...(draft?.limitLast === true ? { limitLast: true } : {}),
+  ...(draft?.backoffAfter === 'refusal' ? { backoffAfter: 'refusal' } : {}),
 });
 
 const isCalledViaLeader = (kind: string | null | undefined): boolean =>

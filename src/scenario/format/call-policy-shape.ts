@@ -53,6 +53,10 @@ const policy = record('a retry policy such as {attempts: 3, backoff: 50ms..1s, b
       'once (default: other)',
   ),
   limitLast: optional(truth, 'for a pool: attemptTimeout also ends the last attempt (default: false)'),
+  backoffAfter: optional(
+    choice('kind of failure', ['any', 'refusal']),
+    'for a pool: refusal applies the backoff only after a connection that was refused at once (default: any)',
+  ),
 });
 
 export type RetryDraft = Partial<Decoded<typeof policy>>;

@@ -29,7 +29,7 @@ const printBudget = (budget: RetrySpec['budget']): Written => {
 };
 
 const printRetry = (
-  { attempts, backoff: { jitter, ...backoff }, budget, on, server, limitLast }: RetrySpec,
+  { attempts, backoff: { jitter, ...backoff }, budget, on, server, limitLast, backoffAfter }: RetrySpec,
   standard: RetrySpec,
 ): Mapping =>
   mapping(
@@ -40,6 +40,7 @@ const printRetry = (
     ['on', on],
     ['server', server],
     ['limitLast', limitLast?.toString()],
+    ['backoffAfter', backoffAfter],
   );
 
 /** A share with its %, which tells it from a time. RangeError if that does not give the same number again. */

@@ -125,7 +125,8 @@ export class PoolCaller implements Process {
     this.hedgeTime = hedge && 'time' in hedge.after ? hedge.after.time : NEVER;
     this.requestBytes = plan.pool.spec.requestBytes;
     const { outlierEjection } = plan.routing;
-    this.connect = retry.on === undefined && plan.policy.connectTimeout === undefined ? undefined : plan.connect;
+    this.connect =
+      (retry.on ?? retry.backoffAfter ?? plan.policy.connectTimeout) === undefined ? undefined : plan.connect;
     this.ignoresAborts = outlierEjection !== undefined && 'ignoreAborts' in outlierEjection;
     this.tried = retry.server === 'untried' ? new Map() : undefined;
     this.failures = new FailedAttempts(plan.pool, this.flights, environment.self);
@@ -398,7 +399,7 @@ export class PoolCaller implements Process {
     if (this.isInFlight(flight) || this.isInFlight(hedgeOf(flight))) return;
     const { on } = this.policy.retry;
     const isRetried = on === undefined || on.includes(condition) || (condition === 'overload' && on.includes('error'));
-    if (isRetried) this.tryAgain(flight, failure, now);
+    if (isRetried) this.tryAgain(flight, failure, condition === 'refused' && failure !== 'timeout', now);
     else this.finish(flight, failure);
   }
 
@@ -419,10 +420,10 @@ export class PoolCaller implements Process {
   }
 
   /** The next attempt after a back-off, or the end. */
-  private tryAgain(flight: CallHandle, failure: PoolOutcome, now: Micros): void {
+  private tryAgain(flight: CallHandle, failure: PoolOutcome, isRefusal: boolean, now: Micros): void {
     const { tries, deadline } = this.flights.fields;
-    const { backoff, attempts } = this.policy.retry;
-    const delay = fullJitter(tries[flight], backoff, this.random.backoff);
+    const { backoff, backoffAfter, attempts } = this.policy.retry;
+    const delay = backoffAfter === undefined || isRefusal ? fullJitter(tries[flight], backoff, this.random.backoff) : 0;
     if (tries[flight] >= attempts || now + delay >= deadline[flight]) this.finish(flight, failure);
     else if (!withdraw(this.retryBudget, now)) this.finish(flight, failure === 'timeout' ? failure : 'retry-budget');
     else this.backOff(flight, delay);
