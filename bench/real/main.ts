@@ -3,7 +3,7 @@
  *
  * Exits with 0 if all trials have ended, 1 if one has failed, 2 on wrong usage or if a program is missing, and 130 on Ctrl-C.
  */
-import { availableParallelism, loadavg } from 'node:os';
+import { availableParallelism, getPriority, loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
 import type { ExperimentGroup, RealExperiment } from './experiment.ts';
 import { GROUPS } from './groups.ts';
@@ -72,10 +72,12 @@ async function measure(groups: readonly ExperimentGroup[], chosen: readonly Real
   const results = await runTrials(chosen, usage.parallel);
   if (results.size < chosen.length) process.exitCode = 1;
   const machine = `${availableParallelism()} cores with a load average of ${loadavg()[1].toFixed(0)}`;
-  const conditions = `loopback; ${usage.parallel} trials at a time, on ${machine}`;
+  const conditions = `loopback; ${usage.parallel} trials at a time at nice ${getPriority()}, on ${machine}`;
   for (const group of usage.write ? groups : [])
     writeStored(group, 'measured', measurementsOf(group, results, conditions));
-  for (const [experiment, trials] of results) show(experiment.id, predict(experiment).mean, trials);
+  const simulated = Object.assign({}, ...groups.map((group) => readStored(group).simulated));
+  for (const [experiment, trials] of results)
+    show(experiment.id, (simulated[experiment.id] ?? predict(experiment)).mean, trials);
 }
 
 const usage = readUsage();

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { keysOf, parse, shown } from './expand.ts';
+import { runScenario } from '../../src/simulation/run-scenario.ts';
+import { keysOf, parse, shown, valid } from './expand.ts';
 
 const LB = 'product: haproxy, settings: h.cfg';
 const read = (text: string) => keysOf(LB, { files: { 'h.cfg': text } });
@@ -34,6 +35,21 @@ describe('haproxy', () => {
       ...{ healthChecks: 'none', 'retry.attempts': '4', 'retry.on': '[refused]' },
       ...{ 'retry.server': 'same', 'retry.backoff': '1s..1s' },
     });
+  });
+
+  it('sends a dead server its full share until the checks take it out', () => {
+    const rest = 'controlPlane: off\nfaults: [{kill: web-1, at: 5s, for: 20s}]';
+    const { scenario } = valid('product: haproxy, settings: {retries: 0}', { rest });
+    const { attempted, ok } = runScenario(scenario, 1).availability.counts;
+    expect(attempted - ok).toBeGreaterThanOrEqual(200);
+  });
+
+  it('waits before a redispatch only if there is no other server', () => {
+    const backoff = (servers: string) =>
+      keysOf('product: haproxy, settings: {option redispatch: true}', {
+        overrides: [['services.web.instances', servers]],
+      })['retry.backoff'];
+    expect([backoff('1'), backoff('2')]).toEqual(['1s..1s', '0s..0s']);
   });
 
   it.each([

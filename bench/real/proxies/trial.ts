@@ -7,11 +7,11 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { freePorts, HOST, Sandbox, signalTree, until } from '../processes.ts';
-import type { BackendCommand } from './backend.ts';
+import { WebServer } from './web-server.ts';
 
 /**
  * The first four affect one server for `faultSeconds`. `slow`: ten times. `isolate`: it is paused with a full backlog, so that the
- * kernel drops new connections without an answer. `restart`: each server in turn gets SIGTERM, and is back `faultSeconds` after its exit.
+ * kernel drops new connections without an answer. `restart`: each server in turn closes its port, finishes its requests, and is back `faultSeconds` later.
  */
 export type ProxyFault = 'kill' | 'pause' | 'slow' | 'isolate' | 'restart';
 
@@ -33,6 +33,8 @@ const CLIENT_TIMEOUT_MS = 5000;
 /** The longest interval of health checks. The trials spread their faults evenly over it. */
 const PERIOD_MS = 2000;
 const SMALL_BACKLOG = 8;
+/** A trial is void if more than 2 % of its requests are sent later than this. It would measure the machine, not the proxy. */
+const LATE_MS = 100;
 
 function request(port: number, path = '/'): Promise<boolean> {
   return new Promise((resolve) => {
@@ -51,57 +53,69 @@ function request(port: number, path = '/'): Promise<boolean> {
 
 /** Arrival times are a Poisson process, given that it has its mean number of arrivals. */
 async function countFailures(port: number, { perSecond, seconds }: ProxyTrial): Promise<number> {
-  const outcomes = Array.from({ length: perSecond * seconds }, () =>
-    sleep(Math.random() * seconds * 1000).then(() => request(port)),
+  let late = 0;
+  const sendAfter = async (delay: number): Promise<boolean> => {
+    const due = performance.now() + delay;
+    await sleep(delay);
+    if (performance.now() > due + LATE_MS) late++;
+    return request(port);
+  };
+  const outcomes = await Promise.all(
+    Array.from({ length: perSecond * seconds }, () => sendAfter(Math.random() * seconds * 1000)),
   );
-  return (await Promise.all(outcomes)).filter((isOk) => !isOk).length;
+  if (late > 0.02 * outcomes.length)
+    throw new Error(`the machine is too busy: ${late} requests were sent late; lower --parallel`);
+  return outcomes.filter((isOk) => !isOk).length;
 }
 
-const tell = (backend: ChildProcess, command: BackendCommand): unknown => backend.send(command);
-const reply = (backend: ChildProcess): Promise<unknown> =>
-  once(backend, 'message', { signal: AbortSignal.timeout(60_000) });
+/** The servers run in this process, which saves most of a trial's CPU time. Only one that gets signals has its own. */
+interface Servers {
+  readonly ports: readonly number[];
+  readonly local: readonly WebServer[];
+  /** Stands in for the first local one. */
+  readonly child: ChildProcess | undefined;
+}
 
-async function load(sandbox: Sandbox, port: number, { slots, fault }: ProxyTrial): Promise<ChildProcess> {
+async function startChild(sandbox: Sandbox, port: number, { slots, fault }: ProxyTrial): Promise<ChildProcess> {
   const words = [
     fileURLToPath(new URL('backend.js', import.meta.url)),
     port,
     slots,
     fault === 'isolate' ? SMALL_BACKLOG : 511,
   ];
-  const backend = sandbox.start(`web-${port}`, process.execPath, words.map(String), {
+  const child = sandbox.start('web', process.execPath, words.map(String), {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });
-  await reply(backend);
-  return backend;
+  await once(child, 'message', { signal: AbortSignal.timeout(60_000) });
+  return child;
 }
 
-function listen(backend: ChildProcess): Promise<unknown> {
-  tell(backend, { do: 'listen' });
-  return reply(backend);
-}
-
-interface Servers {
-  readonly ports: readonly number[];
-  readonly running: readonly ChildProcess[];
-  /** Loaded, to take the place of the running ones. */
-  readonly spares: readonly ChildProcess[];
+async function startServers(sandbox: Sandbox, ports: readonly number[], trial: ProxyTrial): Promise<Servers> {
+  const child =
+    trial.fault === 'slow' || trial.fault === 'restart' ? undefined : await startChild(sandbox, ports[0], trial);
+  const local = ports.map(() => new WebServer(trial.slots));
+  for (const [index, server] of local.entries()) {
+    sandbox.onClose(() => void server.close());
+    if (index > 0 || child === undefined) await server.listen(ports[index]);
+  }
+  return { ports, local, child };
 }
 
 const FAULTS: Readonly<Record<ProxyFault, (servers: Servers, length: number) => Promise<void>>> = {
-  async kill({ running, spares }, length) {
-    signalTree(running[0], 'SIGKILL');
+  async kill({ ports, local, child }, length) {
+    signalTree(child!, 'SIGKILL');
     await sleep(length);
-    await listen(spares[0]);
+    await local[0].listen(ports[0]);
   },
-  async pause({ running }, length) {
-    signalTree(running[0], 'SIGSTOP');
+  async pause({ child }, length) {
+    signalTree(child!, 'SIGSTOP');
     await sleep(length);
-    signalTree(running[0], 'SIGCONT');
+    signalTree(child!, 'SIGCONT');
   },
-  async slow({ running }, length) {
-    tell(running[0], { do: 'slow', factor: 10 });
+  async slow({ local }, length) {
+    local[0].slowdown = 10;
     await sleep(length);
-    tell(running[0], { do: 'slow', factor: 1 });
+    local[0].slowdown = 1;
   },
   async isolate(servers, length) {
     const paused = FAULTS.pause(servers, length);
@@ -112,12 +126,11 @@ const FAULTS: Readonly<Record<ProxyFault, (servers: Servers, length: number) => 
     await paused;
     for (const filler of fillers) filler.destroy();
   },
-  async restart({ running, spares }, length) {
-    for (const [index, backend] of running.entries()) {
-      signalTree(backend, 'SIGTERM');
-      await once(backend, 'exit', { signal: AbortSignal.timeout(60_000) });
+  async restart({ ports, local }, length) {
+    for (const [index, server] of local.entries()) {
+      await server.close();
       await sleep(length);
-      await listen(spares[index]);
+      await server.listen(ports[index]);
     }
   },
 };
@@ -127,10 +140,7 @@ export async function runProxyTrial(trial: ProxyTrial, phase: number): Promise<n
   const sandbox = new Sandbox();
   try {
     const [port, ...ports] = await freePorts(trial.servers + 1);
-    const loadAll = (some: readonly number[]) => Promise.all(some.map((each) => load(sandbox, each, trial)));
-    const running = await loadAll(ports);
-    const spares = await loadAll(trial.fault === 'restart' ? ports : trial.fault === 'kill' ? [ports[0]] : []);
-    await Promise.all(running.map(listen));
+    const servers = await startServers(sandbox, ports, trial);
     const file = join(sandbox.folder, 'proxy.conf');
     const text = readFileSync(trial.configuration, 'utf8');
     writeFileSync(
@@ -141,9 +151,7 @@ export async function runProxyTrial(trial: ProxyTrial, phase: number): Promise<n
     sandbox.start('proxy', program, words);
     await until(`${program} to answer`, () => request(port, '/health'));
     await sleep(PERIOD_MS * (1 + phase));
-    const fault = sleep(FAULT_AT_MS).then(() =>
-      FAULTS[trial.fault]({ ports, running, spares }, trial.faultSeconds * 1000),
-    );
+    const fault = sleep(FAULT_AT_MS).then(() => FAULTS[trial.fault](servers, trial.faultSeconds * 1000));
     const [failures] = await Promise.all([countFailures(port, trial), fault]);
     return failures;
   } finally {

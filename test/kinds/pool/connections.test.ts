@@ -66,6 +66,14 @@ describe('conditions of retries', () => {
     expect(attempted - ok).toBe(0);
   });
 
+  it('with backoffAfter: refusal, waits after a refused connection and not after a timeout', () => {
+    const client = (after: string): string =>
+      `attemptTimeout: 1s, retry: {attempts: 2, backoff: 4s..4s, jitter: false, budget: unlimited, backoffAfter: ${after}}`;
+    expect(lost(client('any'), 'pause', 'concurrency: 1000')).toBeGreaterThan(180);
+    expect(lost(client('refusal'), 'pause', 'concurrency: 1000')).toBe(0);
+    expect(lost(client('refusal'), 'kill')).toBeCloseTo(200, -1);
+  });
+
   it('ends the last attempt at attemptTimeout only with limitLast', () => {
     expect(lost(`attemptTimeout: 50ms, ${retry('limitLast: false')}`, '')).toBe(0);
     expect(lost(`attemptTimeout: 50ms, ${retry('limitLast: true')}`, '')).toBeGreaterThan(790);
@@ -96,7 +104,7 @@ describe('health checks with a schedule for each server', () => {
   });
 
   it('is printed, like the keys of retries', () => {
-    const client = `attemptTimeout: 1s, connectTimeout: 1s, ${retry('on: [reset], server: same, jitter: false, limitLast: true')}`;
+    const client = `attemptTimeout: 1s, connectTimeout: 1s, ${retry('on: [reset], server: same, jitter: false, limitLast: true, backoffAfter: refusal')}`;
     const pool = `${checks('countFrom: end, connectOnly: true, everyWhileUnhealthy: 9s')}, outlierEjection: {nginx: {ignoreAborts: true}}`;
     const scenario = compiled(system(client, 'kill', pool));
     expect(compiled(printScenario(scenario).replace(/^name:.*\n/, ''))).toEqual(scenario);

@@ -3,13 +3,13 @@ duration: 30s
 runs: 20
 controlPlane: off
 services:
-  lb: {kind: load-balancer, instances: 1, target: web, product: nginx, settings: configs/nginx-default.conf}
+  lb: { kind: load-balancer, instances: 1, target: web, product: nginx, settings: configs/nginx-default.conf }
   web:
     kind: pool
     instances: 4
     concurrency: 100
-    waitTime: {uniform: 50ms..150ms}
+    waitTime: { uniform: 50ms..150ms }
 clients:
-  users: {target: lb, arrivals: {poisson: 40/s}, timeout: 5s, retry: none}
+  users: { target: lb, arrivals: { poisson: 40/s }, timeout: 5s, retry: none }
 faults:
-  - {isolate: web-1, at: 5s, for: 15s}
+  - { isolate: web-1, at: 5s, for: 15s }
