@@ -30,7 +30,7 @@ export interface RealExperiment
   extends Pick<RealMeasurement, 'id' | 'product' | 'configuration' | 'fault' | 'metric' | 'unit' | 'scenario'> {
   readonly program: RealProgram;
   readonly trialCount: number;
-  /** Starts the programs, measures once and stops them. `index` counts from 0. */
+  /** Starts the programs, measures once and stops them. `index` counts from 0. Rejects if the trial is void, whatever its result. */
   runTrial(index: number): Promise<number>;
 }
 

@@ -15,7 +15,7 @@ import { readStored, writeStored } from './stored.ts';
 const PARALLEL_MAX = 32;
 const USAGE = `usage: npm run validate:real -- [--only PATTERN] [--parallel N] [--write | --predict]
   --only PATTERN  the experiments whose id matches this regular expression
-  --parallel N    trials at a time (default 4)
+  --parallel N    trials at a time (default 2)
   --write         stores the trials in measured.json
   --predict       starts no program: stores the predictions in simulated.json, and in predicted.json if not yet measured`;
 
@@ -28,7 +28,7 @@ function readUsage() {
   try {
     const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
     const { values } = parseArgs({ options: { only: text, parallel: text, write: flag, predict: flag } });
-    const parallel = Number(values.parallel ?? 4);
+    const parallel = Number(values.parallel ?? 2);
     if (!Number.isInteger(parallel) || parallel < 1 || parallel > PARALLEL_MAX)
       throw new Error(`--parallel must be from 1 to ${PARALLEL_MAX}`);
     if (values.write && values.predict) throw new Error('--predict measures nothing that --write could store');

@@ -11,6 +11,20 @@ export function versionOf({ command, versionArguments }: RealProgram): string | 
   return error === undefined ? /\d+\.\d+\.\d+/.exec(stdout + stderr)?.[0] : undefined;
 }
 
+const ATTEMPTS = 3;
+
+/** Repeats a trial that has failed, for example because the machine was too busy. Empty if all attempts have failed. */
+async function attemptTrial(experiment: RealExperiment, index: number): Promise<number[]> {
+  for (let attempt = 1; attempt <= ATTEMPTS; attempt++) {
+    try {
+      return [await experiment.runTrial(index)];
+    } catch (error) {
+      console.error(`${experiment.id}, trial ${index + 1}, attempt ${attempt}: ${(error as Error).message}`);
+    }
+  }
+  return [];
+}
+
 /** Leaves out an experiment of which a trial has failed. */
 export async function runTrials(experiments: readonly RealExperiment[], parallel: number): Promise<Trials> {
   const results = new Map(experiments.map((experiment) => [experiment, [] as number[]]));
@@ -21,11 +35,8 @@ export async function runTrials(experiments: readonly RealExperiment[], parallel
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const [experiment, index] = next;
       const trials = results.get(experiment)!;
-      try {
-        trials.push(await experiment.runTrial(index));
-      } catch (error) {
-        console.error(`${experiment.id}, trial ${index + 1}: ${(error as Error).message}`);
-      }
+      const values = await attemptTrial(experiment, index);
+      trials.push(...values);
       if (trials.length === experiment.trialCount)
         console.log(`${experiment.id}: ${experiment.metric} ${trials.join(', ')}`);
     }
