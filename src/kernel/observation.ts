@@ -471,7 +471,10 @@ export interface SkipObservation {
   readonly time: Micros;
   /** The start of the skipped time. It equals `time` if requests were only held back briefly. */
   readonly from: Micros;
-  /** Names the steady state that the cluster was in: who leads and who runs. */
+  /**
+   * Names the steady state that the cluster was in: who leads and who runs. Empty if requests were held back after a disturbance,
+   * before the cluster was found idle again.
+   */
   readonly state: string;
   readonly credits: readonly RequestCredit[];
   /** The calls that services would have made to each other. Counts need not be whole numbers. Absent: none. */

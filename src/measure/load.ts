@@ -60,6 +60,14 @@ export function watchLoad(trace: Trace, period: Period): RequestsServed {
     if (!isUpkeep(observation)) recent.clear();
   });
   trace.subscribe('skip', ({ state, credits, calls = [] }) => {
+    if (state === '') {
+      // No sample describes this time, so the held requests go where the latest ones went.
+      for (const { service, count } of credits) {
+        const sample = new Map(recent.get(service) ?? served.get(service));
+        for (const node of sample.keys()) add(countsOf(served, service), node, count * shareOf(node, sample));
+      }
+      return;
+    }
     for (const [service, counts] of recent) {
       for (const [node, count] of counts) add(steadyIn(service, state).sample, node, count);
     }

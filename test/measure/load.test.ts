@@ -36,3 +36,24 @@ it('spreads skipped requests like those of the warm-up, if no others were simula
 it('spreads skipped requests evenly over nodes that take turns', () => {
   expect(loadAfterSkip([0, 1, 0, 1, 0])).toEqual([50, 50]);
 });
+
+it('spreads requests that were held back outside a steady state like the latest ones', () => {
+  const script = createScript();
+  const served = watchLoad(script.trace, { start: micros(10), end: micros(20) });
+  const credit = {
+    service: 'store',
+    client: 'users',
+    zone: 'a',
+    probe: false,
+    f: 'read',
+    count: 10,
+    servedBy: undefined,
+  } as const;
+  for (const node of [0, 1]) {
+    const time = micros(11 + node);
+    script.trace.publish({ kind: 'node', time, node: 1 - node, change: 'crash' });
+    for (let i = 0; i <= 3 * node; i++) script.served(11 + node, node);
+    script.trace.publish({ kind: 'skip', from: time, time, state: '', credits: [credit] });
+  }
+  expect([0, 1].map((node) => served('store', node))).toEqual([11, 14]);
+});

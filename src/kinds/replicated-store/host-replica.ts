@@ -11,6 +11,7 @@ import type { ConsensusConfig, Grounds, LogObserver } from '../../algorithms/con
 import { consensusProtocols } from '../../algorithms/consensus/registry.ts';
 import type { Environment, Message, ProcessId } from '../../algorithms/environment.ts';
 import type { SkippedUpdates } from '../../algorithms/replication/backlog.ts';
+import type { ClientRequest } from '../../algorithms/replication/client-request.ts';
 import { replicationSchemes } from '../../algorithms/replication/registry.ts';
 import type { FailureDomains, SchemeReplica } from '../../algorithms/replication/replication.ts';
 import { commandDigest } from '../../algorithms/state-machine/command-digest.ts';
@@ -131,13 +132,20 @@ export function hostReplicas(
   if (scheme === undefined) {
     throw new RangeError(`unknown consensus protocol or replication scheme: ${spec.consensus}`);
   }
+  // A replica that joins a chain as its tail may answer the writes that it has fetched once more. Each is served only once.
+  const answered = new WeakSet<ClientRequest>();
+  const tellServedOnce = (node: NodeId, request: ClientRequest): void => {
+    if (answered.has(request)) return;
+    if (request.command.op !== 'read') answered.add(request);
+    tellServed(node);
+  };
   return (node) => (environment) => {
     const { voters: replicas, domains, skipped, configurationService: serviceOf } = placement();
     const configurationService = serviceOf(node) ?? environment.self;
     const log = observeLog(environment.self, node);
     const machine = machineOn?.(node) ?? named;
     const config = { replicas, domains, configurationService, options, machine, machineOptions, log, skipped };
-    return createSchemeReplica(environment, scheme, config, () => tellServed(node));
+    return createSchemeReplica(environment, scheme, config, (request) => tellServedOnce(node, request));
   };
 }
 

@@ -31,7 +31,7 @@ export function createSchemeReplica(
   environment: Environment<Message, unknown>,
   scheme: ReplicationScheme,
   config: ReplicationConfig,
-  served: () => void,
+  served: (request: ClientRequest) => void,
 ): HostedSchemeReplica {
   let isShuttingDown = false;
   const { answers } = scheme.guarantees(config.options);
@@ -44,7 +44,7 @@ export function createSchemeReplica(
       if (mustAnswer(request) && !unanswered.delete(request)) deleteOriginal(unanswered, request);
       if (operation === HEALTH_CHECK.operation) {
         if (isShuttingDown) return;
-      } else if ('value' in answer) served();
+      } else if ('value' in answer) served(request);
       const response: StoreResponse = { kind: 'store/response', operation, attempt, answer };
       environment.send(from, response, answerBytes(request.command, answer, valueBytes));
     },

@@ -48,6 +48,7 @@ export const watchKeys: StoreWatch = (trace, { name, period, left, onWipe, stead
     seen.time = Math.max(seen.time, time);
   });
   trace.subscribe('skip', ({ state, credits }) => {
+    if (state === '') return;
     for (const { service, f, count } of credits) if (service === name && f === 'read') inState(state).skipped += count;
   });
   trace.subscribe('skipped-writes', ({ service, keys }) => {

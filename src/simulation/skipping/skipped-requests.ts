@@ -6,7 +6,7 @@ import type { Load } from '../../workload/load.ts';
 import type { Simulation } from '../build-simulation.ts';
 import type { IdleCluster } from './idle-check.ts';
 
-/** Resumes loads that were suspended at `from`. `idle`: the state in which their requests were skipped. */
+/** Resumes loads that were suspended at `from`. `idle`: the state in which their requests were skipped, if it is known. */
 export type ResumeLoads = (loads: readonly Load[], from: Micros, idle: IdleCluster | undefined) => void;
 
 export function createLoadResumer(simulation: Simulation): ResumeLoads {
@@ -40,7 +40,7 @@ export function createLoadResumer(simulation: Simulation): ResumeLoads {
     if (now === from && skipped.length === 0) return;
     // Idle skips are not published, so the background calls of their time are counted here.
     const seconds = (kernel.skipped - skippedBefore) / SECOND;
-    skippedBefore = kernel.skipped;
+    if (idle !== undefined) skippedBefore = kernel.skipped;
     const calls = idle?.calls.map(({ target, perSecond }) => ({ service: target, count: perSecond * seconds })) ?? [];
     const observation = { kind: 'skip', time: now, from, state: idle?.state ?? '', credits: skipped } as const;
     trace.publish(calls.length > 0 ? { ...observation, calls } : observation);

@@ -91,7 +91,8 @@ export class TimeSkipper {
     this.resume = createLoadResumer(simulation);
     this.drain = createRequestDrain(simulation, this.loads, {
       isWanted: (length) => this.isWorthDraining(length),
-      release: (held) => this.resume(held, kernel.now, this.lastIdle),
+      // The cluster may have left the state in which it was last found idle.
+      release: (held) => this.resume(held, kernel.now, steady?.present === undefined ? undefined : this.lastIdle),
     });
   }
 

@@ -180,3 +180,39 @@ it.each([
   const run = runText(textOf({ store: 'replication: quorum', clients: users('uniform: 10', '1/s'), ...parts }));
   expect(run.skippedSeconds).toBeLessThan(10);
 });
+
+describe('the load of a chain', () => {
+  const chain = {
+    store: 'replication: chain, nodes: [n1, n2]',
+    clients: 'users: {target: store, arrivals: {constant: 2/s}}',
+  };
+
+  it('does not count the requests of an outage for the steady state before it', () => {
+    // The detector takes a while to notice the crash. Meanwhile the clients are held back in vain, and the head serves everything.
+    const services = 'members: {kind: membership, detector: {phi-accrual: {estimate: exponential}}}';
+    const text = textOf({
+      ...chain,
+      services,
+      faults: '{crash: n2, at: 1min, for: 2min}',
+      more: 'controlPlane: kubernetes',
+    });
+    const states: string[] = [];
+    const { load } = runText(text, 1, { watch: (trace) => trace.subscribe('skip', ({ state }) => states.push(state)) });
+    expect(states).toContain('');
+    expect(load.store.map(({ requests }) => Math.round(requests / 20))).toEqual([12, 48]);
+  });
+
+  it('counts a write once, although a tail that has caught up may answer it again', () => {
+    const text = textOf({
+      ...chain,
+      topology: '{zones: {a: {nodes: 1}, b: {nodes: 1}}}',
+      clients: 'users: {target: store, arrivals: {constant: 2/s}, mix: {write: 100%}}',
+      faults: [1, 2, 3].map((minute) => `{crash: n2, at: ${minute}min, for: 40s}`).join(),
+      duration: '4min',
+    });
+    for (const seed of [1, 2, 3]) {
+      const [head, tail] = runText(text, seed, { skip: false }).load.store;
+      expect((head.requests + tail.requests) / (2 * 240)).toBeCloseTo(1, 1);
+    }
+  });
+});
