@@ -184,7 +184,7 @@ it.each([
 describe('the load of a chain', () => {
   const chain = {
     store: 'replication: chain, nodes: [n1, n2]',
-    clients: 'users: {target: store, arrivals: {constant: 2/s}}',
+    clients: 'users: {target: store, arrivals: {constant: 2/s}, mix: {read: 50%, write: 50%}}',
   };
 
   it('does not count the requests of an outage for the steady state before it', () => {
