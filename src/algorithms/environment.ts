@@ -90,6 +90,8 @@ export interface Process<M extends Message = Message, R = unknown> {
   storageFailed(token: number, error: StorageError): void;
   /** The stream connection to `peer` broke (it crashed, or nothing got through for too long): in-flight messages are lost. */
   disconnected?(peer: ProcessId): void;
+  /** An orderly stop is about to end this process. The messages that it sends now still arrive. Not called while it is paused. */
+  stopping?(): void;
   /** The CPU job that was submitted with `token` has finished. Called only by hosts that model CPU time. */
   computed?(token: number): void;
   /** @deprecated The simulator no longer calls it. */

@@ -71,6 +71,7 @@ export class Lifecycle {
 
   stop(node: ClusterNode): void {
     if (node.plan.role === 'client') return;
+    this.announceStop(node, node.hosts);
     if (isUp(node)) this.shutDown(node, 'stopped');
     else if (node.state === 'down' && switchedOff(node)) node.state = 'stopped';
   }
@@ -126,6 +127,10 @@ export class Lifecycle {
     setOpen(node, true);
     node.cpu?.setPower(!standsBy(node));
     node.cpu?.setSpeed(cpuSpeed(node));
+  }
+
+  private announceStop(node: ClusterNode, hosts: readonly Host[]): void {
+    if (node.state === 'running') for (const { life } of hosts) life?.instance?.stopping?.();
   }
 
   private shutDown(node: ClusterNode, state: 'down' | 'stopped', detail?: typeof KILLED): void {
@@ -204,6 +209,7 @@ export class Lifecycle {
 
   /** See `Cluster.switchOff`. All `hosts` are on `node`. */
   switchOff(node: ClusterNode, hosts: readonly Host[]): void {
+    this.announceStop(node, hosts);
     for (const host of hosts) {
       host.off = true;
       host.due = false;

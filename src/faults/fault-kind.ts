@@ -30,6 +30,8 @@ export interface FaultInjection {
   healNamed(name?: string): void;
   /** Damages the data or the backups of the targeted stores. Has an effect only for a kind that declares `needsBackup`. */
   affectData?(effect: DataEffect): void;
+  /** Empties the caches on `servers`: those of the services that the target names, or else all of them. */
+  flushCaches?(): void;
 }
 
 /** @deprecated Use `FaultInjection`. */
@@ -83,6 +85,8 @@ export interface FaultKind {
   readonly endedBy?: Exclude<Cure, 'people'>;
   /** The fault is a state of the running processes, so any restart of a machine ends it there, even before its own end. */
   readonly endsWithProcess?: true;
+  /** The fault ends on a machine when a supervisor restarts its processes: see `ServiceView.restartInPlace`. */
+  readonly endedBySupervisor?: true;
   /** The fault affects each message at random. */
   readonly byChance?: true;
   /** Annotated traces show the fault's effect on a machine, or the faults that it ends, instead of the fault itself. */
@@ -97,8 +101,8 @@ export interface FaultKind {
    * other kind.
    */
   readonly obscurity?: number;
-  /** What the fault needs in order to have an effect: a process that writes to disk, or messages that may be lost. */
-  readonly needs?: 'disk' | 'datagrams';
+  /** What the fault needs in order to have an effect: a process that writes to disk, messages that may be lost, or a cache. */
+  readonly needs?: 'disk' | 'datagrams' | 'cache';
   /**
    * Whether, with these parameters, the fault changes nothing between its injection and its end; for example, a crashed
    * machine stays down. The cluster may be quiescent while such a fault is active.

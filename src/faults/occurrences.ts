@@ -5,6 +5,7 @@
 
 import type { Cure, MachineRepairs } from '../cluster/control.ts';
 import type { NodePlan } from '../cluster/topology.ts';
+import { createDistribution } from '../core/distributions/create-distribution.ts';
 import type { ParameterValues } from '../core/parameters.ts';
 import type { RandomStream } from '../core/random/random-stream.ts';
 import type { Micros } from '../core/time.ts';
@@ -167,6 +168,15 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
       entry.timers.add(timer);
     };
 
+  const restartInPlace = (entry: Entry, random: RandomStream): void => {
+    for (const node of entry.nodes) {
+      const spec = world.services.find((each) => each.restartInPlace && each.replicas().includes(node))?.restartInPlace;
+      if (spec === undefined) continue;
+      const delay = Math.max(1, Math.round(createDistribution(spec).sample(random)));
+      afterFor(entry)(delay, () => entry.nodes.includes(node) && letGo(entry, node));
+    }
+  };
+
   /** When it will be over, if that is known; a length beyond exact time is for ever. */
   const endTime = ({ kind, parameters, length }: PlannedInjection, affected: number): Micros | undefined => {
     if (!kind.lasting) return kernel.now;
@@ -222,12 +232,18 @@ export function createOccurrences(world: FaultWorld, timers: FaultTimers): Occur
         random: attempt.effects,
         after,
         healNamed: (healed) => heal(healed, entry.id),
+        flushCaches() {
+          const named = servicesNamedBy(targets);
+          const services = world.services.filter((service) => named.length === 0 || named.includes(service.name));
+          for (const service of services) for (const node of affected) service.flushCache?.(node);
+        },
         affectData(effect) {
           const { nodes } = entry;
           const description = isDefaultName(entry) ? entry.description : name;
           world.injectDataFault?.({ effect, kind: kind.name, description, nodes, services: servicesNamedBy(targets) });
         },
       });
+      if (kind.endedBySupervisor) restartInPlace(entry, attempt.effects);
       if (!kind.lasting) end(entry);
       else if (entry.until !== undefined) after(entry.until - kernel.now, () => end(entry));
       return { servers: affected };

@@ -20,6 +20,7 @@ import { delay } from './kinds/delay.ts';
 import { diskFull } from './kinds/disk-full.ts';
 import { duplicate } from './kinds/duplicate.ts';
 import { flap } from './kinds/flap.ts';
+import { flush } from './kinds/flush.ts';
 import { forge } from './kinds/forge.ts';
 import { heal } from './kinds/heal.ts';
 import { isolate } from './kinds/isolate.ts';
@@ -51,7 +52,7 @@ const builtIn: readonly FaultKind[] = [
   ...[partition, oneWayPartition, bridge, majoritiesRing, isolate],
   ...[linkLoss, duplicate, reorder, delay, bandwidth, flap, reset, tamper],
   ...[forge, replay, alter],
-  ...[deleteData, corruptData, corruptBackup],
+  ...[deleteData, corruptData, corruptBackup, flush],
   ...[outage, badRelease, rollingRestart, heal],
 ];
 

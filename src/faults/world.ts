@@ -2,6 +2,7 @@
 
 import type { ClusterControl } from '../cluster/control.ts';
 import type { DataFault } from '../cluster/data-damage.ts';
+import type { DistributionSpec } from '../core/distributions/distribution.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { NodeId } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
@@ -17,6 +18,10 @@ export interface ServiceView {
   votes?(node: NodeId): number;
   /** The node of the running leader of the highest term, if any. */
   leader(): NodeId | undefined;
+  /** The time after which a supervisor restarts the service's killed processes. Absent: it has no supervisor. */
+  readonly restartInPlace?: DistributionSpec;
+  /** Empties the service's cache on that node. Absent: it has no cache. */
+  flushCache?(node: NodeId): void;
 }
 
 export interface FaultWorld {

@@ -340,14 +340,17 @@ export const messages = {
     say('no-effect', `${kind} has no effect here: no service runs on it`, {
       expected: 'a machine that runs a service',
     }),
-  nothingToBreak: (kind: string, needs: NonNullable<FaultKind['needs']>) =>
-    say(
-      'no-effect',
-      needs === 'disk'
-        ? `${kind} has no effect here: only replicated stores write to disks`
-        : `${kind} has no effect: only datagrams are duplicated or reordered, and every service here uses streams`,
-      { expected: needs === 'disk' ? 'a machine that runs a replica' : 'transport: datagram at a service' },
-    ),
+  nothingToBreak: (kind: string, needs: NonNullable<FaultKind['needs']>) => {
+    const [reason, expected] = {
+      disk: [' here: only replicated stores write to disks', 'a machine that runs a replica'],
+      cache: [' here: the target has no cache', 'the nodes of a cache, or of a pool with a local cache'],
+      datagrams: [
+        ': only datagrams are duplicated or reordered, and every service here uses streams',
+        'transport: datagram at a service',
+      ],
+    }[needs];
+    return say('no-effect', `${kind} has no effect${reason}`, { expected });
+  },
   spreadsNowhere: (kind: string) =>
     say(
       'no-effect',

@@ -38,6 +38,8 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
   readonly isConsumed?: boolean;
   /** It keeps data on the disks of its nodes, so disk faults matter to it. */
   readonly holdsData?: boolean;
+  /** Whether its view has `flushCache`. */
+  hasCache?(spec: Spec): boolean;
   /** The bytes that it holds at the start, without copies. Absent: the scenario does not say. */
   dataBytes?(spec: Spec): number;
   /** The control plane watches its nodes, and restarts the work of a failed node on another. */

@@ -52,11 +52,22 @@ function addSchemeStore(draw: Draw, system: System, name: string, constraints: C
   const options = {
     ...drawSwitches(draw, scheme.options),
     ...draw.maybe('logKept' in scheme.options ? 0.3 : 0, () => ({ snapshotEvery: 50, logKept: 10 })),
+    ...('selfFencing' in scheme.options ? drawFailoverSteps(draw, constraints) : {}),
     hintWindow: draw.maybe('hintWindow' in scheme.options ? 0.3 : 0, () => '10s'),
   };
   const keeper = scheme.configured && draw.chance(0.35) ? keeperOf(draw, system, constraints) : undefined;
   const size = draw.pick(hasLeader ? (constraints.redundant ? [3, 3, 4] : [2, 3, 3, 4]) : [3, 4, 6]);
   return add(draw, system, name, size, { replication, options, configuration: keeper?.name }, hasLeader);
+}
+
+/** A redundant system promises planned changes that lose no write and hardly a request. */
+function drawFailoverSteps(draw: Draw, { redundant }: Constraints): Mapping {
+  if (redundant) return { forcedSwitchover: undefined };
+  return {
+    ...draw.maybe(0.3, () => ({ agreementDelay: { uniform: '0s..1s' }, shutdownDelay: '500ms', promotionDelay: '2s' })),
+    ...draw.maybe(0.3, () => ({ selfFencing: false, closedTimeout: '4s', demotionDelay: '5s', demoteAfter: '6s' })),
+    minBackups: draw.maybe(0.15, () => 1),
+  };
 }
 
 /** The store in which other services keep their configuration and their locks. A system has one at most. */
@@ -73,6 +84,7 @@ function add(draw: Draw, system: System, name: string, size: number, keys: Mappi
   const entry = {
     ...{ kind, ...placement, ...keys },
     transport: draw.maybe(0.25, () => 'datagram'),
+    restartInPlace: draw.maybe(0.1, () => ({ uniform: '1s..5s' })),
     ...draw.maybe(0.1, () => ({
       clientLibrary: draw.pick(clientLibraries.keys()),
       cpu: { request: '2ms' },

@@ -11,6 +11,7 @@ export const kill: FaultKind = {
   groups: { min: 1, max: 1 },
   lasting: true,
   endedBy: 'restart',
+  endedBySupervisor: true,
   toldByEffect: true,
   simpler: 'crash',
   inert: () => true,

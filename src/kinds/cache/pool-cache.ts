@@ -106,7 +106,16 @@ export class PoolCache {
   /** A caller or service discovery takes the servers on a node back. Other servers may have taken the writes to its keys meanwhile. */
   rejoined(node: NodeId, by: 'caller' | 'discovery'): void {
     if (by === 'caller' || this.newServers?.join(node) !== true) this.steadiness.disturb();
-    if (this.spec.rejoin === 'keep') return;
+    if (this.spec.rejoin === 'flush') this.empty(node);
+  }
+
+  /** The fault `flush`: empties the running servers on a node. */
+  flush(node: NodeId): void {
+    this.steadiness.disturb();
+    this.empty(node);
+  }
+
+  private empty(node: NodeId): void {
     for (const [server, held] of this.servers.entries()) {
       if (held === undefined || this.pool.servers[server].node !== node) continue;
       held.node.flush();

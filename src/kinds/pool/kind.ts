@@ -85,6 +85,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
   dependencies: ({ calls }) => calls,
   consumes: ({ consumes = [] }) => consumes,
   missShare,
+  hasCache: ({ cache }) => cache !== undefined,
   shields: ({ cache }, { services }) => (cache === undefined ? [] : [cache.origin, sourceOf(cache, services)]),
   label: (spec) => (cacheServiceOf(spec) === undefined ? spec.role : 'cache'),
   plannedChanges: ({ releases }) => ({ release: releases.length }),
@@ -105,7 +106,7 @@ export const poolKind: ServiceKind<PoolSpec, Pool> = {
     return {
       spec,
       groups: [pool],
-      view: pool,
+      view: Object.assign(pool, cache && { flushCache: (node: number) => cache.flush(node) }),
       start() {
         const backlog = (): number =>
           (spec.consumes ?? []).reduce((sum, source) => sum + (context.service(source).backlog?.() ?? 0), 0);

@@ -84,7 +84,7 @@ export const storeKind: ServiceKind<ReplicatedStoreSpec, ReplicatedStore> = {
     return {
       spec,
       groups: shards,
-      view: viewOfShards(spec.name, shards),
+      view: { ...viewOfShards(spec.name, shards), restartInPlace: spec.restartInPlace },
       steadyState,
       disks: disksOfShards(shards, context),
       extrapolator: storeExtrapolator(spec, shards, steadyState, { cluster, kernel, trace, system }),

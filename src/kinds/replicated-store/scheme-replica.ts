@@ -70,6 +70,7 @@ export function createSchemeReplica(
     synced: (token) => replica.synced(token),
     storageFailed: (token, error) => replica.storageFailed(token, error),
     disconnected: (peer) => replica.disconnected?.(peer),
+    stopping: () => replica.stopping?.(),
     computed: (token) => replica.computed?.(token),
     pending: () => replica.pending(),
     unanswered: () => [...unanswered],

@@ -99,6 +99,7 @@ export function createStoreReplica(
     synced: (token) => consensus.synced(token),
     storageFailed: (token, error) => consensus.storageFailed(token, error),
     disconnected: (peer) => consensus.disconnected?.(peer),
+    stopping: () => consensus.stopping?.(),
   };
 }
 

@@ -41,6 +41,8 @@ export interface ReplicatedStoreSpec {
   readonly messageCost: DistributionSpec;
   /** Requests that may wait for the CPU before more are refused. */
   readonly queueLimit: number;
+  /** The time after which a supervisor restarts a replica that the fault `kill` has ended. Absent: there is no supervisor. */
+  readonly restartInPlace?: DistributionSpec;
   /** Admin operations at given simulated times: membership changes, leadership transfers, restarts and upgrades. */
   readonly operations: readonly ServiceOperation[];
 }

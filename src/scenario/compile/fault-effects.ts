@@ -18,7 +18,9 @@ export const hasWhat = (
 ): boolean => {
   if (needs === 'datagrams')
     return services.some((service) => 'transport' in service && service.transport === 'datagram');
-  const stores = services.filter((service) => kindOf(service).holdsData);
+  const stores = services.filter((service) =>
+    needs === 'cache' ? kindOf(service).hasCache?.(service) : kindOf(service).holdsData,
+  );
   switch (target.type) {
     case 'node':
       return !isTargetEmpty(target, names, stores);

@@ -53,6 +53,15 @@ describe.each(['read-through', 'look-aside'])('a %s cache', (name) => {
     expect(metrics.warmUp).toBeLessThan(5);
   });
 
+  it('is empty after a flush, which fails no request', () => {
+    const metrics = measure(
+      system(`${mode}, coalesce: true`, { rest: 'faults: [{flush: nodes of cache, at: [2s, 12s]}]' }),
+    );
+    expect(metrics).toMatchObject({ coldStarts: 2, 'availability.requests': 1 });
+    expect(metrics.originRate * 20).toBeCloseTo(100, -0.7);
+    expect(warningsOf(system(mode, { rest: 'faults: [{flush: nodes of db, at: 2s}]' }))).not.toEqual([]);
+  });
+
   it('serves expired entries while its origin is down, for as long as it may', () => {
     const availability = (stale: string) =>
       measure(system(`${mode}, ttl: 2s, staleIfError: ${stale}`, { db: 'outages: [{at: 5s, for: 10s}]' }))[

@@ -151,6 +151,18 @@ export const raftOptions = {
     min: 0,
     swarm: [0, 20 * MILLISECOND, 500 * MILLISECOND],
   },
+  handoverOnStop: {
+    type: 'boolean',
+    doc: 'a leader that is stopped in order first tells its most advanced follower to start an election at once',
+    default: false,
+    source: 'dissertation §3.10 leaves it to the operator; etcd does it on SIGTERM',
+  },
+  leaderWaitsForDisk: {
+    type: 'boolean',
+    doc: 'the leader commits only entries that are on its own disk, as in Consul and etcd. false: a majority of followers is enough',
+    default: false,
+    source: 'dissertation §10.2.1',
+  },
   ...leaderPreferenceOptions,
 } satisfies Parameters;
 
@@ -178,6 +190,8 @@ export interface RaftOptions extends PreferenceOptions {
   /** The votes of the initial voters, in order. Any further voter has one vote. */
   readonly votes: readonly number[];
   readonly transferTimeout: Micros;
+  readonly handoverOnStop: boolean;
+  readonly leaderWaitsForDisk: boolean;
   readonly leaderPreferenceDelay: Micros;
 }
 
@@ -206,6 +220,8 @@ export function readOptions(values: ParameterValues): RaftOptions {
     maxUncommittedBytes: value('maxUncommittedBytes'),
     votes: readNumbers(value('votes')),
     transferTimeout: transferTimeout > 0 ? transferTimeout : electionTimeout.min,
+    handoverOnStop: value('handoverOnStop'),
+    leaderWaitsForDisk: value('leaderWaitsForDisk'),
     leaderPreference: value('leaderPreference'),
     leaderPreferenceDelay: value('leaderPreferenceDelay'),
     leaderPreferenceGain: value('leaderPreferenceGain'),

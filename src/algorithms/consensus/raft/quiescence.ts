@@ -33,6 +33,7 @@ export function quiescenceOf(raft: Raft, alive: (process: ProcessId) => boolean)
     // come at once.
     toleratedSilence: options.electionTimeout.min - options.electionTick,
     readsAppend: options.readMode === 'log',
+    ...(options.leaderWaitsForDisk ? { order: 'leader-first' } : {}),
   };
 }
 

@@ -49,7 +49,7 @@ import { becomeFollower, halt } from './roles.ts';
 import { handleInstallResponse } from './send-snapshot.ts';
 import { abandonInstall, abandonSnapshot, finishInstall, finishSnapshot, handleInstallSnapshot } from './snapshot.ts';
 import { createState, type Leadership, type Raft } from './state.ts';
-import { abortTransfer, continueTransfer, onPreferenceTimer, startTransfer } from './transfer.ts';
+import { abortTransfer, continueTransfer, handOverBeforeStop, onPreferenceTimer, startTransfer } from './transfer.ts';
 
 export const raft: ConsensusProtocol = {
   name: 'raft',
@@ -87,6 +87,7 @@ function createReplica(
     synced: (token) => run(self, synced, token),
     storageFailed: (token, error) => run(self, storageFailed, token, error),
     disconnected: (peer) => run(self, disconnected, peer),
+    stopping: () => run(self, handOverBeforeStop, undefined),
     propose: (command) => run(self, propose, command) ?? REFUSED,
     read: (token) => run(self, startRead, token),
     changeMembership: (change) => run(self, changeMembership, change) ?? REFUSED,

@@ -185,7 +185,8 @@ function backOff(raft: Raft, peer: Progress, answer: AppendResponse): void {
  */
 export function advanceCommit(raft: Raft, leadership: Leadership): void {
   const { state } = raft;
-  const index = quorumValue(leadership.electorate, matchOf);
+  const stored = quorumValue(leadership.electorate, matchOf);
+  const index = raft.options.leaderWaitsForDisk ? Math.min(stored, state.stableIndex) : stored;
   if (index > state.commitIndex && termAt(state.log, index) === state.term) state.commitIndex = index;
 }
 

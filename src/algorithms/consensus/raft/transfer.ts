@@ -53,6 +53,22 @@ export function handOver(raft: Raft, leadership: Leadership): void {
   if (heir !== undefined) sendTimeoutNow(raft, leadership, heir.id);
 }
 
+/**
+ * A simulated stop takes no time, so the leader cannot wait for its successor to catch up. It chooses the most advanced voter.
+ * On a stream, the entries that are in flight arrive before the TimeoutNow.
+ */
+export function handOverBeforeStop(raft: Raft): void {
+  const { state, environment, options } = raft;
+  const { leadership } = state;
+  if (!options.handoverOnStop || leadership === undefined || leadership.transfer?.sent === true) return;
+  const [heir] = leadership.electorate.incoming
+    .filter(({ id, mode }) => id !== environment.self && mode === 'replicate')
+    .sort((a, b) => b.match - a.match || b.ackedRoundAt - a.ackedRoundAt);
+  if (heir === undefined) return;
+  replicateTo(raft, heir);
+  sendTimeoutNow(raft, leadership, heir.id);
+}
+
 export function abortTransfer(raft: Raft, leadership: Leadership): void {
   const { transfer } = leadership;
   if (transfer === undefined) return;

@@ -160,6 +160,7 @@ export function withMixedVersions(own: ConsensusProtocol, lineage: Lineage, firs
         synced: (token) => consensus.synced(token),
         storageFailed: (token, error) => consensus.storageFailed(token, error),
         disconnected: (peer) => consensus.disconnected?.(peer),
+        stopping: () => consensus.stopping?.(),
         computed: (token) => consensus.computed?.(token),
         propose: (command) => consensus.propose(command),
         read: (token) => consensus.read(token),

@@ -28,6 +28,8 @@ export interface MemberLease {
 export type ConfigurationMessage =
   /** `lease`: the sender wants one. `incarnation` is the sender's. */
   | { readonly kind: 'configuration/get'; readonly lease?: MemberLease; readonly incarnation?: number }
+  /** The leader of that term is stopping in order, and gives its lease up. */
+  | { readonly kind: 'configuration/release'; readonly term: number }
   /** Takes effect if its epoch is the next one, once the leases of the members that it removes have expired. */
   | { readonly kind: 'configuration/propose'; readonly configuration: StoreConfiguration }
   /**
@@ -113,6 +115,9 @@ export function createConfigurationService(
       if (message.kind === 'configuration/get') {
         incarnations.set(from, message.incarnation ?? 0);
         get(from, message.lease);
+      } else if (message.kind === 'configuration/release') {
+        if (message.term === state.configuration.term) state.leases.delete(from);
+        decide();
       } else if (message.kind === 'configuration/propose') {
         const { configuration } = message;
         const isNext = configuration.epoch === state.configuration.epoch + 1;

@@ -1,4 +1,5 @@
 /** The messages, options and callbacks of a replica group. `group.ts` describes the protocol. */
+import type { DistributionSpec } from '../../../core/distributions/distribution.ts';
 import type { Micros } from '../../../core/time.ts';
 import type { LogPosition } from '../../consensus/consensus.ts';
 import type { ProcessId } from '../../environment.ts';
@@ -21,10 +22,17 @@ export type GroupMessage =
   | { readonly kind: 'group/join'; readonly epoch: number; readonly position: LogPosition; readonly life: number }
   /** An operator wants the sender to become the leader. */
   | { readonly kind: 'group/hand-over'; readonly epoch: number }
+  /** The leader of that term is stopping in order, and will not act in it again. */
+  | { readonly kind: 'group/resign'; readonly term: number }
   /** An operator wants the sender to leave. From the first member: it has lost its disk. */
   | { readonly kind: 'group/leave'; readonly epoch: number };
 
 export type GroupMessageOf<Kind extends GroupMessage['kind']> = Extract<GroupMessage, { kind: Kind }>;
+
+/** See `role-change.ts`, and the options of these names in `../primary-backup/options.ts`. */
+export type RoleChangeDelays = Readonly<
+  Record<'agreementDelay' | 'shutdownDelay' | 'promotionDelay' | 'demotionDelay', DistributionSpec>
+>;
 
 export interface GroupOptions {
   readonly heartbeatInterval: Micros;
@@ -36,6 +44,16 @@ export interface GroupOptions {
   readonly memberLeases: boolean;
   /** False: the leader acts only while it holds a member lease, as a primary of Patroni does. Default: true. */
   readonly failsafeMode?: boolean;
+  /** The part of a member lease that its holder uses. Default, or 0: 45 % of `failureTimeout`. */
+  readonly demoteAfter?: Micros;
+  /** False: the leader acts without a lease from its followers. Default: true. */
+  readonly selfFencing?: boolean;
+  /** Replaces `failureTimeout` once the connection to the leader has been closed. Default, or 0: it does not. */
+  readonly closedTimeout?: Micros;
+  /** A transfer deposes the leader without asking it. Default: false. */
+  readonly forcedSwitchover?: boolean;
+  /** Default: none. */
+  readonly delays?: RoleChangeDelays;
 }
 
 /** The callbacks that a replication scheme gives to its group. */
@@ -73,6 +91,8 @@ export interface Member {
   hasEverything(process: ProcessId): boolean;
   /** Called on the leader: whether `members`, leader first, hold enough copies to go on without the others. Default: true. */
   canShrinkTo?(members: readonly ProcessId[]): boolean;
+  /** Whether a commit waits for every member. Default: true. */
+  waitsForEach?(): boolean;
   /** Whether the second member may lack an acknowledged update that a later member has. Default: false. */
   backupsMayDiffer?(): boolean;
 }

@@ -8,6 +8,7 @@ export function follow(group: GroupView): void {
   const { state, options } = group;
   const silent = group.leaderSilence() >= options.failureTimeout;
   if (silent && (options.automatic || state.wantsToLead)) failOver(group);
+  else if (state.wantsToLead && options.forcedSwitchover) group.propose([group.self, ...otherFollowers(group)]);
   else if (state.wantsToLead) group.send(group.first()!, { kind: 'group/hand-over', epoch: group.epoch() });
   else if (state.leaves) group.send(group.first()!, { kind: 'group/leave', epoch: group.epoch() });
 }
@@ -18,6 +19,7 @@ export function acknowledgeBeacon(group: GroupView, from: ProcessId, beacon: Gro
   const { configuration, sentAt, committed } = beacon;
   if (!group.obeys(from, configuration.term)) return;
   state.beaconAt = group.environment.now();
+  state.leaderClosed = false;
   state.grantedUntil = state.beaconAt + group.options.failureTimeout;
   state.positions = undefined;
   state.inquirers.clear();

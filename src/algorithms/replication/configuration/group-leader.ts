@@ -13,7 +13,9 @@ export function lead(group: GroupView): void {
   for (const peer of peers) {
     group.send(peer, { kind: 'group/beacon', configuration, sentAt, committed: member.committed() });
   }
-  const timeout = EVICTION_SHARE * group.options.failureTimeout;
+  // A leader that needs no lease and no acknowledgements gives its followers the time to replace it first.
+  const isPatient = group.needsNoLease() && member.waitsForEach?.() === false;
+  const timeout = (isPatient ? 2 : EVICTION_SHARE) * group.options.failureTimeout;
   const watchedSince = (peer: ProcessId): Micros => Math.max(state.firstSince, state.watchedSince.get(peer) ?? 0);
   const dropped = peers.filter(
     (peer) => state.leavers.has(peer) || Math.min(group.silence(peer), sentAt - watchedSince(peer)) > timeout,
@@ -65,4 +67,13 @@ export function completeTransfer(group: GroupView): void {
   state.passiveUpTo = group.epoch();
   state.transferUntil = group.environment.now() + group.options.heartbeatInterval;
   group.propose([transferee, ...group.membersBut(transferee)]);
+}
+
+/** Before an orderly stop, the leader gives up its leases. The followers then start a failover at once. */
+export function resign(group: GroupView): void {
+  if (!group.holdsLease()) return;
+  const term = group.term();
+  if (group.options.memberLeases)
+    group.send(group.addresses.configurationService, { kind: 'configuration/release', term });
+  for (const peer of group.membersBut(group.self)) group.send(peer, { kind: 'group/resign', term });
 }

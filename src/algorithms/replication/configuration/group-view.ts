@@ -12,11 +12,16 @@ export const LEASE_SHARE = 0.9;
 /** The share of the failure timeout after which the leader drops a silent member, before that member costs it its lease. */
 export const EVICTION_SHARE = 0.5;
 
+const AT_ONCE = { kind: 'constant', value: 0 } as const;
+const NO_DELAYS = { agreementDelay: AT_ONCE, shutdownDelay: AT_ONCE, promotionDelay: AT_ONCE, demotionDelay: AT_ONCE };
+
 /** Plain data, lost at a restart. Times are on this replica's monotonic clock. */
 export interface GroupState {
   /** Distinguishes this start of the replica from earlier ones. */
   readonly incarnation: number;
   configuration: StoreConfiguration;
+  /** A later configuration that changes this replica's role, and when the replica adopts it: see `role-change.ts`. */
+  deferred: { readonly configuration: StoreConfiguration; readonly until: Micros } | undefined;
   /** The configuration service has replied to this incarnation. */
   informed: boolean;
   /** The disk was empty at the start. Reset by the first reply of the configuration service. */
@@ -49,8 +54,10 @@ export interface GroupState {
   /** Until then, both sides of a leadership transfer hold client requests back. */
   transferUntil: Micros;
 
-  /** On a follower: when the last beacon or configuration arrived. */
+  /** On a follower: when the last beacon or configuration arrived, shifted where the timeout is longer or shorter than usual. */
   beaconAt: Micros;
+  /** The connection to the leader has been closed since then. */
+  leaderClosed: boolean;
   /** Members that asked for this replica's log position while it still heard the leader. */
   readonly inquirers: Set<ProcessId>;
   /** This replica no longer obeys the leader of this epoch or of an earlier one. */
@@ -66,6 +73,7 @@ export interface GroupState {
 const initialState = (incarnation: number): GroupState => ({
   incarnation,
   configuration: NO_CONFIGURATION,
+  deferred: undefined,
   informed: false,
   startedBlank: false,
   lostDisk: false,
@@ -82,6 +90,7 @@ const initialState = (incarnation: number): GroupState => ({
   transferee: undefined,
   transferUntil: 0,
   beaconAt: 0,
+  leaderClosed: false,
   inquirers: new Set(),
   abandonedEpoch: 0,
   positions: undefined,
@@ -109,7 +118,11 @@ export class GroupView {
     this.environment = environment;
     this.self = environment.self;
     this.addresses = addresses;
-    this.options = { heartbeatInterval, failureTimeout, automatic, failsafeMode, memberLeases };
+    const { demoteAfter = 0, selfFencing = true, closedTimeout = 0, forcedSwitchover = false } = options;
+    this.options = {
+      ...{ heartbeatInterval, failureTimeout, automatic, failsafeMode, memberLeases },
+      ...{ demoteAfter, selfFencing, closedTimeout, forcedSwitchover, delays: options.delays ?? NO_DELAYS },
+    };
     this.member = member;
     this.state = initialState(firstId(environment));
   }
@@ -152,12 +165,23 @@ export class GroupView {
     return this.isFirst() && !this.state.lostDisk && this.epoch() > this.state.passiveUpTo;
   }
 
-  /** Whether this replica leads, and no other replica can have taken over yet. */
+  /** Whether this replica leads, and has the leases that its options require. With `selfFencing`, no other can have taken over yet. */
   holdsLease(): boolean {
-    const { failsafeMode, failureTimeout } = this.options;
+    const { failsafeMode, selfFencing } = this.options;
+    return this.leads() && (failsafeMode || this.holdsMemberLease()) && (!selfFencing || this.isLeasedByFollowers());
+  }
+
+  /**
+   * Whether a leader acts without any lease, as a Redis primary does. The configuration service then stands for monitors that run
+   * beside the followers, so a leader that is cut off from its followers hears nothing of its replacement.
+   */
+  needsNoLease(): boolean {
+    return !this.options.selfFencing && this.options.failsafeMode;
+  }
+
+  private isLeasedByFollowers(): boolean {
+    const { failureTimeout } = this.options;
     return (
-      this.leads() &&
-      (failsafeMode || this.holdsMemberLease()) &&
       this.environment.now() >= this.state.grantedUntil &&
       this.others().every((other) => this.silence(other) < LEASE_SHARE * failureTimeout)
     );

@@ -8,6 +8,8 @@
  * because each needs the next epoch. A restarted leader therefore does not act in the configuration that it finds: a proposal of
  * its previous incarnation may still be in flight.
  *
+ * A promotion or a demotion can take time (`role-change.ts`).
+ *
  * In schemes where followers answer clients too, each member also holds a *member lease* (`member-lease.ts`).
  *
  * A new store has no members. The replicas register with the first replica of the scenario, and all become members at once. Later, a
@@ -23,6 +25,7 @@ import { acknowledgeBeacon, follow, handleInquiry, handlePosition } from './grou
 import { beginTransfer, completeTransfer, handleHeard, lead, noteOutdatedReply } from './group-leader.ts';
 import { EVICTION_SHARE, type GroupAddresses, GroupView } from './group-view.ts';
 import { extendMemberLease, fetchConfiguration, isRenewalDue, renewalsOf } from './member-lease.ts';
+import { defers, longestPromotion } from './role-change.ts';
 import { RoleReporter } from './role-reporter.ts';
 
 /** Adds the event handlers and the scheme's commands to the queries of `GroupView`. */
@@ -51,15 +54,21 @@ export class ReplicaGroup extends GroupView {
 
   /** Performs the periodic duty of this replica's role. */
   act(): void {
-    if (!this.state.informed) return;
+    if (!this.state.informed || this.isBeingPromoted()) return;
     if (this.state.lostDisk) this.leaveBlank();
     else if (this.isFirst()) lead(this);
     else if (this.isMember()) follow(this);
     else this.join();
   }
 
+  private isBeingPromoted(): boolean {
+    return this.state.deferred !== undefined && !this.isFirst();
+  }
+
   timeout(): void {
-    this.environment.setTimer(this.timer, this.nextDelay());
+    const { deferred } = this.state;
+    if (deferred !== undefined) this.adopt(deferred.configuration, false, this.self);
+    this.setTimer(this.nextDelay());
     this.reporter.reportLease();
     // A replica that does not hear from the others may have missed a configuration.
     // Without automatic failover, a follower does not withdraw from a silent leader.
@@ -68,6 +77,22 @@ export class ReplicaGroup extends GroupView {
       !this.isMember() || (this.isFirst() ? !this.holdsLease() : this.hasWithdrawn() || waitsForOperator);
     if (isRenewalDue(this) || !this.state.informed || isOutOfTouch) fetchConfiguration(this);
     this.act();
+  }
+
+  /** The timer fires earlier if a deferred configuration is due. */
+  private setTimer(delay: Micros): void {
+    const due = (this.state.deferred?.until ?? Number.POSITIVE_INFINITY) - this.environment.now();
+    this.environment.setTimer(this.timer, Math.max(0, Math.min(delay, due)));
+  }
+
+  /** With `closedTimeout`, a follower gives up sooner on a leader whose connection has been closed. */
+  disconnected(peer: ProcessId): void {
+    const { state } = this;
+    const { closedTimeout, failureTimeout } = this.options;
+    if (closedTimeout === 0 || peer !== this.first() || state.leaderClosed) return;
+    state.leaderClosed = true;
+    state.beaconAt -= failureTimeout - closedTimeout;
+    this.setTimer(Math.min(this.nextDelay(), failureTimeout - this.leaderSilence()));
   }
 
   private nextDelay(): Micros {
@@ -84,7 +109,7 @@ export class ReplicaGroup extends GroupView {
   /** A follower's timer may be set for a whole failure timeout. Its other duties recur every heartbeat interval. */
   private shortenTimer(): void {
     // With member leases the timer runs at that interval anyway, and setting it again would postpone the renewal.
-    if (!this.options.memberLeases) this.environment.setTimer(this.timer, this.options.heartbeatInterval);
+    if (!this.options.memberLeases) this.setTimer(this.options.heartbeatInterval);
   }
 
   /** Returns whether the message belongs to the group protocol. */
@@ -112,6 +137,9 @@ export class ReplicaGroup extends GroupView {
       case 'group/hand-over':
         if (this.isFirst() && message.epoch === this.epoch()) beginTransfer(this, from);
         return true;
+      case 'group/resign':
+        if (this.obeys(from, message.term)) this.handleResignation();
+        return true;
       case 'group/leave':
         if (message.epoch !== this.epoch()) return true;
         if (this.isFirst()) this.state.leavers.add(from);
@@ -120,6 +148,12 @@ export class ReplicaGroup extends GroupView {
       default:
         return false;
     }
+  }
+
+  private handleResignation(): void {
+    this.state.beaconAt = this.environment.now() - this.options.failureTimeout;
+    this.state.grantedUntil = 0;
+    this.timeout();
   }
 
   // New configurations
@@ -134,7 +168,7 @@ export class ReplicaGroup extends GroupView {
     state.informed = true;
     if (isFirstReply) state.passiveUpTo = configuration.epoch;
     if (lease !== undefined) extendMemberLease(this, lease.from, lease.lasts);
-    this.adopt(configuration, state.startedBlank);
+    this.adopt(configuration, state.startedBlank, from);
     noteOutdatedReply(this, from);
     state.startedBlank = false;
     this.reporter.reportLease();
@@ -145,19 +179,28 @@ export class ReplicaGroup extends GroupView {
     if (beacon.configuration.epoch < this.epoch()) {
       this.send(from, { kind: 'configuration/is', configuration: this.state.configuration });
     } else if (this.state.informed) {
-      this.adopt(beacon.configuration, false);
+      this.adopt(beacon.configuration, false, from);
       acknowledgeBeacon(this, from, beacon);
     }
   }
 
-  private adopt(configuration: StoreConfiguration, blank: boolean): void {
+  private adopt(configuration: StoreConfiguration, blank: boolean, from: ProcessId): void {
     const { state, self } = this;
     const before = state.configuration;
     if (configuration.epoch <= before.epoch) return;
+    const wasDeferred = state.deferred !== undefined;
+    if (defers(this, configuration, from)) {
+      if (!wasDeferred && state.deferred !== undefined) this.setTimer(this.nextDelay());
+      return;
+    }
     const now = this.environment.now();
     state.configuration = configuration;
     this.forgetPreviousEpoch();
     state.beaconAt = now;
+    state.leaderClosed = false;
+    if (before.epoch > 0 && this.isMember() && this.first() !== before.members[0]) {
+      state.beaconAt += longestPromotion(this.options.delays);
+    }
     for (const each of configuration.members) {
       if (!before.members.includes(each)) state.watchedSince.set(each, now);
     }
@@ -291,10 +334,11 @@ export class ReplicaGroup extends GroupView {
 
   /** Defined while this replica exchanges nothing but beacons, their acknowledgements and lease renewals. */
   quiescence(alive: (process: ProcessId) => boolean): Quiescence | undefined {
-    const { informed, invited, transferee, wantsToLead, leaves, leavers, positions, inquirers } = this.state;
+    const { informed, invited, transferee, wantsToLead, leaves, leavers, positions, inquirers, deferred } = this.state;
     const { heartbeatInterval, failureTimeout, memberLeases } = this.options;
     const isChanging = invited.size > 0 || transferee !== undefined || wantsToLead || leaves || leavers.size > 0;
-    const isFailingOver = positions !== undefined || inquirers.size > 0 || this.hasWithdrawn();
+    const isFailingOver =
+      positions !== undefined || inquirers.size > 0 || this.hasWithdrawn() || deferred !== undefined;
     // A member that is down is about to be removed.
     if (!this.members().every(alive) || (memberLeases && !this.holdsMemberLease())) return undefined;
     if (!informed || !this.isMember() || isChanging || isFailingOver) return undefined;

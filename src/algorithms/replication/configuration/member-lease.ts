@@ -7,12 +7,15 @@ const RENEWAL_SHARE = 0.25;
 
 const shareOf = (share: number, duration: Micros): Micros => Math.floor(share * duration);
 
+/** The part of a lease that its holder uses. */
+const usedTime = ({ demoteAfter, failureTimeout }: GroupView['options']): Micros =>
+  demoteAfter || shareOf(LEASE_SHARE * EVICTION_SHARE, failureTimeout);
+
 /** Asks the configuration service for the current configuration and, if the scheme needs one, for a lease. */
 export function fetchConfiguration(group: GroupView): void {
-  const { memberLeases, failureTimeout } = group.options;
-  const lease = memberLeases
-    ? { from: group.environment.now(), lasts: shareOf(EVICTION_SHARE, failureTimeout) }
-    : undefined;
+  const { memberLeases, failureTimeout, demoteAfter } = group.options;
+  const lasts = Math.ceil(demoteAfter / LEASE_SHARE) || shareOf(EVICTION_SHARE, failureTimeout);
+  const lease = memberLeases ? { from: group.environment.now(), lasts } : undefined;
   const { incarnation } = group.environment;
   group.send(group.addresses.configurationService, { kind: 'configuration/get', lease, incarnation });
 }
@@ -24,13 +27,13 @@ export function extendMemberLease({ state }: GroupView, requestedAt: Micros, dur
 
 /** Renewal begins when a quarter of the lease has passed, which leaves time for two more attempts. */
 export function isRenewalDue({ state, options, environment }: GroupView): boolean {
-  const duration = shareOf(LEASE_SHARE * EVICTION_SHARE, options.failureTimeout);
+  const duration = usedTime(options);
   return options.memberLeases && state.memberLeaseUntil - environment.now() < (1 - RENEWAL_SHARE) * duration;
 }
 
 /** A lease is renewed at the first heartbeat at which that is due. */
 export function renewalsOf({ options }: GroupView): NonNullable<Quiescence['lease']> {
-  const { failureTimeout, heartbeatInterval } = options;
-  const lasts = shareOf(LEASE_SHARE * EVICTION_SHARE, failureTimeout);
+  const { heartbeatInterval } = options;
+  const lasts = usedTime(options);
   return { interval: (1 + Math.floor((RENEWAL_SHARE * lasts) / heartbeatInterval)) * heartbeatInterval, lasts };
 }

@@ -2,9 +2,18 @@
 import type { OptionConflict, Parameters, ParameterValues } from '../../../core/parameters.ts';
 import { type Micros, SECOND } from '../../../core/time.ts';
 import { type CommonOptions, checkGroupOptions, groupOptions, logOptions } from '../common-options.ts';
+import type { RoleChangeDelays } from '../configuration/group-contract.ts';
 
 export const ACKNOWLEDGEMENTS = ['synchronous', 'semi-synchronous', 'asynchronous'] as const;
 export type Acknowledgement = (typeof ACKNOWLEDGEMENTS)[number];
+
+const step = (doc: string) =>
+  ({
+    type: 'random-duration',
+    doc,
+    default: { kind: 'constant', value: 0 },
+    source: 'PacificA has no such step',
+  }) as const;
 
 export const primaryBackupOptions = {
   acknowledge: {
@@ -47,16 +56,74 @@ export const primaryBackupOptions = {
     source: 'PacificA §2.4; Patroni: failsafe_mode, which is off unless it is set',
     swarm: [true, true, false],
   },
+  demoteAfter: {
+    type: 'duration',
+    doc: 'with failsafeMode: false, the primary demotes itself this long after it last renewed its lease; 0 for 45 % of failureTimeout',
+    default: 0,
+    source: 'Patroni: loop_wait + retry_timeout',
+    min: 0,
+  },
+  selfFencing: {
+    type: 'boolean',
+    doc: 'the primary serves only while its backups acknowledge its heartbeats. false: it keeps serving while it is cut off from them, as Redis does. Its reads can then be stale, and the writes that it acknowledges alone are lost in a failover',
+    default: true,
+    source: 'PacificA §2.4',
+  },
+  minBackups: {
+    type: 'integer',
+    doc: 'the primary refuses writes unless this many backups have acknowledged a heartbeat within maxLag',
+    default: 0,
+    source: 'Redis 7: min-replicas-to-write',
+    min: 0,
+    max: 100,
+  },
+  maxLag: {
+    type: 'duration',
+    doc: 'see minBackups',
+    default: 10 * SECOND,
+    source: 'Redis 7: min-replicas-max-lag',
+    min: 1,
+  },
+  closedTimeout: {
+    type: 'duration',
+    doc: 'with selfFencing: false, the silence after which a primary is replaced if its connections have been closed, as after a kill; 0 for failureTimeout',
+    default: 0,
+    source: 'PacificA §2.4 has one timeout',
+    min: 0,
+  },
+  agreementDelay: step('a failover: the time from its detection until the monitors have agreed on a successor'),
+  shutdownDelay: step('a switchover: the time that the old primary needs to shut down, in which no replica serves'),
+  promotionDelay: step('both: the time until the successor has been promoted and clients can find it'),
+  demotionDelay: step('how long a replaced primary keeps acting after it is in contact again'),
+  forcedSwitchover: {
+    type: 'boolean',
+    doc: 'transfer-leadership promotes its target without stopping the primary first, as SENTINEL FAILOVER does; acknowledged writes can be lost',
+    default: false,
+    source: 'PacificA §2.3',
+  },
+  handoverOnStop: {
+    type: 'boolean',
+    doc: 'a primary that is stopped in order gives up its leases, so that the failover starts at once',
+    default: false,
+    source: 'PacificA has no handover; Patroni removes its leader key',
+  },
   ...groupOptions,
   ...logOptions,
 } as const satisfies Parameters;
 
-export interface PrimaryBackupOptions extends CommonOptions {
+export interface PrimaryBackupOptions extends CommonOptions, RoleChangeDelays {
   readonly acknowledge: Acknowledgement;
   readonly replicas: number;
   readonly timeout: Micros;
   readonly reads: 'primary' | 'any';
   readonly failsafeMode: boolean;
+  readonly demoteAfter: Micros;
+  readonly selfFencing: boolean;
+  readonly minBackups: number;
+  readonly maxLag: Micros;
+  readonly closedTimeout: Micros;
+  readonly forcedSwitchover: boolean;
+  readonly handoverOnStop: boolean;
 }
 
 export const readOptions = (values: ParameterValues): PrimaryBackupOptions => values as unknown as PrimaryBackupOptions;
@@ -70,5 +137,35 @@ export function checkOptions(values: ParameterValues, replicas?: number): Option
       expected: `at most ${replicas - 1}`,
     };
   }
-  return checkGroupOptions(values);
+  return checkGroupOptions(values) ?? checkFencing(readOptions(values), replicas);
+}
+
+function checkFencing(options: PrimaryBackupOptions, replicas: number | undefined): OptionConflict | undefined {
+  const { minBackups, maxLag, demoteAfter, closedTimeout, heartbeatInterval, failureTimeout } = options;
+  if (replicas !== undefined && minBackups >= replicas) {
+    const message = `writes would need ${minBackups} of ${replicas - 1} backups`;
+    return { option: 'minBackups', message, expected: `at most ${replicas - 1}` };
+  }
+  const timeouts = { maxLag: minBackups > 0 ? maxLag : 0, demoteAfter, closedTimeout };
+  for (const [option, timeout] of Object.entries(timeouts)) {
+    if (timeout > 0 && (timeout < heartbeatInterval || (timeout === heartbeatInterval && option !== 'closedTimeout'))) {
+      return {
+        option,
+        message: `${option} would pass between two heartbeats`,
+        expected: 'more than heartbeatInterval',
+      };
+    }
+  }
+  if (closedTimeout > failureTimeout) {
+    return {
+      option: 'closedTimeout',
+      message: 'closedTimeout can only shorten failureTimeout',
+      expected: 'at most failureTimeout',
+    };
+  }
+  if (closedTimeout > 0 && options.selfFencing) {
+    const message = 'a primary that fences itself cannot be replaced before its lease has ended';
+    return { option: 'closedTimeout', message, expected: '0s, or selfFencing: false' };
+  }
+  return undefined;
 }

@@ -14,6 +14,7 @@ import type { StoreConfiguration } from '../configuration/configuration.ts';
 import { ReplicaGroup } from '../configuration/group.ts';
 import type { Member } from '../configuration/group-contract.ts';
 import { groupGuarantees } from '../configuration/group-guarantees.ts';
+import { resign } from '../configuration/group-leader.ts';
 import { statusOf } from '../configuration/role-reporter.ts';
 import { LocalStore } from '../local-store.ts';
 import type { Clients, ReplicationConfig, ReplicationScheme, SchemeReplica } from '../replication.ts';
@@ -33,15 +34,17 @@ export const primaryBackup: ReplicationScheme = {
   options: primaryBackupOptions,
   check: checkOptions,
   guarantees(values) {
-    const { acknowledge, replicas, timeout, reads } = readOptions(values);
-    const durable = acknowledge === 'synchronous' || (acknowledge === 'semi-synchronous' && timeout === 0);
+    const { acknowledge, replicas, timeout, reads, selfFencing, forcedSwitchover } = readOptions(values);
+    const waits = acknowledge === 'synchronous' || (acknowledge === 'semi-synchronous' && timeout === 0);
+    const durable = waits && !forcedSwitchover;
+    const hasLeasedReads = reads === 'primary' && selfFencing && !forcedSwitchover;
     const copies = acknowledge === 'semi-synchronous' ? 1 + replicas : 1;
     const promised = {
-      linearizable: durable && reads === 'primary',
+      linearizable: durable && hasLeasedReads,
       durable,
       convergent: true,
       versionsAhead: 0,
-      leasedReads: reads === 'primary' ? ('leader' as const) : undefined,
+      leasedReads: hasLeasedReads ? ('leader' as const) : undefined,
       acknowledgement: { copies, timeout: timeout === 0 ? Number.POSITIVE_INFINITY : timeout },
       commitsWithin: acknowledge === 'semi-synchronous' && timeout > 0 ? timeout : undefined,
       answers: 'all' as const,
@@ -56,10 +59,13 @@ export const primaryBackup: ReplicationScheme = {
   entryPoints: (values) => (readOptions(values).reads === 'any' ? 'any-read' : 'one'),
   configured: true,
   membersNeeded(values, members) {
-    const { acknowledge, replicas, timeout } = readOptions(values);
-    if (acknowledge !== 'semi-synchronous') return { toServe: 1, toFailOver: 1 };
+    const { acknowledge, replicas, timeout, minBackups } = readOptions(values);
+    if (acknowledge !== 'semi-synchronous') return { toServe: 1 + minBackups, toFailOver: 1 };
     // A failover must hear from one of the backups that each acknowledgement waited for: see `latestOf`.
-    return { toServe: timeout === 0 ? 1 + replicas : 1, toFailOver: Math.max(1, members - replicas) };
+    return {
+      toServe: 1 + Math.max(minBackups, timeout === 0 ? replicas : 0),
+      toFailOver: Math.max(1, members - replicas),
+    };
   },
   create: createPrimaryBackup,
 };
@@ -80,6 +86,10 @@ function createPrimaryBackup(
     timeout: (timer) => replica.timeout(timer),
     synced: (token) => replica.synced(token),
     storageFailed: (_, error) => store.fail(error),
+    disconnected: (peer) => group.disconnected(peer),
+    stopping() {
+      if (readOptions(config.options).handoverOnStop) resign(group);
+    },
     pending: () => primary.pending(),
     takeOver: () => group.takeOver(),
     leave: () => group.leave(),
@@ -111,7 +121,12 @@ class PrimaryBackupReplica {
 
   constructor(environment: Environment<Message, unknown>, clients: Clients, config: ReplicationConfig) {
     const options = readOptions(config.options);
-    const groupOptions = { ...options, automatic: options.failover === 'automatic', memberLeases: false };
+    const groupOptions = {
+      ...options,
+      automatic: options.failover === 'automatic',
+      memberLeases: false,
+      delays: options,
+    };
     this.options = options;
     this.store = new LocalStore(environment, config);
     this.group = new ReplicaGroup(environment, config, groupOptions, TIMER.group, this.groupCallbacks());
@@ -134,6 +149,7 @@ class PrimaryBackupReplica {
       joinRequested: (process, position) => this.primary.beginCatchUp(process, position),
       successors: (positions, preferred) => latestOf(positions, preferred, this.group.members().length - 1, options),
       hasEverything: (process) => this.primary.canHandOverTo(process),
+      waitsForEach: () => options.acknowledge === 'synchronous',
       backupsMayDiffer: () => this.backupsMayDiffer(),
       canShrinkTo: ([, ...backups]) => this.primary.isSafeWith(backups),
     };
@@ -212,7 +228,10 @@ class PrimaryBackupReplica {
     const isShipped = [...primary.shipments.values()].every(
       ({ durable, copy }) => durable === index && copy === undefined,
     );
-    const quiescence = isShipped ? group.quiescence(alive) : undefined;
+    let quiescence = isShipped && !primary.lacksBackups() ? group.quiescence(alive) : undefined;
+    if (quiescence !== undefined && options.minBackups > 0) {
+      quiescence = { ...quiescence, toleratedSilence: Math.min(quiescence.toleratedSilence, options.maxLag) };
+    }
     return quiescence && options.acknowledge === 'semi-synchronous'
       ? { ...quiescence, order: 'leader-first' }
       : quiescence;

@@ -93,6 +93,10 @@ export class Primary {
       else this.answerRead(request);
     } else if (group.state.transferee !== undefined) {
       this.held.push(request);
+    } else if (this.lacksBackups()) {
+      // A new primary has yet to hear from its backups.
+      if (group.isInTransfer()) this.held.push(request);
+      else this.refuse(request, 'not-leader');
     } else {
       const index = store.log.last.index + 1;
       this.writes.set(index, request);
@@ -100,6 +104,14 @@ export class Primary {
       store.log.flush();
       this.shipAll();
     }
+  }
+
+  /** Whether this is a primary that `minBackups` keeps from taking writes. */
+  lacksBackups(): boolean {
+    const { group } = this;
+    const { minBackups, maxLag } = this.options;
+    if (minBackups === 0 || !group.isFirst()) return false;
+    return group.others().filter((peer) => group.silence(peer) <= maxLag).length < minBackups;
   }
 
   private answerRead(request: ClientRequest): void {

@@ -236,6 +236,7 @@ export const compileStore = (
     requestCost: draft.cpu.request,
     messageCost: draft.cpu.message,
     queueLimit: draft.queueLimit,
+    ...(draft.restartInPlace === undefined ? {} : { restartInPlace: draft.restartInPlace }),
     operations,
   };
 };

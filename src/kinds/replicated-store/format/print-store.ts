@@ -80,6 +80,7 @@ export const printStore = (
     ['transport', differing(service.transport, standard.transport, String)],
     ['cpu', unlessEmpty(cpu)],
     ['queueLimit', differing(service.queueLimit, standard.queueLimit, String)],
+    ['restartInPlace', service.restartInPlace && printDistribution(service.restartInPlace)],
     [
       'operations',
       operations.length === 0 ? undefined : { rows: operations.map((one) => printOperation(one, servers)) },

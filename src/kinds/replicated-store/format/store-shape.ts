@@ -136,6 +136,11 @@ export const storeRecord = (vocabulary: Vocabulary) =>
     ),
     cpu: replicaFields.cpu,
     queueLimit: replicaFields.queueLimit,
+    restartInPlace: optional(
+      randomDuration,
+      'a supervisor restarts a killed replica after this time, which ends the fault `kill` there; a primary that returns ' +
+        'within the failure timeout stays primary (default: a killed replica stays down until the fault ends)',
+    ),
     operations: withDefault(
       listOf('a list of operations such as {at: 40s, add-voter: n6}', located(operation)),
       { text: '[]', source: 'none' },
