@@ -58,6 +58,8 @@ export interface GroupState {
   beaconAt: Micros;
   /** The connection to the leader has been closed since then. */
   leaderClosed: boolean;
+  /** The latest term whose leader has resigned. */
+  resignedTerm: number;
   /** Members that asked for this replica's log position while it still heard the leader. */
   readonly inquirers: Set<ProcessId>;
   /** This replica no longer obeys the leader of this epoch or of an earlier one. */
@@ -91,6 +93,7 @@ const initialState = (incarnation: number): GroupState => ({
   transferUntil: 0,
   beaconAt: 0,
   leaderClosed: false,
+  resignedTerm: 0,
   inquirers: new Set(),
   abandonedEpoch: 0,
   positions: undefined,

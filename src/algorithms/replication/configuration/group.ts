@@ -153,6 +153,7 @@ export class ReplicaGroup extends GroupView {
   private handleResignation(): void {
     this.state.beaconAt = this.environment.now() - this.options.failureTimeout;
     this.state.grantedUntil = 0;
+    this.state.resignedTerm = this.term();
     this.timeout();
   }
 
@@ -190,7 +191,7 @@ export class ReplicaGroup extends GroupView {
     if (configuration.epoch <= before.epoch) return;
     const wasDeferred = state.deferred !== undefined;
     if (defers(this, configuration, from)) {
-      if (!wasDeferred && state.deferred !== undefined) this.setTimer(this.nextDelay());
+      if (!wasDeferred && state.deferred !== undefined) this.timeout();
       return;
     }
     const now = this.environment.now();

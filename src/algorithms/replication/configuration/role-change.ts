@@ -27,8 +27,9 @@ function delayOf(group: GroupView, { by }: StoreConfiguration, isPromoted: boole
   const { agreementDelay, shutdownDelay, promotionDelay, demotionDelay } = group.options.delays;
   const draw = (delay: DistributionSpec): Micros => quantileOf(delay, () => group.environment.random());
   if (!isPromoted) return isDeposed ? draw(demotionDelay) : 0;
+  const isOrderly = by === group.first() || group.state.resignedTerm === group.term();
   // An operator's choice of leader needs no agreement.
-  const before = by === group.first() ? draw(shutdownDelay) : group.state.wantsToLead ? 0 : draw(agreementDelay);
+  const before = isOrderly ? draw(shutdownDelay) : group.state.wantsToLead ? 0 : draw(agreementDelay);
   return before + draw(promotionDelay);
 }
 
