@@ -4,8 +4,11 @@ import { addToRegistry } from '../core/add-to-registry.ts';
 import { haproxy } from './haproxy/haproxy.ts';
 import { nginx } from './nginx/nginx.ts';
 import type { Product } from './product.ts';
+import { etcd } from './stores/etcd.ts';
+import { patroni } from './stores/patroni.ts';
+import { redisSentinel } from './stores/redis-sentinel.ts';
 
-const builtIn: readonly Product[] = [haproxy, nginx];
+const builtIn: readonly Product[] = [haproxy, nginx, redisSentinel, patroni, etcd];
 
 const registered = new Map(builtIn.map((product) => [product.name, product]));
 

@@ -1,0 +1,84 @@
+/** etcd, as Raft that counts its timeouts in heartbeats. The defaults are those of etcd 3.6; before 3.5, `pre-vote` was off. */
+import { type FileSetting, type Product, SettingsError, type SettingsSection } from '../product.ts';
+import { isOn, wholeNumber } from '../proxy-keys.ts';
+import { readYamlSettings } from './read-yaml-settings.ts';
+import { milliseconds, protocolKeys } from './store-keys.ts';
+
+const [HEARTBEAT, ELECTION] = ['heartbeat-interval', 'election-timeout'];
+
+export const etcd: Product = {
+  name: 'etcd',
+  summary: 'etcd, from its YAML file, its ETCD_ variables or its flags',
+  source: 'etcd 3.6: etcdserver/server.go and etcdserver/raft.go',
+  example: '{kind: replicated-store, instances: 3, product: etcd, settings: {election-timeout: 2500}}',
+  kinds: ['replicated-store'],
+  settings: {
+    [HEARTBEAT]: { doc: 'the milliseconds between two heartbeats', default: '100' },
+    [ELECTION]: { doc: 'a follower starts an election after between one and two times this many milliseconds', default: '1000' },
+    'pre-vote': { doc: 'a candidate first asks whether it could win', default: 'true' },
+    'snapshot-count': { doc: 'the number of entries between two snapshots', default: '10000' },
+  },
+  notModelled: {
+    'initial-election-tick-advance': 'a member that starts waits for a whole election timeout',
+    'quota-backend-bytes': 'the store never runs out of space, unless its disk does',
+    'auto-compaction-retention': 'compaction takes no time',
+    'max-request-bytes': 'requests have no size limit',
+    'unsafe-no-fsync': 'every entry is synced',
+    'config-file': 'other files are not read, although etcd would use only that one: name it under settings',
+  },
+  read: readEtcd,
+  expand(settings, scenario) {
+    const [heartbeat, election] = [wholeNumber(settings, HEARTBEAT, 1), wholeNumber(settings, ELECTION, 1)];
+    if (election < 5 * heartbeat) {
+      settings.fail(settings.has(ELECTION) ? ELECTION : HEARTBEAT, `etcd requires an ${ELECTION} of at least five times ${HEARTBEAT}`);
+    }
+    const ticks = Math.floor(election / heartbeat);
+    const timeouts = [ticks, 2 * ticks - 1].map((count) => milliseconds(count * heartbeat));
+    return protocolKeys(scenario, 'consensus', 'raft', [
+      ['heartbeatInterval', milliseconds(heartbeat), [HEARTBEAT]],
+      ['electionTick', milliseconds(heartbeat), [HEARTBEAT]],
+      ['electionTimeout', timeouts.join('..'), [ELECTION, HEARTBEAT]],
+      ['preVote', isOn(settings, 'pre-vote'), ['pre-vote']],
+      ['snapshotEvery', wholeNumber(settings, 'snapshot-count', 0) || 10_000, ['snapshot-count']],
+      ['handoverOnStop', true],
+      ['leaderWaitsForDisk', true],
+    ]);
+  },
+};
+
+/** A YAML file with none of these and none of the declared settings belongs to another program. */
+const COMMON_KEYS = ['data-dir', 'listen-client-urls', 'advertise-client-urls', 'listen-peer-urls', 'initial-cluster'];
+const VARIABLE = /\bETCD_([A-Z_]+)["']?\s*[=:]\s*["']?([^\s"']*)/g;
+const FLAG = /(?<![\w-])--([a-z][a-z-]*)(?:(?:=|["']?,?\s+)["']?([^\s"',\\\]-][^\s"',\\\]]*))?/g;
+/** The value of a flag on the line before. */
+const NUMBER_ALONE = /^[\s"'-]*(\d+)[\s"',\\]*$/;
+
+/** Variables and flags are found in any text, such as a systemd unit or a manifest. Flags win, as they come last. */
+function readEtcd(text: string): SettingsSection[] {
+  const declared = [...Object.keys(etcd.settings), ...Object.keys(etcd.notModelled ?? {})];
+  const lines = text.split('\n').map((line) => line.replace(/(^|\s)#.*/, ''));
+  const find = (pattern: RegExp): FileSetting[] =>
+    lines.flatMap((content, index) =>
+      [...content.matchAll(pattern)].map(([, name, value = NUMBER_ALONE.exec(lines[index + 1] ?? '')?.[1] ?? 'true']) => ({
+        name: name.toLowerCase().replaceAll('_', '-'),
+        value: /^(true|false)$/i.test(value) ? value.toLowerCase() : value,
+        line: index + 1,
+      })),
+    );
+  const isKnown = (name: string): boolean => declared.includes(name) || COMMON_KEYS.includes(name);
+  const [variables, flags] = [find(VARIABLE), find(FLAG).filter(({ name }) => isKnown(name))];
+  const split = lines.findIndex((line) => /name["']?:\s*["']?ETCD_/.test(line));
+  if (split >= 0) throw new SettingsError('a list of variables with name and value is not read: write the settings as a mapping', split + 1);
+  // Debian's /etc/default/etcd has only comments.
+  const isBlank = text.trim() !== '' && lines.every((line) => line.trim() === '');
+  if (isBlank || variables.length + flags.length > 0) {
+    return [{ name: '', settings: [...variables, ...flags].filter(({ value }) => value !== '') }];
+  }
+  const at = readYamlSettings(text);
+  const settings = [...COMMON_KEYS, ...declared].flatMap((name) => {
+    const found = at(name);
+    return found === undefined ? [] : [{ name, ...found }];
+  });
+  if (settings.length === 0) throw new SettingsError(`it has no setting such as ${HEARTBEAT} or data-dir`);
+  return [{ name: '', settings }];
+}

@@ -1,0 +1,113 @@
+/**
+ * PostgreSQL with Patroni, as primary–backup replication whose primary holds a lease. The configuration service stands for the
+ * distributed configuration store (DCS). It never fails, unless the scenario names a store under `configuration`.
+ */
+import { type FileSetting, type Product, type ProductSettings, SettingsError, type SettingsSection } from '../product.ts';
+import { wholeNumber } from '../proxy-keys.ts';
+import { readYamlSettings } from './read-yaml-settings.ts';
+import { milliseconds, protocolKeys, type StoreOption } from './store-keys.ts';
+
+/** No setting decides these steps. They come from the logs of PostgreSQL 15 with an empty database, and take longer with a large one. */
+const MEASURED_MS = { shutdown: 1400, promotion: 450, start: 4400 };
+const MEASURED = 'measured with an empty database';
+const MISPLACED = 'dynamic settings outside bootstrap.dcs';
+
+export const patroni: Product = {
+  name: 'patroni',
+  summary: 'PostgreSQL with Patroni, from patroni.yml or the output of patronictl show-config',
+  source: 'Patroni 3.0.2: patroni/ha.py and patroni/config.py',
+  example: '{kind: replicated-store, instances: 3, product: patroni, settings: {ttl: 20, loop_wait: 5, retry_timeout: 5}}',
+  kinds: ['replicated-store'],
+  settings: {
+    ttl: { doc: 'the seconds for which the leader key lasts', default: '30' },
+    loop_wait: { doc: 'the seconds between two rounds, in which the leader key is renewed', default: '10' },
+    retry_timeout: { doc: 'the seconds for which the primary retries the DCS before it demotes itself', default: '10' },
+    primary_start_timeout: { doc: '0: fail over after a crash of PostgreSQL, and do not restart it', default: '300' },
+    master_start_timeout: { doc: 'the earlier name of primary_start_timeout' },
+    synchronous_mode: { doc: 'commits wait for standbys', default: 'false' },
+    synchronous_mode_strict: { doc: 'they also wait when no standby is left', default: 'false' },
+    synchronous_node_count: { doc: 'the number of standbys that a commit waits for', default: '1' },
+    failsafe_mode: { doc: 'the primary goes on without the DCS while it reaches all members', default: 'false' },
+    pause: { doc: 'Patroni neither fails over nor restarts PostgreSQL', default: 'false' },
+  },
+  notModelled: {
+    maximum_lag_on_failover: 'the most advanced standby is promoted, however far it lags',
+    check_timeline: 'the most advanced standby is promoted',
+    primary_stop_timeout: 'a shutdown takes options.shutdownDelay',
+    standby_cluster: 'the cluster has its own primary',
+    'postgresql.parameters.synchronous_commit': 'synchronous_mode alone decides whether commits wait',
+    'postgresql.parameters.synchronous_standby_names': 'synchronous_mode alone decides whether commits wait',
+    'postgresql.parameters.max_connections': 'the number of connections has no limit',
+    'postgresql.use_pg_rewind': 'a former primary always truncates its diverged writes and rejoins',
+    'tags.nofailover': 'every standby can be promoted',
+    'tags.failover_priority': 'the most advanced standby is promoted',
+    'watchdog.mode': 'Patroni and PostgreSQL hang only together',
+    [MISPLACED]: 'Patroni ignores them too',
+  },
+  read: readPatroni,
+  expand(settings, scenario) {
+    const [ttl, loop, retry] = ['ttl', 'loop_wait', 'retry_timeout'].map((name) => 1000 * wholeNumber(settings, name, 1));
+    if (loop >= ttl) settings.fail(settings.has('ttl') ? 'ttl' : 'loop_wait', 'ttl must be longer than loop_wait');
+    const [failsafe, isPaused] = [flag(settings, 'failsafe_mode'), flag(settings, 'pause')];
+    const startTimeout =
+      settings.has('master_start_timeout') && !settings.has('primary_start_timeout') ? 'master_start_timeout' : 'primary_start_timeout';
+    const restarts = wholeNumber(settings, startTimeout, 0) > 0;
+    const { shutdown, promotion, start } = MEASURED_MS;
+    const keys = protocolKeys(scenario, 'replication', 'primary-backup', [
+      ...acknowledgement(settings, scenario.written('instances')),
+      ['heartbeatInterval', milliseconds(Math.min(loop, ttl / 3)), ['loop_wait'], 'at most a third of ttl'],
+      ['failureTimeout', milliseconds(ttl), ['ttl']],
+      ['failsafeMode', failsafe || isPaused, ['failsafe_mode', 'pause']],
+      ['selfFencing', failsafe && !isPaused, ['failsafe_mode', 'pause']],
+      ['demoteAfter', milliseconds(Math.min(loop + retry, 0.9 * ttl)), ['loop_wait', 'retry_timeout']],
+      ['failover', isPaused ? 'manual' : 'automatic', ['pause']],
+      ['handoverOnStop', true, [], 'it removes its leader key'],
+      ['shutdownDelay', milliseconds(shutdown), [], MEASURED],
+      ['promotionDelay', milliseconds(promotion), [], MEASURED],
+      ...(restarts || failsafe ? [] : [['closedTimeout', milliseconds(loop), [startTimeout, 'loop_wait']] as const]),
+    ]);
+    if (!restarts && failsafe) settings.notModelled(startTimeout, 'with failsafe_mode, the failover waits for ttl');
+    if (!restarts || isPaused) return keys;
+    const value = `{uniform: ${milliseconds(start)}..${milliseconds(start + loop)}}`;
+    const note = `the next round, and then the start, which was ${MEASURED}`;
+    return [...keys, { key: 'restartInPlace', value, from: ['loop_wait', startTimeout], note }];
+  },
+};
+
+function acknowledgement(settings: ProductSettings, instances: string | undefined): StoreOption[] {
+  const [mode, strict, count] = ['synchronous_mode', 'synchronous_mode_strict', 'synchronous_node_count'];
+  if (settings.get(mode) !== 'quorum' && !flag(settings, mode)) return [['acknowledge', 'asynchronous', [mode]]];
+  const standbys = wholeNumber(settings, count, 1);
+  if (!flag(settings, strict)) {
+    // Commits wait for every standby until Patroni has dropped it.
+    if (standbys >= Number(instances) - 1) return [['acknowledge', 'synchronous', [mode, count]]];
+    settings.notModelled(mode, `without ${strict} the primary goes on alone when no standby is left; here it waits`);
+  }
+  return [
+    ['acknowledge', 'semi-synchronous', [mode]],
+    ['replicas', standbys, [count]],
+    ['timeout', '0s', [strict]],
+  ];
+}
+
+const flag = (settings: ProductSettings, name: string): boolean =>
+  settings.parsed(name, 'true or false', (value) =>
+    /^(true|on|yes|1)$/i.test(value) ? true : /^(false|off|no|0)$/i.test(value) ? false : undefined,
+  )!;
+
+/** A member's file has the dynamic settings under `bootstrap.dcs`. `patronictl show-config` prints them at the top. */
+function readPatroni(text: string): SettingsSection[] {
+  const at = readYamlSettings(text);
+  const isMemberFile = ['bootstrap', 'scope', 'restapi', 'postgresql.data_dir'].some((path) => at(path) !== undefined);
+  const dynamic = Object.keys(patroni.settings);
+  const settings = [...dynamic, ...Object.keys(patroni.notModelled ?? {})].flatMap((name): FileSetting[] => {
+    const isLocal = !isMemberFile || name.includes('.');
+    const found = (isLocal ? at(name) : undefined) ?? at(`bootstrap.dcs.${name}`);
+    const misplaced = isLocal ? undefined : at(name);
+    return [...(found ? [{ name, ...found }] : []), ...(misplaced ? [{ name: MISPLACED, ...misplaced }] : [])];
+  });
+  if (!isMemberFile && settings.length === 0 && at('postgresql') === undefined) {
+    throw new SettingsError('it has neither bootstrap.dcs nor a setting such as ttl');
+  }
+  return [{ name: '', settings }];
+}

@@ -1,0 +1,97 @@
+/**
+ * Redis with Sentinel, as asynchronous primary–backup replication whose primary does not fence itself. The configuration service
+ * stands for the Sentinels, and never fails. The periods are the constants at the top of src/sentinel.c.
+ */
+import { type FileSetting, type Product, SettingsError, type SettingsSection } from '../product.ts';
+import { wholeNumber } from '../proxy-keys.ts';
+import { milliseconds, protocolKeys, type StoreOption } from './store-keys.ts';
+
+const PING_PERIOD_MS = 1000;
+const DOWN_AFTER = 'down-after-milliseconds';
+const [MIN_REPLICAS, MAX_LAG] = ['min-replicas-to-write', 'min-replicas-max-lag'];
+const ON_DISK = 'every replica keeps its acknowledged writes across a restart';
+
+export const redisSentinel: Product = {
+  name: 'redis-sentinel',
+  summary: 'Redis with Sentinel, from sentinel.conf and redis.conf',
+  source: 'Redis 7.0.15: src/sentinel.c, sentinel.conf and redis.conf',
+  example: '{kind: replicated-store, instances: 3, product: redis-sentinel, settings: {down-after-milliseconds: 5000}}',
+  kinds: ['replicated-store'],
+  section: 'master',
+  settings: {
+    [DOWN_AFTER]: { doc: 'how long the primary may fail to answer before it counts as down', default: '30000' },
+    [MIN_REPLICAS]: { doc: 'the primary refuses writes with fewer replicas than this', default: '0' },
+    [MAX_LAG]: { doc: 'the seconds of silence after which a replica no longer counts', default: '10' },
+  },
+  notModelled: {
+    quorum: 'the Sentinels never fail and always agree',
+    'failover-timeout': 'every election of a Sentinel succeeds, and one failover does not delay the next',
+    'parallel-syncs': 'all replicas follow the new primary at once',
+    'master-reboot-down-after-period': 'a primary that returns in time stays primary',
+    'replica-priority': 'the most advanced replica is promoted',
+    'repl-backlog-size': 'options.logKept decides when a replica needs a full copy',
+    'repl-timeout': 'replication resumes as soon as the network does',
+    appendonly: ON_DISK,
+    appendfsync: ON_DISK,
+    save: ON_DISK,
+    maxmemory: 'the store never runs out of memory',
+    maxclients: 'the number of connections has no limit',
+    include: 'other files are not read: list them under settings.file',
+  },
+  read: readRedis,
+  expand(settings, scenario) {
+    const downAfter = wholeNumber(settings, DOWN_AFTER, 20);
+    const [minReplicas, maxLag] = [wholeNumber(settings, MIN_REPLICAS, 0), wholeNumber(settings, MAX_LAG, 0)];
+    // The failure timeout must cover three heartbeats.
+    const ping = Math.min(PING_PERIOD_MS, Math.floor(downAfter / 2));
+    const limits: StoreOption[] = [
+      ['minBackups', minReplicas, [MIN_REPLICAS]],
+      ['maxLag', `${maxLag + 1}s`, [MAX_LAG], 'the lag is counted in whole seconds'],
+    ];
+    return protocolKeys(scenario, 'replication', 'primary-backup', [
+      ['acknowledge', 'asynchronous'],
+      ['selfFencing', false],
+      ['heartbeatInterval', milliseconds(ping), [DOWN_AFTER], 'a PING every second'],
+      ['failureTimeout', milliseconds(downAfter + ping), [DOWN_AFTER], 'counted from the first PING without a reply'],
+      ['closedTimeout', milliseconds(downAfter), [DOWN_AFTER], 'counted from the last reply'],
+      ['agreementDelay', '{uniform: 200ms..400ms}', [], 'four steps of a timer that runs at 10 to 20 Hz'],
+      ['promotionDelay', '{uniform: 0s..1s}', [], 'the next INFO shows the promotion'],
+      ['demotionDelay', '10s', [], 'the first INFO after a wait of 8 s'],
+      ['forcedSwitchover', true, [], 'SENTINEL FAILOVER'],
+      ...(minReplicas > 0 && maxLag > 0 ? limits : []),
+    ]);
+  },
+};
+
+/** A file with none of these and none of the declared settings belongs to another program. */
+const COMMON_DIRECTIVES = ['sentinel', 'port', 'dir', 'replicaof', 'requirepass', 'masterauth', 'protected-mode'];
+
+/** One section for each monitored primary. Directives of redis.conf apply to all. */
+function readRedis(text: string): SettingsSection[] {
+  const common: FileSetting[] = [];
+  const masters = new Map<string, FileSetting[]>();
+  for (const [index, content] of text.split('\n').entries()) {
+    const words = content.match(/"[^"]*"|'[^']*'|\S+/g)?.map((word) => word.replace(/^(["'])(.*)\1$/, '$2')) ?? [];
+    const [first, second] = words.map((word) => word.toLowerCase().replace('slave', 'replica'));
+    const line = index + 1;
+    if (first === undefined || first.startsWith('#')) continue;
+    common.push({ name: first, value: words[1] ?? '', line });
+    const name = second === 'monitor' ? 'quorum' : second;
+    if (first !== 'sentinel' || !isDeclared(name)) continue;
+    const [master, value] = [words[2], words[second === 'monitor' ? 5 : 3]];
+    if (value === undefined) {
+      throw new SettingsError(`expected sentinel ${second} MASTER ${second === 'monitor' ? 'HOST PORT QUORUM' : 'VALUE'}`, line);
+    }
+    if (!masters.has(master)) masters.set(master, []);
+    masters.get(master)!.push({ name, value, line });
+  }
+  if (!common.some(({ name }) => COMMON_DIRECTIVES.includes(name) || isDeclared(name))) {
+    throw new SettingsError('it has no directive of sentinel.conf or redis.conf');
+  }
+  if (masters.size === 0) return [{ name: '', settings: common }];
+  const declared = common.filter(({ name }) => isDeclared(name));
+  return [...masters].map(([name, own]) => ({ name, settings: [...declared, ...own] }));
+}
+
+const isDeclared = (name: string): boolean =>
+  Object.hasOwn(redisSentinel.settings, name) || Object.hasOwn(redisSentinel.notModelled ?? {}, name);
