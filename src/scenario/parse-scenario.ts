@@ -131,7 +131,10 @@ const readAll = (
     });
     return { problems: own.problems, metrics: compiled?.metrics ?? new Map() };
   };
+  const problemsBefore = reporter.problems.length;
   const { tree: expanded, expansions } = expandProducts(edited, products);
+  // A service whose product has failed would also be reported for the keys that the product sets.
+  if (reporter.problems.length > problemsBefore) return undefined;
   // If the whole does not decode, its parts are still checked as far as possible.
   const draft = shape.decode(expanded, reporter);
   const variants = options.variant === true ? {} : { tryVariant };
