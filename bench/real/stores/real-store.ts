@@ -1,0 +1,28 @@
+/** The contract between a trial and three members of a real store. */
+import type { RealProgram } from '../experiment.ts';
+import type { Sandbox } from '../processes.ts';
+
+export const MEMBERS = 3;
+
+export interface RealStore {
+  /** Rejects unless that member acknowledges the write in time. */
+  write(member: number, id: number, timeoutMs: number): Promise<unknown>;
+  /** The member that takes writes, found as the product's clients find it. */
+  locate(): Promise<number | undefined>;
+  /** The ids of the writes that this member holds. */
+  written(member: number): Promise<number[]>;
+  /** `machine`: all processes of the member, and not only its database server. */
+  signal(member: number, signal: NodeJS.Signals, scope: 'server' | 'machine'): void;
+  /** Delays the member's traffic with everything but the writer. Infinity cuts it, and 0 heals it. */
+  impairPeers(member: number, ms: number): void;
+  /** The same for its traffic with the writer. */
+  impairWriter(member: number, ms: number): void;
+  /** Asks the product to move the leadership away from this member. */
+  switchOver(member: number): Promise<unknown>;
+}
+
+export interface RealProduct {
+  readonly program: RealProgram;
+  /** Resolves when all members replicate. `configuration` is the text of the product's file. */
+  start(sandbox: Sandbox, configuration: string): Promise<RealStore>;
+}

@@ -1,0 +1,51 @@
+/** Three Redis servers and three Sentinels. Replicas and Sentinels reach each server through a link. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { openLink } from './link.ts';
+import { freePorts, HOST, signalTree, until } from '../processes.ts';
+import { MEMBERS, type RealProduct } from './real-store.ts';
+import { poolOf, REDIS } from './wire.ts';
+
+export const redisSentinel: RealProduct = {
+  program: { command: 'redis-sentinel', versionArguments: ['--version'], packages: 'redis-sentinel redis-server' },
+  async start(sandbox, configuration) {
+    const [ports, sentinelPorts] = [await freePorts(MEMBERS), await freePorts(MEMBERS)];
+    const peers = await Promise.all(ports.map((port) => openLink(sandbox, port)));
+    const fronts = await Promise.all(ports.map((port) => openLink(sandbox, port)));
+    const lines = configuration.replace(/(sentinel monitor \S+) \S+ \d+/, `$1 ${HOST} ${peers[0].port}`).split('\n');
+    const start = (name: string, program: string, port: number, own: readonly string[]) => {
+      const file = join(sandbox.folder, `${name}.conf`);
+      writeFileSync(file, [`bind ${HOST}`, `port ${port}`, ...own, ''].join('\n'));
+      return sandbox.start(name, program, [file]);
+    };
+    const servers = ports.map((port, i) =>
+      start(`server${i}`, 'redis-server', port, [
+        ...lines.filter((line) => !line.startsWith('sentinel')),
+        ...['save ""', `dbfilename ${i}.rdb`, 'repl-diskless-sync-delay 0', `replica-announce-port ${peers[i].port}`],
+        i === 0 ? '' : `replicaof ${HOST} ${peers[0].port}`,
+      ]),
+    );
+    const ask = fronts.map(({ port }) => poolOf(sandbox, REDIS, port));
+    await until('the replicas', async () => (await ask[0]('INFO replication'))[0].split('state=online').length === MEMBERS);
+    const sentinelLines = lines.filter((line) => line.startsWith('sentinel'));
+    const sentinels = sentinelPorts.map((port, i) => {
+      start(`sentinel${i}`, 'redis-sentinel', port, sentinelLines);
+      return poolOf(sandbox, REDIS, port);
+    });
+    for (const sentinel of sentinels) {
+      await until('the Sentinels', async () => (await sentinel('INFO sentinel'))[0].includes('slaves=2,sentinels=3'));
+    }
+    return {
+      write: (member, id, timeoutMs) => ask[member](`SADD writes ${id}`, timeoutMs),
+      async locate() {
+        const [, port] = await sentinels[0]('SENTINEL get-master-addr-by-name db');
+        return peers.findIndex((link) => link.port === Number(port));
+      },
+      written: async (member) => (await ask[member]('SMEMBERS writes')).map(Number),
+      signal: (member, signal) => signalTree(servers[member], signal),
+      impairPeers: (member, ms) => peers[member].impair(ms),
+      impairWriter: (member, ms) => fronts[member].impair(ms),
+      switchOver: () => sentinels[0]('SENTINEL failover db'),
+    };
+  },
+};

@@ -1,0 +1,3 @@
+heartbeat-interval: 100
+election-timeout: 1000
+pre-vote: false
