@@ -207,10 +207,11 @@ export class GroupView {
 
   /**
    * Whether this replica takes part in a leadership transfer that is about to complete. The scheme then holds back the requests
-   * that it cannot serve, instead of refusing them. Lasts one heartbeat interval at most.
+   * that it cannot serve, instead of refusing them. Lasts one heartbeat interval at most, and not through a promotion that takes time.
    */
   isInTransfer(): boolean {
-    return this.environment.now() < this.state.transferUntil && (this.isFirst() || this.state.wantsToLead);
+    const { transferUntil, wantsToLead, deferred } = this.state;
+    return this.environment.now() < transferUntil && (this.isFirst() || (wantsToLead && deferred === undefined));
   }
 
   /** On the leader: the age of the latest beacon that `peer` has acknowledged. */
