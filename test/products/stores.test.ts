@@ -66,11 +66,15 @@ tags: {nofailover: true}`,
     );
     expect(options).toMatchObject({ failureTimeout: 40 * S, heartbeatInterval: 5 * S, demoteAfter: 15 * S });
     expect(options).toMatchObject({ acknowledge: 'semi-synchronous', timeout: 0, failsafeMode: false });
-    expect(warnings).toMatch(/outside bootstrap.dcs[^]*nofailover|nofailover[^]*outside bootstrap.dcs/);
+    expect(warnings).toContain('outside bootstrap.dcs');
+    expect(warnings).toContain('nofailover');
   });
 
   it('reads the output of show-config', () => {
-    expect(fromFile('patroni', 'loop_wait: 10\nttl: 20\npause: true').options).toMatchObject({ failureTimeout: 20 * S, failover: 'manual' });
+    expect(fromFile('patroni', 'loop_wait: 10\nttl: 20\npause: true').options).toMatchObject({
+      failureTimeout: 20 * S,
+      failover: 'manual',
+    });
   });
 
   it('restarts PostgreSQL in place, unless it is told to fail over', () => {
@@ -82,13 +86,29 @@ tags: {nofailover: true}`,
 
 describe('etcd', () => {
   it.each([
-    ['YAML', `name: a\nheartbeat-interval: 200 # ms\nelection-timeout: 2100\npre-vote: false\ninitial-cluster-token: ${SECRET}`],
-    ['variables', `#ETCD_ELECTION_TIMEOUT=1\nETCD_HEARTBEAT_INTERVAL="200"\nexport ETCD_ELECTION_TIMEOUT=2100\nETCD_PRE_VOTE=False\nETCD_ROOT_PASSWORD=${SECRET}`],
-    ['a unit', `[Service]\nExecStart=/usr/bin/etcd --heartbeat-interval 200 \\\n  --election-timeout=2100 --pre-vote=false --auth-token ${SECRET}`],
-    ['a manifest', 'command:\n  - etcd\n  - "--heartbeat-interval=200"\n  - --election-timeout\n  - "2100"\n  - --pre-vote=false'],
+    [
+      'YAML',
+      `name: a\nheartbeat-interval: 200 # ms\nelection-timeout: 2100\npre-vote: false\ninitial-cluster-token: ${SECRET}`,
+    ],
+    [
+      'variables',
+      `#ETCD_ELECTION_TIMEOUT=1\nETCD_HEARTBEAT_INTERVAL="200"\nexport ETCD_ELECTION_TIMEOUT=2100\nETCD_PRE_VOTE=False\nETCD_ROOT_PASSWORD=${SECRET}`,
+    ],
+    [
+      'a unit',
+      `[Service]\nExecStart=/usr/bin/etcd --heartbeat-interval 200 \\\n  --election-timeout=2100 --pre-vote=false --auth-token ${SECRET}`,
+    ],
+    [
+      'a manifest',
+      'command:\n  - etcd\n  - "--heartbeat-interval=200"\n  - --election-timeout\n  - "2100"\n  - --pre-vote=false',
+    ],
   ])('reads %s', (_, file) => {
     const electionTimeout = { min: 2 * S, max: 3.8 * S };
-    expect(fromFile('etcd', file).options).toMatchObject({ heartbeatInterval: 0.2 * S, electionTimeout, preVote: false });
+    expect(fromFile('etcd', file).options).toMatchObject({
+      heartbeatInterval: 0.2 * S,
+      electionTimeout,
+      preVote: false,
+    });
   });
 
   it('lets written keys win', () => {
@@ -98,7 +118,11 @@ describe('etcd', () => {
 });
 
 it.each([
-  ['redis-sentinel', `port 1\nsentinel down-after-milliseconds ${SECRET}`, 'expected sentinel down-after-milliseconds MASTER VALUE'],
+  [
+    'redis-sentinel',
+    `port 1\nsentinel down-after-milliseconds ${SECRET}`,
+    'expected sentinel down-after-milliseconds MASTER VALUE',
+  ],
   ['redis-sentinel', 'sentinel down-after-milliseconds db 5s', 'cannot be read'],
   ['redis-sentinel', 'sentinel monitor a h 1 2\nsentinel monitor b h 1 2', 'more than one master'],
   ['redis-sentinel', `rpcpassword=${SECRET}`, 'no directive'],

@@ -9,9 +9,22 @@ import { placeService, takeNodes } from './machines.ts';
 import type { Constraints, Service, System } from './system.ts';
 
 export function addStore(draw: Draw, system: System, name: string, constraints: Constraints): Service {
+  if (draw.chance(0.15)) return addProduct(draw, system, name, constraints);
   return draw.chance(0.4)
     ? addConsensusStore(draw, system, name, constraints)
     : addSchemeStore(draw, system, name, constraints);
+}
+
+/** The timeouts are short enough for a short run. Only etcd changes its leader without losing a write or a request. */
+function addProduct(draw: Draw, system: System, name: string, { redundant }: Constraints): Service {
+  const etcd = { product: 'etcd', settings: { 'heartbeat-interval': 300, 'election-timeout': 1500 } };
+  const sentinel = { 'down-after-milliseconds': 3000, 'min-replicas-to-write': draw.integer(0, 1) };
+  const patroni = { ttl: 12, loop_wait: 3, retry_timeout: 3, synchronous_mode: draw.chance(0.4) };
+  const others = [
+    { product: 'redis-sentinel', settings: sentinel },
+    { product: 'patroni', settings: { ...patroni, failsafe_mode: draw.chance(0.3) } },
+  ];
+  return add(draw, system, name, 3, draw.pick(redundant ? [etcd] : [etcd, ...others]), true);
 }
 
 /** `single`: one shard with locks, so that other services can keep their state in it. */

@@ -2,8 +2,8 @@
 import type { ChildProcess } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { openLink } from './link.ts';
 import { freePorts, HOST, type Sandbox, signalTree, until } from '../processes.ts';
+import { openLink } from './link.ts';
 import { MEMBERS, type RealProduct } from './real-store.ts';
 
 const url = (port: number): string => `http://${HOST}:${port}`;
@@ -30,7 +30,11 @@ export interface EtcdPorts {
   readonly advertised: number;
 }
 
-export async function startEtcd(sandbox: Sandbox, members: readonly EtcdPorts[], configuration = ''): Promise<ChildProcess[]> {
+export async function startEtcd(
+  sandbox: Sandbox,
+  members: readonly EtcdPorts[],
+  configuration = '',
+): Promise<ChildProcess[]> {
   const children = members.map(({ client, peer, advertised }, i) => {
     const own = {
       name: `m${i}`,

@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process';
 import { chownSync, existsSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
+import { freePorts, HOST, type Sandbox, signalAll, signalTree, treeOf, until } from '../processes.ts';
 import { post, startEtcd } from './etcd.ts';
 import { openLink } from './link.ts';
-import { freePorts, HOST, type Sandbox, signalAll, signalTree, treeOf, until } from '../processes.ts';
 import { MEMBERS, type RealProduct } from './real-store.ts';
 import { POSTGRES, poolOf } from './wire.ts';
 
@@ -62,7 +62,11 @@ async function startMember(sandbox: Sandbox, name: string, configuration: string
 }
 
 export const patroni: RealProduct = {
-  program: { command: 'patroni', versionArguments: ['--version'], packages: 'patroni postgresql etcd-server python3-etcd' },
+  program: {
+    command: 'patroni',
+    versionArguments: ['--version'],
+    packages: 'patroni postgresql etcd-server python3-etcd',
+  },
   async start(sandbox, configuration) {
     const user = unprivilegedUser();
     if (user !== undefined) chownSync(sandbox.folder, user.uid, user.gid);
@@ -70,7 +74,10 @@ export const patroni: RealProduct = {
     await startEtcd(sandbox, [{ client, peer, advertised: peer }]);
     const members = [await startMember(sandbox, 'm0', configuration, client)];
     const [{ ask }] = members;
-    await until('the primary', async () => (await ask("SELECT 1 FROM pg_roles WHERE rolname = 'replicator'")).length > 0);
+    await until(
+      'the primary',
+      async () => (await ask("SELECT 1 FROM pg_roles WHERE rolname = 'replicator'")).length > 0,
+    );
     await ask('CREATE TABLE writes (id int)', 10_000);
     for (let i = 1; i < MEMBERS; i++) members.push(await startMember(sandbox, `m${i}`, configuration, client));
     const streaming = "SELECT 1 FROM pg_stat_replication WHERE state = 'streaming' AND application_name LIKE 'm_'";

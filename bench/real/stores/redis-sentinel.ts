@@ -1,8 +1,8 @@
 /** Three Redis servers and three Sentinels. Replicas and Sentinels reach each server through a link. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { openLink } from './link.ts';
 import { freePorts, HOST, signalTree, until } from '../processes.ts';
+import { openLink } from './link.ts';
 import { MEMBERS, type RealProduct } from './real-store.ts';
 import { poolOf, REDIS } from './wire.ts';
 
@@ -26,7 +26,10 @@ export const redisSentinel: RealProduct = {
       ]),
     );
     const ask = fronts.map(({ port }) => poolOf(sandbox, REDIS, port));
-    await until('the replicas', async () => (await ask[0]('INFO replication'))[0].split('state=online').length === MEMBERS);
+    await until(
+      'the replicas',
+      async () => (await ask[0]('INFO replication'))[0].split('state=online').length === MEMBERS,
+    );
     const sentinelLines = lines.filter((line) => line.startsWith('sentinel'));
     const sentinels = sentinelPorts.map((port, i) => {
       start(`sentinel${i}`, 'redis-sentinel', port, sentinelLines);

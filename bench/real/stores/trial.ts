@@ -5,8 +5,8 @@
  * passed. Each write that fails counts as 100 ms of downtime. A lost write was acknowledged, and the last leader does not hold it.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { StoreExperiment } from './experiments.ts';
 import { Sandbox } from '../processes.ts';
+import type { StoreExperiment } from './experiments.ts';
 import type { RealProduct, RealStore } from './real-store.ts';
 
 const INTERVAL_MS = 100;
@@ -16,7 +16,11 @@ const SLOW_MS = 600;
 /** Sentinels and standbys learn of each other within their own period, after replication has begun. */
 const SETTLE_MS = 3000;
 
-async function inject(store: RealStore, leader: number, { fault, faultSeconds = 0, seconds }: StoreExperiment): Promise<unknown> {
+async function inject(
+  store: RealStore,
+  leader: number,
+  { fault, faultSeconds = 0, seconds }: StoreExperiment,
+): Promise<unknown> {
   if (fault === 'kill') return store.signal(leader, 'SIGKILL', 'server');
   if (fault === 'crash') return store.signal(leader, 'SIGKILL', 'machine');
   if (fault === 'pause') return store.signal(leader, 'SIGSTOP', 'machine');
@@ -67,7 +71,12 @@ class Writer {
 }
 
 /** The experiment's metric, in seconds or writes. `index` counts the trials from 0. */
-export async function runTrial(product: RealProduct, configuration: string, experiment: StoreExperiment, index: number): Promise<number> {
+export async function runTrial(
+  product: RealProduct,
+  configuration: string,
+  experiment: StoreExperiment,
+  index: number,
+): Promise<number> {
   const sandbox = new Sandbox();
   try {
     const store = await product.start(sandbox, configuration);

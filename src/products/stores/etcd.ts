@@ -14,7 +14,10 @@ export const etcd: Product = {
   kinds: ['replicated-store'],
   settings: {
     [HEARTBEAT]: { doc: 'the milliseconds between two heartbeats', default: '100' },
-    [ELECTION]: { doc: 'a follower starts an election after between one and two times this many milliseconds', default: '1000' },
+    [ELECTION]: {
+      doc: 'a follower starts an election after between one and two times this many milliseconds',
+      default: '1000',
+    },
     'pre-vote': { doc: 'a candidate first asks whether it could win', default: 'true' },
     'snapshot-count': { doc: 'the number of entries between two snapshots', default: '10000' },
   },
@@ -30,7 +33,10 @@ export const etcd: Product = {
   expand(settings, scenario) {
     const [heartbeat, election] = [wholeNumber(settings, HEARTBEAT, 1), wholeNumber(settings, ELECTION, 1)];
     if (election < 5 * heartbeat) {
-      settings.fail(settings.has(ELECTION) ? ELECTION : HEARTBEAT, `etcd requires an ${ELECTION} of at least five times ${HEARTBEAT}`);
+      settings.fail(
+        settings.has(ELECTION) ? ELECTION : HEARTBEAT,
+        `etcd requires an ${ELECTION} of at least five times ${HEARTBEAT}`,
+      );
     }
     const ticks = Math.floor(election / heartbeat);
     const timeouts = [ticks, 2 * ticks - 1].map((count) => milliseconds(count * heartbeat));
@@ -59,16 +65,22 @@ function readEtcd(text: string): SettingsSection[] {
   const lines = text.split('\n').map((line) => line.replace(/(^|\s)#.*/, ''));
   const find = (pattern: RegExp): FileSetting[] =>
     lines.flatMap((content, index) =>
-      [...content.matchAll(pattern)].map(([, name, value = NUMBER_ALONE.exec(lines[index + 1] ?? '')?.[1] ?? 'true']) => ({
-        name: name.toLowerCase().replaceAll('_', '-'),
-        value: /^(true|false)$/i.test(value) ? value.toLowerCase() : value,
-        line: index + 1,
-      })),
+      [...content.matchAll(pattern)].map(
+        ([, name, value = NUMBER_ALONE.exec(lines[index + 1] ?? '')?.[1] ?? 'true']) => ({
+          name: name.toLowerCase().replaceAll('_', '-'),
+          value: /^(true|false)$/i.test(value) ? value.toLowerCase() : value,
+          line: index + 1,
+        }),
+      ),
     );
   const isKnown = (name: string): boolean => declared.includes(name) || COMMON_KEYS.includes(name);
   const [variables, flags] = [find(VARIABLE), find(FLAG).filter(({ name }) => isKnown(name))];
   const split = lines.findIndex((line) => /name["']?:\s*["']?ETCD_/.test(line));
-  if (split >= 0) throw new SettingsError('a list of variables with name and value is not read: write the settings as a mapping', split + 1);
+  if (split >= 0)
+    throw new SettingsError(
+      'a list of variables with name and value is not read: write the settings as a mapping',
+      split + 1,
+    );
   // Debian's /etc/default/etcd has only comments.
   const isBlank = text.trim() !== '' && lines.every((line) => line.trim() === '');
   if (isBlank || variables.length + flags.length > 0) {

@@ -2,7 +2,13 @@
  * PostgreSQL with Patroni, as primary–backup replication whose primary holds a lease. The configuration service stands for the
  * distributed configuration store (DCS). It never fails, unless the scenario names a store under `configuration`.
  */
-import { type FileSetting, type Product, type ProductSettings, SettingsError, type SettingsSection } from '../product.ts';
+import {
+  type FileSetting,
+  type Product,
+  type ProductSettings,
+  SettingsError,
+  type SettingsSection,
+} from '../product.ts';
 import { wholeNumber } from '../proxy-keys.ts';
 import { readYamlSettings } from './read-yaml-settings.ts';
 import { milliseconds, protocolKeys, type StoreOption } from './store-keys.ts';
@@ -16,7 +22,8 @@ export const patroni: Product = {
   name: 'patroni',
   summary: 'PostgreSQL with Patroni, from patroni.yml or the output of patronictl show-config',
   source: 'Patroni 3.0.2: patroni/ha.py and patroni/config.py',
-  example: '{kind: replicated-store, instances: 3, product: patroni, settings: {ttl: 20, loop_wait: 5, retry_timeout: 5}}',
+  example:
+    '{kind: replicated-store, instances: 3, product: patroni, settings: {ttl: 20, loop_wait: 5, retry_timeout: 5}}',
   kinds: ['replicated-store'],
   settings: {
     ttl: { doc: 'the seconds for which the leader key lasts', default: '30' },
@@ -46,11 +53,15 @@ export const patroni: Product = {
   },
   read: readPatroni,
   expand(settings, scenario) {
-    const [ttl, loop, retry] = ['ttl', 'loop_wait', 'retry_timeout'].map((name) => 1000 * wholeNumber(settings, name, 1));
+    const [ttl, loop, retry] = ['ttl', 'loop_wait', 'retry_timeout'].map(
+      (name) => 1000 * wholeNumber(settings, name, 1),
+    );
     if (loop >= ttl) settings.fail(settings.has('ttl') ? 'ttl' : 'loop_wait', 'ttl must be longer than loop_wait');
     const [failsafe, isPaused] = [flag(settings, 'failsafe_mode'), flag(settings, 'pause')];
     const startTimeout =
-      settings.has('master_start_timeout') && !settings.has('primary_start_timeout') ? 'master_start_timeout' : 'primary_start_timeout';
+      settings.has('master_start_timeout') && !settings.has('primary_start_timeout')
+        ? 'master_start_timeout'
+        : 'primary_start_timeout';
     const restarts = wholeNumber(settings, startTimeout, 0) > 0;
     const { shutdown, promotion, start } = MEASURED_MS;
     const keys = protocolKeys(scenario, 'replication', 'primary-backup', [

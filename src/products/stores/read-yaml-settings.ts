@@ -16,6 +16,9 @@ export function readYamlSettings(text: string): (path: string) => Omit<FileSetti
     if (value === undefined || value === null) return undefined;
     // A key that an alias brings in has the line of the mapping around it.
     const node = keys.map((_, i) => document.getIn(keys.slice(0, i + 1), true)).findLast(isNode);
-    return { value: typeof value === 'object' ? '…' : String(value), line: lineCounter.linePos(node?.range?.[0] ?? 0).line };
+    return {
+      value: typeof value === 'object' ? '…' : String(value),
+      line: lineCounter.linePos(node?.range?.[0] ?? 0).line,
+    };
   };
 }

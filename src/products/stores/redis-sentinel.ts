@@ -80,7 +80,10 @@ function readRedis(text: string): SettingsSection[] {
     if (first !== 'sentinel' || !isDeclared(name)) continue;
     const [master, value] = [words[2], words[second === 'monitor' ? 5 : 3]];
     if (value === undefined) {
-      throw new SettingsError(`expected sentinel ${second} MASTER ${second === 'monitor' ? 'HOST PORT QUORUM' : 'VALUE'}`, line);
+      throw new SettingsError(
+        `expected sentinel ${second} MASTER ${second === 'monitor' ? 'HOST PORT QUORUM' : 'VALUE'}`,
+        line,
+      );
     }
     if (!masters.has(master)) masters.set(master, []);
     masters.get(master)!.push({ name, value, line });

@@ -1,7 +1,12 @@
 /** What the presets of stores share. */
 import type { ExpandedKey, WrittenService } from '../product.ts';
 
-export type StoreOption = readonly [name: string, value: string | number | boolean, from?: readonly string[], note?: string];
+export type StoreOption = readonly [
+  name: string,
+  value: string | number | boolean,
+  from?: readonly string[],
+  note?: string,
+];
 
 /** The protocol or scheme with its options. Empty if the scenario chooses another, to which the options do not apply. */
 export function protocolKeys(
@@ -14,8 +19,14 @@ export function protocolKeys(
   if (written !== undefined && written !== name) return [];
   return [
     ...(written === undefined ? [{ key, value: name, from: [] }] : []),
-    ...options.map(([option, value, from = [], note]) => ({ key: `options.${option}`, value: String(value), from, note })),
+    ...options.map(([option, value, from = [], note]) => ({
+      key: `options.${option}`,
+      value: String(value),
+      from,
+      note,
+    })),
   ];
 }
 
-export const milliseconds = (count: number): string => (count % 1000 === 0 ? `${count / 1000}s` : `${Math.floor(count)}ms`);
+export const milliseconds = (count: number): string =>
+  count % 1000 === 0 ? `${count / 1000}s` : `${Math.floor(count)}ms`;

@@ -92,7 +92,9 @@ export const primaryBackupOptions = {
     min: 0,
   },
   agreementDelay: step('a failover: the time from its detection until the monitors have agreed on a successor'),
-  shutdownDelay: step('a switchover or a handover: the time that the old primary needs to shut down, in which no replica serves'),
+  shutdownDelay: step(
+    'a switchover or a handover: the time that the old primary needs to shut down, in which no replica serves',
+  ),
   promotionDelay: step('both: the time until the successor has been promoted and clients can find it'),
   demotionDelay: step('how long a replaced primary keeps acting after it is in contact again'),
   forcedSwitchover: {
