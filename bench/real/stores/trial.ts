@@ -4,6 +4,7 @@
  * The writer stays with one member until a write fails. It then locates the leader, and repeats the write once if its timeout has not
  * passed. Each write that fails counts as 100 ms of downtime. A lost write was acknowledged, and the last leader does not hold it.
  */
+import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Sandbox } from '../processes.ts';
 import type { StoreExperiment } from './experiments.ts';
@@ -15,6 +16,9 @@ const TIMEOUT_MS = 1000;
 const SLOW_MS = 600;
 /** Sentinels and standbys learn of each other within their own period, after replication has begun. */
 const SETTLE_MS = 3000;
+/** A trial in which the writer had to wait this long for a core has measured the machine, and not the product. */
+const STARVED_MS = 250;
+const ATTEMPTS = 4;
 
 async function inject(
   store: RealStore,
@@ -70,32 +74,43 @@ class Writer {
   }
 }
 
-/** The experiment's metric, in seconds or writes. `index` counts the trials from 0. */
+/** The experiment's metric, in seconds or writes. `index` counts the trials from 0. Whether a trial is repeated never depends on its result. */
 export async function runTrial(
   product: RealProduct,
   configuration: string,
   experiment: StoreExperiment,
   index: number,
 ): Promise<number> {
-  const sandbox = new Sandbox();
-  try {
-    const store = await product.start(sandbox, configuration);
-    const leader = await store.locate();
-    if (leader === undefined) throw new Error('the store has no leader');
-    const { periodSeconds, trials, seconds, metric } = experiment;
-    const faultMs = SETTLE_MS + 1000 * periodSeconds * (1 + (index + 0.5) / trials);
-    const writer = new Writer(store, leader);
-    await Promise.all([
-      writer.run(Math.round((faultMs + 1000 * seconds) / INTERVAL_MS)),
-      sleep(faultMs).then(() => {
-        if (writer.failed > 0 || writer.member !== leader) throw new Error('the store failed before the fault');
-        return inject(store, leader, experiment);
-      }),
-    ]);
-    if (metric === 'downtime') return (writer.failed * INTERVAL_MS) / 1000;
-    const held = new Set(await store.written((await store.locate()) ?? writer.member));
-    return writer.acknowledged.filter((id) => !held.has(id)).length;
-  } finally {
-    sandbox.close();
+  for (let attempt = 1; ; attempt++) {
+    const sandbox = new Sandbox();
+    try {
+      return await measure(await product.start(sandbox, configuration), experiment, index);
+    } catch (error) {
+      if (attempt === ATTEMPTS) throw error;
+      console.error(`${experiment.id}, trial ${index + 1} is repeated: ${(error as Error).message}`);
+    } finally {
+      sandbox.close();
+    }
   }
+}
+
+async function measure(store: RealStore, experiment: StoreExperiment, index: number): Promise<number> {
+  const leader = await store.locate();
+  if (leader === undefined) throw new Error('the store has no leader');
+  const { periodSeconds, trials, seconds, metric } = experiment;
+  const faultMs = SETTLE_MS + 1000 * periodSeconds * (1 + (index + 0.5) / trials);
+  const writer = new Writer(store, leader);
+  const delays = monitorEventLoopDelay({ resolution: 50 });
+  await Promise.all([
+    writer.run(Math.round((faultMs + 1000 * seconds) / INTERVAL_MS)),
+    sleep(faultMs).then(() => {
+      if (writer.failed > 0 || writer.member !== leader) throw new Error('the store failed before the fault');
+      delays.enable();
+      return inject(store, leader, experiment);
+    }),
+  ]).finally(() => delays.disable());
+  if (delays.max / 1e6 > STARVED_MS) throw new Error(`the machine stalled for ${Math.round(delays.max / 1e6)} ms`);
+  if (metric === 'downtime') return (writer.failed * INTERVAL_MS) / 1000;
+  const held = new Set(await store.written((await store.locate()) ?? writer.member));
+  return writer.acknowledged.filter((id) => !held.has(id)).length;
 }
