@@ -18,7 +18,6 @@ const SLOW_MS = 600;
 const SETTLE_MS = 3000;
 /** A trial in which the writer had to wait this long for a core has measured the machine, and not the product. */
 const STARVED_MS = 250;
-const ATTEMPTS = 4;
 
 async function inject(
   store: RealStore,
@@ -74,23 +73,18 @@ class Writer {
   }
 }
 
-/** The experiment's metric, in seconds or writes. `index` counts the trials from 0. Whether a trial is repeated never depends on its result. */
+/** The experiment's metric, in seconds or writes. `index` counts the trials from 0. */
 export async function runTrial(
   product: RealProduct,
   configuration: string,
   experiment: StoreExperiment,
   index: number,
 ): Promise<number> {
-  for (let attempt = 1; ; attempt++) {
-    const sandbox = new Sandbox();
-    try {
-      return await measure(await product.start(sandbox, configuration), experiment, index);
-    } catch (error) {
-      if (attempt === ATTEMPTS) throw error;
-      console.error(`${experiment.id}, trial ${index + 1} is repeated: ${(error as Error).message}`);
-    } finally {
-      sandbox.close();
-    }
+  const sandbox = new Sandbox();
+  try {
+    return await measure(await product.start(sandbox, configuration), experiment, index);
+  } finally {
+    sandbox.close();
   }
 }
 
