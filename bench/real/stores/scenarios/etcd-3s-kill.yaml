@@ -1,12 +1,20 @@
 name: etcd-3s-kill
 duration: 27s
 runs: 20
-topology: {nodes: 3}
+topology: { nodes: 3 }
 services:
   db:
     kind: replicated-store
     product: etcd
     settings: configs/etcd-3s.yaml
 clients:
-  writer: {kind: probe, target: db, every: 100ms, timeout: 1s, attemptTimeout: 1s, retry: {attempts: 2, backoff: 1ms..1ms}}
-faults: [{kill: leader of db, every: {uniform: 10s..13s}, limit: 1}]
+  writer:
+    {
+      kind: probe,
+      target: db,
+      every: 100ms,
+      timeout: 1s,
+      attemptTimeout: 1s,
+      retry: { attempts: 2, backoff: 1ms..1ms },
+    }
+faults: [{ kill: leader of db, every: { uniform: 10s..13s }, limit: 1 }]

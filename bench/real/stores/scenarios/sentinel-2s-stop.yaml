@@ -1,12 +1,20 @@
 name: sentinel-2s-stop
 duration: 23s
 runs: 20
-topology: {nodes: 3}
+topology: { nodes: 3 }
 services:
   db:
     kind: replicated-store
     product: redis-sentinel
     settings: configs/sentinel-2s.conf
 clients:
-  writer: {kind: probe, target: db, every: 100ms, timeout: 1s, attemptTimeout: 1s, retry: {attempts: 2, backoff: 1ms..1ms}}
-faults: [{stop: leader of db, every: {uniform: 10s..11s}, limit: 1}]
+  writer:
+    {
+      kind: probe,
+      target: db,
+      every: 100ms,
+      timeout: 1s,
+      attemptTimeout: 1s,
+      retry: { attempts: 2, backoff: 1ms..1ms },
+    }
+faults: [{ stop: leader of db, every: { uniform: 10s..11s }, limit: 1 }]
