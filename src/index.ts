@@ -44,3 +44,5 @@ export {
 } from './verify/linearizability/check-linearizable.ts';
 export { registerModel } from './verify/linearizability/models.ts';
 export type { SequentialSpecification } from './verify/linearizability/sequential-specification.ts';
+
+export type { RequestServer, ServerHost, ServerRequest, ServiceKindDefinition } from './kinds/custom/definition.ts';

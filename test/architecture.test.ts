@@ -129,11 +129,14 @@ describe('kinds of services', () => {
       .map(({ file, target }) => `${layerOf(file)} → ${target.split('/')[1]}`);
     expect([...new Set(uses)].sort()).toEqual([
       'cli → replicated-store',
+      'index.ts → custom',
+      'node → custom',
       'node → program',
       'playground → membership',
       'playground → pool',
       'playground → replicated-store',
       'programs → program',
+      'testing → custom',
     ]);
   });
 });

@@ -9,7 +9,7 @@ import { describeCommands } from '../docs/generator/commands-page.mjs';
 import { EXAMPLES } from '../docs/generator/examples.mjs';
 // @ts-expect-error: a plain module
 import { referencePages } from '../docs/generator/reference.mjs';
-import { TOPICS } from '../src/cli/list-topics.ts';
+import { allTopics } from '../src/cli/list-topics.ts';
 import { loadCommands } from '../src/cli/load-commands.ts';
 import { loadScenario } from '../src/node/load-scenario.ts';
 import { jsonSchema } from '../src/scenario/json-schema.ts';
@@ -32,11 +32,11 @@ describe('the reference', () => {
     expect(stale, 'run npm run docs:reference').toEqual([]);
   });
 
-  it.each(Object.keys(TOPICS))('has a page for %s, linked from the index, with every entry', (topic) => {
+  it.each(Object.keys(allTopics()))('has a page for %s, linked from the index, with every entry', (topic) => {
     expect(PAGES['index.md']).toContain(`(${topic}.md)`);
     const page = PAGES[`${topic}.md`];
     const isShown = (name: string) => page.includes(`\n## ${name}\n`) || page.includes(`\n| \`${name}\` |`);
-    const names = TOPICS[topic]
+    const names = allTopics()[topic]
       .entries()
       .flatMap(({ name, parameters = [] }) => [name, ...parameters.map((p) => p.name)]);
     expect(names.filter((name) => !isShown(name))).toEqual([]);
@@ -55,7 +55,7 @@ describe('the reference', () => {
     expect([...keys].filter((key) => !names.has(key))).toEqual([]);
   });
 
-  it.each(Object.keys(TOPICS))('has a valid example for %s', (topic) => {
+  it.each(Object.keys(allTopics()))('has a valid example for %s', (topic) => {
     expect(EXAMPLES[topic], 'add one to docs/generator/examples.mjs').toBeDefined();
     const { scenario, files, command } = EXAMPLES[topic];
     expect(PAGES[`${topic}.md`]).toContain(scenario ?? command);

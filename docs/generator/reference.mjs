@@ -1,7 +1,7 @@
 /** The pages of docs/reference/: one per topic of `fivenines list`, one for the command line, and an index. */
 import '../../dist/kinds/registry.js';
 import { describeValues } from '../../dist/cli/format-list.js';
-import { TOPICS } from '../../dist/cli/list-topics.js';
+import { allTopics } from '../../dist/cli/list-topics.js';
 import { topicGroups } from '../../dist/cli/topic-index.js';
 import { commandsPage } from './commands-page.mjs';
 import { EXAMPLES } from './examples.mjs';
@@ -63,7 +63,7 @@ function tableSections(entries, noun) {
 }
 
 function topicPage(topic, group) {
-  const { summary, entries, flat, section } = TOPICS[topic];
+  const { summary, entries, flat, section } = allTopics()[topic];
   const related = group.topics.filter((other) => other !== topic).map(link);
   return page(
     topic,
@@ -94,7 +94,7 @@ const indexPage = (groups) =>
       title,
       table(
         ['Topic', 'Contents'],
-        topics.map((topic) => [link(topic), sentence(TOPICS[topic].summary)]),
+        topics.map((topic) => [link(topic), sentence(allTopics()[topic].summary)]),
       ),
     ]),
   ]);

@@ -9,12 +9,14 @@ import {
   checkInvariant,
   checkModel,
   checkScheduler,
+  checkServiceKind,
   checkStateMachine,
 } from 'fivenines/testing';
 import { it } from 'vitest';
 import { alignment } from './alignment.ts';
 import { anyReplica } from './any-replica.ts';
 import { raidRebuild } from './raid-rebuild.ts';
+import { rateLimiter } from './rate-limiter.ts';
 import { realTimeOrder } from './real-time-order.ts';
 import { sortedRows } from './sorted-rows.ts';
 import { squareRootStaffing } from './square-root-staffing.ts';
@@ -27,6 +29,8 @@ it('passes the conformance tests for autoscalers', () => checkAutoscaler(squareR
 it('passes the conformance tests for schedulers', () => checkScheduler(alignment));
 it('passes the conformance tests for state machines', () => checkStateMachine(sortedRows));
 it('passes the conformance tests for client libraries', () => checkClientLibrary(anyReplica));
+it('passes the conformance tests for kinds of services', () =>
+  checkServiceKind(rateLimiter, { options: { start: ['empty'] } }));
 it('passes the conformance tests for faults', () => checkFault(raidRebuild));
 it('passes the conformance tests for invariants', () => checkInvariant(realTimeOrder));
 it('passes the conformance tests for models', () => checkModel(stack));

@@ -83,7 +83,7 @@ const describeKeys = (section: FileSection, summary: string): Topic => ({
   summary,
   section,
   entries() {
-    const registries = Object.values(TOPICS).filter(({ flat }) => !flat);
+    const registries = Object.values(allTopics()).filter(({ flat }) => !flat);
     const registered = new Set(registries.flatMap(({ entries }) => entries().map(({ name }) => name)));
     const keys = fileKeys(section, undefined, (name) => registered.has(name));
     return keys.map(({ path, required, doc }) => ({ name: path, summary: required ? `${doc} (required)` : doc }));
@@ -91,7 +91,8 @@ const describeKeys = (section: FileSection, summary: string): Topic => ({
   flat: true,
 });
 
-export const TOPICS: Readonly<Record<string, Topic>> = {
+/** Includes the kinds of services that plug-ins have registered. */
+export const allTopics = (): Readonly<Record<string, Topic>> => ({
   file: describeKeys('file', 'the keys of a scenario file'),
   topology: describeKeys('topology', 'the keys of the topology'),
   ...Object.fromEntries(
@@ -231,7 +232,7 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
     summary: 'causes that downtime is attributed to',
     entries: () => Object.entries(CAUSES).map(([name, summary]) => ({ name, summary })),
   },
-};
+});
 
 function describeProduct({ name, summary, source, example, settings }: Product): ListEntry {
   const parameters = Object.entries(settings).map(([setting, info]) => ({ name: setting, ...info }));

@@ -1,6 +1,6 @@
 /** How the topics of `fivenines list` are grouped, and the other names that they answer to. */
 import { serviceFormats, writtenKinds } from '../scenario/service-formats.ts';
-import { TOPICS } from './list-topics.ts';
+import { allTopics } from './list-topics.ts';
 
 export interface TopicGroup {
   readonly title: string;
@@ -23,8 +23,8 @@ export function topicGroups(): TopicGroup[] {
     'Checks and metrics': ['metrics', 'causes', 'invariants', 'models'],
   };
   const grouped = new Set(Object.values(groups).flat());
-  return Object.entries({ ...groups, Other: Object.keys(TOPICS).filter((topic) => !grouped.has(topic)) })
-    .map(([title, topics]) => ({ title, topics: topics.filter((topic) => Object.hasOwn(TOPICS, topic)) }))
+  return Object.entries({ ...groups, Other: Object.keys(allTopics()).filter((topic) => !grouped.has(topic)) })
+    .map(([title, topics]) => ({ title, topics: topics.filter((topic) => Object.hasOwn(allTopics(), topic)) }))
     .filter(({ topics }) => topics.length > 0);
 }
 
@@ -79,7 +79,7 @@ const stem = (name: string): string =>
 /** The topic that a user means by `name`. An exact name or synonym wins over another spelling. */
 export function findTopic(name: string): string | undefined {
   const names = [
-    ...Object.keys(TOPICS).map((topic) => [topic, topic]),
+    ...Object.keys(allTopics()).map((topic) => [topic, topic]),
     ...Object.entries(SYNONYMS).flatMap(([topic, synonyms]) => synonyms.map((synonym) => [synonym, topic])),
   ];
   // A service kind also answers to each word of its name, and to its placeholder in metric names.

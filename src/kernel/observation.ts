@@ -576,45 +576,48 @@ export interface OutputObservation {
   readonly text: string;
 }
 
-export type Observation =
-  | OutputObservation
-  | NodeObservation
-  | FaultObservation
-  | ProtocolObservation
-  | ApplyObservation
-  | LogObservation
-  | GroundsObservation
-  | ProposalObservation
-  | OperationObservation
-  | MessageObservation
-  | DiskObservation
-  | ServedObservation
-  | SkipObservation
-  | ExtrapolationObservation
-  | ExtrapolatedAttemptsObservation
-  | ExtrapolatedJobsObservation
-  | ServerWriteObservation
-  | SkippedWritesObservation
-  | AttemptObservation
-  | RoutingObservation
-  | ScalingDecisionObservation
-  | InstanceObservation
-  | ReleaseObservation
-  | DefectObservation
-  | TaskObservation
-  | JobObservation
-  | StorageWriteObservation
-  | SuspicionObservation
-  | AlertObservation
-  | RepairObservation
-  | MaintenanceObservation
-  | SeriesObservation
-  | RangeObservation
-  | CopyObservation
-  | CacheObservation
-  | ReconfigurationObservation
-  | SecurityObservations
-  | UpgradeObservation;
+/** By kind. A kind of service adds its own observations by module augmentation. */
+export interface Observations {
+  'output': OutputObservation;
+  'node': NodeObservation;
+  'fault': FaultObservation;
+  'protocol': ProtocolObservation;
+  'apply': ApplyObservation;
+  'log': LogObservation;
+  'grounds': GroundsObservation;
+  'proposal': ProposalObservation;
+  'operation': OperationObservation;
+  'message': MessageObservation;
+  'disk': DiskObservation;
+  'served': ServedObservation;
+  'skip': SkipObservation;
+  'extrapolation': ExtrapolationObservation;
+  'extrapolated-attempts': ExtrapolatedAttemptsObservation;
+  'extrapolated-jobs': ExtrapolatedJobsObservation;
+  'server-write': ServerWriteObservation;
+  'skipped-writes': SkippedWritesObservation;
+  'attempt': AttemptObservation;
+  'routing': RoutingObservation;
+  'scaling': ScalingDecisionObservation;
+  'instance': InstanceObservation;
+  'release': ReleaseObservation;
+  'defect': DefectObservation;
+  'task': TaskObservation;
+  'job': JobObservation;
+  'storage-write': StorageWriteObservation;
+  'suspicion': SuspicionObservation;
+  'alert': AlertObservation;
+  'repair': RepairObservation;
+  'maintenance': MaintenanceObservation;
+  'series': SeriesObservation;
+  'range': RangeObservation;
+  'copy': CopyObservation;
+  'cache': CacheObservation;
+  'reconfiguration': ReconfigurationObservation;
+  'upgrade': UpgradeObservation;
+}
+
+export type Observation = Observations[keyof Observations] | SecurityObservations;
 
 export type ObservationKind = Observation['kind'];
 export type ObservationOf<K extends ObservationKind> = Extract<Observation, { kind: K }>;

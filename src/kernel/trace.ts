@@ -1,4 +1,6 @@
-/** Delivers observations to their subscribers. Publishing costs one array lookup if there are none. */
+/** Delivers observations to their subscribers. Publishing costs one lookup if there are none. */
+
+import { getOrCreate } from '../core/get-or-create.ts';
 import type { Observation, ObservationKind, ObservationOf } from './observation.ts';
 import { AttemptRows, OperationRows } from './observation-columns.ts';
 
@@ -6,6 +8,8 @@ type Watcher = (observation: Observation) => void;
 
 export interface Trace {
   subscribe<K extends ObservationKind>(kind: K, watcher: (observation: ObservationOf<K>) => void): void;
+  /** Subscribes to every kind, including those of plug-ins. */
+  subscribeToAll(watcher: Watcher): void;
   /** Whether this kind has a subscriber. Hot paths use it to avoid building the record. */
   wants(kind: ObservationKind): boolean;
   /** The live list of this kind's subscribers, for callers that would otherwise call `wants` at every event. */
@@ -23,57 +27,24 @@ export interface Trace {
 export function createTrace(): Trace {
   const operations = new OperationRows();
   const attempts = new AttemptRows();
-  const watchers: Record<ObservationKind, Watcher[]> = {
-    node: [],
-    fault: [],
-    protocol: [],
-    apply: [],
-    log: [],
-    grounds: [],
-    proposal: [],
-    operation: [],
-    message: [],
-    disk: [],
-    served: [],
-    skip: [],
-    extrapolation: [],
-    'extrapolated-attempts': [],
-    'extrapolated-jobs': [],
-    attempt: [],
-    routing: [],
-    scaling: [],
-    instance: [],
-    release: [],
-    defect: [],
-    task: [],
-    job: [],
-    'storage-write': [],
-    'server-write': [],
-    'skipped-writes': [],
-    suspicion: [],
-    alert: [],
-    repair: [],
-    maintenance: [],
-    range: [],
-    copy: [],
-    cache: [],
-    reconfiguration: [],
-    upgrade: [],
-    series: [],
-    output: [],
-    security: [],
-    'ca-rotation': [],
-    audit: [],
-  };
+  const ofAllKinds: Watcher[] = [];
+  const watchers = new Map<ObservationKind, Watcher[]>();
+  const listOf = (kind: ObservationKind): Watcher[] => watchers.get(kind) ?? addList(kind);
+  const addList = (kind: ObservationKind): Watcher[] => getOrCreate(watchers, kind, () => [...ofAllKinds]);
   // Named look-ups are much faster than computed ones, and these kinds are most of what a consensus protocol publishes.
-  const { log, apply, protocol } = watchers;
+  const [log, apply, protocol] = [listOf('log'), listOf('apply'), listOf('protocol')];
   const watchersOf = (kind: ObservationKind): Watcher[] =>
-    kind === 'log' ? log : kind === 'apply' ? apply : kind === 'protocol' ? protocol : watchers[kind];
+    kind === 'log' ? log : kind === 'apply' ? apply : kind === 'protocol' ? protocol : listOf(kind);
   return {
     subscribe(kind, watcher) {
-      watchers[kind].push(watcher as Watcher);
+      listOf(kind).push(watcher as Watcher);
       if (kind === 'operation') operations.recorded = true;
       if (kind === 'attempt') attempts.recorded = true;
+    },
+    subscribeToAll(watcher) {
+      for (const list of [ofAllKinds, ...watchers.values()]) list.push(watcher);
+      operations.recorded = true;
+      attempts.recorded = true;
     },
     wants(kind) {
       if (kind === 'operation') return operations.wanted;

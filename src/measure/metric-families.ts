@@ -62,6 +62,16 @@ export function addMetricFamily(family: MetricFamily): void {
   for (const each of all) families.set(each.section, each);
 }
 
+/** Calls `act` with `family` registered. The registration ends when `act` returns. */
+export function withMetricFamily<T>(family: MetricFamily, act: () => T): T {
+  addMetricFamily(family);
+  try {
+    return act();
+  } finally {
+    families.delete(family.section);
+  }
+}
+
 for (const family of [
   storeFamily,
   detectionFamily,

@@ -1,9 +1,9 @@
 /** The registered kinds of services. `kinds/registry.ts` adds the built-in ones. */
 
-import { addToRegistry } from '../core/add-to-registry.ts';
+import { addToRegistry, whileInRegistry } from '../core/add-to-registry.ts';
 import type { NodeId } from '../kernel/observation.ts';
-import { addMetricFamily } from '../measure/metric-families.ts';
-import { registerInvariant } from '../verify/invariants.ts';
+import { addMetricFamily, withMetricFamily } from '../measure/metric-families.ts';
+import { registerInvariant, withInvariant } from '../verify/invariants.ts';
 import { entriesOf } from './calls/call-entries.ts';
 import type { CallSpec } from './egress.ts';
 import type { CallGraph } from './probe-path.ts';
@@ -21,6 +21,14 @@ export function addServiceKind(kind: ServiceKind): void {
   for (const family of [kind.metrics ?? [], kind.moreMetrics ?? []].flat()) addMetricFamily(family);
   for (const invariant of kind.invariants ?? []) registerInvariant(invariant);
   for (const action of kind.repairActions ?? []) registerRepairAction(action);
+}
+
+/** Calls `act` with `kind` registered, replacing any kind of that name. The registration ends when `act` returns. */
+export function withKind<T>(kind: ServiceKind, act: () => T): T {
+  const checked = (kind.invariants ?? []).reduce((inner, invariant) => () => withInvariant(invariant, inner), act);
+  return whileInRegistry(kinds, kind, () =>
+    kind.metrics === undefined ? checked() : withMetricFamily(kind.metrics, checked),
+  );
 }
 
 /** RangeError for an unknown kind. */

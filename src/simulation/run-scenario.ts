@@ -168,7 +168,7 @@ function loadOf(
 }
 
 /** The invariants watch from before the boot: what replicas tell of themselves then counts. */
-function buildChecked(
+export function buildChecked(
   scenario: Scenario,
   seed: number,
   watch: RunOptions['watch'],

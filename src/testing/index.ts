@@ -43,3 +43,5 @@ export { checkStateMachine } from './conformance/check-state-machine.ts';
 export type { ConformanceOptions, LawOptions } from './conformance/run-conformance-tests.ts';
 export { type ClusterMatchers, matchers } from './matchers/matchers.ts';
 export { historyOf, planOf, runCluster } from './run-cluster.ts';
+
+export { checkServiceKind } from './conformance/check-service-kind.ts';

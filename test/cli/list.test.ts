@@ -3,7 +3,7 @@ import { autoscalingAlgorithms } from '../../src/algorithms/autoscaling/registry
 import { balancingAlgorithms } from '../../src/algorithms/balancing/registry.ts';
 import { electionRecipes } from '../../src/algorithms/election/registry.ts';
 import { schedulingAlgorithms } from '../../src/algorithms/scheduling/registry.ts';
-import { TOPICS } from '../../src/cli/list-topics.ts';
+import { allTopics } from '../../src/cli/list-topics.ts';
 import { findTopic } from '../../src/cli/topic-index.ts';
 import { batchFamily } from '../../src/kinds/batch/measure/batch-metrics.ts';
 import { namesOf } from '../../src/measure/metric-family.ts';
@@ -20,10 +20,10 @@ describe('fivenines list', () => {
   it('prints one line per topic when no topic is given, and all entries as JSON', () => {
     const { stdout } = fivenines(['list']);
     const topics = [...stdout.matchAll(/^ {2}(\S+) {2,}\S/gm)].map(([, topic]) => topic);
-    expect(topics.sort()).toEqual(Object.keys(TOPICS).sort());
+    expect(topics.sort()).toEqual(Object.keys(allTopics()).sort());
     expect(stdout.split('\n').length).toBeLessThan(topics.length + 25);
     const json = JSON.parse(fivenines(['list', '--json']).stdout) as Record<string, unknown[]>;
-    expect(Object.keys(json)).toEqual(Object.keys(TOPICS));
+    expect(Object.keys(json)).toEqual(Object.keys(allTopics()));
     expect(json.faults).toContainEqual(expect.objectContaining({ name: 'crash' }));
   });
 

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { TOPICS } from '../../src/cli/list-topics.ts';
+import { allTopics } from '../../src/cli/list-topics.ts';
 import { assembleComparison } from '../../src/compare/assemble-comparison.ts';
 import { runMetrics } from '../../src/compare/run-metrics.ts';
 import { lookUpMetric } from '../../src/measure/metrics.ts';
@@ -73,8 +73,8 @@ describe('a newly registered kind of service', () => {
 
   it('is in the schema and in the topics of list', () => {
     expect(JSON.stringify(jsonSchema())).toContain('"const":"echo"');
-    expect(TOPICS.echo.entries().map(({ name }) => name)).toEqual(['kind', 'nodes', 'delay']);
-    expect(TOPICS.metrics.entries()).toContainEqual(
+    expect(allTopics().echo.entries().map(({ name }) => name)).toEqual(['kind', 'nodes', 'delay']);
+    expect(allTopics().metrics.entries()).toContainEqual(
       expect.objectContaining({ name: 'echoes.<echo>.answered', unit: 'count', better: 'higher' }),
     );
   });
@@ -190,7 +190,7 @@ faults: [{crash: n1, at: 100d, for: 1min}]
     const { result } = run(`${FILE}expect:\n  - echoes.wall.delay.p99 <= 20ms\n`);
     expect(result.expectations).toMatchObject([{ pass: true, value: 0.02 }]);
     expect(renderSummary(result, { color: false, width: 100 })).toMatch(/wall time to answer, p99 +20 ms/);
-    expect(TOPICS.metrics.entries().map(({ name }) => name)).toContain('echoes.<echo>.delay.<quantile>');
+    expect(allTopics().metrics.entries().map(({ name }) => name)).toContain('echoes.<echo>.delay.<quantile>');
     expect(metricTitle('echoes.wall.delay.p50', [])).toBe('Median time to answer');
   });
 

@@ -5,7 +5,7 @@
  */
 import { hashText } from '../../kernel/fingerprint.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { Observation, ObservationKind } from '../../kernel/observation.ts';
+import type { Observation } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 
 export interface EventRecorder {
@@ -15,47 +15,6 @@ export interface EventRecorder {
 }
 
 const WINDOW_EVENTS = 4096;
-
-/** Extrapolations are left out: they refer to whole samples, and follow from the events that are recorded. */
-const EVERYTHING: Readonly<Record<Exclude<ObservationKind, `extrapolat${string}`>, true>> = {
-  node: true,
-  fault: true,
-  protocol: true,
-  apply: true,
-  log: true,
-  grounds: true,
-  proposal: true,
-  operation: true,
-  message: true,
-  disk: true,
-  served: true,
-  skip: true,
-  'server-write': true,
-  'skipped-writes': true,
-  attempt: true,
-  routing: true,
-  scaling: true,
-  instance: true,
-  task: true,
-  job: true,
-  'storage-write': true,
-  security: true,
-  'ca-rotation': true,
-  audit: true,
-  suspicion: true,
-  alert: true,
-  repair: true,
-  release: true,
-  defect: true,
-  maintenance: true,
-  range: true,
-  copy: true,
-  cache: true,
-  reconfiguration: true,
-  upgrade: true,
-  series: true,
-  output: true,
-};
 
 /** `onWindow` may throw to end the run. */
 export function recordEvents(onWindow: (events: readonly RecordedEvent[], last: boolean) => void): EventRecorder {
@@ -78,9 +37,10 @@ export function recordEvents(onWindow: (events: readonly RecordedEvent[], last: 
         begin({ time, name, handler, a, b, node: node?.(a, b) });
       });
       const observe = (observation: Observation): void => {
-        observations.push(toText(observation));
+        // Extrapolations refer to whole samples, and follow from the events that are recorded.
+        if (!observation.kind.startsWith('extrapolat')) observations.push(toText(observation));
       };
-      for (const kind of Object.keys(EVERYTHING) as ObservationKind[]) trace.subscribe(kind, observe);
+      trace.subscribeToAll(observe);
     },
     end: () => onWindow(window, true),
   };

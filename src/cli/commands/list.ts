@@ -3,7 +3,7 @@ import type { CommandModule } from 'yargs';
 import { nearestName } from '../../core/nearest-name.ts';
 import { UsageError } from '../exit.ts';
 import { formatEntries, type ListEntry } from '../format-list.ts';
-import { TOPICS } from '../list-topics.ts';
+import { allTopics } from '../list-topics.ts';
 import { loadNamedPlugins, PLUGIN_OPTION, type PluginArguments } from '../options.ts';
 import { findGroup, findTopic, type TopicGroup, topicGroups } from '../topic-index.ts';
 
@@ -29,12 +29,12 @@ export const listCommand: CommandModule<object, PluginArguments & { topic?: stri
   },
 };
 
-const listAll = (json: boolean): string => (json ? topicsAsJson(Object.keys(TOPICS)) : formatGroups(topicGroups()));
+const listAll = (json: boolean): string => (json ? topicsAsJson(Object.keys(allTopics())) : formatGroups(topicGroups()));
 
 function listNamed(name: string, json: boolean): string {
   const topic = findTopic(name);
   if (topic !== undefined) {
-    const { summary, entries, flat } = TOPICS[topic];
+    const { summary, entries, flat } = allTopics()[topic];
     if (json) return toJson(entries().map(plain));
     return `${topic}: ${summary}\n\n${formatEntries(entries(), flat ? 'brief' : 'full')}\n`;
   }
@@ -44,8 +44,8 @@ function listNamed(name: string, json: boolean): string {
 }
 
 function hintFor(name: string): string {
-  const topics = Object.keys(TOPICS);
-  const owners = topics.filter((topic) => TOPICS[topic].entries().some((entry) => entry.name === name));
+  const topics = Object.keys(allTopics());
+  const owners = topics.filter((topic) => allTopics()[topic].entries().some((entry) => entry.name === name));
   if (owners.length > 0) return `see ${owners.map((topic) => `\`fivenines list ${topic}\``).join(' or ')}`;
   const nearest = nearestName(name, topics);
   return nearest === undefined ? `topics are ${topics.join(', ')}` : `did you mean ${nearest}?`;
@@ -55,7 +55,7 @@ function formatGroups(groups: readonly TopicGroup[]): string {
   const width = Math.max(...groups.flatMap(({ topics }) => topics.map((topic) => topic.length))) + 2;
   const sections = groups.map(
     ({ title, topics }) =>
-      `${title}\n${topics.map((name) => `  ${name.padEnd(width)}${TOPICS[name].summary}\n`).join('')}`,
+      `${title}\n${topics.map((name) => `  ${name.padEnd(width)}${allTopics()[name].summary}\n`).join('')}`,
   );
   return `${sections.join('\n')}\n\`fivenines list <topic>\` shows the entries of a topic.\n`;
 }
@@ -63,7 +63,7 @@ function formatGroups(groups: readonly TopicGroup[]): string {
 const toJson = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
 
 const topicsAsJson = (topics: readonly string[]): string =>
-  toJson(Object.fromEntries(topics.map((name) => [name, TOPICS[name].entries().map(plain)])));
+  toJson(Object.fromEntries(topics.map((name) => [name, allTopics()[name].entries().map(plain)])));
 
 const plain = ({ name, summary, source, complexity, example, parameters, unit, better }: ListEntry): ListEntry => ({
   name,

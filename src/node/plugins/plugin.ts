@@ -31,6 +31,8 @@ import { registerStateMachine } from '../../algorithms/state-machine/registry.ts
 import type { MachineState, ReplicatedStateMachine } from '../../algorithms/state-machine/state-machine.ts';
 import type { FaultKind } from '../../faults/fault-kind.ts';
 import { registerFault } from '../../faults/registry.ts';
+import type { ServiceKindDefinition } from '../../kinds/custom/definition.ts';
+import { registerServiceKind } from '../../kinds/custom/register-service-kind.ts';
 import type { Product } from '../../products/product.ts';
 import { registerProduct } from '../../products/registry.ts';
 import type { ProgramAdapter } from '../../programs/adapter.ts';
@@ -58,6 +60,7 @@ export interface PluginRegistries {
   registerCachePolicy(policy: CachePolicy): void;
   registerAlertingRule(rule: AlertingRule): void;
   registerRepairAction(action: RepairAction): void;
+  registerServiceKind(definition: ServiceKindDefinition): void;
   registerFault(kind: FaultKind): void;
   registerInvariant(invariant: Invariant): void;
   /** For the key `product` of services. */
@@ -87,6 +90,7 @@ export const REGISTRIES: PluginRegistries = {
   registerCachePolicy,
   registerAlertingRule,
   registerRepairAction,
+  registerServiceKind,
   registerFault,
   registerInvariant,
   registerModel,

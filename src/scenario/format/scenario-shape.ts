@@ -1,5 +1,6 @@
 /** The whole file. */
 
+import { serviceKinds } from '../../services/registry.ts';
 import { optionalPart } from '../decode/alternatives.ts';
 import { listOf, listOfParts, mapOf } from '../decode/collections.ts';
 import { quantity } from '../decode/quantity.ts';
@@ -143,7 +144,9 @@ const cache = new WeakMap<Vocabulary, Cached>();
 
 /** The shape of the whole file for a vocabulary, built once for each. */
 export const shapeFor = (vocabulary: Vocabulary): ScenarioShape => {
-  const entries = Object.values(vocabulary).flatMap((names: ReadonlyMap<string, unknown>) => [...names.values()]);
+  const entries = [...Object.values(vocabulary), serviceKinds].flatMap((names: ReadonlyMap<string, unknown>) => [
+    ...names.values(),
+  ]);
   const known = cache.get(vocabulary);
   if (known?.entries.length === entries.length && known.entries.every((entry, i) => entry === entries[i]))
     return known.shape;

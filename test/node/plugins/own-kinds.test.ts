@@ -19,7 +19,7 @@ import { byCount } from '../../../src/algorithms/range-placement/by-count.ts';
 import { primaryBackup } from '../../../src/algorithms/replication/primary-backup/primary-backup.ts';
 import { bestFit } from '../../../src/algorithms/scheduling/best-fit.ts';
 import { keyValue } from '../../../src/algorithms/state-machine/key-value.ts';
-import { TOPICS } from '../../../src/cli/list-topics.ts';
+import { allTopics } from '../../../src/cli/list-topics.ts';
 import { SECOND } from '../../../src/core/time.ts';
 import { drawPlan } from '../../../src/hunt/draw-plan.ts';
 import { renderFinding } from '../../../src/hunt/explain/render-finding.ts';
@@ -71,7 +71,7 @@ const fewerServers: AlertingRule = {
 const restart = repairActions.get('restart') as RepairAction;
 
 type Kinds = {
-  readonly [Registry in Exclude<keyof PluginRegistries, 'registerProgram'>]: Parameters<PluginRegistries[Registry]>[0];
+  readonly [Registry in Exclude<keyof PluginRegistries, 'registerProgram' | 'registerServiceKind'>]: Parameters<PluginRegistries[Registry]>[0];
 };
 
 const OWN: Kinds = {
@@ -150,7 +150,7 @@ describe('a kind of one’s own', () => {
   });
 
   it('is listed, whatever it is', () => {
-    const listed = Object.values(TOPICS).flatMap(({ entries }) => entries().map(({ name }) => name));
+    const listed = Object.values(allTopics()).flatMap(({ entries }) => entries().map(({ name }) => name));
     for (const { name } of Object.values(OWN)) expect(listed).toContain(name);
   });
 

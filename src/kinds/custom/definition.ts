@@ -1,0 +1,96 @@
+/**
+ * The contract of `registerServiceKind`. A definition needs a name, a summary and a server. Everything else has a default, or follows:
+ * the keys `nodes`, `instances`, `zones`, `node` and `calls`, the client library with the whole call policy, faults and causes.
+ */
+
+import type { Environment, Process, ProcessId } from '../../algorithms/environment.ts';
+import type { OptionConflict, Parameters, ParameterValues } from '../../core/parameters.ts';
+import type { Micros } from '../../core/time.ts';
+import type { ServiceHunt } from '../../hunt/kind-hunt.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+import type { MetricMeter } from '../../measure/meter.ts';
+import type { DeclaredMetric } from '../../measure/metric-family.ts';
+import type { CallSpec } from '../../services/egress.ts';
+import type { Invariant } from '../../verify/invariant.ts';
+
+export interface ServiceKindDefinition {
+  /** The value of `kind` in scenario files: lower-case words joined by hyphens. */
+  readonly name: string;
+  /** A one-line description. */
+  readonly summary: string;
+  /** Its own keys in scenario files. Default: none. */
+  readonly options?: Parameters;
+  /** Finds a conflict between options that are valid on their own. */
+  check?(options: ParameterValues): OptionConflict | undefined;
+  /** Creates the server of one node, at every start of that node. Only synced storage outlasts it. */
+  server(host: ServerHost): RequestServer;
+  /**
+   * The index of the server that a caller tries first. Default: one after the other. A caller passes over a server for 10 s after it
+   * has failed to answer, unless all have.
+   */
+  route?(key: number, servers: number): number;
+  /** They are reported as `<name in camel case>.<service>.<metric>`, and recorded through `ServerHost.meter`. */
+  readonly metrics?: Readonly<Record<string, Pick<DeclaredMetric, 'unit' | 'better' | 'title' | 'over' | 'series'>>>;
+  /** They are checked in every run, and can watch the servers' `service-event` observations. */
+  readonly invariants?: readonly Invariant[];
+  /** The faults that it claims to tolerate. Absent: `fivenines hunt` refuses a scenario with only this kind. */
+  readonly hunt?: Pick<ServiceHunt, 'faults' | 'tolerates' | 'timeScale' | 'recoversWithin'>;
+}
+
+/** The environment of an algorithm, and what a server needs in addition. */
+export interface ServerHost extends Environment {
+  /** Defaults filled in, in base units. */
+  readonly options: ParameterValues;
+  /** The addresses of all servers of the service, this one included. */
+  readonly servers: readonly ProcessId[];
+  /** Shared by all servers of the service. */
+  readonly meter: Pick<MetricMeter, 'add' | 'set' | 'record'>;
+  /** Publishes plain data as a `service-event`. It never influences the run. */
+  report(event: ServiceEvent): void;
+}
+
+export type ServiceEvent = { readonly type: string } & Readonly<Record<string, unknown>>;
+
+/** The handlers of a process are optional. `receive` gets the messages of the other servers. */
+export interface RequestServer extends Partial<Process> {
+  request(request: ServerRequest): void;
+  /** A word or two for the playground. */
+  status?(): string;
+}
+
+/** One attempt of a call. A server may keep it and answer later. Answers after the first are ignored. */
+export interface ServerRequest {
+  /** The hash of the key that the client has drawn, a whole number that is not negative. */
+  readonly key: number;
+  /** Makes the service's `calls`, and then answers with their outcome. `ended` is told of that outcome. */
+  succeed(ended?: (ok: boolean) => void): void;
+  /** Answers with an error. The reason names the cause in reports. Default: `error`. */
+  fail(reason?: RefusalReason): void;
+}
+
+export type RefusalReason = 'error' | 'overload' | 'rate-limit';
+
+export interface CustomSpec {
+  readonly kind: string;
+  readonly name: string;
+  readonly nodes: readonly NodeId[];
+  readonly options: ParameterValues;
+  readonly calls: readonly CallSpec[];
+}
+
+/** What a server of a plug-in's kind has passed to `ServerHost.report`. */
+export interface ServiceEventObservation {
+  readonly kind: 'service-event';
+  readonly time: Micros;
+  readonly service: string;
+  /** The name of the service's kind. */
+  readonly serviceKind: string;
+  readonly node: NodeId;
+  readonly event: ServiceEvent;
+}
+
+declare module '../../kernel/observation.ts' {
+  interface Observations {
+    'service-event': ServiceEventObservation;
+  }
+}

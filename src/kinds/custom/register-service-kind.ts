@@ -1,0 +1,120 @@
+/** Turns the definition of a plug-in into a kind like the built-in ones. */
+
+import { checkMembers } from '../../core/add-to-registry.ts';
+import type { ParameterValue } from '../../core/parameters.ts';
+import { compileCalls } from '../../scenario/compile/compile-calls.ts';
+import { serviceNodes } from '../../scenario/compile/service-context.ts';
+import { definedValues, parameterFields } from '../../scenario/decode/algorithm-shape.ts';
+import type { RecordOf } from '../../scenario/decode/record.ts';
+import { optional, record } from '../../scenario/decode/record.ts';
+import type { Shape } from '../../scenario/decode/shape.ts';
+import { callsField } from '../../scenario/format/call-shape.ts';
+import { placementFields } from '../../scenario/format/placement-fields.ts';
+import { nodesShape, serviceKindField } from '../../scenario/format/service-fields.ts';
+import { say } from '../../scenario/problems/phrases.ts';
+import type { ServiceFormat } from '../../scenario/service-format.ts';
+import { writtenKinds } from '../../scenario/service-formats.ts';
+import { entryOf } from '../../scenario/yaml/tree.ts';
+import { addServiceKind, withKind } from '../../services/registry.ts';
+import { groupOf } from '../../services/service.ts';
+import type { ServiceKind } from '../../services/service-kind.ts';
+import type { Kind } from '../kind.ts';
+import { connectCustom } from './custom-caller.ts';
+import type { CustomSpec, ServiceKindDefinition } from './definition.ts';
+import type { CustomServers } from './install-custom.ts';
+import { installCustom } from './install-custom.ts';
+
+const CALLED = 'a kind of service';
+/** A request and its reply each cross the network, and the caller sets a timer. */
+const EVENTS_PER_REQUEST = 3;
+
+const sharedFields = ({ name, summary }: ServiceKindDefinition) => ({
+  kind: serviceKindField(name, summary),
+  nodes: optional(nodesShape, 'the nodes, with one server on each; all nodes by default'),
+  ...placementFields,
+  calls: callsField,
+});
+
+type CustomDraft = RecordOf<ReturnType<typeof sharedFields>>;
+
+const registered = new WeakSet<ServiceKindDefinition>();
+
+/** Throws if the name is taken, or if the definition is incomplete. */
+export function registerServiceKind(definition: ServiceKindDefinition): void {
+  addServiceKind(customKind(definition));
+  registered.add(definition);
+}
+
+export const isRegistered = (definition: ServiceKindDefinition): boolean => registered.has(definition);
+
+/** Calls `act` with the kind registered. The registration ends when `act` returns. */
+export const withServiceKind = <T>(definition: ServiceKindDefinition, act: () => T): T =>
+  withKind(customKind(definition), act);
+
+const sectionNameOf = (kind: string): string => kind.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
+
+function customKind(definition: ServiceKindDefinition): Kind {
+  checkDefinition(definition);
+  const { name, metrics = {}, route, invariants, hunt } = definition;
+  const kind: ServiceKind<CustomSpec, CustomServers> = {
+    name,
+    hasLoad: true,
+    callable: {
+      connect: (spec, caller, context) =>
+        connectCustom(spec, route, caller, context, () => groupOf(kind, context.service(spec.name))),
+    },
+    metrics: { section: sectionNameOf(name), title: `Services of kind ${name}`, metrics },
+    invariants,
+    nodes: ({ nodes }) => nodes,
+    dependencies: ({ calls }) => calls,
+    install: (spec, context) => installCustom(definition, spec, context),
+  };
+  return { ...kind, format: customFormat(definition, kind), hunt };
+}
+
+function customFormat(
+  definition: ServiceKindDefinition,
+  kind: ServiceKind<CustomSpec>,
+): ServiceFormat<CustomSpec, CustomDraft> {
+  const { name: kindName, options: declared = {}, check } = definition;
+  return {
+    kind,
+    placeholder: `<${kindName}>`,
+    shape: () =>
+      record(`a service of kind ${kindName}`, {
+        ...sharedFields(definition),
+        ...parameterFields(declared),
+      }) as Shape<CustomDraft>,
+    compile({ name, key, node, draft }, context) {
+      const { places, reporter } = context;
+      const values = draft as unknown as Readonly<Record<string, ParameterValue | undefined>>;
+      const options = definedValues(
+        Object.fromEntries(Object.keys(declared).map((option) => [option, values[option]])),
+      );
+      const conflict = check?.(options);
+      if (conflict !== undefined) {
+        const written = node.type === 'map' ? entryOf(node, conflict.option) : undefined;
+        reporter.report(written?.value ?? key, say('conflict', conflict.message, { expected: conflict.expected }));
+      }
+      const nodes = serviceNodes(name, key, draft.nodes, places, reporter);
+      return { kind: kindName, name, nodes, options, calls: compileCalls(draft.calls, context) };
+    },
+    written: ({ options }) => options,
+    cost: () => ({ eventsPerRequest: EVENTS_PER_REQUEST }),
+  };
+}
+
+function checkDefinition(definition: ServiceKindDefinition): void {
+  checkMembers(definition, { called: CALLED, needs: ['server(host)'] });
+  const { name, summary, options = {} } = definition;
+  const refuse = (problem: string): never => {
+    throw new TypeError(`the kind of service "${name}" ${problem}`);
+  };
+  if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name)) refuse('needs a name of lower-case words joined by hyphens');
+  if (writtenKinds().has(name)) refuse('is registered already: it needs another name');
+  if (typeof summary !== 'string') refuse('has no summary: a line that says what it is');
+  const taken = Object.keys(options).find(
+    (key) => key in sharedFields(definition) || ['name', 'product', 'settings'].includes(key),
+  );
+  if (taken !== undefined) refuse(`has an option ${taken}, but that key has a meaning in every service`);
+}
