@@ -2,6 +2,7 @@
 import './kinds/registry.ts';
 
 export type { FaultInjection, FaultKind, Strike } from './faults/fault-kind.ts';
+export type { RequestServer, ServerHost, ServerRequest, ServiceKindDefinition } from './kinds/custom/definition.ts';
 export type { Result, RunResult, Summary } from './measure/result.ts';
 export type { Plugin, PluginRegistries } from './node/plugins/plugin.ts';
 export {
@@ -44,5 +45,3 @@ export {
 } from './verify/linearizability/check-linearizable.ts';
 export { registerModel } from './verify/linearizability/models.ts';
 export type { SequentialSpecification } from './verify/linearizability/sequential-specification.ts';
-
-export type { RequestServer, ServerHost, ServerRequest, ServiceKindDefinition } from './kinds/custom/definition.ts';

@@ -131,11 +131,8 @@ describe('kinds of services', () => {
       'cli → replicated-store',
       'index.ts → custom',
       'node → custom',
-      'node → program',
-      'playground → membership',
       'playground → pool',
       'playground → replicated-store',
-      'programs → program',
       'testing → custom',
     ]);
   });

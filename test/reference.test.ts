@@ -36,8 +36,8 @@ describe('the reference', () => {
     expect(PAGES['index.md']).toContain(`(${topic}.md)`);
     const page = PAGES[`${topic}.md`];
     const isShown = (name: string) => page.includes(`\n## ${name}\n`) || page.includes(`\n| \`${name}\` |`);
-    const names = allTopics()[topic]
-      .entries()
+    const names = allTopics()
+      [topic].entries()
       .flatMap(({ name, parameters = [] }) => [name, ...parameters.map((p) => p.name)]);
     expect(names.filter((name) => !isShown(name))).toEqual([]);
     expect(page).not.toMatch(/\| undefined\b/);

@@ -62,3 +62,9 @@ export function serviceHuntOf(spec: BaseSpec): ServiceHunt {
   const hunt = kindHuntOf(spec);
   return { ...hunt, ...hunt?.of?.(spec) };
 }
+
+declare module '../services/programs.ts' {
+  interface RegisteredProgram {
+    readonly hunt: ServiceHunt;
+  }
+}

@@ -11,11 +11,7 @@ import type { SkippedKeyWrite } from '../algorithms/replication/replication.ts';
 import type { Micros } from '../core/time.ts';
 import type { CallFailure } from './call-failure.ts';
 import type { CallName } from './call-name.ts';
-import type {
-  ExtrapolatedAttemptsObservation,
-  ExtrapolatedJobsObservation,
-  ExtrapolationObservation,
-} from './extrapolation.ts';
+import type { ExtrapolationObservation } from './extrapolation.ts';
 import type { SecurityObservations } from './security-observation.ts';
 
 export type NodeId = number;
@@ -289,66 +285,6 @@ export interface ReleaseObservation {
   readonly detail?: string;
 }
 
-/** A server of a pool has failed a request because the version of this release is bad. */
-export interface DefectObservation {
-  readonly kind: 'defect';
-  readonly time: Micros;
-  readonly service: string;
-  readonly release: number;
-  /** `PoolRequest.session`. */
-  readonly session: number;
-}
-
-/** A task of a batch cluster starts or ends on a machine. */
-export interface TaskObservation {
-  readonly kind: 'task';
-  readonly time: Micros;
-  readonly service: string;
-  readonly node: NodeId;
-  readonly job: number;
-  readonly task: number;
-  /** A speculative copy. */
-  readonly copy: boolean;
-  /** `superseded`: another copy has finished first. `failed`: its machine went down. */
-  readonly change: 'started' | 'finished' | 'preempted' | 'superseded' | 'failed';
-  /** Cores and bytes that it holds while it runs. */
-  readonly cores: number;
-  readonly memory: number;
-}
-
-/** A job of a batch cluster is submitted or is over. */
-export interface JobObservation {
-  readonly kind: 'job';
-  readonly time: Micros;
-  readonly service: string;
-  readonly job: number;
-  /** The name of the job's class, and its user. */
-  readonly jobClass: string;
-  readonly user: string;
-  readonly tasks: number;
-  readonly change: 'submitted' | 'finished' | 'failed';
-  readonly submittedAt: Micros;
-  /** When its first task started; absent if none did. */
-  readonly startedAt?: Micros;
-  readonly late: boolean;
-}
-
-/** A write from a worker that acts as the leader has reached the group's storage. */
-export interface StorageWriteObservation {
-  readonly kind: 'storage-write';
-  readonly time: Micros;
-  /** The group, and the worker that wrote. */
-  readonly service: string;
-  readonly process: ProcessId;
-  readonly node: NodeId;
-  /** Its fencing token. */
-  readonly token: number;
-  /** Whether the write took effect. */
-  readonly taken: boolean;
-  /** Whether the storage checks tokens. */
-  readonly fence: boolean;
-}
-
 /** A failure detector changed its verdict on a machine, or on the peer that runs there. */
 export interface SuspicionObservation {
   readonly kind: 'suspicion';
@@ -518,53 +454,6 @@ export interface RequestCredit {
   readonly servedBy: NodeId | undefined;
 }
 
-/** A replica of a sharded store's range owns the key positions from `start` up to `end`, as of log index `index`. */
-export interface RangeObservation {
-  readonly kind: 'range';
-  readonly time: Micros;
-  readonly service: string;
-  readonly node: NodeId;
-  /** `create`: it starts with an empty log. `release`, `adopt`: it has applied its part of a split or a merge. */
-  readonly change: 'create' | 'release' | 'adopt' | 'restore';
-  readonly range: number;
-  readonly index: number;
-  /** Counts the changes of the range's span. */
-  readonly generation: number;
-  readonly start: number;
-  readonly end: number;
-}
-
-/** A service has copied data from the disk of one node to that of another, between `since` and `time`. */
-export interface CopyObservation {
-  readonly kind: 'copy';
-  readonly time: Micros;
-  readonly service: string;
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly since: Micros;
-  /** On each disk, and on the link after compression. */
-  readonly bytes: number;
-  readonly sentBytes: number;
-}
-
-/** What a cache server does with a key. */
-export interface CacheObservation {
-  readonly kind: 'cache';
-  readonly time: Micros;
-  readonly service: string;
-  readonly node: NodeId;
-  /** Its number in the pool. */
-  readonly server: number;
-  /** `refuse`: a fill without a valid lease. `write`: a write that went through the server is acknowledged. `flush` has no key. */
-  readonly change: 'hit' | 'miss' | 'fill' | 'refuse' | 'invalidate' | 'write' | 'flush';
-  /** The hash of the key. */
-  readonly key: number;
-  /** The number of writes, to any key, that the source had taken when the value was read or written. */
-  readonly version: number;
-  /** How much of `cache-coherence` the cache promises: nothing, or what its setting of `rejoin` allows. */
-  readonly promises: 'nothing' | 'keep' | 'flush';
-}
-
 /** A line that a simulated program has printed. */
 export interface OutputObservation {
   readonly kind: 'output';
@@ -578,43 +467,34 @@ export interface OutputObservation {
 
 /** By kind. A kind of service adds its own observations by module augmentation. */
 export interface Observations {
-  'output': OutputObservation;
-  'node': NodeObservation;
-  'fault': FaultObservation;
-  'protocol': ProtocolObservation;
-  'apply': ApplyObservation;
-  'log': LogObservation;
-  'grounds': GroundsObservation;
-  'proposal': ProposalObservation;
-  'operation': OperationObservation;
-  'message': MessageObservation;
-  'disk': DiskObservation;
-  'served': ServedObservation;
-  'skip': SkipObservation;
-  'extrapolation': ExtrapolationObservation;
-  'extrapolated-attempts': ExtrapolatedAttemptsObservation;
-  'extrapolated-jobs': ExtrapolatedJobsObservation;
+  output: OutputObservation;
+  node: NodeObservation;
+  fault: FaultObservation;
+  protocol: ProtocolObservation;
+  apply: ApplyObservation;
+  log: LogObservation;
+  grounds: GroundsObservation;
+  proposal: ProposalObservation;
+  operation: OperationObservation;
+  message: MessageObservation;
+  disk: DiskObservation;
+  served: ServedObservation;
+  skip: SkipObservation;
+  extrapolation: ExtrapolationObservation;
   'server-write': ServerWriteObservation;
   'skipped-writes': SkippedWritesObservation;
-  'attempt': AttemptObservation;
-  'routing': RoutingObservation;
-  'scaling': ScalingDecisionObservation;
-  'instance': InstanceObservation;
-  'release': ReleaseObservation;
-  'defect': DefectObservation;
-  'task': TaskObservation;
-  'job': JobObservation;
-  'storage-write': StorageWriteObservation;
-  'suspicion': SuspicionObservation;
-  'alert': AlertObservation;
-  'repair': RepairObservation;
-  'maintenance': MaintenanceObservation;
-  'series': SeriesObservation;
-  'range': RangeObservation;
-  'copy': CopyObservation;
-  'cache': CacheObservation;
-  'reconfiguration': ReconfigurationObservation;
-  'upgrade': UpgradeObservation;
+  attempt: AttemptObservation;
+  routing: RoutingObservation;
+  scaling: ScalingDecisionObservation;
+  instance: InstanceObservation;
+  release: ReleaseObservation;
+  suspicion: SuspicionObservation;
+  alert: AlertObservation;
+  repair: RepairObservation;
+  maintenance: MaintenanceObservation;
+  series: SeriesObservation;
+  reconfiguration: ReconfigurationObservation;
+  upgrade: UpgradeObservation;
 }
 
 export type Observation = Observations[keyof Observations] | SecurityObservations;

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
-import { programs } from '../kinds/program/registry.ts';
+import { programs } from '../services/programs.ts';
 
 /** Modules of the built package, seen from the joined program, from dist/node/ and from the sources. */
 const PLACES = ['../', '../../dist/'];

@@ -6,8 +6,9 @@ import { closeSync, openSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { Micros } from '../core/time.ts';
 import { formatBytes } from '../core/units/format-quantity.ts';
-import type { Observation } from '../kernel/observation.ts';
+import type { Observation, ObservationKind } from '../kernel/observation.ts';
 import type { Trace } from '../kernel/trace.ts';
+import { kindReports } from '../report/kind-report.ts';
 import { createPerfetto } from '../report/trace/perfetto.ts';
 import { createJsonLines, isWithin, type TraceWindow } from '../report/trace/trace-format.ts';
 import { printQuantity } from '../scenario/print/print-quantity.ts';
@@ -47,9 +48,10 @@ export interface TraceFile {
   discard(): void;
 }
 
-const KINDS = [
+/** A trace also has the observations that a kind of service can draw. */
+const SHARED_KINDS = [
   ...(['node', 'fault', 'protocol', 'apply', 'operation', 'message', 'disk', 'skip', 'maintenance'] as const),
-  ...(['attempt', 'routing', 'scaling', 'release', 'instance', 'task', 'job', 'storage-write', 'upgrade'] as const),
+  ...(['attempt', 'routing', 'scaling', 'release', 'instance', 'upgrade'] as const),
   ...(['suspicion', 'alert', 'repair', 'output', 'security', 'ca-rotation', 'audit'] as const),
 ];
 const BUFFER_LENGTH = 1 << 20;
@@ -116,7 +118,8 @@ export function openTraceFile(
 
   return {
     watch(trace) {
-      for (const kind of KINDS) trace.subscribe(kind, observe);
+      const drawn = kindReports().flatMap((report) => Object.keys(report.trace?.events ?? {}) as ObservationKind[]);
+      for (const kind of new Set([...SHARED_KINDS, ...drawn])) trace.subscribe(kind, observe);
     },
     close() {
       buffer += format.footer(

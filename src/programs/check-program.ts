@@ -9,7 +9,6 @@ import { formatLine } from '../hunt/explain/trace-line.ts';
 import { CannotHunt, chooseScenario, readScenario } from '../hunt/general/hunted-scenario.ts';
 import { planToScenario } from '../hunt/plan-to-scenario.ts';
 import type { SpaceRequest } from '../hunt/search-space.ts';
-import { programKind } from '../kinds/program/kind.ts';
 import type { Violation } from '../measure/result.ts';
 import { loadPlugins } from '../node/plugins/load-plugins.ts';
 import { printScenario } from '../scenario/print/print-scenario.ts';
@@ -79,7 +78,7 @@ function scenarioFor(
   program: string,
   { options = {}, nodes = 3 }: ProgramCheckOptions,
 ): Pick<SpaceRequest, 'scenario' | 'text'> {
-  const services = { app: { kind: programKind.name, program: { [program]: options } } };
+  const services = { app: { kind: 'program', program: { [program]: options } } };
   const text = JSON.stringify({ name: program, duration: '1s', topology: { nodes }, services });
   return { scenario: readScenario(text), text };
 }

@@ -5,7 +5,7 @@ import { dirname, resolve } from 'node:path';
 import type { OperationName } from '../algorithms/client-library/client-library.ts';
 import { checkMembers } from '../core/add-to-registry.ts';
 import { nearestName } from '../core/nearest-name.ts';
-import { addProgram } from '../kinds/program/registry.ts';
+import { addProgram } from '../services/programs.ts';
 import { ISOLATION_MODEL_NAMES } from '../verify/isolation/models.ts';
 import { MODELS } from '../verify/linearizability/models.ts';
 import type { ProgramAdapter } from './adapter.ts';

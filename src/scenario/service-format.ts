@@ -36,18 +36,24 @@ export interface ServiceDraft extends Partial<PlacementDraft> {
   readonly calls?: readonly CallDraft[];
 }
 
-export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends ServiceDraft = ServiceDraft> {
+/** A format needs `kind`, `placeholder`, `shape` and `compile`. The rest is optional. */
+export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends ServiceDraft = ServiceDraft>
+  extends Reading<Spec, Draft>,
+    Checking<Spec, Draft>,
+    Sizing<Spec>,
+    Printing<Spec> {
   readonly kind: Pick<ServiceKind<Spec>, 'name' | 'callable' | 'holdsData' | 'isConsumed'>;
   /** Stands for a service's name in `fivenines list metrics`, such as `<pool>`. */
   readonly placeholder: string;
-  /** Keys that identify the kind where a file omits `kind`, so that the other keys can still be checked. */
-  readonly distinctiveKeys?: readonly string[];
-  /** An entry of `services` that sets as little as possible, for `print` and for hunts. */
-  readonly minimal?: string;
   /** Decodes the service. The JSON Schema and the kind's topic in `fivenines list` are derived from it. */
   shape(vocabulary: Vocabulary): Shape<Draft>;
-  /** The shape whose keys are listed, if that is not `shape`. */
-  listedShape?(vocabulary: Vocabulary): Shape<unknown>;
+  compile(service: DraftOf<Draft>, context: ServiceContext): Spec | undefined;
+}
+
+/** Further steps between the text and the specification. */
+interface Reading<Spec, Draft extends ServiceDraft> {
+  /** Keys that identify the kind where a file omits `kind`, so that the other keys can still be checked. */
+  readonly distinctiveKeys?: readonly string[];
   /** Further values of `kind`, with keys of their own, that are decoded to a draft of this kind. */
   readonly presets?: Readonly<Record<string, (vocabulary: Vocabulary) => Shape<Draft>>>;
   /** Lets the services of this kind change each other's drafts before they are compiled. */
@@ -60,7 +66,10 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
   nodeCount?(draft: Draft): number | undefined;
   /** The `instances` of a service with nodes of its own. Absent: the number of these nodes. */
   instances?(spec: Spec): number;
-  compile(service: DraftOf<Draft>, context: ServiceContext): Spec | undefined;
+}
+
+/** Errors and warnings about the rest of the file. */
+interface Checking<Spec, Draft> {
   /** Checks between services. Called once for each file, after all services are compiled. */
   check?(file: CompiledServices<Draft>): void;
   /** Checks a client that calls the service. `node` is the client's entry in the file. */
@@ -69,27 +78,39 @@ export interface ServiceFormat<Spec extends BaseSpec = BaseSpec, Draft extends S
   checkRecording?(draft: RecordingDraft, target: ServiceSpec, node: TreeNode, context: ClientContext): void;
   /** Checks a class of `jobs` that is submitted to the service. Absent: it runs no jobs. */
   checkJobs?(spec: Spec, jobs: JobDraft, place: JobPlace): void;
-  /** The mean time in which it answers a call when it is idle. Absent: the checks of load take it as 0. */
-  responseTime?(spec: Spec, load: LoadContext): Micros;
-  /** The most requests that it can serve, and what limits them. Absent: it is taken not to saturate. */
-  capacity?(spec: Spec, load: LoadContext): { readonly perSecond: number; readonly resource: string };
-  /** Warns if the service is offered more work than it can do. */
-  checkLoad?(spec: Spec, load: OfferedLoad): void;
   /** Settings that have no effect if the file has them. Called once for each file, even without services of this kind. */
   idleSettings?(scenario: Scenario): readonly Ineffective[];
   /** The error for a caller of a kind that cannot be called. Absent: a general message. */
   refusal?(service: string, caller: 'client' | 'service'): Sentence;
   /** The error for a fault whose target names a service of a kind without nodes. */
   faultRefusal?(service: string): Sentence;
+  /** The whole names of its metrics, if they depend on the service or lie in several families. Absent: `namesOf` its family. */
+  metricNames?(service: MeasuredService, vocabulary: Vocabulary): readonly string[];
+}
+
+/** What arithmetic says about it before a run. */
+interface Sizing<Spec> {
+  /** The mean time in which it answers a call when it is idle. Absent: the checks of load take it as 0. */
+  responseTime?(spec: Spec, load: LoadContext): Micros;
+  /** The most requests that it can serve, and what limits them. Absent: it is taken not to saturate. */
+  capacity?(spec: Spec, load: LoadContext): { readonly perSecond: number; readonly resource: string };
+  /** Warns if the service is offered more work than it can do. */
+  checkLoad?(spec: Spec, load: OfferedLoad): void;
+  cost?(spec: Spec, context: CostContext): ServiceCost;
+  /** Whether it fails at random or again and again, apart from the scenario's faults. A run is then a sample, and not an experiment. */
+  failsAtRandom?(spec: Spec): boolean;
+}
+
+/** Where printing and `list` do not follow from the shape. */
+interface Printing<Spec> {
+  /** An entry of `services` that sets as little as possible, for `print` and for hunts. */
+  readonly minimal?: string;
+  /** The shape whose keys are listed, if that is not `shape`. */
+  listedShape?(vocabulary: Vocabulary): Shape<unknown>;
   /** Printing follows from `shape`, `nodes` and `calls`. These are the other keys that the specification does not hold as they are written. */
   written?(spec: Spec, context: PrintContext): KeyValues;
   /** Replaces the printing by `shape`. `standard` is the compiled `minimal`. RangeError for an unknown algorithm. */
   print?(spec: Spec, standard: Spec, context: PrintContext): Mapping;
-  /** Whether it fails at random or again and again, apart from the scenario's faults. A run is then a sample, and not an experiment. */
-  failsAtRandom?(spec: Spec): boolean;
-  cost?(spec: Spec, context: CostContext): ServiceCost;
-  /** The whole names of its metrics, if they depend on the service or lie in several families. Absent: `namesOf` its family. */
-  metricNames?(service: MeasuredService, vocabulary: Vocabulary): readonly string[];
 }
 
 export interface CompiledServices<Draft> extends Omit<ServiceContext, 'formats'> {

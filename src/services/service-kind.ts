@@ -29,33 +29,103 @@ import type { RequestGate, RequestProtocol } from './request-gate/request-gate.t
 import type { ReleaseAnalysis } from './rollouts/rollout-spec.ts';
 import type { BaseSpec, Service, ServiceSpec } from './service.ts';
 
-export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> {
+/** A kind needs `name`, `nodes` and `install`. Each capability is optional, and its members say what their absence means. */
+export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown>
+  extends Calling<Spec>,
+    Storing<Spec>,
+    Operated<Spec>,
+    Measured<Spec, Group>,
+    Accelerated<Spec> {
   /** The value of `kind` in a scenario file. */
   readonly name: Spec['kind'];
-  /** Fault targets may name its leader, its followers and its majority. */
-  readonly hasLeader?: boolean;
+  /** Every node on which it may run. */
+  nodes(spec: Spec): readonly NodeId[];
+  /** Adds its processes to the cluster, which has not booted yet. */
+  install(spec: Spec, context: InstallContext): Service<Group>;
+}
+
+/** Its place in the call graph. */
+interface Calling<Spec extends BaseSpec> {
+  /** Absent: clients and other services cannot call it. */
+  readonly callable?: Callable<Spec>;
+  /** How its servers fail a request. Absent: it takes no configuration changes, and cannot be backed up even if it `holdsData`. */
+  readonly requests?: RequestProtocol;
+  /** The calls that it makes to other services for each request. */
+  dependencies?(spec: Spec): readonly CallSpec[];
   /** Other services may name it in `consumes`. */
   readonly isConsumed?: boolean;
+  /** The services from which it takes work, as a pool takes messages from a queue. Each has `Service.backlog`. */
+  consumes?(spec: Spec): readonly string[];
+  /** The services that it needs, but does not call for each request. */
+  reliesOn?(spec: Spec): readonly string[];
+  /** The services whose answers it caches, each with those behind it that it shields. Losing its entries can overload them. */
+  shields?(spec: Spec, system: SystemSpec): readonly string[];
+  /** The service that its callers call themselves when it has no answer, as with a look-aside cache. */
+  bypassedTo?(spec: Spec): string | undefined;
+  /** At least this share of one of its `dependencies` is really made, although it has a cache. Absent: all. */
+  missShare?(spec: Spec, call: CallSpec, clients: readonly ClientSpec[]): number;
+  /** It serves users from their own region, so results have metrics by region. */
+  regionalRole?(spec: Spec): 'edge' | 'cache' | undefined;
+}
+
+/** Its data, and the checks of it. */
+interface Storing<Spec> {
   /** It keeps data on the disks of its nodes, so disk faults matter to it. */
   readonly holdsData?: boolean;
   /** Whether its view has `flushCache`. */
   hasCache?(spec: Spec): boolean;
   /** The bytes that it holds at the start, without copies. Absent: the scenario does not say. */
   dataBytes?(spec: Spec): number;
-  /** The control plane watches its nodes, and restarts the work of a failed node on another. */
-  readonly movable?: boolean;
   /** Its leader's log decides its state, so `verify` can check liveness and linearizability. */
   readonly isStore?: boolean;
-  /** `rareEvents` can estimate its downtime. */
-  readonly hasRareDowntime?: boolean;
   /** `verify` checks its history and its liveness although it is no store. Requires `Service.verdict`. */
   readonly isVerified?: boolean;
+  /** They are registered with the kind, and checked in every run to which they apply. */
+  readonly invariants?: readonly Invariant[];
+}
+
+/** What faults, the control plane and operators can do with it. */
+interface Operated<Spec> {
+  /** Fault targets may name its leader, its followers and its majority. */
+  readonly hasLeader?: boolean;
+  /** The control plane watches its nodes, and restarts the work of a failed node on another. */
+  readonly movable?: boolean;
   /** Its nodes run a failure detector, so repair rules may name it as their trigger. Requires `Service.members`. */
   readonly detectsFailures?: boolean;
+  readonly repairActions?: readonly RepairAction[];
+  /** The auxiliary machine that it needs, such as that of a scheduler. */
+  auxiliaryMachine?(spec: Spec): AuxiliaryMachine | undefined;
+  /** The consensus protocol whose version maintenance may change on its nodes. */
+  protocol?(spec: Spec): string;
+  /** The analyses that judge its releases. */
+  analyses?(spec: Spec): readonly ReleaseAnalysis[];
+  /** Its admin operations that `plannedChanges` does not count. */
+  adminOperations?(spec: Spec): readonly { readonly type: string; readonly at: Micros }[];
+  /** How many changes of each type are planned. They are reported as `changes.<service>.<type>-<number>`. */
+  plannedChanges?(spec: Spec): Readonly<Record<string, number>>;
+}
+
+/** What results say about it. */
+interface Measured<Spec, Group> {
+  /** Its metrics, which a `MetricMeter` or `observe` measures. */
+  readonly metrics?: MetricFamily;
+  /** Further families that its `ServiceObserver` measures. */
+  readonly moreMetrics?: readonly MetricFamily[];
   /** Results include the `load.<service>` metrics. */
   readonly hasLoad?: boolean;
-  /** Absent: clients and other services cannot call it. */
-  readonly callable?: Callable<Spec>;
+  /** US dollars for each of its nodes. `metered`: the `cost` of its metric family. Absent: the price of the machine. */
+  pricePerHour?(spec: Spec): number | 'metered';
+  /** What reports call it. Absent or undefined: `name`. */
+  label?(spec: Spec): string | undefined;
+  /** Starts to observe the services of this kind. A returned function gives what the run measured for `metrics`, by service. */
+  observe?(
+    groups: readonly Group[],
+    context: ObserveContext,
+  ): ServiceObserver | (() => Readonly<Record<string, unknown>>);
+}
+
+/** The methods that avoid simulating every event. Without them, a scenario with this kind is simulated in full. */
+interface Accelerated<Spec extends BaseSpec> {
   /** Absent: simulated time is never skipped in a scenario that has it. With it, `Service.steadyState` is required. */
   readonly idle?: {
     /** Why this service is never idle, as the end of a sentence; undefined if it can be. */
@@ -72,56 +142,12 @@ export interface ServiceKind<Spec extends BaseSpec = BaseSpec, Group = unknown> 
     /** The periods of the timers whose phase decides how soon a fault is detected, beyond those of `Service.steadyState`. */
     timerPeriods?(spec: Spec): readonly Micros[];
   };
-  /** How its servers fail a request. Absent: it takes no configuration changes, and cannot be backed up even if it `holdsData`. */
-  readonly requests?: RequestProtocol;
-  /** Its metrics, which a `MetricMeter` or `observe` measures. */
-  readonly metrics?: MetricFamily;
-  /** Further families that its `ServiceObserver` measures. */
-  readonly moreMetrics?: readonly MetricFamily[];
-  /** US dollars for each of its nodes. `metered`: the `cost` of its metric family. Absent: the price of the machine. */
-  pricePerHour?(spec: Spec): number | 'metered';
-  /** They are registered with the kind, and checked in every run to which they apply. */
-  readonly invariants?: readonly Invariant[];
-  readonly repairActions?: readonly RepairAction[];
-  /** Every node on which it may run. */
-  nodes(spec: Spec): readonly NodeId[];
-  /** The calls that it makes to other services for each request. */
-  dependencies?(spec: Spec): readonly CallSpec[];
-  /** The services from which it takes work, as a pool takes messages from a queue. Each has `Service.backlog`. */
-  consumes?(spec: Spec): readonly string[];
-  /** The services that it needs, but does not call for each request. */
-  reliesOn?(spec: Spec): readonly string[];
-  /** The consensus protocol whose version maintenance may change on its nodes. */
-  protocol?(spec: Spec): string;
-  /** The analyses that judge its releases. */
-  analyses?(spec: Spec): readonly ReleaseAnalysis[];
-  /** Its admin operations that `plannedChanges` does not count. */
-  adminOperations?(spec: Spec): readonly { readonly type: string; readonly at: Micros }[];
-  /** The services whose answers it caches, each with those behind it that it shields. Losing its entries can overload them. */
-  shields?(spec: Spec, system: SystemSpec): readonly string[];
-  /** The service that its callers call themselves when it has no answer, as with a look-aside cache. */
-  bypassedTo?(spec: Spec): string | undefined;
-  /** It serves users from their own region, so results have metrics by region. */
-  regionalRole?(spec: Spec): 'edge' | 'cache' | undefined;
-  /** What reports call it. Absent or undefined: `name`. */
-  label?(spec: Spec): string | undefined;
-  /** At least this share of one of its `dependencies` is really made, although it has a cache. Absent: all. */
-  missShare?(spec: Spec, call: CallSpec, clients: readonly ClientSpec[]): number;
-  /** The auxiliary machine that it needs, such as that of a scheduler. */
-  auxiliaryMachine?(spec: Spec): AuxiliaryMachine | undefined;
-  /** How many changes of each type are planned. They are reported as `changes.<service>.<type>-<number>`. */
-  plannedChanges?(spec: Spec): Readonly<Record<string, number>>;
   /** Absent: it has no disturbances of its own, its nodes are alike, and it has no memory of earlier incidents. */
   readonly failures?: FailureModel<Spec>;
+  /** `rareEvents` can estimate its downtime. */
+  readonly hasRareDowntime?: boolean;
   /** With it, `rareEvents` estimates how often the service loses data. The cluster has no processes, and has not booted yet. */
   durability?(spec: Spec, world: Pick<InstallContext, 'cluster' | 'kernel' | 'trace' | 'seed'>): DurabilityModel;
-  /** Adds its processes to the cluster, which has not booted yet. */
-  install(spec: Spec, context: InstallContext): Service<Group>;
-  /** Starts to observe the services of this kind. A returned function gives what the run measured for `metrics`, by service. */
-  observe?(
-    groups: readonly Group[],
-    context: ObserveContext,
-  ): ServiceObserver | (() => Readonly<Record<string, unknown>>);
 }
 
 export interface Callable<Spec extends BaseSpec> {

@@ -51,8 +51,6 @@ export interface ObservedState {
   readonly logs: { endOf(process: ProcessId): readonly LogCell[] | undefined };
   /** The same array as long as nothing changes. */
   keys(service: string, node: NodeId): readonly number[] | undefined;
-  /** The number of tasks that run on the node. */
-  tasks(service: string, node: NodeId): number;
   /** The role and the fencing token that a worker reported last. */
   role(service: string, node: NodeId): { readonly role: string; readonly term: number } | undefined;
 }

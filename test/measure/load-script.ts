@@ -2,13 +2,12 @@
 import type {
   AttemptObservation,
   InstanceObservation,
-  JobObservation,
   NodeId,
   NodeObservation,
   RoutingObservation,
-  TaskObservation,
 } from '../../src/kernel/observation.ts';
 import { createTrace } from '../../src/kernel/trace.ts';
+import type { JobObservation, TaskObservation } from '../../src/kinds/batch/observations.ts';
 import { micros } from './script.ts';
 
 export function createLoadScript(service = 'web') {

@@ -73,7 +73,11 @@ describe('a newly registered kind of service', () => {
 
   it('is in the schema and in the topics of list', () => {
     expect(JSON.stringify(jsonSchema())).toContain('"const":"echo"');
-    expect(allTopics().echo.entries().map(({ name }) => name)).toEqual(['kind', 'nodes', 'delay']);
+    expect(
+      allTopics()
+        .echo.entries()
+        .map(({ name }) => name),
+    ).toEqual(['kind', 'nodes', 'delay']);
     expect(allTopics().metrics.entries()).toContainEqual(
       expect.objectContaining({ name: 'echoes.<echo>.answered', unit: 'count', better: 'higher' }),
     );
@@ -190,7 +194,11 @@ faults: [{crash: n1, at: 100d, for: 1min}]
     const { result } = run(`${FILE}expect:\n  - echoes.wall.delay.p99 <= 20ms\n`);
     expect(result.expectations).toMatchObject([{ pass: true, value: 0.02 }]);
     expect(renderSummary(result, { color: false, width: 100 })).toMatch(/wall time to answer, p99 +20 ms/);
-    expect(allTopics().metrics.entries().map(({ name }) => name)).toContain('echoes.<echo>.delay.<quantile>');
+    expect(
+      allTopics()
+        .metrics.entries()
+        .map(({ name }) => name),
+    ).toContain('echoes.<echo>.delay.<quantile>');
     expect(metricTitle('echoes.wall.delay.p50', [])).toBe('Median time to answer');
   });
 
@@ -214,7 +222,6 @@ faults: [{crash: n1, at: 100d, for: 1min}]
       logs: { endOf: nothing },
       keys: nothing,
       now: () => 0,
-      tasks: () => 0,
       role: nothing,
     });
     expect([0, 1].map((node) => view(node).parts)).toEqual([

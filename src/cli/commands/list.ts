@@ -29,7 +29,8 @@ export const listCommand: CommandModule<object, PluginArguments & { topic?: stri
   },
 };
 
-const listAll = (json: boolean): string => (json ? topicsAsJson(Object.keys(allTopics())) : formatGroups(topicGroups()));
+const listAll = (json: boolean): string =>
+  json ? topicsAsJson(Object.keys(allTopics())) : formatGroups(topicGroups());
 
 function listNamed(name: string, json: boolean): string {
   const topic = findTopic(name);
@@ -45,7 +46,11 @@ function listNamed(name: string, json: boolean): string {
 
 function hintFor(name: string): string {
   const topics = Object.keys(allTopics());
-  const owners = topics.filter((topic) => allTopics()[topic].entries().some((entry) => entry.name === name));
+  const owners = topics.filter((topic) =>
+    allTopics()
+      [topic].entries()
+      .some((entry) => entry.name === name),
+  );
   if (owners.length > 0) return `see ${owners.map((topic) => `\`fivenines list ${topic}\``).join(' or ')}`;
   const nearest = nearestName(name, topics);
   return nearest === undefined ? `topics are ${topics.join(', ')}` : `did you mean ${nearest}?`;

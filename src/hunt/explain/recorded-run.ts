@@ -2,7 +2,13 @@
 
 import type { ConsensusProtocol } from '../../algorithms/consensus/consensus.ts';
 import type { ProcessId } from '../../algorithms/environment.ts';
-import type { NodeId, Observation, ObservationKind, ObservationOf } from '../../kernel/observation.ts';
+import type {
+  NodeId,
+  Observation,
+  ObservationKind,
+  ObservationOf,
+  SuspicionObservation,
+} from '../../kernel/observation.ts';
 import type { Violation } from '../../measure/result.ts';
 import type { TraceLine } from './trace-line.ts';
 
@@ -46,3 +52,6 @@ export function processNames(run: RecordedRun): (process: ProcessId) => string {
   }
   return (process) => names.get(process) ?? `process ${process}`;
 }
+
+export const describeSuspicion = (run: RecordedRun, { by, node, change }: SuspicionObservation): string =>
+  `${nameOf(run, by)} takes ${nameOf(run, node)} for ${change === 'cleared' ? 'well' : change}`;

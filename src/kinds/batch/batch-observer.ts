@@ -4,10 +4,11 @@
  */
 import type { Micros } from '../../core/time.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { JobObservation, NodeId, TaskObservation } from '../../kernel/observation.ts';
+import type { NodeId } from '../../kernel/observation.ts';
 import type { Trace } from '../../kernel/trace.ts';
 import type { SubmittedJob } from './batch.ts';
 import type { TaskAttempt } from './batch-messages.ts';
+import type { JobObservation, TaskObservation } from './observations.ts';
 
 export interface BatchObserver {
   submitted(job: number, of: SubmittedJob): void;
@@ -15,6 +16,7 @@ export interface BatchObserver {
   started(attempt: TaskAttempt, node: NodeId): void;
   /** `finished`: counts as `superseded` if another attempt at the task has come to its end before. */
   ended(attempt: TaskAttempt, change: Exclude<TaskObservation['change'], 'started'>): void;
+  runningOn(node: NodeId): number;
 }
 
 interface ObservedJob {
@@ -87,5 +89,6 @@ export function createBatchObserver(kernel: Kernel, trace: Trace, service: strin
       publishTask(attempt, node, 'started');
     },
     ended,
+    runningOn: (node) => [...running.values()].filter((entry) => entry.node === node).length,
   };
 }

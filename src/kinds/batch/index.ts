@@ -1,3 +1,4 @@
+import { addServiceKind } from '../../services/registry.ts';
 import type { Kind } from '../kind.ts';
 import type { BatchSpec } from './batch.ts';
 import { batchFormat } from './format/format.ts';
@@ -5,6 +6,8 @@ import type { Batch } from './install-batch.ts';
 import { batchKind } from './kind.ts';
 import type { BatchSummary, RunBatch } from './measure/batch-result.ts';
 import { batchReport } from './report/report.ts';
+
+export type * from './observations.ts';
 
 declare module '../../services/service.ts' {
   interface ServiceSpecs {
@@ -29,3 +32,5 @@ declare module '../../measure/result.ts' {
 }
 
 export const batch: Kind = { ...batchKind, format: batchFormat, report: batchReport, alias: 'batches' };
+
+addServiceKind(batch);

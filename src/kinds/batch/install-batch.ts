@@ -21,6 +21,8 @@ export interface Batch {
   /** One for each class of jobs. The builder of the simulation adds them. */
   readonly sources: JobSource[];
   tasks(): TaskCounts;
+  /** The number of tasks that run on the node. */
+  runningOn(node: NodeId): number;
   /** Reports whether the control plane hears from one of the machines. See `BatchManager`. */
   setHeard(node: NodeId, heard: boolean): void;
   giveUp(node: NodeId): void;
@@ -88,6 +90,7 @@ export function installBatch(
     spec,
     sources: [],
     submit: (job) => living?.submit(job),
+    runningOn: observer.runningOn,
     tasks: () => living?.tasks() ?? { waiting: 0, running: 0, finished: 0, failed: 0 },
     setHeard: (node, heard) => living?.setHeard(nodes.indexOf(node), heard),
     giveUp: (node) => living?.giveUp(nodes.indexOf(node)),

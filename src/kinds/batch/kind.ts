@@ -44,9 +44,7 @@ export const batchKind: ServiceKind<BatchSpec, Batch> = {
       controlPlaneHooks: () => batchControlPlaneHooks(batch),
       extrapolator: (context) => batchExtrapolator(batch, { cluster, kernel, trace }, context),
       maintenance: { vacate: batch.vacate, isEmpty: batch.isEmpty, evict: batch.evict },
-      statusOn: (node, observed) => [
-        { service: spec.name, state: 'runs tasks', term: 0, load: observed.tasks(spec.name, node) },
-      ],
+      statusOn: (node) => [{ service: spec.name, state: 'runs tasks', term: 0, load: batch.runningOn(node) }],
     };
   },
 };

@@ -4,7 +4,7 @@ import { CacheNode, type Lookup } from '../../algorithms/caching/cache-node.ts';
 import { cachePolicies } from '../../algorithms/caching/registry.ts';
 import { randomStream } from '../../core/random/random-stream.ts';
 import type { Micros } from '../../core/time.ts';
-import type { CacheObservation, NodeId } from '../../kernel/observation.ts';
+import type { NodeId } from '../../kernel/observation.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
 import type { Pool } from '../pool/install-pool.ts';
 import { type CacheSpec, isCoherent, sourceOf } from './cache.ts';
@@ -14,6 +14,7 @@ import { type CacheWorld, cacheWorldOf } from './cache-world.ts';
 import { ColdStart } from './cold-start.ts';
 import { entrySizes } from './entry-sizes.ts';
 import type { NewServers } from './new-servers.ts';
+import type { CacheObservation } from './observations.ts';
 import type { Settling } from './settling.ts';
 import type { WriteLog } from './write-log.ts';
 

@@ -76,7 +76,7 @@ function hostServer(
   makeCalls: MakeCalls,
   served: () => void,
 ): Process {
-  function take(from: ProcessId, { id, request }: CustomCall): void {
+  function take(from: ProcessId, { id, request }: CustomCall): unknown {
     const deadline = environment.now() + request.timeout;
     let isAnswered = false;
     const reply = (outcome: Omit<CustomReply, 'kind' | 'id'>): void =>

@@ -1,3 +1,4 @@
+import { addServiceKind } from '../../services/registry.ts';
 import type { Kind } from '../kind.ts';
 import type { ExternalSpec } from './external.ts';
 import { externalFormat } from './format.ts';
@@ -10,3 +11,5 @@ declare module '../../services/service.ts' {
 }
 
 export const external: Kind = { ...externalKind, format: externalFormat };
+
+addServiceKind(external);

@@ -1,3 +1,4 @@
+import { addServiceKind } from '../../services/registry.ts';
 import type { Kind } from '../kind.ts';
 import type { FileSystemSpec } from './file-system.ts';
 import { fileSystemFormat } from './format/format.ts';
@@ -10,3 +11,5 @@ declare module '../../services/service.ts' {
 }
 
 export const fileSystem: Kind = { ...fileSystemKind, format: fileSystemFormat };
+
+addServiceKind(fileSystem);

@@ -1,3 +1,4 @@
+import { addServiceKind } from '../../services/registry.ts';
 import type { Kind } from '../kind.ts';
 import { membershipFormat } from './format.ts';
 import { detectorSpace } from './hunt/detector-space.ts';
@@ -21,3 +22,5 @@ export const membership: Kind = {
   checks: membershipChecks,
   invariants: [detectorAccuracy, heartbeatTimeout, swimRules],
 };
+
+addServiceKind(membership);

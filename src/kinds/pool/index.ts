@@ -1,3 +1,4 @@
+import { addServiceKind } from '../../services/registry.ts';
 import { cacheCoherence } from '../cache/cache-coherence.ts';
 import { cacheSpace } from '../cache/hunt/cache-space.ts';
 import type { Kind } from '../kind.ts';
@@ -9,6 +10,9 @@ import type { PoolSpec } from './pool.ts';
 import { poolReport } from './report/report.ts';
 import { flowConservation } from './verify/flow-conservation.ts';
 import { littlesLaw } from './verify/littles-law.ts';
+
+export type * from '../cache/observations.ts';
+export type * from './observations.ts';
 
 declare module '../../services/service.ts' {
   interface ServiceSpecs {
@@ -41,3 +45,5 @@ export const pool: Kind = {
   invariants: [flowConservation, littlesLaw, cacheCoherence],
   alias: 'pools',
 };
+
+addServiceKind(pool);

@@ -12,9 +12,9 @@ import { placementFields } from '../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../scenario/format/service-fields.ts';
 import { say } from '../../scenario/problems/phrases.ts';
 import type { ServiceFormat } from '../../scenario/service-format.ts';
+import type { ProgramSpec } from '../../services/programs.ts';
+import { programNamed, programs } from '../../services/programs.ts';
 import { programKind } from './kind.ts';
-import type { ProgramSpec } from './program-spec.ts';
-import { programNamed, programs } from './registry.ts';
 
 const NEEDS_PLUGIN = say('unknown-name', 'no program is registered, and a scenario file alone runs no code', {
   expected: '--plugin with an adapter that calls registerProgram; see docs/guides/testing-your-own-code.md',

@@ -1,8 +1,9 @@
+import type { ProgramSpec } from '../../services/programs.ts';
+import { programNamed } from '../../services/programs.ts';
+import { addServiceKind } from '../../services/registry.ts';
 import type { Kind } from '../kind.ts';
 import { programFormat } from './format.ts';
 import { programKind } from './kind.ts';
-import type { ProgramSpec } from './program-spec.ts';
-import { programNamed } from './registry.ts';
 import { programReport } from './report.ts';
 
 declare module '../../services/service.ts' {
@@ -17,3 +18,5 @@ export const program: Kind = {
   report: programReport,
   hunt: { of: ({ program }: ProgramSpec) => programNamed(program).hunt },
 };
+
+addServiceKind(program);

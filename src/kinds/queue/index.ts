@@ -1,3 +1,4 @@
+import { addServiceKind } from '../../services/registry.ts';
 import type { Kind } from '../kind.ts';
 import { queueFormat } from './format/format.ts';
 import { queueKind } from './kind.ts';
@@ -21,3 +22,5 @@ declare module '../../measure/result.ts' {
 }
 
 export const queue: Kind = { ...queueKind, format: queueFormat, checks: queueChecks };
+
+addServiceKind(queue);

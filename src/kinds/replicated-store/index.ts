@@ -1,3 +1,4 @@
+import { addServiceKind } from '../../services/registry.ts';
 import type { BaseSpec } from '../../services/service.ts';
 import type { Kind } from '../kind.ts';
 import { storeFormat } from './format/format.ts';
@@ -36,3 +37,5 @@ export const store: Kind = {
   repairActions: [failOver, reReplicate],
   alias: 'stores',
 };
+
+addServiceKind(store);

@@ -1,3 +1,4 @@
+import { addServiceKind } from '../../services/registry.ts';
 import type { Kind } from '../kind.ts';
 import { shardedStoreFormat } from './format/format.ts';
 import { rangeSpace } from './hunt/range-space.ts';
@@ -5,6 +6,8 @@ import { shardedStoreKind } from './kind.ts';
 import type { ShardedStoreSpec } from './sharded-spec.ts';
 import { shardedStoreChecks } from './verify/range-liveness.ts';
 import { rangeOwnership } from './verify/range-ownership.ts';
+
+export type * from './observations.ts';
 
 declare module '../../services/service.ts' {
   interface ServiceSpecs {
@@ -19,3 +22,5 @@ export const shardedStore: Kind = {
   checks: shardedStoreChecks,
   invariants: [rangeOwnership],
 };
+
+addServiceKind(shardedStore);

@@ -3,8 +3,8 @@ import type { ConsensusProtocol } from '../../algorithms/consensus/consensus.ts'
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { Range } from '../../core/parameters.ts';
 import type { Micros } from '../../core/time.ts';
-import type { RangeObservation } from '../../kernel/observation.ts';
 import type { ReplicaSpread } from './failure-domains.ts';
+import type { RangeObservation } from './observations.ts';
 import type { RangeId, ReplicaId } from './range-messages.ts';
 import type { ShardedStoreSpec } from './sharded-spec.ts';
 

@@ -1,3 +1,4 @@
+import { addServiceKind } from '../../services/registry.ts';
 import type { Kind } from '../kind.ts';
 import { workerGroupFormat } from './format/format.ts';
 import { electionSpace } from './hunt/election-space.ts';
@@ -11,6 +12,8 @@ import { leaseGap } from './verify/lease-gap.ts';
 import { leaseTakeover } from './verify/lease-takeover.ts';
 import { mutualExclusion } from './verify/mutual-exclusion.ts';
 import type { WorkerGroupSpec } from './worker-group.ts';
+
+export type * from './observations.ts';
 
 declare module '../../services/service.ts' {
   interface ServiceSpecs {
@@ -43,3 +46,5 @@ export const workerGroup: Kind = {
   invariants: [leaseGap, leaseTakeover, fencing, mutualExclusion],
   alias: 'workerGroups',
 };
+
+addServiceKind(workerGroup);

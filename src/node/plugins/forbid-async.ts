@@ -6,7 +6,7 @@ import { createHook } from 'node:async_hooks';
 import { relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { USE_A_PROGRAM } from '../../cluster/require-synchronous.ts';
-import { programs } from '../../kinds/program/registry.ts';
+import { programs } from '../../services/programs.ts';
 import { moduleFiles } from './plugin-files.ts';
 
 const RESOURCES: Readonly<Record<string, string>> = {

@@ -4,9 +4,8 @@
  */
 
 import { logHistory } from '../../hunt/explain/log-history.ts';
-import { nameOf, type RecordedRun } from '../../hunt/explain/recorded-run.ts';
+import { describeSuspicion, nameOf, type RecordedRun } from '../../hunt/explain/recorded-run.ts';
 import type { TraceLine } from '../../hunt/explain/trace-line.ts';
-import { describeSuspicion } from '../../kinds/membership/hunt/tell-suspicions.ts';
 
 const ROUTING: Readonly<Record<string, string>> = {
   'breaker-open': 'opens its circuit breaker',

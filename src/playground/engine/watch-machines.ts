@@ -23,7 +23,6 @@ export function watchMachines(
   changes: PendingChanges,
 ): ObservedState {
   const logs = createLogTails();
-  const tasks = new Map<string, number>();
   const roles = new Map<string, { readonly role: string; readonly term: number }>();
   kernel.watch((_time, _handler, kind, a, b) => {
     const node = kind.node?.(a, b);
@@ -49,16 +48,10 @@ export function watchMachines(
     changes.nodes.add(node);
     if (event.type === 'role') roles.set(`${service}/${node}`, event);
   });
-  trace.subscribe('task', ({ service, node, change }) => {
-    changes.nodes.add(node);
-    const key = `${service}/${node}`;
-    tasks.set(key, (tasks.get(key) ?? 0) + (change === 'started' ? 1 : -1));
-  });
   return {
     now: () => kernel.now,
     logs,
     keys: watchServedKeys(trace, clients, changes),
-    tasks: (service, node) => tasks.get(`${service}/${node}`) ?? 0,
     role: (service, node) => roles.get(`${service}/${node}`),
   };
 }

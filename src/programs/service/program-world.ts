@@ -1,7 +1,7 @@
 /** What the nodes and the clients of one installed program share. */
 import type { ProcessId } from '../../algorithms/environment.ts';
 import type { NodeId } from '../../kernel/observation.ts';
-import type { ProgramSpec } from '../../kinds/program/program-spec.ts';
+import type { ProgramSpec } from '../../services/programs.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
 import type { LoadedProgram } from '../load-program.ts';
 import type { ProgramAddresses } from '../os/addresses.ts';

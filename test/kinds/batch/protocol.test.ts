@@ -26,7 +26,7 @@ function fakeEnvironment() {
   return { environment, sent };
 }
 
-const observer: BatchObserver = { submitted() {}, over() {}, started() {}, ended() {} };
+const observer: BatchObserver = { runningOn: () => 0, submitted() {}, over() {}, started() {}, ended() {} };
 
 describe('an executor', () => {
   it('ignores orders to a former life, and drops everything at a reset', () => {

@@ -1,7 +1,7 @@
 /** Maintenance in competition with tasks, releases, autoscalers and machines that do not recover. */
 import { describe, expect, it } from 'vitest';
 import { MINUTE, SECOND } from '../../../src/core/time.ts';
-import type { TaskObservation } from '../../../src/kernel/observation.ts';
+import type { TaskObservation } from '../../../src/kinds/batch/observations.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import { buildSimulation } from '../../../src/simulation/build-simulation.ts';

@@ -2,12 +2,12 @@
 import type { Cluster } from '../../../cluster/cluster.ts';
 import { createHistogram, type Histogram } from '../../../core/statistics/histogram.ts';
 import { type Micros, toSeconds } from '../../../core/time.ts';
-import type { JobObservation, TaskObservation } from '../../../kernel/observation.ts';
 import type { Trace } from '../../../kernel/trace.ts';
 import type { Tally } from '../../../services/extrapolation/tally.ts';
 import type { JobClassSpec } from '../../../workload/job-class.ts';
 import type { BatchSpec } from '../batch.ts';
 import { JobFollower, type JobListener, type LiveJob, type UserHoldings } from '../measure/job-follower.ts';
+import type { JobObservation, TaskObservation } from '../observations.ts';
 
 /**
  * The counts of a tally: these, then a row for each class, machine and user. Times are in microseconds, and a level (`cores`, `memory`,

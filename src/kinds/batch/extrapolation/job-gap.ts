@@ -7,10 +7,10 @@
  */
 import type { Cluster } from '../../../cluster/cluster.ts';
 import type { Micros } from '../../../core/time.ts';
-import type { ExtrapolatedJobClass, ExtrapolatedJobs } from '../../../kernel/extrapolation.ts';
 import type { Trace } from '../../../kernel/trace.ts';
 import type { Rounder, Tally } from '../../../services/extrapolation/tally.ts';
 import type { BatchSpec } from '../batch.ts';
+import type { ExtrapolatedJobClass, ExtrapolatedJobs } from '../observations.ts';
 import type { JobSource } from '../submit-jobs.ts';
 import { type JobCounter, OF_CLASS, OF_MACHINE, responseOf, TOTAL, waitOf } from './job-counter.ts';
 import type { JobSample, PhaseSample } from './job-sample.ts';

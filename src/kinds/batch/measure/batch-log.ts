@@ -7,8 +7,7 @@ import { createHistogram, type Histogram, type HistogramData } from '../../../co
 import { HistogramMixture, type WeightedHistogram } from '../../../core/statistics/histogram-mixture.ts';
 import { createTimeWeightedMean, type TimeWeightedMean } from '../../../core/statistics/time-weighted-mean.ts';
 import { type Micros, toSeconds } from '../../../core/time.ts';
-import type { ExtrapolatedJobs, ExtrapolatedJobsObservation, JobLevels } from '../../../kernel/extrapolation.ts';
-import type { JobObservation, NodeId, TaskObservation } from '../../../kernel/observation.ts';
+import type { NodeId } from '../../../kernel/observation.ts';
 import type { HeatRows } from '../../../measure/heat-rows.ts';
 import { isMeasured } from '../../../measure/measured-requests.ts';
 import {
@@ -19,6 +18,13 @@ import {
   type WindowedTimes,
   type Windows,
 } from '../../../measure/windows.ts';
+import type {
+  ExtrapolatedJobs,
+  ExtrapolatedJobsObservation,
+  JobLevels,
+  JobObservation,
+  TaskObservation,
+} from '../observations.ts';
 import type { RunBatch } from './batch-result.ts';
 import {
   JobFollower,

@@ -6,7 +6,8 @@
  */
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import type { Micros } from '../../../core/time.ts';
-import type { JobObservation, NodeId, TaskObservation } from '../../../kernel/observation.ts';
+import type { NodeId } from '../../../kernel/observation.ts';
+import type { JobObservation, TaskObservation } from '../observations.ts';
 
 export interface ObservedBatch {
   readonly name: string;

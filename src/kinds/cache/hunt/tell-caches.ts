@@ -2,7 +2,7 @@
 import { murmur3 } from '../../../core/hash.ts';
 import { nameOf, ofKind, type RecordedRun } from '../../../hunt/explain/recorded-run.ts';
 import type { TraceLine } from '../../../hunt/explain/trace-line.ts';
-import type { CacheObservation } from '../../../kernel/observation.ts';
+import type { CacheObservation } from '../observations.ts';
 
 const TEXTS: Readonly<Record<CacheObservation['change'], (key: string, version: number) => string>> = {
   hit: (key, version) => `finds version ${version} of ${key}`,

@@ -1,12 +1,9 @@
 /** What members of a group take each other for. */
 import type { News } from '../../../algorithms/detection/swim/messages.ts';
 import type { Micros } from '../../../core/time.ts';
-import { nameOf, processNames, type RecordedRun } from '../../../hunt/explain/recorded-run.ts';
+import { describeSuspicion, nameOf, processNames, type RecordedRun } from '../../../hunt/explain/recorded-run.ts';
 import { formatInstant, listed, type TraceLine } from '../../../hunt/explain/trace-line.ts';
 import type { MessageObservation, NodeId, SuspicionObservation } from '../../../kernel/observation.ts';
-
-export const describeSuspicion = (run: RecordedRun, { by, node, change }: SuspicionObservation): string =>
-  `${nameOf(run, by)} takes ${nameOf(run, node)} for ${change === 'cleared' ? 'well' : change}`;
 
 export function tellSuspicions(run: RecordedRun): TraceLine[] {
   const who = processNames(run);

@@ -8,9 +8,9 @@ import type { Environment, Message, ProcessId } from '../../../algorithms/enviro
 import { applyKeyValue } from '../../../algorithms/state-machine/key-value.ts';
 import type { KeyValueCommand } from '../../../algorithms/state-machine/key-value-command.ts';
 import { toSeconds } from '../../../core/time.ts';
-import type { RangeObservation } from '../../../kernel/observation.ts';
 import { initialBytes } from '../disk-use.ts';
 import { covers, POSITIONS } from '../key-positions.ts';
+import type { RangeObservation } from '../observations.ts';
 import {
   CONTROL_BYTES,
   type GroupOrigin,

@@ -10,15 +10,11 @@ import { createHistogram } from '../../../core/statistics/histogram.ts';
 import { createTimeWeightedMean } from '../../../core/statistics/time-weighted-mean.ts';
 import { type Micros, toSeconds } from '../../../core/time.ts';
 import { affectsProcess } from '../../../kernel/node-change-scope.ts';
-import type {
-  NodeId,
-  NodeObservation,
-  ProtocolObservation,
-  StorageWriteObservation,
-} from '../../../kernel/observation.ts';
+import type { NodeId, NodeObservation, ProtocolObservation } from '../../../kernel/observation.ts';
 import type { Trace } from '../../../kernel/trace.ts';
 import { coarsen } from '../../../measure/coarsen.ts';
 import { isMeasured, type Period } from '../../../measure/measured-requests.ts';
+import type { StorageWriteObservation } from '../observations.ts';
 import type { LeaderSpan, RunElection } from './election-metrics.ts';
 
 export interface ObservedGroup {

@@ -1,6 +1,6 @@
 /** Writes of a group's leader that take effect after one of another with as great a token. Memory: one entry a group. */
-import type { StorageWriteObservation } from '../../../kernel/observation.ts';
 import type { Invariant } from '../../../verify/invariant.ts';
+import type { StorageWriteObservation } from '../observations.ts';
 
 /** Reports them of storage with a fence, or of storage without one. */
 export const watchStaleWrites =

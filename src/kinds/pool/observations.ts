@@ -1,0 +1,39 @@
+/** What only the pool itself reads of its observations. Those that shared code reads are in `kernel/observation.ts`. */
+
+import type { WeightedHistogram } from '../../core/statistics/histogram-mixture.ts';
+import type { Micros } from '../../core/time.ts';
+import type { AttemptCount } from '../../kernel/extrapolation.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+
+/** A server of a pool has failed a request because the version of this release is bad. */
+export interface DefectObservation {
+  readonly kind: 'defect';
+  readonly time: Micros;
+  readonly service: string;
+  readonly release: number;
+  /** `PoolRequest.session`. */
+  readonly session: number;
+}
+
+/** The calls to one pool, and the attempts at its servers. */
+export interface ExtrapolatedAttemptsObservation {
+  readonly kind: 'extrapolated-attempts';
+  readonly time: Micros;
+  readonly from: Micros;
+  readonly service: string;
+  /** `answered` and `unanswered` count calls. */
+  readonly counts: Readonly<Record<AttemptCount, number>>;
+  /** The attempts that arrived at each of `nodes`; not whole numbers. */
+  readonly nodes: readonly NodeId[];
+  readonly arrived: readonly number[];
+  /** Seconds at the server, for attempts that were answered ok. */
+  readonly wait: readonly WeightedHistogram[];
+  readonly sojourn: readonly WeightedHistogram[];
+}
+
+declare module '../../kernel/observation.ts' {
+  interface Observations {
+    defect: DefectObservation;
+    'extrapolated-attempts': ExtrapolatedAttemptsObservation;
+  }
+}

@@ -1,0 +1,40 @@
+/** What a sharded store publishes on the trace. */
+
+import type { Micros } from '../../core/time.ts';
+import type { NodeId } from '../../kernel/observation.ts';
+
+/** A replica of a sharded store's range owns the key positions from `start` up to `end`, as of log index `index`. */
+export interface RangeObservation {
+  readonly kind: 'range';
+  readonly time: Micros;
+  readonly service: string;
+  readonly node: NodeId;
+  /** `create`: it starts with an empty log. `release`, `adopt`: it has applied its part of a split or a merge. */
+  readonly change: 'create' | 'release' | 'adopt' | 'restore';
+  readonly range: number;
+  readonly index: number;
+  /** Counts the changes of the range's span. */
+  readonly generation: number;
+  readonly start: number;
+  readonly end: number;
+}
+
+/** A service has copied data from the disk of one node to that of another, between `since` and `time`. */
+export interface CopyObservation {
+  readonly kind: 'copy';
+  readonly time: Micros;
+  readonly service: string;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly since: Micros;
+  /** On each disk, and on the link after compression. */
+  readonly bytes: number;
+  readonly sentBytes: number;
+}
+
+declare module '../../kernel/observation.ts' {
+  interface Observations {
+    range: RangeObservation;
+    copy: CopyObservation;
+  }
+}
