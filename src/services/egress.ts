@@ -46,6 +46,8 @@ export interface Egress {
   readonly helpers?: readonly ProcessId[];
   /** The parts of the policy that the client library or the service implements. `calls/policy/` adds the others. */
   readonly handles?: readonly ('retry' | 'hedge' | 'rateLimit')[];
+  /** For a client library that does more than call the target, as with a look-aside cache: it adds the policy to those calls itself. */
+  withPolicy?(apply: (calls: Egress) => Egress): Egress;
   /**
    * `done` may be called at once, and is never called if the machine goes down first. `failure` is evidence for
    * observers; without it, the health of the service explains a failed call. The result is what `inspect` needs to find

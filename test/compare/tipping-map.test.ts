@@ -49,7 +49,7 @@ describe('a tipping map', () => {
     expect(Math.abs((high.cells[0].seconds ?? 0) - 11)).toBeLessThanOrEqual(1);
     // After 8 s at 40 a second it takes 27 s, which ends within the last tenth of the run.
     expect([status, half.tipsAt, high.tipsAt]).toEqual([0, null, 1]);
-    expect(stdout).toMatch(/as written +none +8 s/);
+    expect(stdout).toMatch(/as written +> 16 s +8 s/);
     expect(stdout).toContain('At 40/s, a shorter trigger already takes much of the run');
     expect(read('index.html')).toMatch(/&lt;q&gt;[\s\S]*<svg[\s\S]*>never</);
   });

@@ -2,7 +2,7 @@
 import type { Draw, Mapping } from './draw.ts';
 import type { Constraints, Service, System } from './system.ts';
 
-const LIMITED_KINDS = ['pool', 'external', 'replicated-store', 'sharded-store', 'queue'];
+const LIMITED_KINDS = ['pool', 'external', 'replicated-store', 'sharded-store', 'file-system', 'queue'];
 
 const clientsOf = ({ file }: System, { name }: Service): Mapping[] =>
   Object.values(file.clients as Record<string, Mapping>).filter(({ target }) => target === name);

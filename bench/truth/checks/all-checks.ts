@@ -13,6 +13,7 @@ import { craqReads } from './craq.ts';
 import { deadTcpPeer } from './dead-tcp-peer.ts';
 import { dominantResources } from './dominant-resources.ts';
 import { etcdFailover } from './etcd-failover.ts';
+import { fanOuts } from './fan-out.ts';
 import { fastForwardAgreement, fastForwardStorm, fastForwardTiers } from './fast-forward.ts';
 import { fileSystemChecks } from './file-systems.ts';
 import { horizontalAutoscaler } from './horizontal-autoscaler.ts';
@@ -54,6 +55,7 @@ export const allChecks: readonly Check[] = [
   ...poolQueues,
   ...powerOfD,
   littlesLaw,
+  ...fanOuts,
   smoothRoundRobin,
   ...consistentHashing,
   boundedLoads,

@@ -2,6 +2,7 @@
 import type { Outcome } from '../../algorithms/caching/cache-client.ts';
 import type { Micros } from '../../core/time.ts';
 import type { CallFailure } from '../../kernel/call-failure.ts';
+import { processesOf } from '../../services/calls/connect-calls.ts';
 import type { CallerSite, Egress, EgressCall } from '../../services/egress.ts';
 import type { InstallContext } from '../../services/service-kind.ts';
 import type { InstalledCaller } from '../pool/install-caller.ts';
@@ -64,14 +65,13 @@ function lookAside(
   });
   /** The fills in flight end with the caller's incarnation. */
   let current: { readonly caller: unknown; readonly calls: CachedCalls } | undefined;
-  return {
-    process: servers.egress.process,
-    handles: servers.egress.handles,
-    helpers: origins.flatMap(({ egress }) => [egress.process, ...(egress.helpers ?? [])]),
+  const through = (lookups: Egress): Egress => ({
+    process: lookups.process,
+    helpers: [...(lookups.helpers ?? []), ...processesOf(origins.map(({ egress }) => egress))],
     call(request, done) {
       const caller = servers.caller.living();
       if (current === undefined || current.caller !== caller)
-        current = { caller, calls: new CachedCalls(cacheOf(), place, remoteAccess(cacheOf(), servers.egress, place)) };
+        current = { caller, calls: new CachedCalls(cacheOf(), place, remoteAccess(cacheOf(), lookups, place)) };
       const { exchange } = request;
       const passed = exchange !== undefined && 'via' in exchange.command ? exchange.command : undefined;
       const own = passed === undefined ? request : { ...request, recorded: passed.recorded };
@@ -89,7 +89,8 @@ function lookAside(
       );
     },
     inspect: inspectCached,
-  };
+  });
+  return { ...through(servers.egress), withPolicy: (apply) => through(apply(servers.egress)) };
 }
 
 function remoteAccess(cache: PoolCache, egress: Egress, place: CallingProcess): CacheAccess {

@@ -18,7 +18,7 @@ type Panel = TippingMap['panels'][number];
 const HEADING = 'Shortest trigger without recovery';
 const HEAT = ['rgba(11,121,191,0.06)', 'rgba(11,121,191,0.75)'];
 /** Pixels beside the plot. */
-const LEGEND_AND_AXIS = 150;
+const AXIS = 50;
 const COLUMNS = ['panel', 'load', 'trigger_seconds', 'recovery_seconds', 'never', 'simulated', 'never_runs'];
 
 function methodOf({ panels, seeds, durationSeconds }: TippingMap): string {
@@ -47,7 +47,7 @@ const doubtsOf = (map: TippingMap): string[] =>
 const cellText = ({ seconds }: TippingCell): string => (seconds === null ? 'never' : formatSeconds(seconds));
 
 const boundaryText = ({ triggerSeconds }: TippingMap, { tipsAt }: TippingColumn): string =>
-  tipsAt === null ? 'none' : `${tipsAt === 0 ? '≤ ' : ''}${formatSeconds(triggerSeconds[tipsAt])}`;
+  tipsAt === null ? `> ${formatSeconds(triggerSeconds[triggerSeconds.length - 1])}` : `${tipsAt === 0 ? '≤ ' : ''}${formatSeconds(triggerSeconds[tipsAt])}`;
 
 const boundaryRows = (map: TippingMap): string[][] =>
   map.panels.map(({ name, columns }) => [name || 'as written', ...columns.map((column) => boundaryText(map, column))]);
@@ -155,7 +155,7 @@ export function tippingCharts(map: TippingMap): Chart[] {
       rows: rowsOf(map, panel),
       columns: COLUMNS,
     });
-    return { ...at(WIDTH - LEGEND_AND_AXIS), atWidth: (width) => at(width - LEGEND_AND_AXIS) };
+    return { ...at(WIDTH - AXIS), atWidth: (width) => at(width - AXIS) };
   });
 }
 

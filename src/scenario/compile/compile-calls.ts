@@ -6,7 +6,7 @@ import { messages } from '../messages.ts';
 import type { Reporter } from '../problems/reporter.ts';
 import { refusalOf, type ServiceDraft } from '../service-format.ts';
 import { formatOf } from '../service-formats.ts';
-import type { ScalarNode } from '../yaml/tree.ts';
+import { entryOf, type ScalarNode } from '../yaml/tree.ts';
 import { compileCallPolicy } from './compile-call-policy.ts';
 import { mixOf } from './compile-endpoints.ts';
 import { type DraftOf, findService, type ServiceContext } from './service-context.ts';
@@ -24,15 +24,17 @@ export function compileCalls(
     if (target === undefined) return [];
     const refusal = format && refusalOf(format, target, 'service');
     const { share, write, parallel, required, hedge, count = 1, waitFor, onEndpoint, choice, isFallback } = draft;
+    const takesWrites = format === undefined || format.kind.callable?.keyed === true || writable?.has(target) === true;
+    const inheritsWrite = isFallback === true && (node.type !== 'map' || entryOf(node, 'write') === undefined);
     if (refusal !== undefined) reporter.report(draft.target[0], refusal);
-    else if (write.value && format !== undefined && !format.kind.callable?.keyed && !writable?.has(target))
+    else if (write.value && !takesWrites && !inheritsWrite && format !== undefined)
       reporter.report(write.node.key ?? write.node, messages.nothingToWrite(target, format.kind.name));
     if (write.value && hedge !== undefined && format?.kind.callable?.keyed)
       reporter.report(hedge.node.key ?? hedge.node, messages.hedgedWrite(target));
     if (waitFor !== undefined && waitFor.value > count)
       reporter.report(waitFor.node, messages.waitsForMore(waitFor.value, count));
     return {
-      ...{ target, share, write: write.value, parallel, required, ...policy },
+      ...{ target, share, write: write.value && takesWrites, parallel, required, ...policy },
       ...(onEndpoint !== undefined && { onEndpoint }),
       ...(draft.endpoint && { endpoints: mixOf(draft.endpoint) }),
       ...(choice && { choice }),

@@ -27,7 +27,7 @@ const messages = {
       'unknown-reference',
       `no client of the objective calls an endpoint ${quote(name)}`,
       called.length === 0
-        ? { expected: 'a client of a pool with endpoints' }
+        ? { expected: `a client of a pool with endpoints, or a probe with endpoint: ${name}` }
         : oneOf(called, nearestName(name, called)),
     ),
   beyondTimeout: (client: string, timeout: string) =>

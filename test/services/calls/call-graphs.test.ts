@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { offered } from '../../../src/scenario/cost-estimate.ts';
+import { dependenciesOf } from '../../../src/services/registry.ts';
 import { probeCoverage } from '../../../src/simulation/probe-coverage.ts';
 import { compiled, messagesOf } from '../../scenario/describe-system.ts';
 import { measure, warningsOf } from './measure-text.ts';
@@ -178,6 +179,15 @@ clients: {users: {target: web, arrivals: {constant: 50/s}, retry: none}}`;
     expect(metric('lostRequests.service.second.share')).toBe(1);
     expect(measure(system(UP, DOWN))('availability.requests')).toBe(1);
     expect(measure(system(DOWN, DOWN, 'required: false'))('availability.requests')).toBe(1);
+  });
+
+  it('of a write may go to a service that has no writes', () => {
+    const { services } = compiled(`duration: 1s
+services:
+  web: {kind: pool, instances: 1, serviceTime: 1ms, calls: [{target: db, write: true, timeout: 1s, fallback: spool}]}
+  db: {kind: replicated-store, consensus: raft, instances: 3}
+  spool: {kind: external}`);
+    expect(services.flatMap((service) => dependenciesOf(service).map(({ write }) => write))).toEqual([true, false]);
   });
 
   it('begins when the call times out', () => {

@@ -67,6 +67,12 @@ describe('a connection pool', () => {
     expect(metric('lostRequests.source.none.count')).toBe(0);
   });
 
+  it.each(['external', 'pool', 'store'] as const)('is asked again by the retries of a call to a %s', (kind) => {
+    const call = 'count: 2, maxConnections: 1, connectionTimeout: 0s, retry: {attempts: 9, budget: unlimited}';
+    const text = system(call, TARGETS[kind], { arrivals: 'constant: 2/s' }).replace('20s', '4s');
+    expect(measure(text)('availability.requests')).toBe(1);
+  });
+
   it('limits a client as well', () => {
     const metric = measure(`duration: 10s
 services: {web: {kind: pool, instances: 1, serviceTime: 19ms, balancers: {instances: 2}}}
@@ -84,6 +90,12 @@ describe('the limits of a service', () => {
     expect(warningsOf(text)).toEqual(['db is offered 100 requests a second, and its rate limit admits 40']);
   });
 
+  it('apply to a file system', () => {
+    const files = 'kind: file-system, blocks: 10, instances: 4, rateLimit: {rate: 40/s, burst: 10}';
+    const refused = measure(system('', files).replace('20s', '2s'))('lostRequests.cause.rate-limit.count');
+    expect(Math.abs(refused - 110)).toBeLessThan(3);
+  });
+
   it.each(['pool', 'store'] as const)('are met again by the retries of a call to a %s', (kind) => {
     const call = 'retry: {attempts: 30, backoff: 100ms..100ms, budget: unlimited}';
     const arrivals = 'on-off: {rate: 100/s, on: 200ms, off: 5s}';
@@ -91,6 +103,19 @@ describe('the limits of a service', () => {
       system(retry, `${TARGETS[kind]}, rateLimit: {rate: 40/s, burst: 1}`, { arrivals });
     expect(measure(text(''))('availability.requests')).toBeLessThan(0.6);
     expect(measure(text(call))('availability.requests')).toBe(1);
+  });
+
+  it('do not multiply the retries that the client library of a pool makes', () => {
+    const call = 'retry: {attempts: 3, backoff: 1ms..1ms, budget: unlimited}';
+    const retries = (more: string): number =>
+      measure(system(call, `${TARGETS.pool}, rateLimit: 1/min${more}`).replace('20s', '1s'))('pools.db.retries');
+    expect(retries(', maxConnections: 100')).toBe(retries(''));
+  });
+
+  it('of a look-aside cache send its callers to the origin', () => {
+    const cache = 'kind: cache, mode: look-aside, instances: 1, origin: origin, capacity: 10, maxConnections: 1';
+    const text = system('count: 3', `${cache}}\n  origin: {${TARGETS.pool}`).replace('20s', '1s');
+    expect(measure(text)('availability.requests')).toBe(1);
   });
 
   it('count the idle connections of pools, until their server stops', () => {
@@ -125,6 +150,14 @@ describe('a circuit breaker', () => {
     expect(optional('latency.users.call.p90')).toBeLessThan(0.06);
     expect(Math.abs(required('availability.requests') - 0.45)).toBeLessThan(0.07);
     expect(required('lostRequests.source.none.count')).toBe(0);
+  });
+
+  it.each(['external', 'pool'] as const)('of a call replaces that of its target, a %s', (kind) => {
+    const eager = 'rateLimit: 50/s, circuitBreaker: {minimum: 5, failures: 10%}';
+    const answered = (call: string): number =>
+      measure(system(call, `${TARGETS[kind]}, ${eager}`).replace('20s', '5s'))('availability.requests');
+    expect(answered('')).toBeLessThan(0.3);
+    expect(answered('circuitBreaker: {failures: 90%}')).toBeGreaterThan(0.5);
   });
 });
 

@@ -10,6 +10,7 @@ import { quantity } from '../../../scenario/decode/quantity.ts';
 import { randomDuration } from '../../../scenario/decode/random-quantity.ts';
 import { decodeDefault } from '../../../scenario/decode/record.ts';
 import { DEFAULTS } from '../../../scenario/defaults.ts';
+import { compileLimits } from '../../../scenario/format/service-limits.ts';
 import { entryOf, type TreeNode } from '../../../scenario/yaml/tree.ts';
 import { storeKind } from '../../replicated-store/kind.ts';
 import type { ReplicatedStoreSpec } from '../../replicated-store/store-spec.ts';
@@ -142,6 +143,7 @@ export function compileFileSystem(written: Written, context: ServiceContext): Fi
       diskBandwidth: disks.reduce((least, { bandwidth }) => Math.min(least, bandwidth), draft.server.diskBandwidth),
     },
     ...{ heartbeat, repair, rebalance, scrub, lease, replaceLostAfter },
+    ...compileLimits(draft, draft.circuitBreaker),
   };
   if (nodes.length > 0) checkSize(spec, written, context);
   return spec;

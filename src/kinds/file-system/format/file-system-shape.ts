@@ -8,6 +8,7 @@ import { truth } from '../../../scenario/decode/scalars.ts';
 import { type Decoded, located } from '../../../scenario/decode/shape.ts';
 import { placementFields } from '../../../scenario/format/placement-fields.ts';
 import { nodesShape, serviceKindField } from '../../../scenario/format/service-fields.ts';
+import { breakerField, limitFields } from '../../../scenario/format/service-limits.ts';
 import type { Vocabulary } from '../../../scenario/vocabulary.ts';
 
 /** The fragments of all blocks together. Each takes about 20 bytes of memory. */
@@ -118,6 +119,8 @@ export const fileSystemShape = (vocabulary: Vocabulary) =>
       'the data servers; all nodes by default, or six more than a block needs if there are none',
     ),
     ...placementFields,
+    ...limitFields,
+    ...breakerField,
     joins: withDefault(
       listOf('a list such as [{at: 1h, nodes: n10..n12}]', join),
       of('[]', 'none'),

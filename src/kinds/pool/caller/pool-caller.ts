@@ -109,7 +109,8 @@ export class PoolCaller implements Process {
 
   constructor(environment: Environment<Message, unknown>, plan: CallerPlan, observer: CallerObserver) {
     const { retry, hedge } = plan.policy;
-    const { circuitBreaker } = plan.routing;
+    // A call's own breaker is a layer of its policy, and replaces that of the pool.
+    const circuitBreaker = plan.policy.circuitBreaker ? undefined : plan.routing.circuitBreaker;
     this.environment = environment;
     this.calls = firstId(environment) | 0;
     this.observer = observer;

@@ -10,7 +10,7 @@
 import { TokenBucket } from '../../../algorithms/retry/token-bucket.ts';
 import { getOrCreate } from '../../../core/get-or-create.ts';
 import { randomStream } from '../../../core/random/random-stream.ts';
-import type { CallFailure } from '../../../kernel/call-failure.ts';
+import type { CallFailure, Symptom } from '../../../kernel/call-failure.ts';
 import type { CallerSite, Egress } from '../../egress.ts';
 import type { BaseSpec } from '../../service.ts';
 import type { InstallContext } from '../../service-kind.ts';
@@ -32,9 +32,6 @@ interface ServerState {
   readonly pools: Map<string, ConnectionPool>;
 }
 
-const isRefused = (failure: CallFailure | undefined): boolean =>
-  failure?.symptom === 'rate-limit' || failure?.symptom === 'connection-limit';
-
 /** The process of a call is named `<server>→<target>`. */
 const serverOf = ({ name }: CallerSite): string => name.split('→')[0];
 
@@ -45,6 +42,7 @@ export class CallPolicies {
   private readonly servers = new Map<string, ServerState>();
 
   apply(egress: Egress, caller: CallerSite, target: BaseSpec, world: World): Egress {
+    if (egress.withPolicy) return egress.withPolicy((lookups) => this.apply(lookups, caller, target, world));
     const layers = this.layersOf(egress, caller, target, world);
     if (layers.length === 0) return egress;
     const { cluster, kernel } = world;
@@ -90,8 +88,9 @@ export class CallPolicies {
     const shared = (): ServerState =>
       getOrCreate(this.servers, serverOf(caller), () => ({ breakers: new Map(), pools: new Map() }));
     const layers: Layer[] = [];
-    const limitsRate = rate !== undefined && !handles.includes('rateLimit');
-    if (limitsRate) {
+    const refusals: Symptom[] = [];
+    if (rate !== undefined && !handles.includes('rateLimit')) {
+      refusals.push('rate-limit');
       const bucket = getOrCreate(this.buckets, target.name, () => new TokenBucket(rate));
       layers.push(
         (send, host) => (request, done) =>
@@ -99,6 +98,7 @@ export class CallPolicies {
       );
     }
     if (connections !== undefined || maxConnections !== undefined) {
+      refusals.push('no-connection', 'connection-limit');
       const all = getOrCreate(this.connections, target.name, () => ({ max: maxConnections ?? Infinity, open: 0 }));
       layers.push((send, host) => {
         const pool = getOrCreate(shared().pools, keyOf(connections), () => new ConnectionPool(connections, all));
@@ -115,11 +115,12 @@ export class CallPolicies {
       });
     }
     // A client library that makes its own retries never sees the refusals of the layers above it.
+    const isRefused = (failure: CallFailure | undefined): boolean =>
+      failure?.service === target.name && refusals.includes(failure.symptom);
     const onlyIf = handles.includes('retry') ? isRefused : undefined;
-    const isLimited = limitsRate || maxConnections !== undefined;
     if (
       call.retry.attempts > 1 &&
-      (onlyIf === undefined || (isLimited && (call.retry.on?.includes('refused') ?? true)))
+      (onlyIf === undefined || (refusals.length > 0 && (call.retry.on?.includes('refused') ?? true)))
     ) {
       const random = randomStream(seed, `retry/${name}${onlyIf ? '/policy' : ''}`);
       layers.push((send, host) => retrying(send, host, call, random, onlyIf));
