@@ -47,7 +47,9 @@ const doubtsOf = (map: TippingMap): string[] =>
 const cellText = ({ seconds }: TippingCell): string => (seconds === null ? 'never' : formatSeconds(seconds));
 
 const boundaryText = ({ triggerSeconds }: TippingMap, { tipsAt }: TippingColumn): string =>
-  tipsAt === null ? `> ${formatSeconds(triggerSeconds[triggerSeconds.length - 1])}` : `${tipsAt === 0 ? '≤ ' : ''}${formatSeconds(triggerSeconds[tipsAt])}`;
+  tipsAt === null
+    ? `> ${formatSeconds(triggerSeconds[triggerSeconds.length - 1])}`
+    : `${tipsAt === 0 ? '≤ ' : ''}${formatSeconds(triggerSeconds[tipsAt])}`;
 
 const boundaryRows = (map: TippingMap): string[][] =>
   map.panels.map(({ name, columns }) => [name || 'as written', ...columns.map((column) => boundaryText(map, column))]);
