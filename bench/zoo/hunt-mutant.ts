@@ -33,7 +33,7 @@ export interface FirstFinding {
   readonly property: string;
   readonly runs: number;
   readonly seconds: number;
-  /** Faults, orders and operations of the simplest counterexample; undefined where none was shrunk. */
+  /** Faults, admin operations and operations of the simplest counterexample; undefined where none was shrunk. */
   readonly decisions: number | undefined;
 }
 
@@ -111,7 +111,7 @@ async function campaign(
   // What the report of the hunt begins with, if it is about this bug.
   const group = hunted.groups.find(({ property }) => mutant.properties.includes(property));
   const plan = shrinks ? group?.best.plan : undefined;
-  const decisions = plan && plan.faults.length + plan.orders.length + plan.operations.length;
+  const decisions = plan && plan.faults.length + plan.adminOperations.length + plan.operations.length;
   const found = first === undefined ? undefined : { ...first, decisions };
   return { seed, found, runs: hunted.runs, seconds: hunted.seconds };
 }

@@ -33,7 +33,7 @@ export interface Mutant {
   readonly properties: readonly string[];
   /** The zoo's smallest pattern. */
   readonly pattern: string;
-  /** Its decisions: faults, orders, client operations that the pattern needs. */
+  /** Its decisions: faults, admin operations, client operations that the pattern needs. */
   readonly decisions: number;
   readonly patches: readonly Patch[];
 }

@@ -17,7 +17,7 @@ import { addRecoveryProbe } from './draw/recovery-probes.ts';
 import { injectDuring } from './draw/secondary-faults.ts';
 import { enforceFaultModel, OPERATIONS_MAX } from './enforce-fault-model.ts';
 import type { HuntSpace } from './hunt-space.ts';
-import { huntedAlgorithm, isDetector, isElection, takesMembershipOrders } from './hunted-algorithm.ts';
+import { huntedAlgorithm, isDetector, isElection, takesMembershipChanges } from './hunted-algorithm.ts';
 import type { Plan, PlannedOperation } from './plan.ts';
 import { machineName, partsOf } from './shrink/machine-names.ts';
 
@@ -123,7 +123,7 @@ export function drawPlan(space: HuntSpace, seed: number): Plan {
   const without = draw.chance(0.6) ? leftOut(builder) : [];
   const deaf = draw.chance(DEAF) ? { deaf: true } : {};
   const first = draw.weighted(FIRST_CALLS).call;
-  const machineOptions = takesMembershipOrders(name)
+  const machineOptions = takesMembershipChanges(name)
     ? drawMachineOptions(space.stateMachine ?? USUAL_MACHINE, draw)
     : undefined;
   const plan: Plan = {
@@ -152,7 +152,7 @@ function addedSince(before: Decisions, after: Decisions): Decisions {
   };
   return {
     faults: added(before.faults, after.faults),
-    orders: added(before.orders, after.orders),
+    adminOperations: added(before.adminOperations, after.adminOperations),
     operations: added(before.operations, after.operations),
   };
 }

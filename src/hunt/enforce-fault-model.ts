@@ -32,7 +32,7 @@ import {
   upToTenth,
 } from './draw/protocol-timing.ts';
 import type { HuntSpace } from './hunt-space.ts';
-import { type HuntedAlgorithm, takesMembershipOrders } from './hunted-algorithm.ts';
+import { type HuntedAlgorithm, takesMembershipChanges } from './hunted-algorithm.ts';
 import { leavingSomebody, minorityOf } from './memberships.ts';
 import type { Plan, PlannedFault } from './plan.ts';
 import { hasTargets, mostCutOff, toleratedWipe } from './scheme-fault-model.ts';
@@ -61,7 +61,7 @@ export function satisfiesFaultModel(plan: Plan, space: HuntSpace, protocol: Hunt
     isLivenessRequired &&
     delays &&
     deepEqual(kept.faults.slice(0, plan.faults.length), plan.faults) &&
-    deepEqual(kept.orders, plan.orders)
+    deepEqual(kept.adminOperations, plan.adminOperations)
   );
 }
 
@@ -89,11 +89,11 @@ export function enforceFaultModel(plan: Plan, end: number, space: HuntSpace, pro
   const steady = limitClockDrift(tolerated, driftBoundOf(protocol, options, space));
   const limited = limitDiskSlowdown(steady, slowest / plan.fsync.max);
   const faults = before(limited, FAULTS_MAX);
-  const ordered = takesMembershipOrders(protocol.name)
-    ? plan.orders
-    : plan.orders.filter((each) => !changesVoters(each));
+  const ordered = takesMembershipChanges(protocol.name)
+    ? plan.adminOperations
+    : plan.adminOperations.filter((each) => !changesVoters(each));
   const most = space.upgrade === undefined ? ADMIN_OPERATIONS_MAX : UPGRADE_OPERATIONS_MAX;
-  const orders = leavingSomebody(withoutDowngrades({ ...plan, orders: before(ordered, most) }), plan);
+  const adminOperations = leavingSomebody(withoutDowngrades({ ...plan, adminOperations: before(ordered, most) }), plan);
   const refused: readonly string[] = protocol.refuses?.(options) ?? [];
   const isTaken = (f: string | undefined): boolean => f === undefined || !refused.includes(f);
   const operations = before(
@@ -104,19 +104,22 @@ export function enforceFaultModel(plan: Plan, end: number, space: HuntSpace, pro
     keepsItsLeader(timing) &&
     faults.every(isInModel) &&
     (plan.keepers === undefined || suitsKeeper(timing)) &&
-    (!orders.some(({ type }) => type === 'remove' || type === 'replace') || ignoresRemovedServers(options));
-  const kept = { ...plan, faults, orders, operations };
+    (!adminOperations.some(({ type }) => type === 'remove' || type === 'replace') || ignoresRemovedServers(options));
+  const kept = { ...plan, faults, adminOperations, operations };
   if (!isLivenessRequired) {
     const heal: PlannedFault = { kind: 'heal', groups: [], at: end, parameters: { fault: 'all' } };
     const healed = faults.length === 0 ? [] : [heal];
     const rest = Math.max(TAIL, 4 * timing.timeout.max);
     return { ...kept, faults: [...faults, ...healed], healing: undefined, duration: end + rest };
   }
-  const rounds = BACKLOG + 2 * orders.length * slotsOfChange(options) + messagesOfCopy(options);
+  const rounds = BACKLOG + 2 * adminOperations.length * slotsOfChange(options) + messagesOfCopy(options);
   const within = upToTenth(livenessBound(timing) + slowest + abandonsRequestAfter(options) + rounds * timing.roundTrip);
   const without = minorityOf(plan.healing?.without ?? [], kept, options).slice(0, mostCutOff(kept, options));
   const deaf =
-    plan.healing?.deaf === true && !orders.some(changesVoters) && without.length > 0 && toleratesSendOnlyNodes(options)
+    plan.healing?.deaf === true &&
+    !adminOperations.some(changesVoters) &&
+    without.length > 0 &&
+    toleratesSendOnlyNodes(options)
       ? { deaf: true }
       : {};
   const called = plan.healing?.first;

@@ -57,5 +57,5 @@ export function huntedAlgorithm(name: string): HuntedAlgorithm {
  * Whether the algorithm takes admin operations that change its membership. The replicas of a scheme all have the same
  * role, and join the store by themselves.
  */
-export const takesMembershipOrders = (name: string): boolean =>
+export const takesMembershipChanges = (name: string): boolean =>
   !replicationSchemes.has(name) && !isDetector(name) && !isElection(name);

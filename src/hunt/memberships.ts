@@ -8,7 +8,7 @@ import { changesVoters } from './draw/protocol-timing.ts';
 import type { Plan, PlannedAdminOperation } from './plan.ts';
 
 type Voters = ReadonlySet<number>;
-type Staffing = Pick<Plan, 'voters' | 'orders'>;
+type Staffing = Pick<Plan, 'voters' | 'adminOperations'>;
 
 const firstOf = (voters: number): Voters => new Set(Array.from({ length: voters }, (_, machine) => machine));
 
@@ -28,14 +28,14 @@ const distinct = (all: readonly Voters[]): Voters[] => [
 
 /** An admin operation that the operator abandons may or may not take effect, so both outcomes count. */
 export function leavingSomebody(
-  orders: readonly PlannedAdminOperation[],
+  adminOperations: readonly PlannedAdminOperation[],
   { voters }: Pick<Plan, 'voters'>,
 ): PlannedAdminOperation[] {
   let possible = [firstOf(voters)];
-  return orders.filter((order) => {
-    const next = possible.map((before) => votersAfter(order, before));
+  return adminOperations.filter((admin) => {
+    const next = possible.map((before) => votersAfter(admin, before));
     if (next.some(({ size }) => size === 0)) return false;
-    possible = distinct(order.for === undefined ? next : [...possible, ...next]);
+    possible = distinct(admin.for === undefined ? next : [...possible, ...next]);
     return true;
   });
 }
@@ -45,15 +45,19 @@ export function leavingSomebody(
  * phase (flexible quorums), with the least that the other one demands. Where voters change, of every membership that there
  * may be at some time, and only with plain majorities.
  */
-export function areSpared(missing: readonly number[], { voters, orders }: Staffing, options: ParameterValues): boolean {
+export function areSpared(
+  missing: readonly number[],
+  { voters, adminOperations }: Staffing,
+  options: ParameterValues,
+): boolean {
   const { votes = '', phase1Quorum, phase2Quorum } = options;
   const given = typeof votes === 'string' ? readNumbers(votes) : [];
   const [first, second] = [phase1Quorum, phase2Quorum].map((size) => (typeof size === 'number' ? size : 0));
-  const changes = orders.filter(changesVoters);
+  const changes = adminOperations.filter(changesVoters);
   if (changes.length > 0 && given.length + first + second > 0) return missing.length === 0;
   const count = (machines: readonly number[]) => machines.reduce((sum, machine) => sum + (given[machine] ?? 1), 0);
   let possible = [firstOf(voters)];
-  for (const order of changes) possible = distinct(possible.flatMap((before) => [before, votersAfter(order, before)]));
+  for (const admin of changes) possible = distinct(possible.flatMap((before) => [before, votersAfter(admin, before)]));
   return possible.every((members) => {
     const all = count([...members]);
     const majority = Math.floor(all / 2) + 1;

@@ -53,7 +53,7 @@ export interface Plan {
   /** Ascending in time. */
   readonly operations: readonly PlannedOperation[];
   /** Admin operations, ascending in time. */
-  readonly orders: readonly PlannedAdminOperation[];
+  readonly adminOperations: readonly PlannedAdminOperation[];
   /** Ascending in time. */
   readonly faults: readonly PlannedFault[];
   /** Absent if liveness is not required, because the faults exceed the protocol's fault model. */

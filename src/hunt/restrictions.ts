@@ -35,7 +35,7 @@ export function restrict(plan: Plan, restrictions: Restrictions): Plan {
   return {
     ...plan,
     faults: plan.faults.filter(({ kind }) => allowsFault(restrictions, kind)),
-    orders: restrictions.adminOperations === false ? [] : plan.orders,
+    adminOperations: restrictions.adminOperations === false ? [] : plan.adminOperations,
     healing: healing === undefined || isCutAllowed ? healing : { ...healing, without: [] },
   };
 }
@@ -46,7 +46,7 @@ export function satisfiesRestrictions(plan: Plan, restrictions: Restrictions = {
     (voters === undefined || (plan.voters >= voters.min && plan.voters <= voters.max)) &&
     plan.spares <= spares &&
     plan.transport === transport &&
-    (adminOperations || plan.orders.length === 0) &&
+    (adminOperations || plan.adminOperations.length === 0) &&
     allowsFault(restrictions, lastingFaultOf(plan) ?? 'heal') &&
     plan.faults.every(({ kind }) => allowsFault(restrictions, kind))
   );

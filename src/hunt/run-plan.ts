@@ -148,7 +148,7 @@ function prepare(plan: Plan, scenario: Scenario, options: RunPlanOptions): Run {
       space.cover({ plan, trace, simulation: () => built }, note);
       options.watch?.(trace, kernel);
     });
-  const versions = new Set([plan.protocol, ...plan.orders.flatMap(({ version }) => version ?? [])]);
+  const versions = new Set([plan.protocol, ...plan.adminOperations.flatMap(({ version }) => version ?? [])]);
   const watchingAll = [...versions].reduce(
     (act: () => Simulation, version) => () => watchingBranches(version, note, act),
     assemble,

@@ -8,13 +8,13 @@ import type { Plan, PlannedAdminOperation } from './plan.ts';
 /** Returns the plan's admin operations in time order, without those that break this rule. */
 export function withoutDowngrades({
   protocol,
-  orders,
-}: Pick<Plan, 'protocol' | 'orders'>): readonly PlannedAdminOperation[] {
-  const versions = orders.flatMap(({ version }) => version ?? []);
-  if (versions.length === 0) return orders;
+  adminOperations,
+}: Pick<Plan, 'protocol' | 'adminOperations'>): readonly PlannedAdminOperation[] {
+  const versions = adminOperations.flatMap(({ version }) => version ?? []);
+  if (versions.length === 0) return adminOperations;
   const lineage = lineageOf([protocol, ...versions], consensusProtocols) ?? [];
   let finalized = 0;
-  return orders.filter(({ type, version }) => {
+  return adminOperations.filter(({ type, version }) => {
     if (version === undefined) return true;
     const place = lineage.findIndex(({ name }) => name === version);
     if (place < finalized) return false;

@@ -10,13 +10,15 @@ import type { PlanOutcome } from '../hunt/plan-outcome.ts';
 import { type RunPlanOptions, runPlan, UNFINISHED } from '../hunt/run-plan.ts';
 import type { HistoryEvent } from '../verify/history/history-event.ts';
 import { recordHistory } from '../verify/history/record-history.ts';
+import type { GivenPlan, ReturnedPlan } from './plan-aliases.ts';
+import { withAlias, withoutAlias } from './plan-aliases.ts';
 
 /**
  * Runs a plan. The outcome is a pure function of the arguments. Throws a RangeError if the plan has an unknown fault or
  * target.
  */
-export const runCluster = (protocol: StoreAlgorithm, plan: Plan, options: RunPlanOptions = {}): PlanOutcome =>
-  withAlgorithm(protocol, () => runPlan({ ...plan, protocol: protocol.name }, options));
+export const runCluster = (protocol: StoreAlgorithm, plan: GivenPlan, options: RunPlanOptions = {}): PlanOutcome =>
+  withAlgorithm(protocol, () => runPlan({ ...withoutAlias(plan), protocol: protocol.name }, options));
 
 const PLAIN: Omit<Plan, 'protocol'> = {
   seed: 1,
@@ -28,7 +30,7 @@ const PLAIN: Omit<Plan, 'protocol'> = {
   fsync: { min: MILLISECOND, max: MILLISECOND },
   duration: 8 * SECOND,
   operations: [],
-  orders: [],
+  adminOperations: [],
   faults: [],
   healing: undefined,
 };
@@ -38,17 +40,14 @@ const PLAIN: Omit<Plan, 'protocol'> = {
  * duration of 8 s, and no faults or calls. `faultSchedules` and `workloads` generate times up to 6 s, which leaves time
  * for their effects.
  */
-export const planOf = (protocol: StoreAlgorithm, parts: Partial<Omit<Plan, 'protocol'>> = {}): Plan => ({
-  ...PLAIN,
-  ...parts,
-  protocol: protocol.name,
-});
+export const planOf = (protocol: StoreAlgorithm, parts: Partial<Omit<ReturnedPlan, 'protocol'>> = {}): ReturnedPlan =>
+  withAlias(withoutAlias({ ...PLAIN, ...parts, protocol: protocol.name }));
 
 /**
  * Returns the clients' history in time order, for `toBeLinearizable` and `fivenines linearizable`. The run continues
  * after violations. Throws if it had to be aborted.
  */
-export function historyOf(protocol: StoreAlgorithm, plan: Plan): readonly HistoryEvent[] {
+export function historyOf(protocol: StoreAlgorithm, plan: GivenPlan): readonly HistoryEvent[] {
   let recorded: () => readonly HistoryEvent[] = () => [];
   const outcome = runCluster(protocol, plan, {
     counts: () => false,
@@ -76,10 +75,10 @@ export function finished(outcome: PlanOutcome): PlanOutcome {
  */
 export function explainRun(
   protocol: StoreAlgorithm,
-  plan: Plan,
+  plan: GivenPlan,
   counts: (property: string) => boolean = () => true,
 ): readonly string[] {
-  const run = withAlgorithm(protocol, () => recordRun({ ...plan, protocol: protocol.name }, { counts }));
+  const run = withAlgorithm(protocol, () => recordRun({ ...withoutAlias(plan), protocol: protocol.name }, { counts }));
   if (run === undefined) return [];
   const { property, detail } = run.violation;
   return [`${protocol.name} breaks ${property}: ${detail}`, '', ...narrate(run).map(formatLine)];

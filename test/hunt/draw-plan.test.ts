@@ -32,7 +32,7 @@ function expectWellFormed(plan: Plan): void {
   expect(satisfiesFaultModel(plan, RAFT, raft)).toBe(true);
   expect(raft.check?.(defaultValues(raft.options, plan.options))).toBeUndefined();
   const end = plan.healing?.at ?? plan.duration;
-  for (const list of [plan.faults, plan.orders, plan.operations]) {
+  for (const list of [plan.faults, plan.adminOperations, plan.operations]) {
     expect(inOrder(list)).toBe(true);
     expect(list.every(({ at }) => at >= 0 && at <= end && Number.isInteger(at))).toBe(true);
   }
@@ -101,10 +101,10 @@ describe('drawPlan', () => {
   it('draws sizes of quorums that work with the number of voters, and owes no minority then that is needed', () => {
     const space = { ...RAFT, protocol: 'multi-paxos', messageKinds: [], carriers: ['multi-paxos/accept'] };
     const plans = Array.from({ length: 300 }, (_, seed) => drawPlan(space, seed));
-    for (const { options, voters, orders, healing } of plans) {
+    for (const { options, voters, adminOperations, healing } of plans) {
       const filled = defaultValues(multiPaxos.options, options);
       expect(multiPaxos.check?.(filled, voters)).toBeUndefined();
-      expect(areSpared(healing?.without ?? [], { voters, orders }, filled)).toBe(true);
+      expect(areSpared(healing?.without ?? [], { voters, adminOperations }, filled)).toBe(true);
     }
     const flexible = plans.filter(({ options }) => 'phase1Quorum' in options || 'phase2Quorum' in options);
     expect(flexible.length).toBeGreaterThan(30);
@@ -127,8 +127,8 @@ describe('drawPlan', () => {
       );
     const plans = drawn({ phase1Quorum: 2, phase2Quorum: 3 });
     expect(new Set(plans.map(({ voters }) => voters))).toEqual(new Set([3, 4]));
-    for (const { voters, orders, options, healing } of plans) {
-      expect(areSpared(healing?.without ?? [], { voters, orders }, options)).toBe(true);
+    for (const { voters, adminOperations, options, healing } of plans) {
+      expect(areSpared(healing?.without ?? [], { voters, adminOperations }, options)).toBe(true);
     }
     expect(new Set(drawn({ phase1Quorum: 9, phase2Quorum: 1 }).map(({ voters }) => voters))).toEqual(new Set([9]));
     expect(() => drawn({ phase1Quorum: 101 })).toThrow(/work with no number of voters up to 100: phase1Quorum has 101/);
@@ -159,9 +159,9 @@ describe('drawPlan', () => {
   it('leaves a minority out though the lead was handed over, and nobody whom fewer voters would need', () => {
     const plan = { ...drawPlan(RAFT, 1), healing: { at: 0, without: [1, 2], within: 0 } };
     const kept = (type: PlannedAdminOperation['type']) => {
-      const orders = [{ at: 1, type, nodes: [0] }];
+      const adminOperations = [{ at: 1, type, nodes: [0] }];
       const slow = { ...plan, voters: 3, options: {}, latency: { min: 1, max: 1 }, fsync: { min: 0, max: 0 } };
-      return enforceFaultModel({ ...slow, faults: [], orders }, 1_000_000, RAFT, raft).healing?.without.length;
+      return enforceFaultModel({ ...slow, faults: [], adminOperations }, 1_000_000, RAFT, raft).healing?.without.length;
     };
     expect(kept('transfer-leadership')).toBe(1);
     expect(kept('remove')).toBe(0);
@@ -171,7 +171,7 @@ describe('drawPlan', () => {
     const plan = { ...drawPlan(RAFT, 1), healing: { at: 0, without: [1], within: 0, deaf: true } };
     const deaf = (options: Plan['options']) => {
       const calm = { ...plan, voters: 3, options, latency: { min: 1, max: 1 }, fsync: { min: 0, max: 0 } };
-      return enforceFaultModel({ ...calm, faults: [], orders: [] }, 1_000_000, RAFT, raft).healing?.deaf;
+      return enforceFaultModel({ ...calm, faults: [], adminOperations: [] }, 1_000_000, RAFT, raft).healing?.deaf;
     };
     expect(deaf({})).toBe(true);
     expect(deaf({ checkQuorum: false })).toBeUndefined();

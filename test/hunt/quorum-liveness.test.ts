@@ -15,7 +15,7 @@ function healed(end: Micros, parts: Pick<Plan, 'options' | 'voters' | 'faults' |
     latency: { min: MILLISECOND, max: MILLISECOND },
     fsync: { min: 0, max: 0 },
     duration: end,
-    orders: [],
+    adminOperations: [],
     ...parts,
   };
   const space = { protocol: 'quorum', options: {}, messageKinds: [], beyond: false };

@@ -25,9 +25,11 @@ describe('the restrictions of a hunt', () => {
   it('limit sizes, transports and admin operations, in mutations too', () => {
     const plans = plansOf(spaceOf({ voters: '5..6', spares: '0', transport: 'datagram', adminOperations: false }));
     expect(distinct(plans.map(({ voters }) => voters))).toEqual([5, 6]);
-    expect(distinct(plans.map(({ spares, transport, orders }) => `${spares} ${transport} ${orders.length}`))).toEqual([
-      '0 datagram 0',
-    ]);
+    expect(
+      distinct(
+        plans.map(({ spares, transport, adminOperations }) => `${spares} ${transport} ${adminOperations.length}`),
+      ),
+    ).toEqual(['0 datagram 0']);
   });
 
   it('limit the faults of the scenario, and leave most runs with some', () => {

@@ -21,7 +21,7 @@ const QUIET: Plan = {
     { at: 600_000, f: 'write', key: 'x', client: 0 },
     { at: 700_000, f: 'read', key: 'x', client: 1, via: 2 },
   ],
-  orders: [],
+  adminOperations: [],
   faults: [],
   healing: { at: 3 * SECOND, without: [], within: 10 * SECOND },
 };
@@ -189,8 +189,8 @@ describe('runPlan', () => {
           };
         },
       });
-      const orders = [3, 4].map((node) => ({ at: SECOND, type: 'add-voter', nodes: [node] }) as const);
-      return { ...QUIET, protocol: name, spares: 2, orders };
+      const adminOperations = [3, 4].map((node) => ({ at: SECOND, type: 'add-voter', nodes: [node] }) as const);
+      return { ...QUIET, protocol: name, spares: 2, adminOperations };
     };
     expect(runPlan(taking(0)).violations).toEqual([]);
     expect(runPlan(taking(1)).violations[0].detail).toMatch(/^store has not carried out the admin operation add-voter/);

@@ -35,8 +35,8 @@ describe('a run that is continued', () => {
       const draw = createDraw(randomStream(seed, 'test'));
       const continued = continueFrom(plan, reached, { draw, space: RAFT, protocol: raft, other: plan });
       expect(saidUntil(continued, reached)).toEqual(saidUntil(plan, reached));
-      const later = ({ faults, orders, operations }: Plan) =>
-        [...faults, ...orders, ...operations].filter(({ at }) => at > reached);
+      const later = ({ faults, adminOperations, operations }: Plan) =>
+        [...faults, ...adminOperations, ...operations].filter(({ at }) => at > reached);
       expect(later(continued)).not.toEqual(later(plan));
     }
   });

@@ -41,9 +41,9 @@ describe('a hunt with an upgrade', () => {
 
   it('never goes back once a version is to be finalized', () => {
     for (let seed = 0; seed < 200; seed++) {
-      const { orders } = drawPlan(UPGRADE, seed);
-      const final = orders.findIndex(({ type }) => type === 'finalize');
-      const after = final < 0 ? [] : orders.slice(final);
+      const { adminOperations } = drawPlan(UPGRADE, seed);
+      const final = adminOperations.findIndex(({ type }) => type === 'finalize');
+      const after = final < 0 ? [] : adminOperations.slice(final);
       expect(after.filter(({ version }) => version === 'raft')).toEqual([]);
     }
   });
@@ -57,14 +57,18 @@ describe('a hunt with an upgrade', () => {
     });
     const finalize: PlannedAdminOperation = { at: 5, type: 'finalize', nodes: [], version: 'raft-2' };
     const plan = { ...drawPlan(UPGRADE, 1), healing: undefined, faults: [], operations: [] };
-    const before: Plan = { ...plan, orders: [restart(1, 'raft-2'), restart(2, 'raft'), finalize] };
-    expect(preservesFaultModel({ ...before, orders: [restart(2, 'raft'), finalize] }, before, false)).toBe(true);
-    expect(preservesFaultModel({ ...before, orders: [finalize, restart(6, 'raft')] }, before, false)).toBe(false);
+    const before: Plan = { ...plan, adminOperations: [restart(1, 'raft-2'), restart(2, 'raft'), finalize] };
+    expect(preservesFaultModel({ ...before, adminOperations: [restart(2, 'raft'), finalize] }, before, false)).toBe(
+      true,
+    );
+    expect(preservesFaultModel({ ...before, adminOperations: [finalize, restart(6, 'raft')] }, before, false)).toBe(
+      false,
+    );
   });
 
   it('writes scenarios that say the same', () => {
     const plans = Array.from({ length: 20 }, (_, seed) => drawPlan(UPGRADE, seed));
-    const plan = plans.find(({ orders }) => orders.some(({ type }) => type === 'restart'));
+    const plan = plans.find(({ adminOperations }) => adminOperations.some(({ type }) => type === 'restart'));
     const scenario = planToScenario({ ...plan!, seed: 1 });
     const parsed = parseScenario({ name: 'upgrade.yaml', text: printScenario(scenario), sha256: '' });
     expect(parsed.ok && parsed.scenario.services).toEqual(scenario.services);

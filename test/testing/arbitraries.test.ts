@@ -85,7 +85,7 @@ describe('what shrinks', () => {
     const found = smallest(plans(raft), ({ faults }) => faults.some(({ kind }) => kind === 'pause'));
     expect(found.faults).toHaveLength(1);
     expect(found.operations).toEqual([]);
-    expect(found.orders).toEqual([]);
+    expect(found.adminOperations).toEqual([]);
     expect(found.voters).toBe(3);
   });
 

@@ -20,7 +20,7 @@ import { toy } from './toy.ts';
 
 const planted = await toy('planted');
 /** Keeps the tests short: what is wrong shows on three voters. */
-const SMALL: ClusterCheckOptions = { voters: { min: 3, max: 3 }, orders: false, spares: 0, shrinkRuns: 400 };
+const SMALL: ClusterCheckOptions = { voters: { min: 3, max: 3 }, adminOperations: false, spares: 0, shrinkRuns: 400 };
 
 function failure(act: () => void): BrokenCluster {
   try {
@@ -116,13 +116,13 @@ describe('checkCluster', () => {
   it('keeps to the sizes, faults and options that it was given, shrinking included', () => {
     const configuration = { electionTimeout: { min: 400_000, max: 700_000 } };
     const faults = ['pause', 'isolate', 'partition'];
-    const narrow = { voters: { min: 3, max: 4 }, spares: 0, orders: false, faults, configuration };
+    const narrow = { voters: { min: 3, max: 4 }, spares: 0, adminOperations: false, faults, configuration };
     const { original, plan } = findCounterexample(planted, { ...narrow, numRuns: 300, shrinkRuns: 200 })!;
     for (const each of [original, plan]) {
       expect(each.voters).toBeGreaterThanOrEqual(3);
       expect(each.voters).toBeLessThanOrEqual(4);
       expect(each.spares).toBe(0);
-      expect(each.orders).toEqual([]);
+      expect(each.adminOperations).toEqual([]);
       expect(each.options.electionTimeout).toEqual(configuration.electionTimeout);
       for (const { kind } of each.faults) expect([...faults, 'heal']).toContain(kind);
     }

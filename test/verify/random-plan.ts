@@ -79,7 +79,7 @@ export function randomPlan(seed: number, { kinds = BEARABLE, protocol = 'raft' }
       ...(chance(0.5) ? { via: below(voters) } : {}),
     }),
   );
-  const orders = some(chance(0.4) ? between(1, 3) : 0, (): PlannedAdminOperation => {
+  const adminOperations = some(chance(0.4) ? between(1, 3) : 0, (): PlannedAdminOperation => {
     const type = oneOf(['add-voter', 'add-learner', 'remove', 'transfer-leadership', 'replace'] as const);
     const nodes = type === 'replace' ? machines.filter(() => chance(0.7)) : [oneOf(machines)];
     return { at: between(100, 2500) * MILLISECOND, type, nodes: nodes.length > 0 ? nodes : [0] };
@@ -112,7 +112,7 @@ export function randomPlan(seed: number, { kinds = BEARABLE, protocol = 'raft' }
     fsync: chance(0.3) ? { min: 1000, max: 20 * MILLISECOND } : { min: 100, max: 2000 },
     duration: FAULTS_END + WITHIN,
     operations: ascending(operations),
-    orders: ascending(orders),
+    adminOperations: ascending(adminOperations),
     faults: ascending(faults),
     healing: { at: FAULTS_END, without: [], within: WITHIN },
   };

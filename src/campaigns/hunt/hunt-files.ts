@@ -278,7 +278,7 @@ export function huntResult(
   const findings = groups.map((group): HuntFinding => {
     const { plan, detail, atSeconds } = group.best;
     const { property, run, count } = group;
-    const decisions = plan.faults.length + plan.orders.length + plan.operations.length;
+    const decisions = plan.faults.length + plan.adminOperations.length + plan.operations.length;
     const file = findingFile(folder, group);
     const replayProblem = replayProblems.get(file);
     return {

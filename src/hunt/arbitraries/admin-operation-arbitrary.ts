@@ -10,23 +10,23 @@ export function adminOperationArbitrary(
   limits: PlanLimits,
   machines = limits.voters.max + limits.spares,
 ): fc.Arbitrary<PlannedAdminOperation> {
-  const { duration, orderTypes } = limits;
+  const { duration, adminOperationTypes } = limits;
   const all = Array.from({ length: machines }, (_, machine) => machine);
-  const order = fc
+  const admin = fc
     .tuple(
       fc.integer({ min: 0, max: duration - 1 }),
-      fc.constantFrom(...orderTypes),
+      fc.constantFrom(...adminOperationTypes),
       fc.nat(machines - 1),
       fc.subarray(all, { minLength: 1 }),
     )
     .map(
       ([at, type, one, several]): PlannedAdminOperation => ({ at, type, nodes: type === 'replace' ? several : [one] }),
     );
-  return withShrinker(order, {
+  return withShrinker(admin, {
     accepts: (value): value is PlannedAdminOperation =>
       typeof value === 'object' && value !== null && 'type' in value && 'nodes' in value,
     *simpler(value) {
-      for (const other of simplerAdminOperations(value)) if (orderTypes.includes(other.type)) yield other;
+      for (const other of simplerAdminOperations(value)) if (adminOperationTypes.includes(other.type)) yield other;
       for (const at of rounderTimes(value.at)) if (at < duration) yield { ...value, at };
     },
   });

@@ -31,7 +31,7 @@ export function planArbitrary(limits: PlanLimits): fc.Arbitrary<Plan> {
       fsync: rangeWithin(fsync.min, fsync.max),
       duration: fc.constant(duration),
       operations: inOrder(operationArbitrary(limits), limits.operations),
-      orders: inOrder(adminOperationArbitrary(limits, machines), limits.orders),
+      adminOperations: inOrder(adminOperationArbitrary(limits, machines), limits.adminOperations),
       faults: inOrder(faultArbitrary(limits, machines), limits.faults),
       healing: fc.constant(undefined),
     });

@@ -24,8 +24,8 @@ export interface PlanLimits {
   readonly faults: number;
   /** Message kinds to tamper with individually, named as in traces. Empty: any message. */
   readonly messages: readonly string[];
-  readonly orderTypes: readonly PlannedAdminOperation['type'][];
-  readonly orders: number;
+  readonly adminOperationTypes: readonly PlannedAdminOperation['type'][];
+  readonly adminOperations: number;
   readonly operationNames: readonly OperationName[];
   readonly operations: number;
   readonly keys: readonly string[];
@@ -41,8 +41,8 @@ export const DEFAULT_LIMITS: Omit<PlanLimits, 'protocol' | 'parameters'> = {
   faultKinds: ['crash', 'stop', 'pause', 'isolate', 'partition', 'one-way-partition', 'link-loss', 'delay', 'tamper'],
   faults: 12,
   messages: [],
-  orderTypes: ['transfer-leadership'],
-  orders: 2,
+  adminOperationTypes: ['transfer-leadership'],
+  adminOperations: 2,
   operationNames: ['write', 'read', 'append', 'cas'],
   operations: 30,
   keys: ['k1', 'k2'],

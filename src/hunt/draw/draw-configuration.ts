@@ -2,7 +2,7 @@
 import { defaultValues, type ParameterValues, type Range } from '../../core/parameters.ts';
 import { MILLISECOND } from '../../core/time.ts';
 import type { HuntSpace } from '../hunt-space.ts';
-import { type HuntedAlgorithm, isDetector, takesMembershipOrders } from '../hunted-algorithm.ts';
+import { type HuntedAlgorithm, isDetector, takesMembershipChanges } from '../hunted-algorithm.ts';
 import type { Plan } from '../plan.ts';
 import type { Draw } from './draw.ts';
 import { drawOptions } from './draw-options.ts';
@@ -93,7 +93,9 @@ export function drawConfiguration(
   const { spares: others } = draw.weighted(SPARES);
   const hinted = (hints.voters ?? []).filter((voters) => sizes.some((each) => each.voters === voters));
   const voters = hinted.length === 0 ? size : draw.pick(hinted);
-  const sparesMax = takesMembershipOrders(protocol.name) ? (space.restrictions?.spares ?? Number.POSITIVE_INFINITY) : 0;
+  const sparesMax = takesMembershipChanges(protocol.name)
+    ? (space.restrictions?.spares ?? Number.POSITIVE_INFINITY)
+    : 0;
   const spares = Math.min(sparesMax, Math.max(hints.spares ?? 0, others));
   const rules = { fixed: space.options, wished: hints.options ?? {}, voters };
   const isCalm = draw.chance(CALM);

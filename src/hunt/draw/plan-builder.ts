@@ -30,7 +30,7 @@ export interface CallOptions {
   readonly key?: string;
 }
 
-export type Decisions = Pick<Plan, 'faults' | 'operations' | 'orders'>;
+export type Decisions = Pick<Plan, 'faults' | 'operations' | 'adminOperations'>;
 
 export interface PlanBuilder extends DrawnConfiguration {
   readonly draw: Draw;
@@ -90,7 +90,7 @@ export function createPlanBuilder(
   const { timeout, roundTrip } = timing;
   let faults: PlannedFault[] = [];
   const operations: PlannedOperation[] = [];
-  const orders: PlannedAdminOperation[] = [];
+  const adminOperations: PlannedAdminOperation[] = [];
   const drifted = new Set<number>();
   const loadPauses: { readonly from: Micros; readonly to: Micros }[] = [];
   const time = (at: Micros): Micros => Math.max(0, Math.round(at));
@@ -116,7 +116,7 @@ export function createPlanBuilder(
     },
     admin(at, type, nodes, retryFor, version) {
       const lasts = retryFor === undefined ? {} : { for: Math.round(retryFor) };
-      orders.push({ at: time(at), ...lasts, type, nodes, ...(version === undefined ? {} : { version }) });
+      adminOperations.push({ at: time(at), ...lasts, type, nodes, ...(version === undefined ? {} : { version }) });
     },
     clear(at) {
       const outlasts = (fault: PlannedFault): boolean =>
@@ -141,7 +141,7 @@ export function createPlanBuilder(
     decisions: () => ({
       faults: byTime(faults),
       operations: byTime(operations),
-      orders: byTime(orders),
+      adminOperations: byTime(adminOperations),
     }),
     ...configuration,
   };

@@ -24,7 +24,9 @@ function leadAndRead(builder: PlanBuilder, at: Micros, machine: number): Micros 
 /** A machine that the plan made leader earlier becomes leader again. */
 const reelectFormerLeader: RecoveryProbe = (builder, at) => {
   const { draw, timing } = builder;
-  const former = builder.decisions().orders.flatMap(({ type, nodes }) => (type === 'transfer-leadership' ? nodes : []));
+  const former = builder
+    .decisions()
+    .adminOperations.flatMap(({ type, nodes }) => (type === 'transfer-leadership' ? nodes : []));
   return leadAndRead(
     builder,
     at + draw.integer(timing.timeout.max),

@@ -95,7 +95,7 @@ export function injectDuring(builder: PlanBuilder, from: Decisions): void {
   const { draw } = builder;
   const moments = [
     ...from.faults.flatMap(({ at, for: length }) => (length === undefined ? [at] : [at, at + length])),
-    ...from.orders.map(({ at }) => at),
+    ...from.adminOperations.map(({ at }) => at),
   ];
   if (moments.length === 0) return;
   const near = draw.chance(0.7) ? builder.shortDelay() : builder.mediumDelay();

@@ -89,7 +89,7 @@ export function emptyPlan(protocol: string, scenario: HuntedScenario, seed: numb
   const voters = scenarioOf({ scenario }).subject.nodes.length;
   return {
     ...{ seed, protocol, scenario, options: {}, voters, spares: 0, transport: 'stream', latency: delay, fsync: delay },
-    ...{ duration: 0, operations: [], orders: [], faults: [], healing: undefined },
+    ...{ duration: 0, operations: [], adminOperations: [], faults: [], healing: undefined },
   };
 }
 

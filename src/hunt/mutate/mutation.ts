@@ -25,6 +25,6 @@ export interface Mutation {
 export function at(decision: Decision, time: Micros): Decision {
   const when = Math.max(0, Math.round(time));
   if (decision.type === 'fault') return { type: 'fault', fault: { ...decision.fault, at: when } };
-  if (decision.type === 'order') return { type: 'order', order: { ...decision.order, at: when } };
+  if (decision.type === 'admin') return { type: 'admin', admin: { ...decision.admin, at: when } };
   return { type: 'operation', operation: { ...decision.operation, at: when } };
 }

@@ -191,7 +191,10 @@ function fitted(plan: Plan, { voters, spares }: Plan): Plan {
       .filter(({ kind }) => kind !== 'heal')
       .map((fault) => ({ ...fault, groups: fault.groups.map(group) })),
     operations: plan.operations.map((each) => (each.via === undefined ? each : { ...each, via: each.via % machines })),
-    orders: plan.orders.map((order) => ({ ...order, nodes: [...new Set(order.nodes.map((node) => node % machines))] })),
+    adminOperations: plan.adminOperations.map((admin) => ({
+      ...admin,
+      nodes: [...new Set(admin.nodes.map((node) => node % machines))],
+    })),
   };
 }
 

@@ -3,17 +3,17 @@ import type { Plan, PlannedAdminOperation, PlannedFault, PlannedOperation } from
 
 export type Decision =
   | { readonly type: 'fault'; readonly fault: PlannedFault }
-  | { readonly type: 'order'; readonly order: PlannedAdminOperation }
+  | { readonly type: 'admin'; readonly admin: PlannedAdminOperation }
   | { readonly type: 'operation'; readonly operation: PlannedOperation };
 
 export const timeOf = (decision: Decision): number =>
-  decision.type === 'fault' ? decision.fault.at : decision.type === 'order' ? decision.order.at : decision.operation.at;
+  decision.type === 'fault' ? decision.fault.at : decision.type === 'admin' ? decision.admin.at : decision.operation.at;
 
 /** In time order. At the same time, faults come first and then admin operations. */
-export function decisionsOf({ faults, orders, operations }: Plan): Decision[] {
+export function decisionsOf({ faults, adminOperations, operations }: Plan): Decision[] {
   const all: Decision[] = [
     ...faults.map((fault): Decision => ({ type: 'fault', fault })),
-    ...orders.map((order): Decision => ({ type: 'order', order })),
+    ...adminOperations.map((admin): Decision => ({ type: 'admin', admin })),
     ...operations.map((operation): Decision => ({ type: 'operation', operation })),
   ];
   return all.sort((a, b) => timeOf(a) - timeOf(b));
@@ -25,7 +25,7 @@ export function withDecisions(plan: Plan, decisions: readonly Decision[]): Plan 
   return {
     ...plan,
     faults: ordered.flatMap((decision) => (decision.type === 'fault' ? [decision.fault] : [])),
-    orders: ordered.flatMap((decision) => (decision.type === 'order' ? [decision.order] : [])),
+    adminOperations: ordered.flatMap((decision) => (decision.type === 'admin' ? [decision.admin] : [])),
     operations: ordered.flatMap((decision) => (decision.type === 'operation' ? [decision.operation] : [])),
   };
 }

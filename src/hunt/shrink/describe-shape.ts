@@ -7,7 +7,7 @@ import { machineOf, partsOf } from './machine-names.ts';
 
 /** `election-safety: crash, tamper hold raft/vote-response ×2; remove; preVote`. The same for plans that differ in names alone. */
 export function describeShape(plan: Plan, property: string): string {
-  const { faults, orders, operations, options, transport, latency, healing } = plan;
+  const { faults, adminOperations, operations, options, transport, latency, healing } = plan;
   const settings = [
     ...Object.keys(options),
     ...(transport === 'stream' ? [] : [transport]),
@@ -16,7 +16,7 @@ export function describeShape(plan: Plan, property: string): string {
   ];
   const sorts = [
     counted(faults.map(shapeOf)),
-    counted(orders.map(({ type }) => type)),
+    counted(adminOperations.map(({ type }) => type)),
     // How many calls it takes is chance more often than cause.
     [...new Set(operations.map(({ f }) => f))].sort(),
     settings.sort(),

@@ -14,7 +14,7 @@ import { compareCosts } from './search.ts';
 const OBSCURE = 9;
 /** From the most familiar to the least. */
 const OPERATIONS = ['write', 'read', 'append', 'cas', 'delete'];
-const ORDERS = ['remove', 'add-voter', 'add-learner', 'transfer-leadership', 'replace', 'restart', 'finalize'];
+const ADMIN_TYPES = ['remove', 'add-voter', 'add-learner', 'transfer-leadership', 'replace', 'restart', 'finalize'];
 
 /** The cost of a random delay, which affects every message, in decisions about single messages. */
 const RANDOM_DELAY = 4;
@@ -27,16 +27,16 @@ const rank = (list: readonly string[], name: string): number => {
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 
 export function planCost(plan: Plan): readonly number[] {
-  const { faults, orders, operations, healing, latency, fsync } = plan;
+  const { faults, adminOperations, operations, healing, latency, fsync } = plan;
   const keys = [...new Set(operations.map(({ key }) => key))].sort();
   const parts = faults.flatMap(({ groups }) => groups.flatMap(partsOf));
   const named = [
     ...parts.map((part) => machineOf(part) ?? 0),
-    ...orders.flatMap(({ nodes }) => nodes),
+    ...adminOperations.flatMap(({ nodes }) => nodes),
     ...operations.map(({ via }) => via ?? 0),
     ...(healing?.without ?? []),
   ];
-  const times = [...faults, ...orders, ...operations].map(({ at }) => at);
+  const times = [...faults, ...adminOperations, ...operations].map(({ at }) => at);
   const numbers = [
     ...times,
     ...faults.flatMap((fault) => numbersOf(fault)),
@@ -46,14 +46,14 @@ export function planCost(plan: Plan): readonly number[] {
   ];
   const random = (latency.min < latency.max ? 1 : 0) + (fsync.min < fsync.max ? 1 : 0);
   return [
-    faults.length + orders.length + operations.length + RANDOM_DELAY * random,
+    faults.length + adminOperations.length + operations.length + RANDOM_DELAY * random,
     plan.voters + plan.spares,
     settingsOf(plan),
     parts.filter((part) => machineOf(part) === undefined && part !== 'rest').length,
-    parts.length + sum(orders.map(({ nodes }) => nodes.length)) + (healing?.without.length ?? 0),
+    parts.length + sum(adminOperations.map(({ nodes }) => nodes.length)) + (healing?.without.length ?? 0),
     sum(faults.map(({ kind }) => faultKinds.get(kind)?.obscurity ?? OBSCURE)) +
       sum(operations.map(({ f }) => rank(OPERATIONS, f))) +
-      sum(orders.map(({ type }) => rank(ORDERS, type))),
+      sum(adminOperations.map(({ type }) => rank(ADMIN_TYPES, type))),
     new Set(operations.map(({ client }) => client)).size,
     keys.length,
     sum(operations.map(({ client }) => client)),
@@ -76,7 +76,7 @@ export function isSimplerFault(a: PlannedFault, b: PlannedFault): boolean {
 
 const BARE: Plan = {
   ...{ seed: 0, protocol: '', options: {}, voters: 1, spares: 0, transport: 'stream', duration: 0, healing: undefined },
-  ...{ latency: { min: 0, max: 0 }, fsync: { min: 0, max: 0 }, operations: [], orders: [], faults: [] },
+  ...{ latency: { min: 0, max: 0 }, fsync: { min: 0, max: 0 }, operations: [], adminOperations: [], faults: [] },
 };
 
 /** Everything that is set and need not be. */

@@ -22,8 +22,8 @@ import { partsOf } from './machine-names.ts';
 /** Returns true if the plan satisfies the rule. */
 type Rule = (plan: Plan, protocol: HuntedAlgorithm) => boolean;
 
-const inTime: Rule = ({ faults, orders, operations, duration }) =>
-  [...faults, ...orders, ...operations].every(({ at }) => at >= 0 && at < duration);
+const inTime: Rule = ({ faults, adminOperations, operations, duration }) =>
+  [...faults, ...adminOperations, ...operations].every(({ at }) => at >= 0 && at < duration);
 
 const optionsWorkTogether: Rule = ({ options, voters }, protocol) =>
   protocol.check?.(defaultValues(protocol.options, options), voters) === undefined;
@@ -41,9 +41,9 @@ const driftWithinBound: Rule = ({ faults, options }, protocol) => {
 };
 
 /** Every change of membership leaves some voter. */
-const keepsAVoter: Rule = ({ voters, orders }) => {
+const keepsAVoter: Rule = ({ voters, adminOperations }) => {
   let members = new Set(Array.from({ length: voters }, (_, machine) => machine));
-  return orders.every(({ type, nodes }) => {
+  return adminOperations.every(({ type, nodes }) => {
     if (type === 'replace') members = new Set(nodes);
     for (const node of nodes) {
       if (type === 'add-voter') members.add(node);
@@ -59,15 +59,15 @@ const takesItsCalls: Rule = ({ options, operations, healing }, protocol) => {
   return !refused.includes(healing?.first) && !operations.some(({ f }) => refused.includes(f));
 };
 
-const hasNoDowngrade: Rule = (plan) => withoutDowngrades(plan).length === plan.orders.length;
+const hasNoDowngrade: Rule = (plan) => withoutDowngrades(plan).length === plan.adminOperations.length;
 
 /** A connected majority is left to itself, with timeouts that a leader can meet, until the bound has passed. */
 const requiresLiveness: Rule = (plan, protocol) => {
-  const { healing, faults, orders, options, duration } = plan;
+  const { healing, faults, adminOperations, options, duration } = plan;
   if (healing === undefined || healing.within <= 0 || healing.at + healing.within > duration) return false;
-  if ([...faults, ...orders].some(({ at }) => at > healing.at)) return false;
+  if ([...faults, ...adminOperations].some(({ at }) => at > healing.at)) return false;
   const filled = defaultValues(protocol.options, options);
-  if (healing.deaf === true && (!toleratesSendOnlyNodes(filled) || orders.some(changesVoters))) return false;
+  if (healing.deaf === true && (!toleratesSendOnlyNodes(filled) || adminOperations.some(changesVoters))) return false;
   if (!areSpared(healing.without, plan, filled)) return false;
   return keepsItsLeader(timingOf(filled, plan));
 };

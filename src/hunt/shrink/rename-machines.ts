@@ -24,7 +24,7 @@ function renamed(plan: Plan, rename: Renaming): Plan {
   return {
     ...plan,
     operations: plan.operations.map((operation) => renameVia(operation, rename)),
-    orders: plan.orders.flatMap((order) => renameOrder(order, rename) ?? []),
+    adminOperations: plan.adminOperations.flatMap((admin) => renameOrder(admin, rename) ?? []),
     faults: plan.faults.flatMap((fault) => renameFault(fault, rename) ?? []),
     healing: healing && { ...healing, without: healing.without.flatMap((machine) => rename(machine) ?? []) },
   };
@@ -34,12 +34,12 @@ function renamed(plan: Plan, rename: Renaming): Plan {
 export function inOrderOfMention(plan: Plan): Plan {
   const mentioned = decisionsOf(plan).flatMap((decision): readonly (number | undefined)[] => {
     if (decision.type === 'fault') return decision.fault.groups.flatMap(partsOf).map(machineOf);
-    return decision.type === 'order' ? decision.order.nodes : [decision.operation.via];
+    return decision.type === 'admin' ? decision.admin.nodes : [decision.operation.via];
   });
   const voters = Array.from({ length: plan.voters }, (_, machine) => machine);
   const isVoter = (machine: number | undefined): machine is number => machine !== undefined && machine < plan.voters;
-  const order = [...new Set([...mentioned, ...(plan.healing?.without ?? []), ...voters].filter(isVoter))];
-  const rename: Renaming = (machine) => (machine < plan.voters ? order.indexOf(machine) : machine);
+  const admin = [...new Set([...mentioned, ...(plan.healing?.without ?? []), ...voters].filter(isVoter))];
+  const rename: Renaming = (machine) => (machine < plan.voters ? admin.indexOf(machine) : machine);
   return renamed(plan, rename);
 }
 
@@ -50,9 +50,9 @@ function renameVia(operation: PlannedOperation, rename: Renaming): PlannedOperat
   return renamed === undefined ? rest : { ...rest, via: renamed };
 }
 
-function renameOrder(order: PlannedAdminOperation, rename: Renaming): PlannedAdminOperation | undefined {
-  const nodes = order.nodes.flatMap((machine) => rename(machine) ?? []);
-  return nodes.length === 0 && order.nodes.length > 0 ? undefined : { ...order, nodes };
+function renameOrder(admin: PlannedAdminOperation, rename: Renaming): PlannedAdminOperation | undefined {
+  const nodes = admin.nodes.flatMap((machine) => rename(machine) ?? []);
+  return nodes.length === 0 && admin.nodes.length > 0 ? undefined : { ...admin, nodes };
 }
 
 /** Undefined if too few of its targets are left. */

@@ -33,7 +33,7 @@ export function* shorterRuns(plan: Plan): Generator<Plan> {
 export function* withoutFeatures(plan: Plan): Generator<Plan> {
   if (plan.healing !== undefined) yield { ...plan, healing: undefined };
   if (plan.operations.length > 0) yield { ...plan, operations: [] };
-  if (plan.orders.length > 0) yield { ...plan, orders: [] };
+  if (plan.adminOperations.length > 0) yield { ...plan, adminOperations: [] };
   for (const kind of new Set(plan.faults.map((fault) => fault.kind))) {
     yield { ...plan, faults: plan.faults.filter((fault) => fault.kind !== kind) };
   }
@@ -150,8 +150,8 @@ export function* simplerDecisions(plan: Plan): Generator<Plan> {
 function* simplerDecision(decision: Decision, machines: number, keys: readonly string[]): Generator<Decision> {
   if (decision.type === 'fault') {
     for (const fault of simplerFaults(decision.fault, machines)) yield { type: 'fault', fault };
-  } else if (decision.type === 'order') {
-    for (const order of simplerAdminOperations(decision.order)) yield { type: 'order', order };
+  } else if (decision.type === 'admin') {
+    for (const admin of simplerAdminOperations(decision.admin)) yield { type: 'admin', admin };
   } else {
     for (const operation of simplerOperations(decision.operation, keys)) yield { type: 'operation', operation };
   }

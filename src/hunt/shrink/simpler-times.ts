@@ -13,7 +13,7 @@ function mapTimes(plan: Plan, change: (time: number) => number): Plan {
   const moved: Plan = {
     ...plan,
     faults: plan.faults.map((fault) => ({ ...fault, at: change(fault.at) })),
-    orders: plan.orders.map((order) => ({ ...order, at: change(order.at) })),
+    adminOperations: plan.adminOperations.map((admin) => ({ ...admin, at: change(admin.at) })),
     operations: plan.operations.map((operation) => ({ ...operation, at: change(operation.at) })),
     healing: healing && { ...healing, at: change(healing.at) },
   };
@@ -33,7 +33,7 @@ export function* roundOneByOne(plan: Plan): Generator<Plan> {
       const moved = decisionsOf(plan).map((other) => {
         if (timeOf(other) !== timeOf(decision) || !deepEqual(other, decision)) return other;
         if (other.type === 'fault') return { type: other.type, fault: { ...other.fault, at } };
-        if (other.type === 'order') return { type: other.type, order: { ...other.order, at } };
+        if (other.type === 'admin') return { type: other.type, admin: { ...other.admin, at } };
         return { type: other.type, operation: { ...other.operation, at } };
       });
       yield withDecisions(plan, moved);

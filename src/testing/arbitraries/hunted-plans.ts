@@ -17,6 +17,7 @@ import type { Plan } from '../../hunt/plan.ts';
 import { comparePlans } from '../../hunt/shrink/plan-cost.ts';
 import { preservesFaultModel, withAdjustedLivenessBound } from '../../hunt/shrink/preserves-fault-model.ts';
 import { everySimplerPlan } from '../../hunt/shrink/simpler-plans.ts';
+import type { ReturnedPlan } from '../plan-aliases.ts';
 import { requireConfiguration, requireKnown } from '../require-known.ts';
 import { whileKnown } from './plans.ts';
 
@@ -32,6 +33,8 @@ export interface HuntedPlanOptions {
   /** The maximum number of replicas outside the initial membership. Default 2. */
   readonly spares?: number;
   /** Whether plans include admin operations: membership changes and leadership transfers. Default true. */
+  readonly adminOperations?: boolean;
+  /** @deprecated Use `adminOperations`. */
   readonly orders?: boolean;
   /**
    * The name of the protocol's next version. Every run upgrades machines to it and rolls them back. Both versions must
@@ -63,7 +66,7 @@ const ATTEMPTS = 2000;
  * Generates plans as `fivenines hunt` does. They shrink like those of `plans`, within the fault model. Throws a
  * RangeError for unknown names in the options and, during generation, if no plan has the requested size.
  */
-export function huntedPlans(protocol: StoreAlgorithm, options: HuntedPlanOptions = {}): fc.Arbitrary<Plan> {
+export function huntedPlans(protocol: StoreAlgorithm, options: HuntedPlanOptions = {}): fc.Arbitrary<ReturnedPlan> {
   const { voters = ANY_SIZE, spares = Number.POSITIVE_INFINITY, faults = [], configuration = {} } = options;
   for (const kind of faults) requireKnown('faults', 'fault', kind, [...faultKinds.keys()]);
   requireConfiguration(protocol, configuration);
@@ -120,10 +123,10 @@ function upgradeTo(version: string | undefined, { name }: StoreAlgorithm): Pick<
 }
 
 /** Removes what the options exclude, which cannot make a plan harder for the protocol. The healing is kept. */
-function restricted(plan: Plan, { orders = true, faults }: HuntedPlanOptions): Plan {
+function restricted(plan: Plan, { orders = true, adminOperations = orders, faults }: HuntedPlanOptions): Plan {
   const kept =
     faults === undefined ? plan.faults : plan.faults.filter(({ kind }) => [...faults, 'heal'].includes(kind));
-  return { ...plan, faults: kept, orders: orders ? plan.orders : [] };
+  return { ...plan, faults: kept, adminOperations: adminOperations ? plan.adminOperations : [] };
 }
 
 /** Fault kinds that every plan may contain, whatever the options allow. */
@@ -131,13 +134,20 @@ const ALWAYS = ['heal'];
 
 /** Whether a plan fits the options of a check. Shrinking must stay within them. */
 export function admittedBy(options: HuntedPlanOptions): (plan: Plan) => boolean {
-  const { voters, spares = Number.POSITIVE_INFINITY, faults, configuration = {}, orders = true } = options;
+  const {
+    voters,
+    spares = Number.POSITIVE_INFINITY,
+    faults,
+    configuration = {},
+    orders = true,
+    adminOperations = orders,
+  } = options;
   const kinds = faults === undefined ? undefined : new Set([...ALWAYS, ...faults]);
   const fixed = Object.entries(configuration).map(([name, value]) => [name, JSON.stringify(value)]);
   return (plan) =>
     (voters === undefined || (plan.voters >= voters.min && plan.voters <= voters.max)) &&
     plan.spares <= spares &&
-    (orders || plan.orders.length === 0) &&
+    (adminOperations || plan.adminOperations.length === 0) &&
     plan.faults.every(({ kind }) => kinds?.has(kind) ?? true) &&
     fixed.every(([name, value]) => JSON.stringify(plan.options[name]) === value);
 }

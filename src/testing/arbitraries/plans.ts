@@ -7,6 +7,8 @@ import { planArbitrary } from '../../hunt/arbitraries/plan-arbitrary.ts';
 import { DEFAULT_LIMITS, type PlanLimits } from '../../hunt/arbitraries/plan-limits.ts';
 import { type StoreAlgorithm, withAlgorithm } from '../../hunt/hunted-algorithm.ts';
 import type { Plan } from '../../hunt/plan.ts';
+import type { GivenPlan, ReturnedPlan } from '../plan-aliases.ts';
+import { withAlias, withoutAlias } from '../plan-aliases.ts';
 
 /**
  * Generates plans without a healing phase, so only safety is checked. They shrink to fewer decisions, fewer machines,
@@ -17,7 +19,7 @@ import type { Plan } from '../../hunt/plan.ts';
  *   expect(runCluster(raft, plan)).toHoldInvariants();
  * });
  */
-export const plans = (protocol: StoreAlgorithm, bounds: PlanBounds = {}): fc.Arbitrary<Plan> =>
+export const plans = (protocol: StoreAlgorithm, bounds: PlanBounds = {}): fc.Arbitrary<ReturnedPlan> =>
   whileKnown(protocol, planArbitrary(limitsOf(protocol, bounds)));
 
 /**
@@ -35,17 +37,28 @@ export const configurations = (protocol: StoreAlgorithm): fc.Arbitrary<Parameter
   );
 
 /** The bounds of `plans`. Each has a default that suits any protocol. */
-export type PlanBounds = Partial<Omit<PlanLimits, 'protocol' | 'parameters'>>;
+export type PlanBounds = Partial<Omit<PlanLimits, 'protocol' | 'parameters'>> & {
+  /** @deprecated Use `adminOperations`. */
+  readonly orders?: number;
+  /** @deprecated Use `adminOperationTypes`. */
+  readonly orderTypes?: PlanLimits['adminOperationTypes'];
+};
 
 /** The limits of generated plans for a protocol: its options, and defaults for everything else. */
 export const limitsOf = (
   { name, options }: Pick<StoreAlgorithm, 'name' | 'options'>,
-  bounds: PlanBounds,
-): PlanLimits => ({ ...DEFAULT_LIMITS, ...bounds, protocol: name, parameters: options });
+  { orders = DEFAULT_LIMITS.adminOperations, orderTypes = DEFAULT_LIMITS.adminOperationTypes, ...bounds }: PlanBounds,
+): PlanLimits => ({
+  ...DEFAULT_LIMITS,
+  ...{ adminOperations: orders, adminOperationTypes: orderTypes },
+  ...bounds,
+  protocol: name,
+  parameters: options,
+});
 
 /** An arbitrary that needs its protocol to be registered, while it draws and while it shrinks. */
-export const whileKnown = <T>(protocol: StoreAlgorithm, source: fc.Arbitrary<T>): fc.Arbitrary<T> =>
-  new WhileKnown(protocol, source);
+export const whileKnown = (protocol: StoreAlgorithm, source: fc.Arbitrary<Plan>): fc.Arbitrary<ReturnedPlan> =>
+  new WhileKnown(protocol, source).map(withAlias, (given) => withoutAlias(given as GivenPlan));
 
 class WhileKnown<T> extends fc.Arbitrary<T> {
   private readonly protocol: StoreAlgorithm;

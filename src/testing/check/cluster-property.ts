@@ -5,8 +5,8 @@
 
 import * as fc from 'fast-check';
 import type { StoreAlgorithm } from '../../hunt/hunted-algorithm.ts';
-import type { Plan } from '../../hunt/plan.ts';
 import { huntedPlans } from '../arbitraries/hunted-plans.ts';
+import type { ReturnedPlan } from '../plan-aliases.ts';
 import { explainRun, runCluster } from '../run-cluster.ts';
 import { type ClusterCheckOptions, countsIn } from './cluster-check-options.ts';
 
@@ -21,7 +21,7 @@ import { type ClusterCheckOptions, countsIn } from './cluster-check-options.ts';
 export const clusterProperty = (
   protocol: StoreAlgorithm,
   options: Omit<ClusterCheckOptions, 'numRuns' | 'seed' | 'path' | 'shrinkRuns' | 'writeTo' | 'plugin'> = {},
-): fc.IPropertyWithHooks<[Plan]> => {
+): fc.IPropertyWithHooks<[ReturnedPlan]> => {
   const counts = countsIn(options);
   return fc.property(huntedPlans(protocol, options), (plan) => {
     if (runCluster(protocol, plan, { counts }).violations.length === 0) return;

@@ -1,7 +1,9 @@
 /** A shrunk run that violates a property, as plain data. */
+
 import type { Plan } from '../../hunt/plan.ts';
 import { replayCommand } from '../../node/command-text.ts';
 import { writeFileWhole } from '../../node/write-file.ts';
+import type { ReturnedPlan } from '../plan-aliases.ts';
 import type { ClusterCheckOptions } from './cluster-check-options.ts';
 
 export interface Counterexample {
@@ -15,8 +17,8 @@ export interface Counterexample {
   readonly path: string;
   /** The number of runs up to and including the first failure. */
   readonly runs: number;
-  readonly original: Plan;
-  readonly plan: Plan;
+  readonly original: ReturnedPlan;
+  readonly plan: ReturnedPlan;
   /** The number of runs spent on shrinking. */
   readonly shrinkRuns: number;
   /** The annotated trace: timestamped sentences in time order. */
@@ -69,4 +71,5 @@ export function writeCounterexample(found: Counterexample, folder: string, optio
 }
 
 /** The size of a plan: its faults, admin operations and client operations. */
-const decisionsIn = ({ faults, orders, operations }: Plan): number => faults.length + orders.length + operations.length;
+const decisionsIn = ({ faults, adminOperations, operations }: Plan): number =>
+  faults.length + adminOperations.length + operations.length;

@@ -18,6 +18,8 @@ import { shrinkPlan } from '../../hunt/shrink/shrink-plan.ts';
 import type { Violation } from '../../measure/result.ts';
 import { printScenario } from '../../scenario/print/print-scenario.ts';
 import { admittedBy, huntedPlans } from '../arbitraries/hunted-plans.ts';
+import type { ReturnedPlan } from '../plan-aliases.ts';
+import { withAlias } from '../plan-aliases.ts';
 import { runCluster } from '../run-cluster.ts';
 import { type ClusterCheckOptions, countsIn } from './cluster-check-options.ts';
 import type { Counterexample } from './counterexample.ts';
@@ -32,7 +34,7 @@ const OTHERS = 3;
 
 /** A plan that violates a property, with the seed and path that reproduce it. */
 interface Found extends Pick<Counterexample, 'seed' | 'path' | 'runs'> {
-  readonly original: Plan;
+  readonly original: ReturnedPlan;
 }
 
 /**
@@ -117,7 +119,7 @@ function minimized(
   const { protocol } = plan;
   const title = `${protocol}: ${property} is violated`;
   return {
-    ...{ protocol, property, detail, ...found, original, plan, shrinkRuns: tried },
+    ...{ protocol, property, detail, ...found, original, plan: withAlias(plan), shrinkRuns: tried },
     narrative: narrate(run).map(formatLine),
     scenario: printScenario({ ...planToScenario(plan), name: title }, { comment: `${title}.\n${detail}` }),
   };

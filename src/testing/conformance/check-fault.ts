@@ -48,7 +48,7 @@ function lawsOf(kind: FaultKind): ConformanceTests {
   const limits: PlanLimits = {
     ...{ ...DEFAULT_LIMITS, protocol: raft.name, parameters: {}, duration: DURATION },
     ...{ latency: { min: 100, max: MILLISECOND }, fsync: { min: 100, max: MILLISECOND } },
-    ...{ faultKinds: [name], faults: 4, orders: 0, operations: 10 },
+    ...{ faultKinds: [name], faults: 4, adminOperations: 0, operations: 10 },
   };
   const space = { protocol: raft.name, options: {}, messageKinds: [], beyond: false };
   return {

@@ -11,6 +11,7 @@ import type { Plan } from '../../hunt/plan.ts';
 import { runPlan } from '../../hunt/run-plan.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { runScenario } from '../../simulation/run-scenario.ts';
+import { withoutAlias } from '../plan-aliases.ts';
 import { finished } from '../run-cluster.ts';
 import { isPlan, isScenario, type MatcherResult, protocolOf } from './matcher.ts';
 
@@ -44,7 +45,7 @@ const SAME = 'expected two runs to differ, and they are the same, event by event
 function runOf(received: unknown, protocol: StoreAlgorithm | undefined): Run {
   if (isPlan(received)) {
     const known = protocolOf(received, protocol);
-    const plan: Plan = { ...received, protocol: known.name };
+    const plan: Plan = { ...withoutAlias(received), protocol: known.name };
     return (watch) => withAlgorithm(known, () => finished(runPlan(plan, { watch })).fingerprint);
   }
   if (!isScenario(received)) throw new TypeError('toReplay takes a plan or a scenario');

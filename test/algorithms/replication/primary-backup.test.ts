@@ -151,7 +151,7 @@ it('lets no late datagram take from a returning backup what it has acknowledged'
     options: { heartbeatInterval: 100_000, failureTimeout: 500_000 },
     transport: 'datagram',
     ...{ latency: { min: 25_000, max: 250_000 }, fsync: { min: 12_500, max: 62_500 } },
-    ...{ operations, faults: [], orders: [], healing: undefined },
+    ...{ operations, faults: [], adminOperations: [], healing: undefined },
   });
   expect(violations).toEqual([]);
 });

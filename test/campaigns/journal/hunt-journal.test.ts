@@ -18,7 +18,7 @@ const PLAN = {
     latency: { min: 1, max: 1 },
     fsync: { min: 1, max: 1 },
     operations: [],
-    orders: [],
+    adminOperations: [],
     faults: [],
     healing: undefined,
   },

@@ -14,7 +14,7 @@ import { comparePlans } from '../../../src/hunt/shrink/plan-cost.ts';
 const limits: PlanLimits = {
   ...DEFAULT_LIMITS,
   ...{ protocol: 'raft', parameters: raft.options, spares: 1, messages: ['raft/append', 'raft/vote-response'] },
-  orderTypes: ['transfer-leadership', 'add-voter', 'remove', 'replace'],
+  adminOperationTypes: ['transfer-leadership', 'add-voter', 'remove', 'replace'],
 };
 
 /** The last of the values that fast-check arrives at when every shrunk value fails that satisfies `fails`. */
@@ -31,7 +31,7 @@ function shrunk<T>(arbitrary: fc.Arbitrary<T>, start: T, fails: (value: T) => bo
 const parts: readonly (readonly [string, fc.Arbitrary<unknown>])[] = [
   ['faults', faultArbitrary(limits)],
   ['operations', operationArbitrary(limits)],
-  ['orders', adminOperationArbitrary(limits)],
+  ['adminOperations', adminOperationArbitrary(limits)],
   ['options', optionsArbitrary(raft.options)],
   ['plans', planArbitrary({ ...limits, faults: 4, operations: 4 })],
 ];
@@ -72,7 +72,14 @@ describe('planArbitrary', () => {
     const law = fc.property(plans, ({ faults }) => !faults.some(({ kind, at }) => kind === 'pause' && at > 123_456));
     const details = fc.check(law, { seed: 1, numRuns: 200 });
     const [plan] = details.counterexample!;
-    expect(plan).toMatchObject({ operations: [], orders: [], options: {}, voters: 3, spares: 0, transport: 'stream' });
+    expect(plan).toMatchObject({
+      operations: [],
+      adminOperations: [],
+      options: {},
+      voters: 3,
+      spares: 0,
+      transport: 'stream',
+    });
     expect(plan.faults).toEqual([{ kind: 'pause', groups: ['n1'], at: expect.any(Number), parameters: {} }]);
   });
 });

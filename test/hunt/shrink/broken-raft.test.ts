@@ -25,7 +25,8 @@ describe('a Raft with bug Q1', () => {
 
   it('is shrunk to at most twice the pattern of the zoo, and its file replays it', async () => {
     const most = 2 * mutant.decisions;
-    const sizeOf = ({ plan }: Shrunk): number => plan.faults.length + plan.orders.length + plan.operations.length;
+    const sizeOf = ({ plan }: Shrunk): number =>
+      plan.faults.length + plan.adminOperations.length + plan.operations.length;
     let found = world.find(mutant.properties, RUNS);
     expect(found).toBeDefined();
     let shrunk = world.shrink(found!);

@@ -18,7 +18,7 @@ describe('describeShape', () => {
         hold('n3', 'n2', 'raft/vote-response'),
       ],
       operations: [1, 2].map((at) => ({ at, f: 'write', key: 'k1', client: 0 })),
-      orders: [{ at: 3, type: 'remove', nodes: [2] }],
+      adminOperations: [{ at: 3, type: 'remove', nodes: [2] }],
       options: { preVote: false },
     };
     expect(describeShape(plan, 'election-safety')).toBe(

@@ -12,8 +12,8 @@ describe('reseedOrJitter', () => {
       const other = reseedOrJitter(plan, attempt);
       expect(other).toEqual(reseedOrJitter(plan, attempt));
       expect(decisionsOf(other)).toHaveLength(times.length);
-      expect({ ...other, seed: 0, faults: [], orders: [], operations: [] }).toEqual({
-        ...{ ...plan, seed: 0, faults: [], orders: [], operations: [] },
+      expect({ ...other, seed: 0, faults: [], adminOperations: [], operations: [] }).toEqual({
+        ...{ ...plan, seed: 0, faults: [], adminOperations: [], operations: [] },
       });
       if (other.seed !== plan.seed) reseeded++;
       if (decisionsOf(other).some((decision, i) => timeOf(decision) !== times[i])) moved++;

@@ -14,7 +14,7 @@ export const emptyPlan: Plan = {
   fsync: { min: MILLISECOND, max: MILLISECOND },
   duration: 5 * SECOND,
   operations: [],
-  orders: [],
+  adminOperations: [],
   faults: [],
   healing: undefined,
 };
@@ -44,7 +44,7 @@ export function noisyPlan(seed: number, faults = 60): Plan {
     latency: { min: 312, max: 23_456 },
     fsync: { min: 12, max: 3456 },
     faults: Array.from({ length: faults }, fault).sort(byTime),
-    orders: Array.from({ length: 4 }, () => ({
+    adminOperations: Array.from({ length: 4 }, () => ({
       ...{ at: time(), type: pick(random, ['add-voter', 'remove'] as const), nodes: [randomInteger(random, 6)] },
     })).sort(byTime),
     operations: Array.from({ length: 30 }, () => ({

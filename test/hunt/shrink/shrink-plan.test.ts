@@ -36,8 +36,8 @@ const oracles: Readonly<Record<string, (plan: Plan) => boolean>> = {
   'only itself fails': () => false,
   'a late write and a random latency': ({ operations, latency }) =>
     latency.min < latency.max && operations.some(({ f, at }) => f === 'write' && at > 2_345_678),
-  'an option and an order': ({ options, orders, voters }) =>
-    options.preVote === false && orders.some(({ type, nodes }) => type === 'remove' && nodes[0] < voters),
+  'an option and an order': ({ options, adminOperations, voters }) =>
+    options.preVote === false && adminOperations.some(({ type, nodes }) => type === 'remove' && nodes[0] < voters),
 };
 
 describe.each(Object.entries(oracles))('shrinkPlan when %s', (name, oracle) => {
@@ -149,7 +149,14 @@ describe('shrinkPlan', () => {
     const noisy = noisyPlan(3);
     const healing = { at: 7_200_000, without: [1, 2], within: 12_000_000 };
     const latency = { min: 312, max: 3456 };
-    const plan: Plan = { ...noisy, latency, fsync: { min: 0, max: 0 }, orders: [], healing, duration: 19_200_000 };
+    const plan: Plan = {
+      ...noisy,
+      latency,
+      fsync: { min: 0, max: 0 },
+      adminOperations: [],
+      healing,
+      duration: 19_200_000,
+    };
     const { plan: simpler } = shrinkPlan(plan, (candidate) => candidate.healing?.without.length === 2, {
       liveness: true,
     });

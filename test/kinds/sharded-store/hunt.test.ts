@@ -44,7 +44,7 @@ describe('a hunt of a sharded store', () => {
         return () => {};
       },
     };
-    const plan: Plan = { ...planOf('raft', 1), orders: [{ at: 3e6, type: 'split', nodes: [], key: 'k1' }] };
+    const plan: Plan = { ...planOf('raft', 1), adminOperations: [{ at: 3e6, type: 'split', nodes: [], key: 'k1' }] };
     const [found] = withInvariant(noAdoption, () => runPlan(plan).violations);
     const { yaml, text } = await withInvariant(noAdoption, () => renderFinding({ plan, command: 'run', version: '' }));
     expect(text).toContain('releases keys');

@@ -191,7 +191,7 @@ describe('a hunt', () => {
     const seed = Array.from({ length: 500 }, (_, i) => i).find((i) => breaks(drawPlan(SPACE, i)));
     const { plan } = shrinkViolation(drawPlan(SPACE, seed ?? -1), rebuiltOnce.name);
     expect(plan.faults.map(({ kind }) => kind)).toEqual(['raid-rebuild', 'raid-rebuild']);
-    expect([plan.operations, plan.orders]).toEqual([[], []]);
+    expect([plan.operations, plan.adminOperations]).toEqual([[], []]);
     const { yaml, text } = await renderFinding({ plan, command: 'run', version: '' });
     expect(text).toMatch(/rebuild of the disks \(×\d+\) of n1/);
     expect(yaml).toContain('stateMachine: {own-machine: {sessions: 100}}');

@@ -16,7 +16,7 @@ export const relocation: FaultPattern = {
   fits: ({ voters, spares }) => voters > 1 && spares > 0,
   inject(builder, at) {
     const { draw, voters, spares, timing, clientProfile, decisions } = builder;
-    if (decisions().orders.some(({ type }) => type === 'replace')) return at + builder.mediumDelay();
+    if (decisions().adminOperations.some(({ type }) => type === 'replace')) return at + builder.mediumDelay();
     const { timeout, roundTrip } = timing;
     const first = draw.integer(voters);
     const [leader, ...others] = Array.from({ length: voters }, (_, i) => (first + i) % voters);

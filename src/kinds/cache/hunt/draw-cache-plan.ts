@@ -51,7 +51,7 @@ function drawConfiguration(space: HuntSpace, seed: number, draw: Draw): Plan {
     options: drawOptions(cacheProtocol, { fixed: space.options, wished: {}, voters }, draw),
     latency: upTo(draw.between(MILLISECOND, 10 * MILLISECOND)),
     fsync: upTo(draw.between(MILLISECOND, 80 * MILLISECOND)),
-    ...{ duration: 0, operations: [], orders: [], faults: [], healing: undefined },
+    ...{ duration: 0, operations: [], adminOperations: [], faults: [], healing: undefined },
   };
 }
 

@@ -59,9 +59,16 @@ export function enforceForDetector(plan: Plan, end: number, space: HuntSpace, pr
     .slice(0, FAULTS_MAX)
     .map((fault) => ({ ...fault, groups: fault.groups.map((group) => withoutRoles(group, plan.voters)) }));
   const within = upToTenth(livenessBound(timing) + REDISCOVERY);
-  const without = minorityOf(plan.healing?.without ?? [], { ...plan, orders: [] }, options);
+  const without = minorityOf(plan.healing?.without ?? [], { ...plan, adminOperations: [] }, options);
   return {
     ...plan,
-    ...{ latency, faults, orders: [], operations: [], healing: { at: end, without, within }, duration: end + within },
+    ...{
+      latency,
+      faults,
+      adminOperations: [],
+      operations: [],
+      healing: { at: end, without, within },
+      duration: end + within,
+    },
   };
 }

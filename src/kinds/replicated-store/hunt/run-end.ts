@@ -44,8 +44,8 @@ export function watchStoreEnd(plan: Plan, simulation: Simulation): RunEnd {
 }
 
 /** Plans that were shrunk or written by hand may have decisions after the end of the faults. */
-const lastDecisionOf = ({ faults, orders, operations }: Plan): Micros =>
-  Math.max(faults.at(-1)?.at ?? 0, orders.at(-1)?.at ?? 0, operations.at(-1)?.at ?? 0);
+const lastDecisionOf = ({ faults, adminOperations, operations }: Plan): Micros =>
+  Math.max(faults.at(-1)?.at ?? 0, adminOperations.at(-1)?.at ?? 0, operations.at(-1)?.at ?? 0);
 
 interface Recovery {
   /** When each kind of call had been answered after the healing. */

@@ -36,7 +36,7 @@ export function storeSystem(plan: Plan): PlannedSystem {
     requestCost: constantSpec(0),
     messageCost: constantSpec(0),
     queueLimit: 5000,
-    operations: plan.orders.map(toOperation),
+    operations: plan.adminOperations.map(toOperation),
   };
   const auxiliary = auxiliaryMachineOf(store);
   const machineCount = servers + (plan.keepers ?? 0);

@@ -30,15 +30,15 @@ const VARIED_OPTIONS = [
   'snapshotKeep',
   'batchDelay',
 ];
-const ORDER_TYPES = ['split', 'split', 'split', 'merge', 'merge', 'merge', 'move', 'move', 'join', 'drain'] as const;
+const ADMIN_TYPES = ['split', 'split', 'split', 'merge', 'merge', 'merge', 'move', 'move', 'join', 'drain'] as const;
 const FAULT_KINDS = ['crash', 'crash', 'stop', 'pause', 'pause', 'isolate', 'isolate', 'tamper', 'tamper', 'tamper'];
 /** A late or lost one of these meets a range that has changed meanwhile. */
-const ORDERS_AND_ANSWERS = ['range/release', 'range/handoff', 'range/intend', 'store/response'];
+const COMMANDS_AND_ANSWERS = ['range/release', 'range/handoff', 'range/intend', 'store/response'];
 const WRITES = ['write', 'append', 'append', 'cas'] as const;
 /** An operation is a series of steps, each of which may wait for an election. */
 const LIVENESS_BOUNDS = 3;
 
-type Configuration = Omit<Plan, 'operations' | 'orders' | 'faults' | 'healing' | 'duration'>;
+type Configuration = Omit<Plan, 'operations' | 'adminOperations' | 'faults' | 'healing' | 'duration'>;
 
 interface Scene {
   readonly draw: Draw;
@@ -64,14 +64,18 @@ export function drawRangePlan(space: HuntSpace, seed: number, near?: MutationBas
   };
   const from = Math.min(near?.reached ?? 0, 10 * timeout.max);
   const kept = <T extends { readonly at: Micros }>(list: readonly T[] = []): T[] => list.filter(({ at }) => at < from);
-  const [orders, faults, operations] = [kept(near?.plan.orders), kept(near?.plan.faults), kept(near?.plan.operations)];
+  const [adminOperations, faults, operations] = [
+    kept(near?.plan.adminOperations),
+    kept(near?.plan.faults),
+    kept(near?.plan.operations),
+  ];
 
   // Most operations and calls are about one boundary, so that they meet.
   const boundary = 1 + draw.integer(RANGE_KEYS.length - 1);
   const nearKey = (): string => RANGE_KEYS[draw.chance(0.7) ? boundary : draw.integer(RANGE_KEYS.length)];
   let time = Math.max(from, timeout.min + timeout.max);
   for (let left = 1 + draw.integer(6); left > 0; left--) {
-    orders.push(drawOrder(scene, time, nearKey()));
+    adminOperations.push(drawAdminOperation(scene, time, nearKey()));
     for (let count = draw.pick([0, 1, 1, 2]); count > 0; count--)
       faults.push(drawFault(scene, around(scene, time), faults));
     for (let count = 2 + draw.integer(8); count > 0; count--)
@@ -84,7 +88,11 @@ export function drawRangePlan(space: HuntSpace, seed: number, near?: MutationBas
   const byTime = <T extends { readonly at: Micros }>(list: T[]): T[] => list.sort((a, b) => a.at - b.at);
   const at = Math.max(time, ...faults.map((fault) => fault.at + 1), ...operations.map((call) => call.at + 1));
   const within = upToTenth(LIVENESS_BOUNDS * livenessBound(timing));
-  const decisions = { orders: byTime(orders), faults: byTime(faults), operations: byTime(operations) };
+  const decisions = {
+    adminOperations: byTime(adminOperations),
+    faults: byTime(faults),
+    operations: byTime(operations),
+  };
   return { ...configuration, ...decisions, duration: at + within, healing: { at, without: [], within } };
 }
 
@@ -131,8 +139,12 @@ function around({ draw, commit, timeout }: Scene, time: Micros): Micros {
   return time + (draw.chance(0.6) ? draw.integer(10 * commit) : draw.between(commit, 2 * timeout.max));
 }
 
-function drawOrder({ draw, configuration: { voters, spares } }: Scene, at: Micros, key: string): PlannedAdminOperation {
-  const type = draw.pick(ORDER_TYPES);
+function drawAdminOperation(
+  { draw, configuration: { voters, spares } }: Scene,
+  at: Micros,
+  key: string,
+): PlannedAdminOperation {
+  const type = draw.pick(ADMIN_TYPES);
   const nodes = [draw.integer(voters + spares)];
   if (type === 'join') return spares > 0 ? { at, type, nodes: [voters] } : { at, type: 'split', nodes: [], key };
   if (type === 'drain') return { at, type, nodes };
@@ -156,7 +168,7 @@ function drawFault(
   if (kind !== 'tamper')
     return { kind, groups: [draw.chance(0.2) ? `leader of ${STORE}` : node], at, for: length, parameters: {} };
   const own = space.messageKinds.filter((name) => name.startsWith('range/'));
-  const kinds = draw.pick([ORDERS_AND_ANSWERS, ORDERS_AND_ANSWERS, own, space.messageKinds]);
+  const kinds = draw.pick([COMMANDS_AND_ANSWERS, COMMANDS_AND_ANSWERS, own, space.messageKinds]);
   const action = draw.pick(['drop', 'hold', 'duplicate']);
   const parameters = {
     ...(kinds.length > 0 ? { messages: draw.pick(kinds) } : {}),

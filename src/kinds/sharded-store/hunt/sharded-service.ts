@@ -23,7 +23,7 @@ export function shardedService(
   const timeout = timeoutOf(options);
   const heartbeat = 10 * MILLISECOND * Math.ceil(timeout.min / (20 * MILLISECOND));
   const nodes = Array.from({ length: plan.voters + plan.spares }, (_, node) => node);
-  const operations = plan.orders.map(toOperation);
+  const operations = plan.adminOperations.map(toOperation);
   return {
     ...usual,
     ...{ name: STORE, nodes, ranges: count, keyCount: RANGE_KEYS.length, data: DATA, operations },

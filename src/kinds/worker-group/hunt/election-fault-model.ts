@@ -28,7 +28,12 @@ export function enforceForElection(plan: Plan, end: number, _: HuntSpace, protoc
     return kind !== 'heal' && at < end && !losesData && !mayHalt;
   });
   const first = tolerated.sort((a, b) => a.at - b.at).slice(0, FAULTS_MAX);
-  const kept = { ...timely, faults: limitDiskSlowdown(first, timing.timeout.max / PROMPT), orders: [], operations: [] };
+  const kept = {
+    ...timely,
+    faults: limitDiskSlowdown(first, timing.timeout.max / PROMPT),
+    adminOperations: [],
+    operations: [],
+  };
   if (leaseTerms(plan).answersWithin < TRIPS_TO_ANSWER * timing.roundTrip)
     return { ...kept, healing: undefined, duration: end };
   const within = upToTenth(livenessBound(timing) + RECONNECTED);
