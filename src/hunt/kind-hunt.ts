@@ -18,7 +18,7 @@ export interface ServiceHunt {
   readonly faults?: readonly string[];
   /** How many of its nodes may be down, paused or cut off at the same time. Default: all. */
   readonly tolerates?: number | 'minority' | 'all';
-  /** Its longest timeout or lease. Faults last from a tenth of it to several times as long. Default: 1 s. */
+  /** Its longest timeout or lease. Faults last from a fraction of it to several times as long. Default: 1 s. */
   readonly timeScale?: Micros;
   /** Its clients must get answers within this time after all faults have healed. Default: as in the scenario's `verify.liveness`. */
   readonly recoversWithin?: Micros;

@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { bundleMutant } from '../../bench/zoo/bundle.ts';
 import { MUTANTS } from '../../bench/zoo/mutants.ts';
 import type { HuntResult } from '../../src/campaigns/hunt/hunt-files.ts';
-import { type Finished, fivenines, folderWith, MAIN, PROJECT, temporaryFolder } from './fivenines.ts';
+import { fivenines, folderWith, MAIN, PROJECT, temporaryFolder } from './fivenines.ts';
 
 const HUNT = `name: hunted
 duration: 10s
@@ -32,8 +32,11 @@ function broken(id: string): string[] {
   return ['--plugin', join(dirname(plugins.get(id) ?? ''), 'needs-node.mjs'), '--protocol', 'my-raft'];
 }
 
-/** For the tests that do not read the shrunk plan: shrinking takes most of the time. */
-const FIRST_UNSHRUNK = ['--runs', '100000', '--stop-after', '1', '--shrink-time', '0s'];
+const resultIn = (folder: string): HuntResult => JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8'));
+
+/** The value of a labelled line of the summary. */
+const printed = (stdout: string, label: string): string =>
+  new RegExp(`^  ${label} +(.*)$`, 'm').exec(stdout)?.[1] ?? 'missing';
 
 function hunt(args: readonly string[], cwd = folderWith({ 'raft.yaml': HUNT })) {
   const { status, stdout, stderr } = fivenines(['hunt', 'raft.yaml', '--json', ...args], { cwd });
@@ -63,66 +66,32 @@ describe('fivenines hunt', () => {
     expect(readdirSync(join(cwd, 'reports/hunts/raft')).sort()).toEqual(['hunt.json', 'hunt.jsonl']);
   });
 
-  it('finds a planted bug, in TypeScript as well, shrinks it, and writes a scenario that says how to replay it', () => {
+  it('stops at a planted bug, in TypeScript as well, shrinks it, and prints its pages and a command that replays it in a shell', () => {
     const typed = `import type { Plugin } from 'fivenines';
       import register from '${pathToFileURL(plugins.get('E6') ?? '').href}';
       export default register satisfies Plugin;`;
-    const cwd = folderWith({ 'raft.yaml': HUNT, 'my raft.ts': typed });
-    const args = ['--runs', '2000', '--stop-after', '1', '--plugin', 'my raft.ts', '--protocol', 'my-raft'];
-    const { status, result } = hunt(args, cwd);
+    const plugin = "it's $mine.ts";
+    const cwd = folderWith({ 'raft.yaml': HUNT, [plugin]: typed });
+    const args = ['--runs', '100000', '--stop-after', '1', '--plugin', plugin, '--protocol', 'my-raft', '--out=-a b'];
+    const { status, stdout } = fivenines(['hunt', 'raft.yaml', ...args], { cwd });
     expect(status).toBe(1);
-    const [finding] = result.findings;
-    expect(['election-safety', 'leader-completeness']).toContain(finding.property);
-    expect(finding.decisions).toBeLessThanOrEqual(4);
-    for (const end of ['yaml', 'txt', 'html']) {
-      expect(existsSync(join(cwd, finding.file.replace(/yaml$/, end)))).toBe(true);
-    }
-    const [, replay] = /Replay: npx fivenines (.*)/.exec(readFileSync(join(cwd, finding.file), 'utf8')) ?? [];
-    expect(replay).toBe(`run ${finding.file} --plugin 'my raft.ts'`);
-    const again = fivenines(['run', finding.file, '--json', '--no-report', '--plugin', 'my raft.ts'], { cwd });
-    expect(again.status).toBe(1);
-    expect(JSON.parse(again.stdout).violations[0]).toMatchObject({
-      ...{ property: finding.property, detail: finding.detail, atSeconds: finding.atSeconds },
-    });
-  });
-
-  it('prints the pages of a finding, and a command that replays it in a shell', () => {
-    const plugin = "it's $mine.js";
-    const cwd = folderWith({ 'raft.yaml': HUNT, [plugin]: readFileSync(plugins.get('R9') ?? '', 'utf8') });
-    const args = [...FIRST_UNSHRUNK, '--plugin', plugin, '--protocol', 'my-raft', '--out=-a b'];
-    const { stdout } = fivenines(['hunt', 'raft.yaml', ...args], { cwd });
-    const [page, play, replay] = ['page', 'play', 'replay'].map(
-      (label) => new RegExp(`^  ${label} +(.*)$`, 'm').exec(stdout)?.[1] ?? 'missing',
-    );
-    expect([page, play].map((file) => existsSync(join(cwd, file)))).toEqual([true, true]);
-    const script = `npx() { shift; "$NODE" "$MAIN" "$@" --no-report; }; ${replay}`;
-    const replayed = spawnSync('/bin/sh', ['-c', script], {
+    const { runs, findings } = resultIn(join(cwd, '-a b'));
+    const [{ property, detail, atSeconds, decisions, file }] = findings;
+    expect(runs).toBeLessThan(2000);
+    expect(['election-safety', 'leader-completeness']).toContain(property);
+    expect(decisions).toBeLessThanOrEqual(4);
+    const [page, play, replay] = ['page', 'play', 'replay'].map((label) => printed(stdout, label));
+    const written = [file, file.replace(/yaml$/, 'txt'), page, play];
+    expect(written.filter((name) => !existsSync(join(cwd, name)))).toEqual([]);
+    expect(readFileSync(join(cwd, file), 'utf8')).toContain(`Replay: ${replay}\n`);
+    const script = `npx() { shift; "$NODE" "$MAIN" "$@" --json --no-report; }; ${replay}`;
+    const again = spawnSync('/bin/sh', ['-c', script], {
       cwd,
       env: { NODE: process.execPath, MAIN },
       encoding: 'utf8',
     });
-    expect(replayed).toMatchObject({ status: 1, stdout: expect.stringContaining('commit-quorum') });
-  });
-
-  describe('with --stop-after 1 and a plug-in that needs Node', () => {
-    const cwd = folderWith({ 'raft.yaml': HUNT });
-    let finished: Finished;
-    beforeAll(() => {
-      finished = fivenines(['hunt', 'raft.yaml', ...FIRST_UNSHRUNK, ...broken('R9')], { cwd });
-    });
-
-    it('says why it wrote no playable page', () => {
-      const { status, stdout } = finished;
-      expect(status).toBe(1);
-      expect(stdout).toContain('no playable page was written: a plug-in imports node:os');
-      expect(readFileSync(join(cwd, /^ {2}page +(.*)$/m.exec(stdout)?.[1] ?? ''), 'utf8')).not.toContain('.play.html');
-    });
-
-    it('stops after the first finding', () => {
-      const result = JSON.parse(readFileSync(join(cwd, 'reports/hunts/raft/hunt.json'), 'utf8')) as HuntResult;
-      expect(result.runs).toBeLessThan(2000);
-      expect(result.findings.length).toBeGreaterThanOrEqual(1);
-    });
+    expect(again.status).toBe(1);
+    expect(JSON.parse(again.stdout).violations[0]).toMatchObject({ property, detail, atSeconds });
   });
 
   it('finds the same, however many threads look', () => {
@@ -140,10 +109,10 @@ describe('fivenines hunt', () => {
     expect(essence(huntWith(one.runs, 2))).toEqual(essence(one));
   });
 
-  it('loses no finding when it is killed, and goes on from there', async () => {
+  it('loses no finding when it is killed, goes on from there, and says why a plug-in that needs Node gets no playable page', async () => {
     const cwd = folderWith({ 'raft.yaml': HUNT });
     const journal = join(cwd, 'reports/hunts/raft/hunt.jsonl');
-    const args = ['hunt', 'raft.yaml', '--jobs', '1', '--runs', '100000', ...broken('R9')];
+    const args = ['hunt', 'raft.yaml', '--jobs', '1', '--runs', '100000', '--shrink-time', '0s', ...broken('R9')];
     const child = spawn(process.execPath, [MAIN, ...args], { cwd, stdio: 'ignore' });
     const lines = (): string[] => (existsSync(journal) ? readFileSync(journal, 'utf8').split('\n').slice(1, -1) : []);
     const of = (type: string) => lines().filter((line) => line.startsWith(`{"type":"${type}"`));
@@ -154,10 +123,13 @@ describe('fivenines hunt', () => {
     await end;
     const more = runs() + 4;
     const resume = ['--resume', '--runs', String(more), '--shrink-time', '0s'];
-    const { status, result } = hunt([...resume, ...broken('R9')], cwd);
+    const { status, stdout } = fivenines(['hunt', 'raft.yaml', ...resume, ...broken('R9')], { cwd });
+    const result = resultIn(dirname(journal));
     expect(status).toBe(1);
     expect(result.runs).toBe(more);
     expect(result.findings.map(({ property }) => property)).toContain('commit-quorum');
+    expect(printed(stdout, 'play')).toContain('no playable page was written: a plug-in imports node:os');
+    expect(readFileSync(join(cwd, printed(stdout, 'page')), 'utf8')).not.toContain('.play.html');
   });
 
   it('keeps what it found when it is interrupted, and exits with 130', async () => {
@@ -169,7 +141,7 @@ describe('fivenines hunt', () => {
     const end = ended(child);
     child.kill('SIGINT');
     expect(await end).toBe(130);
-    const result = JSON.parse(readFileSync(join(cwd, 'reports/hunts/raft/hunt.json'), 'utf8')) as HuntResult;
+    const result = resultIn(dirname(journal));
     expect(result.interrupted).toBe(true);
     expect(result.findings.length).toBeGreaterThan(0);
     expect(existsSync(join(cwd, result.findings[0].file))).toBe(true);

@@ -4,6 +4,8 @@ import { afterEach, expect, it } from 'vitest';
 import { huntAll } from '../../src/campaigns/hunt/hunt-all.ts';
 import { INLINE_THREAD } from '../../src/campaigns/hunt/hunt-tasks.ts';
 import { learnSpace } from '../../src/campaigns/hunt/hunt-threads.ts';
+import type { HuntArguments } from '../../src/cli/hunt/hunt-arguments.ts';
+import { spaceOf as chosenOnCommandLine } from '../../src/cli/hunt/space-of.ts';
 import { SECOND, toSeconds } from '../../src/core/time.ts';
 import { renderFinding } from '../../src/hunt/explain/render-finding.ts';
 import { readScenario } from '../../src/hunt/general/hunted-scenario.ts';
@@ -68,6 +70,12 @@ it('is switched on by the kind, whose mistakes get a message', () => {
   expect(choose({ faults: ['crsh'] })).toContain('crsh is no fault');
   expect(choose({ tolerates: -1 })).toContain('tolerates is a number');
   expect(choose({ timeScale: 2 })).toContain('microseconds');
+});
+
+it('refuses an option that would have no effect', () => {
+  choose({});
+  const args = { file: import.meta.filename, voters: '5', beyond: false } as HuntArguments;
+  expect(() => chosenOnCommandLine(readScenario(scenarioWith()), args)).toThrow('does not take --voters;');
 });
 
 it('finds a violation of the verdict, shrinks it, and writes a file that replays it', async () => {

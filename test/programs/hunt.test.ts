@@ -23,13 +23,6 @@ describe('the Raft example', () => {
 
   it('passes a short hunt', () => checkProgram({ plugin, runs: 12 }));
 
-  it('refuses an option that would have no effect', () => {
-    const command = ['hunt', join(RAFT, 'no-fsync.yaml'), '--plugin', plugin, '--runs', '1', '--voters', '5'];
-    const { status, stderr } = fivenines(command, { cwd: folderWith({}) });
-    expect(stderr).toContain('does not take --voters;');
-    expect(status).toBe(2);
-  });
-
   it('is caught without its fsync', async () => {
     const broken = await checkProgram({ plugin, options: { fsync: false } }).catch((error) => error);
     expect(broken).toBeInstanceOf(BrokenProgram);

@@ -54,10 +54,11 @@ describe('checkCluster', () => {
     expect(thrown.message).toContain(`path: "${found.path}" })`);
   });
 
-  it('goes straight to it by seed and path', () => {
-    const again = findCounterexample(planted, { seed: found.seed, path: found.path, shrinkRuns: 250 });
-    expect({ ...again, runs: found.runs }).toEqual(found);
-    expect(again?.runs).toBe(1);
+  it('goes straight to it by seed and path, and then writes nothing unless asked, and says how', () => {
+    const again = failure(() => checkCluster(planted, { seed: found.seed, path: found.path, shrinkRuns: 250 }));
+    expect(again.counterexample).toEqual({ ...found, runs: 1 });
+    expect(again.file).toBeUndefined();
+    expect(again.message).toContain('set writeTo to a folder');
   });
 
   it('writes a scenario that breaks the same property, and the story', () => {
@@ -74,12 +75,6 @@ describe('checkCluster', () => {
 
   it('leaves the registry as it was', () => {
     expect(consensusProtocols.has('view-log')).toBe(false);
-  });
-
-  it('writes nothing unless asked, and says how', () => {
-    const { message, file } = failure(() => checkCluster(planted, { ...SMALL, shrinkRuns: 0, path: found.path }));
-    expect(file).toBeUndefined();
-    expect(message).toContain('set writeTo to a folder');
   });
 
   it('lets a correct protocol pass', async () => {
@@ -103,13 +98,13 @@ describe('checkCluster', () => {
   it('sees what clients see without invariants, and nothing else', async () => {
     const stale = findCounterexample(await toy('stale'), { ...SMALL, invariants: false, numRuns: 400, shrinkRuns: 50 });
     expect(stale?.property).toBe('linearizability');
-    const seen = findCounterexample(planted, { path: found.path, numRuns: 1, invariants: false });
+    const seen = findCounterexample(planted, { path: found.path, numRuns: 1, invariants: false, shrinkRuns: 0 });
     expect([undefined, 'linearizability', 'liveness', 'bounded-response']).toContain(seen?.property);
   });
 
   it('ignores what it is told to', () => {
     const ignore = [found.property];
-    const other = findCounterexample(planted, { ...SMALL, ignore, numRuns: 100, shrinkRuns: 20 });
+    const other = findCounterexample(planted, { ...SMALL, ignore, numRuns: 100, shrinkRuns: 0 });
     expect(other?.property).not.toBe(found.property);
   });
 

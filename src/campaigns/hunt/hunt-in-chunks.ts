@@ -9,6 +9,7 @@ import type { HuntSpace } from '../../hunt/hunt-space.ts';
 import { comparePlans } from '../../hunt/shrink/plan-cost.ts';
 import type { HuntJournal } from '../journal/hunt-journal.ts';
 import type { Shard } from '../shards/shard.ts';
+import { driveRuns } from './drive-runs.ts';
 import { createFindingGroups, type FindingGroup, SHRUNK_UP_TO } from './finding-groups.ts';
 import type { Hunted, HuntProgress } from './hunt-all.ts';
 import { CHUNK_RUNS, type HuntedChunk, huntChunk } from './hunt-chunk.ts';
@@ -128,15 +129,15 @@ export async function concludeChunks(
   const stop = () => threads.stop();
   if (signal?.aborted) stop();
   signal?.addEventListener('abort', stop, { once: true });
-  const lane = async (): Promise<void> => {
-    for (let finding = left.shift(); finding !== undefined; finding = left.shift()) {
+  const hangLimit = { hangTimeoutMs: hangTimeoutOf(space), threads: jobs };
+  await driveRuns<Finding>({
+    ...{ lanes: jobs, limit: worthy.length, handful: () => 1, next: () => left.shift(), isOver: () => false },
+    async run([finding]) {
       options.onProgress?.({ ...sum, shrinking: worthy.length - answers.size });
-      const hangLimit = { hangTimeoutMs: hangTimeoutOf(space), threads: jobs };
       const task = { finding, fromScratch: isFirst(finding), seconds: options.shrinkSeconds };
       answers.set(finding, await shrinkFinding(threads, space, task, hangLimit));
-    }
-  };
-  await Promise.all(Array.from({ length: jobs }, lane));
+    },
+  });
   signal?.removeEventListener('abort', stop);
   for (const finding of worthy) {
     const answer = answers.get(finding)!;

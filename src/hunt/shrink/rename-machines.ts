@@ -24,7 +24,7 @@ function renamed(plan: Plan, rename: Renaming): Plan {
   return {
     ...plan,
     operations: plan.operations.map((operation) => renameVia(operation, rename)),
-    adminOperations: plan.adminOperations.flatMap((admin) => renameOrder(admin, rename) ?? []),
+    adminOperations: plan.adminOperations.flatMap((admin) => renameAdmin(admin, rename) ?? []),
     faults: plan.faults.flatMap((fault) => renameFault(fault, rename) ?? []),
     healing: healing && { ...healing, without: healing.without.flatMap((machine) => rename(machine) ?? []) },
   };
@@ -38,8 +38,8 @@ export function inOrderOfMention(plan: Plan): Plan {
   });
   const voters = Array.from({ length: plan.voters }, (_, machine) => machine);
   const isVoter = (machine: number | undefined): machine is number => machine !== undefined && machine < plan.voters;
-  const admin = [...new Set([...mentioned, ...(plan.healing?.without ?? []), ...voters].filter(isVoter))];
-  const rename: Renaming = (machine) => (machine < plan.voters ? admin.indexOf(machine) : machine);
+  const order = [...new Set([...mentioned, ...(plan.healing?.without ?? []), ...voters].filter(isVoter))];
+  const rename: Renaming = (machine) => (machine < plan.voters ? order.indexOf(machine) : machine);
   return renamed(plan, rename);
 }
 
@@ -50,7 +50,7 @@ function renameVia(operation: PlannedOperation, rename: Renaming): PlannedOperat
   return renamed === undefined ? rest : { ...rest, via: renamed };
 }
 
-function renameOrder(admin: PlannedAdminOperation, rename: Renaming): PlannedAdminOperation | undefined {
+function renameAdmin(admin: PlannedAdminOperation, rename: Renaming): PlannedAdminOperation | undefined {
   const nodes = admin.nodes.flatMap((machine) => rename(machine) ?? []);
   return nodes.length === 0 && admin.nodes.length > 0 ? undefined : { ...admin, nodes };
 }

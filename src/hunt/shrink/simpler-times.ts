@@ -1,6 +1,8 @@
 /** The same decisions at rounder times, and closer together. */
+
 import { deepEqual } from '../../core/deep-equal.ts';
 import { MILLISECOND, SECOND } from '../../core/time.ts';
+import { at } from '../mutate/mutation.ts';
 import type { Plan } from '../plan.ts';
 import { decisionsOf, timeOf, withDecisions } from './decisions.ts';
 import { rounderTimes } from './round-numbers.ts';
@@ -29,18 +31,13 @@ export function* roundTogether(plan: Plan): Generator<Plan> {
 
 export function* roundOneByOne(plan: Plan): Generator<Plan> {
   for (const decision of decisionsOf(plan)) {
-    for (const at of rounderTimes(timeOf(decision))) {
-      const moved = decisionsOf(plan).map((other) => {
-        if (timeOf(other) !== timeOf(decision) || !deepEqual(other, decision)) return other;
-        if (other.type === 'fault') return { type: other.type, fault: { ...other.fault, at } };
-        if (other.type === 'admin') return { type: other.type, admin: { ...other.admin, at } };
-        return { type: other.type, operation: { ...other.operation, at } };
-      });
+    for (const time of rounderTimes(timeOf(decision))) {
+      const moved = decisionsOf(plan).map((other) => (deepEqual(other, decision) ? at(other, time) : other));
       yield withDecisions(plan, moved);
     }
   }
   if (plan.healing === undefined) return;
-  for (const at of rounderTimes(plan.healing.at)) yield { ...plan, healing: { ...plan.healing, at } };
+  for (const time of rounderTimes(plan.healing.at)) yield { ...plan, healing: { ...plan.healing, at: time } };
 }
 
 /** Everything from some decision on, the healing and the end of the run included, comes earlier. */

@@ -52,7 +52,7 @@ export function findCounterexample(
   /** Finds the first plan that violates a property, skipping the first `known` runs. */
   const findAfter = (known: number, isMeant: (property: string) => boolean): Found | undefined => {
     let drawn = 0;
-    const holds = (plan: Plan): boolean => {
+    const holds = (plan: ReturnedPlan): boolean => {
       if (drawn++ < known) return true;
       const [violation] = runCluster(protocol, plan, { counts }).violations;
       return violation === undefined || !isMeant(violation.property);
