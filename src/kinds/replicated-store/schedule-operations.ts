@@ -58,7 +58,7 @@ export function scheduleOperations(
   operations: readonly SingleOperation[],
   store: OperatedStore,
 ): StoreOperator {
-  const orders = operations.map((operation) => toOrder(operation, store)).sort((a, b) => a.at - b.at);
+  const planned = operations.map((operation) => toOrder(operation, store)).sort((a, b) => a.at - b.at);
   let current = 0;
   /** The log index at which the current order was last accepted; 0 if it was not. */
   let acceptedAt = 0;
@@ -89,14 +89,14 @@ export function scheduleOperations(
 
   /** When to look again; undefined where there is nothing left to do. */
   function proceed(): Micros | undefined {
-    while (current < orders.length && orders[current].at <= kernel.now) {
-      const { until, over } = orders[current];
-      if (!carriedOut(orders[current]) && kernel.now < until) return Math.min(kernel.now + LOOK_AGAIN, until);
+    while (current < planned.length && planned[current].at <= kernel.now) {
+      const { until, over } = planned[current];
+      if (!carriedOut(planned[current]) && kernel.now < until) return Math.min(kernel.now + LOOK_AGAIN, until);
       current++;
       acceptedAt = 0;
       over?.();
     }
-    return orders[current]?.at;
+    return planned[current]?.at;
   }
   const lookAt = (time: Micros | undefined): void => {
     next = time === undefined ? undefined : kernel.at(time, PRIORITY.workload, look);
@@ -110,19 +110,19 @@ export function scheduleOperations(
     },
     { name: 'order of the operator' },
   );
-  lookAt(orders[0]?.at);
+  lookAt(planned[0]?.at);
 
   return {
     order(operation, over) {
       const order = { ...toOrder(operation, store), over };
-      const behind = orders.findIndex(({ at }, place) => place >= current && at > order.at);
-      orders.splice(behind < 0 ? orders.length : behind, 0, order);
+      const behind = planned.findIndex(({ at }, place) => place >= current && at > order.at);
+      planned.splice(behind < 0 ? planned.length : behind, 0, order);
       if (looking) return;
       if (next !== undefined) kernel.cancelScheduled(next);
-      lookAt(orders[current].at);
+      lookAt(planned[current].at);
     },
     outstanding(dueBy) {
-      const order: Order | undefined = orders[current];
+      const order: Order | undefined = planned[current];
       if (!hasAccepted || order === undefined || !('change' in order)) return undefined;
       if (order.at > dueBy || order.until < Number.POSITIVE_INFINITY) return undefined;
       const voters = store.leader()?.status().membership.voters ?? [];
