@@ -1,4 +1,6 @@
 /** Decides whether the file of `fivenines load` is a table of incidents, and reads it if so. */
+
+import { RECORDING_FORMATS } from '../scenario/files/formats/registry.ts';
 import {
   INCIDENT_PARAMETERS,
   type IncidentReading,
@@ -8,8 +10,7 @@ import {
   mayHoldIncidents,
   namesIncidents,
   readIncidentTable,
-} from '../kinds/external/incident-table.ts';
-import { RECORDING_FORMATS } from '../scenario/files/formats/registry.ts';
+} from '../scenario/files/incidents/incident-table.ts';
 import { messages } from '../scenario/files/messages.ts';
 import { sentenceOf } from '../scenario/files/recording/ambiguous-reading.ts';
 import { type FileText, UnreadableRest } from '../scenario/files/scenario-source.ts';

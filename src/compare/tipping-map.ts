@@ -26,7 +26,7 @@ export interface TippingMap {
   readonly scenario: { readonly name: string; readonly sha256: string; readonly overrides: readonly string[] };
   readonly text: string;
   readonly seeds: readonly number[];
-  /** Of each run. */
+  /** The duration of each run. */
   readonly durationSeconds: number;
   readonly load: { readonly label: string; readonly values: readonly string[] };
   readonly triggerStartSeconds: number;

@@ -2,7 +2,7 @@
 
 import type { DistributionSpec } from '../../core/distributions/distribution.ts';
 import type { Micros } from '../../core/time.ts';
-import type { IncidentReading } from './incident-table.ts';
+import type { IncidentReading } from '../../scenario/files/incidents/incident-table.ts';
 
 export interface ExternalSpec {
   readonly kind: 'external';

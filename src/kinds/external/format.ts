@@ -10,13 +10,13 @@ import { randomDuration } from '../../scenario/decode/random-quantity.ts';
 import { type KeyValues, longRecord, record, required, withDefault } from '../../scenario/decode/record.ts';
 import { choice } from '../../scenario/decode/scalars.ts';
 import { type Decoded, located, printWith, reportWrongType, type Shape } from '../../scenario/decode/shape.ts';
+import { type IncidentReading, incidentTableShape } from '../../scenario/files/incidents/incident-table.ts';
 import { serviceKindField } from '../../scenario/format/service-fields.ts';
 import { breakerField, compileLimits, limitFields } from '../../scenario/format/service-limits.ts';
 import { quote, say } from '../../scenario/problems/phrases.ts';
 import type { ServiceFormat } from '../../scenario/service-format.ts';
 import { entryOf, type MapNode } from '../../scenario/yaml/tree.ts';
 import type { ExternalSpec } from './external.ts';
-import { type IncidentReading, incidentTableShape } from './incident-table.ts';
 import { externalKind } from './kind.ts';
 import { recordedOutages } from './recorded-outages.ts';
 

@@ -1,6 +1,13 @@
 /** `outages: {file: …}` of an external service. */
 import { formatDuration } from '../../core/units/format-quantity.ts';
 import type { ServiceContext } from '../../scenario/compile/service-context.ts';
+import {
+  fitOutages,
+  type IncidentHistory,
+  meanUptime,
+  replayOrigin,
+} from '../../scenario/files/incidents/incident-history.ts';
+import { type IncidentReading, readIncidentTable } from '../../scenario/files/incidents/incident-table.ts';
 import { messages as fileMessages } from '../../scenario/files/messages.ts';
 import { sentenceOf } from '../../scenario/files/recording/ambiguous-reading.ts';
 import { isSafePath, UnreadableRest } from '../../scenario/files/scenario-source.ts';
@@ -10,8 +17,6 @@ import { count, say } from '../../scenario/problems/phrases.ts';
 import type { Span } from '../../scenario/problems/source-text.ts';
 import { entryOf, type MapNode } from '../../scenario/yaml/tree.ts';
 import type { ExternalSpec } from './external.ts';
-import { fitOutages, type IncidentHistory, meanUptime, replayOrigin } from './incident-history.ts';
-import { type IncidentReading, readIncidentTable } from './incident-table.ts';
 
 /** An outage-free time of this many mean uptimes has a chance of 5%. */
 const UPTIMES_PLAUSIBLE = 3;

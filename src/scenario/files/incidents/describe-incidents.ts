@@ -1,11 +1,11 @@
 /** What `fivenines load` says about a table of incidents. */
-import { DAY, toSeconds } from '../../core/time.ts';
-import { formatCount, formatDuration } from '../../core/units/format-quantity.ts';
-import { formatClock } from '../../report/recording/parse-summary.ts';
-import { plain } from '../../report/text/typeset.ts';
-import { printRecord } from '../../scenario/decode/record.ts';
-import { printQuantity } from '../../scenario/print/print-quantity.ts';
-import { inBrackets } from '../../scenario/print/yaml-layout.ts';
+import { DAY, toSeconds } from '../../../core/time.ts';
+import { formatCount, formatDuration } from '../../../core/units/format-quantity.ts';
+import { formatClock } from '../../../report/recording/parse-summary.ts';
+import { plain } from '../../../report/text/typeset.ts';
+import { printRecord } from '../../decode/record.ts';
+import { printQuantity } from '../../print/print-quantity.ts';
+import { inBrackets } from '../../print/yaml-layout.ts';
 import { downtimeOf, fitOutages, meanUptime, replayOrigin } from './incident-history.ts';
 import { type IncidentReading, type IncidentTable, incidentTableShape } from './incident-table.ts';
 

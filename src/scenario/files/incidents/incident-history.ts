@@ -1,21 +1,21 @@
 /** The recorded incidents of a service, as outages to replay and as the parameters of random outages. */
-import { DAY, type Micros, SECOND } from '../../core/time.ts';
-import type { OutageRates } from '../../services/random-outages.ts';
+import { DAY, type Micros, SECOND } from '../../../core/time.ts';
+import type { OutageRates } from '../../../services/random-outages.ts';
 
-export interface Incident {
+export interface RecordedIncident {
   readonly start: Micros;
   readonly end: Micros;
 }
 
 export interface IncidentHistory {
   /** Ascending, disjoint and within the period. */
-  readonly outages: readonly Incident[];
+  readonly outages: readonly RecordedIncident[];
   /** The period that the table covers, as far as it is stated. */
   readonly since: Micros | undefined;
   readonly until: Micros | undefined;
 }
 
-export function historyOf(incidents: readonly Incident[], since?: Micros, until?: Micros): IncidentHistory {
+export function historyOf(incidents: readonly RecordedIncident[], since?: Micros, until?: Micros): IncidentHistory {
   const outages: { start: Micros; end: Micros }[] = [];
   for (const incident of incidents.toSorted((a, b) => a.start - b.start)) {
     const start = Math.max(incident.start, since ?? incident.start);

@@ -1,32 +1,32 @@
 /** A table with a row for each incident, such as the history of a status page: its keys, its columns and its rows. */
-import { nearestName } from '../../core/nearest-name.ts';
-import type { Parameters } from '../../core/parameters.ts';
-import { MINUTE, type Micros } from '../../core/time.ts';
-import { parseDuration } from '../../core/units/parse-duration.ts';
-import { parameterFields } from '../../scenario/decode/algorithm-shape.ts';
-import { optional, record, required } from '../../scenario/decode/record.ts';
-import { text } from '../../scenario/decode/scalars.ts';
-import { messages as fileMessages } from '../../scenario/files/messages.ts';
-import { AmbiguousReading, way } from '../../scenario/files/recording/ambiguous-reading.ts';
-import { isMissing } from '../../scenario/files/recording/cell-value.ts';
-import { unitInName } from '../../scenario/files/recording/column-names.ts';
-import { columnsIn } from '../../scenario/files/recording/columns.ts';
-import { dateOrderOf } from '../../scenario/files/recording/infer-time.ts';
-import { columnFilter } from '../../scenario/files/recording/row-filter.ts';
-import { timeText } from '../../scenario/files/recording/sample.ts';
-import { isSerial, MICROS, type TimeColumn, timeColumn } from '../../scenario/files/recording/time-column.ts';
-import { delimitedTable } from '../../scenario/files/table/delimited-table.ts';
-import { anyJsonTable } from '../../scenario/files/table/json-table.ts';
-import { layoutOf } from '../../scenario/files/table/layout.ts';
-import type { RecordedFile } from '../../scenario/files/table/recorded-file.ts';
-import { RecordingError, spanOfRow, type Table, type TableRow } from '../../scenario/files/table/table.ts';
-import { whereShape } from '../../scenario/format/recording-shape.ts';
-import { count, list, quote, say } from '../../scenario/problems/phrases.ts';
-import type { Reporter } from '../../scenario/problems/reporter.ts';
-import type { Span } from '../../scenario/problems/source-text.ts';
-import { type RecordingOptions, TIME_UNITS, type TimeUnit } from '../../workload/arrivals/recording-options.ts';
-import { RECORDING_PARAMETERS } from '../../workload/arrivals/recording-parameters.ts';
-import { historyOf, type Incident, type IncidentHistory } from './incident-history.ts';
+import { nearestName } from '../../../core/nearest-name.ts';
+import type { Parameters } from '../../../core/parameters.ts';
+import { MINUTE, type Micros } from '../../../core/time.ts';
+import { parseDuration } from '../../../core/units/parse-duration.ts';
+import { type RecordingOptions, TIME_UNITS, type TimeUnit } from '../../../workload/arrivals/recording-options.ts';
+import { RECORDING_PARAMETERS } from '../../../workload/arrivals/recording-parameters.ts';
+import { parameterFields } from '../../decode/algorithm-shape.ts';
+import { optional, record, required } from '../../decode/record.ts';
+import { text } from '../../decode/scalars.ts';
+import { whereShape } from '../../format/recording-shape.ts';
+import { count, list, quote, say } from '../../problems/phrases.ts';
+import type { Reporter } from '../../problems/reporter.ts';
+import type { Span } from '../../problems/source-text.ts';
+import { messages as fileMessages } from '../messages.ts';
+import { AmbiguousReading, way } from '../recording/ambiguous-reading.ts';
+import { isMissing } from '../recording/cell-value.ts';
+import { unitInName } from '../recording/column-names.ts';
+import { columnsIn } from '../recording/columns.ts';
+import { dateOrderOf } from '../recording/infer-time.ts';
+import { columnFilter } from '../recording/row-filter.ts';
+import { timeText } from '../recording/sample.ts';
+import { isSerial, MICROS, type TimeColumn, timeColumn } from '../recording/time-column.ts';
+import { delimitedTable } from '../table/delimited-table.ts';
+import { anyJsonTable } from '../table/json-table.ts';
+import { layoutOf } from '../table/layout.ts';
+import type { RecordedFile } from '../table/recorded-file.ts';
+import { RecordingError, spanOfRow, type Table, type TableRow } from '../table/table.ts';
+import { historyOf, type IncidentHistory, type RecordedIncident } from './incident-history.ts';
 
 const INCIDENTS_MAX = 10_000;
 
@@ -102,7 +102,7 @@ export interface IncidentReading
 
 export interface IncidentTable {
   /** The rows that passed the filters and have an end. */
-  readonly incidents: readonly Incident[];
+  readonly incidents: readonly RecordedIncident[];
   readonly history: IncidentHistory;
   /** False if the times count from the start of the run. */
   readonly hasDates: boolean;
@@ -222,7 +222,7 @@ export function readIncidentTable(
     isMissing(timeText(fields, ends)) || /^(?:ongoing|open)$/i.test(timeText(fields, ends));
   const incidents = rows
     .filter((row) => !isOpen(row))
-    .map((row): Incident => {
+    .map((row): RecordedIncident => {
       const [cell, place] = [timeText(row.fields, ends), () => spanOfRow(row, ends[0])];
       const start = timeIn(timeText(row.fields, starts), () => spanOfRow(row, starts[0]));
       const end =
